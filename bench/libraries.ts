@@ -6,7 +6,7 @@ import etcdRaft from "../models/libraries/etcd-raft/etcd-raft.ts";
 import twoPhaseCommit from "../models/protocols/two-phase-commit.ts";
 import { explore, type Instance, instantiate } from "../src/index.ts";
 import { blackBoxOf } from "../src/modelling/model/generated-parts.ts";
-import { finish } from "../src/search/explore/paths/interruptible.ts";
+import { runToCompletion } from "../src/search/explore/paths/interruptible.ts";
 import { startCpuClock } from "./measure.ts";
 import { table, whole, writeFigures } from "./report.ts";
 import { median } from "./rounds.ts";
@@ -26,7 +26,7 @@ function remembered(instance: Instance): Instance {
   const nodes = blackBoxOf(instance)!;
   nodes.dropIgnored();
   do search(instance);
-  while (!finish(nodes.verify()));
+  while (!runToCompletion(nodes.verify()));
   return instance;
 }
 

@@ -2,7 +2,7 @@
 
 import { spawn } from "node:child_process";
 import { count } from "../src/reports/text/figures.ts";
-import type { Document } from "../src/verdicts/judge/document.ts";
+import type { ResultsDocument } from "../src/verdicts/judge/document.ts";
 import { root } from "./contenders.ts";
 import { measure } from "./measure.ts";
 import { table, writeFigures } from "./report.ts";
@@ -22,7 +22,7 @@ const oneOfTwo = ["--workers", "1", "--queue", url];
 async function check(target: string, words: readonly string[]) {
   const command = [process.execPath, launcher, "check", ...target.split(" "), ...words, "--json", "--quiet"];
   const { output, wallSeconds } = await measure(command);
-  return { ...(JSON.parse(output) as Document).runs[0]!, wallSeconds };
+  return { ...(JSON.parse(output) as ResultsDocument).runs[0]!, wallSeconds };
 }
 
 async function row(target: string): Promise<string[]> {

@@ -10,7 +10,7 @@ import { dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
 import { loadCatalog } from "../models/all.ts";
-import { joinPart } from "../src/app/runner/files/page-assets.ts";
+import { bundleAsset } from "../src/app/runner/files/page-assets.ts";
 import { NAMED_MODELS_FOLDER } from "../src/modelling/model/bundling/bundled-models.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
@@ -211,7 +211,7 @@ for (const [folder, part] of [
   [engine, "explorer-page.js"],
   [join(root, "src"), "page.css"],
 ] as const) {
-  const text = await joinPart(pathToFileURL(join(folder, "reports/page/client", part)));
+  const text = await bundleAsset(pathToFileURL(join(folder, "reports/page/client", part)));
   await write(join(lib, "src/reports/page/client", part), text);
 }
 for (const folder of ["models", "properties"]) {

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { loadCatalog } from "../models/all.ts";
 import type { CatalogEntry } from "../src/modelling/model/catalog.ts";
 import { type Instance, instantiate } from "../src/modelling/model/instance.ts";
-import { initialStates, steps } from "../src/modelling/model/plain.ts";
+import { enabledSteps, initialStates } from "../src/modelling/model/plain.ts";
 import { randomBelow } from "../src/search/explore/steps/sample.ts";
 import { theoremsOf } from "../src/systems/language/load.ts";
 
@@ -67,7 +67,7 @@ function sampleOf(instance: Instance): string {
   for (let walk = 0; walk < WALKS; walk++) {
     let states = first;
     for (let step = 0; step < WALK_STEPS && states.length > 0; step++) {
-      const enabled = [...steps(instance, states[random(states.length)]!)];
+      const enabled = [...enabledSteps(instance, states[random(states.length)]!)];
       for (const { label, after } of enabled)
         hash.update(JSON.stringify([label.action, label.choice, after]));
       states = enabled.map(({ after }) => after);

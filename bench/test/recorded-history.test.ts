@@ -3,12 +3,15 @@ import { parseHistory } from "../../src/specifications/history/formats/history-f
 import { linearize } from "../../src/specifications/history/linearizability/linearize.ts";
 import {
   builtInSpecifications,
-  startingWith,
+  withInitialValue,
 } from "../../src/specifications/history/objects/specifications.ts";
 import { recordedHistory } from "../recorded-history.ts";
 
 test("the history of the benchmark has all its calls, and is linearizable", () => {
-  const { recording, object } = startingWith(builtInSpecifications.find(({ name }) => name === "kv")!, "");
+  const { recording, object } = withInitialValue(
+    builtInSpecifications.find(({ name }) => name === "kv")!,
+    "",
+  );
   const { history } = parseHistory(recordedHistory(500, 1), { file: "history.txt", recording });
   expect(history.filter(({ kind }) => kind === "complete")).toHaveLength(500);
   expect(linearize(history, object).kind).toBe("linearizable");

@@ -5,7 +5,7 @@ import type { isolationDocument } from "../../src/reports/histories/isolation-do
 import type { outcomeDocument } from "../../src/reports/pipeline/ci-json.ts";
 import type { estimateDocument } from "../../src/reports/runs/estimate-text.ts";
 import type { failureDocument } from "../../src/reports/runs/failure-document.ts";
-import type { generatedDocument } from "../../src/reports/runs/generated-mutants-text.ts";
+import type { generatedMutantsDocument } from "../../src/reports/runs/generated-mutants-text.ts";
 import type { matrixDocument } from "../../src/reports/runs/kill-matrix.ts";
 import type { listDocument } from "../../src/reports/runs/listing.ts";
 import type { proofDocument } from "../../src/reports/runs/proof-document.ts";
@@ -13,7 +13,7 @@ import type { replayDocument } from "../../src/reports/runs/replay-text.ts";
 import type { validationDocument } from "../../src/reports/runs/validation.ts";
 import type { Config } from "../../src/verdicts/gate/config.ts";
 import type { KnownViolations } from "../../src/verdicts/gate/known-violations.ts";
-import type { Document, documentToJson } from "../../src/verdicts/judge/document.ts";
+import type { documentToJson, ResultsDocument } from "../../src/verdicts/judge/document.ts";
 import type { StoredTrace } from "../../src/verdicts/trace/stored-trace.ts";
 
 export interface Documents {
@@ -24,7 +24,7 @@ export interface Documents {
   /** The answer of `muchado mutants --json` */
   readonly mutants: ReturnType<typeof matrixDocument>;
   /** The answer of `muchado mutants --generate --json` */
-  readonly generate: ReturnType<typeof generatedDocument>;
+  readonly generate: ReturnType<typeof generatedMutantsDocument>;
   /** The answer of `muchado ci --reporter json` */
   readonly ci: ReturnType<typeof outcomeDocument>;
   /** The answer of `muchado prove --json`, and of each JSON file that its `--out` writes */
@@ -59,11 +59,11 @@ interface Unanswered {
 }
 
 /** The answers for several histories, in the order of their files. */
-interface Histories extends Pick<Document, "tool" | "exitCode"> {
+interface Histories extends Pick<ResultsDocument, "tool" | "exitCode"> {
   readonly histories: readonly (OneHistory | ({ readonly history: string } & Unanswered))[];
 }
 
 /** The answers for a folder of independent logs, in the order of their files. */
-interface Logs extends Pick<Document, "tool" | "exitCode"> {
+interface Logs extends Pick<ResultsDocument, "tool" | "exitCode"> {
   readonly logs: readonly (OneLog | ({ readonly log: string } & Unanswered))[];
 }

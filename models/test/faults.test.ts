@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { codeIn, tableRows } from "../../src/app/cli/test/fixtures/guide.ts";
 import { type Instance, instantiate, type Model } from "../../src/index.ts";
-import { initialStates, steps } from "../../src/modelling/model/plain.ts";
+import { enabledSteps, initialStates } from "../../src/modelling/model/plain.ts";
 import { diff } from "../../src/modelling/schema/diff.ts";
 import { catalog } from "../catalog.ts";
 
@@ -35,7 +35,7 @@ function done(instance: Instance, enoughStates = 400): Account[] {
   const changes = new Map(Object.keys(instance.budgets).map((fault) => [fault, new Set<string>()]));
   const known = new Map(initialStates(instance).map((state) => [JSON.stringify(state), state]));
   for (const state of known.values()) {
-    for (const { label, after } of steps(instance, state)) {
+    for (const { label, after } of enabledSteps(instance, state)) {
       if (known.size < enoughStates) known.set(JSON.stringify(after), after);
       if (!changes.has(label.action)) continue;
       const fields = diff(instance.root, state, after).map((change) => change.split(":")[0]!);

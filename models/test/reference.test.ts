@@ -40,8 +40,8 @@ describe("the ADO of 2 clients and 3 times has as many states packed as its publ
 
 /** Breadth-first search over the functions of `src/specifications/ado/ado-21.ts`: an implementation that shares nothing with the model. */
 function statesOfTrees(clients: number, times: number, methods: number): number {
-  const known = new Set([JSON.stringify(tree.EMPTY)]);
-  const queue = [tree.EMPTY];
+  const known = new Set([JSON.stringify(tree.EMPTY_ADO)]);
+  const queue = [tree.EMPTY_ADO];
   for (const ado of queue) {
     for (const next of successors(ado, clients, times, methods)) {
       const key = JSON.stringify(next);
@@ -56,10 +56,11 @@ function successors(ado: tree.Ado21, clients: number, times: number, methods: nu
   const open = tree.openTimes(ado, times);
   const found = open.map((time) => tree.preempt(ado, time));
   for (let client = 0; client < clients; client++) {
-    for (const time of open) for (const at of tree.places(ado)) found.push(tree.pull(ado, client, time, at));
-    for (const at of tree.pushable(ado, client)) found.push(tree.push(ado, client, at));
-    const next = tree.nextOf(ado, client) ?? "";
-    const own = next.split("/").filter((step) => step === `${client}:${tree.timeOf(next)}`).length - 1;
+    for (const time of open)
+      for (const at of tree.pullPlaces(ado)) found.push(tree.pull(ado, client, time, at));
+    for (const at of tree.pushableCaches(ado, client)) found.push(tree.push(ado, client, at));
+    const next = tree.nextCacheOf(ado, client) ?? "";
+    const own = next.split("/").filter((step) => step === `${client}:${tree.cacheTime(next)}`).length - 1;
     if (own < methods) found.push(tree.invoke(ado, client, "m"));
   }
   return found.filter((next) => next !== undefined);

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { explore, instantiate } from "../../src/index.ts";
 import { formatError, theoremsOf } from "../../src/systems/language/load.ts";
-import { calledProcedures, overlapIn } from "../../src/systems/language/steps/workload-gaps.ts";
+import { calledProcedures, callOverlapTest } from "../../src/systems/language/steps/workload-gaps.ts";
 import { theoremOf } from "../../src/systems/language/theorem/theorem-of.ts";
 
 const source = readFileSync(
@@ -49,7 +49,7 @@ test("in TM_any_two, every procedure overlaps with every other and with itself",
   expect(
     theorem.claim.kind === "implements" && [...theorem.claim.specification.methods.keys()].sort(),
   ).toEqual(procedures.toSorted());
-  const canOverlap = overlapIn(theorem);
+  const canOverlap = callOverlapTest(theorem);
   expect(procedures.every((one) => procedures.every((other) => canOverlap(one, other)))).toBe(true);
 });
 

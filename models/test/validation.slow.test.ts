@@ -12,7 +12,7 @@ import {
   type ValidateOptions,
   type Validation,
   validate,
-  validating,
+  validateInterruptibly,
 } from "../../src/verdicts/validate/validate.ts";
 import multiPaxos from "../protocols/multi-paxos.ts";
 import twoPhaseCommit from "../protocols/two-phase-commit.ts";
@@ -86,7 +86,9 @@ describe("the log of a cluster", () => {
 
   test("gets an answer that names the event where validation was stuck when time ran out", () => {
     const at = nth("invoke", 3);
-    const work = validating(multiPaxos, logOf(changed(at, { index: 77 })), serverMapping, { properties: [] });
+    const work = validateInterruptibly(multiPaxos, logOf(changed(at, { index: 77 })), serverMapping, {
+      properties: [],
+    });
     for (let turn = 0; turn < 3 * events.length; turn++) work.next();
     expect(work.throw(new Interrupted("time")).value).toMatchObject({
       verdict: "inconclusive",

@@ -13,17 +13,17 @@ const MIN_BYTES = 2 ** 24;
 let limit: number | undefined;
 
 /** The limit in bytes; infinite if there is none. */
-export function addressSpace(): number {
+export function addressSpaceLimit(): number {
   limit ??= figureIn("limits", /^Max address space +(\d+)/m) ?? Infinity;
   return limit;
 }
 
-export const isConfined = (): boolean => addressSpace() < Infinity;
+export const isAddressSpaceLimited = (): boolean => addressSpaceLimit() < Infinity;
 
 /** The most memory for which a search can reserve room now. */
 export function reservableBytes(): number {
-  if (!isConfined()) return Infinity;
-  const free = addressSpace() - 1024 * (figureIn("status", /^VmSize:\s+(\d+)/m) ?? 0);
+  if (!isAddressSpaceLimited()) return Infinity;
+  const free = addressSpaceLimit() - 1024 * (figureIn("status", /^VmSize:\s+(\d+)/m) ?? 0);
   const left = Math.max(
     free / 8,
     free - SPARE_BYTES - Math.min(availableCores(), maxThreads()) * THREAD_BYTES,
@@ -32,7 +32,7 @@ export function reservableBytes(): number {
 }
 
 /** The most threads that have room beside a search. */
-export const maxThreads = (): number => Math.max(1, Math.floor(addressSpace() / 3 / THREAD_BYTES));
+export const maxThreads = (): number => Math.max(1, Math.floor(addressSpaceLimit() / 3 / THREAD_BYTES));
 
 function figureIn(file: string, pattern: RegExp): number | undefined {
   try {

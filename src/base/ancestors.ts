@@ -1,5 +1,5 @@
 /** Adds to `nodes` every node of a graph from which one of them can be reached.  @param before the predecessors of each node */
-export function withAncestors(
+export function addAncestors(
   nodes: Set<number>,
   before: ReadonlyMap<number, readonly number[]>,
 ): Set<number> {

@@ -8,7 +8,7 @@ import { availableParallelism, freemem, totalmem } from "node:os";
 import { groupMemories, quotaCores, type ReadFile } from "./control-groups.ts";
 
 /** What a system reports of the whole machine. */
-export interface Machine {
+export interface MachineResources {
   readonly platform: NodeJS.Platform;
   totalBytes(): number;
   /** On Linux and Windows, this includes the caches that the system can drop. */
@@ -17,7 +17,7 @@ export interface Machine {
   readonly read: ReadFile;
 }
 
-const THIS_MACHINE: Machine = {
+const THIS_MACHINE: MachineResources = {
   platform: process.platform,
   totalBytes: totalmem,
   freeBytes: freemem,

@@ -1,7 +1,7 @@
 /** Computes differences between lists. It imports nothing, because it also runs in the browser. */
 
 /** Multiset difference: removes from `elements` one copy of each of `others`. */
-export function without(elements: readonly string[], others: readonly string[]): string[] {
+export function multisetDifference(elements: readonly string[], others: readonly string[]): string[] {
   const left = new Map<string, number>();
   for (const other of others) left.set(other, (left.get(other) ?? 0) + 1);
   return elements.filter((element) => {

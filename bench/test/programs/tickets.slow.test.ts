@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { type Instance, instantiate } from "../../../src/index.ts";
-import { initialStates, steps } from "../../../src/modelling/model/plain.ts";
+import { enabledSteps, initialStates } from "../../../src/modelling/model/plain.ts";
 import { theoremsOf } from "../../../src/systems/language/load.ts";
 import { root } from "../../contenders.ts";
 import tickets from "../../programs/tickets.ts";
@@ -9,7 +9,7 @@ import tickets from "../../programs/tickets.ts";
 function reachable<S>(instance: Instance, view: (state: S) => readonly unknown[]): Set<string> {
   const states = new Map(initialStates(instance).map((state) => [JSON.stringify(state), state]));
   for (const state of states.values())
-    for (const { after } of steps(instance, state)) states.set(JSON.stringify(after), after);
+    for (const { after } of enabledSteps(instance, state)) states.set(JSON.stringify(after), after);
   return new Set([...states.values()].map((state) => view(state as S).join()));
 }
 

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { folder, muchado } from "../../../src/app/cli/test/fixtures/command.ts";
 import { certifiedDigestsOf } from "../../../src/app/runner/old-formats/edited-harnesses.ts";
-import { entry } from "../../../src/base/entry.ts";
+import { getOrCreate } from "../../../src/base/get-or-create.ts";
 import { type CatalogEntry, instantiate } from "../../../src/index.ts";
 import { foreignCodeIn } from "../../../src/modelling/model/foreign-code.ts";
 import { packageFolder } from "../../../src/modelling/model/stack.ts";
@@ -80,7 +80,7 @@ const digests = new Map<string, string>();
 
 function digestOf({ model, mutant }: CatalogEntry): string {
   const [crate, ...choice] = CRATES[model.name] ?? [];
-  return entry(digests, model.name, () =>
+  return getOrCreate(digests, model.name, () =>
     crate === undefined || isLong
       ? foreignCodeIn(instantiate(model, mutant?.at.bounds, mutant?.at.faults).root)[0]!
       : digestWithoutBuild(crate, choice),

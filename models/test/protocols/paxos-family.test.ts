@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { explore, instantiate } from "../../../src/index.ts";
-import { pack } from "../../../src/modelling/model/instance.ts";
+import { packState } from "../../../src/modelling/model/instance.ts";
 import multiPaxos from "../../protocols/multi-paxos.ts";
 import singlePaxos from "../../protocols/single-paxos.ts";
 import verticalPaxos from "../../protocols/vertical-paxos.ts";
@@ -34,7 +34,7 @@ describe("the bounds of the Paxos family", () => {
       ...root.initial,
       nodes: [{ ...(root.initial as { nodes: object[] }).nodes[0], held: log }],
     };
-    expect(root.load(pack(instance, state), address)).toEqual(state);
+    expect(root.load(packState(instance, state), address)).toEqual(state);
   });
 
   test("must give Vertical Paxos more than one ballot, or it has nothing to read", () => {

@@ -5,17 +5,17 @@
  */
 
 import type { LoadCatalog } from "../../modelling/model/catalog.ts";
-import { FAULT, INTERRUPTED } from "../../verdicts/judge/exit-codes.ts";
+import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../verdicts/judge/exit-codes.ts";
 import { limitCalls } from "../runner/process/call-limit.ts";
 import { joinSupervisor, wasSignalled } from "../runner/process/command-thread.ts";
-import { end, reportUnexpectedExit } from "../runner/process/exit.ts";
+import { exitProcess, reportUnexpectedExit } from "../runner/process/exit.ts";
 import { reportInterrupt, runPreparation } from "../runner/process/interrupts.ts";
-import { explain, remark } from "../runner/process/notices.ts";
-import { readTool } from "../runner/process/tool.ts";
-import type { Typed } from "./options/command-line.ts";
+import { printRemark, reportCommandError } from "../runner/process/notices.ts";
+import { readToolVersion } from "../runner/process/tool-version.ts";
+import type { RawArguments } from "./options/command-line.ts";
 import type { Command } from "./options/flags.ts";
-import { helpAsked, helpText } from "./options/help.ts";
-import { seconds } from "./options/option-values.ts";
+import { helpText, requestedHelp } from "./options/help.ts";
+import { readSeconds } from "./options/option-values.ts";
 import { optionWords } from "./options/option-words.ts";
 import { showNotices } from "./output/notices.ts";
 import { flush, guardStreams, print, proseWidth } from "./output/streams.ts";
@@ -25,48 +25,48 @@ export async function main(words: readonly string[], loadCatalog: LoadCatalog): 
   joinSupervisor();
   reportUnexpectedExit();
   guardStreams(({ code, message }) => {
-    remark(`the output cannot be written (${code ?? message})`);
-    end(FAULT);
+    printRemark(`the output cannot be written (${code ?? message})`);
+    exitProcess(EXIT_ERROR);
   });
-  const exitCode = await answer(words, loadCatalog);
+  const exitCode = await runCommandLine(words, loadCatalog);
   await flush();
-  end(exitCode);
+  exitProcess(exitCode);
 }
 
 /** Runs the command in `words`, and reports its errors.  @returns the exit code */
-export async function answer(words: readonly string[], loadCatalog: LoadCatalog): Promise<number> {
+export async function runCommandLine(words: readonly string[], loadCatalog: LoadCatalog): Promise<number> {
   showNotices(words);
   // Ctrl-C also ends child processes, so a failure after it is no news.
   return dispatch(words, loadCatalog).then(
-    async (exitCode) => ((await wasSignalled()) ? INTERRUPTED : exitCode),
-    async (error) => ((await wasSignalled()) ? reportInterrupt() : explain(error)),
+    async (exitCode) => ((await wasSignalled()) ? EXIT_INTERRUPTED : exitCode),
+    async (error) => ((await wasSignalled()) ? reportInterrupt() : reportCommandError(error)),
   );
 }
 
 /** Runs a command with its options, and returns the exit code. */
-type Handler = (typed: Typed, loadCatalog: LoadCatalog) => number | Promise<number>;
+type Handler = (typed: RawArguments, loadCatalog: LoadCatalog) => number | Promise<number>;
 
 const COMMANDS: { readonly [C in Command]: () => Promise<Handler> } = {
-  init: async () => (await import("./commands/init.ts")).init,
-  check: async () => (await import("./commands/check.ts")).check,
-  sweep: async () => (await import("./commands/sweep.ts")).sweep,
-  prove: async () => (await import("./commands/prove.ts")).prove,
-  simulate: async () => (await import("./commands/simulate.ts")).simulate,
-  worker: async () => (await import("./commands/worker.ts")).worker,
-  mutants: async () => (await import("./commands/mutants.ts")).mutants,
-  explore: async () => (await import("./commands/explore.ts")).explore,
-  linearize: async () => (await import("./commands/linearize.ts")).linearizeHistory,
-  show: async () => (await import("./commands/show.ts")).show,
-  validate: async () => (await import("./commands/validate.ts")).validateLog,
-  replay: async () => (await import("./commands/replay.ts")).replay,
-  estimate: async () => (await import("./commands/estimate.ts")).estimate,
-  ci: async () => (await import("./commands/ci.ts")).ci,
-  list: async () => (await import("./commands/list.ts")).list,
-  explain: async () => (await import("./commands/explain.ts")).explain,
-  mcp: async () => (await import("./commands/mcp.ts")).mcp,
-  format: async () => (await import("./commands/format.ts")).format,
-  "language-server": async () => (await import("./commands/language-server.ts")).languageServer,
-  completion: async () => (await import("./commands/completion.ts")).completion,
+  init: async () => (await import("./commands/init.ts")).initCommand,
+  check: async () => (await import("./commands/check.ts")).checkCommand,
+  sweep: async () => (await import("./commands/sweep.ts")).sweepCommand,
+  prove: async () => (await import("./commands/prove.ts")).proveCommand,
+  simulate: async () => (await import("./commands/simulate.ts")).simulateCommand,
+  worker: async () => (await import("./commands/worker.ts")).workerCommand,
+  mutants: async () => (await import("./commands/mutants.ts")).mutantsCommand,
+  explore: async () => (await import("./commands/explore.ts")).exploreCommand,
+  linearize: async () => (await import("./commands/linearize.ts")).linearizeCommand,
+  show: async () => (await import("./commands/show.ts")).showCommand,
+  validate: async () => (await import("./commands/validate.ts")).validateCommand,
+  replay: async () => (await import("./commands/replay.ts")).replayCommand,
+  estimate: async () => (await import("./commands/estimate.ts")).estimateCommand,
+  ci: async () => (await import("./commands/ci.ts")).ciCommand,
+  list: async () => (await import("./commands/list.ts")).listCommand,
+  explain: async () => (await import("./commands/explain.ts")).explainCommand,
+  mcp: async () => (await import("./commands/mcp.ts")).mcpCommand,
+  format: async () => (await import("./commands/format.ts")).formatCommand,
+  "language-server": async () => (await import("./commands/language-server.ts")).languageServerCommand,
+  completion: async () => (await import("./commands/completion.ts")).completionCommand,
 };
 
 async function dispatch(words: readonly string[], loadCatalog: LoadCatalog): Promise<number> {
@@ -77,10 +77,10 @@ async function dispatch(words: readonly string[], loadCatalog: LoadCatalog): Pro
     return 0;
   }
   if (optionWords(words).includes("--version")) {
-    print(`${readTool().version}\n`);
+    print(`${readToolVersion().version}\n`);
     return 0;
   }
-  const asked = helpAsked(words);
+  const asked = requestedHelp(words);
   if (asked !== undefined) {
     print(helpText(asked, proseWidth()));
     return 0;
@@ -96,7 +96,7 @@ async function loadCommand(
 ): Promise<() => number | Promise<number>> {
   const { readCommandLine } = await import("./options/command-line.ts");
   const { kind, typed } = readCommandLine(words);
-  limitCalls(seconds(typed, "step-seconds"));
+  limitCalls(readSeconds(typed, "step-seconds"));
   const command = await COMMANDS[kind]();
   return () => command(typed, loadCatalog);
 }

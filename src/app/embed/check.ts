@@ -1,6 +1,6 @@
 /**
  * `embed` lets a test or a program call Muchado: `check()` in this file, `prove()` and `sweep()`. Each validates its options
- * (`require-options.ts`) and calls {@link runOf}. That hands a model object to the runner on this thread, and a file or a name to the
+ * (`require-options.ts`) and calls {@link runModel}. That hands a model object to the runner on this thread, and a file or a name to the
  * runner in a child process. `check-result.ts` makes the run a result that prints itself, and `matchers.ts` has the assertions on it.
  *
  * A violation is a result, not an exception. The module decides no verdict itself: it takes the same way through the runner as the
@@ -9,11 +9,11 @@
 
 import { fileURLToPath } from "node:url";
 import type { Model } from "../../modelling/model/model.ts";
-import { nearest } from "../../modelling/model/stack.ts";
+import { displayPath } from "../../modelling/model/stack.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import type { CheckFileOptions, CheckOptions, CheckRequest } from "../runner/plan/request.ts";
 import type { CheckResult } from "./check-result.ts";
-import { isNamed, requireOptions } from "./require-options.ts";
+import { isSearchedInChild, requireOptions } from "./require-options.ts";
 
 export type { CheckFileOptions, CheckOptions };
 
@@ -36,15 +36,16 @@ export async function check(
   requireOptions("check", options, model);
   // Every model imports this file, so it loads the runner only when it is called.
   const { checkResult } = await import("./check-result.ts");
-  return checkResult(await runOf(model, options));
+  return checkResult(await runModel(model, options));
 }
 
 /** Checks, proves or sweeps one model: on this thread if it is in hand, and otherwise in a child process. */
-export async function runOf(
+export async function runModel(
   model: Model | URL | string,
   { signal, ...options }: CheckFileOptions & Omit<CheckRequest, "target">,
 ): Promise<Run> {
-  if (!isNamed(model)) return (await import("../runner/check-in-hand.ts")).checkInHand(model, options);
+  if (!isSearchedInChild(model))
+    return (await import("../runner/check-on-this-thread.ts")).checkOnThisThread(model, options);
   const { checkInChild } = await import("../runner/check-in-child.ts");
   const target = typeof model === "string" ? model : targetOf(model);
   const reply = await checkInChild({ ...options, target }, { signal });
@@ -59,6 +60,6 @@ export async function runOf(
 /** A URL as the name of a target: `lease.ts`, or `models.ts:lease` for `models.ts#lease`. */
 function targetOf(url: URL): string {
   const name = decodeURIComponent(url.hash.slice(1));
-  const file = nearest(fileURLToPath(new URL(url.pathname, url)));
+  const file = displayPath(fileURLToPath(new URL(url.pathname, url)));
   return name === "" ? file : `${file}:${name}`;
 }

@@ -2,7 +2,7 @@
 
 import type { Model } from "../../modelling/model/model.ts";
 import type { ProveOptions } from "../runner/plan/request.ts";
-import { runOf } from "./check.ts";
+import { runModel } from "./check.ts";
 import type { ProofResult } from "./check-result.ts";
 import { requireOptions } from "./require-options.ts";
 
@@ -23,6 +23,6 @@ export async function prove(model: Model | URL | string, options: ProveOptions =
   const { solver, infer, seed, assumeInRange, fresh = false, ...rest } = options;
   const { proofResult } = await import("./check-result.ts");
   return proofResult(
-    await runOf(model, { ...rest, proving: { solver, infer, seed, assumeInRange }, isFresh: fresh }),
+    await runModel(model, { ...rest, proving: { solver, infer, seed, assumeInRange }, isFresh: fresh }),
   );
 }

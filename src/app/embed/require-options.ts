@@ -82,7 +82,7 @@ const RULES: {
 };
 
 /** Whether another process searches the model. */
-export const isNamed = (model: unknown): model is URL | string =>
+export const isSearchedInChild = (model: unknown): model is URL | string =>
   typeof model === "string" || model instanceof URL;
 
 /** @throws TypeError */
@@ -98,13 +98,13 @@ export function requireOptions(call: keyof typeof RULES, options: object, model:
     const [wanted, accepts] = rules[name]!;
     if (!accepts(value)) throw new TypeError(`${call}: ${name} takes ${wanted}, not ${inspect(value)}`);
     if (
-      !isNamed(model) &&
+      !isSearchedInChild(model) &&
       (name === "signal" || name === "known" || (name === "workers" && call === "check"))
     )
       throw new TypeError(
         `${call}: ${name} needs the URL of a model file; the calling thread searches a model in hand`,
       );
   }
-  if (!isNamed(model) && typeof Object(model).system !== "function")
+  if (!isSearchedInChild(model) && typeof Object(model).system !== "function")
     throw new TypeError(`${call} takes a model, as model({ … }) makes it, or the URL of a model file`);
 }

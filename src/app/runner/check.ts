@@ -10,7 +10,7 @@
 
 import type { LoadCatalog } from "../../modelling/model/catalog.ts";
 import { planCheckpoints, withResumedTheorems } from "./checkpoints/checkpoints.ts";
-import { MACHINES } from "./plan/defaults.ts";
+import { DEFAULT_MACHINES } from "./plan/defaults.ts";
 import type { PlannedRun } from "./plan/plan.ts";
 import { planRuns } from "./plan/plan.ts";
 import type { CheckSettings } from "./plan/settings.ts";
@@ -69,7 +69,7 @@ async function queueJobs(
   queue: Queue,
 ): Promise<Job[]> {
   const { planSharedSearches } = await import("./queue/lead-search.ts");
-  const searches = await planSharedSearches(plans, settings, queue.url, queue.machines ?? MACHINES);
+  const searches = await planSharedSearches(plans, settings, queue.url, queue.machines ?? DEFAULT_MACHINES);
   return plans.map((plan, i) => ({
     plan,
     carryOut: (resources) => carryOut(plan, { ...settings, machines: searches[i]! }, resources),
@@ -81,10 +81,10 @@ async function sharedSweeps(
   settings: CheckSettings,
   url: string,
 ): Promise<Job[]> {
-  const { Server } = await import("./queue/server.ts");
-  const { planToShareSweep } = await import("./queue/lead-sweep.ts");
-  const server = await Server.connect("--queue", url);
-  const shares = await Promise.all(plans.map((plan) => planToShareSweep(plan, settings.stepSeconds, server)));
+  const { QueueServer } = await import("./queue/server.ts");
+  const { planSharedSweep } = await import("./queue/lead-sweep.ts");
+  const server = await QueueServer.connect("--queue", url);
+  const shares = await Promise.all(plans.map((plan) => planSharedSweep(plan, settings.stepSeconds, server)));
   return plans.map((plan, i) => ({
     plan,
     carryOut: (resources) => sweepLazily(plan, { ...settings, shareScouts: shares[i] }, resources),

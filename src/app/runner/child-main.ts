@@ -2,19 +2,19 @@
 
 import { writeFileSync } from "node:fs";
 import type { LoadCatalog } from "../../modelling/model/catalog.ts";
-import { inPassages, jsonPieces } from "../../modelling/schema/plain/json-text.ts";
+import { batchPieces, jsonPieces } from "../../modelling/schema/plain/json-text.ts";
 import { plural } from "../../reports/text/figures.ts";
 import { documentToJson } from "../../verdicts/judge/document.ts";
-import { INTERRUPTED } from "../../verdicts/judge/exit-codes.ts";
+import { EXIT_INTERRUPTED } from "../../verdicts/judge/exit-codes.ts";
 import { checkTargets } from "./check.ts";
 import { KnownFile } from "./files/known-file.ts";
 import type { CheckRequest } from "./plan/request.ts";
-import { settingsOf } from "./plan/request.ts";
+import { checkSettingsOf } from "./plan/request.ts";
 import { joinSupervisor } from "./process/command-thread.ts";
-import { end, reportUnexpectedExit } from "./process/exit.ts";
+import { exitProcess, reportUnexpectedExit } from "./process/exit.ts";
 import { interrupt } from "./process/interrupts.ts";
 import { PROGRESS_PIPE, REPLY_PIPE } from "./process/launch.ts";
-import { explain, sendNoticesTo } from "./process/notices.ts";
+import { reportCommandError, sendNoticesTo } from "./process/notices.ts";
 import type { ProgressDisplay } from "./run/progress.ts";
 
 export async function main(
@@ -27,12 +27,15 @@ export async function main(
   sendNoticesTo({ noAnswer: (_, error) => reply({ error }) });
   // An interrupt is lost while the model still loads, so it is repeated.
   if (wholeSeconds) setInterval(() => process.uptime() > Number(wholeSeconds) && interrupt(), 250);
-  end(await answer(request, loadCatalog).catch(explain));
+  exitProcess(await answer(request, loadCatalog).catch(reportCommandError));
 }
 
 async function answer(request: CheckRequest, loadCatalog: LoadCatalog): Promise<number> {
   const known = request.known === undefined ? undefined : await KnownFile.open({ path: request.known });
-  const results = await checkTargets({ ...settingsOf(request), known }, loadCatalog, { display, onRun() {} });
+  const results = await checkTargets({ ...checkSettingsOf(request), known }, loadCatalog, {
+    display,
+    onRun() {},
+  });
   reply({ ...results, document: documentToJson(results.document) });
   return results.document.exitCode;
 }
@@ -52,10 +55,10 @@ function report(progress: string): void {
     writeFileSync(PROGRESS_PIPE, `${progress}\n`);
   } catch (error) {
     // The parent was killed, and nobody waits for the answer.
-    if ((error as NodeJS.ErrnoException).code === "EPIPE") end(INTERRUPTED);
+    if ((error as NodeJS.ErrnoException).code === "EPIPE") exitProcess(EXIT_INTERRUPTED);
   }
 }
 
 function reply(value: object): void {
-  for (const passage of inPassages(jsonPieces(value))) writeFileSync(REPLY_PIPE, passage);
+  for (const passage of batchPieces(jsonPieces(value))) writeFileSync(REPLY_PIPE, passage);
 }

@@ -7,9 +7,9 @@ import { throwIfDiskFull, writeFailureOf } from "../../base/write-error.ts";
 import { packageFolder } from "../../modelling/model/stack.ts";
 import { makeFolder } from "./files/make-folder.ts";
 import { UsageError } from "./process/usage-error.ts";
-import { STANDARD_NAMES } from "./suite/config-file.ts";
+import { CONFIG_FILE_NAMES } from "./suite/config-file.ts";
 
-export interface Template {
+export interface ProjectTemplate {
   readonly about: string;
   /** The file to check first. */
   readonly target: string;
@@ -49,7 +49,7 @@ export const TEMPLATES = {
     target: "model.ts",
     guide: "docs/how-to/python.md",
   },
-} as const satisfies { readonly [kind: string]: Template };
+} as const satisfies { readonly [kind: string]: ProjectTemplate };
 
 export type TemplateKind = keyof typeof TEMPLATES;
 
@@ -111,7 +111,7 @@ const withSlashes = (path: string): string => path.replaceAll(sep, "/");
 export function writeTemplate(kind: TemplateKind, folder: string): string[] {
   const files = templateFiles(kind, packagePathFrom(folder));
   const paths = Object.keys(files);
-  const taken = [...new Set([...paths, ...STANDARD_NAMES])].filter((path) => isTaken(join(folder, path)));
+  const taken = [...new Set([...paths, ...CONFIG_FILE_NAMES])].filter((path) => isTaken(join(folder, path)));
   if (taken.length > 0)
     throw new UsageError(
       `init overwrites nothing, and this folder has ${taken.join(", ")}; run it in an empty folder`,

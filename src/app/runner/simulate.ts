@@ -1,14 +1,14 @@
 /** Simulates named targets: random runs on this machine's threads, or shared with the workers of a queue. */
 
 import type { LoadCatalog } from "../../modelling/model/catalog.ts";
-import { withPlace } from "../../verdicts/judge/failure-place.ts";
+import { locateFailure } from "../../verdicts/judge/failure-place.ts";
 import type { PlannedRun } from "./plan/plan.ts";
 import { planRuns } from "./plan/plan.ts";
 import type { SimulationSettings } from "./plan/settings.ts";
 import type { Results, RunListener } from "./run/run-jobs.ts";
 import { runJobs } from "./run/run-jobs.ts";
 import type { Job } from "./run/scheduler.ts";
-import { type Share, simulateOne } from "./run/simulate-one.ts";
+import { type RunSharedSimulation, simulateOne } from "./run/simulate-one.ts";
 
 /** @throws UsageError */
 export function simulateTargets(
@@ -23,7 +23,7 @@ export function simulateTargets(
     return plans.map((plan, i) => ({
       plan,
       carryOut: async (resources) =>
-        withPlace(await simulateOne(plan, settings, resources, shares[i]), plan.instance),
+        locateFailure(await simulateOne(plan, settings, resources, shares[i]), plan.instance),
     }));
   };
   return runJobs(planJobs, settings, listener);
@@ -34,9 +34,9 @@ async function sharesOf(
   plans: readonly PlannedRun[],
   settings: SimulationSettings,
   url: string,
-): Promise<Share[]> {
-  const { Server } = await import("./queue/server.ts");
-  const { planToShare } = await import("./queue/lead-simulation.ts");
-  const server = await Server.connect("--queue", url);
-  return Promise.all(plans.map((plan) => planToShare(plan, settings, server)));
+): Promise<RunSharedSimulation[]> {
+  const { QueueServer } = await import("./queue/server.ts");
+  const { planSharedSimulation } = await import("./queue/lead-simulation.ts");
+  const server = await QueueServer.connect("--queue", url);
+  return Promise.all(plans.map((plan) => planSharedSimulation(plan, settings, server)));
 }

@@ -3,14 +3,14 @@
 import fc from "fast-check";
 import { auditPath } from "../../modelling/model/audit/audit.ts";
 import type { Instance, Transition } from "../../modelling/model/instance.ts";
-import { type PlainStep, stepsOf } from "../../modelling/model/plain.ts";
+import { type PlainStep, stepsOfTransition } from "../../modelling/model/plain.ts";
 import { thrownText } from "../../modelling/model/thrown.ts";
 import { painter } from "../../reports/text/paint.ts";
 import { traceLines } from "../../reports/traces/trace-text.ts";
 import { describePath } from "../../verdicts/trace/describe-path.ts";
 import type { Trace } from "../../verdicts/trace/trace.ts";
 import type { DrivenSystem } from "./driven-system.ts";
-import { differenceOf, hasValues } from "./observed.ts";
+import { hasValues, observedDifference } from "./observed.ts";
 
 /** The system did not do as the model: the message says what is different, and after which steps. */
 class Difference extends Error {
@@ -25,7 +25,7 @@ class Difference extends Error {
 }
 
 /** A summary of all observations of a test. */
-export interface Seen {
+export interface ObservationSummary {
   isAsked: boolean;
   /** Whether some value was compared. */
   isCompared: boolean;
@@ -39,10 +39,10 @@ export class DrivenRun<S> {
   readonly #instance: Instance;
   readonly #system: DrivenSystem<S>;
   readonly #first: object;
-  readonly #seen: Seen;
+  readonly #seen: ObservationSummary;
   readonly #steps: PlainStep[] = [];
 
-  constructor(instance: Instance, system: DrivenSystem<S>, first: object, seen: Seen) {
+  constructor(instance: Instance, system: DrivenSystem<S>, first: object, seen: ObservationSummary) {
     this.#seen = seen;
     this.#instance = instance;
     this.#system = system;
@@ -68,7 +68,7 @@ export class DrivenRun<S> {
   /** @throws Difference where the system is not as the model's state */
   async compare(real: S): Promise<void> {
     const observed = await this.#system.observe(real);
-    const difference = differenceOf(this.#instance.root, this.state, observed);
+    const difference = observedDifference(this.#instance.root, this.state, observed);
     if (difference !== undefined) throw this.#difference(difference);
     this.#seen.isAsked = true;
     this.#seen.isCompared ||= hasValues(this.#instance.root, observed);
@@ -101,7 +101,7 @@ export class DrivenStep<S> implements fc.AsyncCommand<DrivenRun<S>, S> {
 
   /** Whether the action is enabled. */
   check({ state }: Readonly<DrivenRun<S>>): boolean {
-    const steps = [...stepsOf(this.#instance, this.#transition, state)];
+    const steps = [...stepsOfTransition(this.#instance, this.#transition, state)];
     this.#step = steps[this.#pick % steps.length];
     return this.#step !== undefined;
   }

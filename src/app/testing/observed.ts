@@ -1,7 +1,7 @@
 /** Compares the observed state of a real system with that of a model. */
 
 import { isDeepStrictEqual } from "node:util";
-import { join, kindOf, noField, show } from "../../modelling/schema/drafts/errors.ts";
+import { describeKind, join, noSuchFieldError, showValue } from "../../modelling/schema/drafts/errors.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
@@ -12,7 +12,7 @@ import { SetPlace } from "../../modelling/schema/types/set.ts";
  * any order, or a `Set`.
  * @throws TypeError if something is seen that the state does not have
  */
-export function differenceOf(type: AnyType, expected: unknown, seen: unknown): string | undefined {
+export function observedDifference(type: AnyType, expected: unknown, seen: unknown): string | undefined {
   const [first] = differencesOf(type, expected, seen, "");
   return first;
 }
@@ -22,12 +22,12 @@ function* differencesOf(type: AnyType, expected: unknown, seen: unknown, path: s
   if (type instanceof RecordPlace) {
     if (typeof seen !== "object" || seen === null) {
       const fields = `an object with some of ${type.names.join(", ")}`;
-      throw new TypeError(`${where} is ${kindOf(seen)}: the model's state has ${fields}`);
+      throw new TypeError(`${where} is ${describeKind(seen)}: the model's state has ${fields}`);
     }
     for (const [name, value] of Object.entries(seen)) {
       const field = type.fields.find(([known]) => known === name)?.[1];
       if (field === undefined)
-        throw noField(path, name, path ? "the record" : "the model's state", type.names);
+        throw noSuchFieldError(path, name, path ? "the record" : "the model's state", type.names);
       yield* differencesOf(field, Reflect.get(expected as object, name), value, join(path, name));
     }
   } else if (type instanceof RowsPlace || type instanceof CellsPlace) {
@@ -46,7 +46,7 @@ function* differencesOf(type: AnyType, expected: unknown, seen: unknown, path: s
 const sortedTexts = (elements: Iterable<unknown>): string[] =>
   Array.from(elements, (element) => JSON.stringify(element)).sort();
 
-/** Whether something is seen that {@link differenceOf} compares, and not only records without fields. */
+/** Whether something is seen that {@link observedDifference} compares, and not only records without fields. */
 export function hasValues(type: AnyType, seen: unknown): boolean {
   if (!(type instanceof RecordPlace)) return true;
   return type.fields.some(
@@ -57,4 +57,4 @@ export function hasValues(type: AnyType, seen: unknown): boolean {
 }
 
 const differ = (where: string, expected: string, seen: unknown): string =>
-  `${where} is ${expected} in the model, and ${show(seen)} in the system`;
+  `${where} is ${expected} in the model, and ${showValue(seen)} in the system`;

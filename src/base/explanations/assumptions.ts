@@ -10,12 +10,12 @@ import { OWN_PROPERTIES } from "./assumptions/own-properties.ts";
 import { PROGRAM } from "./assumptions/program.ts";
 import { PROOFS } from "./assumptions/proofs.ts";
 import { PYTHON } from "./assumptions/python.ts";
-import { REDUCTIONS } from "./assumptions/reductions.ts";
+import { REDUCTION_ASSUMPTIONS } from "./assumptions/reductions.ts";
 import { RUST } from "./assumptions/rust.ts";
 import { WEBASSEMBLY } from "./assumptions/webassembly.ts";
 import type { ContractId } from "./contracts.ts";
 import type { Assumptions } from "./entries.ts";
-import { fill, type Particulars, recognize } from "./template.ts";
+import { fillTemplate, matchTemplate, type TemplateValues } from "./template.ts";
 
 const BY_ID = {
   ...JAVASCRIPT,
@@ -29,7 +29,7 @@ const BY_ID = {
   ...NODES,
   ...OWN_PROPERTIES,
   ...OBSERVATIONS,
-  ...REDUCTIONS,
+  ...REDUCTION_ASSUMPTIONS,
   ...PROOFS,
 };
 
@@ -37,15 +37,15 @@ export type AssumptionId = keyof typeof BY_ID;
 export const ASSUMPTIONS: Assumptions = BY_ID;
 
 /** The sentence of an assumption. */
-export const assume = (id: AssumptionId, particulars: Particulars = {}): string =>
-  fill(BY_ID[id].sentence, particulars);
+export const assumptionText = (id: AssumptionId, particulars: TemplateValues = {}): string =>
+  fillTemplate(BY_ID[id].sentence, particulars);
 
 /** The sentence of an assumption about these names, unless there are none. */
-export const assumeOf = (id: AssumptionId, names: readonly string[]): string[] =>
-  names.length === 0 ? [] : [assume(id, { names: names.join(", ") })];
+export const assumptionsAbout = (id: AssumptionId, names: readonly string[]): string[] =>
+  names.length === 0 ? [] : [assumptionText(id, { names: names.join(", ") })];
 
 /** An assumption of a run, by its entry in the catalog. */
-export interface Assumed {
+export interface RunAssumption {
   /** What `muchado explain` takes; `null` for an assumption that the model or its harness has worded. */
   readonly id: string | null;
   /** One short line; without an id, the whole sentence. */
@@ -55,8 +55,8 @@ export interface Assumed {
 }
 
 /** The entry of each of a run's sentences, in their order. */
-export function identify(sentences: readonly string[]): Assumed[] {
-  const found = sentences.map((sentence) => recognize(sentence, ASSUMPTIONS));
+export function identifyAssumptions(sentences: readonly string[]): RunAssumption[] {
+  const found = sentences.map((sentence) => matchTemplate(sentence, ASSUMPTIONS));
   // An assumption that several contracts share does not tell which of them the run has.
   const named = new Set<ContractId>(
     found.flatMap((one) => (one?.entry.contracts?.length === 1 ? one.entry.contracts : [])),
@@ -69,7 +69,7 @@ export function identify(sentences: readonly string[]): Assumed[] {
 }
 
 /** The fields of a run that rests on these sentences. */
-export const restingOn = (
+export const assumptionFields = (
   assumptions: readonly string[],
-): { readonly assumptions?: readonly string[]; readonly assumed?: readonly Assumed[] } =>
-  assumptions.length === 0 ? {} : { assumptions, assumed: identify(assumptions) };
+): { readonly assumptions?: readonly string[]; readonly assumed?: readonly RunAssumption[] } =>
+  assumptions.length === 0 ? {} : { assumptions, assumed: identifyAssumptions(assumptions) };

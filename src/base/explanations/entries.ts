@@ -9,7 +9,7 @@
 
 import type { ContractId } from "./contracts.ts";
 
-export interface Entry {
+export interface ExplanationEntry {
   /** One short line for a newcomer. */
   readonly summary: string;
   /** A defect: one that an assumption or a restriction would hide, or one that a property or a rule finds. */
@@ -18,7 +18,7 @@ export interface Entry {
 }
 
 /** Something that a verdict rests on, and that was at most tested. */
-export interface Assumption extends Entry {
+export interface Assumption extends ExplanationEntry {
   /** The template of its sentence in a run's `assumptions`. */
   readonly sentence: string;
   /** The contracts that it is part of. One without any is particular to a run. */
@@ -30,6 +30,6 @@ export interface Assumption extends Entry {
 export type Assumptions = { readonly [id: string]: Assumption };
 
 /** A property or a rule. */
-export interface Requirement extends Entry {
+export interface Requirement extends ExplanationEntry {
   readonly detail: string;
 }

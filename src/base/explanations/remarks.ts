@@ -1,9 +1,9 @@
 /** The remarks on a verdict that a brief report shortens, and among them the restrictions, which leave runs out of a search. */
 
-import type { Entry } from "./entries.ts";
-import { fill, type Particulars } from "./template.ts";
+import type { ExplanationEntry } from "./entries.ts";
+import { fillTemplate, type TemplateValues } from "./template.ts";
 
-interface Restriction extends Entry {
+interface Restriction extends ExplanationEntry {
   /** The template of its sentence in a run's `remarks`. */
   readonly sentence: string;
   /** The template of a few words that follow "only runs with". */
@@ -87,5 +87,5 @@ const BY_ID = { ...RESTRICTIONS, ...OTHERS };
 export const REMARKS: { readonly [id: string]: Remark } = BY_ID;
 
 /** The sentence of a remark. */
-export const remarkOn = (id: keyof typeof BY_ID, particulars: Particulars): string =>
-  fill(BY_ID[id].sentence, particulars);
+export const remarkOn = (id: keyof typeof BY_ID, particulars: TemplateValues): string =>
+  fillTemplate(BY_ID[id].sentence, particulars);

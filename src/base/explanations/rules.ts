@@ -1,9 +1,9 @@
 /** The rules that a violation of `refines-ado` names. */
 
-import type { Entry, Requirement } from "./entries.ts";
+import type { ExplanationEntry, Requirement } from "./entries.ts";
 
 /** The guards of the ADO. Their exact wording stands beside their code, in `specifications/ado/guards.ts`. */
-export const GUARDS: { readonly [id: string]: Entry } = {
+export const GUARDS: { readonly [id: string]: ExplanationEntry } = {
   PullPre: {
     summary: "a new leader must keep every committed entry",
     example: "A node with an empty log wins an election after an entry was committed.",

@@ -3,12 +3,12 @@
  * texts, of which the second is empty if it is left out.
  */
 
-export type Particulars = { readonly [name: string]: string | number | boolean };
+export type TemplateValues = { readonly [name: string]: string | number | boolean };
 
 const PLACE = /\{(\w+)(?:\?([^|}]*)\|?([^}]*))?\}/g;
 
 /** @throws TypeError if a particular is missing */
-export function fill(template: string, particulars: Particulars): string {
+export function fillTemplate(template: string, particulars: TemplateValues): string {
   return template.replace(PLACE, (_, name: string, yes: string | undefined, no: string) => {
     const value = particulars[name];
     if (value === undefined) throw new TypeError(`the sentence "${template}" needs ${name}`);
@@ -17,17 +17,17 @@ export function fill(template: string, particulars: Particulars): string {
 }
 
 /** The template for a reader: values in capitals, and texts that may differ in brackets. */
-export function outline(template: string): string {
+export function outlineTemplate(template: string): string {
   return template.replace(PLACE, (_, name: string, yes: string | undefined, no: string) =>
     yes === undefined ? name.toUpperCase() : `[${yes}${no && ` / ${no}`}]`,
   );
 }
 
 /** The first of `entries` whose template gives this sentence, and the particulars with which it does. */
-export function recognize<E extends { readonly sentence: string }>(
+export function matchTemplate<E extends { readonly sentence: string }>(
   sentence: string,
   entries: { readonly [id: string]: E },
-): { readonly id: string; readonly entry: E; readonly particulars: Particulars } | undefined {
+): { readonly id: string; readonly entry: E; readonly particulars: TemplateValues } | undefined {
   for (const [id, entry] of Object.entries(entries)) {
     const particulars = particularsIn(sentence, entry.sentence);
     if (particulars !== undefined) return { id, entry, particulars };
@@ -35,7 +35,7 @@ export function recognize<E extends { readonly sentence: string }>(
   return undefined;
 }
 
-function particularsIn(sentence: string, template: string): Particulars | undefined {
+function particularsIn(sentence: string, template: string): TemplateValues | undefined {
   const places = [...template.matchAll(PLACE)];
   if (places.length === 0) return sentence === template ? {} : undefined;
   if (!sentence.startsWith(template.slice(0, places[0]!.index))) return undefined;

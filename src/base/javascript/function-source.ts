@@ -2,13 +2,13 @@
 
 import type { AnyNode, Function as FunctionNode, Pattern } from "acorn";
 import { parseFunction } from "./parse.ts";
-import { resolveNames, type Use } from "./scopes.ts";
+import { resolveNames, type VariableReference } from "./scopes.ts";
 import { nodesIn } from "./syntax-tree.ts";
 
 export type AnyFunction = (...given: never[]) => unknown;
 
 /** Prefixes inserted code with a comment that gives its length, so that {@link sourceOf} can remove it. */
-export const marked = (text: string): string => `/*$inserted${text.length}*/${text}`;
+export const markInsertedCode = (text: string): string => `/*$inserted${text.length}*/${text}`;
 
 /** The source of a function as its author wrote it.  @param filler gives what stands for a sensor of some length */
 export function sourceOf(code: AnyFunction, filler = (_length: number) => ""): string {
@@ -18,7 +18,7 @@ export function sourceOf(code: AnyFunction, filler = (_length: number) => ""): s
     rest
       .map((piece, i) =>
         i % 2 === 0
-          ? filler(marked("").length - 1 + piece.length + Number(piece))
+          ? filler(markInsertedCode("").length - 1 + piece.length + Number(piece))
           : piece.slice(Number(rest[i - 1])),
       )
       .join("")
@@ -29,7 +29,7 @@ export function sourceOf(code: AnyFunction, filler = (_length: number) => ""): s
 export interface Parameter {
   readonly pattern: Pattern;
   /** Where the function mentions it; nowhere if it is destructured. */
-  readonly uses: readonly Use[];
+  readonly uses: readonly VariableReference[];
 }
 
 /**
@@ -46,7 +46,7 @@ export function parameterOf(code: AnyFunction, position: number): Parameter | un
 }
 
 /** The expression that a function returns at its end, if it has one. It loads the parser too. */
-export function resultOf(code: AnyFunction): AnyNode | undefined {
+export function returnedExpression(code: AnyFunction): AnyNode | undefined {
   const body = syntaxOf(sourceOf(code))?.body;
   if (body?.type !== "BlockStatement") return body;
   const last = body.body.at(-1);

@@ -4,7 +4,7 @@
  */
 
 import type { AnyNode, Function as FunctionNode } from "acorn";
-import { entry } from "../entry.ts";
+import { getOrCreate } from "../get-or-create.ts";
 import { assignedPatternOf, childrenOf, isClass, isFunction, namesIn, targetsIn } from "./syntax-tree.ts";
 
 /** A declared name, or the `this`, `arguments` or `new.target` of a function. */
@@ -13,7 +13,7 @@ export interface Variable {
   readonly scope: Scope;
   /** Each is a declarator, a whole parameter, a function, a class, or the specifier of an import. */
   readonly declarations: AnyNode[];
-  readonly uses: Use[];
+  readonly uses: VariableReference[];
 }
 
 export interface Scope {
@@ -30,7 +30,7 @@ export interface Scope {
 }
 
 /** A place that names a variable. The name in a declaration is one too. */
-export interface Use {
+export interface VariableReference {
   readonly name: string;
   readonly node: AnyNode;
   readonly parent: AnyNode;
@@ -45,7 +45,7 @@ export interface Use {
 
 export interface ResolvedNames {
   /** By node, in the order of the text, except that the variables of an assignment come before all else in it. */
-  readonly uses: ReadonlyMap<AnyNode, Use>;
+  readonly uses: ReadonlyMap<AnyNode, VariableReference>;
   /** The variables that a module or a script declares outside of all blocks and functions. */
   readonly topLevel: ReadonlyMap<string, Variable>;
 }
@@ -55,11 +55,11 @@ const resolved = new WeakMap<AnyNode, ResolvedNames>();
 /** Resolves the names in a module, a script or a function, once for each tree. */
 export function resolveNames(root: AnyNode | FunctionNode): ResolvedNames {
   const tree = root as AnyNode;
-  return entry(resolved, tree, () => {
+  return getOrCreate(resolved, tree, () => {
     const top = scopeIn(undefined, { holdsVars: true });
     const collector = new Collector();
     collector.visit(tree, tree, top);
-    const uses = new Map<AnyNode, Use>();
+    const uses = new Map<AnyNode, VariableReference>();
     for (const [node, mention] of collector.mentions) uses.set(node, resolve(mention));
     return { uses, topLevel: top.variables };
   });
@@ -74,7 +74,7 @@ export function freeNamesOf(syntax: FunctionNode): Set<string> {
 }
 
 /** The functions and classes that stand between a use and the scope of its variable, innermost first. */
-export function closuresBetween(use: Use, variable: Variable): AnyNode[] {
+export function closuresBetween(use: VariableReference, variable: Variable): AnyNode[] {
   const closures: AnyNode[] = [];
   for (let { scope } = use; scope !== variable.scope; scope = scope.outer!)
     if (scope.closure !== undefined) closures.push(scope.closure);
@@ -82,9 +82,9 @@ export function closuresBetween(use: Use, variable: Variable): AnyNode[] {
 }
 
 /** A use that is not yet resolved. That waits for the end of the walk, because a declaration may follow its uses. */
-type Mention = Omit<Use, "variable" | "candidates">;
+type Mention = Omit<VariableReference, "variable" | "candidates">;
 
-function resolve(mention: Mention): Use {
+function resolve(mention: Mention): VariableReference {
   const candidates: Variable[] = [];
   let variable: Variable | undefined;
   for (let scope: Scope | undefined = mention.scope; scope && !variable; scope = scope.outer) {
@@ -217,4 +217,4 @@ function declare(scope: Scope, names: readonly string[], declaration?: AnyNode):
 }
 
 const variableIn = (variables: Map<string, Variable>, name: string, scope: Scope): Variable =>
-  entry(variables, name, () => ({ name, scope, declarations: [], uses: [] }));
+  getOrCreate(variables, name, () => ({ name, scope, declarations: [], uses: [] }));

@@ -1,11 +1,17 @@
 import { describe, expect, test } from "vitest";
-import { allowedBytes, availableBytes, availableCores, installedBytes, type Machine } from "../machine.ts";
+import {
+  allowedBytes,
+  availableBytes,
+  availableCores,
+  installedBytes,
+  type MachineResources,
+} from "../machine.ts";
 
 const GIB = 2 ** 30;
 type Files = { readonly [path: string]: string | number };
 
 /** A machine with 64 GiB and 32 cores. */
-function machine(platform: NodeJS.Platform, freeGib: number, files: Files = {}): Machine {
+function machine(platform: NodeJS.Platform, freeGib: number, files: Files = {}): MachineResources {
   return {
     platform,
     totalBytes: () => 64 * GIB,
@@ -15,7 +21,7 @@ function machine(platform: NodeJS.Platform, freeGib: number, files: Files = {}):
   };
 }
 
-const figuresOf = (one: Machine) => ({
+const figuresOf = (one: MachineResources) => ({
   availableGib: availableBytes(one) / GIB,
   allowedGib: allowedBytes(one) / GIB,
   cores: availableCores(one),

@@ -7,6 +7,8 @@ import { basename, relative, sep } from "node:path";
 export interface DigestOptions {
   /** The files that the program gets as data, whatever their names. Each of their bytes counts. */
   readonly embedded?: ReadonlySet<string>;
+  /** The texts that stand for some files, whatever they contain. */
+  readonly replaced?: ReadonlyMap<string, string>;
 }
 
 /**
@@ -17,12 +19,12 @@ export function portableDigest(
   folder: string,
   files: readonly string[],
   more: unknown,
-  { embedded }: DigestOptions = {},
+  { embedded, replaced }: DigestOptions = {},
 ): string {
   const hashes = new Map(
     files.map((file) => [
       portablePath(folder, file),
-      sha256(embedded?.has(file) ? readFileSync(file) : portableBytes(file)),
+      sha256(replaced?.get(file) ?? (embedded?.has(file) ? readFileSync(file) : portableBytes(file))),
     ]),
   );
   const named = [...hashes.keys()].sort().map((path) => [path, hashes.get(path)]);

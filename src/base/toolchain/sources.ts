@@ -20,14 +20,14 @@ export class CompileError extends Error {
  * The path of a source file or folder. For a model that was built into `dist` or `lib`, it also looks in the original folder,
  * and prefers that to a folder which has nothing but the built JavaScript. A relative path does not move with a model.
  */
-export function sourceAt(file: string | URL): string {
+export function sourcePathOf(file: string | URL): string {
   const places = placesOf(file);
   const mayHaveMoved = places.length > 1 && (String(file).startsWith("file:") || isAbsolute(String(file)));
   return (mayHaveMoved ? places.find((one) => !isBuildOutput(one)) : undefined) ?? places[0]!;
 }
 
-/** Like {@link sourceAt}, for a program that runs the built JavaScript. */
-export const builtAt = (file: string | URL): string => placesOf(file)[0]!;
+/** Like {@link sourcePathOf}, for a program that runs the built JavaScript. */
+export const builtPathOf = (file: string | URL): string => placesOf(file)[0]!;
 
 /** The path itself and its originals, as far as they exist; just the path if none does. */
 function placesOf(file: string | URL): string[] {

@@ -3,7 +3,7 @@
  * library for seconds, ask now and then whether their answer is still wanted.
  */
 
-import { noted } from "../schema/drafts/alarm.ts";
+import { noteError } from "../schema/drafts/alarm.ts";
 
 /** Thrown out of a property whose answer is no longer wanted. */
 export class Abandoned extends Error {
@@ -15,5 +15,5 @@ export const propertyCall: { isAbandoned: (() => boolean) | undefined } = { isAb
 
 /** Call this where the property has no half-made result in its caches.  @throws Abandoned */
 export function throwIfAbandoned(): void {
-  if (propertyCall.isAbandoned?.()) throw noted(new Abandoned("the search has stopped"));
+  if (propertyCall.isAbandoned?.()) throw noteError(new Abandoned("the search has stopped"));
 }

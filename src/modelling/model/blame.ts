@@ -1,7 +1,7 @@
 /** Says which code of a model has made a run fail, and how. */
 
 /** An action, a fault or `init`, all of which count as actions here, or a property. */
-export interface Subject {
+export interface BlameSubject {
   readonly kind: "action" | "property";
   readonly name: string;
 }
@@ -9,7 +9,7 @@ export interface Subject {
 export interface Blame {
   /** The code threw, broke its contract, or did not end. */
   readonly kind: "exception" | "breach" | "endless";
-  readonly subject: Subject;
+  readonly subject: BlameSubject;
 }
 
 export const blameAction = (kind: Blame["kind"], name: string): Blame => ({

@@ -3,8 +3,8 @@
  * `undefined`.
  */
 
-import { Misread } from "../schema/drafts/errors.ts";
-import { refusingNames } from "../schema/drafts/unknown-names.ts";
+import { StateMisuse } from "../schema/drafts/errors.ts";
+import { refusingPrototype } from "../schema/drafts/unknown-names.ts";
 
 /** A *choice*: a value for each parameter of an action. */
 export type ParameterValues = { readonly [parameter: string]: unknown };
@@ -21,10 +21,10 @@ export function choiceMaker(
   names: readonly string[],
   isOptional: (name: string) => boolean,
 ): MakeChoice {
-  const prototype = refusingNames((_, name) =>
+  const prototype = refusingPrototype((_, name) =>
     isOptional(name)
       ? undefined
-      : new Misread(`${name} is not a parameter of ${action}; it has ${names.join(", ") || "none"}`),
+      : new StateMisuse(`${name} is not a parameter of ${action}; it has ${names.join(", ") || "none"}`),
   );
   // Defining class fields does not trigger the prototype's trap, and instances of a class are fast to create and to read.
   const keys = names.map((name) => `[${JSON.stringify(name)}]`);

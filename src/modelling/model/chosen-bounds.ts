@@ -1,6 +1,6 @@
 /** Validates the bounds and fault budgets of a run, and adds the defaults of those that are not given. */
 
-import { show } from "../schema/drafts/errors.ts";
+import { showValue } from "../schema/drafts/errors.ts";
 import type { Assignments } from "./assignments.ts";
 import { type Bound, BoundsError, type Model, type System } from "./model.ts";
 
@@ -81,7 +81,9 @@ export function chooseBudgets(
   const budgets = Object.entries(known).map(([name, { budget }]) => [name, faults[name] ?? budget] as const);
   for (const [name, budget] of budgets) {
     if (!Number.isInteger(budget) || budget < 0 || budget > most)
-      throw new BoundsError(`${model.name}: fault ${name}=${show(budget)} is not an integer in 0..${most}`);
+      throw new BoundsError(
+        `${model.name}: fault ${name}=${showValue(budget)} is not an integer in 0..${most}`,
+      );
   }
   return Object.fromEntries(budgets);
 }

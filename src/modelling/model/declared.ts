@@ -12,4 +12,4 @@ export function noteDeclaration<T>(thing: T): T {
 export const declarationOf = (thing: unknown): Error | undefined => declarations.get(thing as object);
 
 /** For a function in which Muchado has wrapped one of the model's, that one. */
-export const wrapped = new WeakMap<object, (...given: never[]) => unknown>();
+export const wrappedFunctions = new WeakMap<object, (...given: never[]) => unknown>();

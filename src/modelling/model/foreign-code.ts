@@ -6,18 +6,18 @@
 import type { AnyType } from "../schema/drafts/type.ts";
 import { RowsPlace } from "../schema/types/array.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import type { Account, System } from "./model.ts";
+import type { RunAccount, System } from "./model.ts";
 
 const digests = new WeakMap<AnyType, string>();
 const warnings = new WeakMap<AnyType, readonly string[]>();
-const assumptions = new WeakMap<AnyType, (run: RunChoice) => readonly string[]>();
+const assumptions = new WeakMap<AnyType, (run: CheckedSettings) => readonly string[]>();
 const accounts = new WeakMap<AnyType, AccountWithin>();
 
 /** What a complete search says of some code within a wrapper's system; nothing if that is the code's own system. */
-type AccountWithin = (system: System<unknown>) => Account | undefined;
+type AccountWithin = (system: System<unknown>) => RunAccount | undefined;
 
 /** What a run has checked. Its `properties` are those that it has not found violated. */
-export interface RunChoice {
+export interface CheckedSettings {
   /** Whether it has used symmetry. */
   readonly isPermuted: boolean;
   readonly properties: readonly string[];
@@ -58,7 +58,7 @@ export function noteForeignWarnings(part: AnyType, texts: readonly string[]): vo
   warnings.set(part, texts);
 }
 
-export function noteForeignAssumptions(part: AnyType, of: (run: RunChoice) => readonly string[]): void {
+export function noteForeignAssumptions(part: AnyType, of: (run: CheckedSettings) => readonly string[]): void {
   assumptions.set(part, of);
 }
 
@@ -66,7 +66,7 @@ export function noteForeignAccount(part: AnyType, of: AccountWithin): void {
   accounts.set(part, of);
 }
 
-export const foreignAccountsIn = (system: System<unknown>): Account[] =>
+export const foreignAccountsIn = (system: System<unknown>): RunAccount[] =>
   notesIn(accounts, system.state).flatMap((of) => of(system) ?? []);
 
 /** The digests attached to the parts of a state, in order. */
@@ -76,7 +76,7 @@ export const foreignCodeIn = (type: AnyType): string[] => notesIn(digests, type)
 export const foreignWarningsIn = (type: AnyType): string[] => [...new Set(notesIn(warnings, type).flat())];
 
 /** The assumptions attached to the parts of a state, each once. */
-export const foreignAssumptionsIn = (type: AnyType, run: RunChoice): string[] => [
+export const foreignAssumptionsIn = (type: AnyType, run: CheckedSettings): string[] => [
   ...new Set(notesIn(assumptions, type).flatMap((of) => of(run))),
 ];
 
@@ -88,4 +88,4 @@ export function notesIn<Note>(notes: WeakMap<AnyType, Note>, type: AnyType): Not
 }
 
 /** Begins the line of an assumption, in a report and among the remarks of a model. */
-export const ASSUMED = "assumed: ";
+export const ASSUMPTION_PREFIX = "assumed: ";

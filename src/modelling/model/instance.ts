@@ -2,21 +2,21 @@
 
 import { shareOrders } from "../schema/common-order.ts";
 import type { Domain } from "../schema/domain.ts";
-import { boundlessly, withTypes } from "../schema/drafts/boundless.ts";
+import { withBoundlessTypes, withTypeMode } from "../schema/drafts/boundless.ts";
 import { type Address, Allocator } from "../schema/drafts/layout.ts";
-import { type AccessPatterns, noAccessPatterns } from "../schema/drafts/replaced.ts";
+import { type AccessPatterns, noAccessPatterns } from "../schema/drafts/replaced-parts.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
 import { internedTypesIn } from "../schema/parts.ts";
 import { asDomain } from "../schema/received.ts";
-import { possibleOf, withSpent } from "../schema/types/counters.ts";
+import { addFaultCounters, positiveBudgets } from "../schema/types/counters.ts";
 import type { InternedType } from "../schema/types/interned.ts";
-import { part, RecordPlace, SPENT } from "../schema/types/record.ts";
+import { fieldAddress, RecordPlace, SPENT } from "../schema/types/record.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
 import { beginRowWatch, noteInHand } from "./audit/row-watch.ts";
 import { choiceMaker, type MakeChoice } from "./choice.ts";
 import { chooseBounds, chooseBudgets, MAX_BUDGET, modelAt, statedBounds } from "./chosen-bounds.ts";
-import { declarationOf, wrapped } from "./declared.ts";
+import { declarationOf, wrappedFunctions } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Model, type System } from "./model.ts";
 import type { DrawnObject, Property } from "./property.ts";
@@ -81,7 +81,7 @@ export const systemOf = ({ source, transitions }: Instance): System<unknown> | u
   source.transitions === transitions ? source.system : undefined;
 
 /** The same instance of the full model, if its model omits unobservable steps; see {@link Model.whole}. */
-export function wholeOf({ model, bounds, budgets }: Instance): Instance | undefined {
+export function fullInstanceOf({ model, bounds, budgets }: Instance): Instance | undefined {
   return model.whole && instantiate(model.whole(), bounds, budgets);
 }
 
@@ -141,7 +141,7 @@ export function instantiatePlainly(
   faults: { readonly [name: string]: number } = {},
 ): Instance {
   const model = modelAt(stated, bounds, faults);
-  return boundlessly(() => {
+  return withBoundlessTypes(() => {
     const chosen = chooseBounds(model, bounds, Number.MAX_SAFE_INTEGER);
     const system = model.system({ ...chosen });
     checkDeclarations(model, system);
@@ -156,7 +156,7 @@ export function instantiatePlainly(
  * capacity. Its other types keep their limits.  @throws as {@link instantiate} does
  */
 export function instantiateUnpacked(model: Model, bounds: Assignments, faults: Assignments): Instance {
-  return withTypes("unpacked", () => {
+  return withTypeMode("unpacked", () => {
     const chosen = chooseBounds(model, bounds, Number.MAX_SAFE_INTEGER);
     const system = model.system({ ...chosen }, faults);
     checkDeclarations(model, system);
@@ -214,14 +214,14 @@ function build(
   { chosen, system, budgets }: Chosen,
   layOut: (root: Instance["root"]) => Pick<Instance, "address" | "words" | "isTiny">,
 ): Instance {
-  const possible = possibleOf(Object.entries(budgets));
+  const possible = positiveBudgets(Object.entries(budgets));
   const fields = Object.fromEntries(system.state.fields);
   if (SPENT in fields)
     throw new BoundsError(`${model.name}: "${SPENT}" is where fault budgets are kept; rename the field`);
   for (const name of Object.keys(budgets)) {
     if (name in system.actions) throw new RangeError(`${model.name}: ${name} is both an action and a fault`);
   }
-  const root = withSpent(system.state, Object.entries(budgets));
+  const root = addFaultCounters(system.state, Object.entries(budgets));
   const all = Object.values({ ...system.actions, ...system.faults });
   const transitions = [
     ...Object.entries(system.actions).map(([name, action]) => transition(name, action, all)),
@@ -274,7 +274,7 @@ export function internedTypes({ root }: Instance): InternedType<unknown>[] {
 }
 
 /** Packs a plain state into 32-bit words. */
-export function pack({ root, address, words }: Instance, state: object): Int32Array {
+export function packState({ root, address, words }: Instance, state: object): Int32Array {
   const packed = new Int32Array(words);
   root.store(packed, address, state, "");
   return packed;
@@ -299,12 +299,12 @@ export function compareStates(instance: Instance, a: Int32Array, b: Int32Array):
 }
 
 /** The address of a part of the state that parameters are drawn from, if it is in the state. */
-export function locate({ root, address }: Instance, within: AnyType): Address | undefined {
+export function addressOfPart({ root, address }: Instance, within: AnyType): Address | undefined {
   const search = (type: AnyType, at: Address): Address | undefined => {
     if (type === within) return at;
     if (!(type instanceof RecordPlace)) return undefined;
     for (const [name, field] of type.fields) {
-      const found = search(field, part(at, name));
+      const found = search(field, fieldAddress(at, name));
       if (found !== undefined) return found;
     }
     return undefined;
@@ -360,7 +360,7 @@ function transition(name: string, action: Action<unknown>, all: readonly Action<
   const domains = Object.entries(parameters).map(
     ([parameter, domain]) => [parameter, asDomain(domain, `parameter ${parameter} of ${name}`)] as const,
   );
-  const textOf = (code: object): string => String(wrapped.get(code) ?? code);
+  const textOf = (code: object): string => String(wrappedFunctions.get(code) ?? code);
   // Actions that share a body may differ in their parameters.
   const isOptional = (parameter: string): boolean =>
     all.some((other) => parameter in other.parameters && textOf(other.body) === textOf(body));

@@ -19,6 +19,7 @@ import type {
   AtEnd,
   DrawnObject,
   Eventually,
+  EveryStep,
   Hints,
   InfinitelyOften,
   Invariant,
@@ -28,7 +29,6 @@ import type {
   Sometimes,
   Specification,
   Stable,
-  Step,
 } from "./property.ts";
 
 /** The draft that actions and properties of a state with fields `F` see. */
@@ -58,7 +58,7 @@ export interface Action<D, _Choice = unknown> {
 }
 
 /** A model's summary of a complete run, beyond its properties. */
-export interface Account {
+export interface RunAccount {
   /** Reasons why the run is vacuous. */
   readonly vacuous: readonly string[];
   /** Notes that accompany the verdict. */
@@ -120,7 +120,7 @@ export interface System<D, _Choices = unknown> {
   /** Says which bounds are too small for what the system is meant to do. A run that holds shows these as warnings. */
   shortfalls?(): readonly string[];
   /** Summarizes a complete run from the counts of its notes; see {@link Action.tells}. */
-  account?(told: { readonly [what: string]: number }): Account;
+  account?(told: { readonly [what: string]: number }): RunAccount;
   /** @internal Set if Muchado has generated the system. `generated-parts.ts` declares the other parts. */
   readonly generated?: { readonly faultNames?: readonly string[] | undefined };
 }
@@ -166,7 +166,7 @@ export interface Vocabulary<D> {
   /** A property of the states that nothing but faults can change: `atEnd(() => false)` allows no deadlock at all. */
   atEnd(test: (state: D) => Answer): AtEnd<D>;
   sometimes(test: (state: D) => boolean): Sometimes<D>;
-  step(test: (before: D, after: D) => Answer): Step<D>;
+  step(test: (before: D, after: D) => Answer): EveryStep<D>;
   /** Every fair run reaches a state that passes the test. */
   eventually(test: (state: D) => Answer): Eventually<D>;
   /** In every fair run, whenever `from` holds, the test holds then or later: every request is answered. */

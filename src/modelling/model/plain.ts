@@ -4,14 +4,14 @@
  */
 
 import type { Domain } from "../schema/domain.ts";
-import { muted, rethrowSwallowed } from "../schema/drafts/alarm.ts";
-import { Misread } from "../schema/drafts/errors.ts";
+import { rethrowSwallowed, runMuted } from "../schema/drafts/alarm.ts";
+import { choosing } from "../schema/drafts/code-unit.ts";
+import { StateMisuse } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
-import { choosing } from "../schema/drafts/unit.ts";
 import { isSame } from "../schema/plain/same.ts";
-import { type Unwatched, withPartsOf } from "../schema/same-parts.ts";
+import { type RunUnwatched, rebindParts } from "../schema/same-parts.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import type { Observer } from "./audit/strict/observer.ts";
+import type { DraftObserver } from "./audit/strict/draft-observer.ts";
 import { strictDraft } from "./audit/strict/strict-draft.ts";
 import { StrictValues } from "./audit/strict/strict-values.ts";
 import { type Blame, blameAction } from "./blame.ts";
@@ -63,29 +63,29 @@ export function isSameState(a: object, b: object): boolean {
 /** The first states, in the order of the choices of `init`; no more than `most` of them. */
 export function initialStates(instance: Instance, most = Infinity): object[] {
   const states: object[] = [];
-  for (const { after } of stepsOf(instance, instance.init, instance.root.initial))
+  for (const { after } of stepsOfTransition(instance, instance.init, instance.root.initial))
     if (states.push(after) >= most) break;
   return states;
 }
 
 /** Every enabled step of a state, those that change nothing included, in the order of actions and choices. */
-export function* steps(instance: Instance, state: object): Generator<PlainStep> {
+export function* enabledSteps(instance: Instance, state: object): Generator<PlainStep> {
   const stage = stageOf(instance);
   for (const transition of instance.transitions) yield* runAll(stage, transition, state);
 }
 
 /** Whether no action, faults aside, changes a state. */
-export function isEnd(instance: Instance, state: object): boolean {
+export function isTerminal(instance: Instance, state: object): boolean {
   for (const transition of instance.transitions) {
     if (transition.budget !== undefined) continue;
-    for (const { after } of stepsOf(instance, transition, state))
+    for (const { after } of stepsOfTransition(instance, transition, state))
       if (!isSameState(after, state)) return false;
   }
   return true;
 }
 
 /** Every enabled step of one transition. Calls `onTry` before trying each choice. */
-export function stepsOf(
+export function stepsOfTransition(
   instance: Instance,
   transition: Transition,
   state: object,
@@ -95,7 +95,7 @@ export function stepsOf(
 }
 
 /** The draft of a plain state that a property or body receives. Writes go to `slot`. */
-export function draftOf(instance: Pick<Instance, "root">, slot: { state: object }): unknown {
+export function plainDraftOf(instance: Pick<Instance, "root">, slot: { state: object }): unknown {
   const whole = {
     get: () => slot.state,
     set: (state: object) => {
@@ -106,7 +106,7 @@ export function draftOf(instance: Pick<Instance, "root">, slot: { state: object 
 }
 
 /** Reuses one draft for many states, because creating a draft takes longer than running a body. */
-export class Stage {
+export class ReusableDraft {
   readonly root: Instance["root"];
   /** The draft's current state, including writes. */
   state: object;
@@ -114,10 +114,10 @@ export class Stage {
   readonly #draft: unknown;
 
   /** @param observer if given, the draft is a strict one that reports to it. */
-  constructor(instance: Instance, observer?: Observer) {
+  constructor(instance: Instance, observer?: DraftObserver) {
     this.root = instance.root;
     this.state = this.#shown = instance.root.initial;
-    const draft = draftOf(instance, this);
+    const draft = plainDraftOf(instance, this);
     this.#draft = observer ? strictDraft(instance.root, draft, observer) : draft;
   }
 
@@ -125,13 +125,13 @@ export class Stage {
   reason(transition: Transition, choice: StepLabel["choice"], cause: unknown): unknown {
     if (!(cause instanceof TypeError)) return cause;
     let missing: (() => Error) | undefined;
-    const observer: Observer = {
+    const observer: DraftObserver = {
       missing(error) {
         missing = error;
       },
     };
     try {
-      const draft = strictDraft(this.root, draftOf(this, { state: this.#shown }), observer);
+      const draft = strictDraft(this.root, plainDraftOf(this, { state: this.#shown }), observer);
       const values = new StrictValues(this.root);
       rethrowSwallowed(() =>
         transition.body(
@@ -140,9 +140,9 @@ export class Stage {
         ),
       );
     } catch (again) {
-      if (again instanceof Misread) return again;
+      if (again instanceof StateMisuse) return again;
     }
-    return missing === undefined ? cause : muted(missing);
+    return missing === undefined ? cause : runMuted(missing);
   }
 
   /** Calls `look` while the draft shows `state`. */
@@ -163,11 +163,11 @@ export class Stage {
   }
 }
 
-const stages = new WeakMap<Instance, Stage>();
+const stages = new WeakMap<Instance, ReusableDraft>();
 
 /** The shared stage of an instance. Call `show` before each use. */
-function stageOf(instance: Instance): Stage {
-  const stage = stages.get(instance) ?? new Stage(instance);
+function stageOf(instance: Instance): ReusableDraft {
+  const stage = stages.get(instance) ?? new ReusableDraft(instance);
   stages.set(instance, stage);
   return stage;
 }
@@ -179,7 +179,7 @@ export interface TriedStep {
 }
 
 /** Every choice of the parameters of an action in a state, in order, but those whose error `isLeftOut`. */
-export function* attempts(
+export function* tryChoices(
   instance: Instance,
   state: object,
   transition: Transition,
@@ -187,7 +187,7 @@ export function* attempts(
 ): Generator<TriedStep> {
   const stage = stageOf(instance);
   for (const { choice, after } of tryAll(stage, transition, state, undefined, isLeftOut))
-    yield { label: labelOf(transition, choice, { stage, state }), after };
+    yield { label: stepLabelOf(transition, choice, { stage, state }), after };
 }
 
 /** The values that each parameter of an action can have in a state, as printed. One without values guards all later ones. */
@@ -206,13 +206,13 @@ export function openChoices(
 }
 
 function* runAll(
-  stage: Stage,
+  stage: ReusableDraft,
   transition: Transition,
   state: object,
   onTry?: (label: StepLabel) => void,
 ): Generator<PlainStep> {
   for (const { choice, after } of tryAll(stage, transition, state, onTry)) {
-    if (after !== undefined) yield { label: labelOf(transition, choice, { stage, state }), after };
+    if (after !== undefined) yield { label: stepLabelOf(transition, choice, { stage, state }), after };
   }
 }
 
@@ -222,32 +222,32 @@ export function isUntyped([, { type, within }]: Transition["parameters"][number]
 }
 
 /** The choice that a body gets when it runs on `draft`: a chosen part of the state is replaced by that part of `draft`. */
-export function choiceOn(
+export function rebindChoice(
   draft: unknown,
   { parameters, makeChoice }: Transition,
   choice: StepLabel["choice"],
   shown?: (value: unknown) => unknown,
-  unwatched?: Unwatched,
+  unwatched?: RunUnwatched,
 ): unknown {
   return makeChoice(
-    parameters.some(isUntyped) ? withPartsOf(draft, { ...choice }, unwatched) : choice,
+    parameters.some(isUntyped) ? rebindParts(draft, { ...choice }, unwatched) : choice,
     shown,
   );
 }
 
 function* tryAll(
-  stage: Stage,
+  stage: ReusableDraft,
   transition: Transition,
   state: object,
   onTry?: (label: StepLabel) => void,
   isLeftOut?: (error: unknown) => boolean,
 ): Generator<{ readonly choice: StepLabel["choice"]; readonly after: object | undefined }> {
-  for (const choice of choices(stage, transition, state)) {
-    onTry?.(labelOf(transition, choice, { stage, state }));
+  for (const choice of parameterChoices(stage, transition, state)) {
+    onTry?.(stepLabelOf(transition, choice, { stage, state }));
     let enabled: unknown;
     try {
       const draft = stage.show(state);
-      const own = choiceOn(draft, transition, choice);
+      const own = rebindChoice(draft, transition, choice);
       enabled = rethrowSwallowed(() => {
         const answer: unknown = transition.body(draft, own);
         if (answer instanceof Promise) throw new TypeError("a body cannot be async");
@@ -256,7 +256,7 @@ function* tryAll(
     } catch (cause) {
       if (isLeftOut?.(cause)) continue;
       throw new ActionError(
-        labelOf(transition, choice, { stage, state }),
+        stepLabelOf(transition, choice, { stage, state }),
         state,
         stage.reason(transition, choice, cause),
       );
@@ -266,10 +266,10 @@ function* tryAll(
 }
 
 /** @param origin where the choice was made. A chosen part of the state is a live draft, and the label shows the value that it had there. */
-export function labelOf(
+export function stepLabelOf(
   transition: Transition,
   choice: ParameterValues,
-  origin?: { readonly stage: Stage; readonly state: object },
+  origin?: { readonly stage: ReusableDraft; readonly state: object },
 ): StepLabel {
   return {
     action: transition.name,
@@ -285,8 +285,8 @@ export function labelOf(
 }
 
 /** Every choice of the parameters of an action in a state. The tests of `where` get each value mapped by `shown`. */
-export function* choices(
-  stage: Pick<Stage, "root" | "state" | "show">,
+export function* parameterChoices(
+  stage: Pick<ReusableDraft, "root" | "state" | "show">,
   { name: action, parameters }: Pick<Transition, "name" | "parameters">,
   state: object,
   shown?: (value: unknown) => unknown,
@@ -308,7 +308,7 @@ export function* choices(
 
 /** @throws ActionError, because model code may compute the values of a parameter */
 function valuesOf(
-  stage: Pick<Stage, "root" | "state" | "show">,
+  stage: Pick<ReusableDraft, "root" | "state" | "show">,
   action: string,
   [name, domain]: readonly [string, Domain<unknown>],
   state: object,

@@ -1,6 +1,6 @@
 /** The kinds of property: of states, terminal states, steps, abstractions and whole runs. */
 
-import { kindOf } from "../schema/drafts/errors.ts";
+import { describeKind } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
 import { asJson } from "../schema/plain/json.ts";
 import { isSameData } from "../schema/plain/same.ts";
@@ -23,7 +23,7 @@ export interface Always<D> {
 const costly = new WeakSet<object>();
 
 /** Marks an invariant whose test may take seconds to fail, so that a search lets it fail as seldom as it can. */
-export function asCostly<P extends object>(property: P): P {
+export function markCostly<P extends object>(property: P): P {
   costly.add(property);
   return property;
 }
@@ -43,7 +43,7 @@ export interface Sometimes<D> {
 }
 
 /** Holds if the test passes for every step, including steps that change nothing. */
-export interface Step<D> {
+export interface EveryStep<D> {
   readonly kind: "step";
   test(before: D, after: D): Answer;
 }
@@ -105,17 +105,21 @@ export interface DrawnCache {
 }
 
 /** Whether a test passed. @throws TypeError if its result is not an {@link Answer} */
-export function isFine(answer: unknown): boolean {
+export function isPassingAnswer(answer: unknown): boolean {
   if (typeof answer === "boolean") return answer;
   if (typeof answer === "string") return false;
-  throw new TypeError(`the test answered ${kindOf(answer)}: a test answers true, false, or what is wrong`);
+  throw new TypeError(
+    `the test answered ${describeKind(answer)}: a test answers true, false, or what is wrong`,
+  );
 }
 
 /** Whether a state is a witness.  @throws TypeError if the test answers neither `true` nor `false` */
 export function isWitness<D>({ test }: Sometimes<D>, state: D): boolean {
   const answer: unknown = test(state);
   if (typeof answer !== "boolean")
-    throw new TypeError(`the test answered ${kindOf(answer)}: the test of a witness answers true or false`);
+    throw new TypeError(
+      `the test answered ${describeKind(answer)}: the test of a witness answers true or false`,
+    );
   return answer;
 }
 
@@ -195,28 +199,28 @@ export interface Stable<D> {
 }
 
 /** A liveness property. Runs are infinite: a terminal state repeats forever. */
-export type RunProperty<D> = Eventually<D> | LeadsTo<D> | InfinitelyOften<D> | Stable<D>;
+export type LivenessProperty<D> = Eventually<D> | LeadsTo<D> | InfinitelyOften<D> | Stable<D>;
 
 /** Any property of a model with drafts `D`. The vocabulary of `system` builds them. */
 export type Property<D> =
   | Always<D>
   | AtEnd<D>
   | Sometimes<D>
-  | Step<D>
+  | EveryStep<D>
   // biome-ignore lint/suspicious/noExplicitAny: each property has a view of its own, which nobody else looks into
   | Refines<D, any>
-  | RunProperty<D>;
+  | LivenessProperty<D>;
 
 /** A property that a state, or a step to it, can violate by itself. */
-export type StepProperty<D> = Exclude<Property<D>, Sometimes<D> | RunProperty<D>>;
+export type StepProperty<D> = Exclude<Property<D>, Sometimes<D> | LivenessProperty<D>>;
 
-export function isOfRuns<D>(property: Property<D>): property is RunProperty<D> {
+export function isLivenessProperty<D>(property: Property<D>): property is LivenessProperty<D> {
   return ["eventually", "leadsTo", "infinitelyOften", "stable"].includes(property.kind);
 }
 
 /** Whether it matters to a property which steps are not enabled. */
-export const isOfProgress = <D>(property: Property<D>): boolean =>
-  property.kind === "atEnd" || isOfRuns(property);
+export const dependsOnEnabledness = <D>(property: Property<D>): boolean =>
+  property.kind === "atEnd" || isLivenessProperty(property);
 
 /** The names of a property's witnesses: the property itself, or its reported events as `property/event`. */
 export function witnessesOf(name: string, property: Property<unknown>): string[] {

@@ -18,10 +18,10 @@ function framesOf(error: unknown): { readonly file: string; readonly position: s
 }
 
 /** `file:line:column` of the topmost stack frame in the user's own code, or else in a package; `undefined` if there is none. */
-export function locate(error: unknown): string | undefined {
+export function userCodeLocation(error: unknown): string | undefined {
   const frames = framesOf(error).filter(({ file }) => !isEngine(file));
   const frame = frames.find(({ file }) => !file.includes(`${sep}node_modules${sep}`)) ?? frames[0];
-  return frame && `${nearest(frame.file)}:${frame.position}`;
+  return frame && `${displayPath(frame.file)}:${frame.position}`;
 }
 
 /** Whether the engine has thrown an error, rather than a model. */
@@ -48,7 +48,7 @@ export function isEngineFile(file: string): boolean {
 }
 
 /** The path relative to the working directory, or the absolute path if the file is outside of it. */
-export function nearest(file: string): string {
+export function displayPath(file: string): string {
   const path = relative(process.cwd(), file);
   return path === "" || path.split(sep)[0] === ".." ? file : path;
 }

@@ -1,12 +1,12 @@
 /** Decides whether a plain state or step violates a property, and says why. */
 
 import type { Instance } from "./instance.ts";
-import { isEnd, Stage, type StepLabel } from "./plain.ts";
+import { isTerminal, ReusableDraft, type StepLabel } from "./plain.ts";
 import {
   type Answer,
   type Explanation,
   explanationOf,
-  isFine,
+  isPassingAnswer,
   type Refines,
   type Specification,
   type StepProperty,
@@ -20,7 +20,9 @@ export function checkFirstView<A>(specification: Specification<A>, view: A): str
 
 /** The error message in a specification's answer, if any. A specification may answer like the test of a property. */
 function objection(answer: unknown): string | undefined {
-  return answer === undefined || answer === null || isFine(answer) ? undefined : inWords(answer as Answer);
+  return answer === undefined || answer === null || isPassingAnswer(answer)
+    ? undefined
+    : inWords(answer as Answer);
 }
 
 /** The events that explain a step between two views, or why the specification rejects the step. */
@@ -33,23 +35,23 @@ export function checkViewStep<A>(specification: Specification<A>, before: A, aft
 export type ViewOf = (instance: Instance, property: Refines<unknown, unknown>, state: object) => unknown;
 
 /** A state and its predecessor. A first state has none. */
-export interface Arrival {
+export interface ReachedStep {
   readonly before: object | undefined;
   readonly after: object;
 }
 
 /** The steps that lead to a violation, as far back as they are known. */
-export interface Approach {
+export interface StepsToViolation {
   readonly first: object;
   readonly steps: readonly { readonly after: object; readonly label?: StepLabel }[];
 }
 
 /** The approach of which only the last step is known. */
-export const approachOf = ({ before, after }: Arrival): Approach =>
+export const lastStepOnly = ({ before, after }: ReachedStep): StepsToViolation =>
   before === undefined ? { first: after, steps: [] } : { first: before, steps: [{ after }] };
 
 /** Puts a violation into sentences. It is asked only when a trace is built. */
-type ExplainViolation = (instance: Instance, approach: Approach) => readonly string[] | undefined;
+type ExplainViolation = (instance: Instance, approach: StepsToViolation) => readonly string[] | undefined;
 
 /** A built-in property may explain its own violations. */
 export interface SelfExplaining {
@@ -69,7 +71,7 @@ export function setExplanation(property: SelfExplaining, explain: ExplainViolati
 export function violationAt(
   instance: Instance,
   property: StepProperty<unknown>,
-  { before: from, after: to }: Arrival,
+  { before: from, after: to }: ReachedStep,
   viewOf?: ViewOf,
 ): string | undefined {
   const stages = stagesOf(instance);
@@ -78,11 +80,11 @@ export function violationAt(
   switch (property.kind) {
     case "always": {
       const answers = Array.from({ length: property.parts }, (_, part) => property.test(after, part));
-      const wrong = answers.find((answer) => !isFine(answer));
+      const wrong = answers.find((answer) => !isPassingAnswer(answer));
       return wrong === undefined ? undefined : inWords(wrong);
     }
     case "atEnd":
-      return isEnd(instance, to) ? stuckInWords(property.test(after)) : undefined;
+      return isTerminal(instance, to) ? stuckInWords(property.test(after)) : undefined;
     case "step":
       return before === undefined ? undefined : inWords(property.test(before, after));
     case "refines": {
@@ -96,15 +98,18 @@ export function violationAt(
 }
 
 interface Stages {
-  readonly before: Stage;
-  readonly after: Stage;
+  readonly before: ReusableDraft;
+  readonly after: ReusableDraft;
 }
 
 const stages = new WeakMap<Instance, Stages>();
 
 /** The reusable drafts on which properties are evaluated. */
 function stagesOf(instance: Instance): Stages {
-  const known = stages.get(instance) ?? { before: new Stage(instance), after: new Stage(instance) };
+  const known = stages.get(instance) ?? {
+    before: new ReusableDraft(instance),
+    after: new ReusableDraft(instance),
+  };
   stages.set(instance, known);
   return known;
 }
@@ -113,12 +118,12 @@ function stagesOf(instance: Instance): Stages {
 export const NO_REASON = "the property does not hold";
 
 function inWords(answer: Answer): string | undefined {
-  if (isFine(answer)) return undefined;
+  if (isPassingAnswer(answer)) return undefined;
   return typeof answer === "string" && answer !== "" ? answer : NO_REASON;
 }
 
 /** The message for a violation in a terminal state. */
 function stuckInWords(answer: Answer): string | undefined {
-  if (isFine(answer)) return undefined;
+  if (isPassingAnswer(answer)) return undefined;
   return `no action changes this state any more${answer ? `: ${answer}` : ""}`;
 }

@@ -3,13 +3,13 @@
 import type { AnyFunction } from "../../base/javascript/function-source.ts";
 import { ONE_OBJECT, requireFlag, requireNamed, requireNoMore, requireOptions } from "../schema/arguments.ts";
 import { requireArity, requirePrinter, requireWholeChoice } from "../schema/drafts/callbacks.ts";
-import { isCallback, show } from "../schema/drafts/errors.ts";
-import { asDomain, Chosen, Where } from "../schema/received.ts";
+import { isCallback, showValue } from "../schema/drafts/errors.ts";
+import { asDomain, ComputedDomain, FilteredDomain } from "../schema/received.ts";
 import type { Fields } from "../schema/schema.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { requireStateKept } from "./audit/reassigned-state.ts";
 import type { Plain } from "./choice.ts";
-import { noteDeclaration, wrapped } from "./declared.ts";
+import { noteDeclaration, wrappedFunctions } from "./declared.ts";
 
 import type { Action, Fault, Parameters, Parts, State, System, Vocabulary } from "./model.ts";
 
@@ -36,7 +36,7 @@ export const vocabulary: Vocabulary<unknown> = Object.freeze<Vocabulary<unknown>
     );
     // Pass only the state: the user's test may have further parameters with defaults.
     const ofState: typeof test = (state) => test(state);
-    wrapped.set(ofState, test);
+    wrappedFunctions.set(ofState, test);
     return vocabulary.alwaysEach(1, ofState, options);
   },
   alwaysEach(parts, test, options = {}, ...more) {
@@ -65,16 +65,16 @@ export const vocabulary: Vocabulary<unknown> = Object.freeze<Vocabulary<unknown>
   stable: (test, ...more) => ofStates("stable", test, more),
   where(domain, test, ...more) {
     requireArity(test, 2, "the test of where", `the state and one value: ${INDEPENDENT}`);
-    return only("where(domain, test)", more, new Where(asDomain(domain), test as never) as never);
+    return only("where(domain, test)", more, new FilteredDomain(asDomain(domain), test as never) as never);
   },
-  chosen(choose, print = show, ...more) {
+  chosen(choose, print = showValue, ...more) {
     if (isCallback([choose, print, ...more])) return vocabulary.chosen(choose);
     requireArity(choose, 1, "the function of chosen", `the state: ${INDEPENDENT}`);
     if (typeof choose !== "function" || typeof print !== "function")
       throw new TypeError("chosen takes a function of the state, and perhaps one that prints a value");
     requireNoMore("chosen(choose, print)", more, "filter within the first function");
     requirePrinter(print, "the second function of chosen");
-    return new Chosen(choose, print);
+    return new ComputedDomain(choose, print);
   },
   refines(specification, view, ...more) {
     requireArity(view, 1, "a view", "the state");

@@ -1,7 +1,7 @@
 /** Rejects arguments of declarations that would otherwise be ignored. A model may not have been type-checked. */
 
 import { didYouMean, nearestTo } from "../../base/suggestion.ts";
-import { isCallback, show } from "./drafts/errors.ts";
+import { isCallback, showValue } from "./drafts/errors.ts";
 import type { AnyType } from "./drafts/type.ts";
 import { equal } from "./equal.ts";
 
@@ -12,7 +12,7 @@ export function withoutInitial<T extends AnyType>(call: string, type: T, more: r
   const stray = more.find((given) => given !== undefined && !equal(given, type.initial));
   if (stray === undefined) return type;
   throw new TypeError(
-    `${call} takes no further argument, and got ${show(stray)}: set another initial value in init`,
+    `${call} takes no further argument, and got ${showValue(stray)}: set another initial value in init`,
   );
 }
 
@@ -60,7 +60,7 @@ export function suggestionFor(stray: string, known: readonly string[]): string {
 
 function requireObject(what: string, options: unknown, known: readonly string[]): void {
   if (typeof options === "object" && options !== null) return;
-  const given = typeof options === "function" ? "a function" : show(options);
+  const given = typeof options === "function" ? "a function" : showValue(options);
   throw new TypeError(`the options of ${what} are ${given}: write { ${known[0]}: … }, or leave them out`);
 }
 

@@ -4,7 +4,7 @@
  * already. Codes do not change.
  */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import { type AnyType, Scalar } from "./drafts/type.ts";
 import { internedTypesIn, typesIn } from "./parts.ts";
 import { RecordPlace } from "./types/record.ts";
@@ -52,7 +52,7 @@ function shareFieldOrders(types: readonly Scalar<unknown>[]): Scalar<unknown>[] 
   return types.filter((type) => {
     if (!(type instanceof RecordValueType)) return false;
     const names = type.fields.map(([name]) => name);
-    return type.listFieldsAs(entry(first, JSON.stringify([type.tag, names.toSorted()]), () => names));
+    return type.listFieldsAs(getOrCreate(first, JSON.stringify([type.tag, names.toSorted()]), () => names));
   });
 }
 
@@ -65,7 +65,7 @@ function shareElementOrders(types: readonly Scalar<unknown>[]): Scalar<unknown>[
     if (internedTypesIn(type).length > 0) return false;
     const texts = type.of.values().map((value) => JSON.stringify(value));
     const order = texts.join();
-    const common = entry(first, texts.toSorted().join(), () => ({ of: type.of, order }));
+    const common = getOrCreate(first, texts.toSorted().join(), () => ({ of: type.of, order }));
     return type.listElementsAs(common.order === order ? type.of : common.of);
   });
 }

@@ -1,6 +1,6 @@
 /** Lists the differences between two values of a type, as a trace shows them for each step. */
 
-import { startsWithRest, without, withoutCommonEnds } from "../../base/without.ts";
+import { multisetDifference, startsWithRest, withoutCommonEnds } from "../../base/without.ts";
 import { join } from "./drafts/errors.ts";
 import type { AnyType } from "./drafts/type.ts";
 import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
@@ -32,7 +32,7 @@ export function diff(type: AnyType, before: unknown, after: unknown, path = ""):
     const [was, is] = withoutCommonEnds(before as unknown[], after as unknown[]).map((elements) =>
       elements.map((element) => item.print(element)),
     );
-    return membershipChanges(path, without(was!, is!), without(is!, was!));
+    return membershipChanges(path, multisetDifference(was!, is!), multisetDifference(is!, was!));
   }
   if (JSON.stringify(before) === JSON.stringify(after)) return [];
   const whole = [`${path}: ${type.print(before)} → ${type.print(after)}`];
@@ -95,9 +95,9 @@ const firstWordOf = (part: string): string => /[a-z_]\w*/i.exec(part)?.[0] ?? pa
 
 /** Describes which printed parts were changed, removed and added; `undefined` if only their order differs. */
 function diffTexts(was: readonly string[], is: readonly string[], path: string): string[] | undefined {
-  const [gone, come] = [[] as string[], without(is, was)];
+  const [gone, come] = [[] as string[], multisetDifference(is, was)];
   const changes: string[] = [];
-  for (const part of without(was, is)) {
+  for (const part of multisetDifference(was, is)) {
     const at = come.findIndex((other) => firstWordOf(other) === firstWordOf(part));
     if (at < 0) gone.push(part);
     else changes.push(`${part} → ${come.splice(at, 1)}`);

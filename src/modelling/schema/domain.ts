@@ -1,8 +1,8 @@
 /** The interface of a domain: the values that a parameter of an action ranges over. */
 
+import type { CodeUnit } from "./drafts/code-unit.ts";
 import type { Address, BitPosition } from "./drafts/layout.ts";
 import type { AnyType, Scalar } from "./drafts/type.ts";
-import type { Unit } from "./drafts/unit.ts";
 
 /** The values a parameter takes in a state, in a fixed order. */
 export interface Domain<V> {
@@ -15,7 +15,7 @@ export interface Domain<V> {
    * `words` is the state drawn from, `address` that of `within`; `draft` is a view of the same state.
    */
   loopSource(
-    unit: Unit,
+    unit: CodeUnit,
     words: string,
     address: Address,
     body: (code: string, value: string) => string,
@@ -33,10 +33,10 @@ export interface Domain<V> {
   /** A numbering of the values that holds in all states, if there is one. */
   readonly numbering: Numbering<V> | undefined;
   /** The same domain with `change` of each function that computes it. */
-  withCode?(change: ChangeCode): Domain<V>;
+  withCode?(change: CodeTransform): Domain<V>;
 }
 
-export type ChangeCode = <Code extends (...given: never[]) => unknown>(code: Code) => Code;
+export type CodeTransform = <Code extends (...given: never[]) => unknown>(code: Code) => Code;
 
 /** Numbers the values of a domain from 0, independently of the state. */
 export interface Numbering<V> {

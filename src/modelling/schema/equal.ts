@@ -2,7 +2,7 @@
 
 import { types } from "node:util";
 import { elementsOf, UNORDERED } from "./drafts/collection.ts";
-import { Misread } from "./drafts/errors.ts";
+import { StateMisuse } from "./drafts/errors.ts";
 import { isKeyOf } from "./plain/same.ts";
 
 /** A test runner may have its own `Set` and `Map`, which `instanceof` would miss. */
@@ -16,7 +16,7 @@ const isUnordered = (value: object): boolean =>
 export function equal(a: unknown, b: unknown, ...more: []): boolean {
   // Libraries pass further arguments to a comparison, but not just one of the same kind.
   if ((more as unknown[]).length === 1 && b !== undefined && typeof more.at(0) === typeof b)
-    throw new Misread("equal takes two values and got 3: write equal(a, b) && equal(b, c)");
+    throw new StateMisuse("equal takes two values and got 3: write equal(a, b) && equal(b, c)");
   return isEqual(a, b);
 }
 

@@ -1,11 +1,11 @@
 /** The basis of symmetry reduction: computes how swapping two interchangeable ids changes a packed state. */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
+import type { CodeUnit } from "./drafts/code-unit.ts";
 import type { BitPosition } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
-import type { Unit } from "./drafts/unit.ts";
 import type { Leaf } from "./leaves.ts";
-import { type Image, type MovedIds, renamedCode, type ValueIds } from "./moved-ids.ts";
+import { type MovedIds, type Permutation, renamedCode, type ValueIds } from "./moved-ids.ts";
 import { internedTypesIn } from "./parts.ts";
 import { transposition } from "./renaming.ts";
 import { InternedType } from "./types/interned.ts";
@@ -26,25 +26,25 @@ export interface BitMove {
 }
 
 /** The changes that swap two ids. All other bits stay as they are. */
-export interface Exchange {
+export interface IdExchange {
   readonly moves: readonly BitMove[];
   /** Sources of statements that rewrite parts without fixed positions, such as list elements, from `words` to `w`. */
-  readonly rewrites: readonly ((unit: Unit, words: string) => string)[];
+  readonly rewrites: readonly ((unit: CodeUnit, words: string) => string)[];
 }
 
 /** A function from the codes of a type to whole numbers. */
 export type CodeMap = Int32Array | ((code: number) => number);
 
 /** What exchanging the ids `a` and `b` does to a state. */
-export function exchangeOf(ids: MovedIds, a: number, b: number): Exchange {
+export function exchangeOf(ids: MovedIds, a: number, b: number): IdExchange {
   const image = transposition(ids.sort, a, b);
   const maps = new Map<ValueIds, CodeMap>();
   const moves: BitMove[] = [];
-  const rewrites: Exchange["rewrites"][number][] = [];
+  const rewrites: IdExchange["rewrites"][number][] = [];
   for (const leaf of ids.leaves) {
     const [target, values] = [ids.targetOf(leaf, image), ids.valuesOf(leaf)];
     if (target !== leaf || values)
-      move(leaf, target, values && entry(maps, values, () => mapOf(values, image)));
+      move(leaf, target, values && getOrCreate(maps, values, () => mapOf(values, image)));
   }
   return { moves, rewrites };
 
@@ -79,7 +79,7 @@ export function exchangeOf(ids: MovedIds, a: number, b: number): Exchange {
   }
 }
 
-function mapOf(values: ValueIds, image: Image): CodeMap {
+function mapOf(values: ValueIds, image: Permutation): CodeMap {
   const { type } = values;
   if (type instanceof InternedType && !(type instanceof WideType)) return type.renaming(image);
   return isTabular(type) ? tableOf(values, image) : codeMap(type, (code) => renamedCode(values, code, image));
@@ -88,11 +88,11 @@ function mapOf(values: ValueIds, image: Image): CodeMap {
 const tables = new WeakMap<ValueIds, Map<string, Int32Array>>();
 
 /** The code of each value of a tabular type after a permutation. */
-export function tableOf(values: ValueIds, image: Image): Int32Array {
+export function tableOf(values: ValueIds, image: Permutation): Int32Array {
   const compute = (): Int32Array =>
     Int32Array.from({ length: values.type.size }, (_, code) => renamedCode(values, code, image));
-  return entry(
-    entry(tables, values, () => new Map()),
+  return getOrCreate(
+    getOrCreate(tables, values, () => new Map()),
     image.join(),
     compute,
   );
@@ -103,7 +103,7 @@ function rewriteOf(
   from: BitPosition,
   to: BitPosition,
   map: CodeMap,
-): Exchange["rewrites"][number] {
+): IdExchange["rewrites"][number] {
   const mask = 2 ** type.bits - 1;
   return (unit, words) => {
     const renamed = mapSource(unit, map, `((${words}[${from.word}] >>> ${from.shift}) & ${mask})`);
@@ -132,7 +132,7 @@ export function codeMap(type: Scalar<unknown>, compute: (code: number) => number
 }
 
 /** Source of an expression that applies a map to `code`, itself a source. */
-export function mapSource(unit: Unit, map: CodeMap, code: string): string {
+export function mapSource(unit: CodeUnit, map: CodeMap, code: string): string {
   const name = unit.bind(map, "map");
   return typeof map === "function" ? `${name}(${code})` : `${name}[${code}]`;
 }

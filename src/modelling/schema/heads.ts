@@ -1,9 +1,9 @@
 /** The parameter domain for receiving from FIFO channels: the first message of each channel. */
 
 import type { Domain } from "./domain.ts";
+import type { CodeUnit } from "./drafts/code-unit.ts";
 import type { Address } from "./drafts/layout.ts";
 import type { Scalar } from "./drafts/type.ts";
-import type { Unit } from "./drafts/unit.ts";
 import type { RowsPlace } from "./types/array.ts";
 import type { Fifo, ListPlace } from "./types/list.ts";
 import { RecordValueType } from "./types/record-values.ts";
@@ -31,7 +31,7 @@ export class Heads<V> implements Domain<Head<V>> {
   }
 
   loopSource(
-    unit: Unit,
+    unit: CodeUnit,
     words: string,
     address: Address,
     body: (code: string, value: string) => string,

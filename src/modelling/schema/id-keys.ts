@@ -6,12 +6,12 @@
  * ids by key yields the canonical representative of all symmetric states.
  */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import { hashText } from "../../base/hash-text.ts";
 import { maskOf } from "./drafts/bits.ts";
+import type { CodeUnit } from "./drafts/code-unit.ts";
 import type { BitPosition } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
-import type { Unit } from "./drafts/unit.ts";
 import { type CodeMap, codeMap, isTabular, mapSource, tableOf } from "./exchange.ts";
 import type { Leaf } from "./leaves.ts";
 import type { MovedIds, ValueIds } from "./moved-ids.ts";
@@ -22,7 +22,7 @@ import { SetPlace } from "./types/set.ts";
 import { WideType } from "./types/wide.ts";
 
 /** A part of an id's key: some bits of the state, mapped through the table if there is one. */
-export interface Piece {
+export interface KeyBits {
   readonly at: BitPosition;
   readonly bits: number;
   readonly table: Int32Array | undefined;
@@ -31,20 +31,20 @@ export interface Piece {
 }
 
 /** A part of an id's key that hashes a larger part of the state into 31 bits. */
-export interface Digest {
+export interface KeyDigest {
   readonly width: 31;
   /** Source of statements that add it to `sum`. */
-  source(unit: Unit): string;
+  source(unit: CodeUnit): string;
 }
 
 /** A field by which ids refer to each other: `relation[i][j]` is what it says of id `j` in the row of id `i`. */
-export type Relation = readonly (readonly Piece[])[];
+export type IdRelation = readonly (readonly KeyBits[])[];
 
-export interface Keys {
+export interface IdKeys {
   /** The pieces of each id's key. All ids have the same number of pieces, with the same widths. */
-  readonly pieces: readonly (readonly (Piece | Digest)[])[];
+  readonly pieces: readonly (readonly (KeyBits | KeyDigest)[])[];
   /** They can tell apart ids whose pieces are equal. */
-  readonly relations: readonly Relation[];
+  readonly relations: readonly IdRelation[];
   /** Whether exchanging ids with equal pieces changes nothing. */
   readonly areExact: boolean;
   /** Whether the keys consist only of signs of interned values, which may fail to distinguish many ids. */
@@ -52,7 +52,7 @@ export interface Keys {
 }
 
 /** The key of each id of a sort, in a state of `words` words. */
-export function keysOf(ids: MovedIds, words: number): Keys {
+export function idKeysOf(ids: MovedIds, words: number): IdKeys {
   const keys = new KeyBuilder(ids, words);
   for (const leaf of ids.leaves) keys.add(leaf);
   return keys.finish();
@@ -62,10 +62,10 @@ class KeyBuilder {
   readonly #ids: MovedIds;
   readonly #words: number;
   readonly #all: readonly number[];
-  readonly #pieces: (Piece | Digest)[][];
-  readonly #relations: Relation[] = [];
+  readonly #pieces: (KeyBits | KeyDigest)[][];
+  readonly #relations: IdRelation[] = [];
   /** Hashes of interned values come last, and only decide between ids whose signs are equal. */
-  readonly #hashes: ((id: number) => Digest)[] = [];
+  readonly #hashes: ((id: number) => KeyDigest)[] = [];
   #areExact = true;
   #signs = 0;
 
@@ -76,7 +76,7 @@ class KeyBuilder {
     this.#pieces = this.#all.map(() => []);
   }
 
-  finish(): Keys {
+  finish(): IdKeys {
     const areSigns =
       this.#pieces[0]!.length === this.#signs && (this.#signs > 0 || this.#hashes.length === 0);
     for (const hash of this.#hashes) this.#push(hash);
@@ -100,7 +100,7 @@ class KeyBuilder {
     }
   }
 
-  #push(piece: (id: number) => Piece | Digest): void {
+  #push(piece: (id: number) => KeyBits | KeyDigest): void {
     for (const [id, key] of this.#pieces.entries()) key.push(piece(id));
   }
 
@@ -187,12 +187,12 @@ class KeyBuilder {
     this.#relate((i, j) => plain(at(i, j).address as BitPosition, type.bits));
   }
 
-  #relate(piece: (i: number, j: number) => Piece): void {
+  #relate(piece: (i: number, j: number) => KeyBits): void {
     this.#relations.push(this.#all.map((i) => this.#all.map((j) => piece(i, j))));
   }
 
   #rolesIn(values: ValueIds): Roles {
-    return entry(knownRoles, values, () => rolesIn(values, this.#ids));
+    return getOrCreate(knownRoles, values, () => rolesIn(values, this.#ids));
   }
 
   /** Hashes a value as one id sees it: it knows itself, and does not tell the others apart. */
@@ -234,7 +234,7 @@ function rolesIn(values: ValueIds, { sort }: MovedIds): Roles {
   const numbers = new Map<number, number>();
   const orbits = Array.from({ length: sort.size }, (_, id) =>
     Int32Array.from({ length: size }, (_, code) =>
-      entry(numbers, find(id * size + code), () => numbers.size),
+      getOrCreate(numbers, find(id * size + code), () => numbers.size),
     ),
   );
   return { images, orbits };
@@ -247,16 +247,16 @@ function ownCodes(orbits: Int32Array): number[] {
     .sort((a, b) => orbits[a]! - orbits[b]!);
 }
 
-const plain = (at: BitPosition, bits: number): Piece => ({ at, bits, table: undefined, width: bits });
+const plain = (at: BitPosition, bits: number): KeyBits => ({ at, bits, table: undefined, width: bits });
 
-function pieceWithTable({ type, address }: Leaf, table: Int32Array): Piece {
+function pieceWithTable({ type, address }: Leaf, table: Int32Array): KeyBits {
   const width = 32 - Math.clz32(Math.max(...table));
   return { at: address as BitPosition, bits: (type as Scalar<unknown>).bits, table, width };
 }
 
 /** A hash of a leaf's value or elements. */
-function digestOf({ type, address }: Leaf, hashes: CodeMap): Digest {
-  const source = (unit: Unit): string => {
+function digestOf({ type, address }: Leaf, hashes: CodeMap): KeyDigest {
+  const source = (unit: CodeUnit): string => {
     const hash = (code: string): string => mapSource(unit, hashes, code);
     if (!(type instanceof Scalar))
       return (type instanceof SetPlace ? type.sparse! : type).sumSource("w", address, hash);
@@ -273,8 +273,8 @@ function bitsIn(mask: Int32Array): BitPosition[] {
 }
 
 /** Merges consecutive pieces whose bits are adjacent in the state for every id. */
-function merge(pieces: Keys["pieces"]): Keys["pieces"] {
-  const merged: (Piece | Digest)[][] = pieces.map(() => []);
+function merge(pieces: IdKeys["pieces"]): IdKeys["pieces"] {
+  const merged: (KeyBits | KeyDigest)[][] = pieces.map(() => []);
   for (const i of pieces[0]!.keys()) {
     const follows = pieces.every((key, id) => {
       const [last, next] = [merged[id]!.at(-1), key[i]!];
@@ -286,7 +286,7 @@ function merge(pieces: Keys["pieces"]): Keys["pieces"] {
         key.push(next);
         continue;
       }
-      const { at, bits } = key.pop() as Piece;
+      const { at, bits } = key.pop() as KeyBits;
       const width = bits + next.width;
       key.push({ at, bits: width, table: undefined, width });
     }
@@ -294,11 +294,11 @@ function merge(pieces: Keys["pieces"]): Keys["pieces"] {
   return merged;
 }
 
-function isPlain(piece: Piece | Digest): piece is Piece {
+function isPlain(piece: KeyBits | KeyDigest): piece is KeyBits {
   return "at" in piece && piece.table === undefined;
 }
 
 /** Whether two pieces are adjacent in one word, and small enough to merge. */
-function areAdjacent(a: Piece, b: Piece): boolean {
+function areAdjacent(a: KeyBits, b: KeyBits): boolean {
   return a.at.word === b.at.word && a.at.shift + a.bits === b.at.shift && a.bits + b.bits < 32;
 }

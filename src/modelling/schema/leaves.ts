@@ -5,7 +5,7 @@ import type { Address } from "./drafts/layout.ts";
 import { type AnyType, Scalar } from "./drafts/type.ts";
 import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
 import type { ListPlace } from "./types/list.ts";
-import { part, RecordPlace } from "./types/record.ts";
+import { fieldAddress, RecordPlace } from "./types/record.ts";
 import type { SetPlace } from "./types/set.ts";
 import type { Elements } from "./types/set-drafts.ts";
 import type { RangeType } from "./types/values.ts";
@@ -18,13 +18,13 @@ export interface Leaf {
   /** The path without its indices, which the same field has in every row: `nodes[*].accepted.ballot`. */
   readonly pattern: string;
   /** What the stars of the pattern stand for. */
-  readonly indices: readonly Index[];
+  readonly indices: readonly LeafIndex[];
   /** The properties that lead from the draft of a state to the draft of the leaf. */
   readonly keys: readonly (string | number)[];
 }
 
 /** An index on the way to a leaf. */
-export interface Index {
+export interface LeafIndex {
   readonly type: RangeType;
   readonly code: number;
 }
@@ -46,7 +46,7 @@ function leavesAt(type: AnyType, address: Address, way: Way): Leaf[] {
   });
   if (type instanceof RecordPlace)
     return type.fields.flatMap(([name, field], i) =>
-      leavesAt(field, part(address, name), {
+      leavesAt(field, fieldAddress(address, name), {
         ...(type.nodes ? element(type.nodes, i) : { pattern: join(pattern, name), indices }),
         path: join(path, name),
         keys: [...keys, name],
@@ -64,4 +64,4 @@ function leavesAt(type: AnyType, address: Address, way: Way): Leaf[] {
 }
 
 /** The type of a leaf's value, or of its elements. */
-export const valuesIn = ({ type }: Leaf): Scalar<unknown> => (type instanceof Scalar ? type : type.item);
+export const leafValueType = ({ type }: Leaf): Scalar<unknown> => (type instanceof Scalar ? type : type.item);

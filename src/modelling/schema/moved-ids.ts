@@ -3,20 +3,20 @@
  * ids at all sites. A symmetry of one role, such as the acceptors of Paxos, moves them at some sites only.
  */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import type { Scalar } from "./drafts/type.ts";
-import { type Leaf, valuesIn } from "./leaves.ts";
-import { mentions, rename, type Sort, sortOf } from "./renaming.ts";
+import { type Leaf, leafValueType } from "./leaves.ts";
+import { containsSort, renameIds, type Sort, sortOf } from "./renaming.ts";
 import { RecordValueType } from "./types/record-values.ts";
 import { unwrapWide } from "./types/wide.ts";
 
 /** A permutation: the id with code `c` becomes the id with code `image[c]`. */
-export type Image = readonly number[];
+export type Permutation = readonly number[];
 
 /** The ids within the values of a leaf that a permutation moves. */
 export interface ValueIds {
   readonly type: Scalar<unknown>;
-  rename(value: unknown, image: Image): unknown;
+  rename(value: unknown, image: Permutation): unknown;
 }
 
 /** The sites of a sort, in declaration order: `nodes[*].promised`, `sent.promise.from`, `leader (value)`. */
@@ -40,10 +40,10 @@ export const valueSite = ({ pattern }: Leaf): string => `${pattern} (value)`;
 
 /** A record has one site for each of its fields that holds ids. */
 function valueSites(leaf: Leaf, sort: Sort): { readonly site: string; readonly field?: string }[] {
-  const type = unwrapWide(valuesIn(leaf));
-  if (!(type instanceof RecordValueType)) return mentions(type, sort) ? [{ site: valueSite(leaf) }] : [];
+  const type = unwrapWide(leafValueType(leaf));
+  if (!(type instanceof RecordValueType)) return containsSort(type, sort) ? [{ site: valueSite(leaf) }] : [];
   return type.fields.flatMap(([field, inner]) =>
-    mentions(inner, sort) ? [{ site: `${leaf.pattern}.${field}`, field }] : [],
+    containsSort(inner, sort) ? [{ site: `${leaf.pattern}.${field}`, field }] : [],
   );
 }
 
@@ -71,7 +71,7 @@ export class MovedIds {
   }
 
   /** The leaf that receives the value of `leaf`. */
-  targetOf(leaf: Leaf, image: Image): Leaf {
+  targetOf(leaf: Leaf, image: Permutation): Leaf {
     const moved = this.indicesOf(leaf);
     const codes = codesOf(leaf).map((code, i) => (moved.includes(i) ? image[code]! : code));
     return this.leafAt(leaf, codes);
@@ -84,20 +84,20 @@ export class MovedIds {
 
   /** The ids that move in a leaf's values, if any do. All leaves of one pattern get the same object. */
   valuesOf(leaf: Leaf): ValueIds | undefined {
-    return entry(this.#values, leaf.pattern, () => this.#valuesOf(leaf)) ?? undefined;
+    return getOrCreate(this.#values, leaf.pattern, () => this.#valuesOf(leaf)) ?? undefined;
   }
 
   #valuesOf(leaf: Leaf): ValueIds | null {
     const { sort } = this;
-    const type = valuesIn(leaf);
+    const type = leafValueType(leaf);
     const all = valueSites(leaf, sort);
     const fixed = all.filter(({ site }) => !this.#moves(site));
     if (fixed.length === all.length) return null;
-    if (fixed.length === 0) return { type, rename: (value, image) => rename(type, value, sort, image) };
+    if (fixed.length === 0) return { type, rename: (value, image) => renameIds(type, value, sort, image) };
     return {
       type,
       rename: (value, image) => ({
-        ...(rename(type, value, sort, image) as object),
+        ...(renameIds(type, value, sort, image) as object),
         ...Object.fromEntries(fixed.map(({ field }) => [field, (value as never)[field!]])),
       }),
     };
@@ -112,5 +112,5 @@ const codesOf = ({ indices }: Leaf): number[] => indices.map(({ code }) => code)
 const placeOf = ({ pattern }: Leaf, codes: readonly number[]): string => `${pattern} ${codes}`;
 
 /** The code of a value after a permutation. */
-export const renamedCode = ({ type, rename }: ValueIds, code: number, image: Image): number =>
+export const renamedCode = ({ type, rename }: ValueIds, code: number, image: Permutation): number =>
   type.encode(rename(type.decode(code), image), "");

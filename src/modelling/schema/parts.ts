@@ -14,7 +14,7 @@ export function typesIn(type: AnyType): AnyType[] {
   const visit = (part: AnyType): void => {
     if (found.has(part)) return;
     found.add(part);
-    for (const inner of partsOf(part)) visit(inner);
+    for (const inner of childTypesOf(part)) visit(inner);
   };
   visit(type);
   return [...found];
@@ -26,7 +26,7 @@ export function internedTypesIn(type: AnyType): InternedType<unknown>[] {
 }
 
 /** The direct children of a type. */
-export function partsOf(type: AnyType): readonly AnyType[] {
+export function childTypesOf(type: AnyType): readonly AnyType[] {
   if (type instanceof RecordPlace)
     return [...(type.nodes ? [type.nodes] : []), ...type.fields.map(([, field]) => field)];
   if (type instanceof CellsPlace) return [type.index, type.item];

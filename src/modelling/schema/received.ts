@@ -1,11 +1,11 @@
 /** The domains that action parameters range over: a type's values, the contents of a network or set, or computed values. */
 
 import { requireNoMore } from "./arguments.ts";
-import type { ChangeCode, Domain, Numbering } from "./domain.ts";
-import { kindOf } from "./drafts/errors.ts";
+import type { CodeTransform, Domain, Numbering } from "./domain.ts";
+import type { CodeUnit } from "./drafts/code-unit.ts";
+import { describeKind } from "./drafts/errors.ts";
 import type { Address, BitPosition } from "./drafts/layout.ts";
 import { type AnyType, MAX_CODES, type Scalar } from "./drafts/type.ts";
-import type { Unit } from "./drafts/unit.ts";
 import { type Head, Heads } from "./heads.ts";
 import type { AnyMessage, Bags, Channels, Message, Messages, MessageTypes } from "./schema.ts";
 import { RowsPlace } from "./types/array.ts";
@@ -25,7 +25,7 @@ class Values<V> implements Domain<V> {
   }
 
   loopSource(
-    unit: Unit,
+    unit: CodeUnit,
     _words: string,
     _address: Address,
     body: (code: string, value: string) => string,
@@ -67,7 +67,7 @@ class ElementsOf<V> implements Domain<V> {
   }
 
   loopSource(
-    unit: Unit,
+    unit: CodeUnit,
     words: string,
     address: Address,
     body: (code: string, value: string) => string,
@@ -103,7 +103,7 @@ class ElementsOf<V> implements Domain<V> {
 }
 
 /** The values of another domain that pass a test on the state. */
-export class Where<D, V> implements Domain<V> {
+export class FilteredDomain<D, V> implements Domain<V> {
   readonly isComputed = true;
   readonly #domain: Domain<V>;
   readonly #test: (state: D, value: V) => boolean;
@@ -113,7 +113,9 @@ export class Where<D, V> implements Domain<V> {
     this.#test = (state, value) => {
       const passes: unknown = test(state, value);
       if (typeof passes !== "boolean")
-        throw new TypeError(`the test of \`where\` answered ${kindOf(passes)}: it answers true or false`);
+        throw new TypeError(
+          `the test of \`where\` answered ${describeKind(passes)}: it answers true or false`,
+        );
       return passes;
     };
   }
@@ -127,14 +129,14 @@ export class Where<D, V> implements Domain<V> {
   }
 
   loopSource(
-    unit: Unit,
+    unit: CodeUnit,
     words: string,
     address: Address,
     body: (code: string, value: string) => string,
   ): string {
     if ((this.type ?? this.within) === undefined) {
       // Such values may be parts of the state, which a body can replace. And their codes are positions in `choices`.
-      const passing = new Chosen((draft) => this.choices(undefined, draft), String);
+      const passing = new ComputedDomain((draft) => this.choices(undefined, draft), String);
       return passing.loopSource(unit, words, address, body);
     }
     return this.#domain.loopSource(unit, words, address, (code, value) => {
@@ -145,8 +147,8 @@ export class Where<D, V> implements Domain<V> {
     });
   }
 
-  withCode(change: ChangeCode): Domain<V> {
-    return new Where(this.#domain.withCode?.(change) ?? this.#domain, change(this.#test));
+  withCode(change: CodeTransform): Domain<V> {
+    return new FilteredDomain(this.#domain.withCode?.(change) ?? this.#domain, change(this.#test));
   }
 
   choices(current: unknown, draft: unknown, shown = (value: V): V => value): readonly V[] {
@@ -172,7 +174,7 @@ export class Where<D, V> implements Domain<V> {
 }
 
 /** The values that a function computes from the state. */
-export class Chosen<D, V> implements Domain<V> {
+export class ComputedDomain<D, V> implements Domain<V> {
   readonly isComputed = true;
   readonly within = undefined;
   readonly type = undefined;
@@ -190,7 +192,7 @@ export class Chosen<D, V> implements Domain<V> {
   }
 
   loopSource(
-    unit: Unit,
+    unit: CodeUnit,
     words: string,
     _address: Address,
     body: (code: string, value: string) => string,
@@ -203,8 +205,8 @@ export class Chosen<D, V> implements Domain<V> {
       for (let ${i} = 0; ${i} < ${values}.length; ${i}++) { ${body(i, `${values}[${i}]`)} }`;
   }
 
-  withCode(change: ChangeCode): Domain<V> {
-    return new Chosen(change(this.#choose), this.print);
+  withCode(change: CodeTransform): Domain<V> {
+    return new ComputedDomain(change(this.#choose), this.print);
   }
 
   choices(_current: unknown, draft: unknown): readonly V[] {
@@ -218,7 +220,7 @@ export class Chosen<D, V> implements Domain<V> {
 }
 
 /** Adapts a domain that sees only the part of the state at `path`. */
-export class Inside<V> implements Domain<V> {
+export class NestedDomain<V> implements Domain<V> {
   readonly #domain: Domain<V>;
   readonly #path: readonly string[];
 
@@ -236,7 +238,7 @@ export class Inside<V> implements Domain<V> {
   }
 
   loopSource(
-    unit: Unit,
+    unit: CodeUnit,
     words: string,
     address: Address,
     body: (code: string, value: string) => string,

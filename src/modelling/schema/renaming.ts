@@ -1,7 +1,7 @@
 /** Finds the sorts of interchangeable ids in a type, and applies permutations of those ids to values. */
 
 import type { AnyType, Scalar } from "./drafts/type.ts";
-import { partsOf } from "./parts.ts";
+import { childTypesOf } from "./parts.ts";
 import { InternedType } from "./types/interned.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
 import { SubsetType } from "./types/subset.ts";
@@ -31,22 +31,27 @@ export function sortOf(type: AnyType): Sort | undefined {
 
 /** The sorts with at least two ids that occur in a type, each once, in declaration order. */
 export function sortsOf(type: AnyType): Sort[] {
-  const sorts = [sortOf(type), ...partsOf(type).flatMap(sortsOf)].filter((sort) => sort !== undefined);
+  const sorts = [sortOf(type), ...childTypesOf(type).flatMap(sortsOf)].filter((sort) => sort !== undefined);
   return sorts.filter(
     ({ name, size }, i) => size > 1 && sorts.findIndex((other) => other.name === name) === i,
   );
 }
 
-export function mentions(type: AnyType, sort: Sort): boolean {
-  return sortOf(type)?.name === sort.name || partsOf(type).some((part) => mentions(part, sort));
+export function containsSort(type: AnyType, sort: Sort): boolean {
+  return sortOf(type)?.name === sort.name || childTypesOf(type).some((part) => containsSort(part, sort));
 }
 
 /** Replaces each id with code `c` in `value` by the id with code `image[c]`. */
-export function rename(type: Scalar<unknown>, value: unknown, sort: Sort, image: readonly number[]): unknown {
-  const renamed = (part: Scalar<unknown>, of: unknown): unknown => rename(part, of, sort, image);
+export function renameIds(
+  type: Scalar<unknown>,
+  value: unknown,
+  sort: Sort,
+  image: readonly number[],
+): unknown {
+  const renamed = (part: Scalar<unknown>, of: unknown): unknown => renameIds(part, of, sort, image);
   if (sortOf(type)?.name === sort.name) return type.decode(image[type.encode(value, "")]!);
   if (type instanceof WideType) return renamed(type.of, value);
-  if (type instanceof InternedType && mentions(type, sort))
+  if (type instanceof InternedType && containsSort(type, sort))
     return type.decode(type.renaming(image)(type.encode(value, "")));
   if (type instanceof OptionType) return value === null ? null : renamed(type.some, value);
   if (type instanceof SequenceType) return (value as unknown[]).map((item) => renamed(type.item, item));

@@ -1,7 +1,7 @@
 /**
  * `schema` describes the state of a model, and packs it into bits. This file has the functions with which a model declares the types of
  * its state: `range`, `record`, `set`, `messages` and others. Each returns a type from `types/`, and `drafts/type.ts` is the interface
- * of them all. `drafts/layout.ts` gives each part of the state its bits in an array of 32-bit words. `drafts/unit.ts` collects the
+ * of them all. `drafts/layout.ts` gives each part of the state its bits in an array of 32-bit words. `drafts/code-unit.ts` collects the
  * generated code of the *drafts*, through which an action reads and writes those bits as if they were ordinary objects.
  *
  * A state thus has two forms: packed words for the search, and plain data for replays and reports. Both are derived from one tree of
@@ -17,7 +17,7 @@ import {
   withoutInitial,
 } from "./arguments.ts";
 import { requireArity, requirePrinter } from "./drafts/callbacks.ts";
-import { isCallback, show } from "./drafts/errors.ts";
+import { isCallback, showValue } from "./drafts/errors.ts";
 import { type AnyType, type DraftOf, type Place, Scalar, type ValueOf } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
 import { wholeCapacity } from "./types/capacity.ts";
@@ -64,7 +64,9 @@ export const range = (low: number, high: number, ...more: []): RangeType =>
 export const node = (count: number, prefix = "n", ...more: []): NodeType => {
   if (isCallback([count, prefix, ...more])) return new NodeType(count, prefix);
   if (typeof prefix !== "string")
-    throw new TypeError(`node takes a count and a prefix such as "n", not ${show(prefix)}: ids begin at 0`);
+    throw new TypeError(
+      `node takes a count and a prefix such as "n", not ${showValue(prefix)}: ids begin at 0`,
+    );
   return withoutInitial("node(count, prefix)", new NodeType(count, prefix), more);
 };
 
@@ -102,7 +104,7 @@ export const subset = <T extends AnyType>(
 ): SubsetType<ValueOf<T>> => {
   const { atLeast = 0, atMost = Infinity } = requireOptions("subset", options, ["atLeast", "atMost"]);
   if ([atLeast, atMost].some((end) => Number.isNaN(Number(end))))
-    throw new TypeError(`the options of subset are ${show(options)}: write numbers`);
+    throw new TypeError(`the options of subset are ${showValue(options)}: write numbers`);
   const type = new SubsetType(asScalar(of), Math.ceil(atLeast), Math.floor(atMost));
   return withoutInitial("subset(type, options)", type, more);
 };
@@ -110,7 +112,7 @@ export const subset = <T extends AnyType>(
 /** The minimal majorities of some nodes. They suffice wherever more votes only add information. */
 export const majority = (nodes: NodeType, ...more: []): SubsetType<number> => {
   if (!(nodes instanceof Scalar))
-    throw new TypeError(`majority takes the type of the nodes, such as node(3), not ${show(nodes)}`);
+    throw new TypeError(`majority takes the type of the nodes, such as node(3), not ${showValue(nodes)}`);
   requireNoMore("majority(nodes)", more, "for other quorums, write subset(nodes, { atLeast, atMost })");
   const quorum = Math.floor(nodes.size / 2) + 1;
   return new SubsetType(nodes, quorum, quorum);
@@ -156,7 +158,7 @@ export const interned = <V>(
   requireNoMore("interned(first, options)", more, ONE_OBJECT);
   const {
     capacity = 2 ** 20,
-    print = show,
+    print = showValue,
     ids,
   } = requireOptions("interned", options, ["capacity", "print", "ids"]);
   requirePrinter(print, "the print of interned", "print");
@@ -290,7 +292,7 @@ export function channels<const M extends MessageTypes>(
 function asIndex(index: RangeType | number): RangeType {
   if (typeof index === "number") return new RangeType(0, index - 1);
   if (index instanceof RangeType) return index;
-  throw new TypeError(`an index is a number of elements, nodes or a range, not ${show(index)}`);
+  throw new TypeError(`an index is a number of elements, nodes or a range, not ${showValue(index)}`);
 }
 
 function message(

@@ -6,14 +6,14 @@ import type { AnyType } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";
 import { ListPlace } from "./types/list.ts";
-import { part, RecordPlace } from "./types/record.ts";
+import { fieldAddress, RecordPlace } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
 import { SetPlace } from "./types/set.ts";
 import { NodeType, OptionType, RangeType, SequenceType } from "./types/values.ts";
 import { WideType } from "./types/wide.ts";
 
 /** A measurable part of a type. A value has one size for each occurrence of that part. */
-export interface Measure {
+export interface MeasuredPart {
   /** `nodes[*].log`, where `[*]` stands for all indices and elements. */
   readonly field: string;
   /** What is measured: the field's numeric value, its number of elements, or the length of its text. */
@@ -24,20 +24,20 @@ export interface Measure {
 }
 
 /** Receives each size with its measure. A given measure is always the same object. */
-type Note = (measure: Measure, size: number) => void;
+type Note = (measure: MeasuredPart, size: number) => void;
 /** Reports the sizes of the packed value at an address. */
-export type Gauge = (words: Int32Array, address: Address, note: Note) => void;
+export type SizeGauge = (words: Int32Array, address: Address, note: Note) => void;
 type ValueGauge = (value: unknown, note: Note) => void;
 
 /**
  * Creates a gauge for the parts of a type that can exceed their least size by `room` or more; `undefined` if none can.
  * A set is measured only if its elements are, because other sets are full once they hold their few possible elements.
  */
-export function gaugeOf(type: AnyType, room: number, field = ""): Gauge | undefined {
+export function gaugeOf(type: AnyType, room: number, field = ""): SizeGauge | undefined {
   if (type instanceof RecordPlace) {
-    const gauges = type.fields.flatMap(([name, of]): Gauge[] => {
+    const gauges = type.fields.flatMap(([name, of]): SizeGauge[] => {
       const gauge = gaugeOf(of, room, join(field, name));
-      return gauge ? [(words, address, note) => gauge(words, part(address, name), note)] : [];
+      return gauge ? [(words, address, note) => gauge(words, fieldAddress(address, name), note)] : [];
     });
     return inTurn(gauges);
   }
@@ -57,12 +57,12 @@ export function gaugeOf(type: AnyType, room: number, field = ""): Gauge | undefi
 function valueGaugeOf(type: AnyType, room: number, field: string): ValueGauge | undefined {
   if (type instanceof NodeType) return undefined;
   if (type instanceof RangeType) {
-    const measure: Measure = { field, unit: "number", least: type.low, most: type.high };
+    const measure: MeasuredPart = { field, unit: "number", least: type.low, most: type.high };
     return type.size > room ? (value, note) => note(measure, value as number) : undefined;
   }
   if (type instanceof WideType) return valueGaugeOf(type.of, room, field);
   if (type instanceof InternedType) {
-    const measure: Measure = { field, unit: "characters", least: 0, most: null };
+    const measure: MeasuredPart = { field, unit: "characters", least: 0, most: null };
     return (value, note) => note(measure, type.lengthOf(value));
   }
   if (type instanceof SetPlace) {
@@ -95,7 +95,7 @@ function valueGaugeOf(type: AnyType, room: number, field: string): ValueGauge | 
   return undefined;
 
   function elements(most: number): ValueGauge[] {
-    const measure: Measure = { field, unit: "elements", least: 0, most };
+    const measure: MeasuredPart = { field, unit: "elements", least: 0, most };
     return most >= room ? [(value, note) => note(measure, (value as unknown[]).length)] : [];
   }
 

@@ -1,27 +1,27 @@
 /** Writes clauses as conjuncts that a person can read: with the model's names, and merged where they have the same quantifiers. */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import type { InferredConjunct } from "../../verdicts/judge/proof.ts";
-import { codeOf, keyCode, quantifierCode, type Style, taggedBody } from "./language/code.ts";
+import { type CodeStyle, expressionCode, keyCode, quantifierCode, taggedBody } from "./language/code.ts";
 import {
-  type Domain,
-  type Expression,
+  type ClauseExpression,
   forAll,
-  joined,
+  joinExpressions,
   operandsOf,
-  partsOf,
   type QuantifiedVariable,
   type Quantifier,
   STATE,
+  subexpressions,
+  type VariableDomain,
 } from "./language/expression.ts";
 import { boundCode } from "./language/formulas.ts";
 import { BRANCH_NAMES } from "./language/refinement.ts";
-import type { Signature } from "./language/signature.ts";
+import type { ModelSignature } from "./language/signature.ts";
 import { singular } from "./language/templates.ts";
 import type { Clause } from "./separate/clause.ts";
 
-export interface Wording {
-  readonly signature: Signature;
+export interface ConjunctWording {
+  readonly signature: ModelSignature;
   /** The names of the model's properties and conjuncts. */
   readonly taken: readonly string[];
   readonly isTyped: boolean;
@@ -36,13 +36,13 @@ const [INDICES, ELEMENTS] = [
 const RESERVED = ["s", "range", "Math", "await"];
 
 /** A deep clause stays alone, since the solver does better if it can leave that out. */
-export function conjunctsOf(
+export function groupIntoConjuncts(
   clauses: readonly Clause[],
-  { signature, taken, isTyped }: Wording,
+  { signature, taken, isTyped }: ConjunctWording,
 ): (InferredConjunct & { readonly clauses: readonly Clause[] })[] {
   const groups = new Map<unknown, Clause[]>();
   for (const clause of clauses.toSorted((a, b) => a.cost - b.cost))
-    entry(groups, clause.isDeep ? clause : clause.template, () => []).push(clause);
+    getOrCreate(groups, clause.isDeep ? clause : clause.template, () => []).push(clause);
   const names = new Set([...taken, ...Object.getOwnPropertyNames(Object.prototype)]);
   const reserved = [
     ...RESERVED,
@@ -51,15 +51,15 @@ export function conjunctsOf(
     ...signature.hints.map(({ name }) => name),
   ];
   return [...groups.values()].map((group) => {
-    const body = joined(
+    const body = joinExpressions(
       "and",
-      group.map(({ literals }) => joined("or", literals)),
+      group.map(({ literals }) => joinExpressions("or", literals)),
     );
     const test = forAll(group[0]!.template.binders, body);
     const name = unusedName(namesFor(test), names);
     names.add(name);
     const codeWithout = (more: string[]): string =>
-      codeOf(test, new Readable(isTyped, [...reserved, ...more]));
+      expressionCode(test, new Readable(isTyped, [...reserved, ...more]));
     // A variable may be called `node`, unless that hides the function.
     return {
       name,
@@ -70,9 +70,10 @@ export function conjunctsOf(
 }
 
 /** `promiseBallot`, `promiseBallotAccepted`, … from the innermost fields that a test reads. */
-function namesFor(test: Expression): string[] {
-  const parts = partsOf(test);
-  const fieldOf = (part: Expression): Expression => (part.kind === "element" ? fieldOf(part.of) : part);
+function namesFor(test: ClauseExpression): string[] {
+  const parts = subexpressions(test);
+  const fieldOf = (part: ClauseExpression): ClauseExpression =>
+    part.kind === "element" ? fieldOf(part.of) : part;
   const containers = new Set(parts.flatMap((part) => (part.kind === "field" ? fieldOf(part.of) : [])));
   const named = parts.filter((part) => part.kind === "field" || part.kind === "hint");
   const distinct = [
@@ -90,12 +91,12 @@ function unusedName(wishes: readonly string[], taken: ReadonlySet<string>): stri
 }
 
 /** A variable for a node goes through an array of the state where it can: `s.servers.every((server, n) => …)`. */
-class Readable implements Style {
+class Readable implements CodeStyle {
   readonly isTyped: boolean;
   readonly #inScope: Set<string>;
   readonly #names = new Map<QuantifiedVariable, string>();
   /** For an index: the array that it goes through, and the name of the element. */
-  readonly #elements = new Map<Expression, { readonly array: string; readonly name: string }>();
+  readonly #elements = new Map<ClauseExpression, { readonly array: string; readonly name: string }>();
   readonly #used = new Set<QuantifiedVariable>();
 
   constructor(isTyped: boolean, reserved: readonly string[]) {
@@ -103,14 +104,14 @@ class Readable implements Style {
     this.#inScope = new Set(reserved);
   }
 
-  own(expression: Expression): string | undefined {
+  own(expression: ClauseExpression): string | undefined {
     if (expression.kind === "variable") {
       this.#used.add(expression);
       return this.#names.get(expression) ?? expression.id;
     }
     if (expression.kind === "element") {
       const element = this.#elements.get(expression.index);
-      return element?.array === codeOf(expression.of, this) ? element.name : undefined;
+      return element?.array === expressionCode(expression.of, this) ? element.name : undefined;
     }
     if (!("binder" in expression)) return undefined;
     return expression.isLookup ? this.#lookup(expression) : this.#quantified(expression);
@@ -119,23 +120,23 @@ class Readable implements Style {
   #lookup({ binder, body }: Quantifier): string {
     const equations = (body.kind === "and" ? body.parts : [body]).map(operandsOf);
     const fields = equations.map(([field, value]) => {
-      const code = codeOf(value!, this);
+      const code = expressionCode(value!, this);
       return field!.kind !== "field" || field!.name === code ? code : `${keyCode(field!.name)}: ${code}`;
     });
-    const set = binder.over as Expression;
+    const set = binder.over as ClauseExpression;
     const element =
       equations[0]?.[0] === binder.variable ? fields[0] : `{ ${fields.join(", ")} }`.replace("{  }", "{}");
-    return `${codeOf(set.kind === "values" ? set.of : set, this)}.has(${element})`;
+    return `${expressionCode(set.kind === "values" ? set.of : set, this)}.has(${element})`;
   }
 
   #quantified(quantifier: Quantifier): string {
     const { variable, over, position } = quantifier.binder;
     const through = over.kind === "domain" ? arrayThrough(quantifier) : undefined;
     const array = through
-      ? codeOf(through.of, this)
+      ? expressionCode(through.of, this)
       : over.kind === "domain"
         ? domainCode(over)
-        : codeOf(over, this);
+        : expressionCode(over, this);
     const names = [
       through && this.#declare(through.name, ELEMENTS),
       this.#declare(variable.noun, over.kind === "domain" ? INDICES : ELEMENTS),
@@ -146,7 +147,7 @@ class Readable implements Style {
     if (position) this.#names.set(position, place!);
     if (through) this.#elements.set(variable, { array, name: element! });
     this.#used.delete(variable);
-    const body = codeOf(taggedBody(quantifier), this);
+    const body = expressionCode(taggedBody(quantifier), this);
     const ifUsed = (one: QuantifiedVariable | undefined): string[] =>
       one && this.#used.has(one) ? [this.#names.get(one)!] : [];
     const parameters = through
@@ -181,14 +182,19 @@ function isVariable(name: string): boolean {
 function arrayThrough({
   binder: { variable, over },
   body,
-}: Quantifier): { of: Expression; by: string; name: string } | undefined {
-  const isPath = (part: Expression): boolean => part === STATE || (part.kind === "field" && isPath(part.of));
-  for (const part of partsOf(body))
+}: Quantifier): { of: ClauseExpression; by: string; name: string } | undefined {
+  const isPath = (part: ClauseExpression): boolean =>
+    part === STATE || (part.kind === "field" && isPath(part.of));
+  for (const part of subexpressions(body))
     if (part.kind === "element" && part.index === variable && part.of.kind === "field" && isPath(part.of))
-      if (part.low === 0 && (over as Domain).low === 0 && (over as Domain).high.text === part.high)
+      if (
+        part.low === 0 &&
+        (over as VariableDomain).low === 0 &&
+        (over as VariableDomain).high.text === part.high
+      )
         return { of: part.of, by: part.by, name: singular(part.of.name) };
   return undefined;
 }
 
-const domainCode = ({ isNode, low, high, count }: Domain): string =>
+const domainCode = ({ isNode, low, high, count }: VariableDomain): string =>
   `${isNode ? `node(${count.text})` : `range(${low}, ${high.text})`}.values()`;

@@ -21,14 +21,20 @@ import type {
   Proof,
 } from "../../verdicts/judge/proof.ts";
 import { stepsTaken, withinSteps } from "../prove/logic/work.ts";
-import { conjunctsOf } from "./conjuncts.ts";
-import { type Addition, functionCode, moduleCode } from "./invariant-code.ts";
-import { laidOut } from "./layout.ts";
-import { type Breach, Sampling } from "./samples.ts";
-import { type Clause, hasInnerQuantifier, hasLinks, lengthClauses, needsTree } from "./separate/clause.ts";
-import { type Sample, type Size, sizeAt } from "./separate/sizes.ts";
+import { groupIntoConjuncts } from "./conjuncts.ts";
+import { type AddedConjuncts, functionCode, moduleCode } from "./invariant-code.ts";
+import { wrapCode } from "./layout.ts";
+import { StateSampler, type ViolatingSample } from "./samples.ts";
+import {
+  type Clause,
+  hasInnerQuantifier,
+  hasSuccessorLinks,
+  lengthClauses,
+  needsTree,
+} from "./separate/clause.ts";
+import { type SampledSize, type StateSample, sizeAt } from "./separate/sizes.ts";
 import { SmallProofs } from "./small-proofs.ts";
-import { Strengthening, Stuck } from "./strengthening.ts";
+import { InferenceStuck, Strengthening } from "./strengthening.ts";
 
 /** The width of the beams that sample states. */
 const WIDTH = { guess: 50, inference: 100 };
@@ -43,10 +49,14 @@ const EARLY_SHARE = 16;
 const MORE_PATIENCE = 4;
 
 /** The simplest conjunct that holds in some sampled states, and excludes the first state of a proof's counterexample. */
-export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): InferredConjunct | undefined {
+export function guessConjunct(
+  instance: Instance,
+  proof: Proof,
+  isTyped: boolean,
+): InferredConjunct | undefined {
   const { bounds, trace } = proof.counterexample!;
   return withinSteps(MAX_STEPS.guess, () => {
-    const sampling = new Sampling(instance, proof, { seed: 0, width: WIDTH.guess });
+    const sampling = new StateSampler(instance, proof, { seed: 0, width: WIDTH.guess });
     const { signature, separator } = sampling;
     const size = sizeAt(instance, signature, bounds)!;
     sampling.addAt(size, WIDTH.guess);
@@ -55,7 +65,11 @@ export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): In
       separator.separate({ state: trace.first.state, size }, { ...sought, mayBeDeep });
     // A guess is not tested for induction, and a deep clause is more often useless, so a shallow one is preferred.
     const clause = separate(false) ?? separate(true);
-    const [found] = conjunctsOf(clause ? [clause] : [], { signature, taken: namesOf(instance), isTyped });
+    const [found] = groupIntoConjuncts(clause ? [clause] : [], {
+      signature,
+      taken: namesOf(instance),
+      isTyped,
+    });
     return found && { name: found.name, code: found.code };
   });
 }
@@ -65,12 +79,12 @@ const namesOf = ({ properties }: Instance): string[] => properties.map(([name]) 
 /** How the search for clauses has ended. */
 export type InferenceEnding =
   | { readonly kind: "inductive" }
-  | { readonly kind: "violated"; readonly breach: Breach }
-  | { readonly kind: "stuck"; readonly sample: Sample | undefined };
+  | { readonly kind: "violated"; readonly breach: ViolatingSample }
+  | { readonly kind: "stuck"; readonly sample: StateSample | undefined };
 
 export class Inference {
   readonly #instance: Instance;
-  readonly #sampling: Sampling;
+  readonly #sampling: StateSampler;
   readonly #proofs: SmallProofs;
   readonly #strengthening: Strengthening;
   /** What the prover has found, and the next call of {@link advance} takes in. */
@@ -84,7 +98,7 @@ export class Inference {
   /** Samples the model.  @param proof one that has failed without inference */
   constructor(instance: Instance, proof: Proof, seed: number) {
     this.#instance = instance;
-    this.#sampling = new Sampling(instance, proof, { seed, width: WIDTH.inference });
+    this.#sampling = new StateSampler(instance, proof, { seed, width: WIDTH.inference });
     this.#proofs = new SmallProofs(proof, this.#sampling.sizes[0]!, this.#sampling.signature.refinement);
     this.#strengthening = new Strengthening(this.#sampling, this.#proofs);
   }
@@ -111,7 +125,7 @@ export class Inference {
       const update = this.#pendingUpdate;
       this.#pendingUpdate = undefined;
       update?.();
-      if (this.#steps > MAX_STEPS.inference) throw new Stuck(strengthening.latest);
+      if (this.#steps > MAX_STEPS.inference) throw new InferenceStuck(strengthening.latest);
       if (this.#steps > STEPS_BEFORE_MORE_SAMPLES && !this.#hasMoreSamples) {
         this.#hasMoreSamples = true;
         strengthening.removeRefuted(this.#sampling.addEverywhere(WIDTH.inference));
@@ -120,7 +134,7 @@ export class Inference {
       this.keepNeeded();
       return { kind: "inductive" };
     } catch (error) {
-      if (!(error instanceof Stuck)) throw error;
+      if (!(error instanceof InferenceStuck)) throw error;
       return this.#violated() ?? { kind: "stuck", sample: error.sample };
     } finally {
       this.#steps += stepsTaken() - start;
@@ -174,10 +188,10 @@ export class Inference {
       const [action, ...words] = obligation.name.split(" ");
       return this.#suspectsFor(action!, conjuncts.find(({ name }) => words.includes(name))?.clauses);
     });
-    const avoidsLinks = suspects.some(hasLinks);
+    const avoidsLinks = suspects.some(hasSuccessorLinks);
     this.#lengths &&= this.#lengths.filter((clause) => !suspects.includes(clause));
     this.#strengthening.ban((clause) =>
-      avoidsLinks ? hasLinks(clause) : suspects.some(({ key }) => key === clause.key),
+      avoidsLinks ? hasSuccessorLinks(clause) : suspects.some(({ key }) => key === clause.key),
     );
     return suspects.length > 0;
   }
@@ -190,7 +204,7 @@ export class Inference {
     const used = supports.flatMap(({ core }) => core);
     const kinds = [
       own?.filter((clause) => this.#lengths?.includes(clause)),
-      used.filter(hasLinks),
+      used.filter(hasSuccessorLinks),
       own?.filter(hasInnerQuantifier),
       used.filter(hasInnerQuantifier).slice(-1),
       (own ?? used).slice(-1),
@@ -199,7 +213,7 @@ export class Inference {
   }
 
   #conjuncts(isTyped: boolean) {
-    return conjunctsOf([...this.#clauses, ...(this.#lengths ?? [])], {
+    return groupIntoConjuncts([...this.#clauses, ...(this.#lengths ?? [])], {
       signature: this.#sampling.signature,
       taken: namesOf(this.#instance),
       isTyped,
@@ -207,7 +221,7 @@ export class Inference {
   }
 
   /** The size with these bounds, at which the prover has found a state. It is sampled, and induction is tried there from now on. */
-  #sizeAt(bounds: Assignments): Size {
+  #sizeAt(bounds: Assignments): SampledSize {
     const { sizes, signature } = this.#sampling;
     const known = sizes.find(({ instance }) => isSame(instance.bounds, bounds));
     const size = known ?? sizeAt(this.#instance, signature, bounds)!;
@@ -236,12 +250,12 @@ export class Inference {
   }
 
   /** The result so far, as code. */
-  written(isTyped: boolean, isAlone = false): Written {
+  written(isTyped: boolean, isAlone = false): InferredInvariant {
     const { signature } = this.#sampling;
     const conjunctsIn = (isTyped: boolean): InferredConjunct[] =>
       this.#conjuncts(isTyped).map(({ name, code }) => ({
         name,
-        code: laidOut(`${name}: ${code}`).join("\n").slice(`${name}: `.length),
+        code: wrapCode(`${name}: ${code}`).join("\n").slice(`${name}: `.length),
       }));
     const conjuncts = conjunctsIn(isTyped);
     return {
@@ -255,9 +269,9 @@ export class Inference {
   }
 }
 
-export interface Written {
+export interface InferredInvariant {
   readonly conjuncts: readonly InferredConjunct[];
-  readonly addition: Addition;
+  readonly addition: AddedConjuncts;
   /** See {@link moduleCode}. */
   readonly module: { readonly extension: string; readonly codeWith: (imported: string) => string };
 }

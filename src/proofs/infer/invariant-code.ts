@@ -7,20 +7,20 @@ import { matchesBranch } from "../../specifications/refine/refines-ado.ts";
 import { withConjuncts } from "../../specifications/refine/with-conjuncts.ts";
 import type { InferredConjunct } from "../../verdicts/judge/proof.ts";
 import { keyCode } from "./language/code.ts";
-import { UNTYPED } from "./language/copies.ts";
-import type { Form } from "./language/forms.ts";
+import { MISSING_TYPE_MARK } from "./language/copies.ts";
+import type { TypeForm } from "./language/forms.ts";
 import { boundCode } from "./language/formulas.ts";
-import type { Signature } from "./language/signature.ts";
+import type { ModelSignature } from "./language/signature.ts";
 
 /** Conjuncts as plain data, which another thread can add to its copy of the model. */
-export interface Addition {
+export interface AddedConjuncts {
   /** The second argument of `withConjuncts`, in JavaScript. */
   readonly code: string;
   /** Whether they take the place of the author's conjuncts. */
   readonly isAlone: boolean;
 }
 
-export function modelWith(model: Model, { code, isAlone }: Addition): Model {
+export function modelWithConjuncts(model: Model, { code, isAlone }: AddedConjuncts): Model {
   const bare: Model = {
     ...model,
     system: (bounds, budgets) => ({ ...model.system(bounds, budgets), invariant: {}, restsOn: {} }),
@@ -31,15 +31,18 @@ export function modelWith(model: Model, { code, isAlone }: Addition): Model {
   );
 }
 
-export const referenceWith = (reference: ModelReference, addition: Addition): ModelReference => ({
+export const referenceWithConjuncts = (
+  reference: ModelReference,
+  addition: AddedConjuncts,
+): ModelReference => ({
   module: import.meta.url,
   export: "loadModelWith",
   argument: [reference, addition],
 });
 
-/** The model of {@link referenceWith}, for worker threads. */
-export async function loadModelWith([reference, addition]: [ModelReference, Addition]): Promise<Model> {
-  return modelWith(await loadModel(reference), addition);
+/** The model of {@link referenceWithConjuncts}, for worker threads. */
+export async function loadModelWith([reference, addition]: [ModelReference, AddedConjuncts]): Promise<Model> {
+  return modelWithConjuncts(await loadModel(reference), addition);
 }
 
 /** Whether some code mentions a variable. */
@@ -49,7 +52,7 @@ const mentions = (code: string, name: string): boolean =>
 /** The second argument of `withConjuncts`. */
 export function functionCode(
   conjuncts: readonly InferredConjunct[],
-  signature: Signature,
+  signature: ModelSignature,
   isTyped: boolean,
 ): string {
   const object = block(conjuncts.map(({ name, code }) => `${name}: ${code},`));
@@ -76,9 +79,9 @@ export function functionCode(
       if (fields.length === 0) return "_".repeat(i + 1);
       return `{ ${pattern.join(", ")} }${isTyped ? `: { ${type.join("; ")} }` : ""}`;
     });
-  if (refinement) parameters.push(`system${UNTYPED}`);
+  if (refinement) parameters.push(`system${MISSING_TYPE_MARK}`);
   const code = `(${parameters.join(", ")})${isTyped ? ": Invariant<State>" : ""} => ${body}`;
-  return code.replaceAll(UNTYPED, isTyped ? ": any" : "");
+  return code.replaceAll(MISSING_TYPE_MARK, isTyped ? ": any" : "");
 }
 
 const block = (parts: readonly string[]): string => `{\n${parts.join("\n").replaceAll(/^/gm, "  ")}\n}`;
@@ -86,7 +89,7 @@ const block = (parts: readonly string[]): string => `{\n${parts.join("\n").repla
 /** A module that exports the model with its inferred conjuncts.  @param imported what follows `import`, and names it `model` */
 export function moduleCode(
   conjuncts: readonly InferredConjunct[],
-  signature: Signature,
+  signature: ModelSignature,
   isTyped: boolean,
   imported: string,
 ): string {
@@ -115,7 +118,7 @@ export function moduleCode(
 }
 
 /** The type of a draft. */
-function typeCode(form: Form, tag?: string): string {
+function typeCode(form: TypeForm, tag?: string): string {
   switch (form.kind) {
     case "number":
       return "number";

@@ -1,28 +1,28 @@
 /** The clauses that have been learnt, and which of them each goal rests on. */
 
 import type { Clause } from "./separate/clause.ts";
-import type { Size } from "./separate/sizes.ts";
+import type { SampledSize } from "./separate/sizes.ts";
 
 /** A clause, or else the model's own properties and conjuncts. */
-export type Goal = Clause | "model";
+export type InductionGoal = Clause | "model";
 
 /** That an action keeps a goal at a size. Without an action: that the first states satisfy it. */
-export interface Duty {
-  readonly goal: Goal;
-  readonly size: Size;
+export interface SizedObligation {
+  readonly goal: InductionGoal;
+  readonly size: SampledSize;
   readonly action: string | undefined;
   /** Set if the model's properties of states are left out, since clauses imply them. */
   readonly isImplied?: boolean;
 }
 
-export interface Support extends Duty {
+export interface ObligationSupport extends SizedObligation {
   readonly core: readonly Clause[];
   /** Whether the solver has given up without a counterexample. Only the final proof counts, so that may pass. */
   readonly isGuess: boolean;
 }
 
 export class ProofGraph {
-  readonly #supports = new Map<Goal, Support[]>([["model", []]]);
+  readonly #supports = new Map<InductionGoal, ObligationSupport[]>([["model", []]]);
 
   /** In the order in which they were learnt. */
   get clauses(): Clause[] {
@@ -31,13 +31,13 @@ export class ProofGraph {
 
   /** The clauses on which the model's claims rest, the nearest first. */
   get needed(): Clause[] {
-    const goals = new Set<Goal>(["model"]);
+    const goals = new Set<InductionGoal>(["model"]);
     for (const goal of goals)
       for (const { core } of this.supportsOf(goal)) for (const clause of core) goals.add(clause);
     return [...goals].filter((goal) => goal !== "model");
   }
 
-  has(goal: Goal): boolean {
+  has(goal: InductionGoal): boolean {
     return this.#supports.has(goal);
   }
 
@@ -50,21 +50,21 @@ export class ProofGraph {
     this.reopen(({ core }) => core.includes(clause));
   }
 
-  supportsOf(goal: Goal): readonly Support[] {
+  supportsOf(goal: InductionGoal): readonly ObligationSupport[] {
     return this.#supports.get(goal)!;
   }
 
-  isOpen({ goal, size, action }: Duty): boolean {
+  isOpen({ goal, size, action }: SizedObligation): boolean {
     return !this.supportsOf(goal).some((one) => one.size === size && one.action === action);
   }
 
-  close(support: Support): undefined {
+  close(support: ObligationSupport): undefined {
     const { goal, size, action } = support;
     const others = this.supportsOf(goal).filter((one) => one.size !== size || one.action !== action);
     this.#supports.set(goal, [...others, support]);
   }
 
-  reopen(test: (support: Support) => boolean): void {
+  reopen(test: (support: ObligationSupport) => boolean): void {
     for (const [goal, supports] of this.#supports)
       this.#supports.set(
         goal,

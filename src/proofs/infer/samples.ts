@@ -3,19 +3,19 @@
 import { firstDefined } from "../../base/first-defined.ts";
 import { Random } from "../../base/random.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
-import { isSameState, type PlainStep, steps } from "../../modelling/model/plain.ts";
+import { enabledSteps, isSameState, type PlainStep } from "../../modelling/model/plain.ts";
 import type { StepProperty } from "../../modelling/model/property.ts";
 import { violationAt } from "../../modelling/model/violation.ts";
 import type { ProofScope } from "../../verdicts/judge/proof.ts";
-import { spend } from "../prove/logic/work.ts";
-import { Signature } from "./language/signature.ts";
-import { beam, type Reached } from "./separate/beam.ts";
+import { spendSteps } from "../prove/logic/work.ts";
+import { ModelSignature } from "./language/signature.ts";
+import { type ReachedSample, sampleByBeamSearch } from "./separate/beam.ts";
 import { Separator } from "./separate/separator.ts";
-import { farSizes, type Size, sizesFor } from "./separate/sizes.ts";
+import { farSizes, type SampledSize, samplingSizes } from "./separate/sizes.ts";
 
 /** A sample that breaks a property or a conjunct of the model, alone or as a step from its parent. */
-export interface Breach {
-  readonly sample: Reached;
+export interface ViolatingSample {
+  readonly sample: ReachedSample;
   readonly name: string;
   readonly property: StepProperty<unknown>;
   readonly why: string;
@@ -25,32 +25,32 @@ export interface Breach {
 const EXTRA_WIDTH = 4;
 const STEPS_PER_TEST = 2000;
 
-export class Sampling {
-  readonly signature: Signature;
+export class StateSampler {
+  readonly signature: ModelSignature;
   readonly separator: Separator;
   /** The sizes at which induction is tried. */
-  readonly sizes: Size[];
+  readonly sizes: SampledSize[];
   /** Further sizes that are sampled. */
-  readonly larger: Size[];
-  readonly reachable: Reached[] = [];
+  readonly larger: SampledSize[];
+  readonly reachable: ReachedSample[] = [];
   readonly #scope: ProofScope;
   readonly #random: Random;
 
   constructor(instance: Instance, scope: ProofScope, { seed, width }: { seed: number; width: number }) {
-    this.signature = new Signature(instance, scope);
+    this.signature = new ModelSignature(instance, scope);
     this.separator = new Separator(this.signature);
     this.#scope = scope;
     this.#random = new Random(seed);
-    const { tried, larger } = sizesFor(instance, this.signature);
+    const { tried, larger } = samplingSizes(instance, this.signature);
     this.sizes = tried;
     this.larger = larger;
     this.addEverywhere(width);
   }
 
   /** Adds the samples of a beam at each size. */
-  addEverywhere(width: number): Reached[] {
+  addEverywhere(width: number): ReachedSample[] {
     const found = [...new Set([...this.sizes, ...this.larger])].flatMap((size, i) =>
-      beam(size, i < 2 ? EXTRA_WIDTH * width : width, this.#random),
+      sampleByBeamSearch(size, i < 2 ? EXTRA_WIDTH * width : width, this.#random),
     );
     for (const sample of found) this.reachable.push(sample);
     for (const sample of this.#random.order(found)) this.separator.samples.push(sample);
@@ -58,8 +58,8 @@ export class Sampling {
   }
 
   /** Samples one size with another beam, which starts at `from` if that is given. Clauses are tested on the new samples first. */
-  addAt(size: Size, width: number, from?: object): Reached[] {
-    const found = beam(size, width, this.#random, from);
+  addAt(size: SampledSize, width: number, from?: object): ReachedSample[] {
+    const found = sampleByBeamSearch(size, width, this.#random, from);
     if (from === undefined) this.reachable.push(...found);
     else if (found.length === 0) found.push({ state: from, size, parent: undefined });
     this.separator.samples.unshift(...found);
@@ -67,9 +67,9 @@ export class Sampling {
   }
 
   /** Samples sizes beyond all others, only to look for a violation there. */
-  findBreachAtFarSizes(width: number): Breach | undefined {
+  findBreachAtFarSizes(width: number): ViolatingSample | undefined {
     return firstDefined(farSizes(this.sizes[0]!.instance, this.signature), (size) =>
-      this.firstBreach(beam(size, width, this.#random)),
+      this.firstBreach(sampleByBeamSearch(size, width, this.#random)),
     );
   }
 
@@ -77,15 +77,15 @@ export class Sampling {
    * The first sample that breaks a property, or else a conjunct. A conjunct often breaks a few steps before a property does, but only the
    * property shows that the protocol is wrong.
    */
-  firstBreach(samples: readonly Reached[]): Breach | undefined {
+  firstBreach(samples: readonly ReachedSample[]): ViolatingSample | undefined {
     const { properties, conjuncts } = this.#scope;
     return this.#breachOf(properties, samples) ?? this.#breachOf(conjuncts, samples);
   }
 
-  #breachOf(names: readonly string[], samples: readonly Reached[]): Breach | undefined {
+  #breachOf(names: readonly string[], samples: readonly ReachedSample[]): ViolatingSample | undefined {
     for (const sample of samples)
       for (const [name, own] of propertiesNamed(sample.size.instance, names)) {
-        spend(STEPS_PER_TEST);
+        spendSteps(STEPS_PER_TEST);
         const property = own as StepProperty<unknown>;
         const why = objectionTo(sample, property);
         if (why !== undefined) return { sample, name, property, why };
@@ -95,7 +95,10 @@ export class Sampling {
 }
 
 /** Why a sample violates a property, if it does. A property that throws is left to the prover. */
-function objectionTo({ state, size, parent }: Reached, property: StepProperty<unknown>): string | undefined {
+function objectionTo(
+  { state, size, parent }: ReachedSample,
+  property: StepProperty<unknown>,
+): string | undefined {
   // No step has led to a first sample. A refinement can still judge it, since it accepts a step that changes nothing.
   if (parent === undefined && property.kind === "step") return undefined;
   try {
@@ -106,9 +109,11 @@ function objectionTo({ state, size, parent }: Reached, property: StepProperty<un
 }
 
 /** The run that has led to a sample. */
-export function pathTo({ state, size, parent }: Reached): { first: object; steps: PlainStep[] } {
+export function pathTo({ state, size, parent }: ReachedSample): { first: object; steps: PlainStep[] } {
   if (parent === undefined) return { first: state, steps: [] };
   const path = pathTo(parent);
-  path.steps.push([...steps(size.instance, parent.state)].find(({ after }) => isSameState(after, state))!);
+  path.steps.push(
+    [...enabledSteps(size.instance, parent.state)].find(({ after }) => isSameState(after, state))!,
+  );
   return path;
 }

@@ -1,29 +1,29 @@
 /** Discharges duties at small sizes. The solver gets a clause only once a counterexample has shown that it is needed. */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import { Random } from "../../base/random.ts";
 import type { Proof } from "../../verdicts/judge/proof.ts";
 import { withinSteps } from "../prove/logic/work.ts";
 import { Unprovable } from "../prove/values/execution.ts";
-import type { Refinement } from "./language/refinement.ts";
-import type { Duty, Support } from "./proof-graph.ts";
+import type { AdoRefinement } from "./language/refinement.ts";
+import type { ObligationSupport, SizedObligation } from "./proof-graph.ts";
 import { type Clause, excludes, needsTree } from "./separate/clause.ts";
-import type { Sample, Size } from "./separate/sizes.ts";
-import { FiniteInduction, type InductionQuery, NO_STEP } from "./solver/finite-induction.ts";
+import type { SampledSize, StateSample } from "./separate/sizes.ts";
+import { FiniteInduction, IMPLICATION_ONLY, type InductionQuery } from "./solver/finite-induction.ts";
 
-export interface Counterexample {
-  readonly before: Sample;
+export interface SampleCounterexample {
+  readonly before: StateSample;
   /** `undefined` if the step fails. */
-  readonly after: Sample | undefined;
+  readonly after: StateSample | undefined;
   /** The first states of other counterexamples. Each is near a reachable state, so little is wrong with it but what the step needs. */
-  others(): readonly Sample[];
+  others(): readonly StateSample[];
 }
 
 /** The steps for writing out a size, or one action. */
 const MAX_STEPS = 20_000_000;
 /** The most conflicts of the SAT solver for one question. It mostly finds a counterexample at once, but to exclude all can take long. */
 const CONFLICTS = { firstSize: 3000, others: 700 };
-/** How many other counterexamples are sought for {@link Counterexample.others}. */
+/** How many other counterexamples are sought for {@link SampleCounterexample.others}. */
 const OTHERS = 12;
 const GIVING_UP: InductionQuery = { assuming: () => undefined };
 
@@ -35,12 +35,12 @@ export class SmallProofs {
   /** Whether the model's own claims may be assumed before a step. */
   assumesModel = true;
   readonly #proof: Proof;
-  readonly #first: Size;
-  readonly #refinement: Refinement | undefined;
+  readonly #first: SampledSize;
+  readonly #refinement: AdoRefinement | undefined;
   /** `null` for a size that is too large to be written out. */
-  readonly #inductions = new Map<Size, FiniteInduction | null>();
+  readonly #inductions = new Map<SampledSize, FiniteInduction | null>();
 
-  constructor(proof: Proof, first: Size, refinement: Refinement | undefined) {
+  constructor(proof: Proof, first: SampledSize, refinement: AdoRefinement | undefined) {
     this.actions = [...first.instance.transitions.map(({ name }) => name), undefined];
     this.#proof = proof;
     this.#first = first;
@@ -48,9 +48,9 @@ export class SmallProofs {
   }
 
   /** @param likely clauses that will probably be needed */
-  begin(duty: Duty, likely: readonly Clause[]): SmallProof {
+  begin(duty: SizedObligation, likely: readonly Clause[]): SmallProof {
     const { goal, size, action, isImplied = false } = duty;
-    const induction = entry(
+    const induction = getOrCreate(
       this.#inductions,
       size,
       () => tryToWriteOut(() => new FiniteInduction(size.instance, this.#proof, this.#refinement)) ?? null,
@@ -82,15 +82,15 @@ function tryToWriteOut<T>(code: () => T): T | undefined {
 }
 
 export class SmallProof {
-  readonly #duty: Duty;
+  readonly #duty: SizedObligation;
   readonly #attempts: readonly InductionQuery[];
   /** The latest support for each obligation of the duty. It is used again as long as all its clauses are assumed. */
-  readonly #supports = new Map<InductionQuery, Support>();
+  readonly #supports = new Map<InductionQuery, ObligationSupport>();
   readonly #assumed: Set<Clause>;
   readonly #conflicts: number;
 
   constructor(
-    { goal, size, action, isImplied = false }: Duty,
+    { goal, size, action, isImplied = false }: SizedObligation,
     attempts: readonly InductionQuery[],
     likely: readonly Clause[],
     conflicts: number,
@@ -98,7 +98,7 @@ export class SmallProof {
     this.#duty = { goal, size, action, isImplied };
     this.#attempts = attempts;
     this.#assumed = new Set(
-      goal === "model" || action === undefined || action === NO_STEP ? likely : [goal, ...likely],
+      goal === "model" || action === undefined || action === IMPLICATION_ONLY ? likely : [goal, ...likely],
     );
     this.#conflicts = conflicts;
   }
@@ -109,7 +109,7 @@ export class SmallProof {
   }
 
   /** Tries to discharge the duty with some of the `usable` clauses, of which the earlier ones are preferred. */
-  tryWith(usable: readonly Clause[], assumed = this.#assumed): Support | Counterexample {
+  tryWith(usable: readonly Clause[], assumed = this.#assumed): ObligationSupport | SampleCounterexample {
     for (const attempt of this.#attempts) {
       if (this.#supports.get(attempt)?.core.every((clause) => assumed.has(clause))) continue;
       const outcome = this.#outcomeOf(attempt, usable, assumed);
@@ -128,7 +128,7 @@ export class SmallProof {
     attempt: InductionQuery,
     usable: readonly Clause[],
     assumed: Set<Clause>,
-  ): Support | Counterexample {
+  ): ObligationSupport | SampleCounterexample {
     const { size, action } = this.#duty;
     for (;;) {
       const clauses = [...assumed];
@@ -148,8 +148,8 @@ export class SmallProof {
       const clause = action === undefined ? undefined : usable.find((one) => excludes(one, before));
       if (clause === undefined) {
         const state = answer.after();
-        let others: Sample[] | undefined;
-        const more = (random = new Random(clauses.length)): Sample[] =>
+        let others: StateSample[] | undefined;
+        const more = (random = new Random(clauses.length)): StateSample[] =>
           size.reached.slice(0, OTHERS).flatMap(() => {
             const near = answer.near(random.pick(size.reached));
             return near ? { state: near, size } : [];
@@ -163,7 +163,7 @@ export class SmallProof {
   }
 
   /** Shrinks a support, so that it has as few clauses as possible besides the `old` ones, which are needed anyway. */
-  shrinkSupport(old: readonly Clause[], first: Support): Support {
+  shrinkSupport(old: readonly Clause[], first: ObligationSupport): ObligationSupport {
     let support = first;
     const added = first.core.filter((clause) => !old.includes(clause) && clause !== first.goal);
     for (const clause of first.isGuess ? [] : added.sort((a, b) => b.cost - a.cost)) {

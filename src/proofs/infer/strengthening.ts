@@ -10,22 +10,27 @@
  * if it has a quantified literal that says more than that a certain message was sent, such as one about a quorum.
  */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import { withinSteps } from "../prove/logic/work.ts";
-import { type Duty, type Goal, ProofGraph, type Support } from "./proof-graph.ts";
-import type { Sampling } from "./samples.ts";
+import {
+  type InductionGoal,
+  type ObligationSupport,
+  ProofGraph,
+  type SizedObligation,
+} from "./proof-graph.ts";
+import type { StateSampler } from "./samples.ts";
 import { type Clause, excludes, hasInnerQuantifier, needsTree } from "./separate/clause.ts";
 import type { DeadEnd } from "./separate/hitting-set.ts";
-import type { Sought } from "./separate/separator.ts";
-import type { Sample, Size } from "./separate/sizes.ts";
-import type { Counterexample, SmallProof, SmallProofs } from "./small-proofs.ts";
-import { NO_STEP } from "./solver/finite-induction.ts";
+import type { ClauseCriteria } from "./separate/separator.ts";
+import type { SampledSize, StateSample } from "./separate/sizes.ts";
+import type { SampleCounterexample, SmallProof, SmallProofs } from "./small-proofs.ts";
+import { IMPLICATION_ONLY } from "./solver/finite-induction.ts";
 
 /** A state that no clause excludes, and from which a step breaks a claim of the model. */
-export class Stuck extends Error {
-  readonly sample: Sample | undefined;
+export class InferenceStuck extends Error {
+  readonly sample: StateSample | undefined;
 
-  constructor(sample: Sample | undefined) {
+  constructor(sample: StateSample | undefined) {
     super("no clause excludes a counterexample to induction");
     this.sample = sample;
   }
@@ -47,10 +52,10 @@ export class Strengthening {
   readonly graph = new ProofGraph();
   counterexamples = 0;
   /** The first state of the latest counterexample to the model's own claims. */
-  latest: Sample | undefined;
-  readonly #sampling: Sampling;
+  latest: StateSample | undefined;
+  readonly #sampling: StateSampler;
   readonly #proofs: SmallProofs;
-  readonly #trusted = new Set<Goal>(["model"]);
+  readonly #trusted = new Set<InductionGoal>(["model"]);
   readonly #deadEnds: DeadEnd[] = [];
   readonly #bans: ((clause: Clause) => boolean)[] = [];
   /** The clauses that inference has tried to do without, by the number of sizes at which it has tried. */
@@ -58,9 +63,9 @@ export class Strengthening {
   /** For each such clause, the number of counterexamples at the time of the last try. A try is repeated only after a new one. */
   readonly #triedWithout = new Map<Clause, number>();
   /** The supports that {@link #addShortcuts} has extended. Once there is one, inference no longer tries to do without clauses. */
-  readonly #shortened = new Set<Support>();
+  readonly #shortened = new Set<ObligationSupport>();
 
-  constructor(sampling: Sampling, proofs: SmallProofs) {
+  constructor(sampling: StateSampler, proofs: SmallProofs) {
     this.#sampling = sampling;
     this.#proofs = proofs;
   }
@@ -77,7 +82,7 @@ export class Strengthening {
   }
 
   /** Discharges a duty at some sizes; if there is none, tries to do without a clause. */
-  #advanceAt(sizes: readonly Size[]): boolean {
+  #advanceAt(sizes: readonly SampledSize[]): boolean {
     const { needed } = this.graph;
     const duty =
       this.#firstOpen([...needed.toReversed(), "model"], sizes) ?? this.#implication(needed, sizes);
@@ -85,7 +90,7 @@ export class Strengthening {
       this.#discharge(duty);
       return true;
     }
-    const examined = entry(this.#examined, sizes.length, () => new Set());
+    const examined = getOrCreate(this.#examined, sizes.length, () => new Set());
     const [spare] = needed
       .filter((clause) => !examined.has(clause))
       .sort((a, b) => burdenOf(b) - burdenOf(a));
@@ -100,8 +105,8 @@ export class Strengthening {
    * An open duty to derive the model's properties from the clauses alone, if a deep clause is needed. The prover shows a property of
    * quorums far sooner from the conjuncts than by induction.
    */
-  #implication(needed: readonly Clause[], sizes: readonly Size[]): Duty | undefined {
-    const duties = sizes.map((size): Duty => ({ goal: "model", size, action: NO_STEP }));
+  #implication(needed: readonly Clause[], sizes: readonly SampledSize[]): SizedObligation | undefined {
+    const duties = sizes.map((size): SizedObligation => ({ goal: "model", size, action: IMPLICATION_ONLY }));
     return needed.some(({ isDeep }) => isDeep) ? duties.find((duty) => this.graph.isOpen(duty)) : undefined;
   }
 
@@ -117,7 +122,10 @@ export class Strengthening {
     const support = [...needed, "model" as const]
       .flatMap((goal) => graph.supportsOf(goal))
       .filter(
-        (one) => one.size === this.#sampling.sizes[0] && one.action !== NO_STEP && !this.#shortened.has(one),
+        (one) =>
+          one.size === this.#sampling.sizes[0] &&
+          one.action !== IMPLICATION_ONLY &&
+          !this.#shortened.has(one),
       )
       .find(({ goal, core }) => core.some((clause) => clause.isDeep && clause !== goal));
     if (support === undefined || !needed.some(needsTree)) return false;
@@ -153,7 +161,7 @@ export class Strengthening {
   }
 
   /** Takes a counterexample that the prover has found.  @throws Stuck */
-  refute(before: Sample, action: string, after: Sample | undefined): void {
+  refute(before: StateSample, action: string, after: StateSample | undefined): void {
     const { graph } = this;
     // Clauses were banned because the prover could not decide obligations. Now it has refuted one, so the clauses may not be to blame.
     this.#bans.length = 0;
@@ -167,7 +175,7 @@ export class Strengthening {
     graph.close({ goal, size: before.size, action, core, isGuess: true });
   }
 
-  #firstOpen(goals: readonly Goal[], sizes: readonly Size[]): Duty | undefined {
+  #firstOpen(goals: readonly InductionGoal[], sizes: readonly SampledSize[]): SizedObligation | undefined {
     for (const size of sizes)
       for (const goal of goals)
         for (const action of this.#proofs.actions)
@@ -176,14 +184,14 @@ export class Strengthening {
   }
 
   /** The clauses that were enough for the same goal and action at other sizes. */
-  #earlierCore({ goal, action }: Omit<Duty, "size">): Clause[] {
+  #earlierCore({ goal, action }: Omit<SizedObligation, "size">): Clause[] {
     return this.graph.supportsOf(goal).flatMap((support) => (support.action === action ? support.core : []));
   }
 
   /** Closes a duty, learning clauses as needed. It stays open if its goal is removed, or a new deep clause must stand its trial first. */
-  #discharge(duty: Duty): undefined {
+  #discharge(duty: SizedObligation): undefined {
     const { graph } = this;
-    if (duty.action === NO_STEP) return this.#imply(duty);
+    if (duty.action === IMPLICATION_ONLY) return this.#imply(duty);
     const { needed, clauses } = graph;
     const others = clauses
       .filter((clause) => !needed.includes(clause))
@@ -203,16 +211,16 @@ export class Strengthening {
    * Whether a duty may leave out the model's properties, which are costly to write out after each step. It may at the later sizes, if
    * clauses have implied the properties so far. Only that implication is then asked there.
    */
-  #isImplied({ goal, size }: Duty): boolean {
+  #isImplied({ goal, size }: SizedObligation): boolean {
     const first = this.#sampling.sizes.slice(0, FIRST_SIZES);
-    const implications = this.graph.supportsOf(goal).filter(({ action }) => action === NO_STEP);
+    const implications = this.graph.supportsOf(goal).filter(({ action }) => action === IMPLICATION_ONLY);
     return (
       !first.includes(size) && implications.length > 0 && implications.every(({ core }) => core.length > 0)
     );
   }
 
   /** Looks for clauses that imply the properties, with few inner quantifiers. If there are none, the duty closes with an empty core. */
-  #imply(duty: Duty): undefined {
+  #imply(duty: SizedObligation): undefined {
     const { graph } = this;
     const proof = this.#proofs.begin(duty, this.#earlierCore(duty));
     for (const usable = graph.clauses.filter((clause) => !hasInnerQuantifier(clause)); ; ) {
@@ -232,7 +240,7 @@ export class Strengthening {
   }
 
   /** Adds a clause against a counterexample, or else removes the goal. */
-  #learn(goal: Goal, counterexample: Counterexample): Clause | undefined {
+  #learn(goal: InductionGoal, counterexample: SampleCounterexample): Clause | undefined {
     const [{ graph }, { before, after }] = [this, counterexample];
     const [isTrusted, deadEnds] = [this.#trusted.has(goal), this.#openDeadEnds(goal)];
     const maxCost = isTrusted
@@ -251,7 +259,7 @@ export class Strengthening {
       clause = trusted ?? clause;
     }
     if (clause !== undefined) return clause;
-    if (goal === "model") throw new Stuck(before);
+    if (goal === "model") throw new InferenceStuck(before);
     if (isTrusted) return this.#giveUp(goal, after);
     // A fact about one quorum may follow from one about another, so a costly deep goal may get a cheap deep clause. That clause is too
     // cheap to get such help itself, so the trial ends.
@@ -264,7 +272,7 @@ export class Strengthening {
   }
 
   /** The dead ends that still apply: all clauses hold in their first state, apart from `goal` if it is deep and on trial. */
-  #openDeadEnds(goal: Goal): DeadEnd[] {
+  #openDeadEnds(goal: InductionGoal): DeadEnd[] {
     const standing = this.graph.clauses.filter(
       (clause) => clause !== goal || !clause.isDeep || this.#trusted.has(goal),
     );
@@ -273,8 +281,8 @@ export class Strengthening {
 
   /** Adds the cheapest clause against a counterexample to the graph. */
   #separate(
-    { before, others }: Counterexample,
-    limits: Omit<Sought, "others" | "isBanned">,
+    { before, others }: SampleCounterexample,
+    limits: Omit<ClauseCriteria, "others" | "isBanned">,
   ): Clause | undefined {
     const sought = {
       ...limits,
@@ -287,16 +295,16 @@ export class Strengthening {
   }
 
   /** Removes a goal that fails in a state that our clauses cannot exclude. That state and some that follow it become samples. */
-  #giveUp(goal: Goal, failing: Sample | undefined): undefined {
-    if (goal === "model") throw new Stuck(undefined);
+  #giveUp(goal: InductionGoal, failing: StateSample | undefined): undefined {
+    if (goal === "model") throw new InferenceStuck(undefined);
     this.graph.remove(goal);
     const samples = failing ? this.#sampling.addAt(failing.size, WIDTH, failing.state) : [];
     const breach = this.#sampling.firstBreach(samples)?.sample;
-    if (breach !== undefined) throw new Stuck(breach.parent ?? this.latest);
+    if (breach !== undefined) throw new InferenceStuck(breach.parent ?? this.latest);
     this.removeRefuted(samples);
   }
 
-  removeRefuted(samples: readonly Sample[]): void {
+  removeRefuted(samples: readonly StateSample[]): void {
     for (const clause of this.graph.clauses)
       if (samples.some((sample) => excludes(clause, sample))) this.graph.remove(clause);
   }
@@ -310,7 +318,7 @@ export class Strengthening {
     );
     const usable = rest.filter((clause) => hasInnerQuantifier(spare) || !hasInnerQuantifier(clause));
     const premises = this.#premisesOf(spare, usable);
-    const supports: Support[] = [];
+    const supports: ObligationSupport[] = [];
     // Most tries fail, and a failure shows soonest at the first size, so the sizes are taken in order.
     const { sizes } = this.#sampling;
     for (const old of users.sort((a, b) => sizes.indexOf(a.size) - sizes.indexOf(b.size))) {
@@ -328,7 +336,7 @@ export class Strengthening {
   #premisesOf(goal: Clause, usable: readonly Clause[]): readonly Clause[] | undefined {
     let premises: readonly Clause[] = [];
     for (const size of this.#sampling.sizes) {
-      const outcome = this.#proofs.begin({ goal, size, action: NO_STEP }, premises).tryWith(usable);
+      const outcome = this.#proofs.begin({ goal, size, action: IMPLICATION_ONLY }, premises).tryWith(usable);
       if (!("core" in outcome) || outcome.isGuess) return undefined;
       premises = [...new Set([...premises, ...outcome.core])];
     }

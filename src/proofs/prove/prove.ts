@@ -12,8 +12,7 @@
  * counterexample is reported only once the real code has confirmed it. Code that the interpreter cannot follow is refused.
  */
 
-import { createHash } from "node:crypto";
-import { assume, assumeOf } from "../../base/explanations/assumptions.ts";
+import { assumptionsAbout, assumptionText } from "../../base/explanations/assumptions.ts";
 import { type Assignments, assignmentsText, totalOf } from "../../modelling/model/assignments.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import {
@@ -23,43 +22,29 @@ import {
   type Proof,
 } from "../../verdicts/judge/proof.ts";
 import { assumptionsAboutCode } from "./check/mistakes.ts";
-import { Difference, startOf } from "./check/translation.ts";
+import { Difference, entryFunctionOf } from "./check/translation.ts";
 import { TranslationCheck } from "./check/translation-check.ts";
 import { withinSteps } from "./logic/work.ts";
-import { QUICK, type Strategy, THOROUGH } from "./solver/strategies.ts";
-import { adviceFor, notImplied } from "./stages/advice.ts";
-import { AllSizes, type Setting } from "./stages/all-sizes.ts";
-import { aboutDifficulty } from "./stages/difficulty.ts";
+import { type ProofTask, provedKeyOf } from "./proof-task.ts";
+import { QUICK_STRATEGIES, type Strategy, THOROUGH_STRATEGIES } from "./solver/strategies.ts";
+import { adviceFor, notImpliedMessage } from "./stages/advice.ts";
+import { AllSizesTranslation } from "./stages/all-sizes.ts";
+import { difficultyAdvice } from "./stages/difficulty.ts";
 import { digestOfFormulas } from "./stages/digest.ts";
 import { MissedBranches } from "./stages/missed-branches.ts";
 import { MAX_PLAIN_STEPS, PlainInduction } from "./stages/plain-induction.ts";
-import { FAR, SmallSize, smallSizes, TooLarge } from "./stages/small-size.ts";
+import { FAR_SIZE_OFFSETS, SmallSize, smallSizes, TooLarge } from "./stages/small-size.ts";
 import { unreadProperties } from "./stages/uncovered.ts";
 import type { Obligation } from "./system/obligations.ts";
 import { NOWHERE, Unprovable } from "./values/execution.ts";
 
-export interface ProofTask extends Setting {
-  /** The model at the bounds of the search. */
-  readonly instance: Instance;
-  /** The actions and faults that the search has seen. Its states satisfy the hypotheses. */
-  readonly seen: readonly string[];
-  /** The digest of the formulas for a copy of the model that has never run, if there is such a copy. */
-  readonly pristineDigest: string | undefined;
-  /** Aborted by a limit or an interrupt. */
-  readonly signal: AbortSignal;
-  /** Set for inferred conjuncts, which were tested at small sizes: if the quick strategies leave an obligation open, no others follow. */
-  readonly isHasty?: boolean;
-  /** Hears at once of each corollary that does not follow, and each obligation that the quick strategies leave open. */
-  readonly tell?: (text: string) => void;
-}
-
 /** A query that proves an obligation, or one that fails to. */
-export interface Script {
+export interface SolverScript {
   readonly name: string;
   readonly text: string;
 }
 
-const ALL = [...QUICK, ...THOROUGH];
+const ALL = [...QUICK_STRATEGIES, ...THOROUGH_STRATEGIES];
 const CHECKING = "checking the translation";
 
 /** The solver's steps for one action at a small size: at first, and once an obligation is open. */
@@ -80,7 +65,7 @@ export class Prover {
   readonly #task: ProofTask;
   /** The sizes that have proved too large to write out. No state is sought at or beyond them, except at the size of the search. */
   readonly #large: Instance[] = [];
-  #all: AllSizes | undefined;
+  #all: AllSizesTranslation | undefined;
   /** The size of the search, which several stages use. */
   #first: SmallSize | undefined;
   /** For each free bound, the largest value at which a counterexample to the open obligations was sought. */
@@ -110,15 +95,15 @@ export class Prover {
   get assumptions(): string[] {
     const parts = this.#task.scope.assumeInRange ? (this.#all?.overflowing ?? []) : [];
     return [
-      ...assumeOf("in-range", parts),
-      ...assumeOf("unread-properties", this.#unread),
+      ...assumptionsAbout("in-range", parts),
+      ...assumptionsAbout("unread-properties", this.#unread),
       ...this.#beyondCheck,
       ...(this.#all ? assumptionsAboutCode(this.#all, this.#task.instance) : []),
-      assume("exact-arithmetic"),
+      assumptionText("exact-arithmetic"),
     ];
   }
 
-  get scripts(): Script[] {
+  get scripts(): SolverScript[] {
     const { attempts = [], lemmas } = this.#all ?? {};
     return [
       ...(lemmas?.replies ?? []).map(({ script }) => ({ name: "a lemma about a loop", text: script })),
@@ -146,16 +131,16 @@ export class Prover {
 
   async #runStages(): Promise<Partial<Proof>> {
     const { instance, pace, queries, isHasty } = this.#task;
-    const all = await pace.run(() => new AllSizes(instance.model, this.#task));
+    const all = await pace.run(() => new AllSizesTranslation(instance.model, this.#task));
     this.#all = all;
     const wasPristine = await this.#isPristine();
     // The note of an earlier proof only spares the search for counterexamples: each obligation still needs an answer of its own.
-    const key = isHasty ? undefined : keyOf(this.#task);
+    const key = isHasty ? undefined : provedKeyOf(this.#task);
     const wasProved = key !== undefined && queries.memory.get(key) !== undefined;
     const early = wasProved || isHasty ? undefined : await this.#refuteAtFirstSize(all.actions);
     if (early !== undefined) return refutationFrom(early);
 
-    await this.#tryAll(all, wasProved ? ALL : QUICK);
+    await this.#tryAll(all, wasProved ? ALL : QUICK_STRATEGIES);
     if (isHasty && all.open.length > 0) {
       const late = await this.#refuteAtFirstSize(all.open.flatMap(({ action }) => action ?? []));
       return late === undefined ? { open: this.#open } : refutationFrom(late);
@@ -206,16 +191,16 @@ export class Prover {
     };
   }
 
-  async #tryAll(all: AllSizes, strategies: readonly Strategy[]): Promise<void> {
+  async #tryAll(all: AllSizesTranslation, strategies: readonly Strategy[]): Promise<void> {
     const { tell } = this.#task;
     this.#stage = "stating the obligations";
     await all.stateObligations();
-    for (const claim of all.failedCorollaries) tell?.(notImplied(claim));
+    for (const claim of all.failedCorollaries) tell?.(notImpliedMessage(claim));
     this.#stage = "proving";
     await all.tryOpen(strategies, (name) => tell?.(`still open, trying harder: ${name}`));
   }
 
-  async #explain(all: AllSizes, one: Obligation): Promise<OpenObligation> {
+  async #explain(all: AllSizesTranslation, one: Obligation): Promise<OpenObligation> {
     const { instance, queries } = this.#task;
     const isLayered = one.hypotheses.some(({ isAside }) => isAside);
     const lacking = isLayered
@@ -262,7 +247,7 @@ export class Prover {
 
   /** Looks for a counterexample to the open obligations at small sizes.  @param than only sizes smaller than these are tried */
   async #refuteOpen(
-    { open }: AllSizes,
+    { open }: AllSizesTranslation,
     reach: "near" | "far",
     than?: Assignments,
   ): Promise<InductionCounterexample | undefined> {
@@ -288,13 +273,16 @@ export class Prover {
    */
   async #refuteAtNumbers(
     check: TranslationCheck,
-    all: AllSizes,
+    all: AllSizesTranslation,
   ): Promise<InductionCounterexample | undefined> {
     const { instance, scope, pace } = this.#task;
     const { open, actions } = all;
     const [beyond, refute] =
       open.length > 0
-        ? [Math.max(...FAR), (size: SmallSize) => size.refuteObligations(open, SMALL_STEPS.later)]
+        ? [
+            Math.max(...FAR_SIZE_OFFSETS),
+            (size: SmallSize) => size.refuteObligations(open, SMALL_STEPS.later),
+          ]
         : [SECOND_OPINION.beyond, (size: SmallSize) => size.refuteActions(actions, SECOND_OPINION.steps)];
     const isLarge = (bounds: Assignments): boolean =>
       scope.free.some((name) => bounds[name]! > instance.bounds[name]! + beyond);
@@ -311,11 +299,14 @@ export class Prover {
    * Turns a breach, a failing step that the check of the translation has met, into a counterexample to induction.
    * @throws Difference if the solver has proved that there is none
    */
-  async #confirmBreach(check: TranslationCheck, all: AllSizes): Promise<InductionCounterexample | undefined> {
+  async #confirmBreach(
+    check: TranslationCheck,
+    all: AllSizesTranslation,
+  ): Promise<InductionCounterexample | undefined> {
     const [{ scope, pace }, [first]] = [this.#task, check.breaches];
     if (first === undefined) return undefined;
     if (all.open.length === 0) {
-      const place = startOf(all.obligations.step(first.action));
+      const place = entryFunctionOf(all.obligations.step(first.action));
       throw new Difference(place, `${first.what}, and all obligations are proved`, first.occasion);
     }
     await pace.run(() => check.narrowBreach());
@@ -359,7 +350,11 @@ export class Prover {
    * Adds `action` to {@link neverEnabled} unless some plain state satisfies the hypotheses and enables it. From contradictory hypotheses
    * everything follows, so without such a state its obligations may be vacuous.
    */
-  async #noteIfNeverEnabled(all: AllSizes, check: TranslationCheck, action: string): Promise<void> {
+  async #noteIfNeverEnabled(
+    all: AllSizesTranslation,
+    check: TranslationCheck,
+    action: string,
+  ): Promise<void> {
     const isMet = this.#task.seen.includes(action) || check.hasEnabled(action);
     if (await all.isContradictory(action)) {
       if (isMet || (await this.#findsEnabled(action, ["near"])))
@@ -380,15 +375,10 @@ export class Prover {
 const seekingText = ({ bounds }: Instance): string =>
   ["seeking a counterexample", assignmentsText(bounds)].filter(Boolean).join(" at ");
 
-/** The key under which the cache of answers notes that these formulas were proved. */
-const keyOf = ({ pristineDigest, scope }: ProofTask): string | undefined =>
-  pristineDigest &&
-  createHash("sha256").update(pristineDigest).update(JSON.stringify(scope)).digest("base64url");
-
 /** The advice that needs no solver. */
-const firstAdvice = (all: AllSizes, one: Obligation): string[] => [
-  ...(all.failedCorollaries.includes(one.claim) ? [notImplied(one.claim)] : []),
-  ...aboutDifficulty(all, one),
+const firstAdvice = (all: AllSizesTranslation, one: Obligation): string[] => [
+  ...(all.failedCorollaries.includes(one.claim) ? [notImpliedMessage(one.claim)] : []),
+  ...difficultyAdvice(all, one),
 ];
 
 const refutationFrom = (counterexample: InductionCounterexample): Partial<Proof> => ({

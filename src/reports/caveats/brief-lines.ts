@@ -5,17 +5,17 @@ import { plural } from "../text/figures.ts";
 import { assumedIds, notesOf, restrictionIds, restrictionLines } from "./caveats.ts";
 
 /** How many more lines and words a report has room for. */
-export interface Room {
+export interface ReportRoom {
   readonly lines: number;
   readonly words: number;
 }
 
 /** That of a whole pass, without its warnings. */
-export const ROOM_OF_PASS: Room = { lines: 6, words: 80 };
+export const ROOM_OF_PASS: ReportRoom = { lines: 6, words: 80 };
 /** That of the caveats below a longer report. */
-export const ROOM_OF_CAVEATS: Room = { lines: 4, words: 80 };
+export const ROOM_OF_CAVEATS: ReportRoom = { lines: 4, words: 80 };
 
-export const without = (room: Room, lines: readonly string[]): Room => ({
+export const roomAfter = (room: ReportRoom, lines: readonly string[]): ReportRoom => ({
   lines: room.lines - lines.length,
   words: lines.reduce((left, line) => left - line.split(" ").length, room.words),
 });
@@ -25,7 +25,7 @@ export const without = (room: Room, lines: readonly string[]): Room => ({
  * The restrictions, the first doubt and the last line are printed even without room.
  * @param extras further notes, which matter less
  */
-export function briefLines(run: Run, room: Room, extras: readonly string[]): string[] {
+export function briefLines(run: Run, room: ReportRoom, extras: readonly string[]): string[] {
   const { doubts, assumed, omissions } = notesOf(run);
   const needed = [...restrictionLines(run), ...doubts.slice(0, 1)];
   const notes = [...doubts.slice(1), ...assumed, ...omissions, ...extras];
@@ -35,7 +35,7 @@ export function briefLines(run: Run, room: Room, extras: readonly string[]): str
     ...referenceLines(run, notes.length - shown.length),
   ];
   const fits = (shown: readonly string[]): boolean => {
-    const left = without(room, linesWith(shown));
+    const left = roomAfter(room, linesWith(shown));
     return left.lines >= 0 && left.words >= 0;
   };
   // The count of the other notes takes room too, so all of them may fit where some do not.

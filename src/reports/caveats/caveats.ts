@@ -1,9 +1,9 @@
 /** Sorts what weakens a verdict by how briefly it can be said: a few words, a line of its own, or only an id to look up. */
 
-import { ASSUMPTIONS, identify } from "../../base/explanations/assumptions.ts";
+import { ASSUMPTIONS, identifyAssumptions } from "../../base/explanations/assumptions.ts";
 import { REMARKS, RESTRICTIONS } from "../../base/explanations/remarks.ts";
-import { fill, type Particulars, recognize } from "../../base/explanations/template.ts";
-import { ASSUMED } from "../../modelling/model/foreign-code.ts";
+import { fillTemplate, matchTemplate, type TemplateValues } from "../../base/explanations/template.ts";
+import { ASSUMPTION_PREFIX } from "../../modelling/model/foreign-code.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import { plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
@@ -15,7 +15,7 @@ import { printable } from "../text/printable.ts";
 export function caveatsOf(run: Run): string[] {
   const { properties, proof } = run;
   const remarks = remarksOf(run);
-  const unknown = remarks.filter((one) => !recognize(one, REMARKS) && !one.startsWith(ONLY_RUNS));
+  const unknown = remarks.filter((one) => !matchTemplate(one, REMARKS) && !one.startsWith(ONLY_RUNS));
   return [
     ...(properties.length === 0 && proof === undefined ? ["no property was checked"] : []),
     ...(run.uncheckedProperties ? [`not checked: ${abridgeNames(run.uncheckedProperties)}`] : []),
@@ -23,9 +23,9 @@ export function caveatsOf(run: Run): string[] {
     // The gist of a property's remark comes before its conclusion.
     ...propertyRemarks(run).map((remark) => remark.split(", so ")[0]!),
     ...remarks.flatMap((remark) => {
-      const found = recognize(remark, REMARKS);
+      const found = matchTemplate(remark, REMARKS);
       return found?.entry.brief && !(found.id in RESTRICTIONS)
-        ? fill(found.entry.brief, found.particulars)
+        ? fillTemplate(found.entry.brief, found.particulars)
         : [];
     }),
     // The faults that a run names stand beside its bounds, also if they are 0. Every real service has late requests.
@@ -41,7 +41,7 @@ export function caveatsOf(run: Run): string[] {
 /** `assumes javascript, nodes, applied-log` */
 function assumptionsBriefly(run: Run): string[] {
   const ids = assumedIds(run);
-  const own = identify(run.assumptions ?? []).filter(({ id }) => id === null).length;
+  const own = identifyAssumptions(run.assumptions ?? []).filter(({ id }) => id === null).length;
   const more = Math.max(0, ids.length - MAX_CAVEAT_IDS);
   const rest = more > 0 ? [`${more + own} more`] : own > 0 ? [`${own} of its own`] : [];
   const all = [...ids.slice(0, MAX_CAVEAT_IDS), ...rest];
@@ -53,26 +53,26 @@ const ONLY_RUNS = "only runs ";
 
 /** The remarks of a run that are no assumptions. */
 export const remarksOf = ({ remarks = [] }: Run): string[] =>
-  remarks.filter((one) => !one.startsWith(ASSUMED));
+  remarks.filter((one) => !one.startsWith(ASSUMPTION_PREFIX));
 
 export const propertyRemarks = ({ properties }: Run): string[] =>
   properties.flatMap(({ name, remark }) => (remark === undefined ? [] : `${name}: ${remark}`));
 
 /** The contracts of a run, and then the ids of its other assumptions. */
 export function assumedIds({ assumptions = [] }: Run): string[] {
-  const assumed = identify(assumptions);
+  const assumed = identifyAssumptions(assumptions);
   const contracts = assumed.flatMap(({ contract }) => contract ?? []);
   return [...new Set([...contracts, ...assumed.flatMap(({ id, contract }) => (contract ? [] : (id ?? [])))])];
 }
 
 export const restrictionIds = (run: Run): string[] =>
-  remarksOf(run).flatMap((remark) => recognize(remark, RESTRICTIONS)?.id ?? []);
+  remarksOf(run).flatMap((remark) => matchTemplate(remark, RESTRICTIONS)?.id ?? []);
 
 /** Which runs were searched, unless all were: Muchado's restrictions in one line, and those that a model has worded as they are. */
 export function restrictionLines(run: Run): string[] {
   const remarks = remarksOf(run).filter((remark) => remark.startsWith(ONLY_RUNS));
-  const found = remarks.map((remark) => recognize(remark, RESTRICTIONS));
-  const known = found.flatMap((one) => (one ? fill(one.entry.brief, one.particulars) : []));
+  const found = remarks.map((remark) => matchTemplate(remark, RESTRICTIONS));
+  const known = found.flatMap((one) => (one ? fillTemplate(one.entry.brief, one.particulars) : []));
   return [
     ...(known.length > 0 ? [`${ONLY_RUNS}with ${known.join(", and ")}`] : []),
     ...remarks.filter((_, i) => found[i] === undefined),
@@ -86,7 +86,7 @@ export function untriedLines(run: Run): string[] {
     ...(run.otherFaults ?? []),
   ];
   const off = remarksOf(run)
-    .map((one) => recognize(one, REMARKS))
+    .map((one) => matchTemplate(one, REMARKS))
     .find((one) => one?.id === "bounds-off");
   const [first, ...others] = off ? String(off.particulars.names).split(", ") : [];
   const flags = [
@@ -106,9 +106,9 @@ export function notesOf(run: Run): {
   readonly omissions: readonly string[];
 } {
   const remarks = remarksOf(run).filter((remark) => !remark.startsWith(ONLY_RUNS));
-  const isOmission = (remark: string): boolean => recognize(remark, REMARKS)?.id === "omissions";
+  const isOmission = (remark: string): boolean => matchTemplate(remark, REMARKS)?.id === "omissions";
   const { assumptions = [] } = run;
-  const isOwn = (sentence: string): boolean => recognize(sentence, ASSUMPTIONS) === undefined;
+  const isOwn = (sentence: string): boolean => matchTemplate(sentence, ASSUMPTIONS) === undefined;
   return {
     doubts: [
       ...propertyRemarks(run),
@@ -122,7 +122,7 @@ export function notesOf(run: Run): {
         assumptions.filter((one) => !isOwn(one)),
         ASSUMPTIONS,
       ),
-      ...assumptions.filter(isOwn).map((sentence) => ASSUMED + sentence),
+      ...assumptions.filter(isOwn).map((sentence) => ASSUMPTION_PREFIX + sentence),
     ],
     omissions: noteLines(remarks.filter(isOmission), REMARKS),
   };
@@ -134,13 +134,15 @@ function noteLines(
   entries: { readonly [id: string]: { readonly sentence: string; readonly note?: string } },
 ): string[] {
   return sentences.flatMap((sentence) => {
-    const found = recognize(sentence, entries);
+    const found = matchTemplate(sentence, entries);
     if (found === undefined) return sentence;
-    return found.entry.note === undefined ? [] : fill(found.entry.note, withFewNames(found.particulars));
+    return found.entry.note === undefined
+      ? []
+      : fillTemplate(found.entry.note, withFewNames(found.particulars));
   });
 }
 
-const withFewNames = (particulars: Particulars): Particulars =>
+const withFewNames = (particulars: TemplateValues): TemplateValues =>
   typeof particulars.names === "string"
     ? { ...particulars, names: abridgeNames(particulars.names.split(", ")) }
     : particulars;

@@ -2,11 +2,11 @@
 
 import { ASSUMPTIONS } from "../../base/explanations/assumptions.ts";
 import { CONTRACTS } from "../../base/explanations/contracts.ts";
-import type { Entry, Requirement } from "../../base/explanations/entries.ts";
+import type { ExplanationEntry, Requirement } from "../../base/explanations/entries.ts";
 import { PROPERTIES } from "../../base/explanations/properties.ts";
 import { RESTRICTIONS } from "../../base/explanations/remarks.ts";
 import { GUARDS, MEMBER_RULES } from "../../base/explanations/rules.ts";
-import { outline } from "../../base/explanations/template.ts";
+import { outlineTemplate } from "../../base/explanations/template.ts";
 import { guardInWords } from "../../specifications/ado/guards.ts";
 
 export interface Topic {
@@ -27,9 +27,12 @@ function requirement([id, { summary, detail, example, remedy }]: readonly [strin
   return { id, summary, parts, members: [] };
 }
 
-function caveat(label: string, [id, entry]: readonly [string, Entry & { readonly sentence: string }]): Topic {
+function caveat(
+  label: string,
+  [id, entry]: readonly [string, ExplanationEntry & { readonly sentence: string }],
+): Topic {
   const parts = [
-    { label, text: `${outline(entry.sentence)}.` },
+    { label, text: `${outlineTemplate(entry.sentence)}.` },
     { label: "Would miss", text: entry.example },
     { label: "Remedy", text: entry.remedy },
   ];

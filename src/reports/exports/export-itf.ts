@@ -28,7 +28,7 @@ export function itfText(document: TraceDocument): string {
       Object.hasOwn(choice, name)
         ? {
             tag: "Some",
-            value: expression(document.parameters?.[action]?.[name] ?? { kind: "any" }, choice[name]),
+            value: itfExpression(document.parameters?.[action]?.[name] ?? { kind: "any" }, choice[name]),
           }
         : NONE;
     return { [ACTION]: action, [PICKS]: Object.fromEntries(names.map((name) => [name, pick(name)])) };
@@ -66,7 +66,10 @@ function nestedItf(document: TraceDocument) {
   const fields = shape.kind === "record" ? Object.entries(shape.fields) : [];
   const variables = (state: object): { [name: string]: ItfExpression } =>
     Object.fromEntries(
-      fields.map(([name, type]) => [name, expression(type, (state as { [field: string]: unknown })[name])]),
+      fields.map(([name, type]) => [
+        name,
+        itfExpression(type, (state as { [field: string]: unknown })[name]),
+      ]),
     );
   const states = [
     { "#meta": { index: 0 }, ...variables(first.state) },
@@ -94,7 +97,7 @@ function nestedItf(document: TraceDocument) {
 }
 
 /** Encodes a value of a known shape. Numbers become big integers, which every reader accepts. */
-export function expression(shape: Shape, value: unknown): ItfExpression {
+export function itfExpression(shape: Shape, value: unknown): ItfExpression {
   switch (shape.kind) {
     case "integer":
       return integer(value as number);
@@ -107,18 +110,18 @@ export function expression(shape: Shape, value: unknown): ItfExpression {
     case "any":
       return encodeAnyJson(value);
     case "option":
-      return value === null ? NONE : { tag: "Some", value: expression(shape.of, value) };
+      return value === null ? NONE : { tag: "Some", value: itfExpression(shape.of, value) };
     case "sequence":
-      return (value as readonly unknown[]).map((item) => expression(shape.of, item));
+      return (value as readonly unknown[]).map((item) => itfExpression(shape.of, item));
     case "set":
-      return { "#set": (value as readonly unknown[]).map((item) => expression(shape.of, item)) };
+      return { "#set": (value as readonly unknown[]).map((item) => itfExpression(shape.of, item)) };
     case "bag":
-      return bag((value as readonly unknown[]).map((item) => expression(shape.of, item)));
+      return bag((value as readonly unknown[]).map((item) => itfExpression(shape.of, item)));
     case "array":
       return {
         "#map": shape.indices.map((index, i) => [
           indexExpression(index),
-          expression(shape.of, (value as readonly unknown[])[i]),
+          itfExpression(shape.of, (value as readonly unknown[])[i]),
         ]),
       };
     case "record": {
@@ -126,14 +129,14 @@ export function expression(shape: Shape, value: unknown): ItfExpression {
       return Object.fromEntries([
         ...(shape.tag === null ? [] : [["type", shape.tag] as const]),
         ...Object.entries(shape.fields).map(
-          ([name, type]) => [name, expression(type, record[name])] as const,
+          ([name, type]) => [name, itfExpression(type, record[name])] as const,
         ),
       ]);
     }
     case "variant": {
       const { type } = value as { readonly type: string };
       const variant = shape.of.find((one) => one.kind === "record" && one.tag === type)!;
-      return expression(variant, value);
+      return itfExpression(variant, value);
     }
   }
 }

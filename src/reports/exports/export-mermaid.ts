@@ -28,17 +28,17 @@ export function mermaidText(document: TraceDocument): string {
       ...(hasLoop && loop.from === i ? ["loop for ever"] : []),
       ...(arriving.get(step) ?? []).map(
         ({ kind, from, to, message }) =>
-          `${at.get(from.x)}${kind === "lost" ? "-x" : "->>"}${at.get(to.x)}: ${escaped(message)}`,
+          `${at.get(from.x)}${kind === "lost" ? "-x" : "->>"}${at.get(to.x)}: ${escapeMermaid(message)}`,
       ),
-      `Note over ${actor}: ${notes.map(escaped).join("<br/>")}`,
+      `Note over ${actor}: ${notes.map(escapeMermaid).join("<br/>")}`,
       ...(hasLoop && step === trace.steps.length ? ["end"] : []),
     ];
   });
   const lines = [
-    ...lanes.map(({ node }, i) => `participant p${i} as ${escaped(node ?? "elsewhere")}`),
+    ...lanes.map(({ node }, i) => `participant p${i} as ${escapeMermaid(node ?? "elsewhere")}`),
     ...steps,
   ];
-  const title = escaped(`${target}: ${property.name}`);
+  const title = escapeMermaid(`${target}: ${property.name}`);
   return `sequenceDiagram\n${[`title ${title}`, ...lines].map((line) => `    ${line}\n`).join("")}`;
 }
 
@@ -58,7 +58,7 @@ function groupArrows(
 const KEYWORDS = /wrap|style|classdef/i;
 
 /** Escapes text for Mermaid and HTML, using Mermaid's decimal entity codes. */
-export function escaped(text: string): string {
+export function escapeMermaid(text: string): string {
   const special = KEYWORDS.test(text) ? /[^\p{L}\p{N} .,(){}=+/→✗'-]/gu : /[^\p{L}\p{N} .,:(){}=+/→✗'-]/gu;
   return text.replaceAll(special, (character) => `#${character.codePointAt(0)};`);
 }

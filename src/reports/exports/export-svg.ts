@@ -1,8 +1,8 @@
 /** Exports the space-time diagram of a trace as an SVG document with light and dark colours. */
 
-import { type Arrow, layOut, type Point, type Row } from "../../verdicts/trace/space-time.ts";
+import { type Arrow, type DiagramPoint, layOut, type SpaceTimeRow } from "../../verdicts/trace/space-time.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
-import { configuration } from "../runs/run-text.ts";
+import { configurationText } from "../runs/run-text.ts";
 import { truncate } from "../text/wrap.ts";
 import { captionOf } from "../traces/shown-reason.ts";
 
@@ -42,7 +42,7 @@ export function svgText(document: TraceDocument): string {
   const { target, property, trace } = document;
   const { width, height, lanes, rows, arrows } = layOut(document);
   const why = captionOf(document) ?? "a witness";
-  const heading = `${target}${configuration(document)}`;
+  const heading = `${target}${configurationText(document)}`;
   const gutter =
     Math.ceil(
       Math.max(...rows.map(({ step, label }) => truncate(labelText(step, label), LONGEST_LABEL).length)) *
@@ -55,7 +55,7 @@ export function svgText(document: TraceDocument): string {
     height: HEAD + height + 2 * MARGIN,
   };
   const shift = { x: MARGIN + gutter, y: HEAD };
-  const moved = ({ x, y }: Point): Point => ({ x: round(x + shift.x), y: round(y + shift.y) });
+  const moved = ({ x, y }: DiagramPoint): DiagramPoint => ({ x: round(x + shift.x), y: round(y + shift.y) });
   const bottom = HEAD + height;
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${whole.width}" height="${whole.height}" viewBox="0 0 ${whole.width} ${whole.height}" role="img">
 <title>${xml(`${heading}: ${property.name}, ${trace.steps.length} steps`)}</title>
@@ -80,7 +80,10 @@ ${rows.map((row) => rowText(row, moved)).join("\n")}
 `;
 }
 
-function rowText({ step, y, label, isFault, points }: Row, moved: (point: Point) => Point): string {
+function rowText(
+  { step, y, label, isFault, points }: SpaceTimeRow,
+  moved: (point: DiagramPoint) => DiagramPoint,
+): string {
   const text = labelText(step, label);
   const kind = isFault ? "fault" : "step";
   const dots = points.map((point, i) => {
@@ -91,7 +94,10 @@ function rowText({ step, y, label, isFault, points }: Row, moved: (point: Point)
   return `<g><title>${xml(text)}</title>${name}${dots.join("")}</g>`;
 }
 
-function arrowText({ kind, message, isCopy, from, to }: Arrow, moved: (point: Point) => Point): string {
+function arrowText(
+  { kind, message, isCopy, from, to }: Arrow,
+  moved: (point: DiagramPoint) => DiagramPoint,
+): string {
   const [a, b] = [moved(from), moved(to)];
   const isLoop = a.x === b.x;
   // A message to oneself goes out and comes back, so that it does not lie on the lane.

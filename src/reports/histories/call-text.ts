@@ -2,7 +2,7 @@
 
 import type { HistoryPlace } from "../../specifications/history/formats/history-file.ts";
 import { ANY_OF } from "../../specifications/history/objects/nondeterministic.ts";
-import { membersOf } from "../../specifications/history/objects/value-set.ts";
+import { loggedSetMembers } from "../../specifications/history/objects/value-set.ts";
 import { canonicalText, isList, type Value } from "../../specifications/history/operations/value.ts";
 import type { JudgedOperation } from "../../verdicts/judge/judge-history.ts";
 import { printable } from "../text/printable.ts";
@@ -14,7 +14,7 @@ export function callText({ method, args }: Pick<JudgedOperation, "method" | "arg
 }
 
 /** `line 3`, or `line 3 of bob.jsonl` where files were joined. */
-export function placeText({ file, line }: HistoryPlace): string {
+export function historyPlaceText({ file, line }: HistoryPlace): string {
   return file === undefined ? `line ${line}` : `line ${line} of ${printable(file)}`;
 }
 
@@ -26,9 +26,9 @@ export function valueText(value: Value): string {
 }
 
 /** `would answer 7, not 8`. If two sets are too long to compare by eye, it names the members that differ. */
-export function mismatchText(answer: Value, recorded: Value): string {
+export function answerMismatchText(answer: Value, recorded: Value): string {
   const [due, given] = [answer, recorded].map((value) =>
-    value === null || isList(value) ? undefined : membersOf(value),
+    value === null || isList(value) ? undefined : loggedSetMembers(value),
   );
   const isLong = [answer, recorded].some((value) => canonicalText(value).length > LONGEST_VALUE);
   if (due === undefined || given === undefined || !isLong)

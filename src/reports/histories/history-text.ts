@@ -2,18 +2,18 @@
 
 import type { Attempt } from "../../specifications/history/linearizability/explain.ts";
 import { canonicalText } from "../../specifications/history/operations/value.ts";
-import type { Evidence } from "../../verdicts/judge/history-evidence.ts";
+import type { HistoryEvidence } from "../../verdicts/judge/history-evidence.ts";
 import type {
   HistoryExplanation,
   HistoryProgress,
   JudgedOperation,
 } from "../../verdicts/judge/judge-history.ts";
-import { count, duration, plural } from "../text/figures.ts";
+import { count, durationText, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { truncate } from "../text/wrap.ts";
-import { callText, mismatchText, placeText, valueText } from "./call-text.ts";
+import { answerMismatchText, callText, historyPlaceText, valueText } from "./call-text.ts";
 import { diagramLines } from "./history-diagram.ts";
 import type { HistoryAnswer } from "./history-document.ts";
 
@@ -37,14 +37,14 @@ const STATUS_COLOURS = {
 
 /** A line with the verdict and the figures, then indented lines. */
 export function historyText(answer: HistoryAnswer, { width, paint }: HistoryTextOptions): string {
-  const room = roomIn(width);
+  const room = wrapWidth(width);
   const { judgement, file, specification, repeat } = answer;
   const status = judgement.verdict.replace("-", " ");
   const lines = [
     `${paint[STATUS_COLOURS[judgement.verdict]](status)} ${paint.strong(printable(file))} (${printable(specification)}): ${figures(answer)}`,
     ...evidenceLines(judgement, "call", judgement.operations.length === 0),
     ...(answer.limit !== null ? [`  ${describeLimit(answer.limit)}: it may be linearizable or not`] : []),
-    ...(judgement.progress === null ? [] : wrapped(progressText(judgement.progress), room, "  ")),
+    ...(judgement.progress === null ? [] : wrapIndented(progressText(judgement.progress), room, "  ")),
     ...(judgement.explanation === null
       ? []
       : explanationLines(judgement.explanation, judgement.operations, room, paint)),
@@ -54,7 +54,7 @@ export function historyText(answer: HistoryAnswer, { width, paint }: HistoryText
 }
 
 /** The width to which lines are wrapped. */
-export function roomIn(width: number | undefined): number {
+export function wrapWidth(width: number | undefined): number {
   return Math.max(MIN_WIDTH, width ?? DEFAULT_WIDTH);
 }
 
@@ -70,13 +70,13 @@ function figures({
     plural(new Set(operations.map(({ client }) => client)).size, "client"),
     ...(pending === 0 ? [] : [`${count(pending)} pending${ofThem}`]),
     ...(configurations === 0 ? [] : [plural(configurations, "configuration")]),
-    duration(seconds),
+    durationText(seconds),
   ].join(", ");
 }
 
 /** Says which kinds of calls never ended in ok, and whether that leaves nothing to decide. */
 export function evidenceLines(
-  { lacking, neverSucceeded, isVacuous }: Evidence & { readonly isVacuous: boolean },
+  { lacking, neverSucceeded, isVacuous }: HistoryEvidence & { readonly isVacuous: boolean },
   what: "call" | "transaction",
   isEmpty: boolean,
 ): string[] {
@@ -115,7 +115,7 @@ function progressText({
       : isInOrderOfTime
         ? `an order explains all answers before line ${line}`
         : `an order explains ${plural(explained, "answer")}, up to the time of the answer in ` +
-          `${placeText({ ...place, line })}; the lines are not in the order of time`;
+          `${historyPlaceText({ ...place, line })}; the lines are not in the order of time`;
   if (parts === 1) return some;
   return `${count(decided)} of ${count(parts)} independent parts are linearizable; of the next one, ${some}`;
 }
@@ -134,16 +134,16 @@ function explanationLines(
   const answered = operations[returning]!;
   const claim =
     unwritten === undefined
-      ? `No order of the calls${whose} explains their answers up to ${placeText(explanation)}, ` +
+      ? `No order of the calls${whose} explains their answers up to ${historyPlaceText(explanation)}, ` +
         `where ${stepText(answered)} ${resultText(answered)}; ${rest}.`
-      : `No order of the calls${whose} explains ${placeText(explanation)}, where ${stepText(answered)} ` +
+      : `No order of the calls${whose} explains ${historyPlaceText(explanation)}, where ${stepText(answered)} ` +
         `${resultText(answered)}: nobody had written ${valueText(unwritten)} by then.`;
   return [
-    ...wrapped(claim, room, "  "),
+    ...wrapIndented(claim, room, "  "),
     ...diagramLines(explanation, operations, room, paint),
     ...(attempts.length === 0 ? [] : ["  The orders that get furthest:"]),
     ...attempts.flatMap((attempt, i) => attemptLines(attempt, i + 1, operations, room)),
-    ...hintsOf(explanation).flatMap((hint) => wrapped(hint, room, "  ")),
+    ...hintsOf(explanation).flatMap((hint) => wrapIndented(hint, room, "  ")),
   ];
 }
 
@@ -153,7 +153,7 @@ function hintsOf({ failed, initial, isNullRead }: HistoryExplanation): string[] 
   if (failed !== null) {
     const call = `${callText(failed)} by ${printable(failed.client)}`;
     hints.push(
-      `${placeText(failed).replace("line", "Line")} calls ${call}, which is recorded as failed; what may have taken effect all the same, ` +
+      `${historyPlaceText(failed).replace("line", "Line")} calls ${call}, which is recorded as failed; what may have taken effect all the same, ` +
         "such as a request that timed out, has to end in info.",
     );
   }
@@ -188,8 +188,8 @@ function attemptLines(
   const story = order.length === 0 ? "At first" : `${order.join(", ")}; then`;
   const wrong =
     `the state is ${truncate(printable(state), LONGEST_STATE)}, and the next, ${stepText(next)}, ` +
-    mismatchText(answer, next.result ?? null);
-  const [first, ...more] = wrapped(`${story} ${wrong}`, room, "     ");
+    answerMismatchText(answer, next.result ?? null);
+  const [first, ...more] = wrapIndented(`${story} ${wrong}`, room, "     ");
   return [`  ${number}. ${first!.trimStart()}`, ...more];
 }
 
@@ -197,7 +197,7 @@ const stepText = (operation: JudgedOperation): string =>
   `${callText(operation)} by ${printable(operation.client)}`;
 
 /** Wraps text into indented lines of at most `width` columns. A longer word gets a line of its own. */
-export function wrapped(text: string, width: number, indent: string): string[] {
+export function wrapIndented(text: string, width: number, indent: string): string[] {
   const lines: string[] = [];
   let line = indent;
   for (const word of text.split(" ")) {

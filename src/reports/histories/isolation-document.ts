@@ -1,13 +1,13 @@
 /** Formats the result of an isolation check, `muchado linearize --consistency LEVEL`, as JSON. */
 
-import type { Link } from "../../specifications/history/isolation/explain-order.ts";
+import type { OrderingReason } from "../../specifications/history/isolation/explain-order.ts";
 import type { IsolationJudgement } from "../../verdicts/judge/judge-isolation.ts";
 import {
   doubtText,
-  type Problem,
+  type IsolationProblem,
   problemOfAnomaly,
   problemOfConflict,
-  type Reason,
+  type ReasonTree,
 } from "./isolation-reasons.ts";
 
 /** The complete result of an isolation check. */
@@ -30,7 +30,7 @@ export function isolationDocument(answer: IsolationAnswer) {
   const { tool, exitCode, file, judgement, limit, seconds, repeat } = answer;
   const { level, verdict, transactions, order, anomalies, conflicts, doubts } = judgement;
   const lineOf = (index: number): number => transactions[index]!.line;
-  const told = (problem: Problem) => ({
+  const told = (problem: IsolationProblem) => ({
     /** As Adya or Elle calls it, such as G1a or lost-update. */
     name: problem.name,
     /** The reasons call them T1, T2 and so on. A step has its kind, its key, and what was read or written. */
@@ -82,7 +82,7 @@ export function isolationDocument(answer: IsolationAnswer) {
         key: null,
         value: null,
         /** Transactions by their lines, each of which comes before the next. */
-        cycle: conflict.cycle.map(({ from, to, kind, key, value }: Link) => {
+        cycle: conflict.cycle.map(({ from, to, kind, key, value }: OrderingReason) => {
           return { from: lineOf(from), to: lineOf(to), kind, key, value };
         }),
       })),
@@ -93,4 +93,4 @@ export function isolationDocument(answer: IsolationAnswer) {
   };
 }
 
-const sentences = ({ text, because }: Reason): string[] => [text, ...because.flatMap(sentences)];
+const sentences = ({ text, because }: ReasonTree): string[] => [text, ...because.flatMap(sentences)];

@@ -1,27 +1,31 @@
 /** Explains isolation anomalies and dependency cycles in sentences. */
 
 import type { Conflict } from "../../specifications/history/isolation/check-isolation.ts";
-import type { Link } from "../../specifications/history/isolation/explain-order.ts";
-import type { Anomaly, AnomalyKind, Doubt } from "../../specifications/history/isolation/versions.ts";
+import type { OrderingReason } from "../../specifications/history/isolation/explain-order.ts";
+import type {
+  AmbiguousWriter,
+  Anomaly,
+  AnomalyKind,
+} from "../../specifications/history/isolation/versions.ts";
 import { nameOfKey } from "../../specifications/history/operations/recording.ts";
-import { isList, isSame, type Value } from "../../specifications/history/operations/value.ts";
+import { isList, isSameValue, type Value } from "../../specifications/history/operations/value.ts";
 import type { JudgedTransaction } from "../../verdicts/judge/judge-isolation.ts";
 import { printable } from "../text/printable.ts";
 import { truncate } from "../text/wrap.ts";
-import { placeText, valueText } from "./call-text.ts";
+import { historyPlaceText, valueText } from "./call-text.ts";
 
 /** A sentence, with the reasons that support it. */
-export interface Reason {
+export interface ReasonTree {
   readonly text: string;
-  readonly because: readonly Reason[];
+  readonly because: readonly ReasonTree[];
 }
 
 /** An anomaly among some transactions. Its text calls them T1, T2 and so on, in the order of `transactions`. */
-export interface Problem {
+export interface IsolationProblem {
   /** Its name in the literature, or in Elle. */
   readonly name: string;
   readonly transactions: readonly number[];
-  readonly reasons: readonly Reason[];
+  readonly reasons: readonly ReasonTree[];
 }
 
 const NAMES: { readonly [Kind in AnomalyKind]: string } = {
@@ -36,7 +40,7 @@ const NAMES: { readonly [Kind in AnomalyKind]: string } = {
   "lost-update": "lost-update",
 };
 
-export function problemOfAnomaly(anomaly: Anomaly): Problem {
+export function problemOfAnomaly(anomaly: Anomaly): IsolationProblem {
   const { kind, key, value, other } = anomaly;
   const transactions = [...anomaly.transactions].sort((a, b) => a - b);
   const [first, second] = anomaly.transactions.map((index) => nameIn(transactions, index));
@@ -58,7 +62,7 @@ export function problemOfAnomaly(anomaly: Anomaly): Problem {
 export function problemOfConflict(
   { transactions, cycle }: Conflict,
   known: readonly JudgedTransaction[],
-): Problem {
+): IsolationProblem {
   const isAnyOrder = cycle.length === 0;
   const reasons = isAnyOrder
     ? [{ text: "Whatever the order of their writes, some of them read what they should not.", because: [] }]
@@ -67,24 +71,28 @@ export function problemOfConflict(
 }
 
 /** Names a cycle by the kinds of its edges, after Adya (1999) and with Elle's suffixes. */
-function nameOfCycle(cycle: readonly Link[]): string {
-  const has = (kind: Link["kind"]): number => cycle.filter((link) => link.kind === kind).length;
+function nameOfCycle(cycle: readonly OrderingReason[]): string {
+  const has = (kind: OrderingReason["kind"]): number => cycle.filter((link) => link.kind === kind).length;
   const name =
     has("missed") > 1 ? "G2-item" : has("missed") === 1 ? "G-single" : has("read") > 0 ? "G1c" : "G0";
   return has("time") > 0 ? `${name}-realtime` : has("session") > 0 ? `${name}-process` : name;
 }
 
-function reasonOf(link: Link, named: readonly number[], known: readonly JudgedTransaction[]): Reason {
+function reasonOf(
+  link: OrderingReason,
+  named: readonly number[],
+  known: readonly JudgedTransaction[],
+): ReasonTree {
   const { key, value, witness, because = [] } = link;
   const [from, to] = [nameIn(named, link.from), nameIn(named, link.to)];
   const name = keyText(key);
   /** The value that the transaction wrote, or that it appended to the list that was read. */
   const writeOf = (writer: number): string => {
-    const isIn = (one: Value): boolean => isList(value) && value.some((element) => isSame(element, one));
-    const writes = known[writer]!.steps.filter((step) => step.kind !== "read" && isSame(step.key, key));
+    const isIn = (one: Value): boolean => isList(value) && value.some((element) => isSameValue(element, one));
+    const writes = known[writer]!.steps.filter((step) => step.kind !== "read" && isSameValue(step.key, key));
     return valueText((writes.find((step) => isIn(step.value)) ?? writes[0]!).value);
   };
-  const say = (text: string): Reason => ({
+  const say = (text: string): ReasonTree => ({
     text: `${from} comes before ${to}: ${text}`,
     because: because.map((inner) => reasonOf(inner, named, known)),
   });
@@ -110,10 +118,10 @@ function reasonOf(link: Link, named: readonly number[], known: readonly JudgedTr
 }
 
 export function doubtText(
-  { kind, key, value, transactions }: Doubt,
+  { kind, key, value, transactions }: AmbiguousWriter,
   known: readonly JudgedTransaction[],
 ): string {
-  const lines = transactions.slice(0, 2).map((index) => placeText(known[index]!));
+  const lines = transactions.slice(0, 2).map((index) => historyPlaceText(known[index]!));
   const name = keyText(key);
   return kind === "repeated-append"
     ? `${valueText(value)} was appended to ${name} more than once (${[...new Set(lines)].join(", ")}), so a read does not show who appended it.`

@@ -2,18 +2,24 @@
 
 import { canonicalText } from "../../specifications/history/operations/value.ts";
 import type { IsolationJudgement } from "../../verdicts/judge/judge-isolation.ts";
-import { count, duration, plural } from "../text/figures.ts";
+import { count, durationText, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
-import { placeText, valueText } from "./call-text.ts";
-import { describeLimit, evidenceLines, type HistoryTextOptions, roomIn, wrapped } from "./history-text.ts";
+import { historyPlaceText, valueText } from "./call-text.ts";
+import {
+  describeLimit,
+  evidenceLines,
+  type HistoryTextOptions,
+  wrapIndented,
+  wrapWidth,
+} from "./history-text.ts";
 import type { IsolationAnswer } from "./isolation-document.ts";
 import {
   doubtText,
-  type Problem,
+  type IsolationProblem,
   problemOfAnomaly,
   problemOfConflict,
-  type Reason,
+  type ReasonTree,
   stepsText,
 } from "./isolation-reasons.ts";
 
@@ -26,7 +32,7 @@ const STATUS_COLOURS = { satisfied: "good", violated: "bad", unknown: "doubtful"
 
 /** A line with the verdict and the figures, then indented lines. */
 export function isolationText(answer: IsolationAnswer, { width, paint }: HistoryTextOptions): string {
-  const room = roomIn(width);
+  const room = wrapWidth(width);
   const { judgement, file, limit, repeat } = answer;
   const { level, verdict, transactions, anomalies, conflicts, doubts } = judgement;
   const status = { satisfied: level, violated: `not ${level}`, unknown: "unknown" }[verdict];
@@ -42,11 +48,11 @@ export function isolationText(answer: IsolationAnswer, { width, paint }: History
     ...(limit === null ? [] : [`  ${describeLimit(limit)}: it may be ${level} or not`]),
     ...doubts
       .slice(0, SHOWN_PROBLEMS)
-      .flatMap((doubt) => wrapped(doubtText(doubt, transactions), room, "  ")),
+      .flatMap((doubt) => wrapIndented(doubtText(doubt, transactions), room, "  ")),
     ...(doubts.length > 0 ? ["  Nothing else is wrong."] : []),
     ...told.flatMap((problem) => problemLines(problem, answer, room)),
     ...(untold > 0 ? [`  (${plural(untold, "anomaly").replace(/ys$/, "ies")} more; --json has them)`] : []),
-    ...hintsOf(judgement).flatMap((hint) => wrapped(hint, room, "  ")),
+    ...hintsOf(judgement).flatMap((hint) => wrapIndented(hint, room, "  ")),
     paint.faint(`  repeat: ${printable(repeat)}`),
   ];
   return `${lines.join("\n")}\n`;
@@ -59,7 +65,7 @@ function figures({ judgement: { transactions }, seconds }: IsolationAnswer): str
     ...(number("pending") === 0 ? [] : [`${count(number("pending"))} pending`]),
     ...(number("failed") === 0 ? [] : [`${count(number("failed"))} failed`]),
     plural(new Set(transactions.map(({ client }) => client)).size, "client"),
-    duration(seconds),
+    durationText(seconds),
   ].join(", ");
 }
 
@@ -84,7 +90,7 @@ function hintsOf({ anomalies }: IsolationJudgement): string[] {
 const SHOWN_TRANSACTIONS = 12;
 
 function problemLines(
-  { name, transactions, reasons }: Problem,
+  { name, transactions, reasons }: IsolationProblem,
   { judgement }: IsolationAnswer,
   room: number,
 ): string[] {
@@ -97,14 +103,14 @@ function problemLines(
     const transaction = judgement.transactions[index]!;
     const { client, outcome } = transaction;
     const state = outcome === "committed" ? "" : ` (${outcome})`;
-    const text = `T${at + 1}, ${placeText(transaction)}, by ${printable(client)}${state}: ${stepsText(transaction)}`;
+    const text = `T${at + 1}, ${historyPlaceText(transaction)}, by ${printable(client)}${state}: ${stepsText(transaction)}`;
     return wrapHanging(text, room, "    ");
   });
   if (untold > 0) rows.push(`    (${plural(untold, "transaction")} more; --json has them)`);
   return [`  ${head}`, ...rows, ...reasons.flatMap((reason) => reasonLines(reason, room, 1))];
 }
 
-function reasonLines({ text, because }: Reason, room: number, depth: number): string[] {
+function reasonLines({ text, because }: ReasonTree, room: number, depth: number): string[] {
   if (depth > SHOWN_DEPTH) return [];
   return [
     ...wrapHanging(text, room, "  ".repeat(depth)),
@@ -114,8 +120,8 @@ function reasonLines({ text, because }: Reason, room: number, depth: number): st
 
 /** Wraps text with a hanging indent of two columns. */
 function wrapHanging(text: string, room: number, indent: string): string[] {
-  const [first, ...more] = wrapped(text, room, indent);
+  const [first, ...more] = wrapIndented(text, room, indent);
   return more.length === 0
     ? [first!]
-    : [first!, ...wrapped(more.map((line) => line.trim()).join(" "), room, `${indent}  `)];
+    : [first!, ...wrapIndented(more.map((line) => line.trim()).join(" "), room, `${indent}  `)];
 }

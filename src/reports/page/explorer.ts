@@ -5,15 +5,20 @@ import { auditStates } from "../../modelling/model/audit/audit.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import {
   ActionError,
-  draftOf,
   initialStates,
   isSameState,
   type PlainStep,
-  stepsOf,
+  plainDraftOf,
+  stepsOfTransition,
 } from "../../modelling/model/plain.ts";
-import { isFine, isOfRuns, isWitness, type Property } from "../../modelling/model/property.ts";
+import {
+  isLivenessProperty,
+  isPassingAnswer,
+  isWitness,
+  type Property,
+} from "../../modelling/model/property.ts";
 import { thrownText } from "../../modelling/model/thrown.ts";
-import { type Approach, type Arrival, violationAt } from "../../modelling/model/violation.ts";
+import { type ReachedStep, type StepsToViolation, violationAt } from "../../modelling/model/violation.ts";
 import { diff } from "../../modelling/schema/diff.ts";
 import type { Path } from "../../search/explore/paths/find-paths.ts";
 import { explainViolation } from "../../specifications/refine/explain-violation.ts";
@@ -27,9 +32,9 @@ import { plural } from "../text/figures.ts";
 import {
   type ChoicePath,
   DEFAULT_PROPERTIES,
-  type Enabled,
-  type Mark,
+  type EnabledMoves,
   type PathStory,
+  type PropertyMark,
   type TracePath,
   violationMark,
 } from "./page-data.ts";
@@ -42,7 +47,7 @@ export class NoSuchPath extends RangeError {
 /** How many paths' end states are cached, so that a further step need not replay the path from its first state. */
 const MAX_PLACES = 20_000;
 
-interface Place {
+interface PathEnd {
   readonly state: object;
   /** The step that leads to it; none for a first state. */
   readonly step: PlainStep | undefined;
@@ -52,7 +57,7 @@ export class Explorer {
   readonly #instance: Instance;
   readonly #origin: Origin;
   readonly #firsts: readonly object[];
-  readonly #places = new Map<string, Place>();
+  readonly #places = new Map<string, PathEnd>();
 
   constructor(instance: Instance, origin: Origin) {
     this.#instance = instance;
@@ -94,7 +99,7 @@ export class Explorer {
   }
 
   /** The enabled steps at the end of a path, in the order in which paths number them.  @throws NoSuchWay */
-  moves(way: ChoicePath, watched: string): Enabled {
+  moves(way: ChoicePath, watched: string): EnabledMoves {
     const { state } = this.#placeAt(way);
     const { steps, fault } = this.#stepsAt(state);
     const moves = steps.map(({ label, after }) => ({
@@ -113,7 +118,7 @@ export class Explorer {
     let fault: string | null = null;
     for (const transition of this.#instance.transitions) {
       try {
-        for (const step of stepsOf(this.#instance, transition, state)) steps.push(step);
+        for (const step of stepsOfTransition(this.#instance, transition, state)) steps.push(step);
         auditStates(this.#instance, [state], [], [transition]);
       } catch (error) {
         if (!(error instanceof ActionError)) throw error;
@@ -163,7 +168,7 @@ export class Explorer {
     return `The trace begins in another state: it is of ${target} with ${assignmentsText({ ...bounds, ...faults })}, and this is ${this.#origin.target} with ${own}.`;
   }
 
-  #placeAt(way: ChoicePath): Place {
+  #placeAt(way: ChoicePath): PathEnd {
     const key = way.join(".");
     const known = this.#places.get(key);
     if (known !== undefined) return known;
@@ -173,7 +178,7 @@ export class Explorer {
     return place;
   }
 
-  #walkTo(way: ChoicePath): Place {
+  #walkTo(way: ChoicePath): PathEnd {
     const choice = way.at(-1) ?? 0;
     if (way.length <= 1) {
       const state = this.#firsts[choice];
@@ -203,7 +208,7 @@ export class Explorer {
   }
 
   /** @param approach the path that ends with `arrival`, if a violation is to be explained */
-  #mark(watched: string, arrival: Arrival, approach?: Approach): Mark | null {
+  #mark(watched: string, arrival: ReachedStep, approach?: StepsToViolation): PropertyMark | null {
     const property = this.#property(watched);
     if (property === undefined)
       return watched === DEFAULT_PROPERTIES ? this.#markOfDefaults(arrival, approach) : null;
@@ -215,7 +220,7 @@ export class Explorer {
   }
 
   /** The mark of the first default property that is violated, with its name. */
-  #markOfDefaults(arrival: Arrival, approach: Approach | undefined): Mark {
+  #markOfDefaults(arrival: ReachedStep, approach: StepsToViolation | undefined): PropertyMark {
     for (const name of this.#instance.defaultProperties) {
       const mark = this.#mark(name, arrival, approach);
       if (mark?.tone === "bad") return { ...mark, text: `${name}: ${mark.text}` };
@@ -223,14 +228,19 @@ export class Explorer {
     return { tone: "good", text: "no default property is violated here" };
   }
 
-  #answer(watched: string, property: Property<unknown>, arrival: Arrival, approach?: Approach): Mark {
+  #answer(
+    watched: string,
+    property: Property<unknown>,
+    arrival: ReachedStep,
+    approach?: StepsToViolation,
+  ): PropertyMark {
     if (property.kind === "sometimes") {
-      return isWitness(property, draftOf(this.#instance, { state: arrival.after }))
+      return isWitness(property, plainDraftOf(this.#instance, { state: arrival.after }))
         ? { tone: "good", text: `${watched} is witnessed` }
         : { tone: "plain", text: `${watched} is not witnessed here` };
     }
-    if (isOfRuns(property)) {
-      const isMet = isFine(property.test(draftOf(this.#instance, { state: arrival.after })));
+    if (isLivenessProperty(property)) {
+      const isMet = isPassingAnswer(property.test(plainDraftOf(this.#instance, { state: arrival.after })));
       return {
         tone: "plain",
         text: `${watched}, which whole runs have to meet, is ${isMet ? "" : "not "}met here`,

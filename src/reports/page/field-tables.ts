@@ -1,6 +1,6 @@
 /** Arranges the fields of a state in tables, so that the same field of all nodes is in one row. */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 
 /** A table with a column for each index: the cell of a row and a column is the field at `paths[column]`. */
 export interface FieldTable {
@@ -16,7 +16,7 @@ export interface FieldRow {
   readonly paths: readonly (string | undefined)[];
 }
 
-export interface Tables {
+export interface FieldArrangement {
   /** One table for each set of indices, such as `n1`, `n2`, `n3`. */
   readonly arrays: readonly FieldTable[];
   /** The paths of the fields that are not in an array. */
@@ -24,7 +24,7 @@ export interface Tables {
 }
 
 /** Arranges paths such as `nodes[n1].accepted.ballot`, in their order. */
-export function fieldTables(paths: readonly string[]): Tables {
+export function arrangeFields(paths: readonly string[]): FieldArrangement {
   const arrays = new Map<string, Map<string, Map<string, string>>>();
   const single: string[] = [];
   for (const path of paths) {
@@ -33,14 +33,14 @@ export function fieldTables(paths: readonly string[]): Tables {
       single.push(path);
       continue;
     }
-    const columns = entry(arrays, array, () => new Map<string, Map<string, string>>());
-    entry(columns, index, () => new Map<string, string>()).set(label, path);
+    const columns = getOrCreate(arrays, array, () => new Map<string, Map<string, string>>());
+    getOrCreate(columns, index, () => new Map<string, string>()).set(label, path);
   }
   const tables = new Map<string, { columns: string[]; rows: FieldRow[] }>();
   for (const [group, byIndex] of arrays) {
     const columns = [...byIndex.keys()];
     const labels = new Set([...byIndex.values()].flatMap((fields) => [...fields.keys()]));
-    const table = entry(tables, JSON.stringify(columns), () => ({ columns, rows: [] as FieldRow[] }));
+    const table = getOrCreate(tables, JSON.stringify(columns), () => ({ columns, rows: [] as FieldRow[] }));
     for (const label of labels) {
       table.rows.push({ group, label, paths: columns.map((column) => byIndex.get(column)!.get(label)) });
     }

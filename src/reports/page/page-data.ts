@@ -43,7 +43,7 @@ export const DEFAULT_PROPERTIES = "*";
 export type ChoicePath = readonly number[];
 
 /** The result of a property for a step and the state that it leads to. */
-export interface Mark {
+export interface PropertyMark {
   /** `plain` is neutral: a state that is no witness, or one that a liveness property cannot judge alone. */
   readonly tone: "good" | "bad" | "plain" | "loop";
   readonly text: string;
@@ -55,7 +55,7 @@ export interface Mark {
   readonly sequel?: readonly string[];
 }
 
-export function violationMark(property: string, why: string, explanation?: readonly string[]): Mark {
+export function violationMark(property: string, why: string, explanation?: readonly string[]): PropertyMark {
   if (explanation !== undefined) return { tone: "bad", text: why, explanation };
   const { sentence, sequel } = reasonParts(property, why);
   return sequel.length === 0 ? { tone: "bad", text: why } : { tone: "bad", text: sentence, sequel };
@@ -65,7 +65,7 @@ export function violationMark(property: string, why: string, explanation?: reado
 export interface PathStory extends DocumentedTrace {
   readonly nodes: readonly string[];
   /** One for each state if a property is watched; otherwise empty. */
-  readonly marks: readonly Mark[];
+  readonly marks: readonly PropertyMark[];
   /** How many first states there are. */
   readonly firstStates: number;
 }
@@ -77,11 +77,11 @@ export interface EnabledStep {
   readonly isFault: boolean;
   readonly changes: readonly string[];
   /** The watched property's result if the step is taken. */
-  readonly mark: Mark | null;
+  readonly mark: PropertyMark | null;
 }
 
 /** The enabled steps of a state. */
-export interface Enabled {
+export interface EnabledMoves {
   readonly moves: readonly EnabledStep[];
   /** The error of an action that threw in this state, so that its later steps are missing; `null` if none did. */
   readonly fault: string | null;

@@ -4,18 +4,18 @@ import { type Method, showMethod, showOwner } from "../../specifications/ado/ado
 import { membersOf, showMembers } from "../../specifications/refine/members.ts";
 import { committedCount, type Entry } from "../../specifications/refine/observation.ts";
 import { type Observed, showEntry } from "../../specifications/refine/observed.ts";
-import type { Local } from "../../systems/nodes/calls/values.ts";
+import type { LocalState } from "../../systems/nodes/calls/values.ts";
 import type { Requests } from "../../systems/nodes/steps/requests.ts";
 
 /** The parts of a state of black-box nodes that a page draws. */
 export interface ClusterState {
-  readonly nodes: readonly Local[];
+  readonly nodes: readonly LocalState[];
   readonly requests: Requests;
   readonly ado: Observed;
 }
 
 /** An entry of a node's log. */
-export interface Cell {
+export interface LogCell {
   /** `undefined` for a compacted entry that the observer does not know. */
   readonly entry: Entry | undefined;
   readonly isCommitted: boolean;
@@ -26,7 +26,7 @@ export interface Cell {
 const MAX_UNKNOWN = 100;
 
 /** A node's whole log. The compacted entries are those that the observer knows to be committed. */
-export function cellsOf({ nodes, ado }: ClusterState, node: number): Cell[] {
+export function logCellsOf({ nodes, ado }: ClusterState, node: number): LogCell[] {
   const { log = [], compacted = 0 } = nodes[node]!;
   if (compacted > ado.committed.length + MAX_UNKNOWN) return [];
   const count = committedCount(nodes[node]!);
@@ -34,24 +34,24 @@ export function cellsOf({ nodes, ado }: ClusterState, node: number): Cell[] {
   return entries.map((entry, i) => ({ entry, isCommitted: i < count, isCompacted: i < compacted }));
 }
 
-export const textOf = (entry: Entry | undefined): string => (entry === undefined ? "?" : showEntry(entry));
+export const entryText = (entry: Entry | undefined): string => (entry === undefined ? "?" : showEntry(entry));
 
-export const isUp = ({ _host }: Local): boolean => _host.identity !== undefined;
+export const isUp = ({ _host }: LocalState): boolean => _host.identity !== undefined;
 
 /** `undefined` if the node shows no members. */
-export function membersText(local: Local): string | undefined {
+export function membersText(local: LocalState): string | undefined {
   const members = membersOf(local);
   return members && `voters ${showMembers(members)}`;
 }
 
 /** Whether another entry than this one has been committed at an index, counted from 0. */
-export const isContested = ({ ado }: ClusterState, { entry }: Cell, index: number): boolean =>
-  index < ado.committed.length && textOf(ado.committed[index]) !== textOf(entry);
+export const isContested = ({ ado }: ClusterState, { entry }: LogCell, index: number): boolean =>
+  index < ado.committed.length && entryText(ado.committed[index]) !== entryText(entry);
 
 /** The positions in the ADO's tree of the entries that are committed, whether or not the ADO has allowed that. */
 export function committedPositions(state: ClusterState): Set<string> {
   const own = state.nodes.map((_, node) =>
-    cellsOf(state, node).flatMap(({ entry, isCommitted }) => (isCommitted && entry) || []),
+    logCellsOf(state, node).flatMap(({ entry, isCommitted }) => (isCommitted && entry) || []),
   );
   return new Set(
     [state.ado.committed, ...own].flatMap((log) =>
@@ -66,21 +66,21 @@ export function milestones(states: readonly ClusterState[]): string[][] {
   return states.map((state) => {
     const told = milestonesBetween(before, state);
     // A node that restarts is compared with what it was before its crash.
-    const isDown = (local: Local): boolean => !isUp(local) && !hasFailed(local);
+    const isDown = (local: LocalState): boolean => !isUp(local) && !hasFailed(local);
     before = { ...state, nodes: state.nodes.map((local, i) => (isDown(local) ? before.nodes[i]! : local)) };
     return told;
   });
 }
 
-export const hasFailed = ({ _host }: Local): boolean => _host.failure !== undefined;
+export const hasFailed = ({ _host }: LocalState): boolean => _host.failure !== undefined;
 
 function milestonesBetween(before: ClusterState, after: ClusterState): string[] {
   const ofNodes = after.nodes.flatMap((local, node) => {
     if (hasFailed(local) && !hasFailed(before.nodes[node]!)) return `${showOwner(node)} fails`;
     if (!isUp(local) || !isUp(before.nodes[node]!)) return [];
-    const [was, is] = [cellsOf(before, node), cellsOf(after, node)];
-    const differs = (others: readonly Cell[]) => (cell: Cell, i: number) =>
-      i >= others.length || textOf(cell.entry) !== textOf(others[i]!.entry);
+    const [was, is] = [logCellsOf(before, node), logCellsOf(after, node)];
+    const differs = (others: readonly LogCell[]) => (cell: LogCell, i: number) =>
+      i >= others.length || entryText(cell.entry) !== entryText(others[i]!.entry);
     const verbs = {
       loses: was.filter(differs(is)),
       appends: is.filter((cell, i) => !cell.isCompacted && differs(was)(cell, i)),
@@ -90,7 +90,7 @@ function milestonesBetween(before: ClusterState, after: ClusterState): string[] 
       ...(isElected(before, after, node) ? [`leads term ${local.term ?? 1}`] : []),
       ...(before.nodes[node]!.leads && !local.leads ? ["steps down"] : []),
       ...Object.entries(verbs).flatMap(([verb, cells]) =>
-        cells.length === 0 ? [] : `${verb} ${cells.map(({ entry }) => textOf(entry)).join(", ")}`,
+        cells.length === 0 ? [] : `${verb} ${cells.map(({ entry }) => entryText(entry)).join(", ")}`,
       ),
       ...(membersText(local) === membersText(before.nodes[node]!)
         ? []
@@ -121,10 +121,10 @@ export function contradictedStep(states: readonly ClusterState[], at: number): n
     const step = states.slice(0, at).findIndex(test);
     return step < 0 ? undefined : step;
   };
-  const lacks = (cells: readonly Cell[], entry: Entry | undefined, i: number): boolean =>
-    textOf(cells[i]?.entry) !== textOf(entry);
+  const lacks = (cells: readonly LogCell[], entry: Entry | undefined, i: number): boolean =>
+    entryText(cells[i]?.entry) !== entryText(entry);
   const steps = after.nodes.flatMap(({ term = 1 }, node) => {
-    const cells = cellsOf(after, node);
+    const cells = logCellsOf(after, node);
     if (isElected(before, after, node))
       return [
         firstWhere(({ nodes }) => nodes.some((other) => other.leads && (other.term ?? 1) === term)),
@@ -134,13 +134,13 @@ export function contradictedStep(states: readonly ClusterState[], at: number): n
       ];
     const last = cells.findLastIndex(({ isCommitted }) => isCommitted);
     const entry = cells[last]?.entry;
-    if (entry === undefined || cellsOf(before, node)[last]?.isCommitted) return [];
+    if (entry === undefined || logCellsOf(before, node)[last]?.isCommitted) return [];
     return [
       firstWhere((state) => cells.some((cell, i) => cell.isCommitted && isContested(state, cell, i))),
       firstWhere((state) =>
         state.nodes.some(
           (other, id) =>
-            other.leads && (other.term ?? 1) > entry.term && lacks(cellsOf(state, id), entry, last),
+            other.leads && (other.term ?? 1) > entry.term && lacks(logCellsOf(state, id), entry, last),
         ),
       ),
     ];

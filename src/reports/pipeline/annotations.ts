@@ -1,6 +1,6 @@
 /** Formats complaints as GitHub workflow commands: log lines that become annotations of a pull request. */
 
-import { type Complaint, complaintsOf, levelOf } from "../../verdicts/gate/complaints.ts";
+import { type Complaint, complaintsOf, severityOf } from "../../verdicts/gate/complaints.ts";
 import { plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { type FileLocation, type PipelineReport, runTitle } from "./pipeline-report.ts";
@@ -16,7 +16,7 @@ export function annotations(report: PipelineReport): string {
   const complaints = complaintsOf(report.outcome);
   return (["error", "warning"] as const)
     .flatMap((level) => {
-      const ofLevel = complaints.filter((complaint) => levelOf(complaint.rule) === level);
+      const ofLevel = complaints.filter((complaint) => severityOf(complaint.rule) === level);
       const isTooMany = ofLevel.length > MAX_OF_A_LEVEL;
       const shown = isTooMany ? ofLevel.slice(0, MAX_OF_A_LEVEL - 1) : ofLevel;
       const rest = ofLevel.length - shown.length;
@@ -45,7 +45,7 @@ function annotation(complaint: Complaint, { outcome, sources }: PipelineReport):
   const text = [property === null ? message : `${property}: ${message}`, ...steps, ...repeat];
   const { file, line, column } = place;
   return command(
-    levelOf(rule),
+    severityOf(rule),
     {
       ...(file !== undefined && { file }),
       ...(line !== undefined && { line: String(line) }),

@@ -2,7 +2,7 @@
 
 import type { SuiteOutcome } from "../../verdicts/gate/outcome.ts";
 import { runToJson } from "../../verdicts/judge/document.ts";
-import { generatedJson } from "../runs/generated-mutants-text.ts";
+import { generatedMutantsJson } from "../runs/generated-mutants-text.ts";
 import { matrixRows } from "../runs/kill-matrix.ts";
 
 export function outcomeDocument({ tool, verdict, exitCode, runs, mutants, ...rest }: SuiteOutcome) {
@@ -14,7 +14,7 @@ export function outcomeDocument({ tool, verdict, exitCode, runs, mutants, ...res
     runs: runs.map(runToJson),
     mutants: matrixRows(mutants),
     /** The results of the entries that generate mutants, if there are any. */
-    ...(generated && { generated: generated.map(generatedJson) }),
+    ...(generated && { generated: generated.map(generatedMutantsJson) }),
     /** What is not as the configuration asks, though nothing need be violated. */
     gates,
     /** The certificates that were written. */

@@ -3,7 +3,7 @@
 import type { Gate, GateFailure } from "../../verdicts/gate/gates.ts";
 import type { SuiteOutcome } from "../../verdicts/gate/outcome.ts";
 import { isAboutExpectation } from "../../verdicts/judge/vacuity.ts";
-import { boundsOf } from "../suites/suite-table.ts";
+import { boundsText } from "../suites/suite-table.ts";
 import { suiteText } from "../suites/suite-text.ts";
 import { plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
@@ -36,7 +36,7 @@ export function outcomeText(outcome: SuiteOutcome, seconds: number, options: Tex
 function gatesText({ runs, failures }: SuiteOutcome, options: TextOptions): string {
   const { width = Infinity, paint } = options;
   const cause = ({ gate, run, message }: GateFailure): string[] => {
-    const where = run === null ? "" : ` (in ${`${runs[run]!.target} ${boundsOf(runs[run]!)}`.trim()})`;
+    const where = run === null ? "" : ` (in ${`${runs[run]!.target} ${boundsText(runs[run]!)}`.trim()})`;
     return wrap(printable(`gate ${gate}: ${message}${where}`), width, 4).map(paint.bad);
   };
   const remedyOf = (gate: Gate): string =>

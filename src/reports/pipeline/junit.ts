@@ -7,11 +7,17 @@ import { NO_REASON } from "../../modelling/model/violation.ts";
 import type { GateFailure } from "../../verdicts/gate/gates.ts";
 import { mutantResultOf, type TriedMutant, unexpectedResults } from "../../verdicts/gate/mutants.ts";
 import { shortfallOf } from "../../verdicts/judge/proof.ts";
-import { endAt, lacksAnswer, type PropertyResult, type Run, suspicionsOf } from "../../verdicts/judge/run.ts";
-import { configuration, runText } from "../runs/run-text.ts";
+import {
+  earlyEndText,
+  lacksAnswer,
+  type PropertyResult,
+  type Run,
+  suspicionsOf,
+} from "../../verdicts/judge/run.ts";
+import { configurationText, runText } from "../runs/run-text.ts";
 import { sweepWithoutViolation } from "../runs/sweep-text.ts";
 import { painter } from "../text/paint.ts";
-import { type Element, element, xmlDocument } from "../text/xml.ts";
+import { type XmlElement, xmlDocument, xmlElement } from "../text/xml.ts";
 import { type PipelineReport, runTitle } from "./pipeline-report.ts";
 
 /** How a case ended, unless it passed. */
@@ -58,7 +64,7 @@ export function junitXml({ outcome, startedAt }: PipelineReport): string {
   };
   const timestamp = startedAt.toISOString().slice(0, 19);
   return xmlDocument(
-    element("testsuites", totals, ...suites.map((suite, i) => print(suite, { id: i, timestamp, nameOf }))),
+    xmlElement("testsuites", totals, ...suites.map((suite, i) => print(suite, { id: i, timestamp, nameOf }))),
   );
 }
 
@@ -88,7 +94,7 @@ function classOf(target: string): string {
 function suiteOfRun(run: Run, failures: readonly GateFailure[]): Suite {
   const name = runTitle(run);
   const { bounds, faults, states, transitions, depth, workers } = run;
-  const classname = classOf(run.target) + configuration(run);
+  const classname = classOf(run.target) + configurationText(run);
   // The properties of a sweep are undecided unless one is violated.
   const results = sweepWithoutViolation(run) ? [] : run.properties;
   const asked = results.map((property): Case => {
@@ -150,7 +156,7 @@ function endOfSearch(run: Run): End | undefined {
   return {
     kind: "skipped",
     type: "inconclusive",
-    text: `inconclusive: ${suspicionsOf(run)[0] ?? endAt(limit)}`,
+    text: `inconclusive: ${suspicionsOf(run)[0] ?? earlyEndText(limit)}`,
   };
 }
 
@@ -222,30 +228,32 @@ function print(
     timestamp,
     nameOf,
   }: { readonly id: number; readonly timestamp: string; readonly nameOf: (one: Case) => string },
-): Element {
+): XmlElement {
   const counts = {
     tests: cases.length,
     failures: numberOf(cases, "failure"),
     errors: numberOf(cases, "error"),
     skipped: numberOf(cases, "skipped"),
   };
-  const pairs = Object.entries(properties).map(([key, value]) => element("property", { name: key, value }));
-  return element(
+  const pairs = Object.entries(properties).map(([key, value]) =>
+    xmlElement("property", { name: key, value }),
+  );
+  return xmlElement(
     "testsuite",
     { name, ...counts, time: seconds(time), timestamp, id },
-    ...(pairs.length > 0 ? [element("properties", {}, ...pairs)] : []),
+    ...(pairs.length > 0 ? [xmlElement("properties", {}, ...pairs)] : []),
     ...cases.map((one) => printCase({ ...one, name: nameOf(one) })),
-    ...(output === undefined ? [] : [element("system-out", {}, output)]),
+    ...(output === undefined ? [] : [xmlElement("system-out", {}, output)]),
   );
 }
 
-function printCase({ name, classname, seconds: time, end }: Case): Element {
+function printCase({ name, classname, seconds: time, end }: Case): XmlElement {
   const attributes = { name, classname, time: seconds(time) };
-  if (end === undefined) return element("testcase", attributes);
+  if (end === undefined) return xmlElement("testcase", attributes);
   const { kind, type, text } = end;
   const [message = ""] = text.split("\n");
   const details = kind === "skipped" ? {} : { type, message };
-  return element("testcase", attributes, element(kind, details, text));
+  return xmlElement("testcase", attributes, xmlElement(kind, details, text));
 }
 
 function numberOf(cases: readonly Case[], kind: End["kind"]): number {

@@ -7,7 +7,7 @@ import { mermaidText } from "../exports/export-mermaid.ts";
 import { knownLines } from "../runs/known-text.ts";
 import { statusOf, undecidedLines } from "../runs/run-text.ts";
 import { sweepFigures, sweepLines, sweepWithoutViolation } from "../runs/sweep-text.ts";
-import { count, duration, plural } from "../text/figures.ts";
+import { count, durationText, plural } from "../text/figures.ts";
 import { painter } from "../text/paint.ts";
 import { printable, printableLines } from "../text/printable.ts";
 import { traceLines } from "../traces/trace-text.ts";
@@ -58,7 +58,7 @@ function table(runs: readonly Run[]): string {
     ...(sweepWithoutViolation(run)
       ? ["", "", ""]
       : [count(run.states), count(run.transitions), String(run.depth)]),
-    duration(run.seconds),
+    durationText(run.seconds),
   ]);
   const lines = [
     ["", "run", "states", "steps", "depth", "time"],

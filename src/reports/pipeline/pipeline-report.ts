@@ -3,7 +3,7 @@
 import type { SuiteOutcome } from "../../verdicts/gate/outcome.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
-import { configuration } from "../runs/run-text.ts";
+import { configurationText } from "../runs/run-text.ts";
 
 export interface PipelineReport {
   readonly outcome: SuiteOutcome;
@@ -38,5 +38,5 @@ export interface FileLocation {
 
 /** `multi-paxos (nodes=3, ballots=2; faults: crash=1)` */
 export function runTitle(run: Pick<Run, "target" | "bounds" | "faults">): string {
-  return run.target + configuration(run);
+  return run.target + configurationText(run);
 }

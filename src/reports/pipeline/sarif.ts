@@ -5,8 +5,14 @@
 
 import { createHash } from "node:crypto";
 import { jsonText } from "../../modelling/schema/plain/json-text.ts";
-import { type Complaint, complaintsOf, levelOf, RULES, type Rule } from "../../verdicts/gate/complaints.ts";
-import { FAULT } from "../../verdicts/judge/exit-codes.ts";
+import {
+  type Complaint,
+  type ComplaintRule,
+  complaintsOf,
+  RULES,
+  severityOf,
+} from "../../verdicts/gate/complaints.ts";
+import { EXIT_ERROR } from "../../verdicts/judge/exit-codes.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import type { DocumentedStep } from "../../verdicts/trace/trace.ts";
 import { printable, printableLines } from "../text/printable.ts";
@@ -14,10 +20,10 @@ import { type FileLocation, type PipelineReport, type RunSource, runTitle } from
 
 const SCHEMA = "https://json.schemastore.org/sarif-2.1.0.json";
 
-const RULE_NAMES = Object.keys(RULES) as Rule[];
+const RULE_NAMES = Object.keys(RULES) as ComplaintRule[];
 
 /** The description and the help text of each rule. Result viewers show both. */
-const EXPLANATIONS: { readonly [R in Rule]: readonly [full: string, help: string] } = {
+const EXPLANATIONS: { readonly [R in ComplaintRule]: readonly [full: string, help: string] } = {
   failure: [
     "An action or a property threw an exception or never came to an end, or the tool itself broke, so there is no verdict.",
     "The message says where it was thrown. Mend the model, and run it again.",
@@ -69,7 +75,7 @@ export function sarifLog(report: PipelineReport): string {
         tool: { driver: { name: tool.name, version: tool.version, rules: RULE_NAMES.map(describeRule) } },
         invocations: [
           {
-            executionSuccessful: exitCode !== FAULT,
+            executionSuccessful: exitCode !== EXIT_ERROR,
             exitCode,
             startTimeUtc: startedAt.toISOString(),
             toolExecutionNotifications: notifications,
@@ -86,14 +92,14 @@ export function sarifLog(report: PipelineReport): string {
   return jsonText(log);
 }
 
-function describeRule(rule: Rule): object {
+function describeRule(rule: ComplaintRule): object {
   const [full, help] = EXPLANATIONS[rule];
   return {
     id: rule,
     shortDescription: { text: RULES[rule] },
     fullDescription: { text: full },
     help: { text: help },
-    defaultConfiguration: { level: levelOf(rule) },
+    defaultConfiguration: { level: severityOf(rule) },
   };
 }
 
@@ -130,7 +136,7 @@ function describeComplaint(
   return {
     ruleId: rule,
     ruleIndex: RULE_NAMES.indexOf(rule),
-    level: levelOf(rule),
+    level: severityOf(rule),
     message: { text: statement(complaint, outcome.runs) },
     locations: [locationOf(location)],
     ...(steps && steps.length > 0 && { codeFlows: [codeFlow(steps, { source, location })] }),

@@ -2,7 +2,7 @@
 
 import { assignmentsText } from "../../modelling/model/assignments.ts";
 import type { CostEstimate } from "../../verdicts/estimate/estimate.ts";
-import { bytes, count, duration, plural, roughly, roundedFigure } from "../text/figures.ts";
+import { bytesText, count, durationText, plural, roughDurationText, roundedFigure } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 
 export interface EstimatedCheck extends CostEstimate {
@@ -25,7 +25,7 @@ export function estimateText(check: EstimatedCheck): string {
     ...(largest.length > 0 ? [`  from ${plural(measured.length, "smaller run")}, the largest:`] : []),
     ...largest.map(
       ({ bounds, faults, states, seconds }) =>
-        `    ${printable(assignmentsText({ ...bounds, ...faults }))}: ${count(states)} states, ${duration(seconds)}`,
+        `    ${printable(assignmentsText({ ...bounds, ...faults }))}: ${count(states)} states, ${durationText(seconds)}`,
     ),
     `  check: ${printable(repeat)}`,
   ];
@@ -40,7 +40,10 @@ function costLines({ isExact, atLeast, hasSizes, states, seconds, bytes: memory 
       : "no bound can be made smaller";
     return [seen, `cannot tell: there is no guess, because ${why}`];
   }
-  const cost = [`time     ${roughly(seconds.value)}, with one worker`, `memory   ${bytes(memory.value)}`];
+  const cost = [
+    `time     ${roughDurationText(seconds.value)}, with one worker`,
+    `memory   ${bytesText(memory.value)}`,
+  ];
   if (isExact) return [`states   ${count(states.value)}, counted: the check came to its end`, ...cost];
   const guess = [`states   ${roundedFigure(states.value)}`, ...cost];
   return [seen, "a guess, which can be far too low:", ...guess.map((line) => `  ${line}`)];

@@ -1,19 +1,19 @@
 /** Formats the result of `muchado mutants --generate`: the mutants that a check has passed, each as a line of source. */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import {
-  beyondText,
   type Catch,
   type CutOffSearch,
+  caughtBeyondText,
   type GeneratedMutant,
   type GeneratedMutants,
-  generatedCode,
+  generatedMutantsExitCode,
   type MutantFate,
   type UnchangedCode,
 } from "../../verdicts/gate/generated-mutants.ts";
 import { runToJson } from "../../verdicts/judge/document.ts";
-import { endAt, holdsFully } from "../../verdicts/judge/run.ts";
-import { count, duration, plural } from "../text/figures.ts";
+import { earlyEndText, holdsFully } from "../../verdicts/judge/run.ts";
+import { count, durationText, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import type { TextOptions } from "../text/text-options.ts";
 import { wrap } from "../text/wrap.ts";
@@ -46,7 +46,7 @@ const FOREIGN =
 
 const FAILING_BEYOND = "The target itself fails at these larger bounds, so no mutant was tried there.";
 
-export function generatedText(generated: GeneratedMutants, options: TextOptions): string {
+export function generatedMutantsText(generated: GeneratedMutants, options: TextOptions): string {
   const { runs, mutants, unchanged = [], failingBeyond = [] } = generated;
   const { paint, width = Infinity } = options;
   const checks = runs.map((run) => runText(run, { ...options, isQuiet: true }));
@@ -75,7 +75,7 @@ const failureLine = ({ target, raised, by }: Catch): string =>
 /** The lines of each file: `zab.ts:12, 40`. */
 function placeLines(places: readonly UnchangedCode[], width: number): string[] {
   const lines = new Map<string, Set<number>>();
-  for (const { file, line } of places) entry(lines, file, () => new Set()).add(line);
+  for (const { file, line } of places) getOrCreate(lines, file, () => new Set()).add(line);
   return [...lines].flatMap(([file, own]) =>
     wrap(printable(`${file}:${[...own].join(", ")}`), width - 2, 2).map((line) => `  ${line}`),
   );
@@ -88,7 +88,7 @@ function mutantLines(mutant: GeneratedMutant, namesTarget: boolean): string[] {
     `  ${file}:${line}:${column}: ${kind}`,
     `    - ${before}`,
     ...(after === "" ? [] : [`    + ${after}`]),
-    ...(caught?.raised ? [`    ${beyondText(caught.raised)} by ${caught.by}${where}`] : []),
+    ...(caught?.raised ? [`    ${caughtBeyondText(caught.raised)} by ${caught.by}${where}`] : []),
     ...(cutOff ? [`    ${cutOffText(cutOff)}`] : []),
   ].map(printable);
 }
@@ -115,7 +115,8 @@ const COUNTED: { readonly [Fate in MutantFate]: readonly [one: string, several?:
 };
 
 function summary({ target, runs, mutants, limit, seconds }: GeneratedMutants): string {
-  if (mutants.length === 0 && limit !== null) return `${target}: ${endAt(limit)} before any mutant was tried`;
+  if (mutants.length === 0 && limit !== null)
+    return `${target}: ${earlyEndText(limit)} before any mutant was tried`;
   if (!runs.every(holdsFully)) return `${target}: no mutant was tried, since the target itself does not pass`;
   if (mutants.length === 0) return `${target}: no mutant could be made`;
   const parts = Object.entries(COUNTED).flatMap(([fate, [one, several = one]]) => {
@@ -124,17 +125,17 @@ function summary({ target, runs, mutants, limit, seconds }: GeneratedMutants): s
   });
   const untried = mutants.find(({ fate }) => fate === "not tried");
   const end =
-    limit === null ? "" : `; ${endAt(limit)}${untried ? ` at ${untried.file}:${untried.line}` : ""}`;
-  return `${plural(mutants.length, "mutant")} of ${target} in ${duration(seconds)}: ${parts.join(", ")}${end}`;
+    limit === null ? "" : `; ${earlyEndText(limit)}${untried ? ` at ${untried.file}:${untried.line}` : ""}`;
+  return `${plural(mutants.length, "mutant")} of ${target} in ${durationText(seconds)}: ${parts.join(", ")}${end}`;
 }
 
 /** One JSON document. */
-export const generatedDocument = (all: readonly GeneratedMutants[]) => ({
-  exitCode: generatedCode(all),
-  targets: all.map(generatedJson),
+export const generatedMutantsDocument = (all: readonly GeneratedMutants[]) => ({
+  exitCode: generatedMutantsExitCode(all),
+  targets: all.map(generatedMutantsJson),
 });
 
-export const generatedJson = (generated: GeneratedMutants) => ({
+export const generatedMutantsJson = (generated: GeneratedMutants) => ({
   ...generated,
   runs: generated.runs.map(runToJson),
 });

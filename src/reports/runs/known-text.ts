@@ -6,7 +6,7 @@ import type { KnownSummary, Violation } from "../../verdicts/judge/violations.ts
 import { count, plural } from "../text/figures.ts";
 import { signatureLines } from "../traces/violation-text.ts";
 
-export const nothingViolated = ({ violations = [] }: Run): string =>
+export const nothingViolatedText = ({ violations = [] }: Run): string =>
   violations.length > 0 ? "nothing new is violated" : "nothing is violated";
 
 const PAST_VIOLATION =

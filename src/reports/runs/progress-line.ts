@@ -1,12 +1,12 @@
 /** Formats the progress of a search for a terminal or a log file. */
 
 import type { Progress } from "../../search/explore/explore.ts";
-import { bytes, count, duration, plural, roughly, roundedFigure } from "../text/figures.ts";
+import { bytesText, count, durationText, plural, roughDurationText, roundedFigure } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
-import type { Pace } from "./pace.ts";
+import type { ProgressRate } from "./progress-rate.ts";
 
 /** One line of at most `width` columns. The least important parts are dropped first. */
-export function progressLine(title: string, progress: Progress, pace: Pace, width: number): string {
+export function progressLine(title: string, progress: Progress, pace: ProgressRate, width: number): string {
   const left = pace.secondsLeft;
   // The parts in display order, each with its priority.
   const parts: [number, string][] = [
@@ -15,8 +15,8 @@ export function progressLine(title: string, progress: Progress, pace: Pace, widt
     [6, `${roundedFigure(pace.rate)}/s`],
     [5, `level ${progress.depth}`],
     [1, `${roundedFigure(progress.frontier)} to go in it`],
-    [4, bytes(progress.bytes)],
-    [3, left === undefined ? "" : `${roughly(left)} left`],
+    [4, bytesText(progress.bytes)],
+    [3, left === undefined ? "" : `${roughDurationText(left)} left`],
     [4.5, progress.restarts ? plural(progress.restarts, "restart") : ""],
     [0, progress.growing === undefined ? "" : stillGrowing(progress.growing)],
   ];
@@ -33,15 +33,15 @@ export function progressLine(title: string, progress: Progress, pace: Pace, widt
 }
 
 /** The progress as a sentence, for a log file. */
-export function progressSentence(title: string, progress: Progress, pace: Pace): string {
+export function progressSentence(title: string, progress: Progress, pace: ProgressRate): string {
   const left = pace.secondsLeft;
   return [
     `${printable(title)}: ${plural(progress.states, "state")}`,
     `${roundedFigure(pace.rate)}/s`,
     `level ${progress.depth}`,
     `${count(progress.frontier)} to go in it`,
-    bytes(progress.bytes),
-    ...(left === undefined ? [] : [`${roughly(left)} left`]),
+    bytesText(progress.bytes),
+    ...(left === undefined ? [] : [`${roughDurationText(left)} left`]),
     ...(progress.restarts ? [`after ${plural(progress.restarts, "restart")}`] : []),
     ...(progress.growing === undefined ? [] : [stillGrowing(progress.growing)]),
   ].join(", ");
@@ -58,8 +58,8 @@ export function countSentence(
   workers?: number,
 ): string {
   const by = workers === undefined ? "" : ` with ${plural(workers, "worker")}`;
-  return `${printable(title)}: ${plural(number, noun)} in ${duration(seconds)}${by}`;
+  return `${printable(title)}: ${plural(number, noun)} in ${durationText(seconds)}${by}`;
 }
 
 export const stageSentence = (title: string, stage: string, seconds: number): string =>
-  printable(`${title}: ${duration(seconds)}, ${stage}`);
+  printable(`${title}: ${durationText(seconds)}, ${stage}`);

@@ -1,7 +1,7 @@
 /** The JSON form of proofs, as `muchado prove --json` prints it and `prove()` returns it; see `prove.schema.json`. */
 
-import type { Document } from "../../verdicts/judge/document.ts";
-import { isRefuted } from "../../verdicts/judge/expected-violation.ts";
+import type { ResultsDocument } from "../../verdicts/judge/document.ts";
+import { hasExpectedViolation } from "../../verdicts/judge/expected-violation.ts";
 import type { Proof, ProofVerdict } from "../../verdicts/judge/proof.ts";
 import type { PropertyResult, Run } from "../../verdicts/judge/run.ts";
 
@@ -51,8 +51,8 @@ export function proofReport(run: Run): ProofReport {
 
 const FROM_THE_GRAVEST = ["refused", "violated", "not inductive", "unknown", "refuted"] as const;
 
-export function proofDocument({ tool, exitCode, runs }: Document) {
-  const verdicts = runs.map((run) => (isRefuted(run) ? "refuted" : run.proof!.verdict));
+export function proofDocument({ tool, exitCode, runs }: ResultsDocument) {
+  const verdicts = runs.map((run) => (hasExpectedViolation(run) ? "refuted" : run.proof!.verdict));
   const verdict: ProofVerdict | "refuted" =
     FROM_THE_GRAVEST.find((one) => verdicts.includes(one)) ?? "proved";
   return {

@@ -8,9 +8,9 @@ import {
   type Proof,
   type TranslationTest,
 } from "../../verdicts/judge/proof.ts";
-import { endAt, type Limit, type Run } from "../../verdicts/judge/run.ts";
+import { earlyEndText, type Limit, type Run } from "../../verdicts/judge/run.ts";
 import { NO_COUNTEREXAMPLE } from "../../verdicts/judge/vacuity.ts";
-import { count, duration, plural } from "../text/figures.ts";
+import { count, durationText, plural } from "../text/figures.ts";
 import { printable, printableLines } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
 import { type TraceOptions, traceLines } from "../traces/trace-text.ts";
@@ -37,7 +37,7 @@ export function proofFigures(
       ? `${plural(conjuncts.length, "invariant")} written, ${count(program.guessed)} guessed`
       : plural(conjuncts.length, "conjunct"),
     ...(obligations === 0 ? [] : [plural(obligations, "obligation") + unchanged]),
-    duration(seconds) + (solver === null ? "" : ` with ${solver}`),
+    durationText(seconds) + (solver === null ? "" : ` with ${solver}`),
   ].join(", ");
 }
 
@@ -90,7 +90,7 @@ export function proofLines(
   const cause =
     limit === null
       ? "the solver could neither prove these obligations nor find a counterexample at a small size:"
-      : `${endAt(limit)}, so nothing is proved${open.length === 0 ? "" : "; still open:"}`;
+      : `${earlyEndText(limit)}, so nothing is proved${open.length === 0 ? "" : "; still open:"}`;
   return wrapped([
     cause,
     ...open

@@ -1,13 +1,13 @@
 /** Says which reductions a run has applied or might profit from, and what it has assumed. */
 
-import { ASSUMED } from "../../modelling/model/foreign-code.ts";
+import { ASSUMPTION_PREFIX } from "../../modelling/model/foreign-code.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import { plural } from "../text/figures.ts";
 
 const NAMES = { symmetry: "symmetry", roles: "roles", dead: "dead values", order: "partial order" };
 
 /** `reduced by roles and dead values` */
-export const describeReductions = ({ reductions }: Run): string =>
+export const reductionsText = ({ reductions }: Run): string =>
   `reduced by ${reductions.map((reduction) => NAMES[reduction]).join(" and ")}`;
 
 export function reductionLines(run: Run): string[] {
@@ -19,7 +19,7 @@ export function reductionLines(run: Run): string[] {
     ...(reductions.includes("order")
       ? ["reduced by partial order: steps that commute are not searched in every order"]
       : []),
-    ...assumptions.map((assumption) => ASSUMED + assumption),
+    ...assumptions.map((assumption) => ASSUMPTION_PREFIX + assumption),
     ...(reductionAdvice === undefined ? [] : [reductionAdvice]),
   ];
 }

@@ -1,6 +1,6 @@
 /** Formats the result of `muchado replay`. */
 
-import { ASSUMPTION, unprovedStepText } from "../../verdicts/trace/assumed-state.ts";
+import { ASSUMED_STATE_NOTE, unprovedStepText } from "../../verdicts/trace/assumed-state.ts";
 import { reasonParts } from "../../verdicts/trace/reason-parts.ts";
 import type { Refusal, Replay } from "../../verdicts/trace/replay.ts";
 import { isJustRun, type TraceDocument } from "../../verdicts/trace/trace-document.ts";
@@ -9,7 +9,7 @@ import { printable } from "../text/printable.ts";
 import { reasonLines } from "../traces/reason-lines.ts";
 import { shownReason } from "../traces/shown-reason.ts";
 import { sequelLines, type TraceOptions, traceLines } from "../traces/trace-text.ts";
-import { configuration } from "./run-text.ts";
+import { configurationText } from "./run-text.ts";
 
 /** The maximum number of lines of a list. */
 const MAX_LINES = 12;
@@ -22,7 +22,7 @@ export function replayText(
 ): string {
   const { paint } = options;
   const { bounds, faults } = document;
-  const where = `${paint.strong(printable(target))}${configuration({ bounds, faults })}`;
+  const where = `${paint.strong(printable(target))}${configurationText({ bounds, faults })}`;
   const linesOf = { fails: failingLines, holds: holdingLines, diverges: divergingLines }[replay.outcome];
   return `${[...linesOf(replay, document, { ...options, where }), ...differenceLines(replay)].join("\n")}\n`;
 }
@@ -58,7 +58,7 @@ function failingLines(
     `${paint.bad("still fails")}: ${where}, ${when}`,
     ...reasonLines(reason, heading),
     ...(trace.first.isAssumed
-      ? [`  not inductive: ${printable(unprovedStepText(trace, property.name))}`, `  ${ASSUMPTION}`]
+      ? [`  not inductive: ${printable(unprovedStepText(trace, property.name))}`, `  ${ASSUMED_STATE_NOTE}`]
       : []),
     ...[...steps, ...sequelLines(sequel, heading)].map((line) => `  ${line}`),
   ];
@@ -95,7 +95,8 @@ function divergingLines(
 function differenceLines({ difference }: Replay): string[] {
   if (difference === null) return [];
   const { step, fields } = difference;
-  const shown = fields.length === 0 ? ["in a way that does not show when they are printed"] : cut(fields);
+  const shown =
+    fields.length === 0 ? ["in a way that does not show when they are printed"] : truncateLines(fields);
   return [
     step === 0 ? "  the first state differs:" : `  from step ${step} on, the states differ:`,
     ...shown.map((line) => `    ${line}`),
@@ -121,7 +122,7 @@ export function refusalLines(refusal: Refusal): string[] {
     case "guard":
       return [
         `${printable(refusal.label)} cannot be taken: its guard refuses${refusal.read.length === 0 ? "" : ", having read"}`,
-        ...cut(refusal.read).map((line) => `  ${line}`),
+        ...truncateLines(refusal.read).map((line) => `  ${line}`),
       ];
   }
 }
@@ -137,12 +138,12 @@ function choiceLines({
   return [
     ...(standing.length === 0
       ? [`${begin}${open}`]
-      : [`${begin}the state has`, ...cut(standing).map((line) => `  ${line}`), open]),
-    ...cut(choices).map((choice) => `  ${choice}`),
+      : [`${begin}the state has`, ...truncateLines(standing).map((line) => `  ${line}`), open]),
+    ...truncateLines(choices).map((choice) => `  ${choice}`),
   ];
 }
 
-export function cut(lines: readonly string[]): string[] {
+export function truncateLines(lines: readonly string[]): string[] {
   const shown = lines.slice(0, MAX_LINES).map(printable);
   return lines.length > MAX_LINES ? [...shown, `and ${lines.length - MAX_LINES} more`] : shown;
 }

@@ -9,7 +9,7 @@
  */
 
 import { assignmentsText } from "../../modelling/model/assignments.ts";
-import type { Growing } from "../../search/explore/breadth-first/growing.ts";
+import type { GrowingField } from "../../search/explore/breadth-first/growing-field.ts";
 import type { ProofVerdict } from "../../verdicts/judge/proof.ts";
 import {
   hasOnlyKnown,
@@ -24,20 +24,20 @@ import {
   ROOM_OF_CAVEATS,
   ROOM_OF_PASS,
   referenceLines,
-  without,
+  roomAfter,
 } from "../caveats/brief-lines.ts";
 import { caveatsOf, propertyRemarks, remarksOf, untriedLines } from "../caveats/caveats.ts";
-import { bytes, count, duration, plural, roundedFigure } from "../text/figures.ts";
-import { cutBy } from "../text/limit-text.ts";
+import { bytesText, count, durationText, plural, roundedFigure } from "../text/figures.ts";
+import { limitText } from "../text/limit-text.ts";
 import { printable, printableLines } from "../text/printable.ts";
 import type { TextOptions } from "../text/text-options.ts";
 import { wrap } from "../text/wrap.ts";
 import { fileLines, violationLines } from "../traces/violation-text.ts";
 import { coverageLines } from "./coverage-lines.ts";
 import { inferredLines } from "./inference-text.ts";
-import { knownLines, nothingViolated } from "./known-text.ts";
+import { knownLines, nothingViolatedText } from "./known-text.ts";
 import { proofFigures, proofLines, scopeText } from "./proof-text.ts";
-import { describeReductions, reductionLines } from "./reduction-lines.ts";
+import { reductionLines, reductionsText } from "./reduction-lines.ts";
 import { sweepFigures, sweepLines, sweepWithoutViolation } from "./sweep-text.ts";
 
 /**
@@ -84,7 +84,7 @@ export function runText(run: Run, options: TextOptions): string {
   const isPass = status === "holds" || status === "proved";
   const isOneLine = isPass && isQuiet && !isVerbose && run.known === undefined;
   const target = printable(run.target);
-  const head = `${status} ${target}${configuration(run)}: ${figures(run, isVerbose)}`;
+  const head = `${status} ${target}${configurationText(run)}: ${figures(run, isVerbose)}`;
   const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
   const wrapped = (lines: readonly string[]): string[] =>
     indented(lines.flatMap((line) => wrap(printable(line), width - 2, 2)));
@@ -147,7 +147,7 @@ function caveatLines(run: Run, above: readonly string[], { isVerbose, traceFiles
   const seen = isWitnessNeeded(run, traceFiles) ? [] : witnesses(run.properties);
   return [
     ...untried,
-    ...briefLines(run, without(ROOM_OF_PASS, [...above, ...untried]), [...advice, ...seen]),
+    ...briefLines(run, roomAfter(ROOM_OF_PASS, [...above, ...untried]), [...advice, ...seen]),
   ];
 }
 
@@ -182,7 +182,7 @@ export function statusOf(run: Run): RunStatus {
 const MIN_STATES_FOR_RATE = 10_000;
 
 /** ` (nodes=3, ballots=2; faults: crash=1)` */
-export function configuration(run: Pick<Run, "bounds" | "faults"> & Partial<Run>): string {
+export function configurationText(run: Pick<Run, "bounds" | "faults"> & Partial<Run>): string {
   const { bounds, unbounded = [], faults, proof } = run;
   const scope = isInduction(run) ? scopeText(proof!, faults) : undefined;
   if (scope !== undefined) return scope && ` (${printable(scope)})`;
@@ -195,15 +195,15 @@ export function configuration(run: Pick<Run, "bounds" | "faults"> & Partial<Run>
 }
 
 /** `2 of 6 events, no step filled in, 1.6 s` */
-export function logFigures({ events, explained, filled }: LogFigures, seconds: number): string {
+export function logFiguresText({ events, explained, filled }: LogFigures, seconds: number): string {
   const all =
     explained === events ? plural(events, "event") : `${count(explained)} of ${plural(events, "event")}`;
-  return `${all}, ${filled === 0 ? "no step" : plural(filled, "step")} filled in, ${duration(seconds)}`;
+  return `${all}, ${filled === 0 ? "no step" : plural(filled, "step")} filled in, ${durationText(seconds)}`;
 }
 
 function figures(run: Run, isVerbose: boolean): string {
   const { states, transitions, depth, seconds, bytes: used, workers, simulation, log, reductions } = run;
-  const time = duration(seconds) + (isVerbose ? ` with ${plural(workers, "worker")}` : "");
+  const time = durationText(seconds) + (isVerbose ? ` with ${plural(workers, "worker")}` : "");
   if (simulation !== undefined) {
     return [
       `seed ${simulation.seed}`,
@@ -216,7 +216,7 @@ function figures(run: Run, isVerbose: boolean): string {
   }
   const sweep = sweepWithoutViolation(run);
   if (sweep !== undefined && run.failure === null) return sweepFigures(sweep);
-  if (log !== undefined) return logFigures(log, seconds);
+  if (log !== undefined) return logFiguresText(log, seconds);
   // A violation that the solver has found may be at other bounds than the search.
   if (isInduction(run) || run.proof?.solver) return proofFigures(run.proof!, seconds);
   return [
@@ -225,8 +225,8 @@ function figures(run: Run, isVerbose: boolean): string {
     `depth ${depth}`,
     time,
     ...(isVerbose && states >= MIN_STATES_FOR_RATE ? [`${roundedFigure(states / seconds)} states/s`] : []),
-    ...(isVerbose ? [bytes(used)] : []),
-    ...(!isVerbose && reductions.length > 0 ? [describeReductions(run)] : []),
+    ...(isVerbose ? [bytesText(used)] : []),
+    ...(!isVerbose && reductions.length > 0 ? [reductionsText(run)] : []),
   ].join(", ");
 }
 
@@ -242,7 +242,7 @@ function statusLines(run: Run, status: SearchStatus, { traceFiles, isVerbose }: 
       ];
     case "vacuous":
       return [
-        `${nothingViolated(run)}, but this run says less than it seems to:`,
+        `${nothingViolatedText(run)}, but this run says less than it seems to:`,
         ...vacuous.map((what) => `vacuous: ${printable(what)}`),
       ];
     case "false":
@@ -255,7 +255,7 @@ function statusLines(run: Run, status: SearchStatus, { traceFiles, isVerbose }: 
       if (run.sweep) return [];
       if (properties.some(({ why, isKnown }) => why !== null && !isKnown)) return unsettledLines(properties);
       return [
-        `${cutBy(limit)}: ${nothingViolated(run)} so far, which says nothing of the rest`,
+        `${limitText(limit)}: ${nothingViolatedText(run)} so far, which says nothing of the rest`,
         ...growing.map((field) => `still growing: ${growingText(field)}`),
       ];
     case "known":
@@ -271,7 +271,7 @@ function statusLines(run: Run, status: SearchStatus, { traceFiles, isVerbose }: 
 export function undecidedLines(run: Run): string[] {
   const names = stoppedProperties(run).map(printable).join(", ");
   const end =
-    run.limit === null ? "the search ended with the first violation; --all goes on" : cutBy(run.limit);
+    run.limit === null ? "the search ended with the first violation; --all goes on" : limitText(run.limit);
   return [...(names === "" ? [] : [`undecided: ${names} (${end})`]), ...unsettledLines(run.properties)];
 }
 
@@ -279,7 +279,7 @@ export function undecidedLines(run: Run): string[] {
 function undecidedBriefly(run: Run): string[] {
   const { length } = stoppedProperties(run);
   const others = length === 1 ? "one other property" : `${count(length)} other properties`;
-  const end = run.limit === null ? "--all goes on" : cutBy(run.limit);
+  const end = run.limit === null ? "--all goes on" : limitText(run.limit);
   return [...(length === 0 ? [] : [`undecided: ${others} (${end})`]), ...unsettledLines(run.properties)];
 }
 
@@ -317,7 +317,7 @@ function witnesses(properties: readonly PropertyResult[], files?: TextOptions["t
 }
 
 /** `clock (5 at depth 5, 10 at depth 10; its range is 0..1000000)`, `log (5 elements at depth 5, 10 at depth 10; at most 500)` */
-function growingText({ field, unit, least, most, levels }: Growing): string {
+function growingText({ field, unit, least, most, levels }: GrowingField): string {
   const sizes = levels
     .filter(({ depth }) => depth > 0)
     .map(

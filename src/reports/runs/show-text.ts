@@ -1,6 +1,6 @@
 /** Formats a trace file for `muchado show`: a heading, the steps, and the commands that repeat it. */
 
-import { ASSUMPTION, unprovedStepText } from "../../verdicts/trace/assumed-state.ts";
+import { ASSUMED_STATE_NOTE, unprovedStepText } from "../../verdicts/trace/assumed-state.ts";
 import { fairnessLines } from "../../verdicts/trace/describe-loop.ts";
 import { reasonParts } from "../../verdicts/trace/reason-parts.ts";
 import { isJustRun, type TraceDocument } from "../../verdicts/trace/trace-document.ts";
@@ -10,11 +10,11 @@ import { shellWord } from "../text/shell-word.ts";
 import { reasonLines } from "../traces/reason-lines.ts";
 import { withShownReason } from "../traces/shown-reason.ts";
 import { hasSummaries, stepLines } from "../traces/step-lines.ts";
-import { type Selection, select } from "../traces/trace-selection.ts";
-import { sequelLines, shownLines, type TraceOptions, wrongStep } from "../traces/trace-text.ts";
-import { configuration } from "./run-text.ts";
+import { selectStates, type TraceSelection } from "../traces/trace-selection.ts";
+import { sequelLines, shownStateLines, type TraceOptions, violatingStep } from "../traces/trace-text.ts";
+import { configurationText } from "./run-text.ts";
 
-export interface ShowOptions extends TraceOptions, Selection {
+export interface ShowOptions extends TraceOptions, TraceSelection {
   /** The file that the document is from; `undefined` for the last violation. */
   readonly file: string | undefined;
 }
@@ -34,9 +34,11 @@ export function showText(stored: TraceDocument, options: ShowOptions): string {
   const length = `after ${plural(trace.steps.length, "step")}`;
   const why = property.why ?? (isJustRun(document) ? "not violated by this run" : `a witness ${length}`);
   const lines = [
-    `${what} ${paint.strong(printable(target))}${configuration(document)}, ${length}`,
+    `${what} ${paint.strong(printable(target))}${configurationText(document)}, ${length}`,
     ...reasonLines({ ...property, why }, options, property.verdict === "violated" ? "bad" : "good"),
-    ...(isAssumed ? [`  ${printable(unprovedStepText(trace, property.name))}`, `  ${ASSUMPTION}`] : []),
+    ...(isAssumed
+      ? [`  ${printable(unprovedStepText(trace, property.name))}`, `  ${ASSUMED_STATE_NOTE}`]
+      : []),
     ...(seed === null ? [] : [`  found at random, with seed ${seed}`]),
     ...selectedLines(document, options),
     ...sequelLines(reasonParts(property.name, why).sequel, options).map((line) => `  ${line}`),
@@ -48,14 +50,14 @@ export function showText(stored: TraceDocument, options: ShowOptions): string {
 }
 
 /** The selected steps of a stored trace: a line for each, unless fields are asked for or the steps have no summaries. */
-function selectedLines(document: TraceDocument, options: TraceOptions & Selection): string[] {
+function selectedLines(document: TraceDocument, options: TraceOptions & TraceSelection): string[] {
   const { property, trace } = document;
   const { isVerbose, isFull, only, from, to } = options;
-  const wrongAt = property.verdict === "violated" ? wrongStep(trace) : undefined;
+  const wrongAt = property.verdict === "violated" ? violatingStep(trace) : undefined;
   // The first state has no summary, so an excerpt of nothing else shows its fields.
   const isBrief = !isVerbose && !isFull && only === undefined && to > 0 && hasSummaries(trace);
   const lines = isBrief
     ? stepLines(trace, { from, to, wrongAt }, options)
-    : shownLines(select(document, options), options);
+    : shownStateLines(selectStates(document, options), options);
   return lines.map((line) => `  ${line}`);
 }

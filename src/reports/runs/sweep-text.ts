@@ -4,9 +4,9 @@ import type { Assignments } from "../../modelling/model/assignments.ts";
 import { assignmentsText } from "../../modelling/model/assignments.ts";
 import { type Run, suspicionsOf } from "../../verdicts/judge/run.ts";
 import type { HeldChoice, Sweep } from "../../verdicts/sweep/summary.ts";
-import { count, duration, plural } from "../text/figures.ts";
+import { count, durationText, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
-import { nothingViolated } from "./known-text.ts";
+import { nothingViolatedText } from "./known-text.ts";
 
 const MAX_ROWS = 12;
 
@@ -21,7 +21,7 @@ const otherFigures = ({ randomRuns, seconds, seed }: Sweep): string =>
   [
     ...(randomRuns > 0 ? [plural(randomRuns, "random run")] : []),
     ...(seed === undefined ? [] : [`seed ${seed}`]),
-    duration(seconds),
+    durationText(seconds),
   ].join(", ");
 
 export const sweepFigures = (sweep: Sweep): string => `${choicesFigure(sweep)}, ${otherFigures(sweep)}`;
@@ -36,8 +36,8 @@ export function sweepLines(run: Run, sweep: Sweep): string[] {
     return [`found by a sweep: ${sweep.searched > 0 ? sweepFigures(sweep) : otherFigures(sweep)}`];
   const end =
     limit === "interrupted" ? "interrupted" : limit === null ? "no choice is left" : "the time is up";
-  const finding = suspicions.length > 0 ? "no violation is confirmed" : `${nothingViolated(run)} so far`;
-  const lead = failure === null ? `${end}, and ${finding}` : `at other bounds, ${nothingViolated(run)}`;
+  const finding = suspicions.length > 0 ? "no violation is confirmed" : `${nothingViolatedText(run)} so far`;
+  const lead = failure === null ? `${end}, and ${finding}` : `at other bounds, ${nothingViolatedText(run)}`;
   const notes = [
     ...defaultsLines(sweep),
     ...suspicions.map(printable),

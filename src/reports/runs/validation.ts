@@ -1,20 +1,20 @@
 /** Formats the result of `muchado validate` as text and as JSON. */
 
 import {
-  FAULT,
-  INCONCLUSIVE,
-  INTERRUPTED,
-  USAGE,
-  VACUOUS,
-  VIOLATED,
+  EXIT_ERROR,
+  EXIT_INCONCLUSIVE,
+  EXIT_INTERRUPTED,
+  EXIT_USAGE,
+  EXIT_VACUOUS,
+  EXIT_VIOLATED,
 } from "../../verdicts/judge/exit-codes.ts";
 import type { EventRefusal, OtherState } from "../../verdicts/validate/refusals.ts";
 import type { Validation } from "../../verdicts/validate/validate.ts";
 import { count, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
-import { cut, refusalLines } from "./replay-text.ts";
-import { configuration, logFigures } from "./run-text.ts";
+import { refusalLines, truncateLines } from "./replay-text.ts";
+import { configurationText, logFiguresText } from "./run-text.ts";
 
 /** What a report needs besides the validation itself. */
 export interface ValidationContext {
@@ -47,9 +47,9 @@ export function validationText(
   const passed =
     events === 0 && verdict === "explained" ? paint.doubtful("vacuous") : paint[COLOURS[verdict]](verdict);
   const head = violated ? paint.bad("explained, and violated") : passed;
-  const where = `${paint.strong(printable(target))}${configuration({ bounds: instance.bounds, faults: {} })}`;
+  const where = `${paint.strong(printable(target))}${configurationText({ bounds: instance.bounds, faults: {} })}`;
   const lines = [
-    `${head} ${printable(log)} by ${where}: ${logFigures(validation, seconds)}`,
+    `${head} ${printable(log)} by ${where}: ${logFiguresText(validation, seconds)}`,
     ...(others > 0 ? [`  ${plural(others, "more event")} ignored by the mapping`] : []),
     ...(events === 0 ? ["  there was nothing to explain: does the mapping know the events?"] : []),
     ...(sorted.length > 0
@@ -69,12 +69,12 @@ export function validationText(
 
 const OUTCOMES = new Map([
   [0, "passed"],
-  [VIOLATED, "not explained or violated"],
-  [INCONCLUSIVE, "inconclusive"],
-  [VACUOUS, "vacuous"],
-  [USAGE, "unreadable"],
-  [FAULT, "stopped by a fault of the model"],
-  [INTERRUPTED, "interrupted"],
+  [EXIT_VIOLATED, "not explained or violated"],
+  [EXIT_INCONCLUSIVE, "inconclusive"],
+  [EXIT_VACUOUS, "vacuous"],
+  [EXIT_USAGE, "unreadable"],
+  [EXIT_ERROR, "stopped by a fault of the model"],
+  [EXIT_INTERRUPTED, "interrupted"],
 ]);
 
 /** A summary line that counts independent logs by their exit codes. */
@@ -142,7 +142,7 @@ function otherStateLines({ label, why, read = [] }: OtherState): string[] {
   const what =
     label === "" ? "without a step, the state is another" : `${printable(label)} leads to another state`;
   const reason = why !== undefined ? `: ${printable(why)}` : read.length > 0 ? ", which has" : "";
-  return [`${what} than the event says${reason}`, ...cut(read).map((line) => `  ${line}`)];
+  return [`${what} than the event says${reason}`, ...truncateLines(read).map((line) => `  ${line}`)];
 }
 
 /** What `muchado validate --json` prints. */

@@ -3,10 +3,10 @@
 import { hasOnlyKnown, holdsFully, type Run } from "../../verdicts/judge/run.ts";
 import { NO_TRAP } from "../../verdicts/triage/signature.ts";
 import { caveatsOf } from "../caveats/caveats.ts";
-import { describeReductions } from "../runs/reduction-lines.ts";
+import { reductionsText } from "../runs/reduction-lines.ts";
 import { STATUS_COLOURS, statusOf } from "../runs/run-text.ts";
 import { count, plural } from "../text/figures.ts";
-import { cutBy } from "../text/limit-text.ts";
+import { limitText } from "../text/limit-text.ts";
 import { printable } from "../text/printable.ts";
 import type { TextOptions } from "../text/text-options.ts";
 import { wrap } from "../text/wrap.ts";
@@ -43,7 +43,7 @@ const titleOf = (run: Run): string => GROUPS.findLast(([, takes]) => takes(run))
 export const hasPassed = (run: Run): boolean => STATUS_COLOURS[statusOf(run)] === "good";
 
 /** Whether its row says all that a reader must know, so that the run needs no report of its own. */
-export function isToldByRow(run: Run): boolean {
+export function needsOnlyTableRow(run: Run): boolean {
   const status = statusOf(run);
   return (
     (status === "holds" || status === "refuted") && run.warnings === undefined && run.known === undefined
@@ -61,7 +61,7 @@ export function tableLines(runs: readonly Run[], options: TextOptions, gated: re
 }
 
 function rowLines(runs: readonly Run[], { width, paint }: TextOptions, gated: readonly Run[]): string[] {
-  const rows = runs.map((run) => [run.target, boundsOf(run), outcomeOf(run)].map(printable));
+  const rows = runs.map((run) => [run.target, boundsText(run), outcomeOf(run)].map(printable));
   const room = (width ?? Infinity) - MARGIN.length;
   const usualRoom = (width ?? USUAL_WIDTH) - MARGIN.length;
   return alignColumns(rows, room).flatMap((row, i) => {
@@ -84,7 +84,7 @@ function alignColumns(rows: readonly (readonly string[])[], room: number): strin
 }
 
 /** `clients=2 times=any crash=1`. The report of a proof or a sweep says what it covers. */
-export function boundsOf({ bounds, unbounded = [], faults, proof, sweep }: Run): string {
+export function boundsText({ bounds, unbounded = [], faults, proof, sweep }: Run): string {
   if (proof ?? sweep) return "";
   const values = [bounds, Object.fromEntries(unbounded.map((name) => [name, "any"])), faults];
   return values.flatMap((some) => Object.entries(some).map(([name, value]) => `${name}=${value}`)).join(" ");
@@ -105,7 +105,7 @@ function outcomeOf(run: Run): string {
 export function causeOf(run: Run): string | undefined {
   const { verdict, properties, limit, failure } = run;
   if (failure !== null) return undefined;
-  if (verdict !== "violated" || hasOnlyKnown(run)) return limit === null ? undefined : cutBy(limit);
+  if (verdict !== "violated" || hasOnlyKnown(run)) return limit === null ? undefined : limitText(limit);
   return properties.flatMap((one) => (one.verdict === "violated" && !one.isKnown ? one.name : [])).join(", ");
 }
 
@@ -116,7 +116,7 @@ function notesOn(run: Run): string[] {
   return [
     ...(run.warnings === undefined ? [] : ["with a warning above"]),
     ...(run.isRecalled ? ["as certified"] : []),
-    ...(reductions.length === 0 ? [] : [describeReductions(run)]),
+    ...(reductions.length === 0 ? [] : [reductionsText(run)]),
     ...caveatsOf(run),
   ];
 }

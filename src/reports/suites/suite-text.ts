@@ -2,17 +2,17 @@
 
 import { assignmentsText } from "../../modelling/model/assignments.ts";
 import type { Composed } from "../../verdicts/judge/compose.ts";
-import type { Document } from "../../verdicts/judge/document.ts";
+import type { ResultsDocument } from "../../verdicts/judge/document.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import { statusOf } from "../runs/run-text.ts";
-import { count, duration, plural } from "../text/figures.ts";
+import { count, durationText, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import type { TextOptions } from "../text/text-options.ts";
 import { wrap } from "../text/wrap.ts";
-import { causeOf, hasPassed, isToldByRow, tableLines } from "./suite-table.ts";
+import { causeOf, hasPassed, needsOnlyTableRow, tableLines } from "./suite-table.ts";
 
 /** Several runs that have ended. */
-export interface EndedSuite extends Pick<Document, "runs" | "exitCode" | "composed"> {
+export interface EndedSuite extends Pick<ResultsDocument, "runs" | "exitCode" | "composed"> {
   readonly seconds: number;
   /** How many more runs were planned, and never began. */
   readonly missing?: number;
@@ -29,7 +29,7 @@ export function suiteText(suite: EndedSuite, options: TextOptions, more: readonl
   const results = [...(runs.length > 0 || more.length === 0 ? [tally(suite)] : []), ...more].join("; ");
   const result = exitCode === 0 ? results : `${results} (exit code ${exitCode})`;
   const lines = [
-    ...(runs.every(isToldByRow) && !isVerbose ? [] : [""]),
+    ...(runs.every(needsOnlyTableRow) && !isVerbose ? [] : [""]),
     ...tableLines(runs, options, gated),
     ...wrapped(isVerbose ? composedInFull(composed) : composedBriefly(composed)),
     ...wrapped([result]).map(exitCode === 0 ? paint.good : paint.bad),
@@ -48,7 +48,7 @@ function tally({ runs, seconds, missing = 0, gated = [] }: EndedSuite): string {
     ),
     ...(missing > 0 ? [`interrupted, ${plural(missing, "run")} not begun`] : []),
   ];
-  const head = `${count(passed.length)} of ${count(runs.length + missing)} passed in ${duration(seconds)}`;
+  const head = `${count(passed.length)} of ${count(runs.length + missing)} passed in ${durationText(seconds)}`;
   return others.length === 0 ? head : `${head}: ${others.join(", ")}`;
 }
 

@@ -1,6 +1,6 @@
 /** Formats counts, sizes and durations for people. */
 
-import { count } from "../../base/count.ts";
+import { count } from "../../base/format-count.ts";
 
 export { count };
 
@@ -16,7 +16,7 @@ export function roundedFigure(value: number): string {
 }
 
 /** `412 MiB` */
-export function bytes(value: number): string {
+export function bytesText(value: number): string {
   const kibibytes = value / 2 ** 10;
   return kibibytes < 1024
     ? `${kibibytes.toFixed(0)} KiB`
@@ -24,7 +24,7 @@ export function bytes(value: number): string {
 }
 
 /** `0.43 s`, `12.3 s`, `2 min 5 s`, `1 h 3 min` */
-export function duration(seconds: number): string {
+export function durationText(seconds: number): string {
   if (seconds < 9.995) return `${seconds.toFixed(2)} s`;
   if (seconds < 59.95) return `${seconds.toFixed(1)} s`;
   const whole = Math.round(seconds);
@@ -33,7 +33,7 @@ export function duration(seconds: number): string {
 }
 
 /** `less than a second`, `about 12 s`, `about 3 min`: a duration with the precision of an estimate. */
-export function roughly(seconds: number): string {
+export function roughDurationText(seconds: number): string {
   if (seconds < 1) return "less than a second";
   if (seconds < 90) return `about ${Math.round(seconds)} s`;
   if (seconds < 5400) return `about ${Math.round(seconds / 60)} min`;

@@ -2,26 +2,26 @@
 
 import { printable, printableLines } from "./printable.ts";
 
-export interface Element {
+export interface XmlElement {
   readonly name: string;
   readonly attributes: { readonly [name: string]: string | number };
-  readonly content: readonly (Element | string)[];
+  readonly content: readonly (XmlElement | string)[];
 }
 
-export function element(
+export function xmlElement(
   name: string,
-  attributes: Element["attributes"],
-  ...content: Element["content"][number][]
-): Element {
+  attributes: XmlElement["attributes"],
+  ...content: XmlElement["content"][number][]
+): XmlElement {
   return { name, attributes, content };
 }
 
 /** Prints an indented document. Text keeps its line breaks and is not indented. */
-export function xmlDocument(root: Element): string {
+export function xmlDocument(root: XmlElement): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n${print(root, "")}`;
 }
 
-function print({ name, attributes, content }: Element, margin: string): string {
+function print({ name, attributes, content }: XmlElement, margin: string): string {
   const pairs = Object.entries(attributes).map(
     ([attribute, value]) => ` ${attribute}="${escaped(printable(String(value)))}"`,
   );

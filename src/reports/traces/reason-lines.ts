@@ -8,7 +8,7 @@ import type { TraceOptions } from "./trace-text.ts";
 const MIN_WIDTH = 40;
 const MARGIN = "    ";
 
-export interface Reason {
+export interface ViolationReason {
   readonly name: string;
   /** What heads the lines, if not the name. */
   readonly title?: string | undefined;
@@ -18,7 +18,7 @@ export interface Reason {
 
 /** The lines are indented. They leave out what happens after the last step; see `sequelLines`. */
 export function reasonLines(
-  { name, title: heading = name, why, explanation = [] }: Reason,
+  { name, title: heading = name, why, explanation = [] }: ViolationReason,
   { width, paint, isVerbose }: TraceOptions,
   colour: "good" | "bad" = "bad",
 ): string[] {

@@ -93,7 +93,7 @@ function rowsOf(trace: Trace, { from = 0, to = Infinity, wrongAt }: Excerpt): Ro
     ({ first, last, actor = "", source, cause, effects }): Row => ({
       number: first === last ? `${first}` : `${first}–${last}`,
       actor: printable(actor),
-      place: source === undefined ? "" : printable(isOneFile ? `:${source.line}` : placeText(source)),
+      place: source === undefined ? "" : printable(isOneFile ? `:${source.line}` : sourceLineText(source)),
       cause: printable(cause),
       effects: effects.map(printable),
       isWrong: last === wrongAt,
@@ -114,7 +114,7 @@ function firstRows(trace: Trace): Row[] {
 }
 
 /** `bank.ado:27`. A bundled program may be built without the name of its file. */
-export const placeText = ({ file, line }: SourceLine): string =>
+export const sourceLineText = ({ file, line }: SourceLine): string =>
   file === "" ? `line ${line}` : `${file}:${line}`;
 
 /** The columns before the cause, the indent of further lines, and the width of the column of causes. */

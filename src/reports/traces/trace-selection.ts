@@ -5,10 +5,10 @@ import { loopMarkerLines } from "../../verdicts/trace/describe-loop.ts";
 import { reasonParts } from "../../verdicts/trace/reason-parts.ts";
 import { type DocumentedState, type DocumentedStep, firstLabel } from "../../verdicts/trace/trace.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
-import { changeLines, firstWrongIn, type Shown } from "./trace-text.ts";
+import { changeLines, firstWrongIn, type ShownState } from "./trace-text.ts";
 import { objectLines, treeLines } from "./tree-text.ts";
 
-export interface Selection {
+export interface TraceSelection {
   /** Whether to show all fields of each state instead of only the changes. */
   readonly isFull: boolean;
   /** Whether to show every change, even of a step that has a summary or very many. */
@@ -21,15 +21,15 @@ export interface Selection {
 }
 
 /** The selected states. Omits a state in which the selected field is unchanged, unless it is the last. */
-export function select(
+export function selectStates(
   { property, trace }: TraceDocument,
-  { isFull, isVerbose, only, from, to }: Selection,
-): Shown[] {
+  { isFull, isVerbose, only, from, to }: TraceSelection,
+): ShownState[] {
   const { first, steps } = trace;
   const isIn = (text: string): boolean => only === undefined || isPartOf(text, only);
   const fields = new Map<string, string>();
   const states = [first, ...steps];
-  const all = states.map((state, number): Shown & { readonly hasChange: boolean } => {
+  const all = states.map((state, number): ShownState & { readonly hasChange: boolean } => {
     for (const field of state.fields) fields.set(field.path, fieldLine(field));
     const step = number === 0 ? undefined : (state as DocumentedStep);
     const changes = (step?.changes ?? first.chosen ?? []).filter(isIn);
@@ -106,7 +106,7 @@ function wholeState(
   });
 }
 
-function wrongIn({ kind, name }: TraceDocument["property"], why: string): NonNullable<Shown["wrong"]> {
+function wrongIn({ kind, name }: TraceDocument["property"], why: string): NonNullable<ShownState["wrong"]> {
   const { sentence, sequel } = reasonParts(name, why);
   const what = sequel.length === 0 ? why : sentence;
   return kind === "refines" ? { level: "abstract", what } : { level: "concrete", what: `${name}: ${what}` };

@@ -6,7 +6,7 @@ import { count } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
-import { hasSummaries, placeText, stepLines } from "./step-lines.ts";
+import { hasSummaries, sourceLineText, stepLines } from "./step-lines.ts";
 
 /** The minimum width for printing the abstract level beside the concrete one. */
 const WIDTH_FOR_TWO_COLUMNS = 100;
@@ -34,7 +34,7 @@ interface Line {
 }
 
 /** A state that is shown, with the step that led there. */
-export interface Shown {
+export interface ShownState {
   /** The number of steps from the first state. */
   readonly number: number;
   /** The label of the step. */
@@ -62,16 +62,16 @@ export function traceLines(trace: Trace, options: TraceOptions, why?: string): s
   const { first, steps } = trace;
   const fairness = fairnessLines(trace).map(printable);
   if (!options.isVerbose && hasSummaries(trace))
-    return [...stepLines(trace, { wrongAt: wrongStep(trace) }, options), ...fairness];
+    return [...stepLines(trace, { wrongAt: violatingStep(trace) }, options), ...fairness];
   const told = (number: number, fields: readonly string[]) => [...fields, ...loopMarkerLines(trace, number)];
-  const start: Shown = {
+  const start: ShownState = {
     number: 0,
     label: firstLabel(first),
     fields: told(0, first.chosen ?? []),
     events: [],
     view: first.view,
   };
-  const rest = steps.map((step, i): Shown => {
+  const rest = steps.map((step, i): ShownState => {
     const { label, events, view } = step;
     const shown = {
       number: i + 1,
@@ -84,11 +84,12 @@ export function traceLines(trace: Trace, options: TraceOptions, why?: string): s
     if (why === undefined || i + 1 < steps.length) return shown;
     return { ...shown, wrong: { level: "abstract", what: why } };
   });
-  return [...shownLines([start, ...rest], options), ...fairness];
+  return [...shownStateLines([start, ...rest], options), ...fairness];
 }
 
 /** The step of a counterexample that violates the property. No single step of an endless run does. */
-export const wrongStep = ({ steps, loop }: Trace): number | undefined => (loop ? undefined : steps.length);
+export const violatingStep = ({ steps, loop }: Trace): number | undefined =>
+  loop ? undefined : steps.length;
 
 /**
  * The source, changes and notes of a step, without the message that a black-box node takes, which the label shows.
@@ -105,13 +106,13 @@ export function changeLines({ label, changes, notes = [], source }: TraceStep, i
   const more = all.length - MAX_CHANGES;
   const cut = `and ${count(more)} more changes, which --verbose lists`;
   return [
-    ...(source === undefined ? [] : [`${placeText(source)}: ${source.text}`]),
+    ...(source === undefined ? [] : [`${sourceLineText(source)}: ${source.text}`]),
     ...(isWhole || more <= 1 ? all : [...all.slice(0, MAX_CHANGES), cut]),
     ...notes,
   ];
 }
 
-export function firstWrongIn({ firstWrong }: TraceStep): Pick<Shown, "wrong"> {
+export function firstWrongIn({ firstWrong }: TraceStep): Pick<ShownState, "wrong"> {
   return firstWrong === undefined
     ? {}
     : { wrong: { level: "concrete", what: `first goes wrong: ${firstWrong}` } };
@@ -127,7 +128,7 @@ export function sequelLines(sequel: readonly string[], { width, paint }: TraceOp
   return lines.length === 0 ? [] : [paint.bad("from here on:"), ...lines];
 }
 
-export function shownLines(shown: readonly Shown[], { width, paint }: TraceOptions): string[] {
+export function shownStateLines(shown: readonly ShownState[], { width, paint }: TraceOptions): string[] {
   const rows = rowsOf(shown);
   const room = (width ?? 0) - INDENT - SEPARATOR.length;
   const whole = Math.max(MIN_WIDTH, (width ?? Infinity) - INDENT);
@@ -150,7 +151,7 @@ export function shownLines(shown: readonly Shown[], { width, paint }: TraceOptio
   ];
 }
 
-function rowsOf(shown: readonly Shown[]): Row[] {
+function rowsOf(shown: readonly ShownState[]): Row[] {
   const digits = String(shown.at(-1)?.number ?? 0).length;
   let known: string | undefined;
   return shown.map(({ number, label, fields, events, view, wrong }): Row => {

@@ -2,9 +2,9 @@
 
 import type { PropertyResult, Run } from "../../verdicts/judge/run.ts";
 import { reasonParts } from "../../verdicts/trace/reason-parts.ts";
-import { isBare, needsOf, type Signature } from "../../verdicts/triage/signature.ts";
+import { isBareSignature, neededNames, type Signature } from "../../verdicts/triage/signature.ts";
 import { plural } from "../text/figures.ts";
-import { cutBy } from "../text/limit-text.ts";
+import { limitText } from "../text/limit-text.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
@@ -41,8 +41,8 @@ function shownViolations({ properties, violations, repeat: ofRun }: Run): readon
 /** What sets a violation apart from the others, unless its reason says that. */
 export function signatureLines(signature: Signature): string[] {
   const { at } = signature;
-  if (isBare(signature)) return ["seen only behind another violation, from which it may follow"];
-  const needs = needsOf(signature);
+  if (isBareSignature(signature)) return ["seen only behind another violation, from which it may follow"];
+  const needs = neededNames(signature);
   return needs.length === 0
     ? []
     : [`needs: ${needs.join(", ")}${at === undefined ? "" : `; ends with: ${at}`}`];
@@ -66,7 +66,7 @@ export function violationLines(run: Run, options: TextOptions): string[] {
       ...(missingSteps === undefined
         ? []
         : [
-            `  ${cutBy(limit)}: the counterexample has ${plural(missingSteps, "step")}, but was not reconstructed`,
+            `  ${limitText(limit)}: the counterexample has ${plural(missingSteps, "step")}, but was not reconstructed`,
           ]),
       ...notes.map((note) => paint.faint(`  ${printable(note)}`)),
       ...fileLines(traceFiles?.get(title), paint, "  "),

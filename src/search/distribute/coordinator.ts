@@ -9,16 +9,22 @@
  */
 
 import { type Instance, internedTypes, propertiesNamed } from "../../modelling/model/instance.ts";
-import { isOfRuns } from "../../modelling/model/property.ts";
-import { addCounts, addEvents, uniteAccessPatterns } from "../explore/breadth-first/report.ts";
-import type { Ending, Exploration, ExploreOptions } from "../explore/explore.ts";
+import { isLivenessProperty } from "../../modelling/model/property.ts";
+import { addCounts, addEvents, mergeAccessPatterns } from "../explore/breadth-first/report.ts";
+import type { Exploration, ExploreOptions, SearchEnding } from "../explore/explore.ts";
 import { leastFindings } from "../explore/properties/finding.ts";
 import { gatherPaths } from "./gather-paths.ts";
-import type { CoordinatorLink, Order, PartitionFindings, Report, Settled } from "./messages.ts";
-import { type Observers, PartitionReports, sumOf } from "./partition-reports.ts";
+import type {
+  CoordinatorLink,
+  CoordinatorOrder,
+  PartitionFindings,
+  PartitionReport,
+  SettledReport,
+} from "./messages.ts";
+import { type PartitionCallbacks, PartitionReports, sumOf } from "./partition-reports.ts";
 
 export interface CoordinatorOptions
-  extends Observers,
+  extends PartitionCallbacks,
     Pick<ExploreOptions, "maxStates" | "maxDepth" | "pastViolations" | "groups"> {
   readonly link: CoordinatorLink;
   readonly partitions: number;
@@ -31,8 +37,8 @@ export interface CoordinatorOptions
 }
 
 /** Why a search cannot be distributed; `undefined` if it can. */
-export function obstacleTo(instance: Instance, properties: readonly string[]): string | undefined {
-  const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
+export function whyNotDistributable(instance: Instance, properties: readonly string[]): string | undefined {
+  const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isLivenessProperty(property));
   if (ofRuns !== undefined)
     return `${ofRuns[0]} is a liveness property, which needs all states on one machine; choose other properties with --property`;
   if (internedTypes(instance).length > 0)
@@ -46,7 +52,7 @@ export function obstacleTo(instance: Instance, properties: readonly string[]): s
  * @returns `undefined` if the search must restart; `instance.accessPatterns` has then been updated
  * @throws Error if a partition fails or a piece is lost, and what the link throws
  */
-export async function coordinate(
+export async function coordinateSearch(
   instance: Instance,
   options: CoordinatorOptions,
 ): Promise<Exploration | undefined> {
@@ -54,7 +60,7 @@ export async function coordinate(
   const reports = new PartitionReports(link, partitions, options);
   const ordered = await leadLevels(reports, options);
   const ends = await reports.stop({ kind: "stop", ending: ordered });
-  Object.assign(instance.accessPatterns, uniteAccessPatterns([instance, ...ends]));
+  Object.assign(instance.accessPatterns, mergeAccessPatterns([instance, ...ends]));
   const outcomes = ends.flatMap(({ outcome }) => outcome ?? []);
   if (outcomes.length < ends.length) return undefined;
   const outcome = uniteOutcomes(instance, outcomes, ordered);
@@ -68,12 +74,12 @@ export async function coordinate(
 }
 
 /** Runs the protocol level by level.  @returns why the search should stop */
-async function leadLevels(reports: PartitionReports, options: CoordinatorOptions): Promise<Ending> {
+async function leadLevels(reports: PartitionReports, options: CoordinatorOptions): Promise<SearchEnding> {
   const { signal, checkpoints, maxStates = Infinity } = options;
   const hasTooMany = (): boolean => reports.progress.states > maxStates;
-  const ask = <Kind extends Report["kind"]>(order: Order | undefined, kind: Kind) =>
+  const ask = <Kind extends PartitionReport["kind"]>(order: CoordinatorOrder | undefined, kind: Kind) =>
     reports.ask(order, kind, signal, () => reports.hasEnded || (kind !== "saved" && hasTooMany()));
-  let advance: Order | undefined;
+  let advance: CoordinatorOrder | undefined;
   let savedAt = performance.now();
   while (await ask(advance, "expanded")) {
     const level = await ask({ kind: "settle" }, "settled");
@@ -97,9 +103,9 @@ async function leadLevels(reports: PartitionReports, options: CoordinatorOptions
 }
 
 function endingAfter(
-  level: readonly Settled[],
+  level: readonly SettledReport[],
   { maxStates = Infinity, maxDepth = Infinity, pastViolations }: CoordinatorOptions,
-): Ending | undefined {
+): SearchEnding | undefined {
   if (!pastViolations && level.some(({ isViolated }) => isViolated)) return "violation";
   if (!level.some(({ hasNewStates }) => hasNewStates)) return "complete";
   if (sumOf(level, "states") > maxStates) return "states";
@@ -107,12 +113,12 @@ function endingAfter(
 }
 
 /** The endings that a partition can reach without an order, the most serious first. */
-const UNORDERED: readonly Ending[] = ["fault", "memory", "depth"];
+const UNORDERED: readonly SearchEnding[] = ["fault", "memory", "depth"];
 
 function uniteOutcomes(
   instance: Instance,
   all: readonly PartitionFindings[],
-  ordered: Ending,
+  ordered: SearchEnding,
 ): PartitionFindings {
   const [fault] = all.flatMap(({ fault }) => fault ?? []).sort((a, b) => a.depth - b.depth);
   // Endless code has no depth, and rebuilding paths would run it again.

@@ -5,12 +5,12 @@
 
 import { MessageChannel } from "node:worker_threads";
 import {
-  type Outgoing,
+  type OutgoingStates,
   type PartitionId,
   type RouterTask,
-  Traffic,
+  TrafficIndex,
 } from "../explore/kernel/partition-router.ts";
-import { shared } from "../explore/steps/words.ts";
+import { sharedWords } from "../explore/steps/words.ts";
 
 /** Pieces that may wait for each worker; the rest stays in the inbox, which slows the senders down. */
 const MAX_WAITING = 8;
@@ -19,21 +19,21 @@ export class Gateway {
   /** One for each worker. */
   readonly routers: readonly RouterTask[];
   readonly #channels: readonly MessageChannel[];
-  readonly #traffic = shared(Traffic.length);
+  readonly #traffic = sharedWords(TrafficIndex.length);
   #sent = 0;
   #isClosed = false;
   #sleepers: (() => void)[] = [];
 
   /** @param send never rejects */
-  constructor(partitionId: PartitionId, workers: number, send: (outgoing: Outgoing) => Promise<void>) {
+  constructor(partitionId: PartitionId, workers: number, send: (outgoing: OutgoingStates) => Promise<void>) {
     this.#channels = Array.from({ length: workers }, () => new MessageChannel());
     this.routers = this.#channels.map(({ port2 }) => ({ partitionId, traffic: this.#traffic, port: port2 }));
     for (const { port1 } of this.#channels) {
-      port1.on("message", async (outgoing: Outgoing | null) => {
+      port1.on("message", async (outgoing: OutgoingStates | null) => {
         if (outgoing !== null) {
           this.#sent++;
           await send(outgoing);
-          Atomics.sub(this.#traffic, Traffic.unsent, 1);
+          Atomics.sub(this.#traffic, TrafficIndex.unsent, 1);
         }
         this.#lookAgain();
       });
@@ -50,7 +50,7 @@ export class Gateway {
     if (this.#isClosed) return;
     const workers = this.#channels.length;
     this.#channels[this.#read("given") % workers]!.port1.postMessage(piece, [piece.buffer as ArrayBuffer]);
-    Atomics.add(this.#traffic, Traffic.given, 1);
+    Atomics.add(this.#traffic, TrafficIndex.given, 1);
     this.wakeWorkers();
     await this.#until(() => this.#read("given") - this.#read("taken") < MAX_WAITING * workers);
   }
@@ -67,14 +67,14 @@ export class Gateway {
 
   /** Lets the next level begin, and resolves when the workers can take pieces of it. */
   async advance(): Promise<void> {
-    Atomics.store(this.#traffic, Traffic.mayAdvance, 1);
+    Atomics.store(this.#traffic, TrafficIndex.mayAdvance, 1);
     this.wakeWorkers();
     await this.#until(() => this.#read("mayAdvance") === 0);
   }
 
   wakeWorkers(): void {
-    Atomics.add(this.#traffic, Traffic.wakeUps, 1);
-    Atomics.notify(this.#traffic, Traffic.wakeUps);
+    Atomics.add(this.#traffic, TrafficIndex.wakeUps, 1);
+    Atomics.notify(this.#traffic, TrafficIndex.wakeUps);
   }
 
   /** Called when the search has ended. */
@@ -84,8 +84,8 @@ export class Gateway {
     this.#lookAgain();
   }
 
-  #read(word: keyof typeof Traffic): number {
-    return Atomics.load(this.#traffic, Traffic[word]);
+  #read(word: keyof typeof TrafficIndex): number {
+    return Atomics.load(this.#traffic, TrafficIndex[word]);
   }
 
   async #until(holds: () => boolean): Promise<boolean> {

@@ -4,7 +4,7 @@
  */
 
 import { compareStates, type Instance } from "../../modelling/model/instance.ts";
-import { BLOCK, type Memory, reserve } from "../explore/kernel/memory.ts";
+import { BLOCK_STATES, reserveMemory, type SearchMemory } from "../explore/kernel/search-memory.ts";
 import type { PartitionFindings } from "./messages.ts";
 
 /** Predecessors of `targets` at a depth, each with the position of its target; `undefined` if time is up. */
@@ -17,7 +17,7 @@ export async function gatherPaths(
   instance: Instance,
   { violations, witnesses, fault }: PartitionFindings,
   findPredecessors: FindPredecessors,
-): Promise<Memory> {
+): Promise<SearchMemory> {
   // A fault is in a state that was being expanded, or in one of its successors.
   const faulty = fault === undefined ? [] : [fault, { ...fault, depth: fault.depth + 1 }];
   const goals = [...violations, ...witnesses, ...faulty];
@@ -34,19 +34,19 @@ export async function gatherPaths(
 }
 
 /** A memory with some states of each level, unfolded. */
-function memoryOf(instance: Instance, levels: readonly (readonly Int32Array[])[]): Memory {
+function memoryOf(instance: Instance, levels: readonly (readonly Int32Array[])[]): SearchMemory {
   const { words } = instance;
   const starts = new Int32Array(levels.length + 1);
   for (const [depth, { length }] of levels.entries())
-    starts[depth + 1] = starts[depth]! + Math.ceil(length / BLOCK);
+    starts[depth + 1] = starts[depth]! + Math.ceil(length / BLOCK_STATES);
   const fill = new Int32Array(starts.at(-1)!);
-  const arena = new Int32Array(fill.length * BLOCK * words);
+  const arena = new Int32Array(fill.length * BLOCK_STATES * words);
   for (const [depth, states] of levels.entries()) {
     for (const [i, state] of states.entries()) {
-      const index = starts[depth]! * BLOCK + i;
+      const index = starts[depth]! * BLOCK_STATES + i;
       arena.set(state, index * words);
-      fill[Math.floor(index / BLOCK)]!++;
+      fill[Math.floor(index / BLOCK_STATES)]!++;
     }
   }
-  return { ...reserve(instance, 0, 1), kept: words, tuples: [], levels: starts, fill, arena };
+  return { ...reserveMemory(instance, 0, 1), kept: words, tuples: [], levels: starts, fill, arena };
 }

@@ -9,23 +9,23 @@
  * `retrace`.
  */
 
-import type { AccessPatterns } from "../../modelling/schema/drafts/replaced.ts";
-import type { Ending, Exploration, Progress } from "../explore/explore.ts";
+import type { AccessPatterns } from "../../modelling/schema/drafts/replaced-parts.ts";
+import type { Exploration, Progress, SearchEnding } from "../explore/explore.ts";
 
-export type Order =
+export type CoordinatorOrder =
   | { readonly kind: "advance"; readonly stateMask: Int32Array }
   | { readonly kind: "settle" }
   | { readonly kind: "save" }
-  | { readonly kind: "stop"; readonly ending: Ending }
+  | { readonly kind: "stop"; readonly ending: SearchEnding }
   | { readonly kind: "retrace"; readonly depth: number; readonly targets: readonly Int32Array[] };
 
-export interface Piece {
+export interface StatesMessage {
   readonly kind: "piece";
   readonly piece: Int32Array;
 }
 
 /** A partition at the end of a level. */
-export interface Settled {
+export interface SettledReport {
   readonly kind: "settled";
   readonly depth: number;
   readonly states: number;
@@ -40,39 +40,39 @@ export interface Settled {
 /** What a partition has found. */
 export type PartitionFindings = Omit<Exploration, "memory" | "snapshot" | "groups" | "order">;
 
-export interface Ended {
+export interface EndedReport {
   readonly kind: "ended";
   /** Missing if the search must restart with these `accessPatterns`. */
   readonly outcome: PartitionFindings | undefined;
   readonly accessPatterns: AccessPatterns;
 }
 
-export type Report =
+export type PartitionReport =
   | { readonly kind: "progress"; readonly progress: Progress }
   | { readonly kind: "expanded" }
-  | Settled
+  | SettledReport
   | { readonly kind: "saved" }
-  | Ended
+  | EndedReport
   /** The least predecessor of each target, by the target's position. */
   | { readonly kind: "retraced"; readonly predecessors: readonly (readonly [number, Int32Array])[] }
   | { readonly kind: "failed"; readonly why: string };
 
-export interface Reported {
+export interface ReceivedReport {
   readonly from: number;
-  readonly report: Report;
+  readonly report: PartitionReport;
 }
 
 /** A partition's end of the network. Each machine has one inbox, which keeps the order in which messages arrive. */
 export interface PartitionLink {
   /** Resolves when the piece is in the inbox of partition `to`, and that inbox has room for more. */
-  send(to: number, piece: Piece): Promise<void>;
-  report(report: Report): Promise<void>;
-  receive(): Promise<Order | Piece>;
+  send(to: number, piece: StatesMessage): Promise<void>;
+  report(report: PartitionReport): Promise<void>;
+  receive(): Promise<CoordinatorOrder | StatesMessage>;
 }
 
 /** The coordinator's end. */
 export interface CoordinatorLink {
   /** Puts an order into all inboxes at the same moment, so that no piece that it causes can overtake it. */
-  order(order: Order): Promise<void>;
-  receive(): Promise<Reported>;
+  order(order: CoordinatorOrder): Promise<void>;
+  receive(): Promise<ReceivedReport>;
 }

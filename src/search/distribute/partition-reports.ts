@@ -1,11 +1,11 @@
 /** Sends the coordinator's orders, and collects the partitions' reports. */
 
 import type { Progress } from "../explore/explore.ts";
-import type { CoordinatorLink, Ended, Order, Report } from "./messages.ts";
+import type { CoordinatorLink, CoordinatorOrder, EndedReport, PartitionReport } from "./messages.ts";
 
-type Answer<Kind> = Extract<Report, { readonly kind: Kind }>;
+type Answer<Kind> = Extract<PartitionReport, { readonly kind: Kind }>;
 
-export interface Observers {
+export interface PartitionCallbacks {
   readonly onProgress: (progress: Progress) => void;
   /** Called when a partition has not reported for long. */
   readonly onSilence?: (partition: number) => void;
@@ -20,15 +20,15 @@ const LONGEST_SILENCE = 200;
 export class PartitionReports {
   readonly #link: CoordinatorLink;
   readonly #count: number;
-  readonly #observers: Observers;
+  readonly #observers: PartitionCallbacks;
   /** How long each partition has been silent. */
   readonly #silences = new Map<number, number>();
   /** The latest report of each kind, by partition. A partition that nobody keeps yet has no entry. */
-  readonly #latest = new Map<number, { [Kind in Report["kind"]]?: Answer<Kind> }>();
+  readonly #latest = new Map<number, { [Kind in PartitionReport["kind"]]?: Answer<Kind> }>();
   /** The pending receive. If a wait is abandoned, the next wait gets its message. */
   #receiving: Promise<void> | undefined;
 
-  constructor(link: CoordinatorLink, count: number, observers: Observers) {
+  constructor(link: CoordinatorLink, count: number, observers: PartitionCallbacks) {
     this.#link = link;
     this.#count = count;
     this.#observers = observers;
@@ -54,8 +54,8 @@ export class PartitionReports {
    * Gives an order, if there is one, and waits for an answer from every partition.
    * @returns `undefined` once `signal` is aborted or `isInVain` says so
    */
-  async ask<Kind extends Report["kind"]>(
-    order: Order | undefined,
+  async ask<Kind extends PartitionReport["kind"]>(
+    order: CoordinatorOrder | undefined,
     kind: Kind,
     signal: AbortSignal,
     isInVain = (): boolean => false,
@@ -70,13 +70,13 @@ export class PartitionReports {
   }
 
   /** Stops the search, and waits for the partitions that have begun: at least one. */
-  async stop(order: Order): Promise<Ended[]> {
+  async stop(order: CoordinatorOrder): Promise<EndedReport[]> {
     await this.#link.order(order);
     while (this.#all("ended").length < Math.max(1, this.#latest.size)) await this.#receive();
     return this.#all("ended");
   }
 
-  #all<Kind extends Report["kind"]>(kind: Kind): Answer<Kind>[] {
+  #all<Kind extends PartitionReport["kind"]>(kind: Kind): Answer<Kind>[] {
     return [...this.#latest.values()].flatMap((reports) => (reports[kind] ?? []) as Answer<Kind>[]);
   }
 

@@ -6,13 +6,19 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Snapshot } from "../explore/checkpoints/snapshot.ts";
 import { exploreOnce, type ParallelOptions } from "../explore/explore.ts";
-import { Control, countStates, hasNextLevel, Stop, stop } from "../explore/kernel/memory.ts";
 import type { PartitionId } from "../explore/kernel/partition-router.ts";
+import {
+  ControlIndex,
+  countStates,
+  hasNextLevel,
+  StopReason,
+  stopSearch,
+} from "../explore/kernel/search-memory.ts";
 import type { RunningSearch } from "../explore/options.ts";
-import { finishUnless, waitForAbort } from "../explore/paths/interruptible.ts";
-import { PathsBack } from "../explore/paths/paths-back.ts";
+import { BackwardPathFinder } from "../explore/paths/backward-path-finder.ts";
+import { runUntilAborted, waitForAbort } from "../explore/paths/interruptible.ts";
 import { Gateway } from "./gateway.ts";
-import type { Order, PartitionLink, Piece, Settled } from "./messages.ts";
+import type { CoordinatorOrder, PartitionLink, SettledReport, StatesMessage } from "./messages.ts";
 
 type SearchOption = "workers" | "reference" | "properties" | "groups" | "maxBytes" | "stepSeconds" | "resume";
 
@@ -26,7 +32,7 @@ export interface PartitionOptions extends Pick<ParallelOptions, SearchOption> {
 }
 
 /** Takes part until `signal` is aborted. Whatever goes wrong is reported to the coordinator. */
-export function keepPartition(instance: Instance, options: PartitionOptions): Promise<void> {
+export function servePartition(instance: Instance, options: PartitionOptions): Promise<void> {
   return new Partition(instance, options).run();
 }
 
@@ -36,7 +42,7 @@ class Partition {
   readonly #gateway: Gateway;
   readonly #cut = new AbortController();
   #searched: Promise<void> | undefined;
-  #pathsBack: PathsBack | undefined;
+  #pathsBack: BackwardPathFinder | undefined;
 
   constructor(instance: Instance, options: PartitionOptions) {
     const { partitionId, workers, link } = options;
@@ -70,7 +76,7 @@ class Partition {
     if (!("ending" in explored))
       return link.report({ kind: "ended", outcome: undefined, accessPatterns: explored.accessPatterns });
     const { memory, snapshot, groups, order, ...outcome } = explored;
-    this.#pathsBack = new PathsBack(this.#instance, { memory, groups }, []);
+    this.#pathsBack = new BackwardPathFinder(this.#instance, { memory, groups }, []);
     await link.report({ kind: "ended", outcome, accessPatterns: this.#instance.accessPatterns });
   }
 
@@ -80,7 +86,7 @@ class Partition {
     while (!signal.aborted) await this.#follow(await link.receive(), search);
   }
 
-  async #follow(message: Order | Piece, search: RunningSearch): Promise<void> {
+  async #follow(message: CoordinatorOrder | StatesMessage, search: RunningSearch): Promise<void> {
     const { link, signal } = this.#options;
     const gateway = this.#gateway;
     switch (message.kind) {
@@ -98,13 +104,13 @@ class Partition {
         return void this.#guard(this.#save(search));
       case "stop":
         if (message.ending === "complete" || message.ending === "violation")
-          stop(search.memory, Stop[message.ending]);
+          stopSearch(search.memory, StopReason[message.ending]);
         else this.#cut.abort();
         return gateway.wakeWorkers();
       case "retrace": {
         // A machine that comes late finds this order right behind `stop`.
         await this.#searched;
-        const least = await finishUnless(
+        const least = await runUntilAborted(
           this.#pathsBack!.predecessors(message.depth, message.targets),
           signal,
         );
@@ -120,14 +126,14 @@ class Partition {
     if (await this.#gateway.expanded()) await this.#options.link.report({ kind: "expanded" });
   }
 
-  #status({ memory }: RunningSearch): Settled {
+  #status({ memory }: RunningSearch): SettledReport {
     const { control, stateMask } = memory;
     return {
       kind: "settled",
-      depth: control[Control.depth]!,
+      depth: control[ControlIndex.depth]!,
       states: countStates(memory),
       hasNewStates: hasNextLevel(memory),
-      isViolated: control[Control.violated] === 1,
+      isViolated: control[ControlIndex.violated] === 1,
       stateMask: stateMask.slice(),
       balance: this.#gateway.balance,
     };

@@ -2,9 +2,9 @@
  * `explore` visits the reachable states of an instance breadth first, until all are seen, a property is violated, or a limit is reached.
  * `plain-search.ts` is the same search in twenty lines.
  *
- * This file reserves the shared memory (`kernel/memory.ts`), runs the search on this thread or on workers (`threads/`), and merges their
+ * This file reserves the shared memory (`kernel/search-memory.ts`), runs the search on this thread or on workers (`threads/`), and merges their
  * reports into an {@link Exploration}. Each worker runs the loop of `breadth-first/search.ts`. The loop hands each state to generated code
- * (`kernel/kernel.ts`), which computes the successors and looks them up in the visited table. `properties/checks.ts` evaluates the
+ * (`kernel/kernel.ts`), which computes the successors and looks them up in the visited table. `properties/property-checks.ts` evaluates the
  * properties. The search records no paths: `paths/find-paths.ts` rebuilds them afterwards.
  *
  * No worker begins a level before all have finished the previous one (`breadth-first/barrier.ts`), so a state is first found at its least
@@ -16,7 +16,7 @@ import { guarded } from "../../modelling/model/audit/audit.ts";
 import { warnOfUnknownProperties } from "../../modelling/model/chosen-properties.ts";
 import { type Instance, internedTypes } from "../../modelling/model/instance.ts";
 import type { Progress } from "./breadth-first/progress.ts";
-import { type SearchReport, unite, withOutcomes } from "./breadth-first/report.ts";
+import { mergeReports, type SearchReport, splitEventCounts } from "./breadth-first/report.ts";
 import { Search } from "./breadth-first/search.ts";
 import type { Setting } from "./breadth-first/search-options.ts";
 import { type Snapshot, takeSnapshot } from "./checkpoints/snapshot.ts";
@@ -26,23 +26,23 @@ import { stateMapOf } from "./dead/state-map.ts";
 import { PATIENCE_MILLISECONDS } from "./dead/watched-call.ts";
 import {
   bytesUsed,
-  Control,
+  ControlIndex,
   countStates,
   hasNextLevel,
-  type Memory,
-  reserve,
-  Stop,
-  stop,
-} from "./kernel/memory.ts";
+  reserveMemory,
+  type SearchMemory,
+  StopReason,
+  stopSearch,
+} from "./kernel/search-memory.ts";
 import type { ExploreHereOptions, ExploreOptions, ParallelOptions } from "./options.ts";
-import { finish, type Interruptible } from "./paths/interruptible.ts";
+import { type Interruptible, runToCompletion } from "./paths/interruptible.ts";
 import type { Finding } from "./properties/finding.ts";
 import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { LOOKS_PER_SECOND, SearchWatch } from "./search-watch.ts";
-import type { Fault } from "./steps/fault.ts";
+import type { ModelError } from "./steps/model-error.ts";
 import { TimedOut } from "./steps/within-time.ts";
-import { EndlessOnDead } from "./threads/endless-on-dead.ts";
+import { DeadValueHangWatch } from "./threads/dead-value-hang-watch.ts";
 import { modelTask } from "./threads/model-task.ts";
 import { newThreads } from "./threads/spare-threads.ts";
 import { WorkerGroup } from "./threads/worker-group.ts";
@@ -50,7 +50,7 @@ import { WorkerGroup } from "./threads/worker-group.ts";
 export type { ExploreHereOptions, ExploreOptions, ParallelOptions, Progress };
 
 /** Why a search ended: it saw everything, or the reason it did not. */
-export type Ending =
+export type SearchEnding =
   | "complete"
   | "violation"
   | "states"
@@ -61,11 +61,11 @@ export type Ending =
   | "fault";
 
 /** Endings that leave nothing to resume. */
-const FINISHED: readonly Ending[] = ["complete", "violation", "fault"];
+const FINISHED: readonly SearchEnding[] = ["complete", "violation", "fault"];
 
 /** The result of a search, before its traces are rebuilt. */
 export interface Exploration {
-  readonly ending: Ending;
+  readonly ending: SearchEnding;
   /** Threads that took part. */
   readonly workers: number;
   readonly states: number;
@@ -87,9 +87,9 @@ export interface Exploration {
   readonly told: { readonly [what: string]: number };
   /** Whether a checked property has compared a node's log or a client's answer with the view of a refinement. */
   readonly hasCompared: boolean;
-  readonly fault: Fault | undefined;
+  readonly fault: ModelError | undefined;
   /** The states seen, for rebuilding traces. */
-  readonly memory: Memory;
+  readonly memory: SearchMemory;
   /** Set if the search is resumable and a limit or an interrupt stopped it. */
   readonly snapshot: Snapshot | undefined;
   /** The ids that were treated as interchangeable. */
@@ -121,7 +121,7 @@ const MAX_HEAP_BYTES = 4 * GIBIBYTE;
  * @throws RangeError if there is no memory, or `order` was observed for other groups
  */
 export function explore(instance: Instance, options: ExploreHereOptions = {}): Exploration {
-  return guarded(() => finish(exploreInterruptibly(instance, options)));
+  return guarded(() => runToCompletion(exploreInterruptibly(instance, options)));
 }
 
 /** The form of {@link explore} that yields now and then. */
@@ -136,17 +136,19 @@ export function* exploreInterruptibly(
     const search = new Search(instance, { ...setting, worker: 0, until, isSpent, auditWork, isTrusting });
     let found: SearchReport;
     try {
-      found = unite(instance, [yield* search.runInSlices(setting.dead?.rules.length ? patience : Infinity)]);
+      found = mergeReports(instance, [
+        yield* search.runInSlices(setting.dead?.rules.length ? patience : Infinity),
+      ]);
     } catch (error) {
       if (!(error instanceof TimedOut)) throw error;
-      const blamed = new EndlessOnDead(instance, setting).blame();
+      const blamed = new DeadValueHangWatch(instance, setting).blame();
       // If no dead-value rule is to blame for the timeout, the model may just be slow, so the next attempt gets more time.
       patience *= blamed === undefined ? 8 : 1;
       earlierStates = Math.max(earlierStates, countStates(setting.memory));
       if (blamed === undefined) continue;
-      found = { ...unite(instance, []), ...blamed };
+      found = { ...mergeReports(instance, []), ...blamed };
     }
-    if (!mustRestart(setting)) return afterAttempts(summarize(instance, setting, found), earlierStates);
+    if (!mustRestart(setting)) return noteEarlierAttempt(summarize(instance, setting, found), earlierStates);
     earlierStates = Math.max(earlierStates, countStates(setting.memory));
     attempt = { ...options, ...revisedReductions(instance, setting, found) };
   }
@@ -159,7 +161,7 @@ export function* exploreInterruptibly(
 export async function exploreParallel(instance: Instance, options: ParallelOptions): Promise<Exploration> {
   for (let attempt = options, earlierStates = 0; ; ) {
     const explored = await exploreOnce(instance, attempt);
-    if ("ending" in explored) return afterAttempts(explored, earlierStates);
+    if ("ending" in explored) return noteEarlierAttempt(explored, earlierStates);
     earlierStates = Math.max(earlierStates, explored.states);
     Object.assign(instance.accessPatterns, explored.accessPatterns);
     // A restart does not resume the snapshot: its states rest on the guess that was wrong, and it may have been overwritten since.
@@ -169,7 +171,7 @@ export async function exploreParallel(instance: Instance, options: ParallelOptio
 }
 
 /** Notes in an exploration that an earlier attempt has reached so many states. */
-export function afterAttempts(exploration: Exploration, states: number): Exploration {
+export function noteEarlierAttempt(exploration: Exploration, states: number): Exploration {
   return states > (exploration.earlierStates ?? 0) ? { ...exploration, earlierStates: states } : exploration;
 }
 
@@ -190,7 +192,7 @@ export async function exploreOnce(
   const unsettled = earlier?.settled.unsettled ?? [];
   const before =
     earlier === undefined ? [] : [{ ...earlier, settled: { ...earlier.settled, unsettled: [] } }];
-  if (control[Control.depth]! >= limits.maxDepth) stop(memory, Stop.depth);
+  if (control[ControlIndex.depth]! >= limits.maxDepth) stopSearch(memory, StopReason.depth);
   const task = modelTask(instance, options.reference);
   const heapBytes = Math.min(MAX_HEAP_BYTES, Math.max(MIN_HEAP_BYTES, limits.maxBytes / (2 * workers)));
   const workerGroup = await WorkerGroup.start(task, {
@@ -203,7 +205,7 @@ export async function exploreOnce(
     routers: partition?.routers,
   });
   const uniteReports = (reports: readonly SearchReport[]): SearchReport =>
-    unite(instance, [...before, ...reports]);
+    mergeReports(instance, [...before, ...reports]);
   const schedule =
     snapshots &&
     new SnapshotSchedule(snapshots, workerGroup, LOOKS_PER_SECOND, (found) =>
@@ -214,7 +216,7 @@ export async function exploreOnce(
     snapshot: () =>
       new Promise((resolve) =>
         workerGroup.pause((found) => {
-          if (control[Control.stop] === Stop.none)
+          if (control[ControlIndex.stop] === StopReason.none)
             resolve(takeSnapshot(instance, setting, uniteReports(found)));
         }),
       ),
@@ -226,11 +228,11 @@ export async function exploreOnce(
       // The workers may have finished the search and been in their last audit. Their findings are lost with them, so the search counts as
       // stopped by the limit.
       if (["complete", "violation"].includes(endingOf(control)))
-        Atomics.store(control, Control.stop, watch.abortReason);
+        Atomics.store(control, ControlIndex.stop, watch.abortReason);
       return summarize(instance, setting, uniteReports([]));
     }
     if ("worker" in ended) {
-      stop(memory, Stop.fault);
+      stopSearch(memory, StopReason.fault);
       return summarize(instance, setting, { ...uniteReports([]), fault: ended.fault });
     }
     const found = Array.isArray(ended) ? uniteReports(ended) : { ...uniteReports([]), ...ended };
@@ -252,7 +254,9 @@ export async function exploreOnce(
 
 /** Whether the search must start again with what it has learnt. */
 function mustRestart({ memory }: Setting): boolean {
-  return memory.control[Control.stop] === Stop.restart || memory.control[Control.refuted] === 1;
+  return (
+    memory.control[ControlIndex.stop] === StopReason.restart || memory.control[ControlIndex.refuted] === 1
+  );
 }
 
 type RevisedReductions = Pick<Setting, "order" | "dead">;
@@ -288,7 +292,7 @@ function prepareSearch(instance: Instance, options: ExploreOptions, workers: num
   return {
     limits: { maxStates, maxDepth, maxBytes, pastViolations },
     properties,
-    memory: reserve({ ...instance, resetsDead: dead !== undefined }, maxBytes, workers, onDisk),
+    memory: reserveMemory({ ...instance, resetsDead: dead !== undefined }, maxBytes, workers, onDisk),
     groups,
     dead,
     order,
@@ -304,18 +308,18 @@ function summarize(
   const { control } = memory;
   const { fault, findings } = found;
   // The search keeps no dead messages, so it misses an action that occurs only for them. If that is known to occur, it counts once.
-  const known = control[Control.stop] === Stop.complete ? dead?.receivers : undefined;
+  const known = control[ControlIndex.stop] === StopReason.complete ? dead?.receivers : undefined;
   const fired = found.fired.map((count, action) => (count === 0 && known?.includes(action) ? 1 : count));
   return {
     ending: endingOf(control),
-    workers: control[Control.awake]!,
+    workers: control[ControlIndex.awake]!,
     states: countStates(memory),
     transitions: fired.reduce((sum, count) => sum + count, 0),
-    depth: control[Control.depth]! + (hasNextLevel(memory) ? 1 : 0),
+    depth: control[ControlIndex.depth]! + (hasNextLevel(memory) ? 1 : 0),
     bytes: bytesUsed(memory, internedTypes(instance)),
     fired,
     ...findings,
-    ...withOutcomes(instance, properties, { fired, events: findings.events }),
+    ...splitEventCounts(instance, properties, { fired, events: findings.events }),
     fault,
     memory,
     snapshot,
@@ -325,7 +329,7 @@ function summarize(
   };
 }
 
-function endingOf(control: Int32Array): Ending {
-  const [ending] = Object.entries(Stop).find(([, code]) => code === control[Control.stop])!;
-  return ending as Ending;
+function endingOf(control: Int32Array): SearchEnding {
+  const [ending] = Object.entries(StopReason).find(([, code]) => code === control[ControlIndex.stop])!;
+  return ending as SearchEnding;
 }

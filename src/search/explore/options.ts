@@ -7,9 +7,9 @@ import type { Progress } from "./breadth-first/progress.ts";
 import type { SearchReport } from "./breadth-first/report.ts";
 import type { Snapshot, SnapshotOptions } from "./checkpoints/snapshot.ts";
 import type { DeadValues } from "./dead/rules.ts";
-import type { DiskOptions } from "./kernel/disk.ts";
-import type { Memory } from "./kernel/memory.ts";
 import type { RouterTask } from "./kernel/partition-router.ts";
+import type { SearchMemory } from "./kernel/search-memory.ts";
+import type { DiskOptions } from "./kernel/spill-file.ts";
 import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import type { SpareThreads } from "./threads/spare-threads.ts";
@@ -61,7 +61,7 @@ export interface ParallelOptions extends ExploreOptions {
   /** Makes the search resumable: it takes periodic snapshots, and one more if a limit or an interrupt stops it. */
   readonly snapshots?: SnapshotOptions;
   /** Fills the memory from a snapshot of an earlier run of the same model, and returns what was found until then. */
-  readonly resume?: (instance: Instance, memory: Memory, maxBytes: number) => SearchReport;
+  readonly resume?: (instance: Instance, memory: SearchMemory, maxBytes: number) => SearchReport;
   /** @internal Makes the search one partition of a search on several machines. */
   readonly partition?: {
     readonly routers: readonly RouterTask[];
@@ -73,7 +73,7 @@ export interface ParallelOptions extends ExploreOptions {
 
 /** @internal A search that is under way. */
 export interface RunningSearch {
-  readonly memory: Memory;
+  readonly memory: SearchMemory;
   /** Pauses the workers for a snapshot. It never resolves if the search ends instead. */
   snapshot(): Promise<Snapshot>;
 }

@@ -11,8 +11,8 @@ import { explore } from "./explore.ts";
 import { type Independence, StubbornSteps } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { EnabledSteps } from "./steps/enabled-steps.ts";
-import { firstStates, sample, stepsOf } from "./steps/sample.ts";
-import { View } from "./steps/view.ts";
+import { PackedView } from "./steps/packed-view.ts";
+import { firstStates, sampleStates, successorsUnlessThrown } from "./steps/sample.ts";
 
 /** How many states are sampled. */
 const SAMPLES = 1000;
@@ -60,8 +60,8 @@ export function findIndependence(
   const steps = new EnabledSteps(instance);
   const first = firstStates(instance);
   const states = [
-    ...first.filter((state) => stepsOf(steps, state)),
-    ...sample(steps, first, Math.min(SAMPLES, statesTried)),
+    ...first.filter((state) => successorsUnlessThrown(steps, state)),
+    ...sampleStates(steps, first, Math.min(SAMPLES, statesTried)),
   ];
   const stubborn = new StubbornSteps(instance, { groups });
   for (const state of states) {
@@ -74,7 +74,7 @@ export function findIndependence(
         `${refusal}, as some action does something else when it is run again; make its body a function of the state and its parameters`,
       );
   }
-  const view = new View(instance);
+  const view = new PackedView(instance);
   for (const [name, property] of checked) {
     if (isStable(property)) requireStable(instance, name, property, { states, steps, order: stubborn.order });
     else for (const state of states) look(property, view, state);
@@ -103,7 +103,7 @@ function isStable(property: Property<unknown>): property is Always<unknown> {
 }
 
 /** Evaluates a property on a state, so that the view records its reads. The search will report any exception. */
-function look(property: Property<unknown>, view: View, state: Int32Array): void {
+function look(property: Property<unknown>, view: PackedView, state: Int32Array): void {
   view.words.set(state);
   try {
     if (property.kind === "always")
@@ -124,7 +124,7 @@ function requireStable(
   property: Always<unknown>,
   { states, steps, order }: { states: readonly Int32Array[]; steps: EnabledSteps; order: Independence },
 ): void {
-  const view = new View(instance);
+  const view = new PackedView(instance);
   const { growing } = new StubbornSteps(instance, order);
   /** An exception counts as a violation only in a reachable state, since anything can be wrong in a merged one. */
   const isViolated = (state: Int32Array, part: number, isReal: boolean): boolean => {
@@ -139,7 +139,9 @@ function requireStable(
   const check = (state: Int32Array, part: number, isReal: boolean): void => {
     if (violations >= VIOLATIONS || !isViolated(state, part, isReal)) return;
     violations++;
-    const repair = stepsOf(steps, state)?.find(({ after }) => !isViolated(after, part, isReal));
+    const repair = successorsUnlessThrown(steps, state)?.find(
+      ({ after }) => !isViolated(after, part, isReal),
+    );
     if (repair === undefined) return;
     const { name: action } = instance.transitions[repair.action]!;
     throw new NoOrder(

@@ -1,17 +1,23 @@
 import type { Instance } from "../../modelling/model/instance.ts";
-import { hold } from "./breadth-first/barrier.ts";
-import { GrowthWatch } from "./breadth-first/growing.ts";
+import { setWorkersPaused } from "./breadth-first/barrier.ts";
+import { GrowthWatch } from "./breadth-first/growing-field.ts";
 import { progressOf } from "./breadth-first/progress.ts";
 import type { SearchReport } from "./breadth-first/report.ts";
 import type { Setting } from "./breadth-first/search-options.ts";
 import type { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
 import { PATIENCE_MILLISECONDS } from "./dead/watched-call.ts";
-import { Control, countOf, type Memory, Stop, stop } from "./kernel/memory.ts";
 import { readState } from "./kernel/read-state.ts";
+import {
+  ControlIndex,
+  type SearchMemory,
+  StopReason,
+  stopSearch,
+  transitionCountIndex,
+} from "./kernel/search-memory.ts";
 import type { ParallelOptions } from "./options.ts";
-import { Activity } from "./steps/activity.ts";
+import { WorkerActivity } from "./steps/worker-activity.ts";
+import { DeadValueHangWatch } from "./threads/dead-value-hang-watch.ts";
 import { EndlessWatch } from "./threads/endless.ts";
-import { EndlessOnDead } from "./threads/endless-on-dead.ts";
 import type { modelTask } from "./threads/model-task.ts";
 import { STEP_SECONDS } from "./threads/watchdog.ts";
 import type { WorkerGroup } from "./threads/worker-group.ts";
@@ -38,7 +44,7 @@ export class SearchWatch {
   readonly #stepSeconds: number;
   readonly #growth: GrowthWatch;
   readonly #endless: EndlessWatch;
-  readonly #endlessOnDead: EndlessOnDead;
+  readonly #endlessOnDead: DeadValueHangWatch;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(instance: Instance, options: ParallelOptions, search: WatchedSearch) {
@@ -56,17 +62,18 @@ export class SearchWatch {
       looks: stepSeconds * LOOKS_PER_SECOND,
       activities: Array.from(
         { length: workers },
-        (_, worker) => new Activity(memory.activity, worker, memory.words, (index) => stateAt(memory, index)),
+        (_, worker) =>
+          new WorkerActivity(memory.activity, worker, memory.words, (index) => stateAt(memory, index)),
       ),
-      countOf: (worker) => memory.transitions[countOf(worker)]!,
+      countOf: (worker) => memory.transitions[transitionCountIndex(worker)]!,
       signal,
     });
-    this.#endlessOnDead = new EndlessOnDead(instance, search.setting);
+    this.#endlessOnDead = new DeadValueHangWatch(instance, search.setting);
   }
 
-  /** The {@link Stop} that the caller's signal stands for. */
+  /** The {@link StopReason} that the caller's signal stands for. */
   get abortReason(): number {
-    return this.#options.signal?.reason === "time" ? Stop.time : Stop.interrupted;
+    return this.#options.signal?.reason === "time" ? StopReason.time : StopReason.interrupted;
   }
 
   /**
@@ -88,12 +95,12 @@ export class SearchWatch {
 
   async end(): Promise<void> {
     clearInterval(this.#timer);
-    hold(this.#search.setting.memory, false);
+    setWorkersPaused(this.#search.setting.memory, false);
     this.#options.signal?.removeEventListener("abort", this.#abort);
     await this.#endless.end();
   }
 
-  readonly #abort = (): void => stop(this.#search.setting.memory, this.abortReason);
+  readonly #abort = (): void => stopSearch(this.#search.setting.memory, this.abortReason);
 
   #look(): void {
     const { signal, onProgress } = this.#options;
@@ -103,16 +110,16 @@ export class SearchWatch {
       ...progressOf(this.#instance, memory, earlier, this.#growth.look()),
       restarts: dead?.restarts,
     });
-    hold(memory, !signal?.aborted && this.#options.isHeld?.() === true);
+    setWorkersPaused(memory, !signal?.aborted && this.#options.isHeld?.() === true);
     schedule?.look();
     // Workers that are held make no progress, and are not to be blamed for that.
-    if (memory.control[Control.held] === 1) return;
+    if (memory.control[ControlIndex.held] === 1) return;
     this.#endless.look();
     this.#endlessOnDead.look(Math.min(PATIENCE_MILLISECONDS, 500 * this.#stepSeconds) / LOOK_MILLISECONDS);
   }
 }
 
-function stateAt(memory: Memory, index: number): Int32Array {
+function stateAt(memory: SearchMemory, index: number): Int32Array {
   try {
     return readState(memory, index);
   } catch {

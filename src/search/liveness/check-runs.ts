@@ -9,11 +9,11 @@
  */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import type { RunProperty } from "../../modelling/model/property.ts";
+import type { LivenessProperty } from "../../modelling/model/property.ts";
 import type { Exploration } from "../explore/explore.ts";
 import { Paths } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
-import { FairComponents, Mark } from "./fair-components.ts";
+import { ComponentMark, FairComponents } from "./fair-components.ts";
 import { FairLoop, type GraphStep } from "./fair-loop.ts";
 import { rulesOutViolation } from "./forward-pass.ts";
 import { type Lasso, replayLasso } from "./lasso.ts";
@@ -23,7 +23,7 @@ import { UsedUpBounds } from "./used-up-bounds.ts";
 import { violationPatternOf } from "./violation-pattern.ts";
 
 /** An inconclusive result: every violating run stops or loops only because a bound is used up. */
-export interface CutOff {
+export interface CutOffByBound {
   /** Names the bound, and a step that a larger bound would allow. */
   readonly why: string;
 }
@@ -42,8 +42,8 @@ type Searched = Pick<Exploration, "ending" | "memory" | "groups" | "dead" | "ord
 export function* findViolatingRun(
   instance: Instance,
   searched: Searched,
-  property: RunProperty<unknown>,
-): Interruptible<Lasso | CutOff | undefined> {
+  property: LivenessProperty<unknown>,
+): Interruptible<Lasso | CutOffByBound | undefined> {
   const { ending, groups, dead, order } = searched;
   if (ending !== "complete" || groups.length > 0 || (order ?? dead) !== undefined)
     throw new RangeError("runs are judged after a search that is complete and was not reduced");
@@ -60,7 +60,7 @@ export function* findViolatingRun(
 export function* isEverTriggered(
   instance: Instance,
   { memory }: Pick<Searched, "memory">,
-  property: RunProperty<unknown>,
+  property: LivenessProperty<unknown>,
 ): Interruptible<boolean> {
   const graph = graphOf(instance, memory);
   const { isStart } = violationPatternOf(instance, property);
@@ -79,7 +79,7 @@ export function* isEverTriggered(
 function* searchRuns(
   instance: Instance,
   searched: Searched,
-  property: RunProperty<unknown>,
+  property: LivenessProperty<unknown>,
   isCutOff?: (state: Int32Array) => boolean,
 ): Interruptible<Lasso | undefined> {
   const graph = graphOf(instance, searched.memory);
@@ -90,12 +90,12 @@ function* searchRuns(
   const { found, marks } = components;
   if (found.size === 0) return undefined;
   // Prefer a loop or a deadlock: a run that merely stops taking unfair actions explains less.
-  const informative = new Set([...found].filter((mark) => mark !== Mark.rest));
+  const informative = new Set([...found].filter((mark) => mark !== ComponentMark.rest));
   const sought = informative.size > 0 ? informative : found;
   const stem = yield* new ShortestStem(instance, graph, pattern, { marks, sought }).find();
   const last = stem.at(-1)!;
   const loop: readonly GraphStep[] =
-    marks[last]! <= Mark.component ? yield* new FairLoop(graph, pattern, marks).from(last) : [];
+    marks[last]! <= ComponentMark.component ? yield* new FairLoop(graph, pattern, marks).from(last) : [];
   const [start, ...rest] = stem.map((index) => graph.look(index).slice());
   const goal = { depth: graph.depthOf(stem[0]!), state: start!, step: undefined };
   const steps = [

@@ -15,7 +15,7 @@ export function loopOf({ path, loopSteps, constraints }: Lasso): Loop {
 }
 
 /** Why a run violates a property, in a sentence. */
-export function reasonOf({ path, loopSteps, undone, answer }: Lasso): string {
+export function lassoViolationText({ path, loopSteps, undone, answer }: Lasso): string {
   const told = typeof answer === "string" && answer !== "" ? `: ${answer}` : "";
   const last = path.steps.length;
   if (loopSteps > 0) return `steps ${last - loopSteps + 1} to ${last} repeat for ever${told}`;

@@ -9,12 +9,12 @@
 
 import type { Interruptible } from "../explore/paths/interruptible.ts";
 import { FairnessRows } from "./fairness-rows.ts";
-import { Stack } from "./stack.ts";
+import { IntStack } from "./int-stack.ts";
 import type { StateGraph } from "./state-graph.ts";
 import type { ViolationPattern } from "./violation-pattern.ts";
 
 /** The classification of a state. While its component is open, its mark is its position on the stack, from 1. */
-export const Mark = {
+export const ComponentMark = {
   unseen: 0,
   /** A violating run can pass through this state, but cannot stay. */
   transient: -1,
@@ -38,7 +38,7 @@ const NO_LOOP = { weak: true, strong: undefined };
 const SLICE = 256;
 
 export class FairComponents {
-  /** The {@link Mark} of each state, by index. */
+  /** The {@link ComponentMark} of each state, by index. */
   readonly marks: Int32Array;
   /** The marks given to states in which a violating run can stay. */
   readonly found = new Set<number>();
@@ -49,16 +49,16 @@ export class FairComponents {
   /** Whether a bound disables actions in a state, so that its enabled set is unreliable. */
   readonly #isCutOff: ((state: Int32Array) => boolean) | undefined;
   /** Tarjan's stack: the states whose components are still open. */
-  readonly #open = new Stack();
+  readonly #open = new IntStack();
   /** For each open component, the position of its root, and the constraint that the step into the root met. */
-  readonly #roots = new Stack();
-  readonly #entries = new Stack();
+  readonly #roots = new IntStack();
+  readonly #entries = new IntStack();
   /**
    * The depth-first stack: steps to unseen states, each as a constraint and then an index. Below the steps of a state
    * lies the complement of its position.
    */
-  readonly #ahead = new Stack();
-  #nextComponent: number = Mark.component;
+  readonly #ahead = new IntStack();
+  #nextComponent: number = ComponentMark.component;
   #expanded = 0;
 
   constructor(graph: StateGraph, pattern: ViolationPattern, isCutOff?: (state: Int32Array) => boolean) {
@@ -74,9 +74,9 @@ export class FairComponents {
   *search(): Interruptible<void> {
     const { starts, isStart, isInside } = this.#pattern;
     for (const index of this.#graph.indices(starts === "first states" ? 0 : undefined)) {
-      if (this.marks[index] !== Mark.unseen) continue;
+      if (this.marks[index] !== ComponentMark.unseen) continue;
       const state = this.#graph.look(index);
-      if (!isInside(state)) this.marks[index] = Mark.outside;
+      if (!isInside(state)) this.marks[index] = ComponentMark.outside;
       else if (isStart(state)) yield* this.#from(index);
     }
   }
@@ -93,7 +93,7 @@ export class FairComponents {
       const met = this.#ahead.pop();
       const mark = this.marks[next]!;
       if (mark > 0) this.#join(mark, met);
-      else if (mark === Mark.unseen) this.#visit(next, met);
+      else if (mark === ComponentMark.unseen) this.#visit(next, met);
       if (this.#expanded > SLICE) {
         this.#expanded = 0;
         yield;
@@ -118,11 +118,11 @@ export class FairComponents {
       const target = targets[i]!;
       const mark = marks[target]!;
       if (mark > 0) this.#join(mark, constraints[i]!);
-      else if (mark === Mark.unseen) {
+      else if (mark === ComponentMark.unseen) {
         if (this.#pattern.isInside(this.#graph.look(target))) {
           this.#ahead.push(constraints[i]!);
           this.#ahead.push(target);
-        } else marks[target] = Mark.outside;
+        } else marks[target] = ComponentMark.outside;
       }
     }
   }
@@ -186,17 +186,18 @@ export class FairComponents {
       for (const member of members) marks[member & INDEX] = component;
       return;
     }
-    for (const member of members) marks[member & INDEX] = Mark.unseen;
+    for (const member of members) marks[member & INDEX] = ComponentMark.unseen;
     for (const member of out) this.#leave(member);
     for (const member of members)
-      if (marks[member & INDEX] === Mark.unseen) yield* this.#from(member & INDEX);
+      if (marks[member & INDEX] === ComponentMark.unseen) yield* this.#from(member & INDEX);
   }
 
   /** Marks a state that lies on no fair loop. A run may still stutter there. */
   #leave(member: number): void {
-    const mark = member & IS_END ? Mark.end : member & IS_REST ? Mark.rest : Mark.transient;
+    const mark =
+      member & IS_END ? ComponentMark.end : member & IS_REST ? ComponentMark.rest : ComponentMark.transient;
     this.marks[member & INDEX] = mark;
-    if (mark !== Mark.transient) this.found.add(mark);
+    if (mark !== ComponentMark.transient) this.found.add(mark);
   }
 
   /** Whether a state enables any constraint of the bit set `some`. */

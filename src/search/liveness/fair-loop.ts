@@ -1,7 +1,7 @@
 /** Builds a short loop through a fair component that satisfies every fairness constraint. */
 
 import type { Interruptible } from "../explore/paths/interruptible.ts";
-import { Stack } from "./stack.ts";
+import { IntStack } from "./int-stack.ts";
 import type { StateGraph } from "./state-graph.ts";
 import type { ViolationPattern } from "./violation-pattern.ts";
 
@@ -87,7 +87,7 @@ export class FairLoop {
   /** The shortest path within the component that discharges an obligation, or to `start` if none is left. */
   *#nearest(from: number, start: number): Interruptible<readonly GraphStep[]> {
     const component = this.#marks[from]!;
-    const queue = new Stack();
+    const queue = new IntStack();
     this.#cameFrom.fill(0);
     queue.push(from);
     for (let i = 0; i < queue.length; i++) {

@@ -1,7 +1,7 @@
 /** Tracks the fairness of components during the search, in rows of bits with one bit for each constraint. */
 
-import type { Constraints } from "./fairness.ts";
-import { Stack } from "./stack.ts";
+import type { FairnessConstraints } from "./fairness.ts";
+import { IntStack } from "./int-stack.ts";
 
 /**
  * A stack with two rows for each open component: the constraints that are due, and those that are met. A constraint is
@@ -14,10 +14,10 @@ export class FairnessRows {
   /** An extra constraint that is met by visiting an accepting state. */
   readonly accepting: number;
   readonly #weak: Int32Array;
-  readonly #due = new Stack();
-  readonly #met = new Stack();
+  readonly #due = new IntStack();
+  readonly #met = new IntStack();
 
-  constructor({ all }: Constraints) {
+  constructor({ all }: FairnessConstraints) {
     this.accepting = all.length;
     this.words = (all.length >>> 5) + 1;
     this.#weak = new Int32Array(this.words);

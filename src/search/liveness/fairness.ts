@@ -4,7 +4,7 @@ import type { ParameterValues } from "../../modelling/model/choice.ts";
 import type { Instance, Transition } from "../../modelling/model/instance.ts";
 import type { Fairness } from "../../modelling/model/model.ts";
 
-export interface Constraint {
+export interface FairnessConstraint {
   /** Index of the instance's transition. */
   readonly action: number;
   readonly kind: Fairness;
@@ -13,12 +13,12 @@ export interface Constraint {
 }
 
 /** All constraints of an instance, numbered. */
-export class Constraints {
-  readonly all: readonly Constraint[];
+export class FairnessConstraints {
+  readonly all: readonly FairnessConstraint[];
   readonly #numbers: readonly (NumberOf | undefined)[];
 
   constructor(instance: Instance) {
-    const all: Constraint[] = [];
+    const all: FairnessConstraint[] = [];
     this.#numbers = instance.transitions.map((transition, action) => {
       if (transition.fairness === undefined) return undefined;
       const { kind } = transition.fairness;

@@ -5,11 +5,16 @@
 
 import type { Instance, Transition } from "../../modelling/model/instance.ts";
 import type { Fairness } from "../../modelling/model/model.ts";
-import { draftOf, isSameState, type PlainStep, steps as stepsIn } from "../../modelling/model/plain.ts";
-import { type Answer, isFine, type RunProperty } from "../../modelling/model/property.ts";
+import {
+  isSameState,
+  type PlainStep,
+  plainDraftOf,
+  enabledSteps as stepsIn,
+} from "../../modelling/model/plain.ts";
+import { type Answer, isPassingAnswer, type LivenessProperty } from "../../modelling/model/property.ts";
 import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
-import type { Constraints } from "./fairness.ts";
+import type { FairnessConstraints } from "./fairness.ts";
 
 export interface Lasso {
   /** The stem, followed by one round of the loop. */
@@ -46,8 +51,8 @@ interface Packed {
 /** Replays a packed lasso on plain data.  @throws Disagreement unless it is a fair run that violates the property */
 export function* replayLasso(
   instance: Instance,
-  constraints: Constraints,
-  property: RunProperty<unknown>,
+  constraints: FairnessConstraints,
+  property: LivenessProperty<unknown>,
   { path, steps, loopSteps }: Packed,
 ): Interruptible<Lasso> {
   const { root, address } = instance;
@@ -76,8 +81,8 @@ export function* replayLasso(
  */
 export function checkLasso(
   instance: Instance,
-  constraints: Constraints,
-  property: RunProperty<unknown>,
+  constraints: FairnessConstraints,
+  property: LivenessProperty<unknown>,
   path: Path,
   loopSteps: number,
 ): Lasso | string {
@@ -111,27 +116,29 @@ export function checkLasso(
 /** The property's failing answer if the run violates it, and otherwise `undefined`. */
 function failure(
   instance: Instance,
-  property: RunProperty<unknown>,
+  property: LivenessProperty<unknown>,
   states: readonly object[],
   loop: readonly object[],
 ): Answer | undefined {
-  const draft = (state: object): unknown => draftOf(instance, { state });
+  const draft = (state: object): unknown => plainDraftOf(instance, { state });
   const wrong = (some: readonly object[]): Answer[] =>
-    some.map((state) => property.test(draft(state))).filter((answer) => !isFine(answer));
+    some.map((state) => property.test(draft(state))).filter((answer) => !isPassingAnswer(answer));
   const answers = wrong(loop);
   const told = answers.find((answer) => typeof answer === "string" && answer !== "") ?? false;
   if (property.kind === "stable") return answers.length > 0 ? told : undefined;
   if (answers.length < loop.length) return undefined;
   if (property.kind === "infinitelyOften") return told;
   if (property.kind === "eventually") return wrong(states).length === states.length ? told : undefined;
-  const last = states.findLastIndex((state) => isFine(property.test(draft(state))));
-  return states.slice(last + 1).some((state) => isFine(property.from(draft(state)))) ? told : undefined;
+  const last = states.findLastIndex((state) => isPassingAnswer(property.test(draft(state))));
+  return states.slice(last + 1).some((state) => isPassingAnswer(property.from(draft(state))))
+    ? told
+    : undefined;
 }
 
 /** The steps that change a state, each with the constraint that it meets. */
 function changes(
   instance: Instance,
-  constraints: Constraints,
+  constraints: FairnessConstraints,
   state: object,
 ): { readonly step: PlainStep; readonly met: number }[] {
   return [...stepsIn(instance, state)].flatMap((step) =>
@@ -139,7 +146,7 @@ function changes(
   );
 }
 
-function metBy(instance: Instance, constraints: Constraints, step: PlainStep): number {
+function metBy(instance: Instance, constraints: FairnessConstraints, step: PlainStep): number {
   return constraints.metBy(instance.transitions.indexOf(transitionOf(instance, step)), step.label.choice);
 }
 

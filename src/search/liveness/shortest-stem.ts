@@ -2,13 +2,13 @@
 
 import { compareStates, type Instance } from "../../modelling/model/instance.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
-import { Mark } from "./fair-components.ts";
-import { Stack } from "./stack.ts";
+import { ComponentMark } from "./fair-components.ts";
+import { IntStack } from "./int-stack.ts";
 import type { StateGraph } from "./state-graph.ts";
 import type { ViolationPattern } from "./violation-pattern.ts";
 
 /** The marks of all states, and the marks at which the stem may end. */
-export interface Marked {
+export interface StemTargets {
   readonly marks: Int32Array;
   readonly sought: ReadonlySet<number>;
 }
@@ -25,12 +25,12 @@ export class ShortestStem {
   readonly #instance: Instance;
   readonly #graph: StateGraph;
   readonly #pattern: ViolationPattern;
-  readonly #marked: Marked;
+  readonly #marked: StemTargets;
   readonly #arrived: Uint8Array;
   /** The visited states, by the length of their path from an initial state. */
-  readonly #levels: Stack[] = [];
+  readonly #levels: IntStack[] = [];
 
-  constructor(instance: Instance, graph: StateGraph, pattern: ViolationPattern, marked: Marked) {
+  constructor(instance: Instance, graph: StateGraph, pattern: ViolationPattern, marked: StemTargets) {
     this.#instance = instance;
     this.#graph = graph;
     this.#pattern = pattern;
@@ -47,8 +47,8 @@ export class ShortestStem {
     }
   }
 
-  *#nextLevel(): Interruptible<Stack> {
-    const [level, depth] = [new Stack(), this.#levels.length];
+  *#nextLevel(): Interruptible<IntStack> {
+    const [level, depth] = [new IntStack(), this.#levels.length];
     const { starts } = this.#pattern;
     const before = starts === "all" ? undefined : this.#levels.at(-1);
     for (let i = 0; i < (before?.length ?? 0); i++) {
@@ -63,8 +63,8 @@ export class ShortestStem {
     return level;
   }
 
-  #arrive(index: number, level: Stack): void {
-    const isInside = ![Mark.unseen, Mark.outside].includes(this.#marked.marks[index] as 0);
+  #arrive(index: number, level: IntStack): void {
+    const isInside = ![ComponentMark.unseen, ComponentMark.outside].includes(this.#marked.marks[index] as 0);
     if (!isInside || this.#arrived[index] === 1) return;
     this.#arrived[index] = 1;
     level.push(index);
@@ -94,7 +94,7 @@ export class ShortestStem {
   }
 
   /** The least state that passes the test. */
-  #least({ items, length }: Stack, passes: (index: number) => boolean): number | undefined {
+  #least({ items, length }: IntStack, passes: (index: number) => boolean): number | undefined {
     let least: number | undefined;
     let state: Int32Array | undefined;
     for (let i = 0; i < length; i++) {

@@ -1,35 +1,47 @@
 /** Presents the states of a finished search as a graph. Edges are not stored: generated code recomputes them on demand. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { Unit } from "../../modelling/schema/drafts/unit.ts";
+import { CodeUnit } from "../../modelling/schema/drafts/code-unit.ts";
 import { locateStates } from "../explore/kernel/index-states.ts";
 import { KernelSource } from "../explore/kernel/kernel-source.ts";
-import { BLOCK, Control, type Memory, shareWords } from "../explore/kernel/memory.ts";
 import { readState, storedSource } from "../explore/kernel/read-state.ts";
-import { homeOf, isMarked, markOf, ownerOf, SIZE, stateAt } from "../explore/kernel/visited-table-source.ts";
+import {
+  BLOCK_STATES,
+  ControlIndex,
+  type SearchMemory,
+  shareWords,
+} from "../explore/kernel/search-memory.ts";
+import {
+  hasMarkSource,
+  homeSlotSource,
+  markSource,
+  ownerSource,
+  stateOffsetSource,
+  TABLE_SIZE_SOURCE,
+} from "../explore/kernel/visited-table-source.ts";
 import { Disagreement } from "../explore/paths/find-paths.ts";
-import { draftSource, every } from "../explore/steps/word-source.ts";
+import { draftSource, everyWordSource } from "../explore/steps/word-source.ts";
 import { growWords, offHeap } from "../explore/steps/words.ts";
-import { Constraints } from "./fairness.ts";
+import { FairnessConstraints } from "./fairness.ts";
 
 const FIRST_CAPACITY = 64;
 /** The size of the cache of successor indices. Steps of different nodes often lead to the same state soon after. */
 const RECENT = 8192;
 
 /** One graph for each memory, because compiling it takes time. */
-const graphs = new WeakMap<Memory, StateGraph>();
+const graphs = new WeakMap<SearchMemory, StateGraph>();
 
 /** The graph of a search.  @param memory of a complete search that will not be resumed */
-export function graphOf(instance: Instance, memory: Memory): StateGraph {
+export function graphOf(instance: Instance, memory: SearchMemory): StateGraph {
   const known = graphs.get(memory);
   if (known !== undefined) return known;
-  const graph = new StateGraph(instance, locateStates(memory), new Constraints(instance));
+  const graph = new StateGraph(instance, locateStates(memory), new FairnessConstraints(instance));
   graphs.set(memory, graph);
   return graph;
 }
 
 export class StateGraph {
-  readonly fairness: Constraints;
+  readonly fairness: FairnessConstraints;
   /** The number of steps that change the state last expanded. */
   count = 0;
   /** For each of those steps, the index of its target, and the constraint that it meets or −1. */
@@ -44,15 +56,15 @@ export class StateGraph {
   readonly expand: (index: number) => void;
   /** One more than the greatest index. */
   readonly size: number;
-  readonly #memory: Memory;
+  readonly #memory: SearchMemory;
   readonly #looked: Int32Array;
 
-  constructor(instance: Instance, memory: Memory, constraints: Constraints) {
+  constructor(instance: Instance, memory: SearchMemory, constraints: FairnessConstraints) {
     this.fairness = constraints;
     this.parts = new Int32Array(FIRST_CAPACITY * memory.kept);
     this.#memory = memory;
     this.#looked = new Int32Array(memory.words);
-    this.size = memory.control[Control.blocks]! * BLOCK;
+    this.size = memory.control[ControlIndex.blocks]! * BLOCK_STATES;
     this.expand = compile(instance, memory, constraints, this);
   }
 
@@ -60,9 +72,9 @@ export class StateGraph {
   *indices(depth?: number): Generator<number> {
     const { control, fill, levels } = this.#memory;
     const [from, to] =
-      depth === undefined ? [0, control[Control.blocks]!] : [levels[depth]!, levels[depth + 1]!];
+      depth === undefined ? [0, control[ControlIndex.blocks]!] : [levels[depth]!, levels[depth + 1]!];
     for (let block = from; block < to; block++)
-      for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) yield index;
+      for (let index = block * BLOCK_STATES, end = index + fill[block]!; index < end; index++) yield index;
   }
 
   /** The words of a state. The next call overwrites them. */
@@ -72,19 +84,19 @@ export class StateGraph {
 
   /** The index that separates the states at `depth` from those at smaller depths, which all lie below it. */
   firstOf(depth: number): number {
-    return this.#memory.levels[depth]! * BLOCK;
+    return this.#memory.levels[depth]! * BLOCK_STATES;
   }
 
   /** The depth of the deepest states. */
   get depth(): number {
-    return this.#memory.control[Control.depth]!;
+    return this.#memory.control[ControlIndex.depth]!;
   }
 
   /** The distance of a state from the initial states. */
   depthOf(index: number): number {
     const { control, levels } = this.#memory;
-    const block = Math.floor(index / BLOCK);
-    let [depth, above] = [0, control[Control.depth]! + 1];
+    const block = Math.floor(index / BLOCK_STATES);
+    let [depth, above] = [0, control[ControlIndex.depth]! + 1];
     while (above - depth > 1) {
       const middle = (depth + above) >>> 1;
       if (levels[middle]! <= block) depth = middle;
@@ -102,13 +114,13 @@ export class StateGraph {
 
 function compile(
   instance: Instance,
-  memory: Memory,
-  constraints: Constraints,
+  memory: SearchMemory,
+  constraints: FairnessConstraints,
   graph: StateGraph,
 ): StateGraph["expand"] {
   const { words, transitions } = instance;
   const { workers, kept, slotWords } = memory;
-  const unit = new Unit(offHeap(words), undefined, instance.accessPatterns, true);
+  const unit = new CodeUnit(offHeap(words), undefined, instance.accessPatterns, true);
   const found = unit.bind(graph, "graph");
   const numbers = unit.bind(constraints, "constraints");
   const source = KernelSource.forSuccessors(unit, instance, {
@@ -124,13 +136,13 @@ function compile(
   const draft = draftSource(unit, instance);
   const sources = source.kept(memory);
   const stored = storedSource(unit, memory, "state");
-  const home = `${ownerOf("tag", workers)} * ${shareWords(memory)} + ${homeOf(memory, "tag")}`;
+  const home = `${ownerSource("tag", workers)} * ${shareWords(memory)} + ${homeSlotSource(memory, "tag")}`;
   return unit.evaluate(`(() => {
     const draft = ${draft};
     const table = ${unit.bind(memory.table, "table")};
     const offHeap = ${unit.bind(offHeap, "offHeap")};
     const control = ${unit.bind(memory.control, "control")};
-    ${SIZE}
+    ${TABLE_SIZE_SOURCE}
     let met = -1, count = 0, hasAction = false, touched = 0;
     let { targets, constraints, tags, parts } = ${found};
     const recentTags = new Int32Array(${RECENT}), recent = new Int32Array(${RECENT});
@@ -163,15 +175,15 @@ function compile(
     }
     function isAt(state, part) {
       const at = ${stored.at};
-      return ${every(kept, (i) => `${stored.words}[at + ${i}] === parts[part + ${i}]`)};
+      return ${everyWordSource(kept, (i) => `${stored.words}[at + ${i}] === parts[part + ${i}]`)};
     }
     function find(tag, part) {
-      const mark = ${markOf(memory, "tag")};
+      const mark = ${markSource(memory, "tag")};
       for (let at = ${home}; ; at += ${slotWords}) {
         const entry = table[at];
         if (entry === 0) ${unit.bind(lost, "lost")}();
-        if (!(${isMarked(memory, "entry", "mark")})) continue;
-        const state = ${stateAt(memory, "entry")};
+        if (!(${hasMarkSource(memory, "entry", "mark")})) continue;
+        const state = ${stateOffsetSource(memory, "entry")};
         if (isAt(state, part)) return state / ${kept};
       }
     }

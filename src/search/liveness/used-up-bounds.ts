@@ -7,7 +7,13 @@
 import { variantOf } from "../../modelling/model/audit/row-watch.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate } from "../../modelling/model/instance.ts";
-import { initialStates, isSameState, type PlainStep, steps, stepsOf } from "../../modelling/model/plain.ts";
+import {
+  enabledSteps,
+  initialStates,
+  isSameState,
+  type PlainStep,
+  stepsOfTransition,
+} from "../../modelling/model/plain.ts";
 import type { Lasso } from "./lasso.ts";
 
 interface Larger {
@@ -108,7 +114,8 @@ function sameStart(instance: Instance, larger: Instance, first: object): object 
 function stepWithSameLabel(instance: Instance, state: object, { label }: PlainStep): PlainStep | undefined {
   const transition = instance.transitions.find(({ name }) => name === label.action);
   return (
-    transition && [...stepsOf(instance, transition, state)].find((step) => step.label.text === label.text)
+    transition &&
+    [...stepsOfTransition(instance, transition, state)].find((step) => step.label.text === label.text)
   );
 }
 
@@ -116,7 +123,7 @@ function changes(
   instance: Instance,
   state: object,
 ): { readonly label: string; readonly isFault: boolean; readonly isFair: boolean }[] {
-  return [...steps(instance, state)].flatMap(({ label, after }) => {
+  return [...enabledSteps(instance, state)].flatMap(({ label, after }) => {
     if (isSameState(after, state)) return [];
     const { budget, fairness } = instance.transitions.find(({ name }) => name === label.action)!;
     return [{ label: label.text, isFault: budget !== undefined, isFair: fairness !== undefined }];

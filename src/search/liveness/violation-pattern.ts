@@ -1,7 +1,7 @@
 /** Negates a liveness property: describes the runs that violate it by tests on single states. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { isFine, type RunProperty } from "../../modelling/model/property.ts";
+import { isPassingAnswer, type LivenessProperty } from "../../modelling/model/property.ts";
 import { StateMemo } from "../explore/steps/memo.ts";
 
 /**
@@ -17,18 +17,25 @@ export interface ViolationPattern {
   readonly isAccepting?: (state: Int32Array) => boolean;
 }
 
-export function violationPatternOf(instance: Instance, property: RunProperty<unknown>): ViolationPattern {
+export function violationPatternOf(
+  instance: Instance,
+  property: LivenessProperty<unknown>,
+): ViolationPattern {
   const memo = (test: (draft: unknown) => boolean): ((state: Int32Array) => boolean) => {
     const answers = new StateMemo(instance, test);
     return (state) => answers.answer(state);
   };
-  const fails = memo((draft) => !isFine(property.test(draft)));
+  const fails = memo((draft) => !isPassingAnswer(property.test(draft)));
   const always = (): boolean => true;
   switch (property.kind) {
     case "eventually":
       return { starts: "first states", isStart: always, isInside: fails };
     case "leadsTo":
-      return { starts: "some", isStart: memo((draft) => isFine(property.from(draft))), isInside: fails };
+      return {
+        starts: "some",
+        isStart: memo((draft) => isPassingAnswer(property.from(draft))),
+        isInside: fails,
+      };
     case "infinitelyOften":
       return { starts: "all", isStart: always, isInside: fails };
     case "stable":

@@ -4,7 +4,7 @@ import type { Instance } from "../../modelling/model/instance.ts";
 import type { Address } from "../../modelling/schema/drafts/layout.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
 import { CellsPlace, RowsPlace } from "../../modelling/schema/types/array.ts";
-import { part, RecordPlace } from "../../modelling/schema/types/record.ts";
+import { fieldAddress, RecordPlace } from "../../modelling/schema/types/record.ts";
 import { NodeType } from "../../modelling/schema/types/values.ts";
 
 /**
@@ -48,7 +48,7 @@ type Mark = (mask: Int32Array) => void;
 /** Calls back for each element of each array that nodes index. */
 function collect(type: AnyType, address: Address, found: (node: string, mark: Mark) => void): void {
   if (type instanceof RecordPlace) {
-    for (const [name, field] of type.fields) collect(field, part(address, name), found);
+    for (const [name, field] of type.fields) collect(field, fieldAddress(address, name), found);
   }
   if (!(type instanceof CellsPlace || type instanceof RowsPlace)) return;
   for (let i = 0; i < type.index.size; i++) {

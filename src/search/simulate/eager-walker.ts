@@ -1,11 +1,11 @@
 /** The walker for ordinary models, whose steps are cheap. */
 
-import { Audit, WHOLE_WORK } from "../../modelling/model/audit/audit.ts";
+import { AUDIT_WORK, Audit } from "../../modelling/model/audit/audit.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { NamedStep } from "../../modelling/model/plain.ts";
-import { spread } from "../explore/breadth-first/visited-states.ts";
-import type { Activity } from "../explore/steps/activity.ts";
+import { spreadIndices } from "../explore/breadth-first/visited-states.ts";
 import { EnabledSteps } from "../explore/steps/enabled-steps.ts";
+import type { WorkerActivity } from "../explore/steps/worker-activity.ts";
 import { type PackedPath, Walker } from "./walker.ts";
 
 /** The steps of this many states are computed twice at the start, to check that bodies are deterministic. */
@@ -29,7 +29,7 @@ export class EagerWalker extends Walker {
   constructor(
     instance: Instance,
     properties: readonly string[],
-    activity: Activity,
+    activity: WorkerActivity,
     isAudited = false,
     isStopped?: () => boolean,
   ) {
@@ -61,11 +61,11 @@ export class EagerWalker extends Walker {
   override audit(): void {
     const { words } = this.instance;
     const [count, walked] = [this.length + 1, this.path().states];
-    const states = [...spread(count)].map((i) => ({
+    const states = [...spreadIndices(count)].map((i) => ({
       state: walked.subarray(i * words, (i + 1) * words),
       depth: i,
     }));
-    this.#audit!.auditVisited({ count, states: () => states, maxWork: WHOLE_WORK, sampleMilliseconds: 0 });
+    this.#audit!.auditVisited({ count, states: () => states, maxWork: AUDIT_WORK, sampleMilliseconds: 0 });
     this.#audit!.auditNoted();
   }
 

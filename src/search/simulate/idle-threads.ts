@@ -3,7 +3,7 @@
 import { workerPool } from "../explore/threads/worker-pool.ts";
 
 /** The entry point of a simulation thread. */
-export const WORKER = new URL("./worker.js", import.meta.url);
+export const SIMULATION_WORKER_URL = new URL("./worker.js", import.meta.url);
 
 /** The part of a pool that a simulation uses. The pool's own type would force Node's types on all users of the package. */
 export interface Threads {
@@ -17,7 +17,7 @@ export class IdleThreads {
   #isDismissed = false;
 
   async take(): Promise<Threads> {
-    return this.#idle.pop() ?? workerPool({ module: WORKER, threads: 1 });
+    return this.#idle.pop() ?? workerPool({ module: SIMULATION_WORKER_URL, threads: 1 });
   }
 
   /** Returns a finished thread to the pool. */

@@ -11,7 +11,7 @@ import type { StrategyName } from "./strategy.ts";
 const STEPS_OF_ROUND = 50_000;
 
 /** Scenarios share most of their calls. */
-export const runsForTheCostOfOne = (instance: Instance, strategy: StrategyName): number =>
+export const runsPerUnitCost = (instance: Instance, strategy: StrategyName): number =>
   strategy === "scenarios" && hasScenarios(instance) ? 8 : 1;
 
 export async function simulateInRounds(
@@ -19,7 +19,7 @@ export async function simulateInRounds(
   options: ParallelSimulationOptions,
 ): Promise<SimulationResult> {
   const { model, bounds, budgets } = instance;
-  const steps = STEPS_OF_ROUND * runsForTheCostOfOne(instance, options.strategy);
+  const steps = STEPS_OF_ROUND * runsPerUnitCost(instance, options.strategy);
   const runs = BATCH_RUNS * Math.max(options.workers, Math.ceil(steps / options.steps / BATCH_RUNS));
   let total: SimulationResult | undefined;
   for (let from = options.from; from < options.to && (total?.ending ?? "runs") === "runs"; from += runs) {

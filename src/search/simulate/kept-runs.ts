@@ -2,10 +2,10 @@
 
 import fc from "fast-check";
 import type { Instance } from "../../modelling/model/instance.ts";
-import { initialStates, isSameState, type PlainStep, steps } from "../../modelling/model/plain.ts";
+import { enabledSteps, initialStates, isSameState, type PlainStep } from "../../modelling/model/plain.ts";
 import type { Path } from "../explore/paths/find-paths.ts";
 
-export const KEEPS = ["all", "covering"] as const;
+export const KEEP_MODES = ["all", "covering"] as const;
 
 export interface KeptRunsOptions {
   readonly seed: number;
@@ -13,7 +13,7 @@ export interface KeptRunsOptions {
   /** The maximum length of a run. */
   readonly steps: number;
   /** Whether to keep `all` runs, or only those that cover a new action or a new pair of consecutive actions. */
-  readonly keep: (typeof KEEPS)[number];
+  readonly keep: (typeof KEEP_MODES)[number];
 }
 
 /** Draws runs one at a time. Yields `undefined` for a discarded run. */
@@ -38,7 +38,7 @@ function drawnSteps(instance: Instance, first: object, most: number, random: fc.
   const taken: PlainStep[] = [];
   for (let state = first; taken.length < most; state = taken.at(-1)!.after) {
     const enabled = new Map<string, PlainStep[]>();
-    for (const step of steps(instance, state)) {
+    for (const step of enabledSteps(instance, state)) {
       const { action } = step.label;
       if (!isSameState(step.after, state)) enabled.set(action, [...(enabled.get(action) ?? []), step]);
     }

@@ -2,7 +2,7 @@
 
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { NamedStep } from "../../modelling/model/plain.ts";
-import { choices, Stage } from "../../modelling/model/plain.ts";
+import { parameterChoices, ReusableDraft } from "../../modelling/model/plain.ts";
 import { type PackedPath, Walker } from "./walker.ts";
 
 /** A step that may or may not be enabled. Without a choice, it stands for all steps of a fault, which take calls to list. */
@@ -19,7 +19,7 @@ export class LazyWalker extends Walker {
   readonly state = new Int32Array(this.instance.words);
   readonly #after = new Int32Array(this.instance.words);
   readonly #stepper = blackBoxOf(this.instance)!.stepper(this.instance);
-  readonly #stage = new Stage(this.instance);
+  readonly #stage = new ReusableDraft(this.instance);
   /** Both are made when a strategy asks for them. A given step needs neither. */
   #plain: object | undefined;
   #listed: Candidate[] | undefined;
@@ -108,7 +108,7 @@ export class LazyWalker extends Walker {
   }
 
   #stepsOf(action: number): NamedStep[] {
-    const all = choices(this.#stage, this.instance.transitions[action]!, this.#current);
+    const all = parameterChoices(this.#stage, this.instance.transitions[action]!, this.#current);
     return Array.from(all, (choice) => ({ action, choice }));
   }
 

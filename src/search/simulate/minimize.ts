@@ -4,17 +4,17 @@ import fc from "fast-check";
 import type { NamedStep } from "../../modelling/model/plain.ts";
 import {
   GivenWalk,
-  type Goal,
   runWalk,
   type ScriptedWalk,
   type Walk,
+  WalkArbitrary,
   type WalkFinding,
-  Walks,
+  type WalkGoal,
 } from "./walk.ts";
 import type { PackedPath, Walker } from "./walker.ts";
 
 export interface MinimizeOptions {
-  readonly goal: Goal;
+  readonly goal: WalkGoal;
   /** The maximum number of walks to try. */
   readonly attempts: number;
   /** Called before each walk; `true` stops the shrinking. */
@@ -51,7 +51,7 @@ function shorter(
 ): WalkFinding | undefined {
   if (length < 1) return undefined;
   // The last step is checked but not taken.
-  const walks = new Walks({ strategy: "mixed", steps: length - 1, isStopped });
+  const walks = new WalkArbitrary({ strategy: "mixed", steps: length - 1, isStopped });
   const property = fc.property(walks, (walk) => isStopped() || survives(walker, walk));
   const { counterexample } = fc.check<[Walk]>(property, {
     seed,

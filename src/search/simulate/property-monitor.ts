@@ -1,15 +1,15 @@
 /** Checks properties on the states and steps of a walk, and returns findings immediately. */
 
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
-import { Checks } from "../explore/properties/checks.ts";
-import type { Activity } from "../explore/steps/activity.ts";
+import { PropertyChecks } from "../explore/properties/property-checks.ts";
 import type { PropertyCall } from "../explore/steps/property-calls.ts";
+import type { WorkerActivity } from "../explore/steps/worker-activity.ts";
 
 /** The cache is cleared after this many states and steps, because it would otherwise grow without bound. */
 const KEPT_ANSWERS = 1 << 18;
 
 /** The findings of one check. */
-export interface Found {
+export interface MonitorFindings {
   /** Names of the properties that are violated. */
   readonly violated: readonly string[];
   /** Names of `sometimes` properties, and of events as `property/event`, that are witnessed. */
@@ -17,7 +17,7 @@ export interface Found {
 }
 
 export class PropertyMonitor {
-  readonly #checks: Checks;
+  readonly #checks: PropertyChecks;
   readonly #asksOfAllSteps: boolean;
   readonly #stateMask: Int32Array;
   readonly #edgeMask: Int32Array;
@@ -27,13 +27,13 @@ export class PropertyMonitor {
   constructor(
     instance: Instance,
     properties: readonly string[],
-    activity: Activity,
+    activity: WorkerActivity,
     isStopped?: () => boolean,
   ) {
     const { words } = instance;
     const masks = { stateMask: new Int32Array(words), edgeMask: new Int32Array(words) };
     const isAbandoned = isStopped && ((): boolean => isStopped() && !this.#checks.hasViolation);
-    this.#checks = new Checks(instance, properties, masks, activity, isAbandoned);
+    this.#checks = new PropertyChecks(instance, properties, masks, activity, isAbandoned);
     this.#stateMask = masks.stateMask;
     this.#edgeMask = masks.edgeMask;
     this.#asksOfAllSteps = propertiesNamed(instance, properties).some(([, { kind }]) => kind === "step");
@@ -49,7 +49,7 @@ export class PropertyMonitor {
     return this.#checks.events;
   }
 
-  first(state: Int32Array): Found | undefined {
+  first(state: Int32Array): MonitorFindings | undefined {
     this.#checks.state(state, 0);
     return this.#take();
   }
@@ -64,7 +64,7 @@ export class PropertyMonitor {
   }
 
   /** Checks a step. Skips properties whose bits it leaves unchanged, because the previous state was already checked. */
-  step(action: number, before: Int32Array, after: Int32Array): Found | undefined {
+  step(action: number, before: Int32Array, after: Int32Array): MonitorFindings | undefined {
     if (this.#asksOfAllSteps || differ(before, after, this.#edgeMask)) {
       this.#checks.edge(action, before, after, 1);
       this.#asked++;
@@ -77,12 +77,12 @@ export class PropertyMonitor {
   }
 
   /** Call this after checking the steps of a state. */
-  left(state: Int32Array): Found | undefined {
+  left(state: Int32Array): MonitorFindings | undefined {
     this.#checks.afterSteps(state, 0);
     return this.#take();
   }
 
-  #take(): Found | undefined {
+  #take(): MonitorFindings | undefined {
     if (!this.#checks.hasViolation && !this.#checks.hasWitness) return undefined;
     const { violations, witnesses } = this.#checks.findings;
     this.#checks.clear();

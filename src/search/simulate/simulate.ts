@@ -12,13 +12,19 @@ import { warnOfUnknownProperties } from "../../modelling/model/chosen-properties
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { ModelReference } from "../../modelling/model/load.ts";
 import { addEvents } from "../explore/breadth-first/report.ts";
-import { Activity } from "../explore/steps/activity.ts";
+import { WorkerActivity } from "../explore/steps/worker-activity.ts";
 import { EndlessWatch } from "../explore/threads/endless.ts";
 import { type ModelTask, modelTask } from "../explore/threads/model-task.ts";
 import { workerPool } from "../explore/threads/worker-pool.ts";
-import { type IdleThreads, WORKER } from "./idle-threads.ts";
-import { CountAt, SharedAt, type SharedBuffers, startControl, startThread } from "./shared.ts";
-import type { FoundPath, SimulationFault, SimulationOptions, SimulationReport } from "./simulation.ts";
+import { type IdleThreads, SIMULATION_WORKER_URL } from "./idle-threads.ts";
+import {
+  newControlBlock,
+  newThreadBuffers,
+  type SharedBuffers,
+  SharedControlIndex,
+  SharedCountIndex,
+} from "./shared.ts";
+import type { FoundPath, SimulationModelError, SimulationOptions, SimulationReport } from "./simulation.ts";
 
 export interface ParallelSimulationOptions extends SimulationOptions {
   readonly workers: number;
@@ -50,7 +56,7 @@ export interface SimulationResult extends SimulationProgress {
   readonly events: { readonly [event: string]: number };
   readonly violation: FoundPath | undefined;
   readonly witnesses: readonly FoundPath[];
-  readonly fault: SimulationFault | undefined;
+  readonly fault: SimulationModelError | undefined;
 }
 
 /** The task of one worker thread. */
@@ -59,7 +65,7 @@ export interface SimulationTask extends ModelTask {
   readonly shared: SharedBuffers;
 }
 
-/** Values of {@link SharedAt.stop}. */
+/** Values of {@link SharedControlIndex.stop}. */
 const STOP = { time: 2, interrupted: 3 } as const;
 const PROGRESS_MILLISECONDS = 100;
 const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
@@ -70,7 +76,7 @@ const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
 export async function simulate(instance: Instance, options: SimulationOptions): Promise<SimulationResult> {
   warnOfUnknownProperties(instance, options.properties);
   const { Simulation } = await import("./simulation.ts");
-  const shared = { control: startControl(options.from), ...startThread(instance.words) };
+  const shared = { control: newControlBlock(options.from), ...newThreadBuffers(instance.words) };
   return summarize([new Simulation(instance, options, shared).work()], shared.control, [shared.counts]);
 }
 
@@ -79,28 +85,28 @@ export async function simulateParallel(
   instance: Instance,
   { workers, reference, stepSeconds, idleThreads, onProgress, signal, ...options }: ParallelSimulationOptions,
 ): Promise<SimulationResult> {
-  const control = startControl(options.from);
-  const threads = Array.from({ length: workers }, () => startThread(instance.words));
+  const control = newControlBlock(options.from);
+  const threads = Array.from({ length: workers }, () => newThreadBuffers(instance.words));
   const counts = threads.map((thread) => thread.counts);
-  const pool = await (idleThreads?.take() ?? workerPool({ module: WORKER, threads: workers }));
+  const pool = await (idleThreads?.take() ?? workerPool({ module: SIMULATION_WORKER_URL, threads: workers }));
   let isAtRest = false;
   const onAbort = (): void => {
     const reason = signal?.reason === "time" ? STOP.time : STOP.interrupted;
-    Atomics.compareExchange(control, SharedAt.stop, 0, reason);
+    Atomics.compareExchange(control, SharedControlIndex.stop, 0, reason);
   };
   signal?.addEventListener("abort", onAbort);
   const model = modelTask(instance, reference);
   const endless = new EndlessWatch(instance, model, {
     seconds: stepSeconds,
     looks: stepSeconds * LOOKS_PER_SECOND,
-    activities: threads.map(({ activity }) => new Activity(activity, 0, instance.words)),
+    activities: threads.map(({ activity }) => new WorkerActivity(activity, 0, instance.words)),
     signal,
   });
   const watch = setInterval(() => {
     onProgress?.(progressOf(counts));
     endless.look();
   }, PROGRESS_MILLISECONDS);
-  const cut = (fault?: SimulationFault): SimulationResult => {
+  const cut = (fault?: SimulationModelError): SimulationResult => {
     const fired = instance.transitions.map(() => 0);
     return summarize([{ fired, events: {}, violation: undefined, witnesses: [], fault }], control, counts);
   };
@@ -117,7 +123,7 @@ export async function simulateParallel(
       return summarize(ended, control, counts);
     }
     const { message, blame, step, state } = ended.fault;
-    const run = counts[ended.worker]![CountAt.run]!;
+    const run = counts[ended.worker]![SharedCountIndex.run]!;
     return cut({ message, blame, step, state: instance.root.load(state, instance.address), run });
   } finally {
     clearInterval(watch);
@@ -129,8 +135,8 @@ export async function simulateParallel(
 
 function progressOf(counts: readonly Float64Array[]): SimulationProgress {
   const sum = (at: number): number => counts.reduce((total, own) => total + own[at]!, 0);
-  const longest = Math.max(...counts.map((own) => own[CountAt.longest]!));
-  return { runs: sum(CountAt.runs), taken: sum(CountAt.taken), longest };
+  const longest = Math.max(...counts.map((own) => own[SharedCountIndex.longest]!));
+  return { runs: sum(SharedCountIndex.runs), taken: sum(SharedCountIndex.taken), longest };
 }
 
 function summarize(
@@ -166,6 +172,6 @@ function endingOf(
 ): SimulationResult["ending"] {
   if (fault !== undefined) return "fault";
   if (violation !== undefined) return "violation";
-  if (control[SharedAt.stop] === STOP.time) return "time";
-  return control[SharedAt.stop] === STOP.interrupted ? "interrupted" : "runs";
+  if (control[SharedControlIndex.stop] === STOP.time) return "time";
+  return control[SharedControlIndex.stop] === STOP.interrupted ? "interrupted" : "runs";
 }

@@ -6,19 +6,19 @@ import { guarded, watching } from "../../modelling/model/audit/audit.ts";
 import type { Blame } from "../../modelling/model/blame.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import { steps } from "../../modelling/model/plain.ts";
+import { enabledSteps } from "../../modelling/model/plain.ts";
 import { witnessesOf } from "../../modelling/model/property.ts";
-import { muted } from "../../modelling/schema/drafts/alarm.ts";
-import { withOutcomes } from "../explore/breadth-first/report.ts";
-import { Activity } from "../explore/steps/activity.ts";
-import { faultOf } from "../explore/steps/fault.ts";
+import { runMuted } from "../../modelling/schema/drafts/alarm.ts";
+import { splitEventCounts } from "../explore/breadth-first/report.ts";
+import { modelErrorOf } from "../explore/steps/model-error.ts";
+import { WorkerActivity } from "../explore/steps/worker-activity.ts";
 import { EagerWalker } from "./eager-walker.ts";
 import { LazyWalker } from "./lazy-walker.ts";
 import { type MinimizeOptions, minimize } from "./minimize.ts";
 import { PropertyMonitor } from "./property-monitor.ts";
-import { BATCH_RUNS, CountAt, SharedAt, type SharedBuffers } from "./shared.ts";
+import { BATCH_RUNS, type SharedBuffers, SharedControlIndex, SharedCountIndex } from "./shared.ts";
 import type { StrategyName } from "./strategy.ts";
-import { runWalk, type Walk, type WalkFinding, Walks } from "./walk.ts";
+import { runWalk, type Walk, WalkArbitrary, type WalkFinding } from "./walk.ts";
 import type { Walker } from "./walker.ts";
 
 /** Which random runs to do. */
@@ -49,7 +49,7 @@ export interface SimulationReport {
   readonly violation: FoundPath | undefined;
   /** The first witness of each `sometimes` property, and of each event as `property/event`. */
   readonly witnesses: readonly FoundPath[];
-  readonly fault: SimulationFault | undefined;
+  readonly fault: SimulationModelError | undefined;
 }
 
 /** The path to a finding, as plain data. */
@@ -65,7 +65,7 @@ export interface FoundPath {
 }
 
 /** A broken model: a body or property that threw, or a body that broke its contract. */
-export interface SimulationFault {
+export interface SimulationModelError {
   readonly message: string;
   readonly blame: Blame | undefined;
   /** The label of the step, if known. */
@@ -82,7 +82,7 @@ export class Simulation {
   readonly #instance: Instance;
   readonly #options: SimulationOptions;
   readonly #shared: SharedBuffers;
-  readonly #activity: Activity;
+  readonly #activity: WorkerActivity;
   readonly #walker: Walker;
   /** A second walker, so that shrinking does not affect the step counts. */
   readonly #shrinker: Walker;
@@ -92,17 +92,17 @@ export class Simulation {
   readonly #wanted: ReadonlySet<string>;
   readonly #witnesses = new Map<string, FoundPath>();
   #violation: FoundPath | undefined;
-  #fault: SimulationFault | undefined;
+  #fault: SimulationModelError | undefined;
   #isBroken = false;
 
   constructor(instance: Instance, options: SimulationOptions, shared: SharedBuffers) {
     this.#instance = instance;
     this.#options = options;
     this.#shared = shared;
-    this.#activity = new Activity(shared.activity, 0, instance.words);
+    this.#activity = new WorkerActivity(shared.activity, 0, instance.words);
     this.#activity.watchForeignCalls();
     const isBlackBox = blackBoxOf(instance) !== undefined;
-    const isStopped = (): boolean => Atomics.load(shared.control, SharedAt.stop) !== 0;
+    const isStopped = (): boolean => Atomics.load(shared.control, SharedControlIndex.stop) !== 0;
     const walker = (isAudited: boolean): Walker =>
       isBlackBox
         ? new LazyWalker(instance, options.properties, this.#activity, isStopped)
@@ -123,7 +123,7 @@ export class Simulation {
   #work(): SimulationReport {
     const { control } = this.#shared;
     while (!this.#isStopped()) {
-      const batch = Atomics.add(control, SharedAt.nextBatch, 1);
+      const batch = Atomics.add(control, SharedControlIndex.nextBatch, 1);
       const first = batch * BATCH_RUNS;
       if (first >= Math.min(this.#options.to, this.#leastRun)) break;
       if (first + BATCH_RUNS > this.#options.from) this.#batch(batch);
@@ -139,7 +139,7 @@ export class Simulation {
     const { events } = this.#walker.monitor;
     return {
       fired,
-      events: withOutcomes(this.#instance, this.#options.properties, { fired, events }).events,
+      events: splitEventCounts(this.#instance, this.#options.properties, { fired, events }).events,
       violation: this.#violation,
       witnesses: [...this.#witnesses.values()],
       fault: this.#fault,
@@ -154,7 +154,7 @@ export class Simulation {
     const isStopped = (): boolean => this.#isStopped();
     const fresh = new Map<string, WalkFinding & { readonly run: number }>();
     let run = start + skipped;
-    const walks = new Walks({ strategy, steps: longest, isStopped });
+    const walks = new WalkArbitrary({ strategy, steps: longest, isStopped });
     const onWitness = (witness: WalkFinding): void => {
       const { property: name } = witness;
       const isKnown = this.#witnesses.has(name) || fresh.has(name);
@@ -162,8 +162,8 @@ export class Simulation {
     };
     const property = fc.property(walks, (walk) => {
       if (isStopped() || run > this.#leastRun) return true;
-      if (isSpent?.(counts[CountAt.runs]! + counts[CountAt.taken]!)) this.#tell(run);
-      counts[CountAt.run] = run;
+      if (isSpent?.(counts[SharedCountIndex.runs]! + counts[SharedCountIndex.taken]!)) this.#tell(run);
+      counts[SharedCountIndex.run] = run;
       const isFine = this.#guard(
         run,
         () => runWalk(this.#walker, walk, onWitness) && this.#walker.satisfies(this.#lastMonitor),
@@ -198,25 +198,25 @@ export class Simulation {
   }
 
   get #leastRun(): number {
-    return Atomics.load(this.#shared.control, SharedAt.leastRun);
+    return Atomics.load(this.#shared.control, SharedControlIndex.leastRun);
   }
 
   #isStopped(): boolean {
-    return this.#isBroken || Atomics.load(this.#shared.control, SharedAt.stop) !== 0;
+    return this.#isBroken || Atomics.load(this.#shared.control, SharedControlIndex.stop) !== 0;
   }
 
   #count(taken: number): void {
     const { counts } = this.#shared;
-    counts[CountAt.runs]!++;
-    counts[CountAt.taken]! += taken;
-    counts[CountAt.longest] = Math.max(counts[CountAt.longest]!, taken);
+    counts[SharedCountIndex.runs]!++;
+    counts[SharedCountIndex.taken]! += taken;
+    counts[SharedCountIndex.longest] = Math.max(counts[SharedCountIndex.longest]!, taken);
   }
 
   /** Tells all threads that later runs need not be done. */
   #tell(run: number): void {
     const { control } = this.#shared;
     for (let least = this.#leastRun; run < least; least = this.#leastRun) {
-      Atomics.compareExchange(control, SharedAt.leastRun, least, run);
+      Atomics.compareExchange(control, SharedControlIndex.leastRun, least, run);
     }
   }
 
@@ -225,7 +225,7 @@ export class Simulation {
     const isStopped = (): boolean => this.#isStopped();
     const { property, path } = this.#options.isRaw
       ? found
-      : muted(() => minimize(this.#shrinker, found, { ...options, seed: run, isStopped }));
+      : runMuted(() => minimize(this.#shrinker, found, { ...options, seed: run, isStopped }));
     return {
       property,
       run,
@@ -244,11 +244,11 @@ export class Simulation {
     } catch (error) {
       if (error instanceof Abandoned) return true;
       const { root, address } = this.#instance;
-      const { message, blame, step, state } = faultOf(error, this.#instance, {
+      const { message, blame, step, state } = modelErrorOf(error, this.#instance, {
         call: this.#walker.monitor.openCall,
         state: this.#walker.state,
         depth: this.#walker.length,
-        onPlain: () => [...steps(this.#instance, root.load(this.#walker.state, address))],
+        onPlain: () => [...enabledSteps(this.#instance, root.load(this.#walker.state, address))],
       });
       this.#fault ??= { message, blame, step, state: root.load(state, address), run };
       this.#tell(run);

@@ -15,10 +15,10 @@ export interface Candidates {
 }
 
 /** The index of the chosen step; `position` counts the steps taken before. */
-export type Choose = (candidates: Candidates, position: number) => number;
+export type ChooseStep = (candidates: Candidates, position: number) => number;
 
 /** Creates the chooser for a walk of at most `steps` steps among `agents` agents. */
-type Strategy = (random: Random, walk: { readonly steps: number; readonly agents: number }) => Choose;
+type Strategy = (random: Random, walk: { readonly steps: number; readonly agents: number }) => ChooseStep;
 
 /** One step in this many switches agents without being forced to. */
 const STEPS_WITHOUT_SWITCH = 12;
@@ -136,11 +136,11 @@ export const defaultStrategy = (instance: Instance): StrategyName =>
 export const STRATEGIES = ["mixed", ...Object.keys(PURE), "scenarios"] as StrategyName[];
 
 /** The chooser for one walk. `mixed` uses `consequences` for half of the walks, and otherwise any applicable strategy. It stands in where there are no scenarios. */
-export function chooser(
+export function stepChooser(
   name: StrategyName,
   random: Random,
   walk: { readonly steps: number; readonly agents: number; readonly hasFaults: boolean },
-): Choose {
+): ChooseStep {
   if (name !== "mixed" && name !== "scenarios") return PURE[name](random, walk);
   if (any(random, 2) === 0) return consequences(random, walk);
   const all = Object.entries(PURE).filter(([other]) => walk.hasFaults || !other.startsWith("faults"));

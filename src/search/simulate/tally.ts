@@ -23,7 +23,7 @@ export interface RunRangeReport extends RunRange, SimulationProgress {
 }
 
 /** Summarizes a single-threaded simulation, without its paths. */
-export function reportOf({ from, to }: RunRange, result: SimulationResult): RunRangeReport {
+export function runRangeReportOf({ from, to }: RunRange, result: SimulationResult): RunRangeReport {
   const { runs, taken, longest, fired, events, violation, fault, witnesses } = result;
   const failing = fault
     ? { run: fault.run, why: fault.message }
@@ -43,16 +43,18 @@ export function reportOf({ from, to }: RunRange, result: SimulationResult): RunR
   };
 }
 
-export interface Total extends SimulationProgress, Pick<RunRangeReport, "fired" | "events" | "failing"> {
+export interface SimulationTotal
+  extends SimulationProgress,
+    Pick<RunRangeReport, "fired" | "events" | "failing"> {
   readonly witnesses: ReadonlyMap<string, number>;
 }
 
-export class Tally {
+export class RunRangeTally {
   /** The first run that is not counted yet. */
   #next: number;
   /** Reports that arrived out of order, by their first run. */
   readonly #early = new Map<number, RunRangeReport>();
-  #total: Total;
+  #total: SimulationTotal;
 
   /** @param transitions the number of transitions in the model */
   constructor(from: number, transitions: number) {
@@ -97,7 +99,7 @@ export class Tally {
   }
 
   /** The final total, including reports that arrived out of order. */
-  finish(): Total {
+  finish(): SimulationTotal {
     for (const report of [...this.#early.values()].sort((a, b) => a.from - b.from)) {
       if (this.isDecided) break;
       this.#count(report);

@@ -7,7 +7,7 @@ import fc from "fast-check";
 import { hasScenarios } from "../../modelling/model/generated-parts.ts";
 import type { NamedStep } from "../../modelling/model/plain.ts";
 import { MAX_SEED } from "./shared.ts";
-import { type Choose, chooser, type StrategyName } from "./strategy.ts";
+import { type ChooseStep, type StrategyName, stepChooser } from "./strategy.ts";
 import type { PackedPath, Walker } from "./walker.ts";
 
 /** The path to a violation or a witness. */
@@ -34,7 +34,7 @@ export interface Walk {
 type StepCommand = fc.Command<Walker, Walk>;
 
 /** The goal of a walk: any violation, or a witness of one property. */
-export type Goal = "violation" | { readonly witness: string };
+export type WalkGoal = "violation" | { readonly witness: string };
 
 /** A walk with predetermined steps. */
 export interface ScriptedWalk {
@@ -47,10 +47,10 @@ export interface ScriptedWalk {
 /** Executes predetermined steps, skipping those that are disabled when the walk reaches them. */
 export class GivenWalk implements Walk {
   finding: WalkFinding | undefined;
-  readonly #goal: Goal;
+  readonly #goal: WalkGoal;
   readonly #given: ScriptedWalk;
 
-  constructor(goal: Goal, given: ScriptedWalk) {
+  constructor(goal: WalkGoal, given: ScriptedWalk) {
     this.#goal = goal;
     this.#given = given;
   }
@@ -105,7 +105,7 @@ class DrawnWalk implements Walk {
     }
     const agents = walker.agents.names.length;
     const hasFaults = walker.instance.transitions.some(({ budget }) => budget !== undefined);
-    const choose: Choose = chooser(strategy, random, { steps, agents, hasFaults });
+    const choose: ChooseStep = stepChooser(strategy, random, { steps, agents, hasFaults });
     const chosen = stepCommand((there) => there.take(choose(there, there.length)));
     while (goesOn() && walker.count > 0) yield chosen;
   }
@@ -123,7 +123,7 @@ export interface WalkOptions {
 }
 
 /** The arbitrary of walks. It does not shrink; `minimize` does that. */
-export class Walks extends fc.Arbitrary<Walk> {
+export class WalkArbitrary extends fc.Arbitrary<Walk> {
   readonly #options: WalkOptions;
 
   constructor(options: WalkOptions) {

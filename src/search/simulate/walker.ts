@@ -1,13 +1,13 @@
 /** Walks through a model: holds the current state, offers its steps to a strategy, and records the path. */
 
 import { watching } from "../../modelling/model/audit/audit.ts";
-import { type Instance, pack } from "../../modelling/model/instance.ts";
+import { type Instance, packState } from "../../modelling/model/instance.ts";
 import type { NamedStep } from "../../modelling/model/plain.ts";
 import { initialStates } from "../../modelling/model/plain.ts";
-import type { Activity } from "../explore/steps/activity.ts";
 import { growWords } from "../explore/steps/words.ts";
+import type { WorkerActivity } from "../explore/steps/worker-activity.ts";
 import { Agents } from "./agents.ts";
-import { type Found, PropertyMonitor } from "./property-monitor.ts";
+import { type MonitorFindings, PropertyMonitor } from "./property-monitor.ts";
 import type { Candidates } from "./strategy.ts";
 
 /** A path of packed states. */
@@ -29,14 +29,14 @@ export abstract class Walker implements Candidates {
   /** The number of checked steps, by transition. */
   readonly fired: Float64Array;
   /** Called with the path to each violation or witness. Returns whether to end the walk. */
-  onFound: (found: Found, path: PackedPath) => boolean = () => false;
+  onFound: (found: MonitorFindings, path: PackedPath) => boolean = () => false;
   /** Whether `onFound` has ended the walk. */
   hasEnded = false;
   /** Steps taken. */
   length = 0;
   /** The current state. */
   abstract readonly state: Int32Array;
-  protected readonly activity: Activity;
+  protected readonly activity: WorkerActivity;
   readonly #firstStates: readonly Int32Array[];
   #first = 0;
   #states: Int32Array;
@@ -45,7 +45,7 @@ export abstract class Walker implements Candidates {
   constructor(
     instance: Instance,
     properties: readonly string[],
-    activity: Activity,
+    activity: WorkerActivity,
     isStopped?: () => boolean,
   ) {
     this.activity = activity;
@@ -55,7 +55,7 @@ export abstract class Walker implements Candidates {
     this.fired = new Float64Array(instance.transitions.length);
     this.#states = new Int32Array(65 * instance.words);
     activity.makeFirstStates();
-    this.#firstStates = watching(() => initialStates(instance)).map((state) => pack(instance, state));
+    this.#firstStates = watching(() => initialStates(instance)).map((state) => packState(instance, state));
   }
 
   /** How many first states there are. */
@@ -106,7 +106,7 @@ export abstract class Walker implements Candidates {
   protected abstract look(): void;
 
   /** Passes on a finding, at the end of the steps taken and `more` steps that were only recorded. */
-  protected report(found: Found | undefined, more = 0): void {
+  protected report(found: MonitorFindings | undefined, more = 0): void {
     if (found !== undefined) this.hasEnded ||= this.onFound(found, this.path(more));
   }
 

@@ -2,7 +2,7 @@
 
 import type { Instance } from "../../modelling/model/instance.ts";
 import { labelThread } from "../explore/calls/watch-threads.ts";
-import { labelOf } from "../explore/threads/endless.ts";
+import { threadLabelOf } from "../explore/threads/endless.ts";
 import { buildModel } from "../explore/threads/model-task.ts";
 import type { SimulationTask } from "./simulate.ts";
 import { Simulation, type SimulationReport } from "./simulation.ts";
@@ -11,7 +11,7 @@ import { Simulation, type SimulationReport } from "./simulation.ts";
 let instance: Promise<Instance> | undefined;
 
 export default async function work(task: SimulationTask): Promise<SimulationReport> {
-  labelThread(labelOf(task));
+  labelThread(threadLabelOf(task));
   instance ??= buildModel(task);
   return new Simulation(await instance, task.options, task.shared).work();
 }

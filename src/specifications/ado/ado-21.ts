@@ -32,21 +32,21 @@ export interface Ado21 {
   readonly owners: readonly (readonly [time: number, owner: number])[];
 }
 
-export const EMPTY: Ado21 = { persist: [], tree: [], next: [], owners: [] };
+export const EMPTY_ADO: Ado21 = { persist: [], tree: [], next: [], owners: [] };
 
 /** The id of the cache that `client` adds after `parent` at `time`. */
-export const extend = (parent: CacheId, client: number, time: number): CacheId =>
+export const childCacheId = (parent: CacheId, client: number, time: number): CacheId =>
   parent === "" ? `${client}:${time}` : `${parent}/${client}:${time}`;
 
 export const parentOf = (id: CacheId): CacheId => id.slice(0, Math.max(0, id.lastIndexOf("/")));
 
 /** The time of a cache; 0 for the root. */
-export const timeOf = (id: CacheId): number => (id === "" ? 0 : Number(id.slice(id.lastIndexOf(":") + 1)));
+export const cacheTime = (id: CacheId): number => (id === "" ? 0 : Number(id.slice(id.lastIndexOf(":") + 1)));
 
 const ownerOf = (id: CacheId): number => Number(id.slice(id.lastIndexOf("/") + 1, id.lastIndexOf(":")));
 
 /** Whether `id` comes strictly after `ancestor` on one branch. */
-export const isAfter = (id: CacheId, ancestor: CacheId): boolean =>
+export const isDescendant = (id: CacheId, ancestor: CacheId): boolean =>
   ancestor === "" ? id !== "" : id.startsWith(`${ancestor}/`);
 
 /** The id of the last committed cache, at which the tree of uncommitted ones begins. */
@@ -59,7 +59,7 @@ const ownerAt = ({ owners }: Ado21, time: number): number | undefined =>
   owners.find(([t]) => t === time)?.[1];
 
 /** The places where a pull can continue: the end of the log and every cache of the tree. */
-export const places = (ado: Ado21): CacheId[] => [rootOf(ado), ...ado.tree.map(({ id }) => id)];
+export const pullPlaces = (ado: Ado21): CacheId[] => [rootOf(ado), ...ado.tree.map(({ id }) => id)];
 
 /** The times up to `last` that a pull can still win: first the preempted ones without an owner, then the untried ones. */
 export function openTimes(ado: Ado21, last: number): number[] {
@@ -75,10 +75,10 @@ export function untriedTimes({ owners }: Ado21, last: number): number[] {
 
 /** Pull+ : `client` wins `time` and continues after `at`; `undefined` where it cannot. */
 export function pull(ado: Ado21, client: number, time: number, at: CacheId): Ado21 | undefined {
-  if ((ownerAt(ado, time) ?? NO_OWNER) !== NO_OWNER || !canContinueAt(ado, at) || timeOf(at) >= time)
+  if ((ownerAt(ado, time) ?? NO_OWNER) !== NO_OWNER || !canContinueAt(ado, at) || cacheTime(at) >= time)
     return undefined;
   const owners = put(voteNoOwner(ado.owners, time - 1), time, client);
-  return { ...ado, owners, next: put(ado.next, client, extend(at, client, time)) };
+  return { ...ado, owners, next: put(ado.next, client, childCacheId(at, client, time)) };
 }
 
 /** Pull* : someone preempts all times up to `time` without winning one; `undefined` if the time was tried before. */
@@ -89,23 +89,25 @@ export function preempt(ado: Ado21, time: number): Ado21 | undefined {
 
 /** Invoke+ : adds a method at the client's next cache; `undefined` if it has none or its branch was pruned. */
 export function invoke(ado: Ado21, client: number, method: Method): Ado21 | undefined {
-  const id = nextOf(ado, client);
+  const id = nextCacheOf(ado, client);
   if (id === undefined || !canContinueAt(ado, parentOf(id))) return undefined;
   const tree = [...ado.tree, { id, method }].sort((a, b) => (a.id < b.id ? -1 : 1));
-  return { ...ado, tree, next: put(ado.next, client, extend(id, client, timeOf(id))) };
+  return { ...ado, tree, next: put(ado.next, client, childCacheId(id, client, cacheTime(id))) };
 }
 
 /** The caches that a push by `client` may commit: its own of its current time, while it owns the latest time. */
-export function pushable(ado: Ado21, client: number): CacheId[] {
-  const next = nextOf(ado, client);
+export function pushableCaches(ado: Ado21, client: number): CacheId[] {
+  const next = nextCacheOf(ado, client);
   const [, owner] = ado.owners.at(-1) ?? [0, NO_OWNER];
   if (next === undefined || owner !== client) return [];
-  return ado.tree.map(({ id }) => id).filter((id) => ownerOf(id) === client && timeOf(id) === timeOf(next));
+  return ado.tree
+    .map(({ id }) => id)
+    .filter((id) => ownerOf(id) === client && cacheTime(id) === cacheTime(next));
 }
 
 /** Push+ : commits the branch up to `at` and prunes what does not come after it; `undefined` where it cannot. */
 export function push(ado: Ado21, client: number, at: CacheId): Ado21 | undefined {
-  return pushable(ado, client).includes(at) ? commit(ado, at) : undefined;
+  return pushableCaches(ado, client).includes(at) ? commit(ado, at) : undefined;
 }
 
 /** Commits the branch up to `at` and prunes the tree, without checking who may push. */
@@ -113,7 +115,7 @@ export function commit(ado: Ado21, at: CacheId): Ado21 {
   return {
     ...ado,
     persist: [...ado.persist, ...branchTo(ado, at)],
-    tree: ado.tree.filter(({ id }) => isAfter(id, at)),
+    tree: ado.tree.filter(({ id }) => isDescendant(id, at)),
   };
 }
 
@@ -124,10 +126,10 @@ export function methodsUpTo(ado: Ado21, at: CacheId): Method[] {
 
 /** The uncommitted caches up to `at`, in order. */
 function branchTo({ tree }: Ado21, at: CacheId): Cache[] {
-  return tree.filter(({ id }) => id === at || isAfter(at, id)).sort((a, b) => a.id.length - b.id.length);
+  return tree.filter(({ id }) => id === at || isDescendant(at, id)).sort((a, b) => a.id.length - b.id.length);
 }
 
-export const nextOf = ({ next }: Ado21, client: number): CacheId | undefined =>
+export const nextCacheOf = ({ next }: Ado21, client: number): CacheId | undefined =>
   next.find(([owner]) => owner === client)?.[1];
 
 function put<V>(map: readonly (readonly [number, V])[], key: number, value: V): (readonly [number, V])[] {

@@ -80,7 +80,7 @@ export function roundAt(rounds: AdoR, round: number): Round | undefined {
 }
 
 /** Whether a position exists in the tree. */
-export function exists(rounds: AdoR, { round, index }: Position): boolean {
+export function positionExists(rounds: AdoR, { round, index }: Position): boolean {
   if (round === 0) return index === 0;
   const owner = roundAt(rounds, round);
   return owner !== undefined && index >= 0 && index <= owner.methods.length;
@@ -91,7 +91,8 @@ export function branchPositions(rounds: AdoR, position: Position): Position[] {
   const path: Position[] = [];
   for (let at = position, left = rounds.length; at.round > 0; left--) {
     // A broken view may have parents that form a cycle, so the loop visits no more rounds than there are.
-    if (!exists(rounds, at) || left === 0) throw new RangeError(`${showPosition(at)} is not in the tree`);
+    if (!positionExists(rounds, at) || left === 0)
+      throw new RangeError(`${showPosition(at)} is not in the tree`);
     for (let index = at.index; index >= 1; index--) path.push({ round: at.round, index });
     at = roundAt(rounds, at.round)!.parent;
   }
@@ -125,7 +126,8 @@ export function refusal(rounds: AdoR, event: AdoEvent, { leastPush = 0 }: AdoROp
       if (roundAt(rounds, round)) return `PullPre: round ${round} has an owner already`;
       if (parent.round >= round)
         return `PullPre: parent ${showPosition(parent)} is not of an earlier round than ${round}`;
-      if (!exists(rounds, parent)) return `PullPre: parent ${showPosition(parent)} is not in the tree`;
+      if (!positionExists(rounds, parent))
+        return `PullPre: parent ${showPosition(parent)} is not in the tree`;
       const passed = rounds.find((earlier) => {
         const commit = { round: earlier.round, index: earlier.committed };
         return earlier.round < round && earlier.committed >= 0 && comparePositions(parent, commit) < 0;

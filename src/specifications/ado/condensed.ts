@@ -8,18 +8,18 @@
  *   a cache if the method changed nothing, and merges it with equal siblings.
  * - It drops a cache that no client can continue from or push, unless the cache leads to one that is kept.
  * - It drops the position of a client that will pull again before it invokes or pushes.
- * - With {@link ANY_TIMES}, it keeps the caches that nobody can push as a set of states, without their order.
+ * - With {@link UNLIMITED_TIMES}, it keeps the caches that nobody can push as a set of states, without their order.
  *
  * All values are plain and canonical: equal ones have equal JSON.
  */
 
-import { type Ado21, EMPTY } from "./ado-21.ts";
+import { type Ado21, EMPTY_ADO } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
 
-export interface Condensed {
+export interface CondensedObject {
   /** The state of the object at the end of the log. */
   readonly committed: Method;
-  /** The number of the ADO's times that no pull has tried yet, or {@link ANY_TIMES}. */
+  /** The number of the ADO's times that no pull has tried yet, or {@link UNLIMITED_TIMES}. */
   readonly left: number;
   /** The ADO with an empty log. The `method` of each cache is a pair: the state after the method, and its answer. */
   readonly ado: Ado21;
@@ -33,27 +33,28 @@ export interface Condensed {
 export type RemainingUse = "gone" | "none" | "push" | "invoke";
 
 /** Stands for times that never run out. Pulls of such an object must not skip or spend times, so that none stays open. */
-export const ANY_TIMES = 2 ** 20;
+export const UNLIMITED_TIMES = 2 ** 20;
 
 /** The untried times that remain of `left` after `tried` more are tried. */
-export const timesAfter = (left: number, tried: number): number => (left === ANY_TIMES ? left : left - tried);
+export const timesAfter = (left: number, tried: number): number =>
+  left === UNLIMITED_TIMES ? left : left - tried;
 
 /** The initial object, with `times` untried times. */
-export function initialCondensed(state: Method, times: number): Condensed {
-  return { committed: state, left: times, ado: EMPTY, invokers: [], invoked: [] };
+export function initialCondensed(state: Method, times: number): CondensedObject {
+  return { committed: state, left: times, ado: EMPTY_ADO, invokers: [], invoked: [] };
 }
 
 /** Refills the object's untried times, up to `times` in all. Times then never run out, so a run can have a cycle. */
-export function refillTimes(object: Condensed, times: number): Condensed {
+export function refillTimes(object: CondensedObject, times: number): CondensedObject {
   return { ...object, left: Math.max(0, times - object.ado.owners.length) };
 }
 
 /** The owner of the latest time; 0 if there is none, or condensing has dropped it. */
-export function ownerOf({ ado }: Condensed): number {
+export function latestOwner({ ado }: CondensedObject): number {
   return Math.max(0, ado.owners.at(-1)?.[1] ?? 0);
 }
 
 /** How many methods the client has invoked since its pull; 0 if they are not counted. */
-export function countOf({ invoked }: Condensed, client: number): number {
+export function invokedCount({ invoked }: CondensedObject, client: number): number {
   return invoked.find(([other]) => other === client)?.[1] ?? 0;
 }

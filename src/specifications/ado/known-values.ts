@@ -1,4 +1,4 @@
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import type { Method } from "./ado-r.ts";
 
 /** An interned value: equal values share one such object. */
@@ -20,7 +20,7 @@ export class ValueInterner {
     const seen = object && this.#byObject.get(object);
     if (seen !== undefined) return seen;
     const text = JSON.stringify(value);
-    const known = entry(this.#byText, text, () => ({ value, text, number: this.#count++ }));
+    const known = getOrCreate(this.#byText, text, () => ({ value, text, number: this.#count++ }));
     if (object !== undefined) this.#byObject.set(object, known);
     return known;
   }

@@ -1,12 +1,12 @@
 /** Interns condensed objects, and converts between their plain values and the trees that operations work on. */
 
-import { entry } from "../../base/entry.ts";
-import { type CacheId, extend, NO_OWNER, parentOf, timeOf } from "./ado-21.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
+import { type CacheId, cacheTime, childCacheId, NO_OWNER, parentOf } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import { ANY_TIMES, type Condensed, ownerOf, type RemainingUse } from "./condensed.ts";
+import { type CondensedObject, latestOwner, type RemainingUse, UNLIMITED_TIMES } from "./condensed.ts";
 import type { InternedValue, ValueInterner } from "./known-values.ts";
 import {
-  type Branch,
+  type CacheBranch,
   flattenUnpushable,
   type InternedTreeNode,
   type Pruning,
@@ -21,13 +21,13 @@ export interface UncondensedObject extends Pick<Pruning, "owner" | "open" | "can
   readonly left: number;
   readonly root: TreeNode;
   readonly invokers: readonly number[];
-  readonly invoked: Condensed["invoked"];
+  readonly invoked: CondensedObject["invoked"];
 }
 
 /** An interned condensed object. Its times are renumbered already, so `rank` is the identity. */
 export interface InternedObject extends UncondensedObject {
   readonly root: InternedTreeNode;
-  readonly plain: Condensed;
+  readonly plain: CondensedObject;
   readonly spots: readonly PullTarget[];
   /** The cached results of {@link ObjectStore.claimed}, by client and claim. */
   readonly claimed: (InternedObject | undefined)[];
@@ -44,7 +44,7 @@ export class ObjectStore {
   readonly hasOwnersOnly: boolean;
   readonly #caches = new SharedCaches();
   readonly #objects = new Map<string, InternedObject>();
-  #known = new WeakMap<Condensed, InternedObject>();
+  #known = new WeakMap<CondensedObject, InternedObject>();
 
   constructor(hasOwnersOnly: boolean) {
     this.hasOwnersOnly = hasOwnersOnly;
@@ -65,7 +65,7 @@ export class ObjectStore {
    * {@link condense} for an object that is condensed already. It caches the result, since most operations ask for the same
    * few.
    */
-  claimed(object: Condensed, client: number, claim: RemainingUse): InternedObject {
+  claimed(object: CondensedObject, client: number, claim: RemainingUse): InternedObject {
     const before = this.of(object);
     const at = (client - 1) * CLAIMS.length + CLAIMS.indexOf(claim);
     before.claimed[at] ??=
@@ -94,7 +94,7 @@ export class ObjectStore {
     };
     const pruned = this.#caches.prune(object.root, committed, pruning);
     const root =
-      left === ANY_TIMES ? this.#caches.prune(flattenUnpushable(pruned), committed, pruning) : pruned;
+      left === UNLIMITED_TIMES ? this.#caches.prune(flattenUnpushable(pruned), committed, pruning) : pruned;
     const isOwned = owner > 0 && (open > 0 || hasPosition(root, owner));
     return this.#intern({
       committed,
@@ -111,7 +111,7 @@ export class ObjectStore {
     const { committed, left, open, owner, root, invokers, invoked } = parts;
     const above = root.above.map(({ number }) => number).join();
     const key = `${committed.number} ${left} ${open} ${owner} ${above} ${root.next.join()} ${invokers.join()} ${invoked.join()}`;
-    return entry(this.#objects, key, () => {
+    return getOrCreate(this.#objects, key, () => {
       const spots = pullTargetsOf(parts);
       const plain = plainOf(parts, spots);
       const shared = {
@@ -134,7 +134,7 @@ export class ObjectStore {
   }
 
   /** The interned object for a plain value. */
-  of(object: Condensed): InternedObject {
+  of(object: CondensedObject): InternedObject {
     const known = this.#known.get(object);
     if (known !== undefined) return known;
     const { committed, left, ado, invokers, invoked } = object;
@@ -142,15 +142,17 @@ export class ObjectStore {
     const subtreeAt = (at: CacheId): TreeNode => ({
       above: ado.tree
         .filter(({ id }) => id !== "" && parentOf(id) === at)
-        .map(({ id, method }): Branch => {
+        .map(({ id, method }): CacheBranch => {
           const [state, answer] = method as readonly [Method, Method];
           const owner = Math.max(0, Number(id.slice(id.lastIndexOf("/") + 1, id.lastIndexOf(":"))));
           const [one, other] = [values.of(state), values.of(answer)];
-          return { time: timeOf(id), owner, state: one, answer: other, ...subtreeAt(id) };
+          return { time: cacheTime(id), owner, state: one, answer: other, ...subtreeAt(id) };
         }),
-      next: ado.next.flatMap(([client, id]) => (parentOf(id) === at ? [[client, timeOf(id)] as const] : [])),
+      next: ado.next.flatMap(([client, id]) =>
+        parentOf(id) === at ? [[client, cacheTime(id)] as const] : [],
+      ),
     });
-    const owner = ownerOf(object);
+    const owner = latestOwner(object);
     const open = ado.owners.length - (owner > 0 ? 1 : 0);
     const uncondensed = { committed: values.of(committed), left, open, owner, canPush: true, rank: sameTime };
     const shared = this.condense({ ...uncondensed, root: subtreeAt(""), invokers, invoked }, 0, "push");
@@ -159,11 +161,11 @@ export class ObjectStore {
   }
 }
 
-function plainOf(object: Parts, spots: readonly PullTarget[]): Condensed {
+function plainOf(object: Parts, spots: readonly PullTarget[]): CondensedObject {
   const { committed, left, open, owner, invokers, invoked } = object;
   const next: (readonly [number, CacheId])[] = [];
   for (const spot of spots)
-    for (const [client, time] of spot.next) next.push([client, extend(spot.id, client, time)]);
+    for (const [client, time] of spot.next) next.push([client, childCacheId(spot.id, client, time)]);
   const owners = Array.from({ length: open }, (_, i) => [i + 1, NO_OWNER] as const);
   const tree = spots.slice(1).map(({ id, state, answer }) => ({ id, method: [state.value, answer!.value] }));
   return {

@@ -3,7 +3,7 @@
  * a time is represented by the number of open times at or before it.
  */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import { type InternedValue, ValueInterner } from "./known-values.ts";
 
 /** The clients positioned at one place, in ascending order, each with the time of its next cache. */
@@ -11,11 +11,11 @@ export type ClientPositions = readonly (readonly [client: number, time: number])
 
 /** A node of the tree, which is the end of the log or a cache: its children, and the clients positioned at it. */
 export interface TreeNode {
-  readonly above: readonly Branch[];
+  readonly above: readonly CacheBranch[];
   readonly next: ClientPositions;
 }
 
-export interface Branch extends TreeNode {
+export interface CacheBranch extends TreeNode {
   readonly time: number;
   /** The client that can push the cache; 0 for none. */
   readonly owner: number;
@@ -25,7 +25,7 @@ export interface Branch extends TreeNode {
 }
 
 /** An interned branch: equal branches share one such object. */
-export interface InternedBranch extends Branch {
+export interface InternedBranch extends CacheBranch {
   readonly above: readonly InternedBranch[];
   readonly number: number;
   /** Its JSON, by which siblings are sorted. */
@@ -108,10 +108,10 @@ export class SharedCaches {
     answer,
     above,
     next,
-  }: InternedBranch | (Branch & InternedTreeNode)): InternedBranch {
+  }: InternedBranch | (CacheBranch & InternedTreeNode)): InternedBranch {
     const numbers = above.map(({ number }) => number).join();
     const key = `${time} ${owner} ${state.number} ${answer.number} ${numbers} ${next.join()}`;
-    return entry(this.#branches, key, () => {
+    return getOrCreate(this.#branches, key, () => {
       const on = above.map((branch) => branch.text).join();
       const text = `{"time":${time},"owner":${owner},"state":${state.text},"answer":${answer.text},"above":[${on}],"next":${JSON.stringify(next)}}`;
       return { time, owner, state, answer, above, next, number: this.#count++, text };
@@ -125,8 +125,8 @@ export class SharedCaches {
  * that lead to the same states again then lead to the same tree.
  */
 export function flattenUnpushable(root: TreeNode): TreeNode {
-  const pushable = ({ above }: TreeNode): Branch[] => above.filter(({ owner }) => owner > 0);
-  const byState = new Map<InternedValue, Branch>();
+  const pushable = ({ above }: TreeNode): CacheBranch[] => above.filter(({ owner }) => owner > 0);
+  const byState = new Map<InternedValue, CacheBranch>();
   const collect = ({ above }: TreeNode): void => {
     for (const cache of above.filter(({ owner }) => owner === 0)) {
       const same = byState.get(cache.state) ?? { above: [], next: [] };

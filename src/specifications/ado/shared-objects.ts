@@ -3,24 +3,24 @@
  * identity and serializes each once. Arguments and results are plain values, and equal results are the same object.
  */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import { ANY_TIMES, type Condensed, type RemainingUse, timesAfter } from "./condensed.ts";
+import { type CondensedObject, type RemainingUse, timesAfter, UNLIMITED_TIMES } from "./condensed.ts";
 import type { InternedValue } from "./known-values.ts";
 import { ObjectStore, type UncondensedObject } from "./object-store.ts";
-import type { Branch, ClientPositions, TreeNode } from "./shared-caches.ts";
+import type { CacheBranch, ClientPositions, TreeNode } from "./shared-caches.ts";
 import { entryOfClient, replaceAt } from "./spots.ts";
 
 /** Gives the condensed object after an operation, for what the client may still do with it. */
-export type CondenseResult = (claim: RemainingUse) => Condensed;
+export type CondenseResult = (claim: RemainingUse) => CondensedObject;
 
 export interface InternedOutcome {
   readonly after: CondenseResult;
   readonly seen: Method;
 }
 
-export interface Won extends InternedOutcome {
+export interface WonPull extends InternedOutcome {
   /** The cache that the client adopts; empty for the end of the log. */
   readonly at: CacheId;
   /** How many untried times the pull skips. They stay open, without an owner. */
@@ -30,7 +30,7 @@ export interface Won extends InternedOutcome {
 }
 
 /** A permutation of the clients. */
-export interface Renaming {
+export interface ClientPermutation {
   readonly nameOf: (client: number) => number;
   /** Applies the permutation to the clients that a state of the object names. */
   readonly restate: (state: Method) => Method;
@@ -41,7 +41,7 @@ export class SharedObjects {
   /** The cached effects of methods, by request and then by state. */
   #effects = new WeakMap<object, Map<Method, unknown>>();
   /** The cached results of each `restate`. */
-  #restated = new WeakMap<Renaming["restate"], Map<InternedValue, InternedValue>>();
+  #restated = new WeakMap<ClientPermutation["restate"], Map<InternedValue, InternedValue>>();
 
   constructor(hasOwnersOnly = false) {
     this.#store = new ObjectStore(hasOwnersOnly);
@@ -64,12 +64,12 @@ export class SharedObjects {
   }
 
   /** The interned object that equals `object`. */
-  same(object: Condensed): Condensed {
+  same(object: CondensedObject): CondensedObject {
     return this.#store.of(object).plain;
   }
 
   /** Condenses the object. `claim` says what `client` may still do with it. */
-  condense(object: Condensed, client: number, claim: RemainingUse): Condensed {
+  condense(object: CondensedObject, client: number, claim: RemainingUse): CondensedObject {
     return this.#store.claimed(object, client, claim).plain;
   }
 
@@ -77,12 +77,12 @@ export class SharedObjects {
    * All outcomes of a successful pull that skips at least `from` untried times, and fewer than `to`. The client receives the
    * state that it adopts.
    */
-  pulls(object: Condensed, client: number, from = 0, to = Infinity): Won[] {
+  pulls(object: CondensedObject, client: number, from = 0, to = Infinity): WonPull[] {
     const before = this.#store.claimed(object, client, "none");
     const { open, owner, left, spots } = before;
     const latest = open + (owner > 0 ? 1 : 0);
     const invoked = before.invoked.filter(([other]) => other !== client);
-    const wins: Won[] = [];
+    const wins: WonPull[] = [];
     /** Adds the outcomes in which the client wins `time`. Its next cache gets the time `own`. */
     const win = (time: number, own: number, skipped: number, change: Partial<UncondensedObject>): void => {
       for (const { id, path, time: earlier, state } of spots) {
@@ -114,8 +114,8 @@ export class SharedObjects {
   }
 
   /** All outcomes of a successful pull that takes a new time beside the bounded ones, so that as many are left as before. */
-  extraPulls(object: Condensed, client: number): Won[] {
-    const left = object.left === ANY_TIMES ? ANY_TIMES : object.left + 1;
+  extraPulls(object: CondensedObject, client: number): WonPull[] {
+    const left = object.left === UNLIMITED_TIMES ? UNLIMITED_TIMES : object.left + 1;
     // A pull at an open time would keep the extra time.
     return this.pulls({ ...object, left }, client, 0, 1).filter(
       ({ after }) => after("invoke").left === object.left,
@@ -123,7 +123,7 @@ export class SharedObjects {
   }
 
   /** All outcomes of a failed pull by `client` that preempts the owner of the latest time. Each uses up 1 to `most` times. */
-  preempted(object: Condensed, client: number, most = object.left): CondenseResult[] {
+  preempted(object: CondensedObject, client: number, most = object.left): CondenseResult[] {
     const before = this.#store.of(object);
     return Array.from({ length: Math.min(before.left, most) }, (_, i) => {
       const spent = i + 1;
@@ -134,19 +134,19 @@ export class SharedObjects {
   }
 
   /** The state on which the client's next method would run; `undefined` if it cannot invoke. */
-  stateForNext(object: Condensed, client: number): Method | undefined {
+  stateForNext(object: CondensedObject, client: number): Method | undefined {
     return this.#store.of(object).spots.find(({ next }) => entryOfClient(next, client))?.state.value;
   }
 
   /** Caches the result of `run`, which must depend only on the request and the state. */
   effectOf<E>(request: object, state: Method, run: () => E): E {
-    const effects = entry(this.#effects, request, () => new Map<Method, unknown>());
-    return entry(effects, state, run) as E;
+    const effects = getOrCreate(this.#effects, request, () => new Map<Method, unknown>());
+    return getOrCreate(effects, state, run) as E;
   }
 
   /** The client invokes a method that leads to `state` and returns `answer`. */
   invokes(
-    object: Condensed,
+    object: CondensedObject,
     client: number,
     state: Method,
     answer: Method,
@@ -156,7 +156,7 @@ export class SharedObjects {
     const { path, next } = before.spots.find((spot) => entryOfClient(spot.next, client))!;
     const { values } = this.#store;
     const own = entryOfClient(next, client)!;
-    const cache: Branch = {
+    const cache: CacheBranch = {
       time: own[1],
       owner: before.owner === client ? client : 0,
       state: values.of(state),
@@ -177,7 +177,7 @@ export class SharedObjects {
   }
 
   /** All outcomes of a successful push, each with the number of methods it commits. The client receives the last one's answer. */
-  pushes(object: Condensed, client: number): (InternedOutcome & { readonly count: number })[] {
+  pushes(object: CondensedObject, client: number): (InternedOutcome & { readonly count: number })[] {
     const before = this.#store.of(object);
     const found: (InternedOutcome & { readonly count: number })[] = [];
     const visit = ({ above }: TreeNode, count: number): void => {
@@ -198,15 +198,15 @@ export class SharedObjects {
   }
 
   /** The object with its clients permuted. The answers in its caches must not name clients. */
-  renamed(object: Condensed, { nameOf, restate }: Renaming): Condensed {
+  renamed(object: CondensedObject, { nameOf, restate }: ClientPermutation): CondensedObject {
     const before = this.#store.of(object);
     const { values } = this.#store;
     const rename = (client: number): number => (client > 0 ? nameOf(client) : 0);
     const renameAll = (next: ClientPositions): ClientPositions =>
       next.map(([client, of]) => [rename(client), of] as const);
-    const states = entry(this.#restated, restate, () => new Map<InternedValue, InternedValue>());
+    const states = getOrCreate(this.#restated, restate, () => new Map<InternedValue, InternedValue>());
     const stateOf = (state: InternedValue): InternedValue =>
-      entry(states, state, () => values.of(restate(state.value)));
+      getOrCreate(states, state, () => values.of(restate(state.value)));
     const place = ({ above, next }: TreeNode): TreeNode => ({
       above: above.map((cache) => ({
         ...cache,
@@ -229,7 +229,7 @@ export class SharedObjects {
 }
 
 /** Adds one to the count of `client`. */
-function countInvocation(invoked: Condensed["invoked"], client: number): Condensed["invoked"] {
+function countInvocation(invoked: CondensedObject["invoked"], client: number): CondensedObject["invoked"] {
   const count = entryOfClient(invoked, client)?.[1] ?? 0;
   const others = invoked.filter(([other]) => other !== client);
   return [...others, [client, count + 1] as const].sort(([a], [b]) => a - b);

@@ -5,7 +5,17 @@
  * of the guards of ADO-R.
  */
 
-import { type Ado21, type CacheId, commit, EMPTY, invoke, nextOf, pull, push, rootOf } from "./ado-21.ts";
+import {
+  type Ado21,
+  type CacheId,
+  commit,
+  EMPTY_ADO,
+  invoke,
+  nextCacheOf,
+  pull,
+  push,
+  rootOf,
+} from "./ado-21.ts";
 import { type AdoR, type Position, persist, roundAt, showPosition } from "./ado-r.ts";
 
 /** Replays rounds in ascending order on ADO-21. Returns the final state, or a message about the step that ADO-21 refuses. */
@@ -15,14 +25,14 @@ export function replaySorted(rounds: AdoR): Ado21 | string {
     if (position.index > 0) return caches.get(showPosition(position))!;
     return position.round === 0 ? "" : cacheAt(roundAt(rounds, position.round)!.parent);
   };
-  let ado = EMPTY;
+  let ado = EMPTY_ADO;
   for (const { round, owner, parent, methods, committed } of rounds) {
     const refused = (what: string): string => `ADO-21, rounds in order: round ${round} cannot ${what}`;
     const pulled = pull(ado, owner, round, cacheAt(parent));
     if (pulled === undefined) return refused(`pull at ${showPosition(parent)}`);
     ado = pulled;
     for (const [i, method] of methods.entries()) {
-      caches.set(showPosition({ round, index: i + 1 }), nextOf(ado, owner)!);
+      caches.set(showPosition({ round, index: i + 1 }), nextCacheOf(ado, owner)!);
       const invoked = invoke(ado, owner, method);
       if (invoked === undefined) return refused(`invoke method ${i + 1}`);
       ado = invoked;

@@ -1,6 +1,6 @@
 /** A place that a pull can adopt, which is the end of the log or a cache, with its id and its path in the tree. */
 
-import { type CacheId, extend } from "./ado-21.ts";
+import { type CacheId, childCacheId } from "./ado-21.ts";
 import type { InternedValue } from "./known-values.ts";
 import type { ClientPositions, TreeNode } from "./shared-caches.ts";
 
@@ -27,7 +27,7 @@ export function pullTargetsOf({
   const visit = (at: CacheId, path: readonly number[], { above }: TreeNode): void => {
     for (const [i, cache] of above.entries()) {
       // A cache without an owner gets a negative number, which only has to differ from those of its siblings.
-      const id = extend(at, cache.owner > 0 ? cache.owner : -1 - i, cache.time);
+      const id = childCacheId(at, cache.owner > 0 ? cache.owner : -1 - i, cache.time);
       const { time, state, answer, next } = cache;
       const way = [...path, i];
       caches.push({ id, path: way, time, state, answer, above: cache.above, next });

@@ -3,8 +3,8 @@
 import type { CacheTree, DrawnCache } from "../../modelling/model/property.ts";
 import {
   type AdoR,
-  exists,
   type Position,
+  positionExists,
   roundAt,
   showLog,
   showMethod,
@@ -48,7 +48,7 @@ export function drawTree(rounds: AdoR, answers: readonly string[] = []): CacheTr
 function committedUpTo(rounds: AdoR, position: Position): string[] {
   const covered = new Set<string>();
   let at = position;
-  while (at.round > 0 && exists(rounds, at) && !covered.has(showPosition(at))) {
+  while (at.round > 0 && positionExists(rounds, at) && !covered.has(showPosition(at))) {
     for (let index = at.index; index >= 0; index--) covered.add(showPosition({ round: at.round, index }));
     at = roundAt(rounds, at.round)!.parent;
   }

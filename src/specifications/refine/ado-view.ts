@@ -1,6 +1,6 @@
 /** The result of a protocol's refinement mapping: a concrete state viewed as an ADO. */
 
-import { show } from "../../modelling/schema/drafts/errors.ts";
+import { showValue } from "../../modelling/schema/drafts/errors.ts";
 import { type AdoR, type Method, type Position, type Round, showPosition } from "../ado/ado-r.ts";
 
 /** The rounds of a cluster, and what its clients were told. */
@@ -45,12 +45,12 @@ export function wrongCommit({ round, methods, committed }: Round): string | unde
 }
 
 function requireList(value: unknown, path: string): void {
-  if (!Array.isArray(value)) throw new TypeError(`the view's ${path} is ${show(value)}, and not a list`);
+  if (!Array.isArray(value)) throw new TypeError(`the view's ${path} is ${showValue(value)}, and not a list`);
 }
 
 function requireWhole(value: unknown, least: number, path: string): void {
   if (!Number.isInteger(value) || (value as number) < least)
-    throw new TypeError(`the view's ${path} is ${show(value)}, and not a whole number from ${least}`);
+    throw new TypeError(`the view's ${path} is ${showValue(value)}, and not a whole number from ${least}`);
 }
 
 function requirePosition(value: Partial<Position> | undefined, path: string): void {

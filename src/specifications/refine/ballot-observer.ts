@@ -24,10 +24,10 @@ import {
 } from "../ado/ado-r.ts";
 import { countProposed, NO_TERM, paxosEntry } from "./ballot-report.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
-import { methodOf, NO_OP, type Observed, showEntries, withObjection } from "./observed.ts";
+import { methodOfEntry, NO_OP, type Observed, showEntries, withObjection } from "./observed.ts";
 import { checkLearners, objectToCommit, observeApplied, observeCommitted } from "./observed-commits.ts";
-import { type Tree, whyCommitIsRefused, whyLeaderIsRefused } from "./observed-reasons.ts";
-import { advance, NOT_IN_TREE, observeOwner } from "./observed-rounds.ts";
+import { type RoundTree, whyCommitIsRefused, whyLeaderIsRefused } from "./observed-reasons.ts";
+import { advanceRounds, NOT_IN_TREE, observeOwner } from "./observed-rounds.ts";
 
 /** A node with its whole log. */
 interface Acceptor {
@@ -95,7 +95,7 @@ function observeProposer(before: Observed, leader: Proposer): Observed {
   const log = proposals.map((entry, i) => (isLearnt(i) && proposed[i]) || entry);
   const parent =
     was && startsWith(log, logTo(rounds, was.parent)) ? was.parent : latestPrefix(rounds, term, log);
-  const methods = log.slice(logTo(rounds, parent).length).map(methodOf);
+  const methods = log.slice(logTo(rounds, parent).length).map(methodOfEntry);
   const round: Round = { round: term, owner, parent, methods, committed: was?.committed ?? -1 };
   const next = [...rounds.filter((other) => other !== was), round].sort((a, b) => a.round - b.round);
   const what = `${showOwner(owner)} leads term ${term} with the log ${showEntries(log)}`;
@@ -109,7 +109,7 @@ function observeProposer(before: Observed, leader: Proposer): Observed {
         "refines-ado",
         `${what}, but ${showEntries(lacked)} was committed in an earlier term`,
       )
-    : advance(before, next, () => `${what}, but ${whyLeaderIsRefused(treeOf(rounds), round, log)}`);
+    : advanceRounds(before, next, () => `${what}, but ${whyLeaderIsRefused(treeOf(rounds), round, log)}`);
   return observeOwner(before, after, leader);
 }
 
@@ -119,7 +119,7 @@ function latestPrefix(rounds: AdoR, term: number, log: readonly Entry[]): Positi
     ({ round, parent }) => round < term && startsWith(log, logTo(rounds, parent)),
   );
   if (found === undefined) return { round: 0, index: 0 };
-  const rest = log.slice(logTo(rounds, found.parent).length).map(methodOf);
+  const rest = log.slice(logTo(rounds, found.parent).length).map(methodOfEntry);
   const differsAt = found.methods.findIndex((method, i) => !isSameData(method, rest[i]));
   return { round: found.round, index: differsAt < 0 ? found.methods.length : differsAt };
 }
@@ -146,7 +146,7 @@ function commitIn(
   const { rounds } = before;
   const at = { round, index: decided.length - logTo(rounds, parent).length };
   const why = (): string => `${what}, but ${whyCommitIsRefused(treeOf(rounds), at, decided)}`;
-  if (at.index >= 0) return advance(before, apply(rounds, { kind: "push", ...at }), why);
+  if (at.index >= 0) return advanceRounds(before, apply(rounds, { kind: "push", ...at }), why);
   const lacking = rounds.find(
     (later) => later.round > round && !startsWith(logTo(rounds, later.parent), decided),
   );
@@ -184,11 +184,11 @@ function whatNoLeaderProposed(
   const at = log.findIndex((entry, i) => i >= decided && entry.term === NO_TERM && !isProposed(entry, i));
   return at < 0
     ? undefined
-    : `${showMethod(methodOf(log[at]!))} at index ${at + 1} ${blame(acceptedIn[at]!)}`;
+    : `${showMethod(methodOfEntry(log[at]!))} at index ${at + 1} ${blame(acceptedIn[at]!)}`;
 }
 
 const startsWith = (log: readonly Entry[], first: readonly Entry[]): boolean =>
-  isSameData(log.slice(0, first.length).map(methodOf), first.map(methodOf));
+  isSameData(log.slice(0, first.length).map(methodOfEntry), first.map(methodOfEntry));
 
 const logTo = (rounds: AdoR, end: Position): Entry[] =>
   branch(rounds, end).map((method) => paxosEntry(method === NO_OP ? null : method));
@@ -199,4 +199,4 @@ function logOf(rounds: AdoR, round: number): Entry[] {
   return found ? logTo(rounds, { round, index: found.methods.length }) : [];
 }
 
-const treeOf = (rounds: AdoR): Tree => ({ rounds, logTo: (end) => logTo(rounds, end) });
+const treeOf = (rounds: AdoR): RoundTree => ({ rounds, logTo: (end) => logTo(rounds, end) });

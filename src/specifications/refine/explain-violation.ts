@@ -1,9 +1,9 @@
 /** Puts the violation of a built-in rule into sentences, for the terminal and the page alike. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { draftOf } from "../../modelling/model/plain.ts";
+import { plainDraftOf } from "../../modelling/model/plain.ts";
 import { type Property, viewIn } from "../../modelling/model/property.ts";
-import type { Approach, SelfExplaining, ViewOf } from "../../modelling/model/violation.ts";
+import type { SelfExplaining, StepsToViolation, ViewOf } from "../../modelling/model/violation.ts";
 import type { AdoR } from "../ado/ado-r.ts";
 import type { AdoView } from "./ado-view.ts";
 import { explainObjection } from "./explain-objection.ts";
@@ -19,8 +19,8 @@ export function explainViolation(
   instance: Instance,
   property: Property<unknown> & SelfExplaining,
   why: string,
-  approach: Approach,
-  viewOf: ViewOf = (_, refinement, state) => viewIn(refinement, draftOf(instance, { state })),
+  approach: StepsToViolation,
+  viewOf: ViewOf = (_, refinement, state) => viewIn(refinement, plainDraftOf(instance, { state })),
 ): { readonly explanation?: readonly string[] } {
   try {
     const explanation =
@@ -37,7 +37,7 @@ function explainByReason(
   instance: Instance,
   property: Property<unknown>,
   why: string,
-  { first, steps }: Approach,
+  { first, steps }: StepsToViolation,
   viewOf: ViewOf,
 ): readonly string[] | undefined {
   const after = steps.at(-1)?.after ?? first;

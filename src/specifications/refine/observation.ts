@@ -1,12 +1,12 @@
 /** What a harness or a model tells about one node. Muchado derives the ADO from these observations alone. */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import { nearestTo } from "../../base/suggestion.ts";
-import { noField } from "../../modelling/schema/drafts/errors.ts";
+import { noSuchFieldError } from "../../modelling/schema/drafts/errors.ts";
 import type { Method } from "../ado/ado-r.ts";
 import { hasPaxosReport, type PaxosReport, readPaxosReport } from "./ballot-report.ts";
 import { type Members, membersOf } from "./members.ts";
-import { refuse, requireWhole } from "./refusals.ts";
+import { refuseField, requireWholeNumber } from "./refusals.ts";
 
 /** A node as its own code sees it. All fields are optional, and further fields show in traces and properties. */
 export interface Observation {
@@ -46,25 +46,29 @@ export interface Entry {
  */
 export function asObservation(given: unknown, nodes: number): Observation {
   if (typeof given !== "object" || given === null || Array.isArray(given))
-    refuse("the observation", given, "an object such as { term: 1, leads: false }");
+    refuseField("the observation", given, "an object such as { term: 1, leads: false }");
   const fields = given as { readonly [name: string]: unknown };
   if (hasPaxosReport(fields)) return asPaxosObservation(fields, nodes);
-  const [term, leads, log, compacted, committed, applied] = OBSERVED.map((name) => fields[name] ?? undefined);
+  const [term, leads, log, compacted, committed, applied] = OBSERVATION_FIELDS.map(
+    (name) => fields[name] ?? undefined,
+  );
   for (const [name, value] of Object.entries({ term, compacted, committed }))
-    if (value !== undefined) requireWhole(value, 0, `the observed ${name}`);
-  if (leads !== undefined && typeof leads !== "boolean") refuse("the observed leads", leads, "true or false");
-  if (applied !== undefined && !Array.isArray(applied)) requireWhole(applied, 0, "the observed applied");
-  if (log !== undefined && !Array.isArray(log)) refuse("the observed log", log, "a list");
-  if (leads === true && term === 0) refuse("the term of a leader", term, "a whole number from 1");
+    if (value !== undefined) requireWholeNumber(value, 0, `the observed ${name}`);
+  if (leads !== undefined && typeof leads !== "boolean")
+    refuseField("the observed leads", leads, "true or false");
+  if (applied !== undefined && !Array.isArray(applied))
+    requireWholeNumber(applied, 0, "the observed applied");
+  if (log !== undefined && !Array.isArray(log)) refuseField("the observed log", log, "a list");
+  if (leads === true && term === 0) refuseField("the term of a leader", term, "a whole number from 1");
   const entries = (log as readonly (Partial<Entry> | null)[] | undefined)?.map((entry, i): Entry => {
     if (entry?.term === undefined && ["promise", "accepted", "decided"].some((name) => name in fields))
       throw new TypeError(
         `the observed log[${i}] has no term: a node of Paxos puts its fields into one named paxos`,
       );
-    requireWhole(entry?.term, 1, `the observed log[${i}].term`);
+    requireWholeNumber(entry?.term, 1, `the observed log[${i}].term`);
     return { term: entry!.term!, value: entry!.value ?? null };
   });
-  const own = Object.entries(fields).filter(([name]) => !OBSERVED.includes(name));
+  const own = Object.entries(fields).filter(([name]) => !OBSERVATION_FIELDS.includes(name));
   for (const [name, value] of own) refuseNearMiss(name, value, fields);
   const known = Object.entries({ term, leads, log: entries, compacted, committed, applied });
   const seen = Object.fromEntries([...known, ...own].filter(([, value]) => value !== undefined));
@@ -80,7 +84,7 @@ const OF_PAXOS = ["paxos", "acceptedIn", "proposedIn", "proposedLog"];
 /** What is derived from the field `paxos`, with `applied` and the harness's own fields. */
 function asPaxosObservation(fields: { readonly [name: string]: unknown }, nodes: number): Observation {
   const derived = readPaxosReport(fields);
-  const own = Object.entries(fields).filter(([name]) => ![...OBSERVED, ...OF_PAXOS].includes(name));
+  const own = Object.entries(fields).filter(([name]) => ![...OBSERVATION_FIELDS, ...OF_PAXOS].includes(name));
   for (const [name, value] of own) refuseNearMiss(name, value, { ...fields, ...derived });
   return { ...derived, ...asObservation({ applied: fields.applied }, nodes), ...Object.fromEntries(own) };
 }
@@ -93,11 +97,11 @@ const ROLES = ["voters", "outgoing", "learners"];
  */
 function asMembers(given: Members, nodes: number): Members {
   const stray = Object.keys(given).find((name) => !ROLES.includes(name));
-  if (stray !== undefined) throw noField("the observation", stray, "members", ROLES);
+  if (stray !== undefined) throw noSuchFieldError("the observation", stray, "members", ROLES);
   const lists = ROLES.map((role) => {
     const list: unknown = given[role as keyof Members] ?? [];
     if (!Array.isArray(list) || !list.every((node) => Number.isInteger(node) && node >= 0 && node < nodes))
-      refuse(
+      refuseField(
         `the observed members.${role}`,
         list,
         `a list of nodes, which are numbered from 0 to ${nodes - 1}`,
@@ -107,7 +111,7 @@ function asMembers(given: Members, nodes: number): Members {
   return { voters: [], ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)) };
 }
 
-export const OBSERVED = ["term", "leads", "log", "compacted", "committed", "applied"];
+export const OBSERVATION_FIELDS = ["term", "leads", "log", "compacted", "committed", "applied"];
 
 /**
  * For a name that is no field of an observation, the field that it probably means, or `null`. The map starts with names that
@@ -126,7 +130,9 @@ const meanings = new Map<string, string | null>([
  */
 function refuseNearMiss(name: string, value: unknown, fields: object): void {
   const isLeading = typeof value === "boolean" && /^(is_?)?lead(er|ing)$/i.test(name);
-  const meant = isLeading ? "leads" : entry(meanings, name, () => nearestTo(name, OBSERVED) ?? null);
+  const meant = isLeading
+    ? "leads"
+    : getOrCreate(meanings, name, () => nearestTo(name, OBSERVATION_FIELDS) ?? null);
   if (meant !== null && !(meant in fields))
     throw new TypeError(`the observation has ${name} and no ${meant}: rename it, or give both`);
 }
@@ -136,4 +142,4 @@ export const committedCount = ({ compacted = 0, committed, applied }: Observatio
   Math.max(compacted, committed ?? (typeof applied === "number" ? applied : 0));
 
 /** How many entries a node holds, the compacted ones included. */
-export const lengthOf = ({ log = [], compacted = 0 }: Observation): number => compacted + log.length;
+export const logLength = ({ log = [], compacted = 0 }: Observation): number => compacted + log.length;

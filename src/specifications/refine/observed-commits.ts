@@ -135,7 +135,7 @@ function isEachSlotHeld(
 }
 
 /** Objects unless a quorum holds the committed entries. */
-export function withQuorumChecked(
+export function checkCommitQuorum(
   observed: Observed,
   nodes: readonly (Observation | undefined)[],
   quorum: (voters: number) => number,

@@ -6,15 +6,15 @@
  * shows in that a leader's log and voters change in one step.
  */
 
-import { distinct, isSameData } from "../../modelling/schema/plain/same.ts";
+import { distinctByJson, isSameData } from "../../modelling/schema/plain/same.ts";
 import { roundAt, showOwner } from "../ado/ado-r.ts";
 import { largerQuorumSize, type Members, quorumsOverlap, showMembers } from "./members.ts";
 import type { Entry } from "./observation.ts";
-import { type Forgotten, type Observed, withObjection } from "./observed.ts";
+import { type LeftConfiguration, type Observed, withObjection } from "./observed.ts";
 import { entriesTo } from "./observed-rounds.ts";
 
 /** A node after a step, with its whole log. */
-export interface Member {
+export interface NodeAfterStep {
   readonly node: number;
   readonly term: number;
   readonly leads: boolean;
@@ -29,7 +29,7 @@ export interface Member {
  * @param before the observer before it saw the node
  * @param after the observer that has seen the node's log and what it has committed
  */
-export function observeMembers(before: Observed, after: Observed, member: Member): Observed {
+export function observeMembers(before: Observed, after: Observed, member: NodeAfterStep): Observed {
   const { node, term, leads, members } = member;
   const now = withoutLearners(members);
   const { configurations: known = [], changes = [] } = before;
@@ -44,7 +44,7 @@ export function observeMembers(before: Observed, after: Observed, member: Member
     configurations,
     changes: changes.filter(({ index }) => index > after.committed.length),
     ...(after.committed.length > before.committed.length && {
-      committedBy: distinct(committersOf(after, member, [earlier, now])),
+      committedBy: distinctByJson(committersOf(after, member, [earlier, now])),
     }),
   };
   if (!leads) return observed;
@@ -62,12 +62,12 @@ const withoutLearners = ({ learners: _learners, ...voting }: Members): Members =
 /** Adds configurations that leaders have left, and drops those that can have committed nothing new. */
 export function trackLeftConfigurations(
   { forgotten = [], ...observed }: Observed,
-  more: readonly Forgotten[],
+  more: readonly LeftConfiguration[],
 ): Observed {
   const open = [...forgotten, ...more]
     .filter(({ count }) => count > observed.committed.length)
     .map((one) => ({ ...one, members: withoutLearners(one.members) }));
-  return open.length === 0 ? observed : { ...observed, forgotten: distinct(open) };
+  return open.length === 0 ? observed : { ...observed, forgotten: distinctByJson(open) };
 }
 
 /**
@@ -76,7 +76,7 @@ export function trackLeftConfigurations(
  */
 function committersOf(
   { rounds, committed, configurations = [], forgotten = [] }: Observed,
-  { node, term, leads }: Member,
+  { node, term, leads }: NodeAfterStep,
   own: readonly Members[],
 ): readonly Members[] {
   if (leads) return own;
@@ -95,7 +95,7 @@ const objectToRefinement = (observed: Observed, why: string | undefined): Observ
 /** Why an election breaks R1: its quorum need not include a node that holds the latest commit. `undefined` if it must include one. */
 function objectionToElection(
   { committed, committedBy, forgotten = [] }: Observed,
-  { node, term, log, quorum }: Member,
+  { node, term, log, quorum }: NodeAfterStep,
   acted: readonly Members[],
 ): string | undefined {
   if (committedBy === undefined || term <= committed.at(-1)!.term) return undefined;
@@ -120,7 +120,7 @@ interface Change {
 /** Checks a leader's change of voters against R1, R2 and R3, and records it until it is committed. */
 function observeChange(
   observed: Observed,
-  { node, term, log, quorum }: Member,
+  { node, term, log, quorum }: NodeAfterStep,
   { from, to, index }: Change,
 ): Observed {
   const { committed, changes = [] } = observed;

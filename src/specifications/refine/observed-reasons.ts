@@ -7,8 +7,8 @@
 import {
   type AdoR,
   comparePositions,
-  exists,
   type Position,
+  positionExists,
   type Round,
   roundAt,
   showOwner,
@@ -17,13 +17,17 @@ import type { Entry } from "./observation.ts";
 import { showEntries, showEntry } from "./observed.ts";
 
 /** The rounds before the refused step, and the log that ends at each of their positions. */
-export interface Tree {
+export interface RoundTree {
   readonly rounds: AdoR;
   logTo(end: Position): readonly Entry[];
 }
 
 /** Continues "n2 leads term 2 with the log […], but". `wanted` is the round that this log would make. */
-export function whyLeaderIsRefused({ rounds, logTo }: Tree, wanted: Round, log: readonly Entry[]): string {
+export function whyLeaderIsRefused(
+  { rounds, logTo }: RoundTree,
+  wanted: Round,
+  log: readonly Entry[],
+): string {
   const { round: term, owner, parent } = wanted;
   const was = roundAt(rounds, term);
   if (was !== undefined) {
@@ -34,7 +38,8 @@ export function whyLeaderIsRefused({ rounds, logTo }: Tree, wanted: Round, log: 
     return `it no longer has ${own ?? "all entries"}, which it appended in that term`;
   }
   if (parent.round > term) return `that log has an entry of the later term ${parent.round}`;
-  if (!exists(rounds, parent)) return `no leader of term ${parent.round} has appended all of these entries`;
+  if (!positionExists(rounds, parent))
+    return `no leader of term ${parent.round} has appended all of these entries`;
   const commits = rounds.flatMap(({ round, committed: index }) =>
     round < term && index >= 0 ? { round, index } : [],
   );
@@ -48,7 +53,7 @@ export function whyLeaderIsRefused({ rounds, logTo }: Tree, wanted: Round, log: 
 
 /** Continues "n1 commits […], but". The commit is a push of the position `at`. */
 export function whyCommitIsRefused(
-  { rounds, logTo }: Tree,
+  { rounds, logTo }: RoundTree,
   at: Position,
   committed: readonly Entry[],
 ): string {

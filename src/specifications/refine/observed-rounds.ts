@@ -11,19 +11,19 @@ import {
   best,
   branchPositions,
   comparePositions,
-  exists,
   type Position,
+  positionExists,
   type Round,
   roundAt,
   showOwner,
 } from "../ado/ado-r.ts";
 import type { Entry } from "./observation.ts";
-import { methodOf, NO_OP, type Observed, showEntries, withObjection } from "./observed.ts";
-import { type Tree, whyCommitIsRefused, whyLeaderIsRefused } from "./observed-reasons.ts";
+import { methodOfEntry, NO_OP, type Observed, showEntries, withObjection } from "./observed.ts";
+import { type RoundTree, whyCommitIsRefused, whyLeaderIsRefused } from "./observed-reasons.ts";
 import { adoSpecification } from "./refines-ado.ts";
 
 /** A node with its whole log. */
-export interface Holder {
+export interface NodeWithLog {
   readonly node: number;
   readonly term: number;
   readonly log: readonly Entry[];
@@ -36,7 +36,7 @@ export interface Holder {
 export const NOT_IN_TREE = "no valid leader had these entries (they are not in the ADO's tree)";
 
 /** Pulls the round of a leader, and invokes the entries that it has appended. */
-export function observeLeader(before: Observed, leader: Holder): Observed {
+export function observeLeader(before: Observed, leader: NodeWithLog): Observed {
   const { node: owner, term, log } = leader;
   const adopted = log.slice(0, log.findLastIndex((entry) => entry.term !== term) + 1);
   const was = roundAt(before.rounds, term);
@@ -45,14 +45,14 @@ export function observeLeader(before: Observed, leader: Holder): Observed {
     round: term,
     owner,
     parent: isKnown ? was.parent : parentOf(before.rounds, adopted, leader),
-    methods: log.slice(adopted.length).map(methodOf),
+    methods: log.slice(adopted.length).map(methodOfEntry),
     committed: was?.committed ?? -1,
   };
   const rounds = [...before.rounds.filter((other) => other !== was), round].sort((a, b) => a.round - b.round);
   const what = `${showOwner(owner)} leads term ${term} with the log ${showEntries(log)}`;
   const advanced =
     objectToMissingCommits(before, log, what) ??
-    advance(before, rounds, (tree) => `${what}, but ${whyLeaderIsRefused(tree, round, log)}`);
+    advanceRounds(before, rounds, (tree) => `${what}, but ${whyLeaderIsRefused(tree, round, log)}`);
   // The ADO sees only where the adopted entries end, and not what they are.
   const isInvented = !isKnown && advanced.rounds === rounds && !isBranch(rounds, log);
   const after = isInvented ? withObjection(before, "refines-ado", `${what}, but ${NOT_IN_TREE}`) : advanced;
@@ -63,7 +63,7 @@ export function observeLeader(before: Observed, leader: Holder): Observed {
 export function observeOwner(
   before: Observed,
   after: Observed,
-  { node: owner, term }: Pick<Holder, "node" | "term">,
+  { node: owner, term }: Pick<NodeWithLog, "node" | "term">,
 ): Observed {
   const first = roundAt(before.rounds, term) ?? before.strays.find((stray) => stray.round === term);
   if (first === undefined)
@@ -78,7 +78,7 @@ export function observeOwner(
  * The position that a new leader adopts, which is where its adopted entries end. If leaders have such entries accepted anew, it is
  * the start of the latest earlier round that adopted exactly these entries, if there is one.
  */
-function parentOf(rounds: AdoR, adopted: readonly Entry[], { term, reaccepts }: Holder): Position {
+function parentOf(rounds: AdoR, adopted: readonly Entry[], { term, reaccepts }: NodeWithLog): Position {
   const latest =
     reaccepts &&
     rounds.findLast(({ round, parent }) => round < term && isBranchUpTo(rounds, parent, adopted));
@@ -90,7 +90,7 @@ function parentOf(rounds: AdoR, adopted: readonly Entry[], { term, reaccepts }: 
  * committed although a later round has passed them over (Ongaro & Ousterhout 2014, section 5.4.2). The ADO has no step for that,
  * so they wait for the next push, and all leaders and commits must have them from now on.
  */
-export function observePush(before: Observed, holder: Holder, count: number): Observed {
+export function observePush(before: Observed, holder: NodeWithLog, count: number): Observed {
   const { node, term, log, reaccepts, isHeldByAll } = holder;
   const { rounds, heldByAll = 0 } = before;
   const committed = log.slice(0, count);
@@ -107,7 +107,7 @@ export function observePush(before: Observed, holder: Holder, count: number): Ob
   const adopter = reaccepts && rounds.findLast(({ round, parent }) => round <= term && isWithin(parent));
   const at = adopter ? { round: adopter.round, index: 0 } : end;
   if (at.index <= roundAt(rounds, at.round)!.committed) return before;
-  const after = advance(
+  const after = advanceRounds(
     before,
     apply(rounds, { kind: "push", ...at }),
     (tree) => `${what}, but ${whyCommitIsRefused(tree, at, committed)}`,
@@ -129,7 +129,11 @@ const startsWith = (log: readonly Entry[], first: readonly Entry[]): boolean =>
 const ADO = adoSpecification();
 
 /** Moves the observer to `rounds` if the ADO allows that step. Otherwise it objects in Raft's words, followed by the ADO's formula. */
-export function advance(before: Observed, rounds: AdoR, inWords: (tree: Tree) => string): Observed {
+export function advanceRounds(
+  before: Observed,
+  rounds: AdoR,
+  inWords: (tree: RoundTree) => string,
+): Observed {
   const step = ADO.explain({ rounds: before.rounds, answers: [] }, { rounds, answers: [] });
   if (!("why" in step)) return { ...before, rounds };
   const sentence = inWords({ rounds: before.rounds, logTo: (end) => entriesTo(before.rounds, end) });
@@ -142,8 +146,8 @@ export const isBranch = (rounds: AdoR, log: readonly Entry[]): boolean =>
 
 /** Whether the branch up to a position is this log. */
 function isBranchUpTo(rounds: AdoR, end: Position, log: readonly Entry[]): boolean {
-  const named = (entries: readonly Entry[]) => entries.map((entry) => [entry.term, methodOf(entry)]);
-  return exists(rounds, end) && isSameData(named(entriesTo(rounds, end)), named(log));
+  const named = (entries: readonly Entry[]) => entries.map((entry) => [entry.term, methodOfEntry(entry)]);
+  return positionExists(rounds, end) && isSameData(named(entriesTo(rounds, end)), named(log));
 }
 
 /** Where a log ends in the tree. */

@@ -22,7 +22,7 @@ export interface Observed {
   /** The latest commit needs a quorum of one of these: a step can both commit and change the voters, in either order. */
   readonly committedBy?: readonly Members[];
   /** The configurations that leaders have left, as in a crash, and on which they may have committed more than any node has shown. */
-  readonly forgotten?: readonly Forgotten[];
+  readonly forgotten?: readonly LeftConfiguration[];
   /** The entries that have changed their leaders' voters, and are not committed. */
   readonly changes?: readonly { readonly term: number; readonly index: number }[];
   /** Why the last step violates a property, by the property's name. */
@@ -30,7 +30,7 @@ export interface Observed {
 }
 
 /** A configuration that a leader has left, and whose quorum may have committed entries that no node has shown yet. */
-export interface Forgotten {
+export interface LeftConfiguration {
   readonly members: Members;
   /** The most entries that it can have committed. */
   readonly count: number;
@@ -48,12 +48,12 @@ export function withObjection(observed: Observed, property: string, why: string)
 }
 
 export const NO_OP = "no-op";
-export const methodOf = ({ value }: Entry): Method => value ?? NO_OP;
+export const methodOfEntry = ({ value }: Entry): Method => value ?? NO_OP;
 
 /** Shows an entry as its term and its value: `2:r1`. An entry of Paxos has only a value. */
 export function showEntry(entry: Entry): string {
   if (entry.term === EMPTY_SLOT.term) return "(empty)";
-  return (entry.term === NO_TERM ? "" : `${entry.term}:`) + showMethod(methodOf(entry));
+  return (entry.term === NO_TERM ? "" : `${entry.term}:`) + showMethod(methodOfEntry(entry));
 }
 
 export const showEntries = (log: readonly Entry[]): string => `[${log.map(showEntry).join(", ")}]`;

@@ -25,7 +25,10 @@ export function observerType(capacity: number): InternedType<Observed> {
 }
 
 /** An invariant that holds unless the observer has recorded that the last step violates the property `name`. */
-export function unlessObjected<D extends HasObserver>({ always }: Vocabulary<D>, name: string): Property<D> {
+export function noObjectionInvariant<D extends HasObserver>(
+  { always }: Vocabulary<D>,
+  name: string,
+): Property<D> {
   return always((state) => state.ado.wrong[name] ?? true);
 }
 
@@ -45,10 +48,10 @@ export function observerProperties<D extends HasObserver>(
     events: mustCommit ? ["InvokeOk", "PushOk"] : ["PullOk"],
   };
   return {
-    "one-leader": unlessObjected(words, "one-leader"),
-    agreement: unlessObjected(words, "agreement"),
-    "committed-on-quorum": unlessObjected(words, "committed-on-quorum"),
-    "log-match": unlessObjected(words, "log-match"),
+    "one-leader": noObjectionInvariant(words, "one-leader"),
+    agreement: noObjectionInvariant(words, "agreement"),
+    "committed-on-quorum": noObjectionInvariant(words, "committed-on-quorum"),
+    "log-match": noObjectionInvariant(words, "log-match"),
     "refines-ado": words.refines(specification, ({ ado: { rounds, wrong } }) => ({
       rounds,
       answers: [],

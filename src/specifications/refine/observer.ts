@@ -4,37 +4,43 @@ import { roundAt, showOwner } from "../ado/ado-r.ts";
 import { observePaxosNode } from "./ballot-observer.ts";
 import { majorityOf, membersOf } from "./members.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
-import { type Forgotten, type Objections, type Observed, showEntries, withObjection } from "./observed.ts";
+import {
+  type LeftConfiguration,
+  type Objections,
+  type Observed,
+  showEntries,
+  withObjection,
+} from "./observed.ts";
 import { checkLearners, objectToCommit, observeApplied, observeCommitted } from "./observed-commits.ts";
-import { type Member, observeMembers, trackLeftConfigurations } from "./observed-members.ts";
+import { type NodeAfterStep, observeMembers, trackLeftConfigurations } from "./observed-members.ts";
 import {
   entriesTo,
-  type Holder,
   isBranch,
+  type NodeWithLog,
   observeLeader,
   observeOwner,
   observePush,
 } from "./observed-rounds.ts";
 
 /** What the observer learns in a step. */
-export interface Sight {
+export interface StepObservation {
   readonly nodes: readonly (readonly [node: number, observation: Observation])[];
   /** The configurations of a call that has committed and was interrupted. Its commit may first show later, at any node. */
-  readonly interrupted?: readonly Forgotten[];
+  readonly interrupted?: readonly LeftConfiguration[];
   /** What else is wrong with the step. */
   readonly wrong?: Objections;
 }
 
 /** What the observer must know besides a sight. */
-type Context = Pick<Holder, "reaccepts" | "isHeldByAll"> & Pick<Member, "quorum">;
+type Context = Pick<NodeWithLog, "reaccepts" | "isHeldByAll"> & Pick<NodeAfterStep, "quorum">;
 
 /**
  * The observer after a step. Finding out whether all nodes hold the committed entries takes a look at every node, so a caller first
  * leaves out `isHeldByAll`. If the result {@link mayBeExcused} and all nodes do hold them, it calls again with that option.
  */
-export function observe(
+export function advanceObserver(
   before: Observed,
-  { nodes, interrupted, wrong = {} }: Sight,
+  { nodes, interrupted, wrong = {} }: StepObservation,
   { reaccepts = false, isHeldByAll = false, quorum = majorityOf }: Partial<Context> = {},
 ): Observed {
   // In one step of a model, followers may already hold what their leader appends.

@@ -23,10 +23,10 @@ import {
   branchPositions,
   comparePositions,
   eventsBetween,
-  exists,
   type Method,
   type Position,
   persist,
+  positionExists,
   refusal,
   showLog,
   showPosition,
@@ -162,7 +162,8 @@ export function matchesBranch(
   replay: (methods: readonly Method[]) => unknown,
 ): true | string {
   viewComparison.hasHappened = true;
-  if (!exists(rounds, at)) return `${where} holds position ${showPosition(at)}, which is not in the tree`;
+  if (!positionExists(rounds, at))
+    return `${where} holds position ${showPosition(at)}, which is not in the tree`;
   const expected = replay(branch(rounds, at));
   if (isSameData(content, expected)) return true;
   return `${where} holds ${JSON.stringify(content)} at ${showPosition(at)}, where the branch says ${JSON.stringify(expected)}`;

@@ -7,7 +7,7 @@ import { type Instance, propertiesNamed } from "../../modelling/model/instance.t
 import { adoOptionsOf } from "./refines-ado.ts";
 
 /** A warning for each refinement of the ADO among `checked`, for a run in which nothing was compared with a view. */
-export function uncomparedViews(instance: Instance, checked: readonly string[]): string[] {
+export function uncomparedViewWarnings(instance: Instance, checked: readonly string[]): string[] {
   return propertiesNamed(instance, checked).flatMap(([name, property]) => {
     const options = property.kind === "refines" ? adoOptionsOf(property.specification) : undefined;
     if (options === undefined || options.isAbstract) return [];

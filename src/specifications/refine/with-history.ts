@@ -1,6 +1,6 @@
 /** Adds history to a model, for a proof: fields that record what has happened, and that only its conjuncts read. */
 
-import { noteDeclaration, wrapped } from "../../modelling/model/declared.ts";
+import { noteDeclaration, wrappedFunctions } from "../../modelling/model/declared.ts";
 import type { Action, Model, State, System } from "../../modelling/model/model.ts";
 import type { Invariant } from "../../modelling/model/property.ts";
 import { requireNamed, requireNoMore, requireOptions } from "../../modelling/schema/arguments.ts";
@@ -57,8 +57,8 @@ export function systemWithHistory<D, F extends Fields>(
   ];
   if (state.keys.length < state.names.length)
     throw new TypeError("the model has history already: add all at once");
-  requireNew("field", fields, state.names);
-  requireNew("conjunct", parts.invariant ?? {}, Object.keys(system.invariant ?? {}));
+  requireNewNames("field", fields, state.names);
+  requireNewNames("conjunct", parts.invariant ?? {}, Object.keys(system.invariant ?? {}));
   const steps = ["init", ...Object.keys({ ...actions, ...faults })];
   for (const [name, update] of Object.entries(after)) {
     if (!steps.includes(name))
@@ -84,7 +84,7 @@ export function systemWithHistory<D, F extends Fields>(
   };
 }
 
-export function requireNew(what: string, added: object, names: readonly string[]): void {
+export function requireNewNames(what: string, added: object, names: readonly string[]): void {
   const twice = Object.keys(added).find((name) => names.includes(name));
   if (twice !== undefined)
     throw new TypeError(`the model has a ${what} ${twice} already: rename the new one`);
@@ -100,6 +100,6 @@ function withUpdateAfter<D, A extends Action<D>>(
     if (answer !== false) update(state as never, choice);
     return answer;
   };
-  wrapped.set(body, step);
+  wrappedFunctions.set(body, step);
   return { ...action, body: noteDeclaration(body) };
 }

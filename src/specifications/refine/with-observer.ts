@@ -1,8 +1,8 @@
 /** Checks an ordinary model against the ADO by observing its nodes, as a harness does. */
 
-import { entry } from "../../base/entry.ts";
-import { assume } from "../../base/explanations/assumptions.ts";
-import { wrapped } from "../../modelling/model/declared.ts";
+import { assumptionText } from "../../base/explanations/assumptions.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
+import { wrappedFunctions } from "../../modelling/model/declared.ts";
 import { noteForeignAssumptions } from "../../modelling/model/foreign-code.ts";
 import type { Action, System, Vocabulary } from "../../modelling/model/model.ts";
 import { vocabulary } from "../../modelling/model/vocabulary.ts";
@@ -11,12 +11,12 @@ import { requireArity } from "../../modelling/schema/drafts/callbacks.ts";
 import { asJson } from "../../modelling/schema/plain/json.ts";
 import { requireLimit } from "../../modelling/schema/types/capacity.ts";
 import type { NodeType } from "../../modelling/schema/types/values.ts";
-import { assumedOfModel } from "./assumed.ts";
+import { observerAssumptions } from "./assumed.ts";
 import { majorityOf } from "./members.ts";
 import { asObservation, type Observation } from "./observation.ts";
 import type { Observed } from "./observed.ts";
-import { holdsLog, withQuorumChecked } from "./observed-commits.ts";
-import { mayBeExcused, observe } from "./observer.ts";
+import { checkCommitQuorum, holdsLog } from "./observed-commits.ts";
+import { advanceObserver, mayBeExcused } from "./observer.ts";
 import { drawObserved, type HasObserver, observerProperties, observerType } from "./observer-parts.ts";
 
 /** The options of `withObserver`: the nodes, and how to observe each. */
@@ -62,24 +62,24 @@ export function withObserver<D, Choices>(
   };
   const ado = observerType(MAX_TREES);
   noteForeignAssumptions(ado, ({ isPermuted }) => [
-    ...assumedOfModel(reaccepts),
-    ...(isPermuted ? [assume("observed-ids")] : []),
+    ...observerAssumptions(reaccepts),
+    ...(isPermuted ? [assumptionText("observed-ids")] : []),
   ]);
   const known = new Map<string, Observed>();
 
   function update(state: D & HasObserver): void {
     if (known.size > MAX_KEPT) known.clear();
     const [before, seen] = [state.ado, observations(state)];
-    state.ado = entry(known, JSON.stringify([before, seen]), () =>
-      withQuorumChecked(observeAll(asJson(before, "ado"), seen), seen, quorum),
+    state.ado = getOrCreate(known, JSON.stringify([before, seen]), () =>
+      checkCommitQuorum(observeAll(asJson(before, "ado"), seen), seen, quorum),
     );
   }
 
   function observeAll(before: Observed, seen: readonly Observation[]): Observed {
     const sight = { nodes: [...seen.entries()] };
-    const after = observe(before, sight, { reaccepts, quorum });
+    const after = advanceObserver(before, sight, { reaccepts, quorum });
     const isHeldByAll = mayBeExcused(before, after) && seen.every((one) => holdsLog(one, after.committed));
-    return isHeldByAll ? observe(before, sight, { reaccepts, isHeldByAll, quorum }) : after;
+    return isHeldByAll ? advanceObserver(before, sight, { reaccepts, isHeldByAll, quorum }) : after;
   }
 
   const withObservation = <A extends Action<D>>(action: A): A => {
@@ -88,7 +88,7 @@ export function withObserver<D, Choices>(
       if (answer !== false) update(state);
       return answer;
     };
-    wrapped.set(body, wrapped.get(action.body) ?? action.body);
+    wrappedFunctions.set(body, wrappedFunctions.get(action.body) ?? action.body);
     return { ...action, body };
   };
   const allWithObservation = <A extends Action<D>>(actions: { readonly [name: string]: A } = {}) =>
@@ -120,7 +120,7 @@ function requireValues(shown: readonly Observation[]): void {
     for (const [i, one] of (log ?? []).entries()) {
       if ("value" in one) continue;
       const text = JSON.stringify(one);
-      const other = entry(texts, `${(compacted ?? 0) + i} ${one.term}`, () => text);
+      const other = getOrCreate(texts, `${(compacted ?? 0) + i} ${one.term}`, () => text);
       if (other !== text)
         throw new TypeError(
           `the log entries ${other} and ${text} have no value, so both are no-ops: observe them as { term, value }`,

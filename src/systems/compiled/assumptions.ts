@@ -1,11 +1,11 @@
 /** Lists the assumptions that a verdict about compiled nodes rests on. */
 
-import { assume, assumeOf } from "../../base/explanations/assumptions.ts";
-import type { RunChoice } from "../../modelling/model/foreign-code.ts";
+import { assumptionsAbout, assumptionText } from "../../base/explanations/assumptions.ts";
+import type { CheckedSettings } from "../../modelling/model/foreign-code.ts";
 import { mayBeOfRust } from "./wasm/producers.ts";
 
 export const assumptionsOfRust = (module: Uint8Array): string[] =>
-  mayBeOfRust(module) ? [assume("rust-checks")] : [];
+  mayBeOfRust(module) ? [assumptionText("rust-checks")] : [];
 
 interface CompiledFacts {
   readonly module: Uint8Array;
@@ -17,16 +17,19 @@ interface CompiledFacts {
   readonly crashesAnywhere: boolean;
 }
 
-export function assumptionsOf(facts: CompiledFacts, { properties, budgets }: RunChoice): string[] {
+export function compiledAssumptions(
+  facts: CompiledFacts,
+  { properties, budgets }: CheckedSettings,
+): string[] {
   const { module, describesItself, crashes, volatileFields, crashesAnywhere } = facts;
   const canCrash = crashes.some((name) => budgets[name] !== 0);
   return [
-    assume("compiled-memory"),
-    assume("compiled-target"),
+    assumptionText("compiled-memory"),
+    assumptionText("compiled-target"),
     ...assumptionsOfRust(module),
-    ...(describesItself ? [assume("compiled-structs")] : []),
-    ...(properties.includes("no-trap") ? [] : [assume("compiled-traps")]),
-    ...(canCrash && !crashesAnywhere ? [assume("compiled-late-crashes")] : []),
-    ...assumeOf("compiled-volatile", canCrash ? volatileFields : []),
+    ...(describesItself ? [assumptionText("compiled-structs")] : []),
+    ...(properties.includes("no-trap") ? [] : [assumptionText("compiled-traps")]),
+    ...(canCrash && !crashesAnywhere ? [assumptionText("compiled-late-crashes")] : []),
+    ...assumptionsAbout("compiled-volatile", canCrash ? volatileFields : []),
   ];
 }

@@ -7,7 +7,7 @@
 const MOST = 1_000_000;
 
 /** By handler, then by input. */
-export type Calls<Outcome> = Map<string, Map<unknown, Outcome>>;
+export type OutcomesByCall<Outcome> = Map<string, Map<unknown, Outcome>>;
 type Trie = Map<number, unknown>;
 
 export class CallMemo<Outcome> {
@@ -15,7 +15,7 @@ export class CallMemo<Outcome> {
   #kept = 0;
 
   /** The cached outcomes for a state. Every state must be given as the same number of integers. */
-  callsFor(state: readonly number[]): Calls<Outcome> {
+  callsFor(state: readonly number[]): OutcomesByCall<Outcome> {
     let level = this.#states;
     for (const number of state) {
       let next = level.get(number) as Trie | undefined;
@@ -25,11 +25,11 @@ export class CallMemo<Outcome> {
       }
       level = next;
     }
-    return level as unknown as Calls<Outcome>;
+    return level as unknown as OutcomesByCall<Outcome>;
   }
 
   keep(
-    calls: Calls<Outcome>,
+    calls: OutcomesByCall<Outcome>,
     { handler, input }: { handler: string; input: unknown },
     outcome: Outcome,
   ): void {

@@ -2,7 +2,7 @@
 
 import type { ParameterValues } from "../../modelling/model/choice.ts";
 import type { Action, Parameters } from "../../modelling/model/model.ts";
-import { show } from "../../modelling/schema/drafts/errors.ts";
+import { showValue } from "../../modelling/schema/drafts/errors.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
 import { asDomain } from "../../modelling/schema/received.ts";
 import type { CType } from "./debug/c-type.ts";
@@ -11,11 +11,11 @@ import type { HandlerCall } from "./node-runner.ts";
 import { isNumber, Marshal } from "./structs/marshal.ts";
 import { signaturesOf } from "./structs/struct-choice.ts";
 
-export type CallOf = (choice: ParameterValues) => HandlerCall | undefined;
+export type ChoiceToCall = (choice: ParameterValues) => HandlerCall | undefined;
 
 /** An action that calls a function. Its body is built later, once its name is known. */
-export interface Call extends Action<never> {
-  callsOf(name: string): CallOf;
+export interface CallAction extends Action<never> {
+  callsOf(name: string): ChoiceToCall;
   /** The names of the function's arguments after the state. */
   readonly given: readonly string[];
   /** The type of the message that it receives, if any. */
@@ -27,7 +27,7 @@ const NO_VALUES: readonly number[] = [];
 const INT: CType = { kind: "integer", size: 4, isSigned: true };
 
 /** Maps a choice to a call with its message. A node does not receive its own broadcast. */
-export function messageCalls(handler: string): CallOf {
+export function messageCalls(handler: string): ChoiceToCall {
   return (choice) => {
     const message = choice.message as { readonly type: string };
     if (!("to" in message) && "from" in message && message.from === choice.at) return undefined;
@@ -37,7 +37,11 @@ export function messageCalls(handler: string): CallOf {
 }
 
 /** Maps a choice to a call with arguments.  @throws TypeError if a parameter cannot be passed to the function */
-export function argumentCalls(handler: string, parameters: Parameters, debug: DebugInfo | undefined): CallOf {
+export function argumentCalls(
+  handler: string,
+  parameters: Parameters,
+  debug: DebugInfo | undefined,
+): ChoiceToCall {
   const taken = debug && signaturesOf(debug, handler)[0]?.parameters;
   const numbers = Object.keys(parameters)
     .filter((name) => name !== "at")
@@ -66,7 +70,7 @@ function encoderOf(path: string, type: AnyType | undefined, c: CType): (value: u
     const number = encode(value);
     if (Number.isInteger(number) && number >= low && number < low + count) return number;
     throw new TypeError(
-      `${path} is ${show(value)}, and the code takes a number in ${low}..${low + count - 1}`,
+      `${path} is ${showValue(value)}, and the code takes a number in ${low}..${low + count - 1}`,
     );
   };
 }

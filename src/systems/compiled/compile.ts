@@ -13,7 +13,7 @@ import { readCached, writeCached } from "../../base/toolchain/cache.ts";
 import { brokerAddress } from "../../base/toolchain/processes/broker.ts";
 import { runToEnd } from "../../base/toolchain/processes/run-to-end.ts";
 import { withLineFeeds } from "../../base/toolchain/source-digest.ts";
-import { CompileError, type Replacement, replaceIn, sourceAt } from "../../base/toolchain/sources.ts";
+import { CompileError, type Replacement, replaceIn, sourcePathOf } from "../../base/toolchain/sources.ts";
 import { foreignExecutables, foreignFiles, offerFormerDigests } from "../../modelling/model/foreign-code.ts";
 import { requireOptions } from "../../modelling/schema/arguments.ts";
 import { digestOfBehaviour } from "./wasm/wasm-sections.ts";
@@ -226,7 +226,7 @@ export function sourceFiles(sources: Sources): string[] {
 
 function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
   const { files, defines = {}, options = [], replace = [] } = requireSources(sources);
-  const paths = files.map(sourceAt);
+  const paths = files.map(sourcePathOf);
   const { folders, headers, others } = splitOptions(options);
   const macros = Object.entries(defines).map(macroOption);
   const found = readWithIncludes([...paths, ...headers.map(({ path }) => path)], {
@@ -281,10 +281,10 @@ function splitOptions(options: readonly string[]) {
   }
   const folders = given
     .filter(({ flag }) => FOLDER_FLAGS.includes(flag))
-    .map(({ flag, path }) => ({ flag, path: resolve(sourceAt(path)) }));
+    .map(({ flag, path }) => ({ flag, path: resolve(sourcePathOf(path)) }));
   const headers: PathOption[] = [];
   for (const { flag, path: name } of given.filter(({ flag }) => HEADER_FLAGS.includes(flag))) {
-    const path = [sourceAt(name), ...folders.map(({ path }) => join(path, name))].find(isFile);
+    const path = [sourcePathOf(name), ...folders.map(({ path }) => join(path, name))].find(isFile);
     if (path === undefined) others.push(flag, name);
     else headers.push({ flag, path });
   }

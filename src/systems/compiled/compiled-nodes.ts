@@ -5,7 +5,7 @@ import { requireArity } from "../../modelling/schema/drafts/callbacks.ts";
 import type { Bags, Fields, Messages, MessageTypes } from "../../modelling/schema/schema.ts";
 import type { NodeType } from "../../modelling/schema/types/values.ts";
 import { requireSources, type Sources } from "./compile.ts";
-import type { Host } from "./host.ts";
+import type { HostFunctions } from "./host.ts";
 
 /** The code, the state and the network of a system of compiled nodes. */
 export interface CompiledNodes<F extends Fields, M extends MessageTypes> {
@@ -28,7 +28,7 @@ export interface CompiledNodes<F extends Fields, M extends MessageTypes> {
   /** The imported function that stores part of the state, given its address and size; `persist` by default. */
   readonly persist?: string;
   /** Other functions that the code imports. They may depend only on their arguments. */
-  readonly host?: Host;
+  readonly host?: HostFunctions;
 }
 
 /** @throws TypeError for an option that would be ignored */

@@ -3,14 +3,14 @@
 import { FailedAssertion, ImpureCode } from "./trap.ts";
 
 /** The functions that the code can import, by name. */
-export interface Host {
+export interface HostFunctions {
   readonly [name: string]: (...values: number[]) => number | void;
 }
 
 /** The module's imports: the host's functions, and stubs for WASI that keep the code deterministic. */
 export function importsOf(
   module: WebAssembly.Module,
-  host: Host,
+  host: HostFunctions,
   memory: () => DataView,
 ): WebAssembly.Imports {
   const imports: { [module: string]: { [name: string]: (...values: number[]) => number | void } } = {};
@@ -29,7 +29,7 @@ export function importsOf(
 }
 
 /** A stub for a WASI call. Output is discarded, other file calls fail, and the rest, such as clocks and randomness, throw. */
-function systemCall(name: string, memory: () => DataView): Host[string] {
+function systemCall(name: string, memory: () => DataView): HostFunctions[string] {
   if (name === "fd_write")
     return (_file, parts, count, written) => {
       let size = 0;

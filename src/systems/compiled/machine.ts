@@ -5,14 +5,14 @@
 
 import type { CStruct } from "./debug/c-type.ts";
 import { codeStart, type DebugInfo, debugInfoOf } from "./debug/debug-info.ts";
-import { type Host, importsOf, textAt } from "./host.ts";
+import { type HostFunctions, importsOf, textAt } from "./host.ts";
 import { allocatorOf, Heap, NeedsRoom, PAGE } from "./memory/heap.ts";
 import { HiddenState } from "./memory/hidden-state.ts";
-import { NO_STACK, refuseNull, type Stack, stackOf } from "./memory/stack.ts";
+import { NO_STACK, refuseNull, type StackRange, stackOf } from "./memory/stack.ts";
 import { markBits } from "./structs/bit-fields.ts";
 import { selfDescribedStructs } from "./structs/struct-layouts.ts";
 import { ImpureCode, TRACED_FRAMES, Trap, trapOf } from "./trap.ts";
-import { EVENT, EXPORTED, installHook, instrument } from "./wasm/instrument.ts";
+import { ADDED_EXPORTS, HOOK_EVENT, installHook, instrumentWasm } from "./wasm/instrument.ts";
 import { outlineOf } from "./wasm/outline.ts";
 
 /** How many iterations all loops of one call may take together. */
@@ -29,14 +29,14 @@ export interface MachineCall {
   readonly values: readonly number[];
 }
 
-export class Machine {
+export class WasmMachine {
   readonly debug: DebugInfo | undefined;
   readonly #exports: { readonly [name: string]: unknown };
   readonly #memory: WebAssembly.Memory;
   readonly #rounds: WebAssembly.Global;
   readonly #heap: Heap;
   readonly #hidden: HiddenState;
-  readonly #stack: Stack = NO_STACK;
+  readonly #stack: StackRange = NO_STACK;
   /** A mask of the bits of the node's struct that are not padding. */
   readonly #significant: Uint8Array;
   /** The bytes at the end of the memory that hold the input, the state before the call, and the state. */
@@ -50,10 +50,10 @@ export class Machine {
   constructor(
     module: Uint8Array,
     layout: (debug: DebugInfo | undefined) => { struct: CStruct; inputSize: number },
-    host: Host,
+    host: HostFunctions,
   ) {
     const outline = outlineOf(module);
-    const instrumented = instrument(module, outline, allocatorOf(outline.functionNames));
+    const instrumented = instrumentWasm(module, outline, allocatorOf(outline.functionNames));
     const start = codeStart(module);
     this.#place = (place) => instrumented.originalPlace(place) - start;
     const compiled = new WebAssembly.Module(instrumented.module);
@@ -65,15 +65,15 @@ export class Machine {
     this.#memory = exports.memory;
     this.#heap = new Heap(this.#memory);
     installHook(exports, (first, second, event) => {
-      if (event !== EVENT.nearNull) return this.#heap.notice(event, first, second);
+      if (event !== HOOK_EVENT.nearNull) return this.#heap.notice(event, first, second);
       refuseNull(this.#stack);
       return first;
     });
-    this.#rounds = exports[EXPORTED.rounds] as WebAssembly.Global;
+    this.#rounds = exports[ADDED_EXPORTS.rounds] as WebAssembly.Global;
     this.#rounds.value = MAX_ROUNDS;
     // A module without `_initialize` may export its constructors, and leave them to its host.
     const constructors = "_initialize" in exports ? "_initialize" : "__wasm_call_ctors";
-    for (const name of [EXPORTED.start, constructors]) (exports[name] as Handler | undefined)?.();
+    for (const name of [ADDED_EXPORTS.start, constructors]) (exports[name] as Handler | undefined)?.();
     this.debug = debugInfoOf(module) ?? selfDescribedStructs(exports, (place) => textAt(view(), place));
     const loaded = { exports, outline, debug: this.debug };
     this.#stack = stackOf(loaded);

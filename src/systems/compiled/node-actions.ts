@@ -8,7 +8,7 @@ import {
 } from "../../modelling/model/foreign-code.ts";
 import type { Parameters, Parts, Vocabulary } from "../../modelling/model/model.ts";
 import { ONE_OBJECT, requireNoMore } from "../../modelling/schema/arguments.ts";
-import { handlesOutOfRange } from "../../modelling/schema/drafts/errors.ts";
+import { claimOutOfRange } from "../../modelling/schema/drafts/errors.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
 import { asDomain, received } from "../../modelling/schema/received.ts";
 import {
@@ -24,16 +24,16 @@ import type { SetPlace } from "../../modelling/schema/types/set.ts";
 import { type NodeType, Volatile } from "../../modelling/schema/types/values.ts";
 import { unwrapWide } from "../../modelling/schema/types/wide.ts";
 import { addressWarnings } from "./address-warnings.ts";
-import { assumptionsOf } from "./assumptions.ts";
-import { argumentCalls, type Call, type CallOf, messageCalls } from "./choice-calls.ts";
+import { compiledAssumptions } from "./assumptions.ts";
+import { argumentCalls, type CallAction, type ChoiceToCall, messageCalls } from "./choice-calls.ts";
 import { codeDigest, compile } from "./compile.ts";
 import { type CompiledNodes, checkCompiledNodes } from "./compiled-nodes.ts";
-import { beforeLastStore, type CrashPoint, crashPrefixesFor, showPoint } from "./crash-point.ts";
+import { type CrashPoint, crashPrefixesFor, prefixesBeforeLastStore, showCrashPoint } from "./crash-point.ts";
 import { durableFields } from "./durable-fields.ts";
 import { NodePlace, packedBitsOf } from "./node-place.ts";
-import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, NodeRunner } from "./node-runner.ts";
+import { type CallEffect, type HandlerCall, NO_EFFECTS, type NodeDrafts, NodeRunner } from "./node-runner.ts";
 import { NodeSteps } from "./node-steps.ts";
-import { charge, RestartCrashes } from "./restart-crashes.ts";
+import { chargeRestartCrashes, RestartCrashes } from "./restart-crashes.ts";
 import { withInitialDisk } from "./storing-init.ts";
 import { Trap } from "./trap.ts";
 import { largestNumberIn } from "./widths/largest-number.ts";
@@ -59,7 +59,7 @@ export class CompiledNodeActions {
   #runner!: NodeRunner;
   #steps!: NodeSteps;
   #restarts!: RestartCrashes;
-  #prefixesOf = beforeLastStore;
+  #prefixesOf = prefixesBeforeLastStore;
   readonly #restartNames: string[] = [];
   /** The parameter `point` of each crash. It identifies the crash among the faults, whose names are known only later. */
   readonly #points = new Set<unknown>();
@@ -73,7 +73,7 @@ export class CompiledNodeActions {
   readonly #messages: { readonly [type: string]: { readonly [field: string]: AnyType } };
   /** Whether receiving a message removes it from the network. */
   readonly #isTaken: boolean;
-  readonly #calls: { readonly parameters: Parameters; readonly callOf: CallOf }[] = [];
+  readonly #calls: { readonly parameters: Parameters; readonly callOf: ChoiceToCall }[] = [];
 
   constructor(compiled: CompiledNodes<Fields, MessageTypes>) {
     checkCompiledNodes(compiled);
@@ -104,7 +104,7 @@ export class CompiledNodeActions {
     };
   }
 
-  #load(calls: readonly (readonly [string, Call])[]): void {
+  #load(calls: readonly (readonly [string, CallAction])[]): void {
     const {
       code,
       state,
@@ -147,13 +147,13 @@ export class CompiledNodeActions {
       describesItself: this.#runner.machine.defines("structs"),
       crashes: [...this.#faultNames.values()],
       volatileFields: Object.keys(state).filter((name) => state[name] instanceof Volatile),
-      crashesAnywhere: this.#prefixesOf !== beforeLastStore,
+      crashesAnywhere: this.#prefixesOf !== prefixesBeforeLastStore,
     };
-    noteForeignAssumptions(this.#node, (run) => assumptionsOf(facts, run));
+    noteForeignAssumptions(this.#node, (run) => compiledAssumptions(facts, run));
   }
 
   /** The largest number that the model gives the code in a field or an argument. */
-  #largestInput(calls: readonly (readonly [string, Call])[]): number {
+  #largestInput(calls: readonly (readonly [string, CallAction])[]): number {
     const { fixed = {}, nodes } = this.#compiled;
     const parameters = calls.flatMap(([, call]) => (call.receives ? [] : Object.values(call.parameters)));
     const types = [
@@ -167,7 +167,7 @@ export class CompiledNodeActions {
 
   words({ chosen, fault }: Vocabulary<unknown>): object {
     return {
-      receives: (type: string, ...more: []): Call => {
+      receives: (type: string, ...more: []): CallAction => {
         requireNoMore("receives(type)", more, FAIR_CALL);
         const fields = this.#messages[type];
         if (fields === undefined)
@@ -183,7 +183,7 @@ export class CompiledNodeActions {
           callsOf: messageCalls,
         };
       },
-      called: (parameters: Parameters = {}, ...more: []): Call => {
+      called: (parameters: Parameters = {}, ...more: []): CallAction => {
         requireNoMore("called(parameters)", more, FAIR_CALL);
         return {
           parameters: { at: this.#nodes, ...parameters },
@@ -199,7 +199,7 @@ export class CompiledNodeActions {
         const point = Object.assign(
           chosen(
             (s) => this.#restarts.after(this.#crashPoints(s as Draft), restart, this.#disksOf(s as Draft)),
-            showPoint,
+            showCrashPoint,
           ),
           { nodesIn: ({ node }: CrashPoint) => [node] },
         );
@@ -207,7 +207,7 @@ export class CompiledNodeActions {
         return fault(
           { point },
           (s, choice) =>
-            charge(s as Draft, this.#faultNames.get(point), choice.point as CrashPoint) &&
+            chargeRestartCrashes(s as Draft, this.#faultNames.get(point), choice.point as CrashPoint) &&
             this.#crash(s as Draft, restart, choice.point as CrashPoint),
           options,
         );
@@ -221,7 +221,7 @@ export class CompiledNodeActions {
       if (this.#points.has(parameters.point)) this.#faultNames.set(parameters.point, name);
     this.#prefixesOf = crashPrefixesFor(made, this.#isTaken);
     const named = Object.entries(made.actions).filter(
-      (entry): entry is [string, Call] => "callsOf" in entry[1],
+      (entry): entry is [string, CallAction] => "callsOf" in entry[1],
     );
     this.#load(named);
     for (const name of this.#restartNames) this.#runner.machine.requireHandler(name);
@@ -256,7 +256,7 @@ export class CompiledNodeActions {
       const isTaken = message !== undefined && this.#isTaken;
       if (isTaken) s.network[message.type]!.take(message);
       for (const effect of effects) if (effect.kind === "send") this.#send(s, handler, effect);
-      return effects !== NOTHING || isTaken;
+      return effects !== NO_EFFECTS || isTaken;
     } catch (error) {
       if (!(error instanceof Trap)) throw error;
       s.trap = error.message;
@@ -264,11 +264,11 @@ export class CompiledNodeActions {
     }
   }
 
-  #send(s: Draft, handler: string, { type, message }: Effect & { kind: "send" }): void {
+  #send(s: Draft, handler: string, { type, message }: CallEffect & { kind: "send" }): void {
     try {
       s.network[type]!.send(message);
     } catch (error) {
-      if (handlesOutOfRange(error)) throw new Trap(`${handler} sends a ${type} in which ${error.message}`);
+      if (claimOutOfRange(error)) throw new Trap(`${handler} sends a ${type} in which ${error.message}`);
       throw error;
     }
   }
@@ -327,13 +327,13 @@ export class CompiledNodeActions {
   }
 
   /** Applies the effects that a call had before its node crashed.  @throws Trap */
-  #cutShort(s: Draft, { handler, at, message }: HandlerCall, effects: readonly Effect[]): void {
+  #cutShort(s: Draft, { handler, at, message }: HandlerCall, effects: readonly CallEffect[]): void {
     if (message && this.#isTaken) s.network[message.type]!.take(message);
     for (const effect of effects) if (effect.kind === "send") this.#send(s, handler, effect);
     try {
       this.#runner.store(this.#disksOf(s)?.[at], effects);
     } catch (error) {
-      if (handlesOutOfRange(error)) throw new Trap(`${handler} leaves ${error.message}`);
+      if (claimOutOfRange(error)) throw new Trap(`${handler} leaves ${error.message}`);
       throw error;
     }
   }

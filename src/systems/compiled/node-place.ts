@@ -1,8 +1,8 @@
 /** A record type for a node's state whose packed bits can be read and written at once. They are the key for memoized calls. */
 
+import type { CodeUnit } from "../../modelling/schema/drafts/code-unit.ts";
 import type { Address } from "../../modelling/schema/drafts/layout.ts";
-import type { Unit } from "../../modelling/schema/drafts/unit.ts";
-import { part, RecordPlace } from "../../modelling/schema/types/record.ts";
+import { fieldAddress, RecordPlace } from "../../modelling/schema/types/record.ts";
 
 /** The positions of a record's bits in the words of a state. */
 export interface NodeBits {
@@ -19,7 +19,7 @@ const bitsOf = new WeakMap<object, NodeBits>();
 export const packedBitsOf = (draft: object): NodeBits | undefined => bitsOf.get(draft);
 
 export class NodePlace extends RecordPlace<object, unknown> {
-  override accessor(unit: Unit): string {
+  override accessor(unit: CodeUnit): string {
     const record = super.accessor(unit);
     const notes = (note: (word: string, mask: string) => string): string =>
       note("this.words[i]", "this.masks[i]");
@@ -62,7 +62,7 @@ export class NodePlace extends RecordPlace<object, unknown> {
   /** The words that hold the record at `address`, each with a mask of the record's bits. */
   spans(address: Address, length: number): Pick<NodeBits, "words" | "masks"> {
     const mask = new Int32Array(length);
-    for (const [name, type] of this.fields) type.mark(mask, part(address, name));
+    for (const [name, type] of this.fields) type.mark(mask, fieldAddress(address, name));
     const words = [...mask.keys()].filter((word) => mask[word] !== 0);
     return { words, masks: words.map((word) => mask[word]!) };
   }

@@ -1,18 +1,18 @@
 /** Runs a node's step in compiled code: writes its fields into the struct, calls the handler, and reads the fields back. */
 
-import { handlesOutOfRange } from "../../modelling/schema/drafts/errors.ts";
+import { claimOutOfRange } from "../../modelling/schema/drafts/errors.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import type { CStruct } from "./debug/c-type.ts";
-import type { Host } from "./host.ts";
-import { Machine } from "./machine.ts";
+import type { HostFunctions } from "./host.ts";
+import { WasmMachine } from "./machine.ts";
 import { markBits } from "./structs/bit-fields.ts";
-import { Marshal, type Read, type Update, type Write } from "./structs/marshal.ts";
+import { Marshal, type ReadStruct, type UpdateFromStruct, type WriteStruct } from "./structs/marshal.ts";
 import { chooseStruct, type WantedStruct } from "./structs/struct-choice.ts";
 import { ImpureCode, Trap } from "./trap.ts";
 
 /** A side effect of a call. */
-export type Effect =
+export type CallEffect =
   | { readonly kind: "send"; readonly type: string; readonly message: object }
   /** The call stores these bytes of the struct durably. */
   | { readonly kind: "persist"; readonly offset: number; readonly bytes: Uint8Array };
@@ -21,7 +21,7 @@ export type Effect =
 interface Made {
   /** The struct before the call, followed by the struct after it, if it changed. */
   readonly change: DataView | undefined;
-  readonly effects: readonly Effect[];
+  readonly effects: readonly CallEffect[];
   /** The trap, if the code ran into one. */
   readonly trap: Trap | undefined;
 }
@@ -48,7 +48,7 @@ export interface RunnerOptions {
   readonly messages: { readonly [type: string]: MessageType };
   /** The functions that the code calls to store part of the state. */
   readonly persist: readonly string[];
-  readonly host: Host;
+  readonly host: HostFunctions;
 }
 
 /** The drafts of a node and of its durable state. */
@@ -67,8 +67,8 @@ export interface HandlerCall {
 }
 
 interface MessageStruct {
-  readonly write: Write;
-  readonly read: Read;
+  readonly write: WriteStruct;
+  readonly read: ReadStruct;
   readonly size: number;
   readonly isFor: boolean;
   readonly isFrom: boolean;
@@ -77,21 +77,21 @@ interface MessageStruct {
 /** A field that is constant for each node. */
 interface FixedField {
   readonly name: string;
-  readonly write: Write;
+  readonly write: WriteStruct;
   readonly of: (node: number) => number;
   /** Its bits in the struct. */
   readonly mask: Uint8Array;
 }
 
 export class NodeRunner {
-  readonly machine: Machine;
+  readonly machine: WasmMachine;
   /** The structs of the node and of the messages. */
   readonly structs: CStruct[] = [];
   readonly warnings: string[] = [];
-  readonly #write: Write;
-  readonly #update: Update;
-  readonly #writeDisk: Write | undefined;
-  readonly #updateDisk: Update | undefined;
+  readonly #write: WriteStruct;
+  readonly #update: UpdateFromStruct;
+  readonly #writeDisk: WriteStruct | undefined;
+  readonly #updateDisk: UpdateFromStruct | undefined;
   readonly #messages = new Map<string, MessageStruct>();
   /** The size of the node's struct in bytes, rounded up to whole words. */
   readonly #size: number;
@@ -104,19 +104,19 @@ export class NodeRunner {
   /** The struct of a node that has never run. */
   readonly #initial: Uint8Array;
   /** The effects of the current call. */
-  #effects: Effect[] = [];
+  #effects: CallEffect[] = [];
   #at = 0;
 
   constructor(options: RunnerOptions) {
     const { module, handlers, struct, state, durable, fixed, messages, persist } = options;
     const marshal = new Marshal();
-    const host: { [name: string]: Host[string] } = { ...options.host };
+    const host: { [name: string]: HostFunctions[string] } = { ...options.host };
     for (const name of persist) host[name] = (place, size) => this.#persist(place!, size);
     for (const [type, { senders }] of Object.entries(messages)) {
       for (const name of senders) host[name] = (...values) => this.#send(type, values);
     }
     let inputSize = 0;
-    this.machine = new Machine(
+    this.machine = new WasmMachine(
       module,
       (debug) => {
         const choose = (wanted: WantedStruct): CStruct => {
@@ -177,13 +177,13 @@ export class NodeRunner {
    * Calls a handler and writes its results into the drafts. The caller must send the messages.
    * @throws Trap, possibly after changing part of the drafts
    */
-  call(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
+  call(drafts: NodeDrafts, call: HandlerCall): readonly CallEffect[] {
     this.#place(drafts.node, call.at);
     return this.#apply(drafts, call.handler, this.#run(call));
   }
 
   /** Like {@link call}, for a node that crashed and restarts from its durable state. */
-  restart(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
+  restart(drafts: NodeDrafts, call: HandlerCall): readonly CallEffect[] {
     const size = this.#size;
     this.#place(drafts.node, call.at);
     const change = new Uint8Array(2 * size);
@@ -200,19 +200,19 @@ export class NodeRunner {
   }
 
   /** The effects that a handler would have, in order. It changes no draft. */
-  previewEffects(node: unknown, call: HandlerCall): readonly Effect[] {
+  previewEffects(node: unknown, call: HandlerCall): readonly CallEffect[] {
     this.#place(node, call.at);
     return this.#run(call).effects;
   }
 
   /** Like {@link previewEffects}, for a node that restarts from its durable state. */
-  previewRestartEffects(disk: unknown, call: HandlerCall): readonly Effect[] {
+  previewRestartEffects(disk: unknown, call: HandlerCall): readonly CallEffect[] {
     this.#placeStored(disk, call.at);
     return this.#run(call).effects;
   }
 
   /** Applies the stores among the effects to a draft of the durable state. */
-  store(disk: unknown, effects: readonly Effect[]): void {
+  store(disk: unknown, effects: readonly CallEffect[]): void {
     if (!effects.some(({ kind }) => kind === "persist")) return;
     this.#writeDisk!(this.#disk, 0, disk);
     this.#diskBytes.copyWithin(this.#size, 0, this.#size);
@@ -248,7 +248,7 @@ export class NodeRunner {
     }
     this.#effects = [];
     this.#at = at;
-    let first: Effect[] | undefined;
+    let first: CallEffect[] | undefined;
     const again = (): void => {
       first = this.#effects;
       this.#effects = [];
@@ -278,16 +278,16 @@ export class NodeRunner {
     }
   }
 
-  #apply(drafts: NodeDrafts, handler: string, { change, effects, trap }: Made): readonly Effect[] {
+  #apply(drafts: NodeDrafts, handler: string, { change, effects, trap }: Made): readonly CallEffect[] {
     if (trap) throw trap;
     try {
       if (change) this.#update(change, this.#size, 0, drafts.node);
       this.store(drafts.disk, effects);
     } catch (error) {
-      if (handlesOutOfRange(error)) throw new Trap(`${handler} leaves ${error.message}`);
+      if (claimOutOfRange(error)) throw new Trap(`${handler} leaves ${error.message}`);
       throw error;
     }
-    return change || effects.length > 0 ? effects : NOTHING;
+    return change || effects.length > 0 ? effects : NO_EFFECTS;
   }
 
   #send(type: string, values: readonly number[]): void {
@@ -319,7 +319,7 @@ export class NodeRunner {
 }
 
 /** The effects of a call that neither had effects nor changed the state. Callers compare it by identity. */
-export const NOTHING: readonly Effect[] = Object.freeze([]);
+export const NO_EFFECTS: readonly CallEffect[] = Object.freeze([]);
 
 function messageStruct(
   marshal: Marshal,

@@ -1,20 +1,26 @@
 /** Memoizes the steps of nodes: the compiled code runs only the first time for each state and input. */
 
-import { CallMemo, type Calls } from "./call-memo.ts";
+import { CallMemo, type OutcomesByCall } from "./call-memo.ts";
 import type { CrashPrefixes } from "./crash-point.ts";
 import { type NodeBits, packedBitsOf } from "./node-place.ts";
-import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, type NodeRunner } from "./node-runner.ts";
+import {
+  type CallEffect,
+  type HandlerCall,
+  NO_EFFECTS,
+  type NodeDrafts,
+  type NodeRunner,
+} from "./node-runner.ts";
 import { Trap } from "./trap.ts";
 
 /** The result of a handler for one state and input. */
 interface Outcome {
   /** The packed bits of the node and of its durable state, if they changed. */
   readonly after: readonly number[] | undefined;
-  readonly effects: readonly Effect[];
+  readonly effects: readonly CallEffect[];
   readonly trap: Trap | undefined;
 }
 
-const IDLE: Outcome = { after: undefined, effects: NOTHING, trap: undefined };
+const IDLE: Outcome = { after: undefined, effects: NO_EFFECTS, trap: undefined };
 
 export class NodeSteps {
   /**
@@ -26,7 +32,7 @@ export class NodeSteps {
   readonly #prefixesOf: CrashPrefixes;
   readonly #memo = new CallMemo<Outcome>();
   /** For each node, the bits of its latest state and the cached calls for them. Most calls follow one on the same state. */
-  readonly #last: { bits: number[]; calls: Calls<Outcome> }[] = [];
+  readonly #last: { bits: number[]; calls: OutcomesByCall<Outcome> }[] = [];
   /** A spare array for the bits of the current state. */
   #free: number[] = [];
 
@@ -36,7 +42,7 @@ export class NodeSteps {
   }
 
   /** Calls a handler, or restarts a crashed node with it.  @throws Trap, possibly after changing part of the drafts */
-  take(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly Effect[] {
+  take(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly CallEffect[] {
     const node = packedBitsOf(drafts.node);
     const disk = drafts.disk && packedBitsOf(drafts.disk);
     // Plain data serves to confirm a few steps, so it bypasses the memo.
@@ -54,7 +60,7 @@ export class NodeSteps {
       if (known.trap) throw known.trap;
       return known.effects;
     }
-    let [effects, trap]: [readonly Effect[], Trap | undefined] = [NOTHING, undefined];
+    let [effects, trap]: [readonly CallEffect[], Trap | undefined] = [NO_EFFECTS, undefined];
     try {
       effects = this.#runUncached(drafts, call, isRestart);
     } catch (error) {
@@ -64,7 +70,7 @@ export class NodeSteps {
     const after: number[] = [];
     load(after, call.at, node, disk);
     const isChanged = after.some((bits, i) => bits !== before[i]);
-    const isIdle = !isChanged && effects === NOTHING && trap === undefined;
+    const isIdle = !isChanged && effects === NO_EFFECTS && trap === undefined;
     const outcome = isIdle ? IDLE : { after: isChanged ? after : undefined, effects, trap };
     this.#memo.keep(calls, { handler: call.handler, input }, outcome);
     if (trap) throw trap;
@@ -72,7 +78,7 @@ export class NodeSteps {
   }
 
   /** The effects that a handler would have, in order. It changes no draft. */
-  previewEffects(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
+  previewEffects(drafts: NodeDrafts, call: HandlerCall): readonly CallEffect[] {
     const node = packedBitsOf(drafts.node);
     if (node === undefined) return this.#runner.previewEffects(drafts.node, call);
     load(this.#free, call.at, node, drafts.disk && packedBitsOf(drafts.disk));
@@ -82,7 +88,7 @@ export class NodeSteps {
     return known && !known.trap ? known.effects : this.#runner.previewEffects(drafts.node, call);
   }
 
-  #callsFor(before: number[]): Calls<Outcome> {
+  #callsFor(before: number[]): OutcomesByCall<Outcome> {
     const at = before[0]!;
     const last = this.#last[at];
     if (last === undefined) {
@@ -99,7 +105,7 @@ export class NodeSteps {
     return last.calls;
   }
 
-  #runUncached(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly Effect[] {
+  #runUncached(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly CallEffect[] {
     const effects = isRestart ? this.#runner.restart(drafts, call) : this.#runner.call(drafts, call);
     this.canBeCut ||= this.#prefixesOf(effects, call).length > 0;
     return effects;

@@ -3,12 +3,12 @@
  * them counts against the budget.
  */
 
-import { handlesOutOfRange } from "../../modelling/schema/drafts/errors.ts";
+import { claimOutOfRange } from "../../modelling/schema/drafts/errors.ts";
 import type { RecordPlace } from "../../modelling/schema/types/record.ts";
 import { CallMemo } from "./call-memo.ts";
 import type { CrashPoint, CrashPrefixes, Restarts } from "./crash-point.ts";
 import { packedBitsOf } from "./node-place.ts";
-import type { Effect, NodeRunner } from "./node-runner.ts";
+import type { CallEffect, NodeRunner } from "./node-runner.ts";
 
 /** The most consecutive crashes in restarts. One more is listed, so that `charge` can refuse a budget that reaches it. */
 const MAX_IN_A_ROW = 4;
@@ -82,7 +82,7 @@ export class RestartCrashes {
   }
 
   /** A draft of a copy of `disk` after the effects; `undefined` if a value is out of range, which the step itself reports. */
-  #stored(disk: unknown, effects: readonly Effect[]): unknown {
+  #stored(disk: unknown, effects: readonly CallEffect[]): unknown {
     let value = this.#durable.from(disk, "disk");
     const set = (next: object): void => {
       value = next;
@@ -92,7 +92,7 @@ export class RestartCrashes {
       this.#runner.store(copy, effects);
       return copy;
     } catch (error) {
-      if (handlesOutOfRange(error)) return undefined;
+      if (claimOutOfRange(error)) return undefined;
       throw error;
     }
   }
@@ -102,7 +102,11 @@ export class RestartCrashes {
  * Charges the crashes in restarts to a fault. Returns whether its budget covers them and the step itself.
  * @throws TypeError if the state does not count the fault; RangeError if the budget allows more crashes than are listed
  */
-export function charge(state: object, fault: string | undefined, { restarts }: CrashPoint): boolean {
+export function chargeRestartCrashes(
+  state: object,
+  fault: string | undefined,
+  { restarts }: CrashPoint,
+): boolean {
   if (restarts === undefined) return true;
   const { spent } = state as { spent?: { [fault: string]: number } };
   if (fault === undefined || spent?.[fault] === undefined)
@@ -113,7 +117,7 @@ export function charge(state: object, fault: string | undefined, { restarts }: C
     // A body cannot read its budget, but the counter's range ends there, so an overflow shows that it is used up.
     spent[fault] += restarts.length + 1;
   } catch (error) {
-    if (handlesOutOfRange(error)) return false;
+    if (claimOutOfRange(error)) return false;
     throw error;
   }
   spent[fault]--;

@@ -19,7 +19,7 @@ import { readProgram } from "./read-program.ts";
 import type { LogEntry, ReplicatedLog } from "./replicated-object.ts";
 import { type ProgramCall, type ProgramClient, RunnableProgram } from "./runnable-program.ts";
 import { errorAt, formatError, formatErrors, type LanguageError } from "./syntax/errors.ts";
-import { compileNamed, theoremReference } from "./theorem/load-theorem.ts";
+import { compileNamedTheorem, theoremReference } from "./theorem/load-theorem.ts";
 import { theoremModel } from "./theorem/theorem-model.ts";
 import { type FindProtocol, protocolErrors } from "./types/check-protocol.ts";
 
@@ -64,7 +64,7 @@ export function theoremsOf(
   if (errors.length > 0) return { errors };
   const { program } = typed;
   const entryOf = (name: string): TheoremEntry => {
-    const compiled = compileNamed(typed, name);
+    const compiled = compileNamedTheorem(typed, name);
     const over = compiled.protocol && findProtocol(compiled.protocol.name);
     const found = { program, name, ...(over?.kind === "implementation" && { over: over.reference }) };
     const reference = theoremReference(found);

@@ -3,14 +3,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import { parseWithImports, type ReadFile } from "./parser/join-imports.ts";
 import type { LanguageError } from "./syntax/errors.ts";
-import { type Checked, checkProgram } from "./types/check.ts";
+import { checkProgram, type TypeCheckResult } from "./types/check.ts";
 
 /** Parses a program with its imports, and type-checks it unless one of the files has a syntax error. */
 export function readProgram(
   source: string,
   file: string,
   read: ReadFile = readFile,
-): Checked | { readonly errors: readonly LanguageError[] } {
+): TypeCheckResult | { readonly errors: readonly LanguageError[] } {
   const { program, errors } = parseWithImports(source, file, read);
   return errors.length > 0 ? { errors } : checkProgram(program);
 }

@@ -1,10 +1,15 @@
 /** An object of a program, as one of its clients works on it: a log that all of them share, and what this one has invoked. */
 
 import type { CompiledAdo } from "./compile/flow.ts";
-import { type Fault, type Invoked, type Request, runRequests } from "./compile/run-procedure.ts";
-import { fail, type Value } from "./compile/values.ts";
+import {
+  type InvokedMethod,
+  type OperationRequest,
+  type RuntimeError,
+  runRequests,
+} from "./compile/run-procedure.ts";
+import { failValue, type Value } from "./compile/values.ts";
 
-type Invocation = Invoked["request"];
+type Invocation = InvokedMethod["request"];
 
 /** A method that was invoked. Its client and its number tell it from all others in the log. */
 export interface LogEntry {
@@ -53,7 +58,7 @@ export class ReplicatedObject {
   }
 
   /** What an operation of the client answers. */
-  async answer(request: Request): Promise<Value | Fault> {
+  async answer(request: OperationRequest): Promise<Value | RuntimeError> {
     switch (request.kind) {
       case "pull":
         return this.#pull();
@@ -64,17 +69,17 @@ export class ReplicatedObject {
     }
   }
 
-  async #pull(): Promise<Value | Fault> {
+  async #pull(): Promise<Value | RuntimeError> {
     this.#adopted = await this.#options.log.pull();
     this.#invoked = [];
     this.#isPreempted = false;
-    if (this.#adopted === undefined) return fail;
+    if (this.#adopted === undefined) return failValue;
     const done = this.#replay(this.#adopted);
     return done.kind === "fault" ? done : done.state;
   }
 
-  #invoke(invocation: Invocation): Value | Fault {
-    if (this.#adopted === undefined) return fail;
+  #invoke(invocation: Invocation): Value | RuntimeError {
+    if (this.#adopted === undefined) return failValue;
     const entry = { client: this.#options.me, number: ++this.#count, text: textOf(invocation) };
     this.#invoked = [...this.#invoked, entry];
     const done = this.#replay([...this.#adopted, ...this.#invoked]);
@@ -85,13 +90,13 @@ export class ReplicatedObject {
    * A client that pushes again may own nothing any more, and would push for ever. Where the program cannot tell, it pulls anew and sends the
    * same entries: that is as if its pull had taken until now.
    */
-  async #push(): Promise<Value | Fault> {
+  async #push(): Promise<Value | RuntimeError> {
     const { log, trustsPushesOnly } = this.#options;
-    if (this.#invoked.length === 0) return fail;
-    if (this.#isPreempted && trustsPushesOnly && (await log.pull()) === undefined) return fail;
+    if (this.#invoked.length === 0) return failValue;
+    if (this.#isPreempted && trustsPushesOnly && (await log.pull()) === undefined) return failValue;
     const committed = await log.push(this.#invoked);
     this.#isPreempted = committed === undefined;
-    if (committed === undefined) return fail;
+    if (committed === undefined) return failValue;
     this.#adopted = committed;
     this.#invoked = [];
     const done = this.#replay(committed);
@@ -109,7 +114,7 @@ function textOf({ method, arguments: given, request }: Invocation): string {
   return JSON.stringify(request === undefined ? [method, given] : [method, given, request]);
 }
 
-function parseInvocation({ client, text }: LogEntry): Invoked {
+function parseInvocation({ client, text }: LogEntry): InvokedMethod {
   const [method, given, request] = JSON.parse(text) as [string, Value[], Value?];
   const invocation: Invocation = { kind: "invoke", object: 0, method, arguments: given };
   return { me: client, request: request === undefined ? invocation : { ...invocation, request } };

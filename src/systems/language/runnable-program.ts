@@ -2,7 +2,7 @@
 
 import { canonicalText, type Value as Recorded } from "../../specifications/history/operations/value.ts";
 import { type CompiledTheorem, trustsPushesOnly } from "./compile/compile-theorem.ts";
-import { beginCall, type Fault, requestAt, resume } from "./compile/run-procedure.ts";
+import { beginCall, type RuntimeError, requestAt, resumeCall } from "./compile/run-procedure.ts";
 import { isFail, type Value } from "./compile/values.ts";
 import { type MethodForms, methodFormsOf } from "./recorded-value.ts";
 import { type ReplicatedLog, ReplicatedObject } from "./replicated-object.ts";
@@ -113,18 +113,18 @@ export class ProgramClient {
     while (rest.kind === "waiting") {
       const request = this.#sound(requestAt(code, rest, { me }));
       const answer = this.#sound(await objects[request.object]!.answer(request));
-      rest = resume(code, rest, answer, { me });
+      rest = resumeCall(code, rest, answer, { me });
     }
     const { value, owned } = this.#sound(rest);
     this.#variables = owned;
     return isFail(value) ? undefined : result.write(value);
   }
 
-  #sound<T>(outcome: T | Fault): T {
+  #sound<T>(outcome: T | RuntimeError): T {
     if (isFault(outcome)) throw new Error(runtimeErrorText(this.#theorem, outcome));
     return outcome;
   }
 }
 
-const isFault = (outcome: unknown): outcome is Fault =>
+const isFault = (outcome: unknown): outcome is RuntimeError =>
   typeof outcome === "object" && outcome !== null && "kind" in outcome && outcome.kind === "fault";

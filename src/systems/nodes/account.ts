@@ -1,30 +1,30 @@
 /** Words the *account* of a verdict on black-box nodes: the runs that the search leaves out, its assumptions, and why it may be vacuous. */
 
-import { assume, assumeOf } from "../../base/explanations/assumptions.ts";
+import { assumptionsAbout, assumptionText } from "../../base/explanations/assumptions.ts";
 import { remarkOn } from "../../base/explanations/remarks.ts";
-import { ASSUMED } from "../../modelling/model/foreign-code.ts";
-import type { Account } from "../../modelling/model/model.ts";
-import { isOfProgress } from "../../modelling/model/property.ts";
+import { ASSUMPTION_PREFIX } from "../../modelling/model/foreign-code.ts";
+import type { RunAccount } from "../../modelling/model/model.ts";
+import { dependsOnEnabledness } from "../../modelling/model/property.ts";
 import { majorityOf, membersOf } from "../../specifications/refine/members.ts";
-import type { Calls, RememberedCall } from "./calls/calls.ts";
-import type { Local } from "./calls/values.ts";
+import type { NodeCalls, RememberedCall } from "./calls/node-calls.ts";
+import type { LocalState } from "./calls/values.ts";
 import { ANY_FIELD } from "./fields-read.ts";
 import { lostInPrinting, misprintedIntegers } from "./hosts/exact-json.ts";
 import type { PointFault } from "./hosts/host.ts";
 import { misspeltFields } from "./misspelt-fields.ts";
-import type { Plan } from "./recovery/plan.ts";
+import type { RecoveryPlan } from "./recovery/plan.ts";
 import type { RunningNodes } from "./running-nodes.ts";
 import type { ClusterRules } from "./steps/cluster.ts";
 import { deviationsRemark } from "./steps/deviations.ts";
-import { NEVER_PREPARED, scriptRemark } from "./steps/preparation.ts";
+import { NEVER_PREPARED_MESSAGE, scriptRemark } from "./steps/preparation.ts";
 import { blindSpots } from "./verify/blind-spots.ts";
 import type { Properties } from "./verify/own-properties.ts";
 import { unobservedFields } from "./verify/unobserved-fields.ts";
 import { showsOnlyNoOps, whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
 
 const OF_NETWORK = {
-  bags: [assume("no-repeats")],
-  channels: [assume("ordered-channels")],
+  bags: [assumptionText("no-repeats")],
+  channels: [assumptionText("ordered-channels")],
   messages: [],
 };
 
@@ -33,7 +33,7 @@ export interface RunFacts {
   /** The assumptions that the host declares. */
   readonly ofHost: readonly string[];
   readonly canSendsFail: boolean;
-  readonly recovery: Plan | undefined;
+  readonly recovery: RecoveryPlan | undefined;
   /** Whether the model has further bounds, and no `settings` to pass them on. */
   readonly hasUntoldBounds: boolean;
   /** Whether the model has requests, at any bounds. */
@@ -52,42 +52,50 @@ const assumptionsIf = (applies: boolean | undefined, ...assumptions: string[]): 
   applies ? assumptions : [];
 
 /** What the search assumes whatever its host. */
-function assumptionsOf(calls: Calls, rules: ClusterRules, given: RunFacts): string[] {
+function assumptionsOf(calls: NodeCalls, rules: ClusterRules, given: RunFacts): string[] {
   const { host, count, settings } = calls.nodes;
   const hasUnsynced = rules.canCrash && [...calls.all()].some(({ effects }) => effects.some(isUnsyncedWrite));
   const { canSendsFail, recovery, read, own, hasUntoldBounds } = given;
   const seesSteps = Object.values(own).some(({ kind }) => kind === "step" || kind === "refines");
-  const seesProgress = Object.values(own).some(isOfProgress);
+  const seesProgress = Object.values(own).some(dependsOnEnabledness);
   const seesRequests = [...read].some((name) => name !== "nodes");
   return [
-    ...assumptionsIf(!host.isDeterministic, assume("same-inputs")),
-    assume("observing"),
+    ...assumptionsIf(!host.isDeterministic, assumptionText("same-inputs")),
+    assumptionText("observing"),
     ...OF_NETWORK[rules.network],
-    ...assumptionsIf(rules.canCrash, assume(hasUnsynced ? "ordered-writes" : "atomic-stores")),
-    ...assumptionsIf(rules.pointFaults.includes("pause"), assume("pause-points")),
-    ...assumptionsIf(rules.pointFaults.includes("fail"), assume("fail-points")),
-    ...assumptionsIf(rules.script.length > 0 && rules.network === "messages", assume("script-repeats")),
-    ...assumptionsIf(seesSteps, assume("own-steps")),
-    ...assumptionsIf(rules.queues.length > 0, assume("jobs-in-order")),
-    ...assumptionsIf(canSendsFail, assume("latest-send-fails")),
-    ...assumptionsIf(canSendsFail && rules.network === "channels", assume("failed-send-arrives")),
+    ...assumptionsIf(rules.canCrash, assumptionText(hasUnsynced ? "ordered-writes" : "atomic-stores")),
+    ...assumptionsIf(rules.pointFaults.includes("pause"), assumptionText("pause-points")),
+    ...assumptionsIf(rules.pointFaults.includes("fail"), assumptionText("fail-points")),
+    ...assumptionsIf(
+      rules.script.length > 0 && rules.network === "messages",
+      assumptionText("script-repeats"),
+    ),
+    ...assumptionsIf(seesSteps, assumptionText("own-steps")),
+    ...assumptionsIf(rules.queues.length > 0, assumptionText("jobs-in-order")),
+    ...assumptionsIf(canSendsFail, assumptionText("latest-send-fails")),
+    ...assumptionsIf(canSendsFail && rules.network === "channels", assumptionText("failed-send-arrives")),
     ...(recovery
-      ? [assume("recovery-test", { keepsMessages: recovery.keepsMessages }), assume("leader-test")]
+      ? [
+          assumptionText("recovery-test", { keepsMessages: recovery.keepsMessages }),
+          assumptionText("leader-test"),
+        ]
       : []),
-    ...assumptionsIf(rules.requests.length > 0, assume("requests-in-order")),
-    ...assumptionsIf(seesProgress, assume("fair-progress")),
-    ...assumptionsIf(seesProgress && rules.canCrash, assume("progress-and-crashes")),
-    ...assumptionsIf(seesProgress && rules.network === "messages", assume("progress-by-repeats")),
+    ...assumptionsIf(rules.requests.length > 0, assumptionText("requests-in-order")),
+    ...assumptionsIf(seesProgress, assumptionText("fair-progress")),
+    ...assumptionsIf(seesProgress && rules.canCrash, assumptionText("progress-and-crashes")),
+    ...assumptionsIf(seesProgress && rules.network === "messages", assumptionText("progress-by-repeats")),
     ...settingsAssumptions(Object.keys(Object(settings)), hasUntoldBounds),
-    ...misprintedIntegers([settings, rules.requests]).map((digits) => assume("rounded-settings", { digits })),
-    ...lostInPrinting([settings, rules.requests]).map((lost) => assume("lost-settings", { lost })),
+    ...misprintedIntegers([settings, rules.requests]).map((digits) =>
+      assumptionText("rounded-settings", { digits }),
+    ),
+    ...lostInPrinting([settings, rules.requests]).map((lost) => assumptionText("lost-settings", { lost })),
     ...quorumAssumptions(rules, count),
-    ...assumptionsIf(rules.reaccepts, assume("reaccepts")),
-    ...assumptionsIf(read.has(ANY_FIELD) || read.has("nodes"), assume("own-observations")),
-    ...assumptionsIf(read.size > 0, assume("own-starts"), assume("own-spelling")),
-    ...assumptionsIf(seesRequests && rules.requests.length > 0, assume("own-results")),
-    ...assumptionsIf(read.has(ANY_FIELD) && !rules.isEveryMessageDue, assume("own-network")),
-    ...assumptionsIf(read.has(ANY_FIELD) && !rules.isEveryStepCounted, assume("own-counts")),
+    ...assumptionsIf(rules.reaccepts, assumptionText("reaccepts")),
+    ...assumptionsIf(read.has(ANY_FIELD) || read.has("nodes"), assumptionText("own-observations")),
+    ...assumptionsIf(read.size > 0, assumptionText("own-starts"), assumptionText("own-spelling")),
+    ...assumptionsIf(seesRequests && rules.requests.length > 0, assumptionText("own-results")),
+    ...assumptionsIf(read.has(ANY_FIELD) && !rules.isEveryMessageDue, assumptionText("own-network")),
+    ...assumptionsIf(read.has(ANY_FIELD) && !rules.isEveryStepCounted, assumptionText("own-counts")),
   ];
 }
 
@@ -100,21 +108,21 @@ const NO_POINTS = {
 };
 
 /** Why faults with a budget cannot happen. */
-function missingPoints(calls: Calls): string[] {
+function missingPoints(calls: NodeCalls): string[] {
   const isMissing = (fault: PointFault): boolean => ![...calls.all()].some(({ points }) => points?.[fault]);
   return calls.nodes.pointFaults.filter(isMissing).map((fault) => NO_POINTS[fault]);
 }
 
 /** Whether `recovers` has demanded that changes of members end, if the search has met a joint configuration. */
-function changeAssumptions({ leavesJoint }: Plan, reached: readonly Local[]): string[] {
+function changeAssumptions({ leavesJoint }: RecoveryPlan, reached: readonly LocalState[]): string[] {
   const hasJoint = reached.some((local) => membersOf(local)?.outgoing !== undefined);
-  return assumptionsIf(hasJoint, assume(leavesJoint === undefined ? "lasting-joint" : "change-test"));
+  return assumptionsIf(hasJoint, assumptionText(leavesJoint === undefined ? "lasting-joint" : "change-test"));
 }
 
 /** The assumptions about settings. They matter because a feature stays off unnoticed if its setting is missing or misspelt. */
 function settingsAssumptions(names: readonly string[], hasUntoldBounds: boolean): string[] {
-  if (names.length > 0) return assumeOf("settings", names);
-  return assumptionsIf(hasUntoldBounds, assume("no-settings"));
+  if (names.length > 0) return assumptionsAbout("settings", names);
+  return assumptionsIf(hasUntoldBounds, assumptionText("no-settings"));
 }
 
 /** The size of a quorum among so many nodes.  @throws TypeError unless the model's `quorum` gives a finite number */
@@ -127,11 +135,11 @@ export function requireQuorum({ quorum }: ClusterRules, nodes: number): number {
 
 function quorumAssumptions(rules: ClusterRules, nodes: number): string[] {
   const size = requireQuorum(rules, nodes);
-  return assumptionsIf(size < majorityOf(nodes), assume("small-quorum", { size, nodes }));
+  return assumptionsIf(size < majorityOf(nodes), assumptionText("small-quorum", { size, nodes }));
 }
 
 /** How many voters the observed configurations have, where that is not all nodes. */
-function otherSizesOf(reached: readonly Local[], count: number): number[] {
+function otherSizesOf(reached: readonly LocalState[], count: number): number[] {
   const sizes = reached.map((local) => membersOf(local)?.voters.length ?? 0);
   return [...new Set(sizes)].filter((size) => size > 0 && size !== count).sort((a, b) => a - b);
 }
@@ -143,7 +151,7 @@ function requestsRemarks({ requests }: ClusterRules): string[] {
   return blocksOthers ? [remarkOn("empty-requests", { id })] : [];
 }
 
-export function accountOf(nodes: RunningNodes, rules: ClusterRules, given: RunFacts): Account {
+export function clusterAccountOf(nodes: RunningNodes, rules: ClusterRules, given: RunFacts): RunAccount {
   const { ofHost, replaced, kept, off, read, hasClients } = given;
   const { calls } = nodes;
   const { asymmetry } = calls;
@@ -151,33 +159,33 @@ export function accountOf(nodes: RunningNodes, rules: ClusterRules, given: RunFa
   const reached = calls.localsAfter(calls.all());
   const unseen = unread && rules.requests.length > 0 ? whyRequestsAreUnseen(calls, reached) : undefined;
   const ofSymmetry = kept.includes("recovers")
-    ? [assume("symmetric-nodes"), assume("symmetric-recovery")]
-    : [assume("symmetric-nodes")];
+    ? [assumptionText("symmetric-nodes"), assumptionText("symmetric-recovery")]
+    : [assumptionText("symmetric-nodes")];
   const otherSizes = otherSizesOf(reached, count);
   const hasSmallQuorum = (voters: number): boolean => rules.quorum(voters) < majorityOf(voters);
   const assumed = [
-    ...ofHost.filter((one) => calls.hasDump || one !== assume("whole-dump")),
+    ...ofHost.filter((one) => calls.hasDump || one !== assumptionText("whole-dump")),
     ...assumptionsOf(calls, rules, given),
     ...(given.recovery ? changeAssumptions(given.recovery, reached) : []),
-    ...assumeOf("lost-in-json", [...calls.lost].sort()),
-    ...assumeOf("unobserved-fields", unobservedFields(calls, reached, kept)),
-    ...(unread && !hasClients && showsOnlyNoOps(reached) ? [assume("only-no-ops")] : []),
+    ...assumptionsAbout("lost-in-json", [...calls.lost].sort()),
+    ...assumptionsAbout("unobserved-fields", unobservedFields(calls, reached, kept)),
+    ...(unread && !hasClients && showsOnlyNoOps(reached) ? [assumptionText("only-no-ops")] : []),
     ...otherSizes.flatMap((voters) => quorumAssumptions(rules, voters)),
     ...(otherSizes.length > 0 && [count, ...otherSizes].some(hasSmallQuorum)
-      ? [assume("small-quorum-changes")]
+      ? [assumptionText("small-quorum-changes")]
       : []),
-    ...(kept.includes("linearizable") ? [assume("pure-object")] : []),
+    ...(kept.includes("linearizable") ? [assumptionText("pure-object")] : []),
     ...blindSpots(calls, reached, rules, {
       hasOwnProperties: read.size > 0,
       isNetworkRead: read.has("network") || read.has(ANY_FIELD),
       hasObject: kept.includes("linearizable"),
     }),
-    ...assumeOf("entry-fields", [...(unread?.names ?? [])].sort()),
+    ...assumptionsAbout("entry-fields", [...(unread?.names ?? [])].sort()),
     ...(rules.isSymmetric && asymmetry === undefined ? ofSymmetry : []),
   ];
   return {
     vacuous: [
-      ...(rules.script.length > 0 && !calls.isPrepared ? [NEVER_PREPARED] : []),
+      ...(rules.script.length > 0 && !calls.isPrepared ? [NEVER_PREPARED_MESSAGE] : []),
       ...(unseen === undefined ? [] : [unseen]),
       ...missingPoints(calls),
       ...calls.timerNames.unmatched(),
@@ -195,7 +203,7 @@ export function accountOf(nodes: RunningNodes, rules: ClusterRules, given: RunFa
       ...(asymmetry === undefined ? [] : [`searched without \`symmetric\`, which seems false: ${asymmetry}`]),
       ...(off.length === 0 ? [] : [remarkOn("bounds-off", { names: off.join(", ") })]),
       ...(host.omissions?.length ? [remarkOn("omissions", { names: host.omissions.join(", ") })] : []),
-      ...assumed.map((assumption) => ASSUMED + assumption),
+      ...assumed.map((assumption) => ASSUMPTION_PREFIX + assumption),
     ],
   };
 }

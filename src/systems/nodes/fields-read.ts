@@ -2,7 +2,7 @@
 
 import type { AnyNode } from "acorn";
 import { type AnyFunction, parameterOf, sourceOf } from "../../base/javascript/function-source.ts";
-import { wrapped } from "../../modelling/model/declared.ts";
+import { wrappedFunctions } from "../../modelling/model/declared.ts";
 
 /** Stands for a use of the state that names no field, such as passing it on. */
 export const ANY_FIELD = "*";
@@ -22,7 +22,7 @@ export const functionsOf = (property: unknown): AnyFunction[] =>
   ["test", "from", "view"]
     .map((name): unknown => Object(property)[name])
     .filter((part): part is AnyFunction => typeof part === "function")
-    .map((code) => wrapped.get(code) ?? code);
+    .map((code) => wrappedFunctions.get(code) ?? code);
 
 function fieldsOf(code: AnyFunction, position: number): string[] {
   const state = /\b(arguments|eval)\b/.test(sourceOf(code)) ? undefined : parameterOf(code, position);

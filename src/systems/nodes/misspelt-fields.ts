@@ -2,7 +2,7 @@
 
 import { destructuredIn, sourceOf } from "../../base/javascript/function-source.ts";
 import { didYouMean } from "../../base/suggestion.ts";
-import type { Local } from "./calls/values.ts";
+import type { LocalState } from "./calls/values.ts";
 import { functionsOf } from "./fields-read.ts";
 import type { Properties } from "./verify/own-properties.ts";
 
@@ -22,7 +22,7 @@ const DERIVED = new Map([
 ]);
 
 /** A remark for each that no observation has, if one has a similar field. It does not look into the helpers that a property calls. */
-export function misspeltFields(properties: Properties, reached: readonly Local[]): string[] {
+export function misspeltFields(properties: Properties, reached: readonly LocalState[]): string[] {
   const named = new Set(
     Object.values(properties)
       .flatMap(functionsOf)
@@ -40,7 +40,7 @@ export function misspeltFields(properties: Properties, reached: readonly Local[]
   });
 }
 
-function keysIn(reached: readonly Local[]): Set<string> {
+function keysIn(reached: readonly LocalState[]): Set<string> {
   const [keys, objects] = [new Set<string>(), new Set<object>(reached)];
   for (const object of objects)
     for (const [key, value] of Object.entries(object)) {

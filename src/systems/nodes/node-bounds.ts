@@ -3,7 +3,7 @@
 import { types } from "node:util";
 import { didYouMean } from "../../base/suggestion.ts";
 import { type Bound, BoundsError } from "../../modelling/model/model.ts";
-import { noField, show } from "../../modelling/schema/drafts/errors.ts";
+import { noSuchFieldError, showValue } from "../../modelling/schema/drafts/errors.ts";
 import { builtInSpecifications } from "../../specifications/history/objects/specifications.ts";
 import type { SequentialObject } from "../../specifications/history/operations/sequential-object.ts";
 import { atBounds } from "./at-bounds.ts";
@@ -47,14 +47,14 @@ const NAME = /^[a-z]\w*$/i;
 const [MAX_NODES, MAX_TIMERS, MAX_BUDGET] = [16, 16, 255];
 
 /** @throws TypeError */
-export function checkOptions(options: NodeOptions): void {
+export function checkNodeOptions(options: NodeOptions): void {
   const { name, host, faults = {}, network = "bags", without = [] } = options;
   const refuse = (what: string): never => {
     throw new TypeError(`${name}: ${what}`);
   };
   const requireAmong = (given: readonly string[], what: string, known: readonly string[]): void => {
     const stray = given.find((one) => !known.includes(one));
-    if (stray !== undefined) throw noField(name, stray, what, known);
+    if (stray !== undefined) throw noSuchFieldError(name, stray, what, known);
   };
   requireAmong(Object.keys(options), "the options of nodeModel", OPTIONS);
   if (typeof faults !== "object") refuse("faults must be an object with their budgets, as in { crash: 1 }");
@@ -71,21 +71,22 @@ export function checkOptions(options: NodeOptions): void {
     (options.requests ?? options.object) !== undefined
   )
     refuse("no client makes a request: say how many with `request: 1`");
-  if (!NETWORKS.includes(network)) refuse(`network is ${show(network)}: write one of ${NETWORKS.join(", ")}`);
+  if (!NETWORKS.includes(network))
+    refuse(`network is ${showValue(network)}: write one of ${NETWORKS.join(", ")}`);
   if (network === "messages" && (faults.duplicate || faults.lose))
     refuse(
       "the network `messages` keeps every message for good, so any may come twice or late: leave out duplicate and lose",
     );
-  objectOf(options);
+  sequentialObjectOf(options);
   checkTimers(options, refuse);
   checkScript(options, refuse);
-  for (const [bound, { default: value, min, max }] of Object.entries(boundsOf(options)))
+  for (const [bound, { default: value, min, max }] of Object.entries(nodeBoundsOf(options)))
     if (!Number.isInteger(value) || value < min || value > max)
-      refuse(`${bound} is ${show(value)}: write a whole number in ${min}..${max}`);
+      refuse(`${bound} is ${showValue(value)}: write a whole number in ${min}..${max}`);
 }
 
 /** The object that the nodes implement, if any.  @throws TypeError if it is neither an object nor the name of one */
-export function objectOf({ name, object }: NodeOptions): SequentialObject<unknown> | undefined {
+export function sequentialObjectOf({ name, object }: NodeOptions): SequentialObject<unknown> | undefined {
   if (!object) return undefined;
   if (typeof object === "object" && typeof object.apply === "function") return object;
   const named = builtInSpecifications.find((one) => one.name === object);
@@ -94,7 +95,7 @@ export function objectOf({ name, object }: NodeOptions): SequentialObject<unknow
   const choice = `write one of ${names.join(", ")}, or { initial, apply, key }`;
   throw new TypeError(
     typeof object === "string"
-      ? `${name}: no ready-made object is called ${show(object)}; ${didYouMean(object, names) ?? choice}`
+      ? `${name}: no ready-made object is called ${showValue(object)}; ${didYouMean(object, names) ?? choice}`
       : `${name}: object is no sequential object; ${choice}`,
   );
 }
@@ -106,7 +107,7 @@ function checkTimers({ timers = {}, bounds = {}, sendFailed }: NodeOptions, refu
   if (form !== "object") refuse(`timers is a ${form}: give each timer its budget, as in { election: 2 }`);
   if (Object.keys(timers).length > MAX_TIMERS) refuse(`it has more than ${MAX_TIMERS} timers`);
   for (const timer of Object.keys(timers)) {
-    if (!NAME.test(timer)) refuse(`the timer ${show(timer)} needs a name of letters, digits and _`);
+    if (!NAME.test(timer)) refuse(`the timer ${showValue(timer)} needs a name of letters, digits and _`);
     if (TAKEN.includes(timer) || timer in bounds || (timer === "sendFailed" && sendFailed !== undefined))
       refuse(`the name of the timer ${timer} is taken: rename it`);
   }
@@ -164,13 +165,13 @@ export const scriptOf = ({ script, timers = {} }: NodeOptions): Script =>
     .slice(0, 1)
     .map((timer) => [timer, 0]);
 
-export function boundsOf(options: NodeOptions): { [name: string]: Bound } {
+export function nodeBoundsOf(options: NodeOptions): { [name: string]: Bound } {
   const { nodes = 3, timers = {}, request, sendFailed, bounds } = options;
   const boundOf = (budget: Budget, rest: Omit<Bound, "default">): Bound => {
     const given = typeof budget === "object" ? budget : budget === "off" ? OFF : { default: budget };
     const { min = rest.min } = given as Partial<Bound>;
     if (!Number.isInteger(min) || min < rest.min)
-      throw new TypeError(`${options.name}: min is ${show(min)}: write a whole number from ${rest.min}`);
+      throw new TypeError(`${options.name}: min is ${showValue(min)}: write a whole number from ${rest.min}`);
     return { ...given, ...rest, min };
   };
   const budgetOf = (budget: Budget, about: string): Bound =>
@@ -198,7 +199,7 @@ export function queuesOf(options: NodeOptions, bounds: { readonly [name: string]
   if (!Array.isArray(queues)) throw new TypeError(`${name}: queues must be a list of names, as in ["disk"]`);
   for (const queue of queues) {
     if (typeof queue !== "string" || !NAME.test(queue))
-      throw new TypeError(`${name}: the queue ${show(queue)} needs a name of letters, digits and _`);
+      throw new TypeError(`${name}: the queue ${showValue(queue)} needs a name of letters, digits and _`);
     if ([...TAKEN, "sendFailed", ...Object.keys(timers)].includes(queue))
       throw new TypeError(`${name}: the name of the queue ${queue} is taken: rename it`);
   }

@@ -4,7 +4,7 @@
  * a `RunningNodes`.
  */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import { blackBoxesOfFields } from "../../modelling/model/black-box.ts";
 import { isOff } from "../../modelling/model/chosen-bounds.ts";
 import {
@@ -15,11 +15,11 @@ import {
 } from "../../modelling/model/foreign-code.ts";
 import { setGeneratedParts } from "../../modelling/model/generated-parts.ts";
 import { BoundsError, type Model, type System, type Vocabulary } from "../../modelling/model/model.ts";
-import { asCostly, isOfProgress, type Property } from "../../modelling/model/property.ts";
+import { dependsOnEnabledness, markCostly, type Property } from "../../modelling/model/property.ts";
 import { setExplanation } from "../../modelling/model/violation.ts";
 import { system, vocabulary } from "../../modelling/model/vocabulary.ts";
 import { asJson } from "../../modelling/schema/plain/json.ts";
-import { possibleOf } from "../../modelling/schema/types/counters.ts";
+import { positiveBudgets } from "../../modelling/schema/types/counters.ts";
 import { InboxType } from "../../modelling/schema/types/inbox.ts";
 import type { InternedType } from "../../modelling/schema/types/interned.ts";
 import type { SequentialObject } from "../../specifications/history/operations/sequential-object.ts";
@@ -27,38 +27,38 @@ import { majorityOf } from "../../specifications/refine/members.ts";
 import type { Observation } from "../../specifications/refine/observation.ts";
 import {
   drawObserved,
+  noObjectionInvariant,
   observerProperties,
   observerType,
-  unlessObjected,
 } from "../../specifications/refine/observer-parts.ts";
-import { accountOf, type RunFacts, requireQuorum } from "./account.ts";
+import { clusterAccountOf, type RunFacts, requireQuorum } from "./account.ts";
 import { atBounds } from "./at-bounds.ts";
-import { startInput } from "./calls/calls.ts";
 import { checkedRun } from "./calls/checked-run.ts";
+import { startInput } from "./calls/node-calls.ts";
 import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, LocalType, MAX_VALUES } from "./calls/values.ts";
 import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
 import { type Host, type PointFault, RESUME } from "./hosts/host.ts";
 import {
-  boundsOf,
   callNamingOption,
-  checkOptions,
-  objectOf,
+  checkNodeOptions,
+  nodeBoundsOf,
   pointFaultsOf,
   queuesOf,
   restrictionsOf,
   scriptOf,
+  sequentialObjectOf,
 } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { RecoveryTest } from "./recovery/recovery-test.ts";
-import { planOf } from "./recovery-option.ts";
+import { recoveryPlanOf } from "./recovery-option.ts";
 import { RunningNodes } from "./running-nodes.ts";
 import { type ClusterRules, isRestricted } from "./steps/cluster.ts";
 import { requireFreeNames } from "./steps/deviations.ts";
 import { requireRoomFor, type Script } from "./steps/preparation.ts";
 import { areLinearizable, explainRequests, requestsType } from "./steps/requests.ts";
 import { ScheduleType } from "./steps/schedule.ts";
-import type { Draft } from "./steps/state.ts";
+import type { ClusterDraft } from "./steps/state.ts";
 import { type Properties, passedTests } from "./verify/own-properties.ts";
 import { assumptionsOfRun, OriginalSystem } from "./wrappers.ts";
 
@@ -71,12 +71,14 @@ type Bounds = { readonly [name: string]: number };
  */
 export function nodeModel<Observed extends Observation = Observation>(given: NodeOptions<Observed>): Model {
   const options = given as unknown as NodeOptions;
-  checkOptions(options);
+  checkNodeOptions(options);
   const { name, about, theorem, expected, host } = options;
   const restrictions = restrictionsOf(options);
   const hosts = new Map<string, Host>();
   const hostAt = (bounds: Bounds): Host =>
-    typeof host === "function" ? entry(hosts, JSON.stringify(bounds), () => atBounds(host, bounds)) : host;
+    typeof host === "function"
+      ? getOrCreate(hosts, JSON.stringify(bounds), () => atBounds(host, bounds))
+      : host;
   const withoutRestrictions = (all: Bounds): Bounds =>
     Object.fromEntries(Object.entries(all).filter(([name]) => !(name in restrictions)));
   /** The errors of the builds that failed in `prepare`, by bounds. `system` rethrows them, as it has too little time to build again. */
@@ -86,7 +88,7 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
     about,
     ...(theorem && { theorem }),
     ...(expected && { expected }),
-    bounds: boundsOf(options),
+    bounds: nodeBoundsOf(options),
     prepare(all) {
       if (typeof host !== "function") return void host.prepare?.();
       if (all === undefined) return;
@@ -127,7 +129,7 @@ interface RunBounds {
   readonly script: Script;
 }
 
-function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Draft> {
+function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<ClusterDraft> {
   const { bounds, budgets, deviations } = run;
   const prepared = host.prepare?.();
   const [locals, inputs] = [new LocalType(), deliveryType()];
@@ -139,12 +141,12 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   const shared = { count: bounds.nodes!, settings, pointFaults };
   // Starting a node here reports a broken harness as the user's mistake. In the search, a step would get the blame.
   const started = checkedRun(host, [startInput(shared, { node: 0, stored: {} })], shared.count);
-  const words = vocabulary as Vocabulary<Draft>;
+  const words = vocabulary as Vocabulary<ClusterDraft>;
   const own = atBounds(
     (at) => callNamingOption(options, "properties", words as never, at) as Properties | undefined,
     bounds,
   );
-  const plan = planOf(options, bounds);
+  const plan = recoveryPlanOf(options, bounds);
   const recovery = plan && new RecoveryTest(() => nodes.calls, plan);
   const builtIn = builtInProperties(options, { words, bounds, recovery });
   const properties = { ...builtIn, ...own };
@@ -177,7 +179,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     .filter(([name]) => name === "crash" || name in budgets)
     .map(([name, fault]) => [name, { ...fault, budget: budgets[name] ?? 0 }]);
   const lacksDump = "digest" in started && started.digest === undefined;
-  const off = Object.entries(boundsOf(options)).flatMap(([name, bound]) =>
+  const off = Object.entries(nodeBoundsOf(options)).flatMap(([name, bound]) =>
     name in bounds && isOff(bound, bounds[name]!) ? name : [],
   );
   const given: RunFacts = {
@@ -202,8 +204,8 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     // The actions are pure if the harness is deterministic, which `RunningNodes.verify` tests after the search.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
-    account: () => accountOf(nodes, rules, given),
-  })) as System<Draft>;
+    account: () => clusterAccountOf(nodes, rules, given),
+  })) as System<ClusterDraft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
   registerNodes(clusterSystem, nodes, rules, given);
@@ -215,7 +217,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
  * this one. It keeps the field `nodes`, so what must outlast wrapping is recorded under that field.
  */
 function registerNodes(
-  clusterSystem: System<Draft>,
+  clusterSystem: System<ClusterDraft>,
   nodes: RunningNodes,
   rules: ClusterRules,
   given: RunFacts,
@@ -223,7 +225,7 @@ function registerNodes(
   const [original, field] = [new OriginalSystem(clusterSystem), nodes.fields.nodes];
   // A wrapper's steps may read any part of the state.
   const accountWith = (added: Properties) =>
-    accountOf(nodes, rules, { ...given, own: { ...given.own, ...added }, read: new Set([ANY_FIELD]) });
+    clusterAccountOf(nodes, rules, { ...given, own: { ...given.own, ...added }, read: new Set([ANY_FIELD]) });
   noteForeignAssumptions(field, (run) => assumptionsOfRun(rules, run));
   noteForeignAccount(field, (wrapper) => original.accountWithin(wrapper, accountWith));
   blackBoxesOfFields.set(field, nodes);
@@ -243,7 +245,7 @@ const NO_DUMP =
 const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "refines-ado"];
 
 const isAboutProgress = (properties: Properties): boolean =>
-  Object.values(properties).some((one) => one && isOfProgress(one));
+  Object.values(properties).some((one) => one && dependsOnEnabledness(one));
 
 function clusterRulesOf(
   options: NodeOptions,
@@ -265,7 +267,7 @@ function clusterRulesOf(
     network,
     queues: [...queuesOf(options, bounds), ...(pointFaults.includes("pause") ? [RESUME] : [])],
     hasFailingSends,
-    budgets: possibleOf(budgets),
+    budgets: positiveBudgets(budgets),
     allBudgets: budgets,
     requests: Array.from({ length: bounds.request ?? 0 }, (_, i) => {
       const choices = asJson(
@@ -311,35 +313,38 @@ function clusterRulesOf(
 function builtInProperties(
   options: NodeOptions,
   run: {
-    readonly words: Vocabulary<Draft>;
+    readonly words: Vocabulary<ClusterDraft>;
     readonly bounds: Bounds;
     readonly recovery: RecoveryTest | undefined;
   },
 ): Properties {
   const { words, bounds, recovery } = run;
   const { without = [] } = options;
-  const object = objectOf(options);
+  const object = sequentialObjectOf(options);
   const hasRequests = (bounds.request ?? 0) > 0;
   const builtIn = {
-    "no-trap": unlessObjected(words, "no-trap"),
-    "term-grows": unlessObjected(words, "term-grows"),
+    "no-trap": noObjectionInvariant(words, "no-trap"),
+    "term-grows": noObjectionInvariant(words, "term-grows"),
     ...observerProperties(words, hasRequests),
-    "commit-grows": unlessObjected(words, "commit-grows"),
+    "commit-grows": noObjectionInvariant(words, "commit-grows"),
     ...(object &&
       hasRequests && {
         linearizable: linearizable(words, object),
         answered: words.sometimes((s) => s.requests.some(({ results }) => results.length > 0)),
       }),
-    ...(recovery && { recovers: asCostly(words.always((s) => recovery.answerFor(s))) }),
+    ...(recovery && { recovers: markCostly(words.always((s) => recovery.answerFor(s))) }),
   };
   const kept = Object.entries(builtIn).filter(([name]) => !(without as readonly string[]).includes(name));
   return Object.fromEntries(kept);
 }
 
-function linearizable({ always }: Vocabulary<Draft>, object: SequentialObject<unknown>): Property<Draft> {
+function linearizable(
+  { always }: Vocabulary<ClusterDraft>,
+  object: SequentialObject<unknown>,
+): Property<ClusterDraft> {
   const property = always((s) => areLinearizable(s.requests, object));
   setExplanation(property, (_, { first, steps }) => {
-    const states = [first, ...steps.map(({ after }) => after)] as Pick<Draft, "requests">[];
+    const states = [first, ...steps.map(({ after }) => after)] as Pick<ClusterDraft, "requests">[];
     return explainRequests(
       states.map(({ requests }) => requests),
       object,

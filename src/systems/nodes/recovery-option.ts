@@ -1,23 +1,26 @@
 /** Validates the option `recovery`, and makes the plan of the test from it. */
 
-import { noField } from "../../modelling/schema/drafts/errors.ts";
+import { noSuchFieldError } from "../../modelling/schema/drafts/errors.ts";
 import { asJson } from "../../modelling/schema/plain/json.ts";
 import { largerQuorumSize, majorityOf } from "../../specifications/refine/members.ts";
 import { atBounds } from "./at-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
-import type { Plan } from "./recovery/plan.ts";
+import type { RecoveryPlan } from "./recovery/plan.ts";
 
 /** Each set of nodes that may be down is tried. */
 const MAX_NODES = 9;
 const FIELDS = ["elects", "keepsAlive", "request", "leavesJoint"];
 
 /** `undefined` if the model does not ask for `recovers`.  @throws TypeError */
-export function planOf(options: NodeOptions, bounds: { readonly [name: string]: number }): Plan | undefined {
+export function recoveryPlanOf(
+  options: NodeOptions,
+  bounds: { readonly [name: string]: number },
+): RecoveryPlan | undefined {
   const { name, timers = {}, quorum = majorityOf, requests = (id) => [`r${id}`] } = options;
   const recovery = atBounds(options.recovery, bounds);
   if (!recovery) return undefined;
   const stray = Object.keys(recovery).find((field) => !FIELDS.includes(field));
-  if (stray !== undefined) throw noField(name, stray, "recovery", FIELDS);
+  if (stray !== undefined) throw noSuchFieldError(name, stray, "recovery", FIELDS);
   if (bounds.nodes! > MAX_NODES) throw new RangeError(`${name}: recovers takes at most ${MAX_NODES} nodes`);
   const timersOf = (field: "elects" | "keepsAlive"): string[] => {
     if (recovery[field] === undefined)
@@ -29,7 +32,7 @@ export function planOf(options: NodeOptions, bounds: { readonly [name: string]: 
   const known = (given: string | readonly string[]): string[] => {
     const names = [given].flat();
     const unknown = names.find((timer) => !Object.hasOwn(timers, timer));
-    if (unknown !== undefined) throw noField(name, unknown, "the timers", Object.keys(timers));
+    if (unknown !== undefined) throw noSuchFieldError(name, unknown, "the timers", Object.keys(timers));
     return names;
   };
   const { leavesJoint = false } = recovery;

@@ -3,38 +3,38 @@
  * and the verdict ask of a `BlackBox`. That interface documents most of the methods.
  */
 
-import { entry } from "../../base/entry.ts";
-import { assume } from "../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../base/explanations/assumptions.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import type { BlackBox, NodeInput, NovelStep, Stepper } from "../../modelling/model/black-box.ts";
-import { ASSUMED } from "../../modelling/model/foreign-code.ts";
+import { ASSUMPTION_PREFIX } from "../../modelling/model/foreign-code.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../modelling/model/packed-steps.ts";
 import {
-  draftOf,
   initialStates,
   type PlainStep,
+  plainDraftOf,
   type StepLabel,
-  stepsOf,
+  stepsOfTransition,
 } from "../../modelling/model/plain.ts";
 import type { StepSummary } from "../../modelling/model/step-summary.ts";
 import { isSame } from "../../modelling/schema/plain/same.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import { Disagreement, type Path } from "../../search/explore/paths/find-paths.ts";
-import { Calls, type Nodes, numberIn, type RememberedCall } from "./calls/calls.ts";
+import { internValue, NodeCalls, type NodeSetup, type RememberedCall } from "./calls/node-calls.ts";
 import { sharedCalls } from "./calls/shared-calls.ts";
-import { asInput, type Local } from "./calls/values.ts";
+import { asInput, type LocalState } from "./calls/values.ts";
 import { variedFields } from "./calls/varied-fields.ts";
 import { HostError } from "./hosts/host.ts";
 import { NoveltySearch } from "./novelty/novelty-search.ts";
 import { ClusterStepper } from "./random/cluster-stepper.ts";
-import { Actions } from "./steps/actions.ts";
 import { Cluster, type ClusterRules, isRestricted } from "./steps/cluster.ts";
+import { ClusterActions } from "./steps/cluster-actions.ts";
 import { DeviatingSteps } from "./steps/deviating-steps.ts";
 import { DEVIATIONS } from "./steps/deviations.ts";
-import { downAfter, downsBetweenCalls, type NodeMove } from "./steps/moves.ts";
+import { crashStatesBetweenCalls, type NodeMove, stateAfterCrash } from "./steps/node-moves.ts";
 import { generateSteps } from "./steps/packed-steps.ts";
 import { SiteSteps } from "./steps/site-steps.ts";
-import { type Draft, fieldsOf } from "./steps/state.ts";
+import { type ClusterDraft, clusterFieldsOf } from "./steps/state.ts";
 import { notesOn } from "./steps/step-notes.ts";
 import { inputKindOf, summaryOfMove, summaryOfNetwork } from "./steps/step-summary.ts";
 import { findAsymmetry, type SymmetryRules } from "./verify/find-asymmetry.ts";
@@ -42,13 +42,13 @@ import { verifyCalls } from "./verify/verify-calls.ts";
 import { verifyDrops } from "./verify/verify-drops.ts";
 
 export class RunningNodes implements BlackBox {
-  readonly fields: ReturnType<typeof fieldsOf>;
-  readonly actions: Actions;
-  readonly #nodes: Nodes;
+  readonly fields: ReturnType<typeof clusterFieldsOf>;
+  readonly actions: ClusterActions;
+  readonly #nodes: NodeSetup;
   readonly #rules: ClusterRules;
   readonly #satisfiedBy: SymmetryRules["satisfiedBy"];
   #generation = -1;
-  #calls!: Calls;
+  #calls!: NodeCalls;
   /** Whether a local state ignores a message, as far as `verifyDrops` has asked. */
   #ignoring = new Map<string, boolean>();
   /** `searched` drops ignored messages if the journal says so, and `whole` never does. Each is made on first use. */
@@ -56,20 +56,20 @@ export class RunningNodes implements BlackBox {
   readonly #lists = new WeakMap<Cluster, SiteSteps>();
   #keepsAllMessages = false;
 
-  constructor(nodes: Nodes, rules: ClusterRules, satisfiedBy: SymmetryRules["satisfiedBy"]) {
+  constructor(nodes: NodeSetup, rules: ClusterRules, satisfiedBy: SymmetryRules["satisfiedBy"]) {
     this.#satisfiedBy = satisfiedBy;
     this.#nodes = nodes;
     this.#rules = rules;
-    this.fields = fieldsOf(nodes, rules);
-    this.actions = new Actions(() => this.cluster, rules, this.fields);
+    this.fields = clusterFieldsOf(nodes, rules);
+    this.actions = new ClusterActions(() => this.cluster, rules, this.fields);
   }
 
   /** The remembered calls. Restoring a checkpoint renumbers all values, so they are then read anew from the journal. */
-  get calls(): Calls {
+  get calls(): NodeCalls {
     const { generation } = this.#nodes.locals.journal;
     if (generation !== this.#generation) {
       this.#generation = generation;
-      this.#calls = new Calls(this.#nodes);
+      this.#calls = new NodeCalls(this.#nodes);
       this.#calls.catchUp();
       this.#ignoring.clear();
       this.#clusters = {};
@@ -91,7 +91,7 @@ export class RunningNodes implements BlackBox {
     return generateSteps(
       instance,
       cluster,
-      entry(this.#lists, cluster, () => new SiteSteps(cluster)),
+      getOrCreate(this.#lists, cluster, () => new SiteSteps(cluster)),
     );
   }
 
@@ -185,7 +185,7 @@ export class RunningNodes implements BlackBox {
   adopt(state: object, from: BlackBox): object {
     const [own, other] = [this.calls, (from as RunningNodes).calls];
     const { locals, inputs } = this.#nodes;
-    const nodes = (state as { readonly nodes: readonly Local[] }).nodes.map((local) => {
+    const nodes = (state as { readonly nodes: readonly LocalState[] }).nodes.map((local) => {
       const [start, ...others] = other
         .historyOf(other.nodes.locals.numberOf(local))
         .map((input) => other.nodes.inputs.decode(input));
@@ -193,7 +193,7 @@ export class RunningNodes implements BlackBox {
       const down = own.down(start.node, start.stored);
       let { next } = own.call(down, own.startOf(down));
       for (const input of others)
-        if (this.cluster.moves.isUp(next)) next = own.call(next, numberIn(inputs, input)).next;
+        if (this.cluster.moves.isUp(next)) next = own.call(next, internValue(inputs, input)).next;
       return locals.decode(next);
     });
     return { ...state, nodes };
@@ -209,7 +209,7 @@ export class RunningNodes implements BlackBox {
     if (first === undefined) return [];
     return [
       `some runs end early for a node, because it fails (see no-trap): ${first}`,
-      ASSUMED + assume("failed-calls"),
+      ASSUMPTION_PREFIX + assumptionText("failed-calls"),
     ];
   }
 
@@ -219,8 +219,10 @@ export class RunningNodes implements BlackBox {
     const within = (call: RememberedCall): number[] =>
       this.cluster.moves
         .cutsOf(call)
-        .map(({ effects, lostWrites }) => downAfter(calls, local, { call, effects }, lostWrites));
-    const downs = this.#rules.canCrash ? [...downsBetweenCalls(calls, local), ...known.flatMap(within)] : [];
+        .map(({ effects, lostWrites }) => stateAfterCrash(calls, local, { call, effects }, lostWrites));
+    const downs = this.#rules.canCrash
+      ? [...crashStatesBetweenCalls(calls, local), ...known.flatMap(within)]
+      : [];
     return [...new Set([...known.map(({ next }) => next), ...downs])];
   }
 
@@ -231,7 +233,7 @@ export class RunningNodes implements BlackBox {
       const steps: PlainStep[] = [];
       for (const { label } of path.steps) {
         const transition = instance.transitions.find(({ name }) => name === label.action)!;
-        const enabled = [...stepsOf(instance, transition, steps.at(-1)?.after ?? first)];
+        const enabled = [...stepsOfTransition(instance, transition, steps.at(-1)?.after ?? first)];
         const step = enabled.find((one) => isSame(one.label.choice, label.choice));
         if (step === undefined)
           throw new Disagreement(`${label.text} is no step unless messages are dropped`);
@@ -284,14 +286,15 @@ export class RunningNodes implements BlackBox {
 
   notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[] {
     if (!this.#rules.canCrash) return [];
-    const { nodes } = before as { readonly nodes: readonly Local[] };
+    const { nodes } = before as { readonly nodes: readonly LocalState[] };
     return this.#movesOf(before, step).flatMap(({ at, move }) => notesOn(this.#nodes, nodes[at]!, move));
   }
 
   summaryOf(before: object, { label, after }: PlainStep): StepSummary {
     const [moved] = this.#movesOf(before, label);
     if (moved === undefined) return summaryOfNetwork(label);
-    const nodeIn = (state: object): Local => (state as { readonly nodes: readonly Local[] }).nodes[moved.at]!;
+    const nodeIn = (state: object): LocalState =>
+      (state as { readonly nodes: readonly LocalState[] }).nodes[moved.at]!;
     const node = { ...moved, before: nodeIn(before), after: nodeIn(after) };
     return summaryOfMove(this.#nodes, node, this.#rules.canCrash);
   }
@@ -299,15 +302,15 @@ export class RunningNodes implements BlackBox {
   /** The moves of the nodes in a step, or at their first start. */
   #movesOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): { at: number; move: NodeMove }[] {
     if (before === undefined) return this.cluster.start().map((move, at) => ({ at, move }));
-    const draft = draftOf({ root: new RecordPlace(this.fields) }, { state: before }) as Draft;
+    const draft = plainDraftOf({ root: new RecordPlace(this.fields) }, { state: before }) as ClusterDraft;
     const found = this.actions.stepOf(draft, step!);
     return found === undefined ? [] : [found];
   }
 }
 
 function withoutFailureTexts(state: object): object {
-  const { nodes } = state as { readonly nodes: readonly Local[] };
-  const hasFailed = ({ _host }: Local): boolean => _host.failure !== undefined;
+  const { nodes } = state as { readonly nodes: readonly LocalState[] };
+  const hasFailed = ({ _host }: LocalState): boolean => _host.failure !== undefined;
   if (!nodes.some(hasFailed)) return state;
   // The observer's state is left out, because it also holds the text of the failure.
   return { ...state, ado: null, nodes: nodes.map((local) => (hasFailed(local) ? "failed" : local)) };

@@ -1,15 +1,17 @@
 /** What a verdict on black-box nodes also assumes if the run is not the one for which `nodeModel` has chosen the steps. */
 
-import { assume } from "../../base/explanations/assumptions.ts";
-import { ASSUMED, type RunChoice } from "../../modelling/model/foreign-code.ts";
-import type { Account, System } from "../../modelling/model/model.ts";
+import { assumptionText } from "../../base/explanations/assumptions.ts";
+import { ASSUMPTION_PREFIX, type CheckedSettings } from "../../modelling/model/foreign-code.ts";
+import type { RunAccount, System } from "../../modelling/model/model.ts";
 import { vocabulary } from "../../modelling/model/vocabulary.ts";
 import type { ClusterRules } from "./steps/cluster.ts";
 import type { Properties } from "./verify/own-properties.ts";
 
-export const assumptionsOfRun = (rules: ClusterRules, { properties, budgets }: RunChoice): string[] => [
-  ...(rules.requests.length > 0 && !properties.includes("no-trap") ? [assume("unasked-answers")] : []),
-  ...(budgets.crash && !rules.canCrash ? [assume("wrapper-crashes")] : []),
+export const assumptionsOfRun = (rules: ClusterRules, { properties, budgets }: CheckedSettings): string[] => [
+  ...(rules.requests.length > 0 && !properties.includes("no-trap")
+    ? [assumptionText("unasked-answers")]
+    : []),
+  ...(budgets.crash && !rules.canCrash ? [assumptionText("wrapper-crashes")] : []),
 ];
 
 /** The system of `nodeModel`, as it was before a wrapper could change it. */
@@ -34,11 +36,14 @@ export class OriginalSystem {
   }
 
   /** @param accountWith gets the properties that the wrapper adds or replaces */
-  accountWithin(wrapper: System<unknown>, accountWith: (added: Properties) => Account): Account | undefined {
+  accountWithin(
+    wrapper: System<unknown>,
+    accountWith: (added: Properties) => RunAccount,
+  ): RunAccount | undefined {
     const added = Object.entries(propertiesOf(wrapper)).filter(([, one]) => !this.#others.has(one));
     if (wrapper === this.#system && added.length === 0 && this.#others.has(wrapper.account)) return undefined;
     const { vacuous, remarks } = accountWith(Object.fromEntries(added));
-    return { vacuous, remarks: [...remarks, ASSUMED + assume("wrapper-runs")] };
+    return { vacuous, remarks: [...remarks, ASSUMPTION_PREFIX + assumptionText("wrapper-runs")] };
   }
 }
 

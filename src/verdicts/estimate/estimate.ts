@@ -10,10 +10,10 @@
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate } from "../../modelling/model/instance.ts";
 import { bitCount } from "../../modelling/schema/drafts/layout.ts";
-import { type Ending, type ExploreOptions, explore } from "../../search/explore/explore.ts";
-import { finish } from "../../search/explore/paths/interruptible.ts";
-import { extrapolate, type Point } from "./growth.ts";
-import { diagonal, others, pointOf, type Size, sizesOf } from "./samples.ts";
+import { type ExploreOptions, explore, type SearchEnding } from "../../search/explore/explore.ts";
+import { runToCompletion } from "../../search/explore/paths/interruptible.ts";
+import { type BoundsPoint, extrapolateGrowth } from "./growth.ts";
+import { diagonalPoints, pointOf, type ShrinkableBound, shrinkableBounds, smallerPoints } from "./samples.ts";
 
 /** A run at some bounds. */
 export interface Measured {
@@ -73,12 +73,12 @@ export function estimateCost(instance: Instance, options: EstimateOptions): Cost
   const own = measureSearch(instance, options, deadline);
   const { cost, fault } = own;
   if (fault !== undefined) throw new FaultyModel(fault);
-  const sizes = sizesOf(instance);
+  const sizes = shrinkableBounds(instance);
   const known = { atLeast: cost.states, hasSizes: sizes.length > 0 };
   if (FINISHED.includes(own.ending))
     return { ...known, isExact: true, measured: [], ...scaleCosts(exactly(cost.states), [cost]) };
   const runs = smallerRuns(instance, sizes, { ...options, deadline });
-  const found = extrapolate(pointOf(sizes), (at) => runs.get(at.join())?.states);
+  const found = extrapolateGrowth(pointOf(sizes), (at) => runs.get(at.join())?.states);
   const [low, high] = [cost.states, maxStates(instance)];
   const states = found === undefined || found < low ? undefined : { value: Math.min(found, high), low, high };
   const measured = [...runs.values()].sort((a, b) => a.states - b.states);
@@ -111,10 +111,10 @@ function scaleCosts(
 }
 
 /** Endings that more time would not change. */
-const FINISHED: readonly Ending[] = ["complete", "violation"];
+const FINISHED: readonly SearchEnding[] = ["complete", "violation"];
 
 interface Run {
-  readonly ending: Ending;
+  readonly ending: SearchEnding;
   /** The model's error, if any. */
   readonly fault: string | undefined;
   readonly cost: Measured;
@@ -123,13 +123,13 @@ interface Run {
 /** The completed runs at smaller points, by their coordinates. */
 function smallerRuns(
   instance: Instance,
-  sizes: readonly Size[],
+  sizes: readonly ShrinkableBound[],
   options: EstimateOptions & { readonly deadline: number },
 ): Map<string, Measured> {
   const point = pointOf(sizes);
   const runs = new Map<string, Measured>();
-  const cut: Point[] = [];
-  const measure = (at: Point): void => {
+  const cut: BoundsPoint[] = [];
+  const measure = (at: BoundsPoint): void => {
     // A point above an unfinished run would not finish either.
     const isTooLarge = cut.some((low) => low.every((value, i) => value <= at[i]!));
     if (performance.now() > options.deadline || isTooLarge || runs.has(at.join())) return;
@@ -139,18 +139,18 @@ function smallerRuns(
     if (ending === "complete") runs.set(at.join(), cost);
     else cut.push(at);
   };
-  const towards = diagonal(point);
+  const towards = diagonalPoints(point);
   towards.forEach(measure);
   const near = towards.findLast((at) => runs.has(at.join())) ?? point.map(() => 0);
-  others(point, near).forEach(measure);
+  smallerPoints(point, near).forEach(measure);
   return runs;
 }
 
 /** Returns `undefined` for an invalid combination of bounds. */
 function instanceAt(
   { model, bounds, budgets }: Instance,
-  sizes: readonly Size[],
-  at: Point,
+  sizes: readonly ShrinkableBound[],
+  at: BoundsPoint,
 ): Instance | undefined {
   const chosen = (isFault: boolean): { [name: string]: number } =>
     Object.fromEntries(
@@ -177,7 +177,8 @@ function measureSearch(
   const nodes = blackBoxOf(instance);
   nodes?.dropIgnored();
   let found = explore(instance, options);
-  while (nodes && found.ending === "complete" && !finish(nodes.verify())) found = explore(instance, options);
+  while (nodes && found.ending === "complete" && !runToCompletion(nodes.verify()))
+    found = explore(instance, options);
   const { ending, fault, states, transitions, bytes } = found;
   const seconds = (performance.now() - start) / 1000;
   const { bounds, budgets: faults } = instance;

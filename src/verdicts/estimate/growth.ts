@@ -1,7 +1,7 @@
 /** Extrapolates counts from smaller bounds to larger ones. */
 
 /** Bounds of a run in a fixed order, fault budgets included, each counted in even strides from 0. */
-export type Point = readonly number[];
+export type BoundsPoint = readonly number[];
 
 /** A count, with its distance from the measured points. */
 interface Guess {
@@ -23,15 +23,15 @@ const MAX_COUNTED = 1e15;
  * the guess. It is often far too low where two bounds multiply each other's effect.
  * @returns `undefined` if the measured points are too few or too far below.
  */
-export function extrapolate(
-  point: Point,
-  measured: (point: Point) => number | undefined,
+export function extrapolateGrowth(
+  point: BoundsPoint,
+  measured: (point: BoundsPoint) => number | undefined,
 ): number | undefined {
   const known = new Map<string, Guess | undefined>();
   const found = at(point);
   return found && found.value <= MAX_COUNTED ? found.value : undefined;
 
-  function at(here: Point): Guess | undefined {
+  function at(here: BoundsPoint): Guess | undefined {
     if (here.some((value) => value < 0)) return undefined;
     const key = here.join();
     if (!known.has(key)) {
@@ -49,7 +49,7 @@ export function extrapolate(
     return known.get(key);
   }
 
-  function fromBelow(here: Point): Guess | undefined {
+  function fromBelow(here: BoundsPoint): Guess | undefined {
     const below = (i: number, steps: number): Guess | undefined => at(reduceBound(here, i, steps));
     const bounds = [...here.keys()];
     const diagonal = (steps: number): Guess | undefined => at(here.map((value) => value - steps));
@@ -85,7 +85,7 @@ export function extrapolate(
   }
 
   /** Extrapolates along the i-th bound, using the effect that it had at a smaller j-th bound. */
-  function across(here: Point, i: number, j: number): Guess | undefined {
+  function across(here: BoundsPoint, i: number, j: number): Guess | undefined {
     const effect = (steps: number): { factor: number; steps: number } | undefined => {
       const [more, less] = [
         at(reduceBound(here, j, steps)),
@@ -102,11 +102,11 @@ export function extrapolate(
 }
 
 /** The number of unit steps from the origin to a point. */
-export function height(at: Point): number {
+export function height(at: BoundsPoint): number {
   return at.reduce((sum, value) => sum + value, 0);
 }
 
 /** `point` with its i-th bound reduced by `steps`. */
-function reduceBound(point: Point, i: number, steps: number): Point {
+function reduceBound(point: BoundsPoint, i: number, steps: number): BoundsPoint {
   return point.with(i, point[i]! - steps);
 }

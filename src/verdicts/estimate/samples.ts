@@ -1,10 +1,10 @@
 /** Chooses the smaller bounds to sample, and their order. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { height, type Point } from "./growth.ts";
+import { type BoundsPoint, height } from "./growth.ts";
 
 /** A bound or a fault budget that can be made smaller. */
-export interface Size {
+export interface ShrinkableBound {
   readonly name: string;
   readonly isFault: boolean;
   /** The values to try, in even strides up to the requested one. */
@@ -20,7 +20,7 @@ const MAX_POINTS = 10_000;
 const REACH = 3;
 
 /** The bounds and budgets of `instance` that can be made smaller. */
-export function sizesOf({ model, bounds, budgets }: Instance): Size[] {
+export function shrinkableBounds({ model, bounds, budgets }: Instance): ShrinkableBound[] {
   const ofBounds = Object.entries(bounds).flatMap(([name, value]) => {
     const { min, max } = model.bounds[name]!;
     return value > min && max - min + 1 >= MIN_SIZES ? [{ name, isFault: false, value, min }] : [];
@@ -28,7 +28,7 @@ export function sizesOf({ model, bounds, budgets }: Instance): Size[] {
   const ofFaults = Object.entries(budgets).flatMap(([name, value]) =>
     value > 0 ? [{ name, isFault: true, value, min: 0 }] : [],
   );
-  const spread = (most: number): Size[] =>
+  const spread = (most: number): ShrinkableBound[] =>
     [...ofBounds, ...ofFaults].map(({ name, isFault, value, min }) => {
       const stride = Math.ceil((value - min) / (most - 1));
       const count = Math.floor((value - min) / stride) + 1;
@@ -45,12 +45,12 @@ export function sizesOf({ model, bounds, budgets }: Instance): Size[] {
 }
 
 /** The point of the requested values. Each coordinate is an index into the values of a size. */
-export function pointOf(sizes: readonly Size[]): Point {
+export function pointOf(sizes: readonly ShrinkableBound[]): BoundsPoint {
   return sizes.map(({ values }) => values.length - 1);
 }
 
 /** The points on the diagonal towards `point`, smallest first, excluding `point`. */
-export function diagonal(point: Point): Point[] {
+export function diagonalPoints(point: BoundsPoint): BoundsPoint[] {
   const longest = Math.max(0, ...point);
   return Array.from({ length: longest }, (_, i) => point.map((value) => Math.max(0, value - (longest - i))));
 }
@@ -59,12 +59,12 @@ export function diagonal(point: Point): Point[] {
  * All points below `point`. Those at about the height of `near` or above predict it best and come first, in ascending
  * order. The others follow in descending order.
  */
-export function others(point: Point, near: Point): Point[] {
-  let points: Point[] = [[]];
+export function smallerPoints(point: BoundsPoint, near: BoundsPoint): BoundsPoint[] {
+  let points: BoundsPoint[] = [[]];
   for (const value of point) {
     points = points.flatMap((prefix) => Array.from({ length: value + 1 }, (_, next) => [...prefix, next]));
   }
   const below = points.filter((at) => height(at) < height(point)).sort((a, b) => height(a) - height(b));
-  const isNear = (at: Point): boolean => height(at) >= height(near) - REACH;
+  const isNear = (at: BoundsPoint): boolean => height(at) >= height(near) - REACH;
   return [...below.filter(isNear), ...below.filter((at) => !isNear(at)).reverse()];
 }

@@ -143,7 +143,7 @@ function keyOf({ target, bounds, faults, properties, reductions, proof }: Certif
 }
 
 /** A sentence that says how a stored certificate differs from that of the current run; `undefined` if it is still valid. */
-export function differenceOf(kept: Certificate, now: Certificate): string | undefined {
+export function certificateDifference(kept: Certificate, now: Certificate): string | undefined {
   if (kept.digest !== now.digest) return "the model has changed since it was certified";
   for (const figure of ["states", "transitions", "depth"] as const) {
     if (kept[figure] !== now[figure]) {

@@ -2,15 +2,15 @@
 
 import { NO_REASON } from "../../modelling/model/violation.ts";
 import { shortfallOf } from "../judge/proof.ts";
-import { endAt, lacksAnswer, type Run, suspicionsOf } from "../judge/run.ts";
+import { earlyEndText, lacksAnswer, type Run, suspicionsOf } from "../judge/run.ts";
 import type { Gate } from "./gates.ts";
 import { mutantResultOf } from "./mutants.ts";
 import type { SuiteOutcome } from "./outcome.ts";
 
-export type Rule = "failure" | "violated" | Gate | "inconclusive";
+export type ComplaintRule = "failure" | "violated" | Gate | "inconclusive";
 
 /** The description of each rule, the most severe first. */
-export const RULES: { readonly [R in Rule]: string } = {
+export const RULES: { readonly [R in ComplaintRule]: string } = {
   failure: "The tool or a model broke.",
   violated: "A property is violated.",
   vacuity: "Something that should have happened never did.",
@@ -22,12 +22,12 @@ export const RULES: { readonly [R in Rule]: string } = {
 };
 
 /** The severity that a pipeline gives to a rule. */
-export function levelOf(rule: Rule): "error" | "warning" {
+export function severityOf(rule: ComplaintRule): "error" | "warning" {
   return rule === "inconclusive" ? "warning" : "error";
 }
 
 export interface Complaint {
-  readonly rule: Rule;
+  readonly rule: ComplaintRule;
   /** The index of the run; `null` if the complaint is about no run. */
   readonly run: number | null;
   /** The property at fault. */
@@ -46,7 +46,7 @@ export function complaintsOf({ runs, mutants, failures }: SuiteOutcome): Complai
 }
 
 function complaint(
-  rule: Rule,
+  rule: ComplaintRule,
   run: number | null,
   message: string,
   property: string | null = null,
@@ -64,7 +64,9 @@ function aboutEnding(run: Run, index: number): Complaint[] {
     const rule = proof.verdict === "refused" ? "failure" : "inconclusive";
     return [complaint(rule, index, shortfallOf(proof), proof.counterexample?.name)];
   }
-  return lacksAnswer(run) ? [complaint("inconclusive", index, suspicionsOf(run)[0] ?? endAt(limit))] : [];
+  return lacksAnswer(run)
+    ? [complaint("inconclusive", index, suspicionsOf(run)[0] ?? earlyEndText(limit))]
+    : [];
 }
 
 function aboutProperties({ expected, properties }: Run, index: number): Complaint[] {
@@ -77,6 +79,6 @@ function aboutProperties({ expected, properties }: Run, index: number): Complain
 function aboutMutant(name: string, run: Run): Complaint[] {
   const result = mutantResultOf(run);
   if (result !== "failed" && result !== "inconclusive") return [];
-  const message = `mutant ${name}: ${run.failure?.message ?? endAt(run.limit)}`;
+  const message = `mutant ${name}: ${run.failure?.message ?? earlyEndText(run.limit)}`;
   return [complaint(result === "failed" ? "failure" : "inconclusive", null, message)];
 }

@@ -9,7 +9,7 @@
  */
 
 import { hasOnlyKnown, type Run } from "../judge/run.ts";
-import { missing } from "../judge/vacuity.ts";
+import { vacuityMessages } from "../judge/vacuity.ts";
 import type { Counts } from "./config.ts";
 
 export type Gate = "vacuity" | "coverage" | "counts" | "certificate" | "mutants";
@@ -55,7 +55,7 @@ export function applyGates(
 }
 
 function isAccepted(sentence: string, absent: readonly string[]): boolean {
-  return absent.some((name) => Object.values(missing).some((say) => say(name) === sentence));
+  return absent.some((name) => Object.values(vacuityMessages).some((say) => say(name) === sentence));
 }
 
 function unexpectedOccurrences(

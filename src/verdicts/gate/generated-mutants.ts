@@ -1,8 +1,8 @@
 /** The result of `muchado mutants --generate` as data, with its exit code. */
 
 import type { Assignments } from "../../modelling/model/assignments.ts";
-import { gravest, INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../judge/exit-codes.ts";
-import { endAt, exitCodeOf, holdsFully, type Run } from "../judge/run.ts";
+import { EXIT_INCONCLUSIVE, EXIT_INTERRUPTED, EXIT_VIOLATED, gravestExitCode } from "../judge/exit-codes.ts";
+import { earlyEndText, exitCodeOf, holdsFully, type Run } from "../judge/run.ts";
 import type { ShownMutation, SourcePlace } from "../mutate/mutation.ts";
 
 export interface GeneratedMutants {
@@ -71,27 +71,29 @@ export interface Raised {
 }
 
 /** A survivor alone fails nothing, since its change may be harmless. One that larger bounds catch shows that the bounds are too small. */
-export function generatedCode(all: readonly GeneratedMutants[]): number {
-  if (all.some(({ limit }) => limit === "interrupted")) return INTERRUPTED;
-  return gravest(
+export function generatedMutantsExitCode(all: readonly GeneratedMutants[]): number {
+  if (all.some(({ limit }) => limit === "interrupted")) return EXIT_INTERRUPTED;
+  return gravestExitCode(
     all.flatMap(({ runs, mutants, limit }) => [
       exitCodeOf(runs),
-      mutants.some(({ fate }) => fate === "caught beyond") ? VIOLATED : 0,
-      limit === null ? 0 : INCONCLUSIVE,
+      mutants.some(({ fate }) => fate === "caught beyond") ? EXIT_VIOLATED : 0,
+      limit === null ? 0 : EXIT_INCONCLUSIVE,
     ]),
   );
 }
 
 /** `survives at times=3, caught at times=4` */
-export const beyondText = ({ name, from, to }: Raised): string =>
+export const caughtBeyondText = ({ name, from, to }: Raised): string =>
   `survives at ${name}=${from}, caught at ${name}=${to}`;
 
 /** Why a suite does not accept the result, a sentence for each reason. */
 export function objectionsTo({ target, runs, mutants, limit, repeat }: GeneratedMutants): string[] {
-  if (limit !== null) return [`the mutants of ${target} were not all tried: ${endAt(limit)}`];
+  if (limit !== null) return [`the mutants of ${target} were not all tried: ${earlyEndText(limit)}`];
   if (!runs.every(holdsFully))
     return [`${target} has no mutants, since it does not pass itself; run: ${repeat}`];
   return mutants.flatMap(({ file, line, column, kind, caught }) =>
-    caught?.raised ? `${file}:${line}:${column}: ${kind}: ${beyondText(caught.raised)}; run: ${repeat}` : [],
+    caught?.raised
+      ? `${file}:${line}:${column}: ${kind}: ${caughtBeyondText(caught.raised)}; run: ${repeat}`
+      : [],
   );
 }

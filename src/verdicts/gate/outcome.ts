@@ -1,6 +1,6 @@
 /** The result of `muchado ci` as data, with its overall verdict and exit code. */
 
-import { FAULT, gravest, INCONCLUSIVE, VACUOUS } from "../judge/exit-codes.ts";
+import { EXIT_ERROR, EXIT_INCONCLUSIVE, EXIT_VACUOUS, gravestExitCode } from "../judge/exit-codes.ts";
 import { exitCodeOf, type Run, type Verdict, verdictOf } from "../judge/run.ts";
 import type { GateFailure } from "./gates.ts";
 import type { GeneratedMutants } from "./generated-mutants.ts";
@@ -21,17 +21,17 @@ export interface SuiteOutcome {
 }
 
 /** The exit code of runs, mutants and gates together: the most severe one. */
-export function outcomeCode({
+export function outcomeExitCode({
   runs,
   mutants,
   failures,
 }: Pick<SuiteOutcome, "runs" | "mutants"> & { readonly failures: readonly unknown[] }): number {
   const fates = mutants.flatMap((tried) => tried.runs.map(({ run }) => mutantResultOf(run)));
   const codes = [exitCodeOf(runs)];
-  if (fates.includes("failed")) codes.push(FAULT);
-  if (failures.length > 0) codes.push(VACUOUS);
-  if (fates.includes("inconclusive")) codes.push(INCONCLUSIVE);
-  return gravest(codes);
+  if (fates.includes("failed")) codes.push(EXIT_ERROR);
+  if (failures.length > 0) codes.push(EXIT_VACUOUS);
+  if (fates.includes("inconclusive")) codes.push(EXIT_INCONCLUSIVE);
+  return gravestExitCode(codes);
 }
 
 /** The verdict of all runs and mutants. A killed mutant does not count as a violation. */

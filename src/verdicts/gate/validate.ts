@@ -1,13 +1,13 @@
 /** Validates a configuration or a file of known violations against its JSON schema, and words the first error. */
 
 import { Ajv2020, type ErrorObject, type ValidateFunction } from "ajv/dist/2020.js";
-import { entry } from "../../base/entry.ts";
-import { tellingError } from "../../base/schema-error.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
+import { mostRelevantError } from "../../base/schema-error.ts";
 import { didYouMean } from "../../base/suggestion.ts";
 import configSchema from "./config.schema.json" with { type: "json" };
 import knownSchema from "./known.schema.json" with { type: "json" };
 
-export interface Problem {
+export interface SchemaProblem {
   /** Names and indices from the outermost value to the one that is wrong. */
   readonly path: readonly string[];
   /** What was expected, and what was found. */
@@ -18,7 +18,8 @@ export interface Problem {
 const validators = new Map<object, ValidateFunction>();
 
 /** The first error in a configuration; `undefined` if it matches the schema. */
-export const findProblem = (value: unknown): Problem | undefined => problemAgainst(configSchema, value);
+export const findConfigProblem = (value: unknown): SchemaProblem | undefined =>
+  problemAgainst(configSchema, value);
 
 /** The first error in a file of known violations, with its place; `undefined` if it matches the schema. */
 export function findKnownProblem(value: unknown): string | undefined {
@@ -26,12 +27,12 @@ export function findKnownProblem(value: unknown): string | undefined {
   return problem && [pathText(problem.path), problem.message].filter(Boolean).join(": ");
 }
 
-function problemAgainst(schema: object, value: unknown): Problem | undefined {
-  const isValid = entry(validators, schema, () =>
+function problemAgainst(schema: object, value: unknown): SchemaProblem | undefined {
+  const isValid = getOrCreate(validators, schema, () =>
     new Ajv2020({ verbose: true, allowUnionTypes: true, strictTypes: false }).compile(schema),
   );
   if (isValid(value)) return undefined;
-  const first = tellingError(isValid.errors!);
+  const first = mostRelevantError(isValid.errors!);
   return { path: pathOf(first), message: explain(first) };
 }
 

@@ -65,7 +65,7 @@ export function blankRun(instance: Instance, circumstances: Circumstances): Run 
 }
 
 /** Adds a warning to a run that holds within bounds that are too small, or that is stopped and lacks a bound. */
-export function withShortfalls(run: Run, instance: Instance): Run {
+export function warnOfSmallBounds(run: Run, instance: Instance): Run {
   const shortfalls = shortfallsOf(run, instance);
   return shortfalls.length > 0 ? { ...run, warnings: [...(run.warnings ?? []), ...shortfalls] } : run;
 }

@@ -3,36 +3,36 @@
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Property, StepProperty } from "../../modelling/model/property.ts";
-import { isOfRuns, witnessesOf } from "../../modelling/model/property.ts";
-import type { Arrival } from "../../modelling/model/violation.ts";
+import { isLivenessProperty, witnessesOf } from "../../modelling/model/property.ts";
+import type { ReachedStep } from "../../modelling/model/violation.ts";
 import type { Exploration, FinishedSearch } from "../../search/explore/explore.ts";
 import { type Path, Paths } from "../../search/explore/paths/find-paths.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import type { Finding } from "../../search/explore/properties/finding.ts";
-import type { Fault } from "../../search/explore/steps/fault.ts";
+import type { ModelError } from "../../search/explore/steps/model-error.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
 import { gatherCalls } from "../trace/gather-calls.ts";
 import type { Circumstances } from "./blank-run.ts";
-import type { Answers, Judged } from "./judge-properties.ts";
-import { failureIn, judgeAll, reason, reasonAt, withTrace } from "./judge-properties.ts";
+import type { JudgedProperties, JudgedProperty } from "./judge-properties.ts";
+import { confirmViolation, failureIn, judgeAll, reasonAt, withTrace } from "./judge-properties.ts";
 import type { Failure } from "./run.ts";
 
 /** The results for all properties but those of liveness. An interruption keeps the verdicts and omits unfinished traces. */
 export function* buildTraces(
   { instance, exploration }: FinishedSearch,
   circumstances: Pick<Circumstances, "properties">,
-): Interruptible<Answers> {
+): Interruptible<JudgedProperties> {
   const paths = new Paths(instance, exploration, [...exploration.violations, ...exploration.witnesses]);
   const answers = yield* judgeAll(instance, circumstances, function* (name, property) {
-    const results: Judged[] = [];
-    if (!isOfRuns(property) && property.kind !== "sometimes")
+    const results: JudgedProperty[] = [];
+    if (!isLivenessProperty(property) && property.kind !== "sometimes")
       results.push(yield* judgeProperty(instance, exploration, paths, name, property));
     for (const key of witnessesOf(name, property))
       results.push(yield* judgeWitness(instance, exploration, paths, key, property));
     return results;
   });
   const failure = exploration.groups.length > 0 ? withSymmetryHint(answers.failure) : answers.failure;
-  return { ...answers, failure: (yield* explainFault(instance, exploration)) ?? failure };
+  return { ...answers, failure: (yield* explainModelError(instance, exploration)) ?? failure };
 }
 
 /** Adds a hint to the failure of a search with symmetry: if a trace does not replay, the model is probably not symmetric. */
@@ -47,7 +47,7 @@ function* judgeProperty(
   paths: Paths,
   name: string,
   property: StepProperty<unknown>,
-): Interruptible<Judged> {
+): Interruptible<JudgedProperty> {
   const common = { name, kind: property.kind };
   const violation = violations.find((finding) => finding.property === name);
   if (violation === undefined) {
@@ -62,7 +62,7 @@ function* judgeProperty(
   const judged = yield* withTrace(violated, stepsTo(violation), function* () {
     const path = yield* gatherCalls(instance, yield* wholePath(instance, paths, violation), property);
     return {
-      ...reason(instance, path, property),
+      ...confirmViolation(instance, path, property),
       trace: yield* describePathInterruptibly(instance, path, property),
     };
   });
@@ -79,7 +79,7 @@ function* judgeWitness(
   paths: Paths,
   name: string,
   property: Property<unknown>,
-): Interruptible<Judged> {
+): Interruptible<JudgedProperty> {
   const common = { name, kind: "sometimes" as const };
   const witness = witnesses.find((finding) => finding.property === name);
   if (witness !== undefined) {
@@ -108,14 +108,14 @@ function* wholePath(instance: Instance, paths: Paths, finding: Finding): Interru
 const stepsTo = ({ depth, step }: Finding): number => depth + (step === undefined ? 0 : 1);
 
 /** The offending state or step alone, without a path. */
-function arrivalOf(instance: Instance, { state, step }: Finding): Arrival {
+function arrivalOf(instance: Instance, { state, step }: Finding): ReachedStep {
   const found = instance.root.load(state, instance.address);
   return step === undefined
     ? { before: undefined, after: found }
     : { before: found, after: instance.root.load(step.after, instance.address) };
 }
 
-function* explainFault(instance: Instance, exploration: Exploration): Interruptible<Failure | null> {
+function* explainModelError(instance: Instance, exploration: Exploration): Interruptible<Failure | null> {
   const { fault } = exploration;
   if (fault === undefined) return null;
   const state = instance.root.load(fault.state, instance.address);
@@ -125,7 +125,7 @@ function* explainFault(instance: Instance, exploration: Exploration): Interrupti
 function* stepLabelsTo(
   instance: Instance,
   exploration: Exploration,
-  { state, depth }: Fault,
+  { state, depth }: ModelError,
 ): Interruptible<Failure["way"]> {
   if (depth < 0) return null;
   // A property may have failed on a successor before a reduction changed it, so the path is sought to the state as it was stored.

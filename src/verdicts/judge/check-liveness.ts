@@ -1,24 +1,24 @@
 /** Checks the liveness properties of a run, after its search. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import type { RunProperty } from "../../modelling/model/property.ts";
-import { isOfRuns } from "../../modelling/model/property.ts";
+import type { LivenessProperty } from "../../modelling/model/property.ts";
+import { isLivenessProperty } from "../../modelling/model/property.ts";
 import type { Exploration, FinishedSearch } from "../../search/explore/explore.ts";
 import { Interrupted, type Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { findViolatingRun, isEverTriggered } from "../../search/liveness/check-runs.ts";
-import { loopOf, reasonOf } from "../../search/liveness/describe-run.ts";
+import { lassoViolationText, loopOf } from "../../search/liveness/describe-run.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
 import type { Circumstances } from "./blank-run.ts";
-import type { Answers, Judged } from "./judge-properties.ts";
+import type { JudgedProperties, JudgedProperty } from "./judge-properties.ts";
 import { judgeAll, withTrace } from "./judge-properties.ts";
 
 /** The results for the liveness properties, each violation with its fair loop. */
 export function checkLiveness(
   { instance, exploration }: FinishedSearch,
   circumstances: Pick<Circumstances, "properties">,
-): Interruptible<Answers> {
+): Interruptible<JudgedProperties> {
   return judgeAll(instance, circumstances, function* (name, property) {
-    return isOfRuns(property) ? [yield* checkProperty(instance, exploration, name, property)] : [];
+    return isLivenessProperty(property) ? [yield* checkProperty(instance, exploration, name, property)] : [];
   });
 }
 
@@ -27,8 +27,8 @@ function* checkProperty(
   instance: Instance,
   exploration: Exploration,
   name: string,
-  property: RunProperty<unknown>,
-): Interruptible<Judged> {
+  property: LivenessProperty<unknown>,
+): Interruptible<JudgedProperty> {
   const undecided = { name, kind: property.kind, verdict: "inconclusive", why: null, trace: null } as const;
   if (exploration.ending !== "complete") return { result: undecided };
   try {
@@ -44,7 +44,7 @@ function* checkProperty(
       };
     if (run === undefined)
       return { result: { ...undecided, verdict: "holds", ...remarkOnFairness(instance) } };
-    const violated = { ...undecided, verdict: "violated", why: reasonOf(run) } as const;
+    const violated = { ...undecided, verdict: "violated", why: lassoViolationText(run) } as const;
     return yield* withTrace(violated, run.path.steps.length, function* () {
       return { trace: { ...(yield* describePathInterruptibly(instance, run.path)), loop: loopOf(run) } };
     });

@@ -38,7 +38,7 @@ export interface ComposedRun {
   readonly omitsLateRequests?: boolean;
 }
 
-export function partOf(instance: Instance, run: Run): ComposedRun {
+export function composedRunOf(instance: Instance, run: Run): ComposedRun {
   const { model, properties, budgets } = instance;
   const refinements = properties.flatMap(([name, property]) =>
     property.kind === "refines" && isAdoSpecification(property.specification) ? [name] : [],

@@ -11,7 +11,7 @@ interface Seen {
   readonly events: { readonly [event: string]: number };
 }
 
-export function cover(instance: Instance, { fired, events }: Seen): Coverage {
+export function coverageOf(instance: Instance, { fired, events }: Seen): Coverage {
   const counts = instance.transitions.map(({ name, budget }, i) => ({ name, budget, count: fired[i]! }));
   const pick = (isFault: boolean): { [name: string]: number } =>
     Object.fromEntries(

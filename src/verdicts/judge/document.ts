@@ -1,13 +1,13 @@
 /** The JSON result of a command: all runs and their combined verdict. */
 
-import type { Patched, PatchedTrace } from "../trace/patched-trace.ts";
-import { fromPatches, isLong, toPatches } from "../trace/patched-trace.ts";
+import type { PatchedStep, PatchedTrace } from "../trace/patched-trace.ts";
+import { fromPatches, isLongTrace, toPatches } from "../trace/patched-trace.ts";
 import type { FirstState, Trace, TraceStep } from "../trace/trace.ts";
 import type { Composed } from "./compose.ts";
 import type { PropertyResult, Run, Verdict } from "./run.ts";
 import type { Violation } from "./violations.ts";
 
-export interface Document {
+export interface ResultsDocument {
   readonly tool: { readonly name: string; readonly version: string };
   readonly verdict: Verdict;
   readonly exitCode: number;
@@ -17,7 +17,7 @@ export interface Document {
 }
 
 /** A trace. Each step of a long one has a JSON Patch in the place of its `state` and its `view`. */
-interface TraceJson extends Trace<FirstState, TraceStep | Patched<TraceStep, "state" | "view">> {}
+interface TraceJson extends Trace<FirstState, TraceStep | PatchedStep<TraceStep, "state" | "view">> {}
 
 interface PropertyJson extends Omit<PropertyResult, "trace"> {
   /** The counterexample or witness. It is a shortest one, except with `order` and in simulations. */
@@ -42,7 +42,7 @@ type Traced = { readonly trace: Trace | null };
 export function runToJson(run: Run): RunJson {
   const patched = <T extends Traced>(result: T) => {
     const { trace } = result;
-    if (trace === null || !isLong(trace)) return result;
+    if (trace === null || !isLongTrace(trace)) return result;
     return { ...result, trace: { ...trace, steps: toPatches(trace, ["state", "view"]) } };
   };
   const { properties, violations } = run;
@@ -53,7 +53,10 @@ export function runToJson(run: Run): RunJson {
   };
 }
 
-export const documentToJson = (document: Document) => ({ ...document, runs: document.runs.map(runToJson) });
+export const documentToJson = (document: ResultsDocument) => ({
+  ...document,
+  runs: document.runs.map(runToJson),
+});
 
 type LongTrace = PatchedTrace<FirstState, TraceStep, "state" | "view">;
 

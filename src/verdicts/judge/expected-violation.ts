@@ -4,14 +4,14 @@ import type { PropertyResult, Run } from "./run.ts";
 import { NO_COUNTEREXAMPLE } from "./vacuity.ts";
 
 /** Whether a run has the violation that its model expects. */
-export const isRefuted = ({ verdict, expected, failure }: Run): boolean =>
+export const hasExpectedViolation = ({ verdict, expected, failure }: Run): boolean =>
   verdict === "violated" && expected === "violated" && failure === null;
 
 /**
  * The result of a proof in the light of what its model expects. To be proved is vacuous. Nobody expects a conjunct to be false, so
  * a run that breaks only conjuncts is an ordinary violation.
  */
-export function againstExpectation(run: Run): Run {
+export function applyExpectation(run: Run): Run {
   const { proof, verdict, expected, vacuous, properties } = run;
   if (proof === undefined || expected === "holds" || verdict === "inconclusive") return run;
   if (verdict === "holds") return { ...run, vacuous: [NO_COUNTEREXAMPLE, ...vacuous] };

@@ -1,12 +1,12 @@
 /** Finds the line of a model at which a run failed, by repeating the failing call on plain data. */
 
 import { auditStates, watching } from "../../modelling/model/audit/audit.ts";
-import type { Subject } from "../../modelling/model/blame.ts";
+import type { BlameSubject } from "../../modelling/model/blame.ts";
 import { declarationOf } from "../../modelling/model/declared.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import { draftOf, initialStates, steps } from "../../modelling/model/plain.ts";
-import { isOfRuns, type Property } from "../../modelling/model/property.ts";
-import { locate } from "../../modelling/model/stack.ts";
+import { enabledSteps, initialStates, plainDraftOf } from "../../modelling/model/plain.ts";
+import { isLivenessProperty, type Property } from "../../modelling/model/property.ts";
+import { userCodeLocation } from "../../modelling/model/stack.ts";
 import { violationAt } from "../../modelling/model/violation.ts";
 import { ProgramError } from "../../systems/language/syntax/errors.ts";
 import type { Failure, Run } from "./run.ts";
@@ -15,7 +15,7 @@ import type { Failure, Run } from "./run.ts";
 const STACK_CALLS = 50;
 
 /** The run with the place of its failure: the line that threw, or else the declaration of the action or property. */
-export function withPlace(run: Run, instance: Instance): Run {
+export function locateFailure(run: Run, instance: Instance): Run {
   const { failure } = run;
   if (failure?.blame === undefined) return run;
   const { kind, subject } = failure.blame;
@@ -24,22 +24,25 @@ export function withPlace(run: Run, instance: Instance): Run {
     const { message: programError, place } = thrown;
     return { ...run, failure: { ...failure, programError, ...(place && { place }) } };
   }
-  const place = locate(thrown) ?? locate(declarationIn(instance, subject));
+  const place = userCodeLocation(thrown) ?? userCodeLocation(declarationIn(instance, subject));
   if (place === undefined) return run;
   return { ...run, failure: { ...failure, message: `${failure.message} (${place})`, place } };
 }
 
-const propertyIn = ({ properties }: Instance, subject: Subject): Instance["properties"][number] | undefined =>
+const propertyIn = (
+  { properties }: Instance,
+  subject: BlameSubject,
+): Instance["properties"][number] | undefined =>
   properties.find(([name]) => subject.kind === "property" && name === subject.name);
 
-function declarationIn(instance: Instance, subject: Subject): unknown {
+function declarationIn(instance: Instance, subject: BlameSubject): unknown {
   const property = propertyIn(instance, subject);
   if (property !== undefined) return declarationOf(property[1]);
   return [instance.init, ...instance.transitions].find(({ name }) => name === subject.name)?.declaration;
 }
 
 /** Repeats the failing call, and returns the error that it throws, or that error's cause. */
-function thrownAgain(instance: Instance, { state, step }: Failure, subject: Subject): unknown {
+function thrownAgain(instance: Instance, { state, step }: Failure, subject: BlameSubject): unknown {
   if (state === null) return undefined;
   const asked = propertyIn(instance, subject);
   const isFirst = subject.kind === "action" && subject.name === instance.init.name;
@@ -49,7 +52,7 @@ function thrownAgain(instance: Instance, { state, step }: Failure, subject: Subj
     watching(() => {
       if (asked !== undefined) askAgain(instance, asked[1], state, step);
       else if (isFirst) initialStates(instance);
-      else for (const _ of steps(instance, state));
+      else for (const _ of enabledSteps(instance, state));
     });
     auditStates(instance, [state], asked ? [asked] : [], isFirst ? [instance.init] : instance.transitions);
     return undefined;
@@ -67,14 +70,14 @@ function thrownAgain(instance: Instance, { state, step }: Failure, subject: Subj
 
 /** Evaluates a property on the state and, if `step` is given, on the steps with that label. */
 function askAgain(instance: Instance, property: Property<unknown>, state: object, step: string | null): void {
-  if (property.kind === "sometimes" || isOfRuns(property)) {
-    const draft = draftOf(instance, { state });
+  if (property.kind === "sometimes" || isLivenessProperty(property)) {
+    const draft = plainDraftOf(instance, { state });
     property.test(draft);
     if (property.kind === "leadsTo") property.from(draft);
     return;
   }
   violationAt(instance, property, { before: undefined, after: state });
   if (step === null) return;
-  for (const { label, after } of steps(instance, state))
+  for (const { label, after } of enabledSteps(instance, state))
     if (label.text === step) violationAt(instance, property, { before: state, after });
 }

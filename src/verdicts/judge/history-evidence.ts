@@ -5,7 +5,7 @@ import { hasReadStep, type Transaction } from "../../specifications/history/isol
 import type { Specification } from "../../specifications/history/objects/specifications.ts";
 import type { Operation } from "../../specifications/history/operations/history.ts";
 
-export interface Evidence {
+export interface HistoryEvidence {
   /** What was tried and never ended in ok, if that leaves nothing to decide: all calls, or all reads. */
   readonly lacking: "calls" | "reads" | null;
   /** The methods, or the kinds of steps of transactions, that were tried and never ended in ok. */
@@ -22,7 +22,7 @@ interface Attempt {
 export function evidenceOfCalls(
   recorded: RecordedHistory,
   { object, recording, callsOf }: Specification,
-): Evidence {
+): HistoryEvidence {
   const failed = (recorded.failed ?? []).map((call): Operation => ({ kind: "pending", ...call }));
   const tried = [...recorded.history, ...failed];
   const looks = (callsOf?.(tried) ?? tried).map(
@@ -44,7 +44,7 @@ export function evidenceOfCalls(
 export function evidenceOfTransactions(
   recorded: RecordedHistory,
   transactions: readonly Transaction[],
-): Evidence {
+): HistoryEvidence {
   const attempts = transactions.flatMap(({ steps, outcome }) =>
     ["transaction", ...steps.map(({ kind }) => kind)].map((kind) => ({
       kind,
@@ -56,7 +56,10 @@ export function evidenceOfTransactions(
 }
 
 /** An empty list says exactly what happened, so it lacks nothing. */
-function evidenceOf(attempts: readonly Attempt[], { hasNoClients = false }: RecordedHistory): Evidence {
+function evidenceOf(
+  attempts: readonly Attempt[],
+  { hasNoClients = false }: RecordedHistory,
+): HistoryEvidence {
   const isInVain = (some: readonly Attempt[]) => some.length > 0 && !some.some((one) => one.hasSucceeded);
   const succeeded = new Set(attempts.filter((one) => one.hasSucceeded).map(({ kind }) => kind));
   const reads = attempts.filter(({ isRead }) => isRead);

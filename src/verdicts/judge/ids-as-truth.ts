@@ -6,7 +6,7 @@
 import { sourceOf } from "../../modelling/model/audit/sensors.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
-import { partsOf } from "../../modelling/schema/parts.ts";
+import { childTypesOf } from "../../modelling/schema/parts.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import { OptionType, RangeType } from "../../modelling/schema/types/values.ts";
 
@@ -18,7 +18,7 @@ const ASKED = String.raw`(?:\b(?:if|while)\s*\(|!)`;
 const BEGINS = String.raw`(?:[({,;:?]|&&|\|\||\breturn|=>|[^=!<>]=)`;
 
 /** A warning for each such use in the source of the model's `system`. */
-export function idsAskedAsTruth({ root, model }: Instance): string[] {
+export function idTruthinessWarnings({ root, model }: Instance): string[] {
   const text = sourceOf(model.system);
   return fieldsOfFirstIds(root).flatMap(([name, first]) => {
     const field = `(${ACCESS}${name})`;
@@ -43,5 +43,5 @@ function fieldsOfFirstIds(type: AnyType): [name: string, first: string][] {
       ? [[name, field.some.print(0)]]
       : [],
   );
-  return [...new Map([...found, ...partsOf(type).flatMap(fieldsOfFirstIds)])];
+  return [...new Map([...found, ...childTypesOf(type).flatMap(fieldsOfFirstIds)])];
 }

@@ -2,25 +2,25 @@
 
 import {
   type HistoryPlace,
-  placeAt,
+  historyPlaceAt,
   type RecordedHistory,
 } from "../../specifications/history/formats/history-file.ts";
 import type { Attempt } from "../../specifications/history/linearizability/explain.ts";
 import { explain } from "../../specifications/history/linearizability/explain.ts";
 import {
   type Linearizability,
+  type LinearizeProgress,
   linearize,
-  type Progress,
 } from "../../specifications/history/linearizability/linearize.ts";
-import type { SearchLimits } from "../../specifications/history/linearizability/search.ts";
+import type { LinearizeLimits } from "../../specifications/history/linearizability/search.ts";
 import { failedSourceOf, initialValueFrom } from "../../specifications/history/linearizability/suspects.ts";
 import type { Specification } from "../../specifications/history/objects/specifications.ts";
 import { resultOf } from "../../specifications/history/operations/history.ts";
 import type { FailedCall } from "../../specifications/history/operations/history-recorder.ts";
 import type { Value } from "../../specifications/history/operations/value.ts";
-import { type Evidence, evidenceOfCalls } from "./history-evidence.ts";
+import { evidenceOfCalls, type HistoryEvidence } from "./history-evidence.ts";
 
-export interface HistoryJudgement extends Evidence {
+export interface HistoryJudgement extends HistoryEvidence {
   readonly verdict: Linearizability["kind"];
   /** The limit that stopped the search; `null` if it reached a verdict. */
   readonly limit: HistoryLimit | null;
@@ -106,7 +106,7 @@ export interface HistoryFailedCall extends HistoryPlace {
 export function judgeHistory(
   recorded: RecordedHistory,
   specification: Specification,
-  limits: Partial<SearchLimits>,
+  limits: Partial<LinearizeLimits>,
 ): HistoryJudgement {
   const { history, lines, failed = [] } = recorded;
   const { object, recording } = specification;
@@ -132,7 +132,7 @@ export function judgeHistory(
       args: operation.args,
       isPending: operation.kind === "pending",
       result: returnsNothing.has(operation.method) ? undefined : resultOf(operation),
-      ...placeAt(recorded, operation.invoked),
+      ...historyPlaceAt(recorded, operation.invoked),
       called: operation.invoked,
       ended: (operation.kind === "complete" ? operation.returned : operation.abandoned) ?? null,
     })),
@@ -142,13 +142,13 @@ export function judgeHistory(
   };
 
   function failedCallOf({ client, method, args, invoked }: FailedCall): HistoryFailedCall {
-    return { client, method, args, ...placeAt(recorded, invoked) };
+    return { client, method, args, ...historyPlaceAt(recorded, invoked) };
   }
 
-  function progressOf({ parts, decided, furthest, explained }: Progress): HistoryProgress {
+  function progressOf({ parts, decided, furthest, explained }: LinearizeProgress): HistoryProgress {
     const isInOrderOfTime =
       recorded.files === undefined && lines.every((line, i) => i === 0 || lines[i - 1]! <= line);
-    const place = explained === 0 ? { line: null } : placeAt(recorded, furthest);
+    const place = explained === 0 ? { line: null } : historyPlaceAt(recorded, furthest);
     return { parts, decided, ...place, explained, isInOrderOfTime };
   }
 
@@ -161,7 +161,7 @@ export function judgeHistory(
     return {
       ...explanation,
       part: refuted.part.name,
-      ...placeAt(recorded, explanation.position),
+      ...historyPlaceAt(recorded, explanation.position),
       isNullRead:
         specification.name === "register" && answered.method === "read" && resultOf(answered) === null,
       unwritten: refuted.unwritten?.value,

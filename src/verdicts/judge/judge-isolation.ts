@@ -2,21 +2,21 @@
 
 import {
   type HistoryPlace,
-  placeAt,
+  historyPlaceAt,
   type RecordedHistory,
 } from "../../specifications/history/formats/history-file.ts";
 import {
   type Conflict,
   checkIsolation,
-  type Isolation,
   type IsolationOptions,
+  type IsolationResult,
 } from "../../specifications/history/isolation/check-isolation.ts";
 import type { IsolationLevel } from "../../specifications/history/isolation/isolation-level.ts";
 import { type Transaction, transactionsOf } from "../../specifications/history/isolation/transaction.ts";
-import type { Anomaly, Doubt } from "../../specifications/history/isolation/versions.ts";
-import { type Evidence, evidenceOfTransactions } from "./history-evidence.ts";
+import type { AmbiguousWriter, Anomaly } from "../../specifications/history/isolation/versions.ts";
+import { evidenceOfTransactions, type HistoryEvidence } from "./history-evidence.ts";
 
-export interface IsolationJudgement extends Evidence {
+export interface IsolationJudgement extends HistoryEvidence {
   readonly level: IsolationLevel;
   readonly verdict: "satisfied" | "violated" | "unknown";
   /** The limit that stopped the search; `null` if it reached a verdict or the history lacks information. */
@@ -32,7 +32,7 @@ export interface IsolationJudgement extends Evidence {
   /** Transactions that no order explains together. */
   readonly conflicts: readonly Conflict[];
   /** Why the history does not say enough. */
-  readonly doubts: readonly Doubt[];
+  readonly doubts: readonly AmbiguousWriter[];
 }
 
 export interface JudgedTransaction extends Transaction, HistoryPlace {
@@ -46,14 +46,14 @@ export function judgeIsolation(recorded: RecordedHistory, options: IsolationOpti
   const evidence = evidenceOfTransactions(recorded, transactions);
   const checked = checkIsolation(transactions, options);
   const isInVain = evidence.lacking !== null && checked.kind !== "violated";
-  const answer: Isolation = isInVain ? { kind: "unknown", doubts: [], limit: null } : checked;
+  const answer: IsolationResult = isInVain ? { kind: "unknown", doubts: [], limit: null } : checked;
   return {
     ...evidence,
     level: options.level,
     verdict: answer.kind,
     limit: answer.kind === "unknown" && answer.limit !== null ? LIMITS[answer.limit] : null,
     isVacuous: isInVain,
-    transactions: transactions.map((one) => ({ ...one, ...placeAt(recorded, one.invoked) })),
+    transactions: transactions.map((one) => ({ ...one, ...historyPlaceAt(recorded, one.invoked) })),
     order: answer.kind === "satisfied" ? answer.order : null,
     anomalies: answer.kind === "violated" ? answer.anomalies : [],
     conflicts: answer.kind === "violated" ? answer.conflicts : [],

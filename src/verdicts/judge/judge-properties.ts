@@ -1,33 +1,33 @@
 /** The parts of a verdict that searches and simulations share: results of single properties, and their traces. */
 
 import { auditPath } from "../../modelling/model/audit/audit.ts";
-import { PropertyMisread } from "../../modelling/model/audit/breach.ts";
+import { PropertyMisuse } from "../../modelling/model/audit/breach.ts";
 import type { Blame } from "../../modelling/model/blame.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { propertiesNamed } from "../../modelling/model/instance.ts";
 import { ActionError } from "../../modelling/model/plain.ts";
 import type { Property, StepProperty } from "../../modelling/model/property.ts";
-import { type Arrival, approachOf, violationAt } from "../../modelling/model/violation.ts";
-import { Misread } from "../../modelling/schema/drafts/errors.ts";
+import { lastStepOnly, type ReachedStep, violationAt } from "../../modelling/model/violation.ts";
+import { StateMisuse } from "../../modelling/schema/drafts/errors.ts";
 import type { Path } from "../../search/explore/paths/find-paths.ts";
 import { Disagreement } from "../../search/explore/paths/find-paths.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { Interrupted } from "../../search/explore/paths/interruptible.ts";
 import { explainViolation } from "../../specifications/refine/explain-violation.ts";
-import { viewOf } from "../trace/abstraction.ts";
+import { abstractViewOf } from "../trace/abstraction.ts";
 import type { Circumstances } from "./blank-run.ts";
 import type { Failure, Limit, PropertyResult } from "./run.ts";
 import { bareFailure } from "./run.ts";
 
 /** The result for one property. `limit` is set if a limit prevented building its trace. */
-export interface Judged {
+export interface JudgedProperty {
   readonly result: PropertyResult;
   readonly limit?: Limit;
 }
 
 /** The results for all checked properties. */
-export interface Answers {
+export interface JudgedProperties {
   readonly results: readonly PropertyResult[];
   readonly failure: Failure | null;
   /** Whether a trace failed to replay. There are no results then. */
@@ -40,10 +40,15 @@ export interface Answers {
 export function* judgeAll(
   instance: Instance,
   { properties }: Pick<Circumstances, "properties">,
-  judgeOne: (name: string, property: Property<unknown>) => Interruptible<readonly Judged[]>,
-): Interruptible<Answers> {
-  const judged: Judged[] = [];
-  const failed = (failure: Failure): Answers => ({ results: [], failure, hasDisagreed: true, limit: null });
+  judgeOne: (name: string, property: Property<unknown>) => Interruptible<readonly JudgedProperty[]>,
+): Interruptible<JudgedProperties> {
+  const judged: JudgedProperty[] = [];
+  const failed = (failure: Failure): JudgedProperties => ({
+    results: [],
+    failure,
+    hasDisagreed: true,
+    limit: null,
+  });
   for (const [name, property] of propertiesNamed(instance, properties)) {
     try {
       judged.push(...(yield* judgeOne(name, property)));
@@ -52,9 +57,9 @@ export function* judgeAll(
         const { message, blame, label, state } = error;
         return failed(failureIn(instance, { message, blame, step: label.text, state }));
       }
-      if (error instanceof PropertyMisread)
+      if (error instanceof PropertyMisuse)
         return failed({ ...bareFailure(error.message), blame: error.blame });
-      if (error instanceof Misread) return failed(bareFailure(error.message));
+      if (error instanceof StateMisuse) return failed(bareFailure(error.message));
       if (!(error instanceof Disagreement)) throw error;
       const message = `${error.message}; is some action or property not a function of the state?`;
       return failed(bareFailure(`property ${name}: ${message}`));
@@ -69,7 +74,7 @@ export function* withTrace(
   result: Omit<PropertyResult, "trace">,
   steps: number,
   describe: () => Interruptible<Pick<PropertyResult, "trace"> & Partial<PropertyResult>>,
-): Interruptible<Judged> {
+): Interruptible<JudgedProperty> {
   try {
     return { result: { ...result, ...(yield* describe()) } };
   } catch (error) {
@@ -97,14 +102,14 @@ export function failureIn(
 type Reason = Pick<PropertyResult, "why" | "explanation">;
 
 /** Says why a state, or the step to it, violates a property, if there is no time to build the whole path. */
-export function reasonAt(instance: Instance, arrival: Arrival, property: StepProperty<unknown>): Reason {
+export function reasonAt(instance: Instance, arrival: ReachedStep, property: StepProperty<unknown>): Reason {
   const why = violationAt(instance, property, arrival);
   if (why === undefined) return { why: null };
-  return { why, ...explainViolation(instance, property, why, approachOf(arrival)) };
+  return { why, ...explainViolation(instance, property, why, lastStepOnly(arrival)) };
 }
 
 /** Rechecks on plain states that the end of a path violates a property, and says why. @throws Disagreement if it does not. */
-export function reason(instance: Instance, path: Path, property: StepProperty<unknown>): Reason {
+export function confirmViolation(instance: Instance, path: Path, property: StepProperty<unknown>): Reason {
   const states = [path.first, ...path.steps.map(({ after }) => after)];
   auditPath(
     instance,
@@ -112,8 +117,13 @@ export function reason(instance: Instance, path: Path, property: StepProperty<un
     instance.properties.filter(([, other]) => other === property),
   );
   const disagreement = blackBoxOf(instance)?.disagreementOn(path);
-  if (disagreement !== undefined) throw new Misread(disagreement);
-  const why = violationAt(instance, property, { before: states.at(-2), after: states.at(-1)! }, viewOf);
-  if (why !== undefined) return { why, ...explainViolation(instance, property, why, path, viewOf) };
+  if (disagreement !== undefined) throw new StateMisuse(disagreement);
+  const why = violationAt(
+    instance,
+    property,
+    { before: states.at(-2), after: states.at(-1)! },
+    abstractViewOf,
+  );
+  if (why !== undefined) return { why, ...explainViolation(instance, property, why, path, abstractViewOf) };
   throw new Disagreement("the property is violated on packed states and holds on plain ones");
 }

@@ -1,18 +1,18 @@
 /** Turns the findings of a simulation into a verdict, which is never "holds". */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { isOfRuns, type Property, witnessesOf } from "../../modelling/model/property.ts";
-import { following } from "../../search/explore/paths/find-paths.ts";
+import { isLivenessProperty, type Property, witnessesOf } from "../../modelling/model/property.ts";
+import { replayStates } from "../../search/explore/paths/find-paths.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import type { SimulationResult } from "../../search/simulate/simulate.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
 import { gatherCalls } from "../trace/gather-calls.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
-import { cover } from "./coverage.ts";
-import type { Judged } from "./judge-properties.ts";
-import { failureIn, judgeAll, reason, reasonAt, withTrace } from "./judge-properties.ts";
+import { coverageOf } from "./coverage.ts";
+import type { JudgedProperty } from "./judge-properties.ts";
+import { confirmViolation, failureIn, judgeAll, reasonAt, withTrace } from "./judge-properties.ts";
 import type { Run, SimulationFigures } from "./run.ts";
-import { findVacuity, missing } from "./vacuity.ts";
+import { findVacuity, vacuityMessages } from "./vacuity.ts";
 
 /** Facts about a run that the caller supplies, because the simulation does not know them. */
 export interface SimulationCircumstances extends Circumstances {
@@ -34,7 +34,7 @@ export function* judgeSimulation(
     resultsOf(instance, result, name, property),
   );
   const failure = fault ? failureIn(instance, fault) : disagreement;
-  const coverage = cover(instance, result);
+  const coverage = coverageOf(instance, result);
   const unwitnessed = results.filter(({ kind, verdict }) => kind === "sometimes" && verdict !== "holds");
   const isViolated = results.some(({ verdict }) => verdict === "violated");
   return {
@@ -59,7 +59,7 @@ export function* judgeSimulation(
           ? []
           : [
               ...findVacuity(instance, { coverage, events }, results),
-              ...unwitnessed.map(({ name }) => missing.witness(name)),
+              ...unwitnessed.map(({ name }) => vacuityMessages.witness(name)),
             ],
     },
   };
@@ -70,19 +70,19 @@ function* resultsOf(
   { violation, witnesses }: SimulationResult,
   name: string,
   property: Property<unknown>,
-): Interruptible<readonly Judged[]> {
-  const results: Judged[] = [];
+): Interruptible<readonly JudgedProperty[]> {
+  const results: JudgedProperty[] = [];
   if (property.kind !== "sometimes") {
     const common = { name, kind: property.kind };
-    if (violation?.property !== name || isOfRuns(property))
+    if (violation?.property !== name || isLivenessProperty(property))
       results.push({ result: { ...common, verdict: "inconclusive", why: null, trace: null } });
     else {
       const { states, actions } = violation;
       const violated = { ...common, verdict: "violated", why: null } as const;
       const judged = yield* withTrace(violated, states.length - 1, function* () {
-        const path = yield* gatherCalls(instance, yield* following(instance, states, actions), property);
+        const path = yield* gatherCalls(instance, yield* replayStates(instance, states, actions), property);
         return {
-          ...reason(instance, path, property),
+          ...confirmViolation(instance, path, property),
           trace: yield* describePathInterruptibly(instance, path, property),
         };
       });
@@ -101,7 +101,7 @@ function* resultsOf(
     }
     results.push(
       yield* withTrace({ ...common, verdict: "holds" }, found.states.length - 1, function* () {
-        const path = yield* following(instance, found.states, found.actions);
+        const path = yield* replayStates(instance, found.states, found.actions);
         return { trace: yield* describePathInterruptibly(instance, path, property) };
       }),
     );

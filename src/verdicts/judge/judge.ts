@@ -8,24 +8,24 @@
  * trace is replayed on plain data first. One that does not replay makes the run fail, and is never shown as a counterexample.
  */
 
-import { count } from "../../base/count.ts";
-import { restingOn } from "../../base/explanations/assumptions.ts";
+import { assumptionFields } from "../../base/explanations/assumptions.ts";
+import { count } from "../../base/format-count.ts";
 import { foreignAccountsIn } from "../../modelling/model/foreign-code.ts";
 import { unnamedFaultsOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed, systemOf } from "../../modelling/model/instance.ts";
-import type { Account } from "../../modelling/model/model.ts";
+import type { RunAccount } from "../../modelling/model/model.ts";
 import { witnessesOf } from "../../modelling/model/property.ts";
-import { growingFields } from "../../search/explore/breadth-first/growing.ts";
+import { growingFields } from "../../search/explore/breadth-first/growing-field.ts";
 import type { Exploration, FinishedSearch } from "../../search/explore/explore.ts";
-import { finish, type Interruptible } from "../../search/explore/paths/interruptible.ts";
-import { uncomparedViews } from "../../specifications/refine/uncompared-views.ts";
-import { blankRun, type Circumstances, withShortfalls } from "./blank-run.ts";
+import { type Interruptible, runToCompletion } from "../../search/explore/paths/interruptible.ts";
+import { uncomparedViewWarnings } from "../../specifications/refine/uncompared-views.ts";
+import { blankRun, type Circumstances, warnOfSmallBounds } from "./blank-run.ts";
 import { buildTraces } from "./build-traces.ts";
 import { checkLiveness } from "./check-liveness.ts";
-import { cover } from "./coverage.ts";
-import { idsAskedAsTruth } from "./ids-as-truth.ts";
-import type { Answers } from "./judge-properties.ts";
-import { assumptionsOf, describeReductions } from "./reductions.ts";
+import { coverageOf } from "./coverage.ts";
+import { idTruthinessWarnings } from "./ids-as-truth.ts";
+import type { JudgedProperties } from "./judge-properties.ts";
+import { reductionFields, testedAssumptions } from "./reductions.ts";
 import type { PropertyResult, Run, Verdict } from "./run.ts";
 import { findVacuity } from "./vacuity.ts";
 
@@ -34,7 +34,7 @@ import { findVacuity } from "./vacuity.ts";
  * failure of the run. Exceptions from properties propagate.
  */
 export function judge(instance: Instance, exploration: Exploration, circumstances: Circumstances): Run {
-  return finish(judgeInterruptibly(instance, exploration, circumstances));
+  return runToCompletion(judgeInterruptibly(instance, exploration, circumstances));
 }
 
 /** The interruptible form of {@link judge}. An interruption keeps the verdict and omits unfinished traces. */
@@ -46,24 +46,24 @@ export function* judgeInterruptibly(
   const found = { instance, exploration };
   const liveness = yield* checkLiveness(found, circumstances);
   const traces = yield* buildTraces(found, circumstances);
-  return verdictOn(found, { liveness, traces }, circumstances);
+  return assembleRun(found, { liveness, traces }, circumstances);
 }
 
 /** Puts the result of a run together from the results of its properties. */
-export function verdictOn(
+export function assembleRun(
   { instance, exploration }: FinishedSearch,
-  { liveness, traces }: { readonly liveness: Answers; readonly traces: Answers },
+  { liveness, traces }: { readonly liveness: JudgedProperties; readonly traces: JudgedProperties },
   circumstances: Circumstances,
 ): Run {
   const { ending, events, states, transitions, bytes, memory } = exploration;
   const isComplete = ending === "complete";
-  const coverage = cover(instance, exploration);
+  const coverage = coverageOf(instance, exploration);
   const failure = traces.failure ?? liveness.failure;
   const results = inDeclaredOrder(instance, circumstances, [liveness, traces]);
   const verdict = overallVerdict(results, isComplete && failure === null);
   const account = accountOf(instance, exploration);
-  const remarks = [...(account?.remarks ?? []), ...idsAskedAsTruth(instance)];
-  const assumptions = assumptionsOf(instance, exploration, results, remarks);
+  const remarks = [...(account?.remarks ?? []), ...idTruthinessWarnings(instance)];
+  const assumptions = testedAssumptions(instance, exploration, results, remarks);
   // Without a bound on times, the objects of a program grow for long even in a search that ends.
   const mayNameGrowth = verdict === "inconclusive" && instance.model.unbounded === undefined;
   const growing = mayNameGrowth ? growingFields(instance, memory) : [];
@@ -72,14 +72,14 @@ export function verdictOn(
   const isUncompared = verdict === "holds" && !exploration.hasCompared;
   const warnings = [
     ...(blank.warnings ?? []),
-    ...(isUncompared ? uncomparedViews(instance, circumstances.properties) : []),
+    ...(isUncompared ? uncomparedViewWarnings(instance, circumstances.properties) : []),
     ...(isCut ? lostProgressOf(exploration) : []),
   ];
   const run: Run = {
     ...blank,
     ...(warnings.length > 0 && { warnings }),
-    ...describeReductions(instance, exploration),
-    ...(failure === null && restingOn(assumptions)),
+    ...reductionFields(instance, exploration),
+    ...(failure === null && assumptionFields(assumptions)),
     ...(verdict === "holds" && otherFaultsOf(instance)),
     verdict,
     limit: isCut ? ending : verdict === "holds" ? null : (liveness.limit ?? traces.limit),
@@ -103,14 +103,14 @@ export function verdictOn(
     bytes,
     coverage,
   };
-  return withShortfalls(run, instance);
+  return warnOfSmallBounds(run, instance);
 }
 
 /** Merges the results of several stages. If a trace did not replay in one of them, no result is trusted. */
 function inDeclaredOrder(
   instance: Instance,
   { properties }: Circumstances,
-  stages: readonly Answers[],
+  stages: readonly JudgedProperties[],
 ): PropertyResult[] {
   if (stages.some(({ hasDisagreed }) => hasDisagreed)) return [];
   const names = propertiesNamed(instance, properties).flatMap(([name, one]) => [
@@ -122,7 +122,7 @@ function inDeclaredOrder(
 }
 
 /** The model's own summary of a run; available only if the run took every step and counted all its notes. */
-function accountOf(instance: Instance, { ending, told, order }: Exploration): Account | undefined {
+function accountOf(instance: Instance, { ending, told, order }: Exploration): RunAccount | undefined {
   if (ending !== "complete" || order !== undefined) return undefined;
   const system = systemOf(instance);
   const [own, foreign] = [

@@ -1,7 +1,7 @@
 /** Names the reductions of a search, what they have merged, and what they have assumed. */
 
-import { assume } from "../../base/explanations/assumptions.ts";
-import { ASSUMED, foreignAssumptionsIn } from "../../modelling/model/foreign-code.ts";
+import { assumptionText } from "../../base/explanations/assumptions.ts";
+import { ASSUMPTION_PREFIX, foreignAssumptionsIn } from "../../modelling/model/foreign-code.ts";
 import { isProgram } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
@@ -10,7 +10,7 @@ import { SetPlace } from "../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../modelling/schema/types/subset.ts";
 import { stateMapOf } from "../../search/explore/dead/state-map.ts";
 import type { Exploration } from "../../search/explore/explore.ts";
-import { type IdGroup, leavesIn, namesOf } from "../../search/explore/reduce/symmetry.ts";
+import { type IdGroup, idNamesOf, leavesIn } from "../../search/explore/reduce/symmetry.ts";
 import { type PropertyResult, REDUCTIONS, type Reduction, type Run } from "./run.ts";
 
 type Reduced = Pick<Exploration, "groups" | "dead" | "order">;
@@ -26,17 +26,17 @@ export function reductionsOf({ groups, dead, order }: Reduced): Reduction[] {
 }
 
 /** The fields of a run that describe its reductions. */
-export function describeReductions(
+export function reductionFields(
   instance: Instance,
   reduced: Reduced,
 ): Pick<Run, "reductions" | "interchangeable" | "roles" | "dead" | "restarts"> {
   const { groups, dead } = reduced;
   const roles = groups.flatMap((group) =>
-    group.sites ? { ids: namesOf(instance, group), in: group.sites } : [],
+    group.sites ? { ids: idNamesOf(instance, group), in: group.sites } : [],
   );
   return {
     reductions: reductionsOf(reduced),
-    interchangeable: groups.flatMap((group) => (group.sites ? [] : [namesOf(instance, group)])),
+    interchangeable: groups.flatMap((group) => (group.sites ? [] : [idNamesOf(instance, group)])),
     ...(roles.length > 0 && { roles }),
     ...(dead?.restarts && { restarts: dead.restarts }),
     ...(dead && { dead: [...new Set(dead.rules.map(({ part }) => stateMapOf(instance).nameOf(part)))] }),
@@ -47,7 +47,7 @@ export function describeReductions(
  * What a verdict rests on that was tested and not proved, in words that a user can check against the model: the assumptions
  * of the reductions and of compiled code, and those among the model's `remarks`. A violation is replayed, so it rests on none.
  */
-export function assumptionsOf(
+export function testedAssumptions(
   instance: Instance,
   { ending, groups, dead, order }: Exploration,
   results: readonly PropertyResult[],
@@ -61,7 +61,7 @@ export function assumptionsOf(
   const limited = (dead?.rules ?? []).flatMap(({ part }) => {
     const { type, pattern } = leavesIn(instance)[part.leaf]!;
     if (!(type instanceof SetPlace) || type.sparse === undefined) return [];
-    return assume("dead-capacity", {
+    return assumptionText("dead-capacity", {
       field: pattern,
       items: part.kind === "messages" ? "messages" : "elements",
     });
@@ -69,20 +69,22 @@ export function assumptionsOf(
   // The compiler of a program has shown these for it.
   const declared = [
     ...groups.map((group) => ofSymmetry(instance, group)),
-    ...(order ? stable : []).map(([name]) => assume("stable-invariant", { name })),
-    ...(dead?.rules.some(({ part }) => part.kind === "messages") ? [assume("pure-tests")] : []),
+    ...(order ? stable : []).map(([name]) => assumptionText("stable-invariant", { name })),
+    ...(dead?.rules.some(({ part }) => part.kind === "messages") ? [assumptionText("pure-tests")] : []),
     ...ofInternedOrder(instance),
   ];
   return [
     ...(isProgram(instance) ? [] : declared),
-    ...(order && instance.account ? [assume("not-vacuous")] : []),
+    ...(order && instance.account ? [assumptionText("not-vacuous")] : []),
     ...new Set(limited),
     ...foreignAssumptionsIn(instance.root, {
       properties,
       isPermuted: groups.length > 0,
       budgets: instance.budgets,
     }),
-    ...remarks.flatMap((remark) => (remark.startsWith(ASSUMED) ? remark.slice(ASSUMED.length) : [])),
+    ...remarks.flatMap((remark) =>
+      remark.startsWith(ASSUMPTION_PREFIX) ? remark.slice(ASSUMPTION_PREFIX.length) : [],
+    ),
   ];
 }
 
@@ -92,16 +94,16 @@ function ofInternedOrder(instance: Instance): Set<string> {
   const sets = leavesIn(instance).filter(({ type }) =>
     typesIn(type).some((part) => isSet(part) && internedTypesIn(part).length > 0),
   );
-  return new Set(sets.map(({ pattern }) => assume("interned-order", { field: pattern })));
+  return new Set(sets.map(({ pattern }) => assumptionText("interned-order", { field: pattern })));
 }
 
 function ofSymmetry(instance: Instance, group: IdGroup): string {
   const particulars = {
-    ids: namesOf(instance, group).join(", "),
+    ids: idNamesOf(instance, group).join(", "),
     forgets: instance.root.isVolatile,
     renames: internedTypesIn(instance.root).some(({ ids }) => ids !== undefined),
   };
   return group.sites
-    ? assume("roles", { ...particulars, sites: group.sites.join(", ") })
-    : assume("symmetry", particulars);
+    ? assumptionText("roles", { ...particulars, sites: group.sites.join(", ") })
+    : assumptionText("symmetry", particulars);
 }

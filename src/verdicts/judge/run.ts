@@ -1,13 +1,20 @@
 /** The result of a run as data. All reports are derived from it. */
 
-import type { Assumed } from "../../base/explanations/assumptions.ts";
+import type { RunAssumption } from "../../base/explanations/assumptions.ts";
 import type { Blame } from "../../modelling/model/blame.ts";
 import type { Property } from "../../modelling/model/property.ts";
-import type { Growing } from "../../search/explore/breadth-first/growing.ts";
+import type { GrowingField } from "../../search/explore/breadth-first/growing-field.ts";
 import type { Sweep } from "../sweep/summary.ts";
 import type { Finding } from "../trace/document-trace.ts";
 import type { Trace } from "../trace/trace.ts";
-import { FAULT, gravest, INCONCLUSIVE, USAGE, VACUOUS, VIOLATED } from "./exit-codes.ts";
+import {
+  EXIT_ERROR,
+  EXIT_INCONCLUSIVE,
+  EXIT_USAGE,
+  EXIT_VACUOUS,
+  EXIT_VIOLATED,
+  gravestExitCode,
+} from "./exit-codes.ts";
 import type { Proof } from "./proof.ts";
 import type { KnownSummary, Violation } from "./violations.ts";
 
@@ -24,7 +31,7 @@ export type Verdict = "holds" | "violated" | "inconclusive";
 export type Limit = "states" | "depth" | "time" | "memory" | "interrupted" | "runs";
 
 /** Describes why an incomplete run ended. */
-export function endAt(limit: Limit | null): string {
+export function earlyEndText(limit: Limit | null): string {
   switch (limit) {
     case "interrupted":
       return "interrupted";
@@ -199,7 +206,7 @@ export interface Run {
   /** What the verdict rests on that was tested and not proved, each as a sentence. Absent if there is nothing. */
   readonly assumptions?: readonly string[];
   /** The id and the summary of each of `assumptions`, in their order. */
-  readonly assumed?: readonly Assumed[];
+  readonly assumed?: readonly RunAssumption[];
   /**
    * Says that `--reduce all` may help a run that was long or inconclusive, that it has found nothing, or why a symmetry was
    * given up. For a library, it names the most varied fields.
@@ -214,7 +221,7 @@ export interface Run {
   /** What cut the run short. */
   readonly limit: Limit | null;
   /** In an inconclusive run, the fields that seem to drive the growth of the state space. Absent if there are none. */
-  readonly growing?: readonly Growing[];
+  readonly growing?: readonly GrowingField[];
   /** Everything that should have occurred in a complete run but did not. Each entry weakens the verdict. */
   readonly vacuous: readonly string[];
   readonly failure: Failure | null;
@@ -268,12 +275,12 @@ export function exitCodeOf(
   runs: readonly Run[],
   { inconclusive = "fail" }: { inconclusive?: "fail" | "warn" } = {},
 ): number {
-  return gravest([
-    ...(runs.some(({ failure }) => failure !== null) ? [FAULT] : []),
-    ...(runs.some(({ proof }) => proof?.verdict === "refused") ? [USAGE] : []),
-    ...(runs.some(isViolation) ? [VIOLATED] : []),
-    ...(runs.some(({ vacuous }) => vacuous.length > 0) ? [VACUOUS] : []),
-    ...(runs.some(lacksAnswer) && inconclusive === "fail" ? [INCONCLUSIVE] : []),
+  return gravestExitCode([
+    ...(runs.some(({ failure }) => failure !== null) ? [EXIT_ERROR] : []),
+    ...(runs.some(({ proof }) => proof?.verdict === "refused") ? [EXIT_USAGE] : []),
+    ...(runs.some(isViolation) ? [EXIT_VIOLATED] : []),
+    ...(runs.some(({ vacuous }) => vacuous.length > 0) ? [EXIT_VACUOUS] : []),
+    ...(runs.some(lacksAnswer) && inconclusive === "fail" ? [EXIT_INCONCLUSIVE] : []),
   ]);
 }
 

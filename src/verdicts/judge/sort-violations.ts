@@ -4,20 +4,20 @@ import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
 import type { StepProperty } from "../../modelling/model/property.ts";
 import type { FinishedSearch } from "../../search/explore/explore.ts";
-import { following } from "../../search/explore/paths/find-paths.ts";
+import { replayStates } from "../../search/explore/paths/find-paths.ts";
 import { Interrupted, type Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
 import { gatherCalls } from "../trace/gather-calls.ts";
 import { depthCovered, searchViolations, type TriageProgress } from "../triage/search-violations.ts";
-import { exceptionIn, idOf, NO_TRAP, reasonIn, type Signature } from "../triage/signature.ts";
+import { exceptionIn, NO_TRAP, reasonIn, type Signature, violationId } from "../triage/signature.ts";
 import { prefixesOf, trailOf } from "../triage/trail.ts";
-import { type Distinct, Triage } from "../triage/triage.ts";
-import { reason, reasonAt } from "./judge-properties.ts";
+import { type DistinctViolation, Triage } from "../triage/triage.ts";
+import { confirmViolation, reasonAt } from "./judge-properties.ts";
 import type { Limit, PropertyResult, Run } from "./run.ts";
-import { isKnown, type Known, type Violation } from "./violations.ts";
+import { isKnown, type ToleratedViolations, type Violation } from "./violations.ts";
 
 export interface SortingOptions {
-  readonly known: Known;
+  readonly known: ToleratedViolations;
   readonly maxBytes: number;
   readonly progress?: TriageProgress;
 }
@@ -49,10 +49,10 @@ export function* sortViolations(
 }
 
 /** The violated run of a simulation, with the signature of its trace.  @param properties all that an earlier step may violate */
-export function* signRandomRun(
+export function* addViolationSignature(
   instance: Instance,
   run: Run,
-  { known, properties }: { readonly known: Known; readonly properties: readonly string[] },
+  { known, properties }: { readonly known: ToleratedViolations; readonly properties: readonly string[] },
 ): Interruptible<Run> {
   const result = run.properties.find(({ verdict }) => verdict === "violated");
   if (!result?.trace) return withViolations(run, [], known);
@@ -66,9 +66,9 @@ export function* signRandomRun(
 
 function* describe(
   instance: Instance,
-  { signature, trail }: Distinct,
+  { signature, trail }: DistinctViolation,
   run: Run,
-  known: Known,
+  known: ToleratedViolations,
 ): Interruptible<Violation> {
   const property = propertiesNamed(instance, [signature.property])[0]![1] as StepProperty<unknown>;
   const prefixes = prefixesOf(trail);
@@ -80,10 +80,10 @@ function* describe(
   if (isKnown(signature, known)) return untraced();
   try {
     const actions = prefixes.slice(1).map(({ action }) => instance.transitions[action]!.name);
-    const found = yield* gatherCalls(instance, yield* following(instance, states, actions), property);
+    const found = yield* gatherCalls(instance, yield* replayStates(instance, states, actions), property);
     const path = blackBoxOf(instance)?.withAllMessages(instance, found) ?? found;
     const trace = yield* describePathInterruptibly(instance, path, property);
-    return violationOf(signature, { kind, ...reason(instance, path, property), trace }, run, known);
+    return violationOf(signature, { kind, ...confirmViolation(instance, path, property), trace }, run, known);
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;
     return untraced();
@@ -94,11 +94,11 @@ function violationOf(
   signature: Signature,
   { kind, why, explanation, trace }: Pick<PropertyResult, "kind" | "why" | "explanation" | "trace">,
   { bounds, faults, repeat }: Run,
-  known: Known,
+  known: ToleratedViolations,
 ): Violation {
   const passes = isKnown(signature, known);
   return {
-    id: idOf(signature),
+    id: violationId(signature),
     signature,
     kind,
     isKnown: passes,
@@ -112,7 +112,7 @@ function violationOf(
 }
 
 /** Completes the violations by those of liveness, and by those that a limit has kept from being sorted or traced. */
-function withViolations(run: Run, sorted: readonly Violation[], known: Known): Run {
+function withViolations(run: Run, sorted: readonly Violation[], known: ToleratedViolations): Run {
   const results = run.properties.filter(({ verdict }) => verdict === "violated");
   const isShown = ({ name }: PropertyResult): boolean =>
     sorted.some((one) => one.signature.property === name && (one.isKnown || one.trace !== null));
@@ -120,7 +120,11 @@ function withViolations(run: Run, sorted: readonly Violation[], known: Known): R
     .filter((result) => !isShown(result))
     .map((result) => violationOf(signatureOfResult(result), result, run, known));
   const violations = [...sorted.filter(({ id }) => added.every((other) => other.id !== id)), ...added];
-  return { ...run, violations, properties: run.properties.map((one) => resultAmong(one, violations)) };
+  return {
+    ...run,
+    violations,
+    properties: run.properties.map((one) => resultGivenViolations(one, violations)),
+  };
 }
 
 /** The signature that a result shows by itself. No action is omitted from a run with a loop. */
@@ -132,7 +136,10 @@ function signatureOfResult({ name: property, why, trace }: PropertyResult): Sign
 }
 
 /** A violated property is known if all its violations are. If only some are, it shows the first new one. */
-export function resultAmong(result: PropertyResult, violations: readonly Violation[]): PropertyResult {
+export function resultGivenViolations(
+  result: PropertyResult,
+  violations: readonly Violation[],
+): PropertyResult {
   const own = violations.filter(({ signature }) => signature.property === result.name);
   if (!own.some((one) => one.isKnown)) return result;
   const fresh = own.find((one) => !one.isKnown);

@@ -6,7 +6,7 @@ import type { Exploration } from "../../search/explore/explore.ts";
 import type { Coverage, PropertyResult } from "./run.ts";
 
 /** The message for each kind of missing item. */
-export const missing = {
+export const vacuityMessages = {
   action: (name: string) => `action ${name} never happened`,
   fault: (name: string) => `fault ${name} never happened`,
   event: (name: string) => `event ${name} was never seen`,
@@ -31,17 +31,17 @@ export function findVacuity(
   const never = (kind: "action" | "fault", counts: { readonly [name: string]: number }): string[] =>
     Object.entries(counts)
       .filter(([name, count]) => count === 0 && !absent.includes(name))
-      .map(([name]) => missing[kind](name));
+      .map(([name]) => vacuityMessages[kind](name));
   const unseen = instance.properties.flatMap(([name, property]) => {
     if (property.kind !== "refines" || !results.some((result) => result.name === name)) return [];
     const { events, witnesses = [] } = property.specification;
     return events
       .filter((event) => !witnesses.includes(event))
       .filter((event) => !seen[eventName(name, event)])
-      .map(missing.event);
+      .map(vacuityMessages.event);
   });
   const unwitnessed = results.flatMap(({ name, kind, verdict }) =>
-    verdict === "vacuous" ? [missing[kind === "leadsTo" ? "beginning" : "witness"](name)] : [],
+    verdict === "vacuous" ? [vacuityMessages[kind === "leadsTo" ? "beginning" : "witness"](name)] : [],
   );
   const hasNoCounterexample =
     instance.model.expected === "violated" && results.every(({ verdict }) => verdict !== "violated");

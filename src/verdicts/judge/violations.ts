@@ -4,7 +4,7 @@ import type { Assignments } from "../../modelling/model/assignments.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Property } from "../../modelling/model/property.ts";
 import type { Trace } from "../trace/trace.ts";
-import { idOf, isAmong, type Signature } from "../triage/signature.ts";
+import { isAmong, type Signature, violationId } from "../triage/signature.ts";
 
 /** One of the distinct violations of a run. */
 export interface Violation {
@@ -36,20 +36,20 @@ export interface KnownSummary {
 }
 
 /** The violations that do not fail a run. */
-export interface Known {
+export interface ToleratedViolations {
   readonly signatures: readonly Signature[];
   /** The ids and the properties of those that a configuration expects. */
   readonly expected?: readonly string[];
 }
 
-export const isNamed = (signature: Signature, name: string): boolean =>
-  name === signature.property || name === idOf(signature);
+export const signatureHasName = (signature: Signature, name: string): boolean =>
+  name === signature.property || name === violationId(signature);
 
-export const isKnown = (signature: Signature, { signatures, expected = [] }: Known): boolean =>
-  isAmong(signature, signatures) || expected.some((name) => isNamed(signature, name));
+export const isKnown = (signature: Signature, { signatures, expected = [] }: ToleratedViolations): boolean =>
+  isAmong(signature, signatures) || expected.some((name) => signatureHasName(signature, name));
 
 /** Whether there is any violation that a search must go past. */
-export const hasKnown = (known: Known | undefined): boolean =>
+export const hasKnownViolations = (known: ToleratedViolations | undefined): boolean =>
   known !== undefined && known.signatures.length + (known.expected?.length ?? 0) > 0;
 
 /** Whether a search of an instance has all runs that the model has at other bounds and faults. */

@@ -1,6 +1,6 @@
 /** The mistakes that programs and scripts have in common. */
 
-import type { Edit, Stretch } from "./mutation.ts";
+import type { Edit, TextRange } from "./mutation.ts";
 
 /** For each comparison, the one that differs at equal operands, and its negation. */
 const OTHER_COMPARISONS = new Map([
@@ -15,14 +15,14 @@ const OTHER_COMPARISONS = new Map([
 ]);
 
 /** An empty block stands wherever a statement may. */
-export const dropStatement = ({ start, end }: Stretch): Edit => ({
+export const dropStatement = ({ start, end }: TextRange): Edit => ({
   kind: "statement dropped",
   start,
   end,
   replacement: "{}",
 });
 
-export const fixCondition = ({ start, end }: Stretch, value: boolean): Edit => ({
+export const fixCondition = ({ start, end }: TextRange, value: boolean): Edit => ({
   kind: "guard dropped",
   start,
   end,
@@ -30,7 +30,7 @@ export const fixCondition = ({ start, end }: Stretch, value: boolean): Edit => (
 });
 
 interface Branching {
-  readonly condition: Stretch;
+  readonly condition: TextRange;
   /** Whether the branch ends by leaving its loop or function, so that the condition guards what follows. */
   readonly leaves: boolean;
   readonly hasElse: boolean;
@@ -42,7 +42,7 @@ export function dropGuard({ condition, leaves, hasElse }: Branching): Edit[] {
 }
 
 /** The other comparisons in place of `operator`, which stands between the two operands in `text`. None for any other operator. */
-export function replaceComparison(text: string, operator: string, left: Stretch, right: Stretch): Edit[] {
+export function replaceComparison(text: string, operator: string, left: TextRange, right: TextRange): Edit[] {
   const between = text
     .slice(left.end, right.start)
     .replaceAll(COMMENT, (comment) => " ".repeat(comment.length));
@@ -58,13 +58,13 @@ export function replaceComparison(text: string, operator: string, left: Stretch,
 const COMMENT = /\/\*[\s\S]*?\*\/|\/\/.*/g;
 
 /** One more, and one less unless that is negative. */
-export function shiftNumber({ start, end }: Stretch, value: number): Edit[] {
+export function shiftNumber({ start, end }: TextRange, value: number): Edit[] {
   return [value - 1, value + 1]
     .filter((other) => other >= 0)
     .map((other) => ({ kind: "number off by one", start, end, replacement: String(other) }));
 }
 
-export interface Operand extends Stretch {
+export interface SourceOperand extends TextRange {
   /** Whether it needs no parentheses within a sum. */
   readonly isAtom: boolean;
 }
@@ -76,15 +76,15 @@ const COUNTING = /quorum|majority|count|size|length|votes|acks/i;
 export function shiftThreshold(
   text: string,
   operator: string,
-  comparison: Stretch,
-  threshold: Operand,
+  comparison: TextRange,
+  threshold: SourceOperand,
 ): Edit[] {
   const isOrder = ["<", "<=", ">", ">="].includes(operator);
   if (!isOrder || !COUNTING.test(text.slice(comparison.start, comparison.end))) return [];
-  return [shifted(text, threshold, operator === "<" || operator === ">=" ? "-" : "+")];
+  return [shiftOperand(text, threshold, operator === "<" || operator === ">=" ? "-" : "+")];
 }
 
-export function shifted(text: string, { isAtom, start, end }: Operand, sign: "+" | "-"): Edit {
+export function shiftOperand(text: string, { isAtom, start, end }: SourceOperand, sign: "+" | "-"): Edit {
   const own = text.slice(start, end);
   return { kind: "number off by one", start, end, replacement: `${isAtom ? own : `(${own})`} ${sign} 1` };
 }

@@ -8,19 +8,19 @@
  */
 
 import type { AnyNode } from "acorn";
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 
 /** The kind of a planted mistake. */
 export type MutationKind = "statement dropped" | "guard dropped" | "comparison turned" | "number off by one";
 
 /** A stretch of a text, by offsets. `end` is exclusive. */
-export interface Stretch {
+export interface TextRange {
   readonly start: number;
   readonly end: number;
 }
 
 /** Replaces a stretch of a text. */
-export interface Edit extends Stretch {
+export interface Edit extends TextRange {
   readonly kind: MutationKind;
   readonly replacement: string;
 }
@@ -30,7 +30,7 @@ export interface SourceFile {
   readonly text: string;
 }
 
-export interface Script {
+export interface ParsedScript {
   readonly source: SourceFile;
   readonly tree: AnyNode;
 }
@@ -75,7 +75,7 @@ export function showMutation({ kind, source, start, end, replacement }: Mutation
 const lineStarts = new WeakMap<SourceFile, number[]>();
 
 export function placeOf(source: SourceFile, offset: number): SourcePlace {
-  const starts = entry(lineStarts, source, () => [
+  const starts = getOrCreate(lineStarts, source, () => [
     0,
     ...Array.from(source.text.matchAll(/\r\n?|\n/g), (found) => found.index + found[0].length),
   ]);

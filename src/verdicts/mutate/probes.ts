@@ -2,7 +2,7 @@
 
 import type { AnyNode } from "acorn";
 import { isFunction, nodesIn } from "../../base/javascript/syntax-tree.ts";
-import type { Script } from "./mutation.ts";
+import type { ParsedScript } from "./mutation.ts";
 
 /** The global function that probes call. Whoever loads the scripts defines it. */
 export const PROBE = "$muchadoProbe";
@@ -16,7 +16,7 @@ export interface ProbedScripts {
 
 type Insertion = readonly [offset: number, text: string];
 
-export function addProbes(scripts: readonly Script[]): ProbedScripts {
+export function addProbes(scripts: readonly ParsedScript[]): ProbedScripts {
   const functions: AnyNode[] = [];
   const texts = new Map<string, string>();
   for (const { source, tree } of scripts) {

@@ -1,6 +1,6 @@
 /** Finds the mutations of an `.ado` program: in the applications that its theorems are about, and in their objects. */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import type {
   Ado,
   Dapp,
@@ -19,7 +19,7 @@ import {
   shiftNumber,
   shiftThreshold,
 } from "./edits.ts";
-import { type Edit, inTextOrder, type Mutation, type SourceFile, type Stretch } from "./mutation.ts";
+import { type Edit, inTextOrder, type Mutation, type SourceFile, type TextRange } from "./mutation.ts";
 
 export interface ProgramMutation extends Mutation {
   /** The names of the theorems whose calls can lead to the changed code. */
@@ -33,7 +33,7 @@ export function programMutations(program: Program, theorems: readonly Theorem[])
     const reaching = systems.filter(({ reached }) => reached.has(procedure)).map(({ name }) => name);
     return editsOf(program.source, procedure).map((edit) => ({ ...edit, theorems: reaching }));
   });
-  const files = filesOf(program);
+  const files = programFiles(program);
   return inTextOrder(edits).map((edit) => {
     const { source, offset } = files.findLast(({ offset }) => offset <= edit.start)!;
     return { ...edit, source, start: edit.start - offset, end: edit.end - offset };
@@ -41,7 +41,11 @@ export function programMutations(program: Program, theorems: readonly Theorem[])
 }
 
 /** The files of a program, each with the offset of its text in the program's source. */
-export function filesOf({ file, source, imported = [] }: Program): { source: SourceFile; offset: number }[] {
+export function programFiles({
+  file,
+  source,
+  imported = [],
+}: Program): { source: SourceFile; offset: number }[] {
   const starts = [{ file, start: 0 }, ...imported];
   return starts.map(({ file, start }, i) => {
     // A line break stands between two texts.
@@ -99,7 +103,7 @@ function systemOf(
 
 function byName(procedures: readonly Procedure[]): Map<string, Procedure[]> {
   const named = new Map<string, Procedure[]>();
-  for (const one of procedures) entry(named, one.name.text, () => []).push(one);
+  for (const one of procedures) getOrCreate(named, one.name.text, () => []).push(one);
   return named;
 }
 
@@ -147,7 +151,7 @@ function keepingOperations(text: string, condition: Expression, edit: Edit): Edi
 }
 
 /** The text of an expression. Its span lacks the opening parentheses of a first operand, as in `(a + b) < c`. */
-function stretchOf(text: string, { span: { start, end } }: Expression): Stretch {
+function stretchOf(text: string, { span: { start, end } }: Expression): TextRange {
   const code = text.slice(start, end).replaceAll(/"(?:[^"\\]|\\.)*"|\/\/.*|\/\*[\s\S]*?\*\//g, "");
   let from = start;
   for (let open = code.split(")").length - code.split("(").length; open > 0; open--)

@@ -6,19 +6,26 @@ import {
   dropGuard,
   dropStatement,
   fixCondition,
-  type Operand,
   replaceComparison,
-  shifted,
+  type SourceOperand,
   shiftNumber,
+  shiftOperand,
   shiftThreshold,
 } from "./edits.ts";
-import { type Edit, inTextOrder, type Mutation, placeOf, type Script, type SourcePlace } from "./mutation.ts";
-import { checkingCode, keyOf, type Steps, systemCode } from "./system-code.ts";
+import {
+  type Edit,
+  inTextOrder,
+  type Mutation,
+  type ParsedScript,
+  placeOf,
+  type SourcePlace,
+} from "./mutation.ts";
+import { checkingCode, memberKey, type StepFunctions, systemCode } from "./system-code.ts";
 
 /** The mutations of the files of a model.  @param without functions to leave out */
 export function scriptMutations(
-  scripts: readonly Script[],
-  steps: Steps,
+  scripts: readonly ParsedScript[],
+  steps: StepFunctions,
   without: Iterable<AnyNode> = [],
 ): Mutation[] {
   const system = systemCode(treesOf(scripts), steps);
@@ -40,8 +47,8 @@ export function idleFunctions(tree: AnyNode, run: ReadonlySet<AnyNode>): AnyNode
  * @param built the functions that run while the model is built
  */
 export function unchangedFunctions(
-  scripts: readonly Script[],
-  steps: Steps,
+  scripts: readonly ParsedScript[],
+  steps: StepFunctions,
   built: ReadonlySet<AnyNode>,
 ): SourcePlace[] {
   const system = systemCode(treesOf(scripts), steps);
@@ -55,7 +62,7 @@ export function unchangedFunctions(
   );
 }
 
-const treesOf = (scripts: readonly Script[]): AnyNode[] => scripts.map(({ tree }) => tree);
+const treesOf = (scripts: readonly ParsedScript[]): AnyNode[] => scripts.map(({ tree }) => tree);
 
 function editsAmong(text: string, nodes: readonly AnyNode[]): Edit[] {
   const assertions = new Set(nodes.filter(isAssertion).flatMap(nodesIn));
@@ -96,10 +103,10 @@ function editsOf(text: string, node: AnyNode): Edit[] {
     case "Literal":
       return Number.isSafeInteger(node.value) ? shiftNumber(node, node.value as number) : [];
     case "Property":
-      return keyOf(node) === "atLeast" && node.value.type !== "Literal"
+      return memberKey(node) === "atLeast" && node.value.type !== "Literal"
         ? [
             {
-              ...shifted(text, operandOf(node.value), "-"),
+              ...shiftOperand(text, operandOf(node.value), "-"),
               ...(node.shorthand && { replacement: "atLeast: atLeast - 1" }),
             },
           ]
@@ -109,7 +116,7 @@ function editsOf(text: string, node: AnyNode): Edit[] {
   }
 }
 
-const operandOf = ({ type, start, end }: AnyNode): Operand => ({
+const operandOf = ({ type, start, end }: AnyNode): SourceOperand => ({
   start,
   end,
   isAtom: ["Identifier", "MemberExpression", "CallExpression"].includes(type),

@@ -5,7 +5,7 @@
  */
 
 import type { AnyNode } from "acorn";
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import { resolveNames, type Variable } from "../../base/javascript/scopes.ts";
 import { childrenOf, isClass, isFunction, namesIn, nodesIn } from "../../base/javascript/syntax-tree.ts";
 
@@ -31,14 +31,14 @@ const OTHER_PARTS = ["properties", "extraProperties", "invariant", "hints", "dea
 const OBSERVING_PARTS = ["observe", "after", "objects", "cost", "account", "shortfalls"];
 
 /** What is known of a model's actions and faults. */
-export interface Steps {
+export interface StepFunctions {
   readonly names: readonly string[];
   /** The functions that they were seen to run. */
   readonly functions: ReadonlySet<AnyNode>;
 }
 
 /** The syntax nodes of the system in these modules. */
-export function systemCode(modules: readonly AnyNode[], { names, functions }: Steps): Set<AnyNode> {
+export function systemCode(modules: readonly AnyNode[], { names, functions }: StepFunctions): Set<AnyNode> {
   const candidates: AnyNode[] = [];
   const ownFunctions = new Set(modules.flatMap(functionsIn));
   const collect = (node: AnyNode, outer: "system" | "left out" | "run"): void => {
@@ -58,7 +58,7 @@ export function checkingCode(modules: readonly AnyNode[]): Set<AnyNode> {
   const ownFunctions = new Set(modules.flatMap(functionsIn));
   const nodes = modules.flatMap(nodesIn);
   const roots = nodes.filter(
-    (node) => isOtherPart(node, ownFunctions) || OBSERVING_PARTS.includes(keyOf(node) ?? ""),
+    (node) => isOtherPart(node, ownFunctions) || OBSERVING_PARTS.includes(memberKey(node) ?? ""),
   );
   return reachedFrom(roots, nodes, modules);
 }
@@ -71,9 +71,9 @@ function reachedFrom(
 ): Set<AnyNode> {
   const methods = new Map<string | undefined, AnyNode[]>();
   for (const node of candidates)
-    if (isMember(node) && isFunction(node.value)) entry(methods, keyOf(node), () => []).push(node);
+    if (isMember(node) && isFunction(node.value)) getOrCreate(methods, memberKey(node), () => []).push(node);
   const fields = new Map<string | undefined, AnyNode[]>();
-  for (const [name, node] of candidates.flatMap(fieldsSetBy)) entry(fields, name, () => []).push(node);
+  for (const [name, node] of candidates.flatMap(fieldsSetBy)) getOrCreate(fields, name, () => []).push(node);
   const destructured = new Set<AnyNode>(
     candidates.flatMap((node) => (node.type === "ObjectPattern" ? node.properties : [])),
   );
@@ -91,7 +91,7 @@ function reachedFrom(
       const name = nameOf(node.property) ?? "";
       return isNamespace(node.object) ? exported(name) : (methods.get(name) ?? []);
     }
-    if (isMember(node) && destructured.has(node)) return methods.get(keyOf(node)) ?? [];
+    if (isMember(node) && destructured.has(node)) return methods.get(memberKey(node)) ?? [];
     return declarationsOf(node);
   };
 
@@ -102,7 +102,7 @@ function reachedFrom(
     // `rules.grants` needs one method, and not the others of its object.
     const isOneMethod =
       node.type === "MemberExpression" && node.object.type === "Identifier" && named.length > 0;
-    const name = destructured.has(node) ? keyOf(node) : memberNameOf(node);
+    const name = destructured.has(node) ? memberKey(node) : memberNameOf(node);
     const read = name === undefined ? [] : (fields.get(name) ?? []);
     for (const next of [...(isOneMethod ? [] : childrenOf(node)), ...named, ...read])
       if (allowed.has(next)) reached.add(next);
@@ -133,7 +133,7 @@ function nameOf(node: AnyNode): string | undefined {
 }
 
 /** The key of a member of an object or class, unless it is computed. */
-export const keyOf = (node: AnyNode): string | undefined =>
+export const memberKey = (node: AnyNode): string | undefined =>
   isMember(node) && !node.computed ? nameOf(node.key) : undefined;
 
 /** `action` for both `action(…)` and `words.action(…)`. */
@@ -145,7 +145,7 @@ function calledName(node: AnyNode): string | undefined {
 const isStep = (node: AnyNode): boolean => STEP_BUILDERS.includes(calledName(node) ?? "");
 
 /** The sizes of quorums are often declared apart from the actions that use them. */
-const isRoot = (node: AnyNode): boolean => isStep(node) || keyOf(node) === "atLeast";
+const isRoot = (node: AnyNode): boolean => isStep(node) || memberKey(node) === "atLeast";
 
 /** Types exist only for the compiler. */
 const isType = (node: AnyNode): boolean => /^TS(Type|Interface|Literal)(?!Assertion)/.test(node.type);
@@ -155,13 +155,13 @@ const declaresStep = (node: AnyNode): boolean =>
 
 /** Whether it declares an action or a fault that only another variant of the model has. */
 function isAbsentStep(node: AnyNode, names: readonly string[]): boolean {
-  const key = keyOf(node);
+  const key = memberKey(node);
   return key !== undefined && declaresStep(node) && key !== "init" && !names.includes(key);
 }
 
 /** Whether it declares properties, bounds or types of the state. */
 function isOtherPart(node: AnyNode, ownFunctions: ReadonlySet<string>): boolean {
-  const key = keyOf(node);
+  const key = memberKey(node);
   if (key !== undefined) return !declaresStep(node) && OTHER_PARTS.includes(key);
   const name = node.type === "CallExpression" ? nameOf(node.callee) : undefined;
   return (

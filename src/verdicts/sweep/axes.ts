@@ -23,7 +23,7 @@ export interface Axis {
 }
 
 /** What a scheduler knows of its target. */
-export interface Space {
+export interface SweepSpace {
   readonly axes: readonly Axis[];
   readonly isLibrary: boolean;
   /** Whether a violation at some budgets is one at larger budgets too. */
@@ -42,13 +42,13 @@ export interface Space {
 export type Choice = readonly number[];
 
 /** The nearest value that an axis allows. */
-export const clamped = ({ min, max }: Axis, value: number): number => Math.max(min, Math.min(max, value));
+export const clampToAxis = ({ min, max }: Axis, value: number): number => Math.max(min, Math.min(max, value));
 
 const isInRange = (axes: readonly Axis[], choice: Choice): boolean =>
   axes.every(({ min, max }, i) => min <= choice[i]! && choice[i]! <= max);
 
 /** Whether a search of one choice takes all steps that a search of the other takes. */
-export const covers = (axes: readonly Axis[], one: Choice, other: Choice): boolean =>
+export const choiceCovers = (axes: readonly Axis[], one: Choice, other: Choice): boolean =>
   isAtLeast(axes, one, other) && axes.every(({ kind }, i) => kind !== "size" || one[i] === other[i]);
 
 /** Whether two choices select the same variant, and the first is nowhere smaller. */
@@ -75,7 +75,7 @@ export const canRestrict = ({ kind, isTotal, max }: Axis): boolean =>
 export const isInUse = ({ kind, isFault, min, usual }: Axis): boolean =>
   kind === "budget" && !isFault && usual > min;
 
-export const isRestricted = (axes: readonly Axis[], choice: Choice): boolean =>
+export const isRestrictedChoice = (axes: readonly Axis[], choice: Choice): boolean =>
   axes.some(({ kind, usual }, i) => kind === "restriction" && choice[i] !== usual);
 
 /** The values of a choice by name. */
@@ -91,7 +91,7 @@ export function assignmentsOf(
 }
 
 /** The inverse of {@link assignmentsOf}, with usual values for other bounds and no other faults; `undefined` if the bounds do not fit the axes. */
-export function choiceOf(
+export function choiceOfAssignments(
   axes: readonly Axis[],
   bounds: Assignments,
   faults: Assignments,
@@ -104,13 +104,13 @@ export function choiceOf(
 }
 
 /** How many inputs and faults of each kind a run has had, as far as its last state tells that. */
-export interface Usage {
+export interface BudgetUsage {
   readonly used?: Assignments | undefined;
   readonly spent?: Assignments | undefined;
 }
 
 /** A choice with no more of each budget than a run has used. It then needs no limit on their total. */
-export function fittedTo(axes: readonly Axis[], choice: Choice, { used, spent }: Usage): Choice {
+export function fitToUsage(axes: readonly Axis[], choice: Choice, { used, spent }: BudgetUsage): Choice {
   return axes.map(({ name, kind, isFault, isTotal, min, usual }, i) => {
     if (isTotal) return usual;
     const count = kind === "budget" || kind === "feature" ? (isFault ? spent : used)?.[name] : undefined;

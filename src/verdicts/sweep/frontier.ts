@@ -4,8 +4,16 @@
  * with a longer slice.
  */
 
-import { type Axis, type Choice, canRestrict, covers, hasFeature, isFeature, type Space } from "./axes.ts";
-import { isComplete, type Report, type Turn } from "./turn.ts";
+import {
+  type Axis,
+  type Choice,
+  canRestrict,
+  choiceCovers,
+  hasFeature,
+  isFeature,
+  type SweepSpace,
+} from "./axes.ts";
+import { isComplete, type SweepTurn, type TurnReport } from "./turn.ts";
 
 interface Candidate {
   readonly choice: Choice;
@@ -44,7 +52,7 @@ const OF_LIBRARY: Style = {
 const OF_MODEL: Style = { minSlice: 0.5, defaultsPriority: 9, starts: [({ kind }) => kind !== "variant"] };
 
 export class Frontier {
-  readonly #space: Space;
+  readonly #space: SweepSpace;
   readonly #minSlice: number;
   readonly #defaults: Candidate;
   /** All choices that have been candidates. */
@@ -55,7 +63,7 @@ export class Frontier {
   /** Larger budgets would fail too. */
   readonly #failed: Choice[] = [];
 
-  constructor(space: Space) {
+  constructor(space: SweepSpace) {
     const [{ axes }, { minSlice, defaultsPriority: priority, starts }] = [
       space,
       space.isLibrary ? OF_LIBRARY : OF_MODEL,
@@ -85,11 +93,11 @@ export class Frontier {
   }
 
   /** `undefined` if no candidate waits. A search that is under way may still bring some. */
-  next(): Turn | undefined {
+  next(): SweepTurn | undefined {
     for (let best = this.#best(); best !== undefined; best = this.#best()) {
       const { choice, work, triesSymmetry } = best;
       this.#waiting.delete(best);
-      if (this.#failed.some((smaller) => covers(this.#space.axes, choice, smaller))) continue;
+      if (this.#failed.some((smaller) => choiceCovers(this.#space.axes, choice, smaller))) continue;
       if (!this.#isCovered(choice))
         return {
           choice,
@@ -101,7 +109,7 @@ export class Frontier {
     return undefined;
   }
 
-  settle({ choice, work: slice }: Turn, report: Report): void {
+  settle({ choice, work: slice }: SweepTurn, report: TurnReport): void {
     const [{ axes }, isCut] = [this.#space, report.ending === "cut"];
     const work = Math.max(TINY_WORK, GROWTH * (isCut ? slice : report.work));
     if (report.ending === "failed") this.#failed.push(choice);
@@ -121,7 +129,7 @@ export class Frontier {
   /** Whether a search of one choice would meet the violations of the other. */
   #covers(one: Choice, other: Choice): boolean {
     const { axes, isMonotone } = this.#space;
-    return isMonotone ? covers(axes, one, other) : one.join() === other.join();
+    return isMonotone ? choiceCovers(axes, one, other) : one.join() === other.join();
   }
 
   #isCovered(choice: Choice): boolean {

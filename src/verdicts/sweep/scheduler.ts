@@ -5,10 +5,10 @@
  */
 
 import { Random } from "../../base/random.ts";
-import type { Space } from "./axes.ts";
+import type { SweepSpace } from "./axes.ts";
 import { Frontier } from "./frontier.ts";
 import { Swarm } from "./swarm.ts";
-import type { Needs, Report, Turn } from "./turn.ts";
+import type { NeededActions, SweepTurn, TurnReport } from "./turn.ts";
 
 const SOURCES = ["frontier", "novelty", "random"] as const;
 type Source = (typeof SOURCES)[number];
@@ -21,7 +21,7 @@ const TURN_WORK = 0.03;
 /** Each source counts as having had this much at the start, so those with small shares begin later. */
 const START_WORK = 0.3;
 
-const sourceOf = ({ method }: Turn): Source =>
+const sourceOf = ({ method }: SweepTurn): Source =>
   method === "novelty" || method === "random" ? method : "frontier";
 
 export class Scheduler {
@@ -30,7 +30,7 @@ export class Scheduler {
   /** A turn that is under way counts with its whole slice. */
   readonly #spent = { frontier: 0, novelty: 0, random: 0 };
 
-  constructor(space: Space, seed: number) {
+  constructor(space: SweepSpace, seed: number) {
     this.#sources = {
       frontier: new Frontier(space),
       novelty: new Swarm(space, "novelty", new Random(seed)),
@@ -52,7 +52,7 @@ export class Scheduler {
    * @param known the costly violations that the sweep goes past
    * @returns `undefined` if no choice is left. A turn that is under way may still bring some.
    */
-  next(known: readonly Needs[] = []): Turn | undefined {
+  next(known: readonly NeededActions[] = []): SweepTurn | undefined {
     if (!this.#sources.frontier.hasCandidates) return undefined;
     const dueAt = (source: Source): number => (START_WORK + this.#spent[source]) / this.#shares[source];
     const source = SOURCES.reduce((one, other) => (dueAt(other) < dueAt(one) ? other : one));
@@ -62,7 +62,7 @@ export class Scheduler {
   }
 
   /** Learns how a turn has ended.  @param isRecalled whether the report is that of an earlier sweep, and has cost nothing */
-  settle(turn: Turn, report: Report, isRecalled = false): void {
+  settle(turn: SweepTurn, report: TurnReport, isRecalled = false): void {
     const source = sourceOf(turn);
     this.#spent[source] += (isRecalled ? 0 : report.work) - turn.work;
     this.#sources[source].settle(turn, report);

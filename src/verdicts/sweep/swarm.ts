@@ -8,9 +8,9 @@
 
 import type { Random } from "../../base/random.ts";
 import { MAX_SEED } from "../../search/simulate/shared.ts";
-import { type Axis, type Choice, clamped, hasFeature, isInUse, type Space } from "./axes.ts";
+import { type Axis, type Choice, clampToAxis, hasFeature, isInUse, type SweepSpace } from "./axes.ts";
 import { coveringArray } from "./covering-array.ts";
-import type { Needs, Report, Turn } from "./turn.ts";
+import type { NeededActions, SweepTurn, TurnReport } from "./turn.ts";
 
 export type SwarmMethod = "novelty" | "random";
 
@@ -99,14 +99,14 @@ interface Series extends Setting {
 
 /** The series that would be least ahead of its part gets the next turn. So those with small parts begin late. */
 export class Swarm {
-  readonly #space: Space;
+  readonly #space: SweepSpace;
   readonly #method: SwarmMethod;
   readonly #style: Style;
   readonly #random: Random;
   readonly #all: Series[];
-  readonly #seriesOf = new WeakMap<Turn, Series>();
+  readonly #seriesOf = new WeakMap<SweepTurn, Series>();
 
-  constructor(space: Space, method: SwarmMethod, random: Random) {
+  constructor(space: SweepSpace, method: SwarmMethod, random: Random) {
     this.#space = space;
     this.#method = method;
     this.#style = STYLES[method];
@@ -115,7 +115,7 @@ export class Swarm {
   }
 
   /** @param known the costly violations that the sweep goes past */
-  next(known: readonly Needs[] = []): Turn {
+  next(known: readonly NeededActions[] = []): SweepTurn {
     const [style, random] = [this.#style, this.#random];
     const workOf = ({ load, spent }: Series): number =>
       Math.min(style.maxWork, Math.max(load.minWork, spent));
@@ -135,12 +135,12 @@ export class Swarm {
   }
 
   /** A test of recovery may go far past the end of a slice. Then its series pays for that, and not the others. */
-  settle(turn: Turn, { work }: Report): void {
+  settle(turn: SweepTurn, { work }: TurnReport): void {
     this.#seriesOf.get(turn)!.spent += Math.max(0, work - turn.work);
   }
 }
 
-function seriesOf({ axes, options, roles }: Space, { sizes, loads }: Style, random: Random): Series[] {
+function seriesOf({ axes, options, roles }: SweepSpace, { sizes, loads }: Style, random: Random): Series[] {
   // Where sizes and not budgets limit the runs, exhaustive searches soon cover the default size.
   const shift = axes.some(isInUse) ? 0 : 1;
   const settings = optionSettings(random.order(options)).flatMap((one) =>
@@ -185,7 +185,7 @@ function roleSettings(roles: readonly Axis[]): Setting[] {
   return [{ raised: [], part: none }, ...roles.flatMap(ofRole)];
 }
 
-function choiceOf(space: Space, { step, raised, load }: Series, style: Style, random: Random): Choice {
+function choiceOf(space: SweepSpace, { step, raised, load }: Series, style: Style, random: Random): Choice {
   const [raises, input] = [new Map(raised), random.pick(load.input)];
   const wantedOf = (axis: Axis): number => {
     const { kind, usual } = axis;
@@ -200,11 +200,16 @@ function choiceOf(space: Space, { step, raised, load }: Series, style: Style, ra
     if (hasFeature(axis)) return raisedWith(input);
     return kind === "variant" ? usual : usual + style.moreInputs;
   };
-  return space.axes.map((axis) => clamped(axis, wantedOf(axis)));
+  return space.axes.map((axis) => clampToAxis(axis, wantedOf(axis)));
 }
 
 /** Leaves out one feature or fault of each known violation. */
-function avoiding(axes: readonly Axis[], choice: Choice, known: readonly Needs[], random: Random): Choice {
+function avoiding(
+  axes: readonly Axis[],
+  choice: Choice,
+  known: readonly NeededActions[],
+  random: Random,
+): Choice {
   const optional = [...axes.keys()].filter((i) => axes[i]!.isFault || hasFeature(axes[i]!));
   const causes = known.map((needs) => optional.filter((i) => needs.includes(axes[i]!.name)));
   let rest = choice;

@@ -1,7 +1,7 @@
 /** The abstract level of a trace. Its printed views, events, trees and violation all share one view of each state. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { draftOf } from "../../modelling/model/plain.ts";
+import { plainDraftOf } from "../../modelling/model/plain.ts";
 import { explanationOf, type Refines, STUTTER, viewIn } from "../../modelling/model/property.ts";
 
 type Refinement = Refines<unknown, unknown>;
@@ -10,16 +10,16 @@ type Refinement = Refines<unknown, unknown>;
 const views = new WeakMap<Refinement, WeakMap<object, unknown>>();
 
 /** The abstract view of a plain state, computed on first use. */
-export function viewOf(instance: Instance, property: Refinement, state: object): unknown {
+export function abstractViewOf(instance: Instance, property: Refinement, state: object): unknown {
   const known = views.get(property) ?? new WeakMap();
   views.set(property, known);
-  if (!known.has(state)) known.set(state, viewIn(property, draftOf(instance, { state })));
+  if (!known.has(state)) known.set(state, viewIn(property, plainDraftOf(instance, { state })));
   return known.get(state);
 }
 
 /** The abstract view of a state, as printed lines. A specification may print one string instead, which is split. */
 export function linesOfView(instance: Instance, property: Refinement, state: object): readonly string[] {
-  const printed = property.specification.print(viewOf(instance, property, state)) as
+  const printed = property.specification.print(abstractViewOf(instance, property, state)) as
     | readonly string[]
     | string;
   return typeof printed === "string" ? printed.split("\n") : printed;
@@ -33,7 +33,7 @@ export function eventsOf(
   { before, after }: { before: object; after: object },
 ): readonly string[] {
   const { specification } = property;
-  const [was, is] = [before, after].map((state) => viewOf(instance, property, state));
+  const [was, is] = [before, after].map((state) => abstractViewOf(instance, property, state));
   const explanation = explanationOf(specification, was, is);
   const outcome = specification.outcomes?.[action];
   if (explanation === STUTTER && outcome !== undefined) return [outcome];

@@ -32,7 +32,9 @@ export function actingNodes(
  * Picks the acting node nearest to a network. This matters for embedded systems, which each have their own nodes and
  * networks.
  */
-export function nearestTo(type: AnyType): (network: string, nodes: readonly string[]) => string | null {
+export function nearestNodePicker(
+  type: AnyType,
+): (network: string, nodes: readonly string[]) => string | null {
   const parts = partsOf(type);
   const distance = (network: string, node: string): number => {
     const fields = network.split(".");

@@ -2,7 +2,7 @@
 
 import type { Trace } from "./trace.ts";
 
-export const ASSUMPTION = "state 0 is assumed: it satisfies every conjunct, but no run need reach it";
+export const ASSUMED_STATE_NOTE = "state 0 is assumed: it satisfies every conjunct, but no run need reach it";
 
 /** Says which step a proof failed on: `cannot show that write keeps owned`. A trace without steps means that the step threw. */
 export function unprovedStepText({ steps }: Pick<Trace, "steps">, property: string): string {

@@ -2,21 +2,21 @@
 
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import { draftOf, initialStates, isSameState } from "../../modelling/model/plain.ts";
+import { initialStates, isSameState, plainDraftOf } from "../../modelling/model/plain.ts";
 import type { Property } from "../../modelling/model/property.ts";
 import { diff } from "../../modelling/schema/diff.ts";
 import { fieldLine, printedFields } from "../../modelling/schema/fields.ts";
-import { withPartsOf } from "../../modelling/schema/same-parts.ts";
+import { rebindParts } from "../../modelling/schema/same-parts.ts";
 import type { Path } from "../../search/explore/paths/find-paths.ts";
-import { finish, type Interruptible } from "../../search/explore/paths/interruptible.ts";
+import { type Interruptible, runToCompletion } from "../../search/explore/paths/interruptible.ts";
 import { eventsOf, linesOfView } from "./abstraction.ts";
 import { objectionIn } from "./objections.ts";
-import { summarizerOf, withOvertakings } from "./summarize-steps.ts";
+import { markOvertakenMessages, summarizerOf } from "./summarize-steps.ts";
 import type { Trace, TraceStep } from "./trace.ts";
 
 /** The trace of a path, with the abstract level of `property` where it has one. */
 export function describePath(instance: Instance, path: Path, property?: Property<unknown>): Trace {
-  return finish(describePathInterruptibly(instance, path, property));
+  return runToCompletion(describePathInterruptibly(instance, path, property));
 }
 
 /** The interruptible form of {@link describePath}. */
@@ -47,7 +47,7 @@ export function* describePathInterruptibly(
     steps.push({
       action: label.action,
       // A chosen part of the state is a live draft, which would show whatever state a body ran on last.
-      choice: withPartsOf(draftOf(instance, { state: before }), label.choice),
+      choice: rebindParts(plainDraftOf(instance, { state: before }), label.choice),
       label: label.text,
       state: after,
       view: print(after),
@@ -59,7 +59,7 @@ export function* describePathInterruptibly(
     });
     before = after;
   }
-  return { first, steps: withOvertakings(steps) };
+  return { first, steps: markOvertakenMessages(steps) };
 }
 
 /** How many first states are enumerated to find the fields in which they differ. A model may have too many to list them all. */

@@ -3,19 +3,19 @@
 import type { BlackBox } from "../../modelling/model/black-box.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, internedTypes, type Transition } from "../../modelling/model/instance.ts";
-import { choiceOn, draftOf } from "../../modelling/model/plain.ts";
+import { plainDraftOf, rebindChoice } from "../../modelling/model/plain.ts";
 import type { CacheTree, Property } from "../../modelling/model/property.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
 import { changedFields, printedFields } from "../../modelling/schema/fields.ts";
 import { PlainCopies } from "../../modelling/schema/plain/plain-copy.ts";
 import { shapeOf } from "../../modelling/schema/shape.ts";
-import { finish, type Interruptible } from "../../search/explore/paths/interruptible.ts";
-import { viewOf } from "./abstraction.ts";
-import { actingNodes, nearestTo, nodesOf } from "./acting-nodes.ts";
+import { type Interruptible, runToCompletion } from "../../search/explore/paths/interruptible.ts";
+import { abstractViewOf } from "./abstraction.ts";
+import { actingNodes, nearestNodePicker, nodesOf } from "./acting-nodes.ts";
 import { type Mailbox, mailboxesOf } from "./networks.ts";
 import type { DocumentedStep, Trace } from "./trace.ts";
 import { TRACE_FORMAT, TRACE_VERSION, type TraceDocument } from "./trace-document.ts";
-import { Transfers } from "./transfers.ts";
+import { TransferTracker } from "./transfers.ts";
 import { watchedDraft } from "./watched-draft.ts";
 
 /** A property with its counterexample or witness. */
@@ -33,7 +33,7 @@ export interface Origin extends Pick<TraceDocument, "tool" | "target" | "repeat"
 
 /** Builds the document of a finding on `instance`. The result is plain data. */
 export function documentTrace(instance: Instance, finding: Finding, origin: Origin): TraceDocument {
-  return finish(documentTraceInterruptibly(instance, finding, origin));
+  return runToCompletion(documentTraceInterruptibly(instance, finding, origin));
 }
 
 /** The interruptible form of {@link documentTrace}. */
@@ -48,10 +48,11 @@ export function* documentTraceInterruptibly(
     verdict === "violated" && instance.model.expected === "violated" && !finding.isUnexpected;
   const property = propertyNamed(instance, name);
   const treeOf = (state: object): CacheTree | null =>
-    (property?.kind === "refines" && property.specification.tree?.(viewOf(instance, property, state))) ||
+    (property?.kind === "refines" &&
+      property.specification.tree?.(abstractViewOf(instance, property, state))) ||
     null;
   const objectsOf = (state: object): Pick<DocumentedStep, "objects"> => {
-    const objects = instance.drawObjects(draftOf(instance, { state }));
+    const objects = instance.drawObjects(plainDraftOf(instance, { state }));
     return objects.length === 0 ? {} : { objects: copy(objects) };
   };
   const inputsOf = (...step: Parameters<BlackBox["inputsOf"]>): Pick<DocumentedStep, "inputs"> => {
@@ -131,14 +132,15 @@ function parameterShapes(
 }
 
 /** The placeholder property for a trace whose model has no suitable one. */
-export const ANY_STATE: Instance["properties"][number] = [
+export const TRIVIAL_PROPERTY: Instance["properties"][number] = [
   "any state",
   { kind: "always", parts: 1, isStable: true, test: () => true },
 ];
 
 /** Finds a property by name. For `name/event`, finds the refinement that the event belongs to. */
 export function propertyNamed({ properties }: Instance, name: string): Property<unknown> | undefined {
-  const named = (wanted: string) => [...properties, ANY_STATE].find(([known]) => known === wanted)?.[1];
+  const named = (wanted: string) =>
+    [...properties, TRIVIAL_PROPERTY].find(([known]) => known === wanted)?.[1];
   return named(name) ?? named(name.slice(0, Math.max(0, name.lastIndexOf("/"))));
 }
 
@@ -146,16 +148,16 @@ export function propertyNamed({ properties }: Instance, name: string): Property<
 class MessageTracker {
   readonly #instance: Instance;
   readonly #mailboxes: readonly Mailbox[];
-  readonly #transfers: Transfers;
-  readonly #nearest: ReturnType<typeof nearestTo>;
+  readonly #transfers: TransferTracker;
+  readonly #nearest: ReturnType<typeof nearestNodePicker>;
   /** Mailboxes that supply a parameter of some action. A lookup in one of these does not count as a receipt. */
   readonly #delivered: ReadonlySet<AnyType>;
 
   constructor(instance: Instance, first: object) {
     this.#instance = instance;
     this.#mailboxes = mailboxesOf(instance.root);
-    this.#transfers = new Transfers(this.#mailboxes, first);
-    this.#nearest = nearestTo(instance.root);
+    this.#transfers = new TransferTracker(this.#mailboxes, first);
+    this.#nearest = nearestNodePicker(instance.root);
     const drawn = instance.transitions.flatMap(({ parameters }) =>
       parameters.flatMap(([, { within }]) => (within === undefined ? [] : [within])),
     );
@@ -204,7 +206,7 @@ class MessageTracker {
       if (quorums.some(({ within }) => within === set)) note(set, element);
     };
     const draft = watchedDraft(this.#instance, { state }, { found: note, counted });
-    transition.body(draft, choiceOn(draft, transition, choice));
+    transition.body(draft, rebindChoice(draft, transition, choice));
     return found;
   }
 }

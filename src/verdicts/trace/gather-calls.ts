@@ -5,7 +5,7 @@
  */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { ActionError, isSameState, type PlainStep, stepsOf } from "../../modelling/model/plain.ts";
+import { ActionError, isSameState, type PlainStep, stepsOfTransition } from "../../modelling/model/plain.ts";
 import type { Property } from "../../modelling/model/property.ts";
 import type { StepSummary } from "../../modelling/model/step-summary.ts";
 import { violationAt } from "../../modelling/model/violation.ts";
@@ -16,7 +16,7 @@ import { continuesCall } from "./call-rows.ts";
 import { summarizerOf } from "./summarize-steps.ts";
 
 /** A step with the summary that it had in the original path. Its client and its operation stay the same when it moves. */
-type Step = PlainStep & { readonly summary: StepSummary };
+type StepWithSummary = PlainStep & { readonly summary: StepSummary };
 type Continues = (step: StepSummary, next: StepSummary) => boolean;
 
 /** The work grows with the square of the length, and nobody reads a longer trace from end to end. */
@@ -37,7 +37,7 @@ export function* gatherCalls(
   const summarize = summarizerOf(instance, undefined)!;
   const stateBefore = (i: number): object => path.steps[i - 1]?.after ?? path.first;
   let steps = path.steps.map(
-    (step, i): Step => ({ ...step, summary: summarize(stateBefore(i), step).summary }),
+    (step, i): StepWithSummary => ({ ...step, summary: summarize(stateBefore(i), step).summary }),
   );
   for (const continues of [continuesCall, continuesProcedure])
     for (let end = 1; end < steps.length; end++) {
@@ -59,10 +59,10 @@ interface Setting {
  */
 function closeGap(
   setting: Setting,
-  steps: readonly Step[],
+  steps: readonly StepWithSummary[],
   end: number,
   continues: Continues,
-): Step[] | undefined {
+): StepWithSummary[] | undefined {
   const isLinked = (i: number): boolean => continues(steps[i - 1]!.summary, steps[i]!.summary);
   const { summary } = steps[end - 1]!;
   // A late request arrives without its client.
@@ -80,10 +80,10 @@ function closeGap(
 /** The steps with those from `from` to `middle` behind those from `middle` to `to`, if the same state follows. */
 function exchange(
   { instance, property, first }: Setting,
-  steps: readonly Step[],
+  steps: readonly StepWithSummary[],
   [from, middle, to]: readonly [number, number, number],
-): Step[] | undefined {
-  let ways: Step[][] = [[]];
+): StepWithSummary[] | undefined {
+  let ways: StepWithSummary[][] = [[]];
   for (const step of [...steps.slice(middle, to), ...steps.slice(from, middle)])
     ways = ways
       .flatMap((way) => {
@@ -91,7 +91,7 @@ function exchange(
         return takeAgain(instance, state, step).map((taken) => [...way, taken]);
       })
       .slice(0, MAX_WAYS);
-  const violates = ({ after }: Step): boolean =>
+  const violates = ({ after }: StepWithSummary): boolean =>
     property.kind === "always" && violationAt(instance, property, { before: undefined, after }) !== undefined;
   const found = ways.find(
     (way) => isSameState(way.at(-1)!.after, steps[to - 1]!.after) && !way.slice(0, -1).some(violates),
@@ -100,11 +100,15 @@ function exchange(
 }
 
 /** The outcomes of the same operation in another state. */
-function takeAgain(instance: Instance, state: object, { label, summary }: Step): Step[] {
+function takeAgain(
+  instance: Instance,
+  state: object,
+  { label, summary }: StepWithSummary,
+): StepWithSummary[] {
   const transition = instance.transitions.find(({ name }) => name === label.action)!;
   const withoutAnswer = (text: string): string => text.split(" = ")[0]!;
   try {
-    return [...stepsOf(instance, transition, state)]
+    return [...stepsOfTransition(instance, transition, state)]
       .filter((step) => withoutAnswer(step.label.text) === withoutAnswer(label.text))
       .map((step) => ({ ...step, summary }));
   } catch (error) {

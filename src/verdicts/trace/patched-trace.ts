@@ -8,15 +8,15 @@ const MAX_STEPS = 1000;
 const MAX_VALUES = 4_000_000;
 
 /** A step with a patch instead of its state. */
-export type Patched<S, P extends keyof S> = Omit<S, P> & {
+export type PatchedStep<S, P extends keyof S> = Omit<S, P> & {
   /** A JSON Patch (RFC 6902) that rebuilds the omitted parts from those of the previous step. */
   readonly patch: readonly Operation[];
 };
 
-export type PatchedTrace<F, S, P extends keyof S> = Trace<F, Patched<S, P>>;
+export type PatchedTrace<F, S, P extends keyof S> = Trace<F, PatchedStep<S, P>>;
 
 /** Whether a trace is too large to store with whole states. */
-export function isLong({ first, steps }: Trace): boolean {
+export function isLongTrace({ first, steps }: Trace): boolean {
   if (steps.length > MAX_STEPS) return true;
   const sizes = new WeakMap<object, number>();
   let values = 0;
@@ -42,7 +42,7 @@ function sizeOf(value: unknown, sizes: WeakMap<object, number>): number {
 export function toPatches<S extends object, P extends keyof S & string>(
   { first, steps }: Trace<Pick<S, P>, S>,
   parts: readonly P[],
-): Patched<S, P>[] {
+): PatchedStep<S, P>[] {
   let before = pick<S, P>(first, parts);
   return steps.map((step) => {
     const after = pick<S, P>(step, parts);

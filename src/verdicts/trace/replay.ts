@@ -1,39 +1,47 @@
 /** Replays a trace by its step labels, on the plain implementation of the current model. */
 
-import { without } from "../../base/without.ts";
 import { auditStates, guarded } from "../../modelling/model/audit/audit.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
-import { type Instance, propertiesNamed, type Transition, wholeOf } from "../../modelling/model/instance.ts";
+import {
+  fullInstanceOf,
+  type Instance,
+  propertiesNamed,
+  type Transition,
+} from "../../modelling/model/instance.ts";
 import { BoundsError, type Model } from "../../modelling/model/model.ts";
 import {
-  attempts,
-  draftOf,
   initialStates,
-  isSameState,
   openChoices,
   type PlainStep,
+  plainDraftOf,
   type TriedStep,
+  tryChoices,
 } from "../../modelling/model/plain.ts";
-import { type Always, eventIn, isOfRuns, isWitness, type Property } from "../../modelling/model/property.ts";
+import {
+  type Always,
+  eventIn,
+  isLivenessProperty,
+  isWitness,
+  type Property,
+} from "../../modelling/model/property.ts";
 import { violationAt } from "../../modelling/model/violation.ts";
-import { muted } from "../../modelling/schema/drafts/alarm.ts";
-import { fieldLine, type PrintedField, printedFields } from "../../modelling/schema/fields.ts";
-import { typesIn } from "../../modelling/schema/parts.ts";
-import { SetPlace } from "../../modelling/schema/types/set.ts";
-import { WideType } from "../../modelling/schema/types/wide.ts";
-import { reasonOf } from "../../search/liveness/describe-run.ts";
-import { Constraints } from "../../search/liveness/fairness.ts";
+import { fieldLine, printedFields } from "../../modelling/schema/fields.ts";
+import { lassoViolationText } from "../../search/liveness/describe-run.ts";
+import { FairnessConstraints } from "../../search/liveness/fairness.ts";
 import { checkLasso } from "../../search/liveness/lasso.ts";
 import { explainViolation } from "../../specifications/refine/explain-violation.ts";
-import { eventsOf, linesOfView, viewOf } from "./abstraction.ts";
+import { abstractViewOf, eventsOf } from "./abstraction.ts";
 import { propertyNamed } from "./document-trace.ts";
-import { withoutReasons } from "./objections.ts";
-import type { DocumentedState, DocumentedStep } from "./trace.ts";
+import { isRecorded, RecordedStates } from "./recorded-states.ts";
+import type { DocumentedStep } from "./trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
 import { watchedDraft } from "./watched-draft.ts";
 
 /** The bounds at which to replay a trace. If `model` cannot be rebuilt at the trace's bounds, those that it fixes are left out. */
-export function boundsOn(model: Model, { bounds }: Pick<TraceDocument, "bounds">): TraceDocument["bounds"] {
+export function replayBounds(
+  model: Model,
+  { bounds }: Pick<TraceDocument, "bounds">,
+): TraceDocument["bounds"] {
   try {
     if (model.at?.(bounds, {}) !== undefined) return bounds;
   } catch (error) {
@@ -47,7 +55,7 @@ export function boundsOn(model: Model, { bounds }: Pick<TraceDocument, "bounds">
 }
 
 /** The fault budgets of a trace, without zero budgets for faults that the instance does not have. */
-export function faultsOn(
+export function replayFaults(
   { budgets }: Instance,
   { faults }: Pick<TraceDocument, "faults">,
 ): TraceDocument["faults"] {
@@ -104,21 +112,21 @@ const INSPECTED_STEPS = 64;
  * @throws ActionError where a body throws; Misread where the property misreads a state; RangeError if the model has no such property.
  */
 export function replay(instance: Instance, document: TraceDocument): Replay {
-  return replayOnEither(instance, document).answer;
+  return replayWithFallback(instance, document).answer;
 }
 
 /**
  * Replays a trace, falling back to the model with all steps if it diverges. Also returns the instance used.
  * @throws as `replay` does
  */
-export function replayOnEither(
+export function replayWithFallback(
   instance: Instance,
   document: TraceDocument,
 ): { readonly answer: Replay; readonly instance: Instance } {
   const found = { answer: guarded(() => replaySteps(instance, document)), instance };
   if (found.answer.outcome === "diverges" && blackBoxOf(instance)?.forgoSymmetry())
-    return replayOnEither(instance, document);
-  const whole = found.answer.outcome === "diverges" ? wholeOf(instance) : undefined;
+    return replayWithFallback(instance, document);
+  const whole = found.answer.outcome === "diverges" ? fullInstanceOf(instance) : undefined;
   if (whole === undefined) return found;
   const answer = replaySteps(whole, document);
   return answer.outcome === "diverges" ? found : { answer, instance: whole };
@@ -148,7 +156,8 @@ function replaySteps(instance: Instance, document: TraceDocument): Replay {
   const taken: PlainStep[] = [];
   const failsWith = (why: string | null): Replay => {
     const explained =
-      why !== null && explainViolation(instance, property, why, { first: start, steps: taken }, viewOf);
+      why !== null &&
+      explainViolation(instance, property, why, { first: start, steps: taken }, abstractViewOf);
     return { ...UNANSWERED, outcome: "fails", step: taken.length, why, ...explained, difference };
   };
   if (wrong !== undefined) return failsWith(wrong);
@@ -165,33 +174,15 @@ function replaySteps(instance: Instance, document: TraceDocument): Replay {
     const why = findingAt(question, i + 1, { state: before, action: step.action }, state);
     if (why !== undefined) return failsWith(why);
   }
-  if (isOfRuns(property)) {
+  if (isLivenessProperty(property)) {
     const loopSteps = steps.length - (document.trace.loop?.from ?? steps.length);
     const path = { first: start, steps: taken };
-    const run = checkLasso(instance, new Constraints(instance), property, path, loopSteps);
+    const run = checkLasso(instance, new FairnessConstraints(instance), property, path, loopSteps);
     if (typeof run === "string") return { ...UNANSWERED, outcome: "holds", why: run, difference };
-    const why = reasonOf(run);
+    const why = lassoViolationText(run);
     return { ...UNANSWERED, outcome: "fails", step: steps.length, why, difference };
   }
   return { ...UNANSWERED, outcome: "holds", difference };
-}
-
-/** Whether a state is the recorded one. Traces of earlier versions list the elements of some sets in another order. */
-function isRecorded(instance: Instance, recorded: object, state: object): boolean {
-  const isState = (one: object) =>
-    isSameState(withoutReasons(instance, one), withoutReasons(instance, state));
-  return isState(recorded) || isState(withSetsSorted(instance.root, recorded));
-}
-
-/** A recorded state with its sets in order; the state itself if it does not fit the type. */
-function withSetsSorted(root: Instance["root"], recorded: object): object {
-  if (!typesIn(root).some((type) => type instanceof SetPlace && type.item instanceof WideType))
-    return recorded;
-  try {
-    return muted(() => root.from(recorded, ""));
-  } catch {
-    return recorded;
-  }
 }
 
 /** The state in which a counterexample to induction begins, unless the model's types or conjuncts exclude it by now. */
@@ -227,12 +218,12 @@ function findingAt(
 ): string | null | undefined {
   const { name, verdict } = document.property;
   if (verdict === "violated") {
-    if (property.kind === "sometimes" || isOfRuns(property)) return undefined;
-    return violationAt(instance, property, { before: before?.state, after }, viewOf);
+    if (property.kind === "sometimes" || isLivenessProperty(property)) return undefined;
+    return violationAt(instance, property, { before: before?.state, after }, abstractViewOf);
   }
   if (number < document.trace.steps.length) return undefined;
   if (property.kind === "sometimes")
-    return isWitness(property, draftOf(instance, { state: after })) ? null : undefined;
+    return isWitness(property, plainDraftOf(instance, { state: after })) ? null : undefined;
   if (property.kind !== "refines" || before === undefined) return undefined;
   const event = eventIn(name);
   const { state, action } = before;
@@ -246,7 +237,7 @@ function findingAt(
 function takeRecordedStep(instance: Instance, state: object, step: DocumentedStep): Refusal | PlainStep {
   const transition = instance.transitions.find(({ name }) => name === step.action);
   if (transition === undefined) return { kind: "no action", action: step.action };
-  const named = [...attempts(instance, state, transition)].filter(({ label }) => label.text === step.label);
+  const named = [...tryChoices(instance, state, transition)].filter(({ label }) => label.text === step.label);
   const enabled = named.flatMap(({ label, after }) => (after === undefined ? [] : [{ label, after }]));
   const taken = enabled.find(({ after }) => isRecorded(instance, step.state, after)) ?? enabled[0];
   if (taken !== undefined) return taken;
@@ -325,62 +316,4 @@ function actorFields(instance: Instance, state: object, label: string, parameter
   return printedFields(instance.root, state)
     .filter(({ path }) => path.split(/[.[\]]+/).includes(actor))
     .map(fieldLine);
-}
-
-/** The states of the trace as printed, which can be compared with those of another model. */
-class RecordedStates {
-  readonly #instance: Instance;
-  readonly #property: Property<unknown>;
-  readonly #fields = new Map<string, PrintedField>();
-
-  constructor(instance: Instance, property: Property<unknown>) {
-    this.#instance = instance;
-    this.#property = property;
-  }
-
-  /** How a state differs from the recorded one, or `null`. Call it for each step in order, until one differs. */
-  compare(step: number, { fields, state, view }: DocumentedState, now: object): Replay["difference"] {
-    if (!isRecorded(this.#instance, state, now)) return { step, fields: this.differences(fields, now) };
-    for (const field of fields) this.#fields.set(field.path, field);
-    const seen = this.#viewDifferences(view, now);
-    return seen.length === 0 ? null : { step, fields: seen };
-  }
-
-  /** The lines of the abstract view that only the trace has, or only the current model. */
-  #viewDifferences(view: readonly string[] | null, now: object): string[] {
-    if (view === null || this.#property.kind !== "refines") return [];
-    return listDifferences("abstract", view, linesOfView(this.#instance, this.#property, now));
-  }
-
-  differences(changed: readonly PrintedField[], now: object): string[] {
-    for (const field of changed) this.#fields.set(field.path, field);
-    const current = new Map(printedFields(this.#instance.root, now).map((field) => [field.path, field]));
-    const paths = new Set([...this.#fields.keys(), ...current.keys()]);
-    return [...paths].flatMap((path) => differenceOf(path, this.#fields.get(path), current.get(path)));
-  }
-}
-
-function differenceOf(
-  path: string,
-  recorded: PrintedField | undefined,
-  now: PrintedField | undefined,
-): string[] {
-  if (JSON.stringify(recorded) === JSON.stringify(now)) return [];
-  if (recorded !== undefined && now !== undefined && "elements" in recorded && "elements" in now) {
-    return listDifferences(path, recorded.elements, now.elements);
-  }
-  return [`${path}: ${textOf(recorded)} in the trace, ${textOf(now)} now`];
-}
-
-/** Describes the symmetric difference of two lists. */
-function listDifferences(path: string, recorded: readonly string[], now: readonly string[]): string[] {
-  return [
-    ...without(recorded, now).map((text) => `${path}: ${text} only in the trace`),
-    ...without(now, recorded).map((text) => `${path}: ${text} only now`),
-  ];
-}
-
-function textOf(field: PrintedField | undefined): string {
-  if (field === undefined) return "nothing";
-  return "text" in field ? field.text : `{${field.elements.join(", ")}}`;
 }

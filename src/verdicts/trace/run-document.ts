@@ -3,7 +3,7 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Path } from "../../search/explore/paths/find-paths.ts";
 import { describePath } from "./describe-path.ts";
-import { ANY_STATE, documentTrace, type Origin } from "./document-trace.ts";
+import { documentTrace, type Origin, TRIVIAL_PROPERTY } from "./document-trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
 
 /**
@@ -21,7 +21,7 @@ export function documentRun(
     properties.find(([other]) => other === violation?.property) ??
     properties.find(([, { kind }]) => kind === "refines" && !run.forgotten) ??
     properties.find(([, { kind }]) => kind === "always" || kind === "step") ??
-    ANY_STATE;
+    TRIVIAL_PROPERTY;
   const trace = describePath(instance, run, property);
   const finding = {
     name,

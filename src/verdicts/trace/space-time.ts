@@ -8,7 +8,7 @@ export interface SpaceTime {
   readonly width: number;
   readonly height: number;
   readonly lanes: readonly Lane[];
-  readonly rows: readonly Row[];
+  readonly rows: readonly SpaceTimeRow[];
   readonly arrows: readonly Arrow[];
 }
 
@@ -19,17 +19,17 @@ export interface Lane {
 }
 
 /** A state, and the step that led there. */
-export interface Row {
+export interface SpaceTimeRow {
   /** Steps from the first state. */
   readonly step: number;
   readonly y: number;
   readonly label: string;
   readonly isFault: boolean;
   /** Where the step happens: the acting node first. */
-  readonly points: readonly Point[];
+  readonly points: readonly DiagramPoint[];
 }
 
-export interface Point {
+export interface DiagramPoint {
   readonly x: number;
   readonly y: number;
 }
@@ -42,8 +42,8 @@ export interface Arrow {
   readonly network: string;
   readonly message: string;
   readonly isCopy: boolean;
-  readonly from: Point;
-  readonly to: Point;
+  readonly from: DiagramPoint;
+  readonly to: DiagramPoint;
   /** The steps at both ends. A waiting arrow ends at the sending step. */
   readonly sentAt: number;
   readonly endsAt: number;
@@ -74,7 +74,7 @@ export function layOut(
   const yOf = (step: number): number => (step + 0.5) * rowDistance;
   const rows = [
     { step: 0, y: yOf(0), label: "first state", isFault: false, points: [] },
-    ...trace.steps.map(({ label, isFault, nodes }, i): Row => {
+    ...trace.steps.map(({ label, isFault, nodes }, i): SpaceTimeRow => {
       const y = yOf(i + 1);
       const points = (nodes.length === 0 ? [null] : nodes).map((node) => ({ x: xOf.get(node)!, y }));
       return { step: i + 1, y, label, isFault, points };
@@ -104,9 +104,9 @@ function hasInitialMessage(steps: readonly DocumentedStep[]): boolean {
 }
 
 interface Grid {
-  pointOf(node: string | null, step: number): Point;
+  pointOf(node: string | null, step: number): DiagramPoint;
   /** The extent of an arrow without a destination. */
-  readonly stub: Point;
+  readonly stub: DiagramPoint;
 }
 
 /** The origin of a message or of a copy. */

@@ -1,25 +1,25 @@
 /** Converts a trace document to and from its stored form, which uses patches if it is long. This also runs in the browser. */
 
 import type { PrintedField } from "../../modelling/schema/fields.ts";
-import { fromPatches, isLong, type PatchedTrace, toPatches } from "./patched-trace.ts";
+import { fromPatches, isLongTrace, type PatchedTrace, toPatches } from "./patched-trace.ts";
 import type { DocumentedStep, DocumentedTrace } from "./trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
 
 const PARTS = ["state", "view", "tree", "fields", "objects"] as const;
 
 /** The format version of a trace with patches. */
-export const LONG_VERSION = 2;
+export const LONG_TRACE_VERSION = 2;
 
 /** A trace of more than 1,000 steps or 4,000,000 values. Each step patches an object with `state`, `view`, `tree`, `objects` and all `fields`. */
 export interface LongTrace extends Omit<TraceDocument, "version" | "trace"> {
-  readonly version: typeof LONG_VERSION;
+  readonly version: typeof LONG_TRACE_VERSION;
   readonly trace: PatchedTrace<DocumentedTrace["first"], DocumentedStep, (typeof PARTS)[number]>;
 }
 
 export type StoredTrace = TraceDocument | LongTrace;
 
 export function toStoredTrace(document: TraceDocument): StoredTrace {
-  if (!isLong(document.trace)) return document;
+  if (!isLongTrace(document.trace)) return document;
   const { first, steps, ...rest } = document.trace;
   let fields = first.fields;
   const whole = steps.map((step) => {
@@ -28,7 +28,7 @@ export function toStoredTrace(document: TraceDocument): StoredTrace {
   });
   return {
     ...document,
-    version: LONG_VERSION,
+    version: LONG_TRACE_VERSION,
     trace: { first, steps: toPatches({ first, steps: whole }, PARTS), ...rest },
   };
 }

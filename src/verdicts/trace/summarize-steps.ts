@@ -1,6 +1,6 @@
 /** Words each step of a trace in one line. Nodes and programs word their own steps, and a refinement adds its events. */
 
-import { without } from "../../base/without.ts";
+import { multisetDifference } from "../../base/without.ts";
 import { generatedPartsOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, SPENT } from "../../modelling/model/instance.ts";
 import type { PlainStep } from "../../modelling/model/plain.ts";
@@ -25,7 +25,7 @@ import {
   showPosition,
 } from "../../specifications/ado/ado-r.ts";
 import { type AdoView, requireAdoView } from "../../specifications/refine/ado-view.ts";
-import { eventsOf, linesOfView, viewOf } from "./abstraction.ts";
+import { abstractViewOf, eventsOf, linesOfView } from "./abstraction.ts";
 import { areChannels } from "./networks.ts";
 import type { TraceStep } from "./trace.ts";
 
@@ -84,13 +84,13 @@ function abstractEffects(
   before: object,
   { label, after }: PlainStep,
 ): readonly string[] {
-  const [was, is] = [before, after].map((state) => viewOf(instance, refines, state));
+  const [was, is] = [before, after].map((state) => abstractViewOf(instance, refines, state));
   const events = (): readonly string[] => eventsOf(instance, refines, label.action, { before, after });
   if (isSameData(was, is)) return events();
   const words = isAdoView(was) && isAdoView(is) ? adoWords(was, is) : [];
   if (words.length > 0) return words;
   const [old, lines] = [before, after].map((state) => linesOfView(instance, refines, state));
-  const [come, gone] = [without(lines!, old!), without(old!, lines!)];
+  const [come, gone] = [multisetDifference(lines!, old!), multisetDifference(old!, lines!)];
   return [...events(), ...(come.length > 0 ? come : gone.map((line) => `− ${line}`))];
 }
 
@@ -141,7 +141,7 @@ function logAt(rounds: AdoR, position: Position): string {
 const DELIVERY = /^receive\(message: ((n\d+→n\d+) .*)\)$/s;
 
 /** Adds to each delivery that a later message has overtaken when it was sent. Both messages may have the same words. */
-export function withOvertakings(steps: readonly TraceStep[]): TraceStep[] {
+export function markOvertakenMessages(steps: readonly TraceStep[]): TraceStep[] {
   const latestByLink = new Map<string, number>();
   return steps.map((step, i) => {
     const [, message, link] = DELIVERY.exec(step.label) ?? [];

@@ -4,10 +4,10 @@ import { createRequire } from "node:module";
 import type { Ajv2020, ErrorObject, ValidateFunction } from "ajv/dist/2020.js";
 import type { Packr } from "msgpackr";
 import { firstDefined } from "../../base/first-defined.ts";
-import { tellingError } from "../../base/schema-error.ts";
+import { mostRelevantError } from "../../base/schema-error.ts";
 import { jsonText } from "../../modelling/schema/plain/json-text.ts";
 import type { Shape } from "../../modelling/schema/shape.ts";
-import { fromStoredTrace, LONG_VERSION, type StoredTrace, toStoredTrace } from "./stored-trace.ts";
+import { fromStoredTrace, LONG_TRACE_VERSION, type StoredTrace, toStoredTrace } from "./stored-trace.ts";
 import schema from "./trace.schema.json" with { type: "json" };
 import { TRACE_FORMAT, type TraceDocument } from "./trace-document.ts";
 
@@ -34,7 +34,7 @@ function packer(): Packr {
 function validator(version: unknown): ValidateFunction {
   const { Ajv2020 } = load("ajv/dist/2020.js") as typeof import("ajv/dist/2020.js");
   ajv ??= new Ajv2020({ allowUnionTypes: true }).addSchema(schema, "trace");
-  return ajv.getSchema(`trace#/$defs/${version === LONG_VERSION ? "longTrace" : "traceDocument"}`)!;
+  return ajv.getSchema(`trace#/$defs/${version === LONG_TRACE_VERSION ? "longTrace" : "traceDocument"}`)!;
 }
 
 /** The bytes of a trace file. */
@@ -53,8 +53,8 @@ export function decodeTrace(bytes: Uint8Array): TraceDocument {
   if (typeof decoded !== "object" || decoded === null || !("format" in decoded)) throw noTrace();
   const { format, version } = decoded as { format: unknown; version?: unknown };
   if (format !== TRACE_FORMAT) throw noTrace();
-  if (typeof version === "number" && version > LONG_VERSION) {
-    const known = `this Muchado reads version ${LONG_VERSION} and no later one`;
+  if (typeof version === "number" && version > LONG_TRACE_VERSION) {
+    const known = `this Muchado reads version ${LONG_TRACE_VERSION} and no later one`;
     throw new UnreadableTrace(`a trace of version ${version}; ${known}: use a newer Muchado`);
   }
   const validate = validator(version);
@@ -104,7 +104,7 @@ function decode(bytes: Uint8Array): unknown {
 
 /** `/trace/steps/3/label must be string` */
 function firstProblem(errors: readonly ErrorObject[]): string {
-  const { instancePath, message } = tellingError(errors);
+  const { instancePath, message } = mostRelevantError(errors);
   return `${instancePath || "the document"} ${message}`;
 }
 

@@ -1,11 +1,11 @@
 /** Numbers the messages of a trace, and tracks when each is sent, received, lost or duplicated. */
 
-import { startsWithRest, without, withoutCommonEnds } from "../../base/without.ts";
+import { multisetDifference, startsWithRest, withoutCommonEnds } from "../../base/without.ts";
 import type { Mailbox } from "./networks.ts";
 import type { Transfer } from "./trace.ts";
 
 /** A step, as far as its messages are concerned. */
-export interface Passage {
+export interface MessageStep {
   readonly before: object;
   readonly after: object;
   readonly isFault: boolean;
@@ -16,7 +16,7 @@ export interface Passage {
 }
 
 /** Follows messages from step to step. */
-export class Transfers {
+export class TransferTracker {
   readonly #mailboxes: readonly { readonly mailbox: Mailbox; readonly numbers: Numbers }[];
   #last = 0;
 
@@ -30,7 +30,7 @@ export class Transfers {
   }
 
   /** Call this for each step in order. It lists receipts before sends. */
-  of(passage: Passage): Transfer[] {
+  of(passage: MessageStep): Transfer[] {
     const transfers = this.#mailboxes.flatMap((entry) =>
       this.#ofMailbox(entry.mailbox, entry.numbers, passage),
     );
@@ -38,13 +38,13 @@ export class Transfers {
     return [...transfers.filter(isArrival), ...transfers.filter((transfer) => !isArrival(transfer))];
   }
 
-  #ofMailbox(mailbox: Mailbox, numbers: Numbers, passage: Passage): Transfer[] {
+  #ofMailbox(mailbox: Mailbox, numbers: Numbers, passage: MessageStep): Transfer[] {
     const { isFault, taken } = passage;
     const node = passage.nodeAt(mailbox);
     const { gone, come } = changes(mailbox, passage);
     const { network, from, to } = mailbox;
     const read = taken(mailbox);
-    const arrived = isFault ? gone : [...gone, ...without(unique(read), gone)];
+    const arrived = isFault ? gone : [...gone, ...multisetDifference(unique(read), gone)];
     const arrivals = arrived.flatMap((message): Transfer[] => {
       const id = numbers.oldest(message);
       // A step may read a message that it sends itself. That is not a receipt.
@@ -94,7 +94,7 @@ class Numbers {
 /** The messages that left and entered a mailbox. A channel changes only at its ends, except in a fault. */
 function changes(
   { kind, read }: Mailbox,
-  { before, after, isFault }: Passage,
+  { before, after, isFault }: MessageStep,
 ): { gone: readonly string[]; come: readonly string[] } {
   const [was, is] = [read(before), read(after)];
   if (was === is) return { gone: [], come: [] };
@@ -105,7 +105,7 @@ function changes(
     }
   }
   const [old, fresh] = withoutCommonEnds(was, is);
-  return { gone: without(old, fresh), come: without(fresh, old) };
+  return { gone: multisetDifference(old, fresh), come: multisetDifference(fresh, old) };
 }
 
 const unique = (items: readonly string[]): string[] => [...new Set(items)];

@@ -1,8 +1,8 @@
 /** A draft of a plain state that reports what a body reads. */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import { draftOf } from "../../modelling/model/plain.ts";
+import { plainDraftOf } from "../../modelling/model/plain.ts";
 import { join } from "../../modelling/schema/drafts/errors.ts";
 import { type AnyType, Scalar } from "../../modelling/schema/drafts/type.ts";
 import { isSameData } from "../../modelling/schema/plain/same.ts";
@@ -13,7 +13,7 @@ import { SetPlace } from "../../modelling/schema/types/set.ts";
 import type { SetDraft } from "../../modelling/schema/types/set-drafts.ts";
 import type { RangeType } from "../../modelling/schema/types/values.ts";
 
-export interface Watcher {
+export interface ReadWatcher {
   /** A part of the state was read: its path, and its value as printed. */
   read?(path: string, value: string): void;
   /** A lookup returned an element of a set. */
@@ -22,17 +22,17 @@ export interface Watcher {
   counted?(set: AnyType, element: unknown): void;
 }
 
-/** Like {@link draftOf}, but reports reads. It does not report writes. */
-export function watchedDraft(instance: Instance, slot: { state: object }, watcher: Watcher): unknown {
-  return watch(instance.root, draftOf(instance, slot), { path: "", watcher });
+/** Like {@link plainDraftOf}, but reports reads. It does not report writes. */
+export function watchedDraft(instance: Instance, slot: { state: object }, watcher: ReadWatcher): unknown {
+  return watch(instance.root, plainDraftOf(instance, slot), { path: "", watcher });
 }
 
-interface Place {
+interface DraftLocation {
   readonly path: string;
-  readonly watcher: Watcher;
+  readonly watcher: ReadWatcher;
 }
 
-function watch(type: AnyType, draft: unknown, place: Place): unknown {
+function watch(type: AnyType, draft: unknown, place: DraftLocation): unknown {
   if (type instanceof RecordPlace) return watchRecord(type, draft as object, place);
   if (type instanceof RowsPlace) return watchRows(type, draft as readonly unknown[], place);
   if (type instanceof CellsPlace) return watchCells(type, draft as Cells, place);
@@ -41,7 +41,11 @@ function watch(type: AnyType, draft: unknown, place: Place): unknown {
   return draft;
 }
 
-function watchRecord(type: RecordPlace<object, unknown>, draft: object, { path, watcher }: Place): unknown {
+function watchRecord(
+  type: RecordPlace<object, unknown>,
+  draft: object,
+  { path, watcher }: DraftLocation,
+): unknown {
   const fields = new Map(type.fields);
   return new Proxy(draft, {
     get(target, name) {
@@ -59,15 +63,19 @@ function watchRecord(type: RecordPlace<object, unknown>, draft: object, { path, 
 function watchRows(
   { index, row }: RowsPlace<unknown, unknown>,
   draft: readonly unknown[],
-  { path, watcher }: Place,
+  { path, watcher }: DraftLocation,
 ): unknown {
   const watched = new Map<unknown, unknown>();
   return watchElements(draft, index, (part, i) =>
-    entry(watched, part, () => watch(row, part, { path: elementPath(path, index, i), watcher })),
+    getOrCreate(watched, part, () => watch(row, part, { path: elementPath(path, index, i), watcher })),
   );
 }
 
-function watchCells({ index, item }: CellsPlace<unknown>, draft: Cells, { path, watcher }: Place): unknown {
+function watchCells(
+  { index, item }: CellsPlace<unknown>,
+  draft: Cells,
+  { path, watcher }: DraftLocation,
+): unknown {
   const reportRead = (value: unknown, i: number): unknown => {
     watcher.read?.(elementPath(path, index, i), item.print(value));
     return value;
@@ -104,7 +112,7 @@ function watchElements(
 function watchSet(
   type: SetPlace<unknown, SetDraft<unknown>>,
   draft: SetDraft<unknown>,
-  { path, watcher }: Place,
+  { path, watcher }: DraftLocation,
 ): unknown {
   const reportWholeSet = (): void => watcher.read?.(path, type.print(draft.values()));
   const reportRead = (element: unknown): unknown => {
@@ -167,7 +175,7 @@ function watchSet(
 function watchList(
   type: ListPlace<unknown, unknown>,
   draft: ListDraft<unknown>,
-  { path, watcher }: Place,
+  { path, watcher }: DraftLocation,
 ): unknown {
   return new Proxy(draft, {
     get(target, name) {

@@ -5,12 +5,12 @@
  * pending at the end may go on: a needless call may have committed its method.
  */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import type { StepRole } from "../../systems/language/theorem/step-roles.ts";
-import type { Attempt } from "./omission.ts";
+import type { OmissionAttempt } from "./omission.ts";
 import type { Signature } from "./signature.ts";
-import type { Successors } from "./successors.ts";
+import type { TrailSuccessors } from "./successors.ts";
 import { prefixesOf, type Trail } from "./trail.ts";
 
 /** How many trails are followed side by side. */
@@ -54,11 +54,11 @@ function continuationOf(roles: readonly StepRole[]): (step: StepRole) => boolean
 }
 
 export class FewestCalls {
-  readonly #successors: Successors;
+  readonly #successors: TrailSuccessors;
   /** For each symptom, the steps of the trails that could not be made smaller. */
   readonly #least = new Map<string, (readonly StepRole[])[]>();
 
-  constructor(successors: Successors) {
+  constructor(successors: TrailSuccessors) {
     this.#successors = successors;
   }
 
@@ -86,8 +86,8 @@ export class FewestCalls {
    * @param symptom names what `judge` takes for the same violation
    * @returns `undefined` if that is a trail which an earlier call has returned
    */
-  *reduce(trail: Trail, symptom: string, judge: Attempt["judge"]): Interruptible<Trail | undefined> {
-    const earlier = entry(this.#least, symptom, () => []);
+  *reduce(trail: Trail, symptom: string, judge: OmissionAttempt["judge"]): Interruptible<Trail | undefined> {
+    const earlier = getOrCreate(this.#least, symptom, () => []);
     for (let least = trail; ; ) {
       const roles = this.#rolesOf(least);
       if (earlier.some(isLeftOf(roles))) return undefined;
@@ -104,7 +104,7 @@ export class FewestCalls {
   *#follow(
     original: Trail,
     roles: readonly StepRole[],
-    judge: Attempt["judge"],
+    judge: OmissionAttempt["judge"],
   ): Interruptible<Trail | undefined> {
     const enabled = new Map<string, readonly Trail[]>();
     const outcomes = new Map<string, ReturnType<typeof judge>>();
@@ -113,14 +113,14 @@ export class FewestCalls {
 
     /** Adds to `next` where each allowed step leads, unless that is a violation.  @returns whether there is such a step */
     const advance = (from: Follower, isAllowed: (step: StepRole) => boolean, next: Follower[]): boolean => {
-      const steps = entry(enabled, from.key, () => this.#successors(from.trail));
+      const steps = getOrCreate(enabled, from.key, () => this.#successors(from.trail));
       const allowed = steps.filter(({ role }) => isAllowed(role!));
       for (const step of allowed) {
         const size = { steps: from.steps + 1, faults: from.faults + Number(step.role!.fault !== undefined) };
         if (compareSizes(size, bound) >= 0) continue;
         const trail = { ...step, before: from.trail };
         const key = trail.state.join();
-        const outcome = entry(outcomes, key, () => judge(trail));
+        const outcome = getOrCreate(outcomes, key, () => judge(trail));
         if (outcome === "same") {
           smallest = trail;
           bound = size;

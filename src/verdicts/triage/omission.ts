@@ -5,7 +5,7 @@ import type { NamedStep } from "../../modelling/model/plain.ts";
 import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
 import { prefixesOf, type Trail } from "./trail.ts";
 
-export interface Attempt {
+export interface OmissionAttempt {
   isAllowed(action: number): boolean;
   /** Whether the last step of a trail shows the violation that is sought, another one, or none. */
   judge(trail: Trail): "same" | "other" | "none";
@@ -19,7 +19,7 @@ interface Follower {
   readonly missed: number;
 }
 
-export class Omission {
+export class StepOmitter {
   readonly #steps: EnabledSteps;
 
   constructor(instance: Instance) {
@@ -39,7 +39,7 @@ export class Omission {
    * A trail of allowed actions to the same violation, if one keeps close to the original. It is a beam search: a step that is not
    * allowed or no longer enabled is skipped or replaced, and the trails that have missed the fewest steps go on.
    */
-  follow(original: Trail, attempt: Attempt): Trail | undefined {
+  follow(original: Trail, attempt: OmissionAttempt): Trail | undefined {
     const prefixes = prefixesOf(original);
     const start = prefixes.findIndex(({ action }, i) => i > 0 && !attempt.isAllowed(action));
     let beam: Follower[] = [{ trail: prefixes[start - 1]!, missed: 0 }];
@@ -56,7 +56,7 @@ export class Omission {
     return undefined;
   }
 
-  #optionsOf({ trail, missed }: Follower, step: Trail, { isAllowed, width }: Attempt): Follower[] {
+  #optionsOf({ trail, missed }: Follower, step: Trail, { isAllowed, width }: OmissionAttempt): Follower[] {
     const steps = this.#steps;
     const skipped = { trail, missed: missed + 1 };
     const isKept = isAllowed(step.action);

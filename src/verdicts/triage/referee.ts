@@ -1,13 +1,13 @@
 /** Tells which properties the last step of a trail violates, and why. */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { StepProperty } from "../../modelling/model/property.ts";
 import { NO_REASON, violationAt } from "../../modelling/model/violation.ts";
-import { Activity } from "../../search/explore/steps/activity.ts";
 import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
+import { WorkerActivity } from "../../search/explore/steps/worker-activity.ts";
 import { PropertyMonitor } from "../../search/simulate/property-monitor.ts";
-import { startThread } from "../../search/simulate/shared.ts";
+import { newThreadBuffers } from "../../search/simulate/shared.ts";
 import type { Trail } from "./trail.ts";
 
 /** The monitor of one property, and the state whose steps it is ready for. */
@@ -19,13 +19,13 @@ interface Watch {
 
 export class Referee {
   readonly #instance: Instance;
-  readonly #activity: Activity;
+  readonly #activity: WorkerActivity;
   readonly #watches = new Map<string, Watch>();
   #steps: EnabledSteps | undefined;
 
   constructor(instance: Instance) {
     this.#instance = instance;
-    this.#activity = new Activity(startThread(instance.words).activity, 0, instance.words);
+    this.#activity = new WorkerActivity(newThreadBuffers(instance.words).activity, 0, instance.words);
   }
 
   /** Whether the last step violates a property. */
@@ -53,7 +53,7 @@ export class Referee {
   }
 
   #watchOf(name: string): Watch {
-    return entry(this.#watches, name, () => ({
+    return getOrCreate(this.#watches, name, () => ({
       property: this.#instance.properties.find(([other]) => other === name)![1] as StepProperty<unknown>,
       monitor: new PropertyMonitor(this.#instance, [name], this.#activity),
     }));

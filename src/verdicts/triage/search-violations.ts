@@ -3,22 +3,26 @@
  * no paths, which is what makes it fast. So this one runs after it, on one thread, and only if something is violated.
  */
 
-import { type Instance, pack } from "../../modelling/model/instance.ts";
-import { stepsOf } from "../../modelling/model/plain.ts";
+import { type Instance, packState } from "../../modelling/model/instance.ts";
+import { stepsOfTransition } from "../../modelling/model/plain.ts";
 import type { Exploration } from "../../search/explore/explore.ts";
-import { canonicalizerOf, type Merging, resetOf } from "../../search/explore/kernel/merging.ts";
+import {
+  canonicalizerOf,
+  deadValueResetter,
+  type MergeOptions,
+} from "../../search/explore/kernel/merge-options.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { successorsIn } from "./successors.ts";
 import { type Trail, trailFrom } from "./trail.ts";
-import type { Distinct, Triage } from "./triage.ts";
+import type { DistinctViolation, Triage } from "./triage.ts";
 import { Visits } from "./visits.ts";
 
-export interface TriageOptions extends Partial<Merging> {
+export interface TriageOptions extends Partial<MergeOptions> {
   /** The most steps of a run. */
   readonly maxDepth?: number;
   readonly maxBytes: number;
   /** Whether the search should end with this violation. */
-  readonly isLast?: (violation: Distinct) => boolean;
+  readonly isLast?: (violation: DistinctViolation) => boolean;
 }
 
 /** How far the search has come. It is up to date even if the search is interrupted. */
@@ -61,8 +65,8 @@ export function* searchViolations(
     }
   }
 
-  for (const { after } of stepsOf(instance, instance.init, instance.root.initial))
-    yield* take(-1, [trailFrom(pack(instance, after))]);
+  for (const { after } of stepsOfTransition(instance, instance.init, instance.root.initial))
+    yield* take(-1, [trailFrom(packState(instance, after))]);
   for (let depth = 0, visit = 0; depth < maxDepth && visit < visits.size; depth++)
     for (const levelEnd = visits.size; visit < levelEnd; visit++) {
       progress.states = visits.states;
@@ -78,11 +82,11 @@ export function* searchViolations(
 /** The visits keep states as the steps have left them, so each trail is a real run. Only the table merges them. */
 function representativesOf(
   instance: Instance,
-  { groups = [], dead }: Partial<Merging>,
+  { groups = [], dead }: Partial<MergeOptions>,
 ): (state: Int32Array) => Int32Array {
   if (groups.length === 0 && dead === undefined) return (state) => state;
   const words = new Int32Array(instance.words);
-  const reset = resetOf(instance, words, { groups, dead });
+  const reset = deadValueResetter(instance, words, { groups, dead });
   const canonicalizer = canonicalizerOf(instance, words, { groups, dead });
   return (state) => {
     words.set(state);

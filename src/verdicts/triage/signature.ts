@@ -36,11 +36,11 @@ export const nameWithHash = (property: string, text: string): string =>
   `${property}-${createHash("sha256").update(text).digest("hex").slice(0, ID_DIGITS)}`;
 
 /** The name of a violation in reports, options and configurations. */
-export const idOf = (signature: Signature): string =>
-  nameWithHash(signature.property, patternOf(signature) + (signature.cost ?? ""));
+export const violationId = (signature: Signature): string =>
+  nameWithHash(signature.property, signaturePattern(signature) + (signature.cost ?? ""));
 
 /** All of a signature but its cost, as a text. */
-export function patternOf(signature: Signature): string {
+export function signaturePattern(signature: Signature): string {
   const { property, exception, nth, reason, at, needs, procedures, methods, late } = signature;
   // Other models keep the ids that they had before programs got these parts.
   const ofProgram = procedures === undefined ? [] : [procedures, methods, late];
@@ -55,7 +55,7 @@ export const namesActions = ({ at, procedures }: Signature): boolean =>
   at !== undefined && procedures === undefined;
 
 /** All that a violation cannot do without, for readers. A method is written as `.take()`, since a procedure may have its name. */
-export function needsOf({ procedures = [], methods = [], late, needs = [] }: Signature): string[] {
+export function neededNames({ procedures = [], methods = [], late, needs = [] }: Signature): string[] {
   const methodText = (name: string): string => `.${name}()`;
   const needText = (need: string): string[] =>
     need === "late" && late ? late.map((name) => `late ${methodText(name)}`) : [need];
@@ -64,17 +64,17 @@ export function needsOf({ procedures = [], methods = [], late, needs = [] }: Sig
 
 export const propertyOfId = (id: string): string => id.replace(/-[\da-f]{8}$/, "");
 
-export const isBare = ({ exception, needs }: Signature): boolean =>
+export const isBareSignature = ({ exception, needs }: Signature): boolean =>
   exception === undefined && needs === undefined;
 
 /** Whether a violation is another one, or that one with steps to spare. */
-export const matches = (signature: Signature, other: Signature): boolean =>
-  patternOf(signature) === patternOf(other) && (signature.cost ?? 0) >= (other.cost ?? 0);
+export const matchesSignature = (signature: Signature, other: Signature): boolean =>
+  signaturePattern(signature) === signaturePattern(other) && (signature.cost ?? 0) >= (other.cost ?? 0);
 
 /** Whether a violation is one of these. A bare signature says too little to differ from another of its property. */
 export function isAmong(signature: Signature, others: readonly Signature[]): boolean {
   const ofProperty = others.filter(({ property }) => property === signature.property);
-  return ofProperty.some((other) => isBare(signature) || matches(signature, other));
+  return ofProperty.some((other) => isBareSignature(signature) || matchesSignature(signature, other));
 }
 
 const firstLine = (text: string): string => text.split("\n", 1)[0]!;

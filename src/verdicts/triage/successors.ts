@@ -6,10 +6,10 @@ import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
 import { StepRoles } from "../../systems/language/theorem/step-roles.ts";
 import type { Trail } from "./trail.ts";
 
-export type Successors = (before: Trail) => Trail[];
+export type TrailSuccessors = (before: Trail) => Trail[];
 
 /** The steps of a program get their roles. */
-export function successorsIn(instance: Instance): Successors {
+export function successorsIn(instance: Instance): TrailSuccessors {
   const roles = StepRoles.of(instance);
   const extend = (before: Trail, action: number, state: Int32Array, told: readonly string[]): Trail =>
     roles === undefined

@@ -1,6 +1,6 @@
 /** A run on packed states, as a list from its end to its first state. Runs that begin alike share that part. */
 
-import { type Instance, pack } from "../../modelling/model/instance.ts";
+import { type Instance, packState } from "../../modelling/model/instance.ts";
 import type { NamedStep } from "../../modelling/model/plain.ts";
 import type { StepRole } from "../../systems/language/theorem/step-roles.ts";
 
@@ -27,10 +27,10 @@ export function prefixesOf(trail: Trail): Trail[] {
 
 /** The trail of plain states, and of the names of the actions between them. */
 export function trailOf(instance: Instance, states: readonly object[], actions: readonly string[]): Trail {
-  let trail = trailFrom(pack(instance, states[0]!));
+  let trail = trailFrom(packState(instance, states[0]!));
   for (const [i, name] of actions.entries()) {
     const action = instance.transitions.findIndex((transition) => transition.name === name);
-    trail = { state: pack(instance, states[i + 1]!), before: trail, action };
+    trail = { state: packState(instance, states[i + 1]!), before: trail, action };
   }
   return trail;
 }

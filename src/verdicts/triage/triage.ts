@@ -9,33 +9,33 @@
  * further property or a further exception counts there.
  */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
-import { isCostly, isOfRuns } from "../../modelling/model/property.ts";
+import { isCostly, isLivenessProperty } from "../../modelling/model/property.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { theoremOf } from "../../systems/language/theorem/theorem-of.ts";
 import { FewestCalls } from "./fewest-calls.ts";
-import { type Attempt, Omission } from "./omission.ts";
+import { type OmissionAttempt, StepOmitter } from "./omission.ts";
 import { Referee } from "./referee.ts";
 import {
   exceptionIn,
-  idOf,
   isAmong,
-  isBare,
-  matches,
+  isBareSignature,
+  matchesSignature,
   NO_TRAP,
   namesActions,
-  patternOf,
   propertyOfId,
   reasonIn,
   type Signature,
+  signaturePattern,
+  violationId,
 } from "./signature.ts";
 import { successorsIn } from "./successors.ts";
 import { prefixesOf, type Trail } from "./trail.ts";
 
 /** A violation that is unlike all before it, with a run that shows it. */
-export interface Distinct {
+export interface DistinctViolation {
   readonly signature: Signature;
   readonly trail: Trail;
 }
@@ -48,7 +48,7 @@ export class Triage {
   readonly #known: readonly Signature[];
   readonly #ids: readonly string[];
   readonly #referee: Referee;
-  readonly #omission: Omission;
+  readonly #omission: StepOmitter;
   /** Set if the model is a program. */
   readonly #calls: FewestCalls | undefined;
   /** The properties that a state or a step can violate, and those of them that are quick to ask. */
@@ -59,7 +59,7 @@ export class Triage {
   /** For each transition, whether its steps add to the cost of a signature. */
   readonly #isCosted: readonly boolean[];
   /** The cheapest of each pattern. */
-  readonly #found = new Map<string, Distinct>();
+  readonly #found = new Map<string, DistinctViolation>();
   /** For each exception, the lines that have thrown it. */
   readonly #lines = new Map<string, string[]>();
   #behind: readonly string[];
@@ -75,7 +75,7 @@ export class Triage {
     expected: readonly string[] = [],
   ) {
     const asked = propertiesNamed(instance, properties).filter(
-      ([, property]) => property.kind !== "sometimes" && !isOfRuns(property),
+      ([, property]) => property.kind !== "sometimes" && !isLivenessProperty(property),
     );
     const scheduling = blackBoxOf(instance)?.schedulingActions ?? [];
     this.#instance = instance;
@@ -83,7 +83,7 @@ export class Triage {
     this.#known = known.toSorted((a, b) => (b.cost ?? 0) - (a.cost ?? 0));
     this.#ids = expected.filter((name) => propertyOfId(name) !== name);
     this.#referee = new Referee(instance);
-    this.#omission = new Omission(instance);
+    this.#omission = new StepOmitter(instance);
     this.#calls = theoremOf(instance) && new FewestCalls(successorsIn(instance));
     this.#properties = asked.map(([name]) => name);
     this.#cheap = asked.flatMap(([name, property]) => (isCostly(property) ? [] : name));
@@ -96,13 +96,13 @@ export class Triage {
   }
 
   /** The distinct violations so far, in the order in which they were met. One that is known has its known signature. */
-  get found(): Distinct[] {
+  get found(): DistinctViolation[] {
     const all = Array.from(this.#found.values(), ({ signature, trail }) => ({
       trail,
-      signature: this.#known.find((known) => matches(signature, known)) ?? signature,
+      signature: this.#known.find((known) => matchesSignature(signature, known)) ?? signature,
     }));
-    const told = all.flatMap(({ signature }) => (isBare(signature) ? [] : signature.property));
-    return all.filter(({ signature }) => !isBare(signature) || !told.includes(signature.property));
+    const told = all.flatMap(({ signature }) => (isBareSignature(signature) ? [] : signature.property));
+    return all.filter(({ signature }) => !isBareSignature(signature) || !told.includes(signature.property));
   }
 
   /** Whether anything behind a violation can still be a distinct one. */
@@ -118,7 +118,7 @@ export class Triage {
   }
 
   /** Like {@link add}, for a trail of which nothing is known but that its last step violates the property. */
-  *addRun(trail: Trail, property: string): Interruptible<Distinct | undefined> {
+  *addRun(trail: Trail, property: string): Interruptible<DistinctViolation | undefined> {
     const earlier = prefixesOf(trail).slice(0, -1);
     const isBehind = earlier.some((at) => this.#cheap.some((name) => this.#referee.isViolated(name, at)));
     return yield* this.add(trail, property, isBehind);
@@ -129,8 +129,8 @@ export class Triage {
    * @param isBehind whether an earlier step has violated any property
    * @returns the violation, if it is unlike all before it
    */
-  *add(trail: Trail, property: string, isBehind: boolean): Interruptible<Distinct | undefined> {
-    let distinct: Distinct | undefined;
+  *add(trail: Trail, property: string, isBehind: boolean): Interruptible<DistinctViolation | undefined> {
+    let distinct: DistinctViolation | undefined;
     if (property === NO_TRAP) distinct = { signature: this.#signatureOfException(trail), trail };
     else if (isBehind) distinct = { signature: { property }, trail };
     else if (this.#calls === undefined) distinct = yield* this.#reduce(trail, property);
@@ -139,42 +139,48 @@ export class Triage {
         (yield* this.#knownByActions(trail, property)) ??
         (yield* this.#reduceCalls(this.#calls, trail, property));
     if (distinct === undefined || this.#isFound(distinct)) return undefined;
-    this.#found.set(patternOf(distinct.signature), distinct);
+    this.#found.set(signaturePattern(distinct.signature), distinct);
     this.#behind = this.#behind.filter((name) => name !== property || name === NO_TRAP);
     return distinct;
   }
 
-  #isFound({ signature }: Distinct): boolean {
-    const found = this.#found.get(patternOf(signature));
+  #isFound({ signature }: DistinctViolation): boolean {
+    const found = this.#found.get(signaturePattern(signature));
     return found !== undefined && (signature.cost ?? 0) >= (found.signature.cost ?? 0);
   }
 
   #signatureOfException(trail: Trail): Signature {
     const { exception, lines } = exceptionIn(this.#referee.why(NO_TRAP, trail));
-    const all = entry(this.#lines, exception, () => []);
+    const all = getOrCreate(this.#lines, exception, () => []);
     if (!all.includes(lines)) all.push(lines);
     const nth = all.indexOf(lines) + 1;
     return { property: NO_TRAP, exception, ...(nth > 1 && { nth }) };
   }
 
   /** A program's violation with the signature that release ebc706bf gave it, if a file or a configuration still has that. */
-  *#knownByActions(trail: Trail, property: string): Interruptible<Distinct | undefined> {
+  *#knownByActions(trail: Trail, property: string): Interruptible<DistinctViolation | undefined> {
     const former = this.#known.filter(namesActions);
     if (former.length + this.#ids.length === 0) return undefined;
     const distinct = yield* this.#reduce(trail, property);
     const { signature } = distinct;
-    return isAmong(signature, former) || this.#ids.includes(idOf(signature)) ? distinct : undefined;
+    return isAmong(signature, former) || this.#ids.includes(violationId(signature)) ? distinct : undefined;
   }
 
   /** Leaves out the steps that a program's violation does not need.  @returns `undefined` if an earlier violation is left */
-  *#reduceCalls(calls: FewestCalls, trail: Trail, property: string): Interruptible<Distinct | undefined> {
+  *#reduceCalls(
+    calls: FewestCalls,
+    trail: Trail,
+    property: string,
+  ): Interruptible<DistinctViolation | undefined> {
     const symptom = this.#symptomOf(trail, property);
-    const signed = (trail: Trail): Distinct => ({
+    const signed = (trail: Trail): DistinctViolation => ({
       signature: { ...symptom, ...calls.partsOf(trail) },
       trail,
     });
     if (this.#isFound(signed(trail))) return undefined;
-    const least = yield* calls.reduce(trail, patternOf(symptom), (other) => this.#judge(other, symptom));
+    const least = yield* calls.reduce(trail, signaturePattern(symptom), (other) =>
+      this.#judge(other, symptom),
+    );
     return least && signed(least);
   }
 
@@ -183,14 +189,14 @@ export class Triage {
   }
 
   /** Whether the last step of a trail violates this property for this reason, or else anything. */
-  #judge(trail: Trail, { property, reason }: Signature): ReturnType<Attempt["judge"]> {
+  #judge(trail: Trail, { property, reason }: Signature): ReturnType<OmissionAttempt["judge"]> {
     if (!this.#referee.isViolated(property, trail))
       return this.#cheap.some((name) => this.#referee.isViolated(name, trail)) ? "other" : "none";
     return this.#symptomOf(trail, property).reason === reason ? "same" : "other";
   }
 
   /** Omits actions until the trail has a signature that was found before, or needs all that are left. */
-  *#reduce(trail: Trail, property: string): Interruptible<Distinct> {
+  *#reduce(trail: Trail, property: string): Interruptible<DistinctViolation> {
     const symptom = this.#symptomOf(trail, property);
     const found = Array.from(this.#found.values(), ({ signature }) => signature);
     let least = this.#signed(trail, symptom);
@@ -215,10 +221,10 @@ export class Triage {
    * old bug could take the place of a new one wherever both are enabled.
    */
   *#within(
-    { signature, trail }: Distinct,
+    { signature, trail }: DistinctViolation,
     lists: readonly (readonly string[])[],
   ): Interruptible<Trail | undefined> {
-    const judge: Attempt["judge"] = (other) => {
+    const judge: OmissionAttempt["judge"] = (other) => {
       const outcome = this.#judge(other, signature);
       return outcome === "same" && this.#kindOfLastStep(other) !== signature.at ? "other" : outcome;
     };
@@ -235,7 +241,7 @@ export class Triage {
     return undefined;
   }
 
-  #signed(trail: Trail, symptom: Signature): Distinct {
+  #signed(trail: Trail, symptom: Signature): DistinctViolation {
     const actions = prefixesOf(trail).map(({ action }) => action);
     const needs = [...new Set(actions.flatMap((action) => this.#kinds[action] ?? []))].sort();
     const cost = actions.filter((action) => this.#isCosted[action]).length;

@@ -4,7 +4,7 @@
  * a step are its action and, in a program, its procedure, its method and its late request.
  */
 
-import { entry } from "../../base/entry.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
 import { Interner } from "../../search/explore/steps/interner.ts";
 import { growWords } from "../../search/explore/steps/words.ts";
 import type { Trail } from "./trail.ts";
@@ -98,7 +98,7 @@ export class Visits {
   }
 
   #kindOf({ action, role }: Trail): number {
-    return entry(this.#kindNumbers, role ?? action, () => {
+    return getOrCreate(this.#kindNumbers, role ?? action, () => {
       const { procedure, method, late } = role ?? {};
       const names = [
         `action ${action}`,
@@ -108,7 +108,7 @@ export class Visits {
       ];
       let marks = 0n;
       for (const name of names)
-        if (name) marks |= entry(this.#bits, name, () => 1n << BigInt(this.#bits.size));
+        if (name) marks |= getOrCreate(this.#bits, name, () => 1n << BigInt(this.#bits.size));
       return this.#kinds.push({ step: { action, ...(role && { role }) }, marks }) - 1;
     });
   }
@@ -120,7 +120,7 @@ export class Visits {
     const larger = this.#larger[before];
     if (larger[kind] === undefined) {
       const set = this.#sets[before]! | this.#kinds[kind]!.marks;
-      larger[kind] = entry(this.#numbers, set, () => this.#sets.push(set) - 1);
+      larger[kind] = getOrCreate(this.#numbers, set, () => this.#sets.push(set) - 1);
     }
     return larger[kind];
   }

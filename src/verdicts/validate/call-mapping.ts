@@ -5,9 +5,9 @@
 
 import { didYouMean } from "../../base/suggestion.ts";
 import { thrownText } from "../../modelling/model/thrown.ts";
-import { kindOf } from "../../modelling/schema/drafts/errors.ts";
+import { describeKind } from "../../modelling/schema/drafts/errors.ts";
 import type { LoggedEvent } from "./mapping.ts";
-import { type Known, type KnownSequence, type Mapping, MappingError, type Reading } from "./mapping.ts";
+import { type EventReading, type Known, type KnownSequence, type Mapping, MappingError } from "./mapping.ts";
 
 const PARTS = ["event", "node", "time", "clock", "bounds", "first", "logged"] satisfies (keyof Mapping)[];
 const KNOWN = ["action", "with", "after"] satisfies (keyof Known)[];
@@ -37,7 +37,7 @@ export function callMapping<T>(event: LoggedEvent, name: string, ask: () => T): 
   } catch (error) {
     const { value } = event;
     const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
-    const found = Array.isArray(value) ? "a list" : kindOf(value);
+    const found = Array.isArray(value) ? "a list" : describeKind(value);
     if (error instanceof MappingError) throw error;
     const why = isObject ? bigIntegerHint(value) : `; the event is ${found}, and no object`;
     throw mappingError(event, `${name} threw ${thrownText(error)}${why}`);
@@ -66,7 +66,7 @@ const bigIntegersIn = (value: unknown): bigint[] =>
  * The steps that the mapping says an event can be, with their callbacks wrapped in the same checks.  @throws
  * MappingError
  */
-export function readingsOfEvent(mapping: Mapping, event: LoggedEvent): readonly Reading[] | null {
+export function readingsOfEvent(mapping: Mapping, event: LoggedEvent): readonly EventReading[] | null {
   const answer: unknown = callMapping(event, "event", () => mapping.event(event.value));
   if (answer === null) return null;
   if (!Array.isArray(answer)) return [readingIn(answer, event)];
@@ -75,7 +75,7 @@ export function readingsOfEvent(mapping: Mapping, event: LoggedEvent): readonly 
   return answer.map((one) => readingIn(one, event));
 }
 
-function readingIn(one: unknown, event: LoggedEvent): Reading {
+function readingIn(one: unknown, event: LoggedEvent): EventReading {
   if (!isPlain(one) || !("steps" in one)) return requireKnown(one, event);
   const { steps, ...rest } = one;
   const stray = Object.keys(rest).find((name) => name !== "after");
@@ -135,7 +135,7 @@ function requireKnown(one: unknown, event: LoggedEvent): Known {
 function answerAfter(event: LoggedEvent, ask: () => unknown): boolean | string {
   const answer = callMapping(event, "after", ask);
   if (typeof answer === "boolean" || typeof answer === "string") return answer;
-  throw mappingError(event, `after returned ${kindOf(answer)}: return true, false, or what is wrong`);
+  throw mappingError(event, `after returned ${describeKind(answer)}: return true, false, or what is wrong`);
 }
 
 /** Checks a pattern, and wraps its predicates so that they must return a boolean. */
@@ -147,7 +147,7 @@ function patternIn(pattern: unknown, path: string, event: LoggedEvent): unknown 
       if (typeof answer === "boolean") return answer;
       throw mappingError(
         event,
-        `${path} returned ${kindOf(answer)}: return whether the value fits, true or false`,
+        `${path} returned ${describeKind(answer)}: return whether the value fits, true or false`,
       );
     };
   if (typeof pattern !== "object" || pattern === null) return pattern;
@@ -177,7 +177,7 @@ export function describeValue(value: unknown): string {
   if (value === undefined || Number.isNaN(value)) return String(value);
   if (Array.isArray(value)) return "a list";
   const name: unknown = typeof value === "object" && value !== null ? value.constructor?.name : undefined;
-  return typeof name === "string" && name !== "Object" ? `a ${name}` : kindOf(value);
+  return typeof name === "string" && name !== "Object" ? `a ${name}` : describeKind(value);
 }
 
 const undefinedPartError = (event: LoggedEvent, name: string): MappingError =>

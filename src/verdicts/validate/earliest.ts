@@ -1,7 +1,7 @@
 /** Finds the minimal items of a relation that may have cycles, as the clocks in a log may. */
 
 /** The items with no predecessor outside their own cycle. A cycle leaves its own items unordered, and no others. */
-export function earliest<T>(items: readonly T[], isBefore: (a: T, b: T) => boolean): T[] {
+export function earliestItems<T>(items: readonly T[], isBefore: (a: T, b: T) => boolean): T[] {
   const first = items.filter((b) => !items.some((a) => a !== b && isBefore(a, b)));
   if (items.every((b) => first.some((a) => a === b || isBefore(a, b)))) return first;
   const later = items.map((item) => {

@@ -3,28 +3,28 @@
 import { didYouMean } from "../../base/suggestion.ts";
 import type { Instance, Transition } from "../../modelling/model/instance.ts";
 import {
-  attempts,
   isSameState,
   type PlainStep,
-  Stage,
+  ReusableDraft,
   type StepLabel,
-  stepsOf,
+  stepsOfTransition,
+  tryChoices,
 } from "../../modelling/model/plain.ts";
 import type { ModelEvent } from "./log.ts";
-import { isSequence, type Known, type KnownSequence, MappingError, type Reading } from "./mapping.ts";
-import { withRecent } from "./old-messages.ts";
-import { narrow, typedPattern } from "./patterns.ts";
+import { type EventReading, isSequence, type Known, type KnownSequence, MappingError } from "./mapping.ts";
+import { restrictToNewMessages } from "./old-messages.ts";
+import { narrowDomain, typedPattern } from "./patterns.ts";
 import { SeenPlaces } from "./seen-places.ts";
 
 /** An action that an event may stand for. */
-export interface Candidate {
+export interface CandidateAction {
   readonly transition: Transition;
   /** The same transition, with its parameters restricted to the known values. */
   readonly only: Transition;
 }
 
 /** Stands for the step of an event that changed nothing. */
-export const NO_STEP: StepLabel = { action: "", choice: {}, text: "" };
+export const STUTTER_STEP: StepLabel = { action: "", choice: {}, text: "" };
 
 /** The label of several steps that together are one event. */
 interface SequenceLabel extends StepLabel {
@@ -32,8 +32,8 @@ interface SequenceLabel extends StepLabel {
 }
 
 /** The steps of the model that a step of the search stands for: none, one or several. */
-export function partsOf(step: PlainStep): readonly PlainStep[] {
-  return step.label === NO_STEP ? [] : ((step.label as Partial<SequenceLabel>).parts ?? [step]);
+export function modelStepsOf(step: PlainStep): readonly PlainStep[] {
+  return step.label === STUTTER_STEP ? [] : ((step.label as Partial<SequenceLabel>).parts ?? [step]);
 }
 
 const MAX_TRAILS = 10_000;
@@ -47,8 +47,8 @@ interface Trail {
 function joinTrail({ state, last }: Trail): PlainStep {
   const parts: PlainStep[] = [];
   for (let at = last; at !== undefined; at = at.before.last)
-    if (at.step.label !== NO_STEP) parts.push(at.step);
-  if (parts.length < 2) return parts[0] ?? { label: NO_STEP, after: state };
+    if (at.step.label !== STUTTER_STEP) parts.push(at.step);
+  if (parts.length < 2) return parts[0] ?? { label: STUTTER_STEP, after: state };
   const label: SequenceLabel = { action: "", choice: {}, text: "", parts: parts.reverse() };
   return { label, after: state };
 }
@@ -56,8 +56,8 @@ function joinTrail({ state, last }: Trail): PlainStep {
 /** Matches partly known steps against the transitions of an instance. */
 export class KnownSteps {
   readonly instance: Instance;
-  readonly #stage: Stage;
-  readonly #candidates = new WeakMap<Known, readonly Candidate[]>();
+  readonly #stage: ReusableDraft;
+  readonly #candidates = new WeakMap<Known, readonly CandidateAction[]>();
   #older: object | undefined;
   /** The transitions that may be filled in. */
   readonly #unlogged: readonly Transition[];
@@ -68,7 +68,7 @@ export class KnownSteps {
     this.instance = instance;
     for (const name of logged) this.#named(name, "the mapping's logged");
     this.#unlogged = this.#hidden = instance.transitions.filter(({ name }) => !logged.includes(name));
-    this.#stage = new Stage(instance, {});
+    this.#stage = new ReusableDraft(instance, {});
   }
 
   /** The actions and faults that may be filled in. */
@@ -93,12 +93,12 @@ export class KnownSteps {
    */
   *#matching(known: Known, state: object, place: string): Generator<PlainStep> {
     if (known.action === null) {
-      if (this.answerAfter(known, state) === true) yield { label: NO_STEP, after: state };
+      if (this.answerAfter(known, state) === true) yield { label: STUTTER_STEP, after: state };
       return;
     }
     const idle: PlainStep[] = [];
     for (const { only } of this.candidatesOf(known, place)) {
-      for (const { label, after } of attempts(this.instance, state, only)) {
+      for (const { label, after } of tryChoices(this.instance, state, only)) {
         if (after === undefined || this.answerAfter(known, after) !== true) continue;
         if (isSameState(after, state)) idle.push({ label, after });
         else yield { label, after };
@@ -141,7 +141,7 @@ export class KnownSteps {
 
   /** Repeats a step in another state. Returns the successor, or `undefined` if the step is not enabled there. */
   again(label: StepLabel, state: object): object | undefined {
-    if (label === NO_STEP) return state;
+    if (label === STUTTER_STEP) return state;
     if ("parts" in label)
       return (label as SequenceLabel).parts.reduce<object | undefined>(
         (at, part) => at && this.again(part.label, at),
@@ -149,21 +149,21 @@ export class KnownSteps {
       );
     const { action, choice } = label;
     const transition = this.instance.transitions.find(({ name }) => name === action)!;
-    for (const { after } of attempts(this.instance, state, restrictParameters(transition, choice)))
+    for (const { after } of tryChoices(this.instance, state, restrictParameters(transition, choice)))
       if (after !== undefined) return after;
     return undefined;
   }
 
   /** The actions and faults that match `known`.  @throws MappingError if none has that name or those parameters */
-  candidatesOf(known: Known, place: string): readonly Candidate[] {
+  candidatesOf(known: Known, place: string): readonly CandidateAction[] {
     const candidates = this.#candidates.get(known) ?? this.#find(known, place);
     this.#candidates.set(known, candidates);
     return candidates;
   }
 
-  #find({ action, with: given = {} }: Known, place: string): readonly Candidate[] {
+  #find({ action, with: given = {} }: Known, place: string): readonly CandidateAction[] {
     const { transitions, model } = this.instance;
-    const candidateOf = (transition: Transition): Candidate => ({
+    const candidateOf = (transition: Transition): CandidateAction => ({
       transition,
       only: restrictParameters(transition, valuesOf(transition, given, place)),
     });
@@ -182,7 +182,7 @@ export class KnownSteps {
       throw new MappingError(`${place}: no action of ${model.name} has ${what}; ${hint}`);
     }
     // The parameter may have another type in some of these actions; skip those.
-    const candidates: Candidate[] = [];
+    const candidates: CandidateAction[] = [];
     let wrong: unknown;
     for (const transition of having) {
       try {
@@ -209,13 +209,15 @@ export class KnownSteps {
     if (this.#older !== older) {
       this.#older = older;
       this.#hidden =
-        older === undefined ? this.#unlogged : withRecent(this.instance.root, this.#unlogged, older);
+        older === undefined
+          ? this.#unlogged
+          : restrictToNewMessages(this.instance.root, this.#unlogged, older);
     }
-    for (const transition of this.#hidden) yield* stepsOf(this.instance, transition, state);
+    for (const transition of this.#hidden) yield* stepsOfTransition(this.instance, transition, state);
   }
 
   /** Whether the state after a step agrees with the event: `true`, `false`, or a description of the difference. */
-  answerAfter({ after }: Reading, state: object): boolean | string {
+  answerAfter({ after }: EventReading, state: object): boolean | string {
     return after === undefined || after(this.#stage.show(state));
   }
 }
@@ -223,7 +225,7 @@ export class KnownSteps {
 /** Restricts the parameters of a transition to the given values. */
 function restrictParameters(transition: Transition, given: NonNullable<Known["with"]>): Transition {
   const parameters = transition.parameters.map(
-    ([name, domain]) => [name, name in given ? narrow(domain, given[name]) : domain] as const,
+    ([name, domain]) => [name, name in given ? narrowDomain(domain, given[name]) : domain] as const,
   );
   return { ...transition, parameters };
 }

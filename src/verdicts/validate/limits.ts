@@ -1,6 +1,6 @@
 /** The limits of the search for a run that explains a log. */
 
-export interface SearchLimits {
+export interface ValidationLimits {
   /** The most steps that may be filled in for one event, in addition to those filled in earlier. */
   readonly fill: number;
   /** How many events the search may backtrack. */
@@ -11,4 +11,4 @@ export interface SearchLimits {
   readonly skew: number;
 }
 
-export const defaultLimits: SearchLimits = { fill: 3, back: 100, places: 100_000, skew: 0 };
+export const defaultValidationLimits: ValidationLimits = { fill: 3, back: 100, places: 100_000, skew: 0 };

@@ -2,14 +2,14 @@
 
 import type { AnswerHashes } from "./answer-hashes.ts";
 import { readingsOfEvent } from "./call-mapping.ts";
-import { type LoggedEvent, type Mapping, MappingError, type Reading } from "./mapping.ts";
-import { clockOf, nodeOf, timeOf, type VectorClock } from "./stamps.ts";
+import { type EventReading, type LoggedEvent, type Mapping, MappingError } from "./mapping.ts";
+import { clockOfEvent, nodeOfEvent, timeOfEvent, type VectorClock } from "./stamps.ts";
 import type { Survey } from "./survey.ts";
 
 /** An event that has to be explained. */
 export interface ModelEvent extends LoggedEvent {
   /** The steps that it may stand for. */
-  readonly known: readonly Reading[];
+  readonly known: readonly EventReading[];
   /** Index of its node. */
   readonly node: number;
   /** Its position among the events that have to be explained. */
@@ -19,7 +19,7 @@ export interface ModelEvent extends LoggedEvent {
 }
 
 /** The events of a log, by node. They are read on demand, and kept until {@link forget} drops them. */
-export class Streams {
+export class EventStreams {
   readonly names: readonly string[];
   readonly #counts: readonly number[];
   readonly #mapping: Mapping;
@@ -78,14 +78,14 @@ export class Streams {
     const { done, value: event } = this.#log.next();
     if (done) throw new MappingError("the log has fewer events than when it was read first: was it changed?");
     const known = readingsOfEvent(this.#mapping, event);
-    const name = known && nodeOf(this.#mapping, event);
+    const name = known && nodeOfEvent(this.#mapping, event);
     if (!this.#answers.isSame(this.#readEvents++, known && [known, name]))
       throw new MappingError(
         `the mapping answers differently when it is asked again about ${event.place}: it must depend on the event alone`,
       );
     if (known === null) return;
     const node = this.names.indexOf(name!);
-    const stamps = { time: timeOf(this.#mapping, event), clock: clockOf(this.#mapping, event) };
+    const stamps = { time: timeOfEvent(this.#mapping, event), clock: clockOfEvent(this.#mapping, event) };
     const read: ModelEvent = { ...event, known, node, number: this.#number++, ...stamps };
     const unsorted = this.#unsorted.get(name!);
     if (unsorted === undefined) this.#queue(read);

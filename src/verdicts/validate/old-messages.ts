@@ -8,7 +8,7 @@ import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";
 
 /** A set whose messages are received. */
-export interface Network {
+export interface MessageSet {
   readonly isLookedInto: boolean;
 }
 
@@ -17,11 +17,11 @@ export interface Network {
  * that no model code has inspected, where receiving a message is its only effect. Networks that lose messages are added
  * to `thinned`, because model code may still inspect them later.
  */
-export function withoutOld(
+export function dropOldMessages(
   { root, transitions }: Instance,
   state: object,
   older: object,
-  { needed, thinned }: { readonly needed?: ReadonlySet<unknown>; readonly thinned?: Set<Network> },
+  { needed, thinned }: { readonly needed?: ReadonlySet<unknown>; readonly thinned?: Set<MessageSet> },
 ): object {
   const received = new Set(
     transitions.flatMap(({ parameters }) => parameters.map(([, { within }]) => within)),
@@ -47,7 +47,7 @@ export function withoutOld(
 }
 
 /** Restricts transitions to receiving messages that `older` did not have. */
-export function withRecent(
+export function restrictToNewMessages(
   root: Instance["root"],
   transitions: readonly Transition[],
   older: object,
@@ -56,7 +56,7 @@ export function withRecent(
     const { within } = domain;
     if (!(within instanceof SetPlace) || within.isLookedInto) return domain;
     const old = new Set(partWithin(root, older, within) as Iterable<unknown>);
-    return onPlainData(domain, (current, draft) =>
+    return domainWithChoices(domain, (current, draft) =>
       domain.choices(
         (current as readonly unknown[]).filter((message) => !old.has(message)),
         draft,
@@ -70,7 +70,10 @@ export function withRecent(
 }
 
 /** A copy of a domain with other choices. It works only on plain data. */
-export function onPlainData(domain: Domain<unknown>, choices: Domain<unknown>["choices"]): Domain<unknown> {
+export function domainWithChoices(
+  domain: Domain<unknown>,
+  choices: Domain<unknown>["choices"],
+): Domain<unknown> {
   return {
     within: domain.within,
     type: domain.type,

@@ -17,7 +17,7 @@ import {
   SequenceType,
 } from "../../modelling/schema/types/values.ts";
 import { MappingError } from "./mapping.ts";
-import { onPlainData } from "./old-messages.ts";
+import { domainWithChoices } from "./old-messages.ts";
 
 /**
  * Checks a pattern against the type of a domain, and converts its values to that type's representation.
@@ -91,14 +91,14 @@ class Typing {
 }
 
 /** Restricts a domain to the values that match a pattern. */
-export function narrow(domain: Domain<unknown>, pattern: unknown): Domain<unknown> {
+export function narrowDomain(domain: Domain<unknown>, pattern: unknown): Domain<unknown> {
   const { within } = domain;
   // The range of a position is as long as the log.
   if (domain instanceof RangeType && Number.isInteger(pattern)) {
     const isIn = domain.low <= (pattern as number) && (pattern as number) <= domain.high;
-    return onPlainData(domain, () => (isIn ? [pattern] : []));
+    return domainWithChoices(domain, () => (isIn ? [pattern] : []));
   }
-  return onPlainData(domain, (current, draft) => {
+  return domainWithChoices(domain, (current, draft) => {
     // A binary search avoids testing every message of a long list.
     const few =
       within instanceof SetPlace ? range(within.item, current as readonly unknown[], pattern) : current;

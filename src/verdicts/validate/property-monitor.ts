@@ -4,12 +4,12 @@ import type { Instance } from "../../modelling/model/instance.ts";
 import { propertiesNamed } from "../../modelling/model/instance.ts";
 import { ActionError } from "../../modelling/model/plain.ts";
 import type { StepProperty } from "../../modelling/model/property.ts";
-import { type Arrival, approachOf, violationAt } from "../../modelling/model/violation.ts";
+import { lastStepOnly, type ReachedStep, violationAt } from "../../modelling/model/violation.ts";
 import { explainViolation } from "../../specifications/refine/explain-violation.ts";
-import { partsOf } from "./known-steps.ts";
+import { modelStepsOf } from "./known-steps.ts";
 import type { ModelEvent } from "./log.ts";
 import { MappingError } from "./mapping.ts";
-import { type SearchNode, wayBack } from "./search.ts";
+import { ancestorsOf, type SearchNode } from "./search.ts";
 
 /** A property that the run of a log violates. */
 export interface LoggedViolation {
@@ -36,7 +36,7 @@ interface Findings {
 
 const NOTHING: Findings = { violations: [], asked: 0, count: -Infinity, filled: 0 };
 
-export class PropertyMonitor {
+export class LogPropertyMonitor {
   readonly #instance: Instance;
   readonly #properties: Instance["properties"];
   readonly #isFirstLogged: boolean;
@@ -56,7 +56,7 @@ export class PropertyMonitor {
     const gap = place.count <= ALL_UP_TO ? 0 : 10 * (place.count / ALL_UP_TO) ** 2;
     const since: SearchNode[] = [];
     let findings = NOTHING;
-    for (const at of wayBack(place)) {
+    for (const at of ancestorsOf(place)) {
       findings = this.#findings.get(at) ?? NOTHING;
       if (findings !== NOTHING) break;
       since.push(at);
@@ -84,7 +84,7 @@ export class PropertyMonitor {
       const reason = this.#reasonAt(place, name, property);
       if (reason === undefined) continue;
       let event = place.event;
-      for (const at of wayBack(place)) event ??= at.event;
+      for (const at of ancestorsOf(place)) event ??= at.event;
       violations.push({ property: name, ...reason, event });
     }
     return { violations, asked: before.asked + 1, count: place.count, filled: place.filled };
@@ -99,7 +99,7 @@ export class PropertyMonitor {
       try {
         const why = violationAt(this.#instance, property, arrival);
         if (why !== undefined)
-          return { why, ...explainViolation(this.#instance, property, why, approachOf(arrival)) };
+          return { why, ...explainViolation(this.#instance, property, why, lastStepOnly(arrival)) };
       } catch (cause) {
         throw new ActionError(
           { action: name, choice: {}, text: `the property ${name}` },
@@ -112,8 +112,8 @@ export class PropertyMonitor {
   }
 
   /** The steps of the model that led to a place. A first state from the log need not be a first one of a specification. */
-  #arrivalsAt({ step, before, state }: SearchNode, { kind }: Property): Arrival[] {
-    const parts = step === undefined ? [] : partsOf(step);
+  #arrivalsAt({ step, before, state }: SearchNode, { kind }: Property): ReachedStep[] {
+    const parts = step === undefined ? [] : modelStepsOf(step);
     if (parts.length > 0)
       return parts.map(({ after }, i) => ({ before: parts[i - 1]?.after ?? before?.state, after }));
     if (kind === "step") return [];

@@ -1,11 +1,11 @@
 /** Explains why an event cannot come next: for each action that it could be, what prevents the step. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { attempts, openChoices, type PlainStep } from "../../modelling/model/plain.ts";
+import { openChoices, type PlainStep, tryChoices } from "../../modelling/model/plain.ts";
 import { type Refusal, readsOf, readsOfStep } from "../trace/replay.ts";
-import { type Candidate, KnownSteps, NO_STEP } from "./known-steps.ts";
+import { type CandidateAction, KnownSteps, STUTTER_STEP } from "./known-steps.ts";
 import type { ModelEvent } from "./log.ts";
-import { isSequence, type Known, type Reading } from "./mapping.ts";
+import { type EventReading, isSequence, type Known } from "./mapping.ts";
 
 export interface EventRefusal {
   readonly event: ModelEvent;
@@ -27,7 +27,7 @@ export interface OtherState {
 }
 
 /** Explains for each of the events why it cannot happen in `state`. */
-export function refusalsOf(
+export function explainRefusals(
   instance: Instance,
   state: object,
   events: readonly ModelEvent[],
@@ -43,32 +43,32 @@ export function refusalsOf(
 function refusalsOfReading(
   steps: KnownSteps,
   state: object,
-  reading: Reading,
+  reading: EventReading,
   place: string,
 ): (Refusal | OtherState)[] {
   if (isSequence(reading)) {
     const list = steps.stepsIn(reading, state);
     const { trails, stuck } = steps.through(list, state, place);
     if (stuck === undefined)
-      return [otherState(steps, trails[0]!.last?.step ?? { label: NO_STEP, after: state }, reading)];
+      return [otherState(steps, trails[0]!.last?.step ?? { label: STUTTER_STEP, after: state }, reading)];
     const which = list.length === 1 ? "" : `step ${stuck.index + 1} of ${list.length}: `;
     return refusalsOfReading(steps, stuck.state, list[stuck.index]!, place).map((refusal) =>
       "label" in refusal && refusal.label !== "" ? { ...refusal, label: which + refusal.label } : refusal,
     );
   }
   return reading.action === null
-    ? [otherState(steps, { label: NO_STEP, after: state }, reading)]
+    ? [otherState(steps, { label: STUTTER_STEP, after: state }, reading)]
     : steps.candidatesOf(reading, place).map((way) => refusalOf(steps, state, way, reading));
 }
 
 function refusalOf(
   steps: KnownSteps,
   state: object,
-  { transition, only }: Candidate,
+  { transition, only }: CandidateAction,
   known: Known,
 ): Refusal | OtherState {
   const { instance } = steps;
-  const tried = [...attempts(instance, state, only)];
+  const tried = [...tryChoices(instance, state, only)];
   const taken = tried.find(({ after }) => after !== undefined);
   if (taken !== undefined) return otherState(steps, { label: taken.label, after: taken.after! }, known);
   const [refused] = tried;
@@ -85,7 +85,7 @@ function refusalOf(
   return { kind: "no choice", label: transition.name + knownText(known), parameter, choices };
 }
 
-function otherState(steps: KnownSteps, { label, after }: PlainStep, known: Reading): OtherState {
+function otherState(steps: KnownSteps, { label, after }: PlainStep, known: EventReading): OtherState {
   const answer = steps.answerAfter(known, after);
   if (typeof answer === "string" && answer !== "")
     return { kind: "other state", label: label.text, why: answer };

@@ -7,10 +7,10 @@
 import { isSameState, type PlainStep, type StepLabel } from "../../modelling/model/plain.ts";
 import { isSame } from "../../modelling/schema/plain/same.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
-import { earliest } from "./earliest.ts";
+import { earliestItems } from "./earliest.ts";
 import type { KnownSteps } from "./known-steps.ts";
-import type { SearchLimits } from "./limits.ts";
-import type { ModelEvent, Streams } from "./log.ts";
+import type { ValidationLimits } from "./limits.ts";
+import type { EventStreams, ModelEvent } from "./log.ts";
 import { type CutState, SeenPlaces } from "./seen-places.ts";
 
 /** A node of the search: a state, the part of the log that is explained there, and the path that led to it. */
@@ -26,7 +26,7 @@ export interface SearchNode extends CutState {
 }
 
 /** Yields a place and then its predecessors. */
-export function* wayBack(place: SearchNode): Generator<SearchNode> {
+export function* ancestorsOf(place: SearchNode): Generator<SearchNode> {
   for (let at: SearchNode | undefined = place; at !== undefined; at = at.before) yield at;
 }
 
@@ -34,10 +34,10 @@ export function* wayBack(place: SearchNode): Generator<SearchNode> {
 const IDLE = 20;
 
 /** The path back from a place, over `events` events that changed the state. */
-export function changesBack(place: SearchNode, events: number): SearchNode[] {
+export function recentChanges(place: SearchNode, events: number): SearchNode[] {
   const way: SearchNode[] = [];
   let changes = 0;
-  for (const at of wayBack(place)) {
+  for (const at of ancestorsOf(place)) {
     way.push(at);
     if (at.event !== undefined && at.state !== at.before?.state) changes++;
     if (changes > events || place.count - at.count > IDLE * events) break;
@@ -74,16 +74,16 @@ interface Region {
 /** The places to go on from, one that reaches the goal, or that there are too many. */
 type Expansion = SearchNode[] | SearchNode | "limit";
 
-export class Search {
+export class ValidationSearch {
   readonly #known: KnownSteps;
-  readonly #streams: Streams;
-  readonly #limits: SearchLimits;
+  readonly #streams: EventStreams;
+  readonly #limits: ValidationLimits;
   /** The messages of this state count as old: steps that receive them are filled in only as a last resort. */
   #older: object | undefined;
   /** The kinds of the steps that were filled in recently, latest first. */
   #usual: readonly string[] = [];
 
-  constructor(known: KnownSteps, streams: Streams, limits: SearchLimits) {
+  constructor(known: KnownSteps, streams: EventStreams, limits: ValidationLimits) {
     this.#known = known;
     this.#streams = streams;
     this.#limits = limits;
@@ -94,9 +94,9 @@ export class Search {
     const heads = cut.flatMap((count, node) => this.#streams.at(node, count) ?? []);
     if (heads.length < 2) return heads;
     const { skew } = this.#limits;
-    const first = earliest(heads, (a, b) => this.#streams.isBefore(a, b, skew));
+    const first = earliestItems(heads, (a, b) => this.#streams.isBefore(a, b, skew));
     // If timestamps contradict vector clocks, trust the vector clocks.
-    const ready = earliest(first, (a, b) => this.#streams.isCause(a, b));
+    const ready = earliestItems(first, (a, b) => this.#streams.isCause(a, b));
     const timeOf = ({ time = 0 }: ModelEvent): number => time;
     return ready.sort((a, b) => timeOf(a) - timeOf(b) || a.number - b.number);
   }
@@ -115,7 +115,7 @@ export class Search {
   *beyond(stuck: SearchNode, starts: readonly SearchNode[]): Interruptible<SearchNode | DeadEnd> {
     const { fill, back, places } = this.#limits;
     const goal = stuck.count;
-    const way = changesBack(stuck, back);
+    const way = recentChanges(stuck, back);
     const base = way.at(-1)!;
     const isWhole = base.before === undefined && base.count === 0 && base.filled === 0;
     const usual = way.filter(isFilledIn);
@@ -145,7 +145,7 @@ export class Search {
 
   /** A last, brief try beyond `back`: other choices and orders on all of the path that is kept, with no new step filled in. */
   *#anew(stuck: SearchNode, starts: readonly SearchNode[]): Interruptible<SearchNode | undefined> {
-    const way = [...wayBack(stuck)];
+    const way = [...ancestorsOf(stuck)];
     const first = way.at(-1)!;
     const usual = way.filter(isFilledIn);
     const region = { goal: stuck.count, maxFilled: 0, places: Math.ceil(this.#limits.places / 20), usual };

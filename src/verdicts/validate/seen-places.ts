@@ -2,7 +2,7 @@
 
 import { hashText } from "../../base/hash-text.ts";
 import { isSame } from "../../modelling/schema/plain/same.ts";
-import { sharedPart, type Trunk } from "../../modelling/schema/plain/shared-list.ts";
+import { type SharedListStorage, sharedPart } from "../../modelling/schema/plain/shared-list.ts";
 
 /** A state, and a cut: how many events of each node were explained to reach it. */
 export interface CutState {
@@ -15,7 +15,7 @@ export class SeenPlaces {
   /** Cached hashes of the parts of states, since states share most of their parts. */
   readonly #hashes = new WeakMap<object, number>();
   /** Cached hashes of each prefix of a trunk. */
-  readonly #trunks = new WeakMap<Trunk, number[]>();
+  readonly #trunks = new WeakMap<SharedListStorage, number[]>();
   size = 0;
 
   /** Adds a place, and returns whether it is new. */
@@ -45,7 +45,7 @@ export class SeenPlaces {
   }
 
   /** The hash of a shared list. It equals that of an ordinary array with the same items. */
-  #hashOfPart(trunk: Trunk, length: number): number {
+  #hashOfPart(trunk: SharedListStorage, length: number): number {
     const hashes = this.#trunks.get(trunk) ?? [EMPTY];
     this.#trunks.set(trunk, hashes);
     while (hashes.length <= length) hashes.push(mix(hashes.at(-1)!, this.#hash(trunk.at(hashes.length - 1))));

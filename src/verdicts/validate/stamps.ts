@@ -1,18 +1,18 @@
 /** What a mapping says of the origin of an event: its node, its time and its vector clock. */
 
 import { callMapping, describeValue, mappingError } from "./call-mapping.ts";
-import type { Logged, LoggedEvent, Mapping } from "./mapping.ts";
+import type { LoggedEvent, LoggedValue, Mapping } from "./mapping.ts";
 
 export type VectorClock = { readonly [node: string]: number };
 
-export function nodeOf(mapping: Mapping, event: LoggedEvent): string {
+export function nodeOfEvent(mapping: Mapping, event: LoggedEvent): string {
   if (mapping.node === undefined) return event.file ?? "";
   const node: unknown = callMapping(event, "node", () => mapping.node!(event.value));
   if (["string", "number", "bigint"].includes(typeof node)) return String(node);
   throw mappingError(event, `node is ${describeValue(node)}: return a name or a number`);
 }
 
-export function clockOf(mapping: Mapping, event: LoggedEvent): VectorClock | undefined {
+export function clockOfEvent(mapping: Mapping, event: LoggedEvent): VectorClock | undefined {
   if (mapping.clock === undefined) return undefined;
   const clock: unknown = callMapping(event, "clock", () => mapping.clock!(event.value));
   if (typeof clock !== "object" || clock === null)
@@ -23,7 +23,7 @@ export function clockOf(mapping: Mapping, event: LoggedEvent): VectorClock | und
   return clock as VectorClock;
 }
 
-export function timeOf(mapping: Mapping, event: LoggedEvent): number | undefined {
+export function timeOfEvent(mapping: Mapping, event: LoggedEvent): number | undefined {
   if (mapping.time === undefined) return undefined;
   const time: unknown = callMapping(event, "time", () => {
     try {
@@ -41,7 +41,7 @@ export function timeOf(mapping: Mapping, event: LoggedEvent): number | undefined
   );
 }
 
-function bigintsToNumbers(value: Logged): Logged {
+function bigintsToNumbers(value: LoggedValue): LoggedValue {
   if (typeof value !== "object" || value === null) return typeof value === "bigint" ? Number(value) : value;
   if (Array.isArray(value)) return value.map(bigintsToNumbers);
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, bigintsToNumbers(part)]));

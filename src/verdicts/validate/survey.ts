@@ -1,11 +1,11 @@
 /** The first reading of a log: counts its events, and finds its bounds and the nodes whose lines are out of order. */
 
-import { kindOf } from "../../modelling/schema/drafts/errors.ts";
+import { describeKind } from "../../modelling/schema/drafts/errors.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { AnswerHashes } from "./answer-hashes.ts";
 import { callMapping, mappingError, readingsOfEvent } from "./call-mapping.ts";
 import type { LoggedEvent, Mapping } from "./mapping.ts";
-import { clockOf, nodeOf } from "./stamps.ts";
+import { clockOfEvent, nodeOfEvent } from "./stamps.ts";
 
 /** The result of the first reading of a log. */
 export interface Survey {
@@ -27,7 +27,7 @@ export interface Survey {
 const MANY = 1000;
 
 /** Reads a log for the first time.  @throws MappingError */
-export function* survey(
+export function* surveyLog(
   log: Iterable<LoggedEvent>,
   mapping: Mapping,
   onRead?: (events: number) => void,
@@ -52,10 +52,10 @@ export function* survey(
       continue;
     }
     events++;
-    const node = nodeOf(mapping, event);
+    const node = nodeOfEvent(mapping, event);
     answers.add([known, node]);
     nodes.set(node, (nodes.get(node) ?? 0) + 1);
-    const tick = clockOf(mapping, event)?.[node];
+    const tick = clockOfEvent(mapping, event)?.[node];
     if (tick === undefined) continue;
     if (tick < (ticks.get(node) ?? tick)) shuffled.add(node);
     ticks.set(node, tick);
@@ -75,6 +75,6 @@ function boundsOf(mapping: Mapping, event: LoggedEvent, isIgnored: boolean): [na
   return Object.entries(needed).flatMap(([name, value]) => {
     if (Number.isSafeInteger(value)) return [[name, value as number]];
     if (value === undefined || (isIgnored && !/^\d+$/.test(String(value)))) return [];
-    throw mappingError(event, `bounds has ${name}: ${kindOf(value)}, which is not a whole number`);
+    throw mappingError(event, `bounds has ${name}: ${describeKind(value)}, which is not a whole number`);
   });
 }

@@ -14,22 +14,26 @@ import { auditPath } from "../../modelling/model/audit/audit.ts";
 import { type Instance, instantiatePlainly } from "../../modelling/model/instance.ts";
 import { BoundsError, type Model } from "../../modelling/model/model.ts";
 import { ActionError, type PlainStep } from "../../modelling/model/plain.ts";
-import { finish, Interrupted, type Interruptible } from "../../search/explore/paths/interruptible.ts";
+import {
+  Interrupted,
+  type Interruptible,
+  runToCompletion,
+} from "../../search/explore/paths/interruptible.ts";
 import { requireMapping } from "./call-mapping.ts";
-import { firstStates } from "./first-states.ts";
-import { KnownSteps, partsOf } from "./known-steps.ts";
-import { defaultLimits, type SearchLimits } from "./limits.ts";
-import { type ModelEvent, Streams } from "./log.ts";
+import { mappedFirstStates } from "./first-states.ts";
+import { KnownSteps, modelStepsOf } from "./known-steps.ts";
+import { defaultValidationLimits, type ValidationLimits } from "./limits.ts";
+import { EventStreams, type ModelEvent } from "./log.ts";
 import type { LoggedEvent } from "./mapping.ts";
-import { type Mapping, MappingError, UnbuiltModel } from "./mapping.ts";
-import { type Network, withoutOld } from "./old-messages.ts";
-import { type LoggedViolation, PropertyMonitor } from "./property-monitor.ts";
-import { type EventRefusal, refusalsOf } from "./refusals.ts";
-import { changesBack, Search, type SearchNode, wayBack } from "./search.ts";
-import { survey } from "./survey.ts";
+import { type Mapping, MappingError, ModelBuildError } from "./mapping.ts";
+import { dropOldMessages, type MessageSet } from "./old-messages.ts";
+import { type LoggedViolation, LogPropertyMonitor } from "./property-monitor.ts";
+import { type EventRefusal, explainRefusals } from "./refusals.ts";
+import { ancestorsOf, recentChanges, type SearchNode, ValidationSearch } from "./search.ts";
+import { surveyLog } from "./survey.ts";
 
 /** The bounds, fault budgets and limits of `validate`. */
-export interface ValidateOptions extends Partial<SearchLimits> {
+export interface ValidateOptions extends Partial<ValidationLimits> {
   /** Bounds of the model. They default to those that the mapping derives from the log, and then to the model's own. */
   readonly bounds?: { readonly [name: string]: number };
   /** How often each fault may occur; unlimited by default. */
@@ -73,7 +77,7 @@ export interface Validation {
   /** The run, or the end of it where it is long. */
   readonly run: LoggedRun;
   readonly instance: Instance;
-  readonly limits: SearchLimits;
+  readonly limits: ValidationLimits;
 }
 
 export interface LoggedRun {
@@ -101,9 +105,9 @@ export function validate(
   options?: ValidateOptions,
 ): Validation {
   try {
-    return finish(validating(model, log, mapping, options));
+    return runToCompletion(validateInterruptibly(model, log, mapping, options));
   } catch (error) {
-    throw error instanceof UnbuiltModel ? error.cause : error;
+    throw error instanceof ModelBuildError ? error.cause : error;
   }
 }
 
@@ -111,13 +115,13 @@ export function validate(
  * The interruptible form of {@link validate}. It first drops old messages, and starts over with all if that may have
  * mattered.  @throws UnbuiltModel too
  */
-export function* validating(
+export function* validateInterruptibly(
   model: Model,
   log: Iterable<LoggedEvent>,
   mapping: Mapping,
   options: ValidateOptions = {},
 ): Interruptible<Validation> {
-  const thinned = new Set<Network>();
+  const thinned = new Set<MessageSet>();
   try {
     const validation = yield* followLog(model, log, mapping, { ...options, thinned });
     const { verdict, limit } = validation;
@@ -134,7 +138,7 @@ export function* validating(
 }
 
 /** Whether model code inspected a network from which messages were dropped, and so may have been misled. */
-const isAnyLookedInto = (thinned: Iterable<Network> = []): boolean =>
+const isAnyLookedInto = (thinned: Iterable<MessageSet> = []): boolean =>
   [...thinned].some(({ isLookedInto }) => isLookedInto);
 
 /** Follows a log once. With `thinned`, drops old messages and records their networks there. */
@@ -142,20 +146,20 @@ function* followLog(
   model: Model,
   log: Iterable<LoggedEvent>,
   mapping: Mapping,
-  options: ValidateOptions & { readonly thinned?: Set<Network> },
+  options: ValidateOptions & { readonly thinned?: Set<MessageSet> },
 ): Interruptible<Validation> {
   const { bounds, faults, properties, onProgress, onRead, thinned, ...given } = options;
-  const limits = { ...defaultLimits, ...given };
+  const limits = { ...defaultValidationLimits, ...given };
   requireMapping(mapping);
-  const found = yield* survey(log, mapping, onRead);
+  const found = yield* surveyLog(log, mapping, onRead);
   const instance = buildInstance(() => instantiatePlainly(model, { ...found.bounds, ...bounds }, faults));
-  const streams = new Streams(log, mapping, found);
+  const streams = new EventStreams(log, mapping, found);
   const known = new KnownSteps(instance, mapping.logged);
-  const search = new Search(known, streams, limits);
+  const search = new ValidationSearch(known, streams, limits);
   const isFirstLogged = mapping.first !== undefined;
-  const monitor = new PropertyMonitor(instance, properties, { isFirstLogged });
+  const monitor = new LogPropertyMonitor(instance, properties, { isFirstLogged });
   const cut = streams.names.map(() => 0);
-  const starts = firstStates(instance, mapping, log).map((state): SearchNode => {
+  const starts = mappedFirstStates(instance, mapping, log).map((state): SearchNode => {
     return { cut, state, count: 0, filled: 0, step: undefined, event: undefined, before: undefined };
   });
   if (starts.length === 0) throw new MappingError(`${model.name} has no first state`);
@@ -172,7 +176,7 @@ function* followLog(
     others: found.others,
     explained: place.count,
     filled: place.filled,
-    refusals: isStuck ? refusalsOf(instance, place.state, search.next(place)) : [],
+    refusals: isStuck ? explainRefusals(instance, place.state, search.next(place)) : [],
     ...monitor.end(place),
     run: { ...runTo(instance, place, found.events > MAX_STEPS ? LAST_STEPS : Infinity), isFirstLogged },
     instance,
@@ -202,7 +206,9 @@ function* followLog(
       }
       if (found.events > MAX_STEPS && thinned !== undefined && place.count - marked.count >= OLD_EVENTS) {
         // Change the place itself: the monitor keys its findings by identity.
-        (place as { state: object }).state = withoutOld(instance, place.state, marked.state, { thinned });
+        (place as { state: object }).state = dropOldMessages(instance, place.state, marked.state, {
+          thinned,
+        });
         marked = { ...place, before: undefined };
       }
     }
@@ -221,18 +227,18 @@ function buildInstance(build: () => Instance): Instance {
   try {
     return build();
   } catch (cause) {
-    throw cause instanceof BoundsError ? cause : new UnbuiltModel("the model cannot be built", { cause });
+    throw cause instanceof BoundsError ? cause : new ModelBuildError("the model cannot be built", { cause });
   }
 }
 
 /** The steps of the model that led to a place. */
 const stepsTo = ({ step, state }: SearchNode): readonly PlainStep[] =>
-  partsOf({ label: step!.label, after: state });
+  modelStepsOf({ label: step!.label, after: state });
 
 /** @throws ActionError if the audit finds a mistake in the model's code on the last steps to `place` */
 function auditLastSteps(instance: Instance, place: SearchNode): void {
   const places: SearchNode[] = [];
-  for (const at of wayBack(place)) if (places.push(at) > LAST_STEPS) break;
+  for (const at of ancestorsOf(place)) if (places.push(at) > LAST_STEPS) break;
   const [first, ...rest] = places.reverse();
   auditPath(instance, { first: first!.state, steps: rest.flatMap(stepsTo) }, []);
 }
@@ -244,8 +250,8 @@ const OLD_EVENTS = 2000;
 const PAUSE_EVENTS = 256;
 
 /** Drops the places and events that backtracking can no longer reach. */
-function forget(place: SearchNode, streams: Streams, back: number): void {
-  const last = changesBack(place, 2 * back).at(-1)!;
+function forget(place: SearchNode, streams: EventStreams, back: number): void {
+  const last = recentChanges(place, 2 * back).at(-1)!;
   if (last.before === undefined) return;
   (last as { before: SearchNode | undefined }).before = undefined;
   streams.forget(last.cut);
@@ -257,14 +263,14 @@ function forget(place: SearchNode, streams: Streams, back: number): void {
  */
 function runTo(instance: Instance, place: SearchNode, most: number): Omit<LoggedRun, "isFirstLogged"> {
   const places: SearchNode[] = [];
-  for (const at of wayBack(place)) if (places.push(at) > most) break;
+  for (const at of ancestorsOf(place)) if (places.push(at) > most) break;
   const [first, ...rest] = places.reverse() as [SearchNode, ...SearchNode[]];
   const forgotten = first.count + first.filled;
   const received = new Set(rest.flatMap(stepsTo).flatMap(({ label }) => Object.values(label.choice)));
   const known = new WeakMap<object, unknown>();
   const shownState = (state: object): object =>
     withArrays(
-      forgotten === 0 ? state : withoutOld(instance, state, first.state, { needed: received }),
+      forgotten === 0 ? state : dropOldMessages(instance, state, first.state, { needed: received }),
       known,
     );
   return {

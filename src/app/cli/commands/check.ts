@@ -5,20 +5,20 @@ import { MAX_SEED } from "../../../search/simulate/shared.ts";
 import type { Queue } from "../../runner/check.ts";
 import { checkTargets } from "../../runner/check.ts";
 import { MAX_MACHINES } from "../../runner/plan/defaults.ts";
-import { remark } from "../../runner/process/notices.ts";
+import { printRemark } from "../../runner/process/notices.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { type CheckOptions, checkOptions } from "../options/check-options.ts";
-import type { Typed } from "../options/command-line.ts";
-import { knownOptions } from "../options/known-options.ts";
-import { wholeNumber } from "../options/option-values.ts";
+import { type CheckCommandOptions, checkOptions } from "../options/check-options.ts";
+import type { RawArguments } from "../options/command-line.ts";
+import { openKnownFile } from "../options/known-options.ts";
+import { readWholeNumber } from "../options/option-values.ts";
 import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */
-export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
-  const options = { ...checkOptions(typed), known: (await knownOptions(typed)).known };
-  if (wholeNumber(typed, "seed", { min: 0, max: MAX_SEED }) !== undefined)
-    remark("--seed changes nothing: an exhaustive search makes no random choices");
-  if (typed.has("watch")) return (await import("./watch.ts")).watch(options, typed, loadCatalog);
+export async function checkCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
+  const options = { ...checkOptions(typed), known: (await openKnownFile(typed)).known };
+  if (readWholeNumber(typed, "seed", { min: 0, max: MAX_SEED }) !== undefined)
+    printRemark("--seed changes nothing: an exhaustive search makes no random choices");
+  if (typed.has("watch")) return (await import("./watch.ts")).watchAndCheck(options, typed, loadCatalog);
   const url = typed.value("queue");
   const settings =
     url === undefined ? options : { ...options, isSequential: true, queue: queueOf(url, typed, options) };
@@ -26,8 +26,8 @@ export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<num
 }
 
 /** @throws UsageError for options that do not go with `--queue` */
-function queueOf(url: string, typed: Typed, options: CheckOptions): Queue {
-  const machines = wholeNumber(typed, "machines", { min: 2, max: MAX_MACHINES });
+function queueOf(url: string, typed: RawArguments, options: CheckCommandOptions): Queue {
+  const machines = readWholeNumber(typed, "machines", { min: 2, max: MAX_MACHINES });
   if (options.targets.length === 0)
     throw new UsageError("--queue needs a target; `muchado ci --shard` splits a suite");
   if (options.limits.disk !== undefined)

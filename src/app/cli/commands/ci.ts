@@ -3,28 +3,28 @@
 import { WriteError } from "../../../base/write-error.ts";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { outcomeText } from "../../../reports/pipeline/ci-text.ts";
-import { generatedText } from "../../../reports/runs/generated-mutants-text.ts";
+import { generatedMutantsText } from "../../../reports/runs/generated-mutants-text.ts";
 import { matrixText } from "../../../reports/runs/kill-matrix.ts";
 import { runText } from "../../../reports/runs/run-text.ts";
-import { isToldByRow } from "../../../reports/suites/suite-table.ts";
+import { needsOnlyTableRow } from "../../../reports/suites/suite-table.ts";
 import { painter } from "../../../reports/text/paint.ts";
-import { FAULT } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_ERROR } from "../../../verdicts/judge/exit-codes.ts";
 import { runPreparation, watchForInterrupts } from "../../runner/process/interrupts.ts";
-import { noAnswer } from "../../runner/process/notices.ts";
+import { reportNoAnswer } from "../../runner/process/notices.ts";
 import { planSuite } from "../../runner/suite/plan-suite.ts";
 import { runPart } from "../../runner/suite/run-part.ts";
 import { runSuite } from "../../runner/suite/run-suite.ts";
-import { fromRoot } from "../../runner/suite/source-places.ts";
+import { pathFromRepositoryRoot } from "../../runner/suite/source-places.ts";
 import { withStoredTheorems } from "../../runner/suite/stored-theorems.ts";
 import type { SuiteListener } from "../../runner/suite/suite-settings.ts";
 import { ciOptions } from "../options/ci-options.ts";
-import type { Typed } from "../options/command-line.ts";
+import type { RawArguments } from "../options/command-line.ts";
 import { Reporters } from "../output/reporters.ts";
 import { hasColor, print, terminalWidth } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code.  @throws UsageError */
-export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+export async function ciCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   const startedAt = new Date();
   const { options, reporters, suite } = await runPreparation(async () => {
     const options = await ciOptions(typed);
@@ -43,9 +43,9 @@ export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number
     signal: watchForInterrupts().signal,
     onRun(run) {
       // A shard has no table: that comes with `--merge`.
-      if (part !== undefined || typed.has("verbose") || !isToldByRow(run)) say(runText(run, text()));
+      if (part !== undefined || typed.has("verbose") || !needsOnlyTableRow(run)) say(runText(run, text()));
     },
-    onGenerated: (generated) => say(generatedText(generated, text())),
+    onGenerated: (generated) => say(generatedMutantsText(generated, text())),
     onMutant: (tried) => say(matrixText(tried, paint)),
   };
   if (part !== undefined) return runPart(suite, part, options, listener);
@@ -53,11 +53,16 @@ export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number
   const { outcome, sources } = await runSuite(suite, options, listener);
   say(outcomeText(outcome, (performance.now() - start) / 1000, text()));
   try {
-    await reporters.write({ outcome, sources, startedAt, configuration: fromRoot(file.path) ?? file.path });
+    await reporters.write({
+      outcome,
+      sources,
+      startedAt,
+      configuration: pathFromRepositoryRoot(file.path) ?? file.path,
+    });
   } catch (error) {
     if (error instanceof WriteError) throw error;
     const why = error instanceof Error ? error.message : String(error);
-    return noAnswer(FAULT, `a report cannot be written: ${why}`);
+    return reportNoAnswer(EXIT_ERROR, `a report cannot be written: ${why}`);
   }
   return outcome.exitCode;
 }

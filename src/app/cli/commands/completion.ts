@@ -25,7 +25,7 @@ const FISH = `complete -c muchado -a '(muchado --get-yargs-completions (commandl
 `;
 
 /** Prints the script for the user's shell.  @returns the exit code */
-export function completion(): number {
+export function completionCommand(): number {
   const shell = basename(process.env.SHELL ?? "");
   const script = shell === "zsh" ? ZSH : shell === "fish" ? FISH : BASH;
   print(script);

@@ -4,20 +4,20 @@ import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import { type EstimatedCheck, estimateDocument, estimateText } from "../../../reports/runs/estimate-text.ts";
 import { modelTask } from "../../../search/explore/threads/model-task.ts";
-import { FAULT, INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import { estimateInThread } from "../../runner/estimate.ts";
 import { ESTIMATE_SECONDS } from "../../runner/plan/defaults.ts";
 import { planRuns } from "../../runner/plan/plan.ts";
 import { runPreparation, watchForInterrupts } from "../../runner/process/interrupts.ts";
-import { noAnswer, remark } from "../../runner/process/notices.ts";
-import { readTool } from "../../runner/process/tool.ts";
+import { printRemark, reportNoAnswer } from "../../runner/process/notices.ts";
+import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { checkOptions } from "../options/check-options.ts";
-import type { Typed } from "../options/command-line.ts";
+import type { RawArguments } from "../options/command-line.ts";
 import { print } from "../output/streams.ts";
 
 /** @returns the exit code.  @throws UsageError */
-export async function estimate(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+export async function estimateCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   const options = checkOptions(typed);
   // The limits apply to the estimate, so the command that repeats the check omits them.
   const limits = { ...options.limits, typed: [] };
@@ -27,15 +27,21 @@ export async function estimate(typed: Typed, loadCatalog: LoadCatalog): Promise<
   const maxSeconds = options.limits.maxSeconds ?? ESTIMATE_SECONDS;
   const checks: EstimatedCheck[] = [];
   for (const { instance, reference, target, properties, reductions, repeat } of plans) {
-    if (!options.isQuiet) remark(`${target}: exploring smaller bounds for at most about ${maxSeconds} s`);
+    if (!options.isQuiet)
+      printRemark(`${target}: exploring smaller bounds for at most about ${maxSeconds} s`);
     const task = { ...modelTask(instance, reference), properties, reductions, maxSeconds };
     const reply = await estimateInThread(task, signal);
     if (reply === undefined) break;
-    if (reply.kind === "faulty") return noAnswer(FAULT, `${target}: the model is at fault: ${reply.message}`);
+    if (reply.kind === "faulty")
+      return reportNoAnswer(EXIT_ERROR, `${target}: the model is at fault: ${reply.message}`);
     checks.push({ target, bounds: instance.bounds, faults: instance.budgets, repeat, ...reply.cost });
   }
   if (signal.aborted && checks.length === 0)
-    return noAnswer(INTERRUPTED, "interrupted before there was an answer");
-  print(options.isJson ? jsonText(estimateDocument(readTool(), checks)) : checks.map(estimateText).join(""));
-  return signal.aborted ? INTERRUPTED : 0;
+    return reportNoAnswer(EXIT_INTERRUPTED, "interrupted before there was an answer");
+  print(
+    options.isJson
+      ? jsonText(estimateDocument(readToolVersion(), checks))
+      : checks.map(estimateText).join(""),
+  );
+  return signal.aborted ? EXIT_INTERRUPTED : 0;
 }

@@ -4,11 +4,11 @@ import { explainText, topicsText, unknownTopicText } from "../../../reports/expl
 import { topicNamed } from "../../../reports/explanations/topics.ts";
 import { painter } from "../../../reports/text/paint.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import type { Typed } from "../options/command-line.ts";
+import type { RawArguments } from "../options/command-line.ts";
 import { hasColor, print, proseWidth } from "../output/streams.ts";
 
 /** @returns the exit code.  @throws UsageError */
-export function explain(typed: Typed): number {
+export function explainCommand(typed: RawArguments): number {
   const topics = typed.targets.map((word) => {
     const topic = topicNamed(word);
     if (topic === undefined) throw new UsageError(unknownTopicText(word));

@@ -8,19 +8,19 @@ import type { ExplorerPage } from "../../../reports/page/page-data.ts";
 import { pageHtml } from "../../../reports/page/page-html.ts";
 import { printable } from "../../../reports/text/printable.ts";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
-import { FAULT, INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import { propertyNamed } from "../../../verdicts/trace/document-trace.ts";
-import { replayOnEither } from "../../../verdicts/trace/replay.ts";
+import { replayWithFallback } from "../../../verdicts/trace/replay.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
 import { pageAssets } from "../../runner/files/page-assets.ts";
 import { type PlannedRun, planRuns } from "../../runner/plan/plan.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
-import { remark } from "../../runner/process/notices.ts";
-import { readTool } from "../../runner/process/tool.ts";
+import { printRemark } from "../../runner/process/notices.ts";
+import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { checkOptions } from "../options/check-options.ts";
-import type { Typed } from "../options/command-line.ts";
-import { wholeNumber } from "../options/option-values.ts";
+import type { RawArguments } from "../options/command-line.ts";
+import { readWholeNumber } from "../options/option-values.ts";
 import { readTrace } from "../options/trace-file.ts";
 import { print } from "../output/streams.ts";
 import { type ExplorerServer, serveExplorer } from "../servers/explorer-server.ts";
@@ -28,24 +28,24 @@ import { type ExplorerServer, serveExplorer } from "../servers/explorer-server.t
 const LAST_PORT = 65_535;
 
 /** Serves the page until it is interrupted.  @returns the exit code.  @throws UsageError */
-export async function explore(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+export async function exploreCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   try {
     return await serve(typed, loadCatalog);
   } catch (error) {
     if (!(error instanceof ActionError)) throw error;
-    remark(`the model is at fault: ${printable(error.message)}`);
-    return FAULT;
+    printRemark(`the model is at fault: ${printable(error.message)}`);
+    return EXIT_ERROR;
   }
 }
 
-async function serve(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+async function serve(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   const interrupts = watchForInterrupts();
   const path = typed.value("trace");
   const trace = path === undefined ? undefined : readTrace(path);
   const { instance: planned, target, repeat } = await planExplored(typed, trace, loadCatalog);
   const isOfModel = trace !== undefined && propertyNamed(planned, trace.property.name) !== undefined;
-  const instance = isOfModel ? replayOnEither(planned, trace).instance : planned;
-  const tool = readTool();
+  const instance = isOfModel ? replayWithFallback(planned, trace).instance : planned;
+  const tool = readToolVersion();
   const explorer = new Explorer(instance, { tool, target, repeat });
   const data: ExplorerPage = {
     tool,
@@ -58,22 +58,22 @@ async function serve(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
   };
   const assets = await pageAssets("explorer-page");
   const page = pageHtml(data, { title: `explore ${target}`, asksServer: true, ...assets });
-  const port = wholeNumber(typed, "port", { min: 0, max: LAST_PORT }) ?? 0;
+  const port = readWholeNumber(typed, "port", { min: 0, max: LAST_PORT }) ?? 0;
   const server = await listen(explorer, page, port);
   const retraced = trace && explorer.retrace(trace);
   const url = retraced === undefined ? server.url : `${server.url}#way=${retraced.way.join(".")}`;
   print(`${url}\n`);
-  if (typeof retraced?.remark === "string") remark(printable(retraced.remark));
-  remark("Ctrl-C ends it");
+  if (typeof retraced?.remark === "string") printRemark(printable(retraced.remark));
+  printRemark("Ctrl-C ends it");
   if (typed.has("open")) open(url);
   await waitForAbort(interrupts.signal);
   server.close();
-  return INTERRUPTED;
+  return EXIT_INTERRUPTED;
 }
 
 /** Plans the named model, or that of the trace. Bounds default to those of the trace.  @throws UsageError */
 async function planExplored(
-  typed: Typed,
+  typed: RawArguments,
   trace: TraceDocument | undefined,
   loadCatalog: LoadCatalog,
 ): Promise<PlannedRun> {
@@ -113,6 +113,6 @@ function open(url: string): void {
   };
   const [command, ...words] = openers[process.platform] ?? ["xdg-open"];
   const child = spawn(command!, [...words, url], { stdio: "ignore", detached: true });
-  child.on("error", () => remark("no browser could be opened; the address is the first line"));
+  child.on("error", () => printRemark("no browser could be opened; the address is the first line"));
   child.unref();
 }

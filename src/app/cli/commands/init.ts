@@ -3,7 +3,7 @@
 import { didYouMean } from "../../../base/suggestion.ts";
 import { TEMPLATES, type TemplateKind, writeTemplate } from "../../runner/init.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import type { Typed } from "../options/command-line.ts";
+import type { RawArguments } from "../options/command-line.ts";
 import { print } from "../output/streams.ts";
 
 const KINDS = Object.keys(TEMPLATES) as TemplateKind[];
@@ -20,7 +20,7 @@ const SYNONYMS = new Map([
 ]);
 
 /** Without a kind, it lists them.  @returns the exit code.  @throws UsageError */
-export function init(typed: Typed): number {
+export function initCommand(typed: RawArguments): number {
   const [word] = typed.targets;
   print(word === undefined ? kindsText() : startProject(kindNamed(word)));
   return 0;

@@ -7,15 +7,15 @@ import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { itfText } from "../../../reports/exports/export-itf.ts";
 import { count, plural } from "../../../reports/text/figures.ts";
 import { printable } from "../../../reports/text/printable.ts";
-import { KEEPS, keptRuns } from "../../../search/simulate/kept-runs.ts";
-import { INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { KEEP_MODES, keptRuns } from "../../../search/simulate/kept-runs.ts";
+import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import { documentRun } from "../../../verdicts/trace/run-document.ts";
 import { encodeTrace } from "../../../verdicts/trace/trace-bytes.ts";
 import { makeFolder } from "../../runner/files/make-folder.ts";
-import { stemOf } from "../../runner/files/run-name.ts";
+import { fileStemOf } from "../../runner/files/run-name.ts";
 import { planRuns } from "../../runner/plan/plan.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
-import { readTool } from "../../runner/process/tool.ts";
+import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { SimulateOptions } from "../options/simulate-options.ts";
 import { print } from "../output/streams.ts";
@@ -29,9 +29,9 @@ export async function keepRuns(
   { keep, hasRuns }: { readonly keep: string; readonly hasRuns: boolean },
   loadCatalog: LoadCatalog,
 ): Promise<number> {
-  const how = KEEPS.find((known) => known === keep);
+  const how = KEEP_MODES.find((known) => known === keep);
   if (how === undefined)
-    throw new UsageError(`--keep: it is ${KEEPS.join(" or ")}, not ${JSON.stringify(keep)}`);
+    throw new UsageError(`--keep: it is ${KEEP_MODES.join(" or ")}, not ${JSON.stringify(keep)}`);
   if (options.out === undefined)
     throw new UsageError("--keep writes runs as files: say where with --out FOLDER");
   const { signal } = watchForInterrupts();
@@ -39,15 +39,20 @@ export async function keepRuns(
   const runs = hasRuns ? options.to : STANDARD_RUNS;
   makeFolder(options.out);
   for (const { instance, target, repeat } of await planRuns(options, loadCatalog, "simulate")) {
-    const origin = { tool: readTool(), target, repeat: `${repeat} --keep ${keep} --runs ${runs}`, seed };
+    const origin = {
+      tool: readToolVersion(),
+      target,
+      repeat: `${repeat} --keep ${keep} --runs ${runs}`,
+      seed,
+    };
     let [drawn, kept] = [0, 0];
     for (const run of keptRuns(instance, { seed, runs, steps, keep: how })) {
       drawn++;
       await setImmediate();
-      if (signal.aborted) return INTERRUPTED;
+      if (signal.aborted) return EXIT_INTERRUPTED;
       const document = run && documentRun(instance, run, origin);
       if (document === undefined) continue;
-      const path = join(options.out, `${stemOf(document)}-run${++kept}`);
+      const path = join(options.out, `${fileStemOf(document)}-run${++kept}`);
       writeAtomically(`${path}.trace.json`, encodeTrace(document, "json"));
       writeAtomically(`${path}.itf.json`, itfText(document));
     }

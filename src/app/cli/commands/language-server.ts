@@ -57,7 +57,7 @@ interface Documents {
 }
 
 /** Serves until the input ends.  @returns the exit code.  @throws UsageError where a package is not installed */
-export async function languageServer(): Promise<number> {
+export async function languageServerCommand(): Promise<number> {
   const { createConnection, TextDocuments, TextDocument } = await loadPackages();
   const ended = once(process.stdin, "close");
   allowAnyExit();

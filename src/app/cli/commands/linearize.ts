@@ -8,8 +8,13 @@ import {
 } from "../../../reports/histories/histories.ts";
 import { printableLines } from "../../../reports/text/printable.ts";
 import { shellWord } from "../../../reports/text/shell-word.ts";
-import { defaultLimits } from "../../../specifications/history/linearizability/linearize.ts";
-import { FAULT, gravest, INTERRUPTED, USAGE } from "../../../verdicts/judge/exit-codes.ts";
+import { defaultLinearizeLimits } from "../../../specifications/history/linearizability/linearize.ts";
+import {
+  EXIT_ERROR,
+  EXIT_INTERRUPTED,
+  EXIT_USAGE,
+  gravestExitCode,
+} from "../../../verdicts/judge/exit-codes.ts";
 import {
   filesOfOneRun,
   historyFiles,
@@ -19,12 +24,12 @@ import {
 import type { HistoryReply, HistoryTask } from "../../runner/histories/history-worker.ts";
 import { judgeHistories } from "../../runner/histories/judge-histories.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
-import { noAnswer, remark } from "../../runner/process/notices.ts";
-import { readTool } from "../../runner/process/tool.ts";
+import { printRemark, reportNoAnswer } from "../../runner/process/notices.ts";
+import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { ProgramError, UsageError } from "../../runner/process/usage-error.ts";
-import type { Typed } from "../options/command-line.ts";
-import { comparisonOf } from "../options/comparison.ts";
-import { asTyped, bytes, seconds, wholeNumber } from "../options/option-values.ts";
+import type { RawArguments } from "../options/command-line.ts";
+import { readCriterion } from "../options/criterion.ts";
+import { readByteCount, readSeconds, readWholeNumber, repeatOptionWords } from "../options/option-values.ts";
 import { hasColor, print, terminalWidth } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
@@ -33,15 +38,16 @@ const MAX_BYTES = 2 ** 40;
 const MAX_CONFIGURATIONS = 2 ** 30;
 
 /** @returns the exit code.  @throws UsageError */
-export async function linearizeHistory(typed: Typed): Promise<number> {
+export async function linearizeCommand(typed: RawArguments): Promise<number> {
   const interrupts = watchForInterrupts();
   if (typed.targets.length === 0)
     throw new UsageError("say which history is meant: a file, a folder, or - for standard input");
   const limits = limitsOf(typed);
-  const comparison = await comparisonOf(typed);
+  const comparison = await readCriterion(typed);
   const files = historyFiles(typed.targets);
   const input = files.includes(STANDARD_INPUT) ? await readStandardInput(interrupts.signal) : undefined;
-  if (interrupts.signal.aborted) return noAnswer(INTERRUPTED, "interrupted before there was an answer");
+  if (interrupts.signal.aborted)
+    return reportNoAnswer(EXIT_INTERRUPTED, "interrupted before there was an answer");
 
   const shared = new Int32Array(new SharedArrayBuffer(8));
   interrupts.signal.addEventListener("abort", () => Atomics.store(shared, 0, 1));
@@ -56,13 +62,14 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
     ...limits,
     isUnknownAccepted: typed.value("inconclusive") === "warn",
     print: { isJson, width: terminalWidth(), hasColor: hasColor(typed.has("no-color")) },
-    tool: readTool(),
+    tool: readToolVersion(),
     shared,
   };
   const display = new TerminalProgress(process.stderr, typed.has("quiet"));
   if (task.histories.length === 1) {
     const [reply] = await judgeHistories(task, interrupts.signal, display, () => {});
-    if (reply === undefined) return noAnswer(INTERRUPTED, "interrupted before there was an answer");
+    if (reply === undefined)
+      return reportNoAnswer(EXIT_INTERRUPTED, "interrupted before there was an answer");
     if (reply.kind !== "judged") return reportMistake(reply);
     print(reply.printed);
     return reply.exitCode;
@@ -70,12 +77,12 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
   const replies = await judgeHistories(task, interrupts.signal, display, (reply) => {
     if (reply.kind === "judged") {
       if (!isJson) print(reply.printed);
-    } else if (reply.isAboutHistory) remark(messageOf(reply));
+    } else if (reply.isAboutHistory) printRemark(messageOf(reply));
   });
   const failed = replies.find((reply) => reply.kind !== "judged" && !reply.isAboutHistory);
   if (failed !== undefined && failed.kind !== "judged") return reportMistake(failed);
   const isInterrupted = interrupts.signal.aborted;
-  const exitCode = isInterrupted ? INTERRUPTED : gravest(replies.map(exitCodeOf));
+  const exitCode = isInterrupted ? EXIT_INTERRUPTED : gravestExitCode(replies.map(exitCodeOf));
   const answers = files.map((file, i) => answerOf(file, replies[i]));
   print(isJson ? historiesDocument({ tool: task.tool, exitCode, answers }) : historiesText(answers));
   const run = filesOfOneRun(
@@ -83,7 +90,7 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
       reply.kind === "judged" ? [{ file: files[i]!, clients: reply.clients }] : [],
     ),
   );
-  if (run !== undefined) remark(oneRunWarning(run));
+  if (run !== undefined) printRemark(oneRunWarning(run));
   return exitCode;
 }
 
@@ -97,7 +104,7 @@ function reportMistake(mistake: Mistake): number {
     case "program":
       throw new ProgramError(mistake.message);
     case "failed":
-      return noAnswer(FAULT, messageOf(mistake));
+      return reportNoAnswer(EXIT_ERROR, messageOf(mistake));
   }
 }
 
@@ -108,34 +115,39 @@ function messageOf({ kind, message }: Mistake): string {
 
 function exitCodeOf(reply: HistoryReply): number {
   if (reply.kind === "judged") return reply.exitCode;
-  return reply.kind === "failed" ? FAULT : USAGE;
+  return reply.kind === "failed" ? EXIT_ERROR : EXIT_USAGE;
 }
 
 function answerOf(file: string, reply: HistoryReply | undefined): BatchAnswer {
   if (reply === undefined)
-    return { kind: "not looked at", file, exitCode: INTERRUPTED, message: "interrupted before its turn" };
+    return {
+      kind: "not looked at",
+      file,
+      exitCode: EXIT_INTERRUPTED,
+      message: "interrupted before its turn",
+    };
   if (reply.kind === "judged") return { kind: reply.verdict, file, printed: reply.printed };
   return { kind: "unreadable", file, exitCode: exitCodeOf(reply), message: messageOf(reply) };
 }
 
 /** A time limit lifts the default limit on configurations. */
-function limitsOf(typed: Typed): Pick<HistoryTask, "maxConfigurations" | "maxBytes" | "maxSeconds"> {
-  const configurations = wholeNumber(typed, "max-configurations", { min: 1, max: MAX_CONFIGURATIONS });
-  const time = seconds(typed, "max-seconds");
-  const standard = time === undefined ? defaultLimits.maxConfigurations : MAX_CONFIGURATIONS;
+function limitsOf(typed: RawArguments): Pick<HistoryTask, "maxConfigurations" | "maxBytes" | "maxSeconds"> {
+  const configurations = readWholeNumber(typed, "max-configurations", { min: 1, max: MAX_CONFIGURATIONS });
+  const time = readSeconds(typed, "max-seconds");
+  const standard = time === undefined ? defaultLinearizeLimits.maxConfigurations : MAX_CONFIGURATIONS;
   return {
     maxConfigurations: configurations ?? standard,
     maxSeconds: time ?? Number.POSITIVE_INFINITY,
-    maxBytes: bytes(typed, "max-memory", MAX_BYTES) ?? defaultLimits.maxBytes,
+    maxBytes: readByteCount(typed, "max-memory", MAX_BYTES) ?? defaultLinearizeLimits.maxBytes,
   };
 }
 
-function repeatCommand(files: readonly string[], typed: Typed): string {
+function repeatCommand(files: readonly string[], typed: RawArguments): string {
   const options = ["spec", "consistency", "initial", "max-configurations", "max-seconds", "max-memory"];
   return [
     "muchado linearize",
     ...files.map((file) => shellWord(file)),
     ...(typed.has("join") ? ["--join"] : []),
-    ...asTyped(typed, options),
+    ...repeatOptionWords(typed, options),
   ].join(" ");
 }

@@ -3,11 +3,11 @@
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import * as listing from "../../../reports/runs/listing.ts";
-import type { Typed } from "../options/command-line.ts";
+import type { RawArguments } from "../options/command-line.ts";
 import { print, proseWidth } from "../output/streams.ts";
 
 /** @returns the exit code.  @throws UsageError */
-export async function list(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+export async function listCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   const width = proseWidth();
   if (typed.targets.length > 0) {
     const targets = await (await import("../../runner/list.ts")).listTargets(typed.targets, loadCatalog);

@@ -3,11 +3,11 @@
 import { once } from "node:events";
 import { temporaryFolder } from "../../../base/toolchain/temporary-folder.ts";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
-import { INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
-import { readTool } from "../../runner/process/tool.ts";
+import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { TOOLS, type Tool } from "../servers/mcp-tools.ts";
+import { type McpTool, TOOLS } from "../servers/mcp-tools.ts";
 
 /** Longer answers are shortened, so that an assistant can read them at once. */
 const MAX_CHARACTERS = 20_000;
@@ -40,7 +40,7 @@ interface Answer {
 }
 
 /** Serves until the input ends, or a signal comes.  @returns the exit code.  @throws UsageError where the SDK is not installed */
-export async function mcp(): Promise<number> {
+export async function mcpCommand(): Promise<number> {
   const { McpServer, fromJsonSchema, serveStdio } = await loadSdk();
   const folder = temporaryFolder("muchado-mcp-");
   const { signal } = watchForInterrupts();
@@ -51,7 +51,7 @@ export async function mcp(): Promise<number> {
   ]);
   const calls = new Set<Promise<unknown>>();
   const connection = serveStdio(() => {
-    const server = new McpServer(readTool());
+    const server = new McpServer(readToolVersion());
     for (const tool of TOOLS) {
       const { name, description } = tool;
       const inputSchema = fromJsonSchema(tool.inputSchema);
@@ -67,11 +67,11 @@ export async function mcp(): Promise<number> {
   // Closing cancels the calls. Their processes must be gone before the folder is removed.
   await connection.close();
   await Promise.allSettled(calls);
-  return signal.aborted ? INTERRUPTED : 0;
+  return signal.aborted ? EXIT_INTERRUPTED : 0;
 }
 
 /** Runs a tool. If the client asks for progress, it hears the seconds so far and the latest figures of the search. */
-async function call(tool: Tool, fields: never, folder: string, request: Request): Promise<Answer> {
+async function call(tool: McpTool, fields: never, folder: string, request: Request): Promise<Answer> {
   const { signal, _meta: { progressToken } = {} } = request;
   let [progress, message] = [0, "starting"];
   const timer = setInterval(() => {

@@ -2,21 +2,24 @@
 
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
-import { generatedDocument, generatedText } from "../../../reports/runs/generated-mutants-text.ts";
+import {
+  generatedMutantsDocument,
+  generatedMutantsText,
+} from "../../../reports/runs/generated-mutants-text.ts";
 import { matrixDocument, matrixText } from "../../../reports/runs/kill-matrix.ts";
 import { plural } from "../../../reports/text/figures.ts";
 import { painter } from "../../../reports/text/paint.ts";
-import { type GeneratedMutants, generatedCode } from "../../../verdicts/gate/generated-mutants.ts";
+import { type GeneratedMutants, generatedMutantsExitCode } from "../../../verdicts/gate/generated-mutants.ts";
 import {
   type MutantResult,
   mutantResultOf,
   type TriedMutant,
   unexpectedResults,
 } from "../../../verdicts/gate/mutants.ts";
-import { outcomeCode } from "../../../verdicts/gate/outcome.ts";
-import { INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
-import { type Generation, planGeneration } from "../../runner/mutants/plan-generation.ts";
-import { tryGenerated } from "../../runner/mutants/try-generated.ts";
+import { outcomeExitCode } from "../../../verdicts/gate/outcome.ts";
+import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { type MutantGeneration, planGeneration } from "../../runner/mutants/plan-generation.ts";
+import { tryGeneratedMutants } from "../../runner/mutants/try-generated.ts";
 import { chosenMutants, planMutantRuns } from "../../runner/plan/planned-mutants.ts";
 import { runPreparation, watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
@@ -24,13 +27,13 @@ import { carryOut } from "../../runner/run/carry-out.ts";
 import { type Job, schedule } from "../../runner/run/scheduler.ts";
 import { targetOf } from "../../runner/targets/targets.ts";
 import { checkOptions } from "../options/check-options.ts";
-import type { Typed } from "../options/command-line.ts";
-import { seconds } from "../options/option-values.ts";
+import type { RawArguments } from "../options/command-line.ts";
+import { readSeconds } from "../options/option-values.ts";
 import { hasColor, print, terminalWidth } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code: 3 if a mutant is not caught as its model says.  @throws UsageError */
-export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+export async function mutantsCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   if (typed.has("generate")) return generateMutants(typed, loadCatalog);
   const stray = ["bound", "faults", "property"].find((option) => typed.values(option).length > 0);
   if (stray !== undefined)
@@ -64,8 +67,8 @@ export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<n
   if (options.isJson) print(jsonText(matrixDocument(tried)));
   else print(summary(tried, planned.length));
   return interrupts.signal.aborted
-    ? INTERRUPTED
-    : outcomeCode({ runs: [], mutants: tried, failures: tried.flatMap(unexpectedResults) });
+    ? EXIT_INTERRUPTED
+    : outcomeExitCode({ runs: [], mutants: tried, failures: tried.flatMap(unexpectedResults) });
 }
 
 const DECIDED: readonly MutantResult[] = ["killed", "survives"];
@@ -87,23 +90,23 @@ function summary(tried: readonly TriedMutant[], planned: number): string {
 }
 
 /** @returns the exit code: 1 if only larger bounds catch a mutant.  @throws UsageError */
-async function generateMutants(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+async function generateMutants(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   const options = checkOptions(typed);
   if (options.targets.length === 0)
     throw new UsageError("--generate needs a target: a model file, a program, or a name from `muchado list`");
-  const planned: Generation[] = [];
+  const planned: MutantGeneration[] = [];
   for (const name of new Set(options.targets))
     planned.push(await runPreparation(() => planGeneration(name, options, loadCatalog)));
   const { signal } = watchForInterrupts();
   const display = new TerminalProgress(process.stderr, options.isQuiet);
   const text = { width: terminalWidth(), paint: painter(hasColor(options.isPlain)), hasCoverage: false };
-  const mutantStepSeconds = seconds(typed, "step-seconds");
+  const mutantStepSeconds = readSeconds(typed, "step-seconds");
   const all: GeneratedMutants[] = [];
   for (const generation of planned) {
-    all.push(await tryGenerated(generation, { ...options, mutantStepSeconds, display, signal }));
-    if (!options.isJson) print((all.length > 1 ? "\n" : "") + generatedText(all.at(-1)!, text));
+    all.push(await tryGeneratedMutants(generation, { ...options, mutantStepSeconds, display, signal }));
+    if (!options.isJson) print((all.length > 1 ? "\n" : "") + generatedMutantsText(all.at(-1)!, text));
     if (signal.aborted) break;
   }
-  if (options.isJson) print(jsonText(generatedDocument(all)));
-  return generatedCode(all);
+  if (options.isJson) print(jsonText(generatedMutantsDocument(all)));
+  return generatedMutantsExitCode(all);
 }

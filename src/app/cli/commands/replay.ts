@@ -4,29 +4,29 @@ import { existsSync } from "node:fs";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { type Instance, instantiatePlainly, isPlainOnly } from "../../../modelling/model/instance.ts";
 import { ActionError } from "../../../modelling/model/plain.ts";
-import { Misread } from "../../../modelling/schema/drafts/errors.ts";
+import { StateMisuse } from "../../../modelling/schema/drafts/errors.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import { replayDocument, replayText } from "../../../reports/runs/replay-text.ts";
 import { painter } from "../../../reports/text/paint.ts";
 import { printableLines } from "../../../reports/text/printable.ts";
-import { FAULT, VACUOUS, VIOLATED } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_ERROR, EXIT_VACUOUS, EXIT_VIOLATED } from "../../../verdicts/judge/exit-codes.ts";
 import { propertyNamed } from "../../../verdicts/trace/document-trace.ts";
-import { boundsOn, faultsOn, type Replay, replay as run } from "../../../verdicts/trace/replay.ts";
+import { type Replay, replayBounds, replayFaults, replay as run } from "../../../verdicts/trace/replay.ts";
 import { isJustRun, type TraceDocument } from "../../../verdicts/trace/trace-document.ts";
 import { buildTarget } from "../../runner/plan/plan.ts";
-import { noAnswer } from "../../runner/process/notices.ts";
-import { readTool } from "../../runner/process/tool.ts";
+import { reportNoAnswer } from "../../runner/process/notices.ts";
+import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { findTargets, modelFileOf, type Target, withInvariant } from "../../runner/targets/targets.ts";
-import type { Typed } from "../options/command-line.ts";
+import type { RawArguments } from "../options/command-line.ts";
 import { readTraceFile } from "../options/trace-file.ts";
 import { hasColor, print, terminalWidth } from "../output/streams.ts";
 
 /** The exit code of a trace that cannot be followed, or that is no longer a witness. */
-const DIVERGED = VACUOUS;
+const DIVERGED = EXIT_VACUOUS;
 
 /** @returns the exit code: 1 if the trace still fails, 0 if it no longer does.  @throws UsageError */
-export async function replay(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+export async function replayCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   const { document } = readTraceFile(typed);
   const target = typed.value("target") ?? targetOf(document);
   const instance = await open(target, document, loadCatalog);
@@ -34,12 +34,12 @@ export async function replay(typed: Typed, loadCatalog: LoadCatalog): Promise<nu
   try {
     answer = run(instance, document);
   } catch (error) {
-    if (!(error instanceof ActionError || error instanceof Misread)) throw error;
-    return noAnswer(FAULT, `the model is at fault: ${printableLines(error.message).join("\n")}`);
+    if (!(error instanceof ActionError || error instanceof StateMisuse)) throw error;
+    return reportNoAnswer(EXIT_ERROR, `the model is at fault: ${printableLines(error.message).join("\n")}`);
   }
   const exitCode = exitCodeOf(answer, document);
   if (typed.has("json")) {
-    print(jsonText(replayDocument(answer, document, { tool: readTool(), target, exitCode })));
+    print(jsonText(replayDocument(answer, document, { tool: readToolVersion(), target, exitCode })));
   } else {
     const paint = painter(hasColor(typed.has("no-color")));
     const style = { paint, width: terminalWidth(), isVerbose: typed.has("verbose") };
@@ -77,13 +77,13 @@ async function open(name: string, document: TraceDocument, loadCatalog: LoadCata
 }
 
 function instanceFor(target: Target, document: TraceDocument): Instance {
-  const bounds = boundsOn(target.model, document);
+  const bounds = replayBounds(target.model, document);
   const isOfLog = document.trace.first.isLogged ?? isPlainOnly(target.model, document);
   return isOfLog
     ? instantiatePlainly(target.model, bounds, document.trace.first.isAssumed && document.faults)
     : buildTarget(target, {
         bounds,
-        faults: faultsOn(buildTarget(target, { bounds, faults: {} }), document),
+        faults: replayFaults(buildTarget(target, { bounds, faults: {} }), document),
       });
 }
 
@@ -95,6 +95,6 @@ const fits = (instance: Instance, { property, trace }: TraceDocument): boolean =
 function exitCodeOf({ outcome }: Replay, { property }: TraceDocument): number {
   if (outcome === "diverges") return DIVERGED;
   const isWitness = property.verdict === "holds" && !isJustRun({ property });
-  if (outcome === "fails") return isWitness ? 0 : VIOLATED;
+  if (outcome === "fails") return isWitness ? 0 : EXIT_VIOLATED;
   return isWitness ? DIVERGED : 0;
 }

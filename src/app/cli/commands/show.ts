@@ -6,19 +6,19 @@ import { throwIfDiskFull, writeFailureOf } from "../../../base/write-error.ts";
 import { jsonPieces } from "../../../modelling/schema/plain/json-text.ts";
 import { showText } from "../../../reports/runs/show-text.ts";
 import { painter } from "../../../reports/text/paint.ts";
-import { isPartOf, pathsOf, type Selection } from "../../../reports/traces/trace-selection.ts";
+import { isPartOf, pathsOf, type TraceSelection } from "../../../reports/traces/trace-selection.ts";
 import { toStoredTrace } from "../../../verdicts/trace/stored-trace.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
 import { PageFile } from "../../runner/files/page-file.ts";
 import { checkWritable } from "../../runner/files/writable.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import type { Typed } from "../options/command-line.ts";
-import { wholeNumber } from "../options/option-values.ts";
+import type { RawArguments } from "../options/command-line.ts";
+import { readWholeNumber } from "../options/option-values.ts";
 import { readTraceFile } from "../options/trace-file.ts";
 import { hasColor, print, printPieces, terminalWidth } from "../output/streams.ts";
 
 /** @returns the exit code.  @throws UsageError */
-export async function show(typed: Typed): Promise<number> {
+export async function showCommand(typed: RawArguments): Promise<number> {
   const { file, document } = readTraceFile(typed);
   refuseTogether(typed);
   const selection = selectionOf(typed, document);
@@ -57,7 +57,7 @@ const EXPORTS = {
   inputs: async () => (await import("../../../reports/exports/export-inputs.ts")).inputsText,
 };
 
-function exportFormat(typed: Typed): keyof typeof EXPORTS | undefined {
+function exportFormat(typed: RawArguments): keyof typeof EXPORTS | undefined {
   const format = typed.value("export");
   if (format === undefined) {
     if (typed.value("out") !== undefined)
@@ -73,7 +73,7 @@ const FORMS = ["json", "html", "export"];
 const CHOICES = ["verbose", "full", "only", "from", "to"];
 
 /** Refuses options that ask for more than one output format.  @throws UsageError */
-function refuseTogether(typed: Typed): void {
+function refuseTogether(typed: RawArguments): void {
   const isTyped = (option: string): boolean => typed.has(option) || typed.values(option).length > 0;
   const [first, second] = FORMS.filter(isTyped);
   if (second !== undefined) throw new UsageError(`choose one of --${first} and --${second}`);
@@ -92,14 +92,14 @@ async function writeForOption(option: string, write: () => void | Promise<void>)
   }
 }
 
-function selectionOf(typed: Typed, document: TraceDocument): Selection {
+function selectionOf(typed: RawArguments, document: TraceDocument): TraceSelection {
   const last = document.trace.steps.length;
   const selection = {
     isFull: typed.has("full"),
     isVerbose: typed.has("verbose"),
     only: typed.value("only"),
-    from: wholeNumber(typed, "from", { min: 0, max: last }) ?? 0,
-    to: wholeNumber(typed, "to", { min: 0, max: last }) ?? last,
+    from: readWholeNumber(typed, "from", { min: 0, max: last }) ?? 0,
+    to: readWholeNumber(typed, "to", { min: 0, max: last }) ?? last,
   };
   const { only, from, to } = selection;
   if (from > to) throw new UsageError(`--from ${from} is after --to ${to}`);

@@ -2,17 +2,17 @@
 
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { ActionError } from "../../../modelling/model/plain.ts";
-import { Misread } from "../../../modelling/schema/drafts/errors.ts";
+import { StateMisuse } from "../../../modelling/schema/drafts/errors.ts";
 import { printableLines } from "../../../reports/text/printable.ts";
-import { FAULT } from "../../../verdicts/judge/exit-codes.ts";
-import { noAnswer } from "../../runner/process/notices.ts";
+import { EXIT_ERROR } from "../../../verdicts/judge/exit-codes.ts";
+import { reportNoAnswer } from "../../runner/process/notices.ts";
 import { simulateTargets } from "../../runner/simulate.ts";
-import type { Typed } from "../options/command-line.ts";
+import type { RawArguments } from "../options/command-line.ts";
 import { simulateOptions } from "../options/simulate-options.ts";
 import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */
-export async function simulate(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+export async function simulateCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   const options = simulateOptions(typed);
   const keep = typed.value("keep");
   if (keep !== undefined) {
@@ -20,8 +20,8 @@ export async function simulate(typed: Typed, loadCatalog: LoadCatalog): Promise<
     try {
       return await keepRuns(options, { keep, hasRuns: typed.value("runs") !== undefined }, loadCatalog);
     } catch (error) {
-      if (!(error instanceof ActionError || error instanceof Misread)) throw error;
-      return noAnswer(FAULT, `the model is at fault: ${printableLines(error.message).join("\n")}`);
+      if (!(error instanceof ActionError || error instanceof StateMisuse)) throw error;
+      return reportNoAnswer(EXIT_ERROR, `the model is at fault: ${printableLines(error.message).join("\n")}`);
     }
   }
   return printRuns(options, (listener) => simulateTargets(options, loadCatalog, listener));

@@ -5,21 +5,21 @@ import { MAX_SEED } from "../../../search/simulate/shared.ts";
 import { checkTargets } from "../../runner/check.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { checkOptions } from "../options/check-options.ts";
-import type { Typed } from "../options/command-line.ts";
-import { knownOptions } from "../options/known-options.ts";
-import { ranges, wholeNumber } from "../options/option-values.ts";
+import type { RawArguments } from "../options/command-line.ts";
+import { openKnownFile } from "../options/known-options.ts";
+import { readRanges, readWholeNumber } from "../options/option-values.ts";
 import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */
-export async function sweep(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+export async function sweepCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   if (typed.targets.length === 0)
     throw new UsageError("sweep needs a target, as `check` takes them: try `muchado sweep paxos`");
-  const { known, forgets } = await knownOptions(typed);
+  const { known, forgets } = await openKnownFile(typed);
   const sweeping = {
-    bounds: ranges(typed, "bound"),
-    faults: ranges(typed, "faults"),
+    bounds: readRanges(typed, "bound"),
+    faults: readRanges(typed, "faults"),
     folder: typed.value("results"),
-    seed: wholeNumber(typed, "seed", { min: 0, max: MAX_SEED }),
+    seed: readWholeNumber(typed, "seed", { min: 0, max: MAX_SEED }),
     forgets,
   };
   const options = { ...checkOptions(typed, { bounds: {}, faults: {} }), known, sweeping, isSequential: true };

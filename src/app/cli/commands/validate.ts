@@ -3,8 +3,8 @@
 import { writeAtomically } from "../../../base/atomic-write.ts";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { ActionError } from "../../../modelling/model/plain.ts";
-import { locate } from "../../../modelling/model/stack.ts";
-import { Misread } from "../../../modelling/schema/drafts/errors.ts";
+import { userCodeLocation } from "../../../modelling/model/stack.ts";
+import { StateMisuse } from "../../../modelling/schema/drafts/errors.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import {
   logsText,
@@ -16,17 +16,17 @@ import { painter } from "../../../reports/text/paint.ts";
 import { printableLines } from "../../../reports/text/printable.ts";
 import { Interrupted } from "../../../search/explore/paths/interruptible.ts";
 import {
-  FAULT,
-  gravest,
-  INCONCLUSIVE,
-  INTERRUPTED,
-  USAGE,
-  VACUOUS,
-  VIOLATED,
+  EXIT_ERROR,
+  EXIT_INCONCLUSIVE,
+  EXIT_INTERRUPTED,
+  EXIT_USAGE,
+  EXIT_VACUOUS,
+  EXIT_VIOLATED,
+  gravestExitCode,
 } from "../../../verdicts/judge/exit-codes.ts";
 import { documentRun } from "../../../verdicts/trace/run-document.ts";
 import { encodeTrace } from "../../../verdicts/trace/trace-bytes.ts";
-import { defaultLimits, type SearchLimits } from "../../../verdicts/validate/limits.ts";
+import { defaultValidationLimits, type ValidationLimits } from "../../../verdicts/validate/limits.ts";
 import type { Validation } from "../../../verdicts/validate/validate.ts";
 import { extensionOf } from "../../runner/files/extension.ts";
 import { isFolder } from "../../runner/files/folder-files.ts";
@@ -34,16 +34,16 @@ import { checkWritable } from "../../runner/files/writable.ts";
 import { type PlannedLog, planLogs } from "../../runner/logs/planned-logs.ts";
 import { nameOfLog, validateFiles } from "../../runner/logs/validate-files.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
-import { noAnswer, remark } from "../../runner/process/notices.ts";
-import { readTool } from "../../runner/process/tool.ts";
+import { printRemark, reportNoAnswer } from "../../runner/process/notices.ts";
+import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import type { Typed } from "../options/command-line.ts";
-import { assignments, seconds, wholeNumber } from "../options/option-values.ts";
+import type { RawArguments } from "../options/command-line.ts";
+import { readAssignments, readSeconds, readWholeNumber } from "../options/option-values.ts";
 import { hasColor, print } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code.  @throws UsageError */
-export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+export async function validateCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   const { signal } = watchForInterrupts();
   const plans = await planTyped(typed, loadCatalog);
   const out = typed.value("out");
@@ -52,7 +52,7 @@ export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promi
   if (out !== undefined) checkWritable(`--out ${out}`, out);
   if (typed.targets.some(isFolder)) return validateEach(plans, typed, signal);
   const answer = await answerTo(plans[0]!, typed, signal);
-  if ("message" in answer) return noAnswer(answer.exitCode, answer.message);
+  if ("message" in answer) return reportNoAnswer(answer.exitCode, answer.message);
   print(typed.has("json") ? jsonText(answer.document()) : answer.text());
   return answer.exitCode;
 }
@@ -60,7 +60,7 @@ export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promi
 /** A log that cannot be read does not stop the others. */
 async function validateEach(
   plans: readonly PlannedLog[],
-  typed: Typed,
+  typed: RawArguments,
   signal: AbortSignal,
 ): Promise<number> {
   const isJson = typed.has("json");
@@ -68,9 +68,9 @@ async function validateEach(
   const exitCodes: number[] = [];
   for (const plan of plans) {
     const answer = signal.aborted
-      ? { exitCode: INTERRUPTED, message: "interrupted before its turn" }
+      ? { exitCode: EXIT_INTERRUPTED, message: "interrupted before its turn" }
       : await answerTo(plan, typed, signal).catch((error: unknown) => {
-          if (error instanceof UsageError) return { exitCode: USAGE, message: error.message };
+          if (error instanceof UsageError) return { exitCode: EXIT_USAGE, message: error.message };
           throw error;
         });
     exitCodes.push(answer.exitCode);
@@ -78,10 +78,10 @@ async function validateEach(
     if (isJson) documents.push("message" in answer ? { log, ...answer } : answer.document());
     else if (!("message" in answer)) print(answer.text());
     else if (!signal.aborted)
-      remark(answer.message.startsWith(log) ? answer.message : `${log}: ${answer.message}`);
+      printRemark(answer.message.startsWith(log) ? answer.message : `${log}: ${answer.message}`);
   }
-  const exitCode = signal.aborted ? INTERRUPTED : gravest(exitCodes);
-  print(isJson ? jsonText({ tool: readTool(), exitCode, logs: documents }) : logsText(exitCodes));
+  const exitCode = signal.aborted ? EXIT_INTERRUPTED : gravestExitCode(exitCodes);
+  print(isJson ? jsonText({ tool: readToolVersion(), exitCode, logs: documents }) : logsText(exitCodes));
   return exitCode;
 }
 
@@ -90,7 +90,7 @@ type Answer = { readonly exitCode: number } & (
   | { readonly text: () => string; readonly document: () => object }
 );
 
-async function answerTo(plan: PlannedLog, typed: Typed, signal: AbortSignal): Promise<Answer> {
+async function answerTo(plan: PlannedLog, typed: RawArguments, signal: AbortSignal): Promise<Answer> {
   const start = performance.now();
   let validation: Validation;
   try {
@@ -102,16 +102,16 @@ async function answerTo(plan: PlannedLog, typed: Typed, signal: AbortSignal): Pr
     if (error instanceof Interrupted)
       return error.limit === "time"
         ? {
-            exitCode: INCONCLUSIVE,
+            exitCode: EXIT_INCONCLUSIVE,
             message: "stopped at the limit of time while the log was read for the first time",
           }
-        : { exitCode: INTERRUPTED, message: "interrupted before there was an answer" };
-    if (!(error instanceof ActionError || error instanceof Misread)) throw error;
-    const place = locate(error.cause);
+        : { exitCode: EXIT_INTERRUPTED, message: "interrupted before there was an answer" };
+    if (!(error instanceof ActionError || error instanceof StateMisuse)) throw error;
+    const place = userCodeLocation(error.cause);
     const what = printableLines(place === undefined ? error.message : `${error.message} (${place})`);
-    return { exitCode: FAULT, message: `the model is at fault: ${what.join("\n")}` };
+    return { exitCode: EXIT_ERROR, message: `the model is at fault: ${what.join("\n")}` };
   }
-  const origin = { tool: readTool(), target: plan.target.name, repeat: plan.repeat };
+  const origin = { tool: readToolVersion(), target: plan.target.name, repeat: plan.repeat };
   const file = typed.value("out");
   if (file !== undefined) {
     const document = documentRun(validation.instance, validation.run, origin, validation.violations[0]);
@@ -128,21 +128,21 @@ async function answerTo(plan: PlannedLog, typed: Typed, signal: AbortSignal): Pr
 }
 
 function exitCodeOf({ verdict, limit, events, violations }: Validation, isWarned: boolean): number {
-  if (limit === "interrupted") return INTERRUPTED;
-  if (verdict === "not explained" || violations.length > 0) return VIOLATED;
-  if (verdict === "explained" && events === 0) return VACUOUS;
-  return verdict === "inconclusive" && !isWarned ? INCONCLUSIVE : 0;
+  if (limit === "interrupted") return EXIT_INTERRUPTED;
+  if (verdict === "not explained" || violations.length > 0) return EXIT_VIOLATED;
+  if (verdict === "explained" && events === 0) return EXIT_VACUOUS;
+  return verdict === "inconclusive" && !isWarned ? EXIT_INCONCLUSIVE : 0;
 }
 
-async function planTyped(typed: Typed, loadCatalog: LoadCatalog): Promise<PlannedLog[]> {
+async function planTyped(typed: RawArguments, loadCatalog: LoadCatalog): Promise<PlannedLog[]> {
   if (typed.targets.length === 0)
     throw new UsageError(
       "say which log is meant: files of JSON lines, a folder of logs, or - for standard input",
     );
   const options = {
     ...limitsOf(typed),
-    bounds: assignments(typed, "bound"),
-    faults: assignments(typed, "faults"),
+    bounds: readAssignments(typed, "bound"),
+    faults: readAssignments(typed, "faults"),
     ...(typed.values("property").length > 0 && { properties: typed.values("property") }),
   };
   const target = typed.value("target");
@@ -155,18 +155,18 @@ async function planTyped(typed: Typed, loadCatalog: LoadCatalog): Promise<Planne
     );
   return planLogs(
     { files: typed.targets, target, mapping },
-    { options, seconds: seconds(typed, "max-seconds") },
+    { options, seconds: readSeconds(typed, "max-seconds") },
     { loadCatalog },
   );
 }
 
-function limitsOf(typed: Typed): SearchLimits {
+function limitsOf(typed: RawArguments): ValidationLimits {
   const limit = (option: string, standard: number, min = 0): number =>
-    wholeNumber(typed, option, { min, max: 2 ** 30 }) ?? standard;
+    readWholeNumber(typed, option, { min, max: 2 ** 30 }) ?? standard;
   return {
-    fill: limit("fill", defaultLimits.fill),
-    back: limit("back", defaultLimits.back),
-    skew: limit("skew", defaultLimits.skew),
-    places: limit("max-states", defaultLimits.places, 1),
+    fill: limit("fill", defaultValidationLimits.fill),
+    back: limit("back", defaultValidationLimits.back),
+    skew: limit("skew", defaultValidationLimits.skew),
+    places: limit("max-states", defaultValidationLimits.places, 1),
   };
 }

@@ -8,19 +8,19 @@ import { BoundsError } from "../../../modelling/model/model.ts";
 import { runText, statusOf } from "../../../reports/runs/run-text.ts";
 import { printableLines } from "../../../reports/text/printable.ts";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
-import { INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { type PlannedRun, planRun } from "../../runner/plan/plan.ts";
 import { deliverSignals, watchForInterrupts } from "../../runner/process/interrupts.ts";
-import { remark } from "../../runner/process/notices.ts";
+import { printRemark } from "../../runner/process/notices.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { carryOut } from "../../runner/run/carry-out.ts";
 import { wholeMachine } from "../../runner/run/run-context.ts";
 import { sourcesOf } from "../../runner/targets/model-file.ts";
 import { SourceWatcher } from "../../runner/targets/source-watcher.ts";
 import { findTargets, modelFileOf, type Target } from "../../runner/targets/targets.ts";
-import type { CheckOptions } from "../options/check-options.ts";
-import type { Typed } from "../options/command-line.ts";
+import type { CheckCommandOptions } from "../options/check-options.ts";
+import type { RawArguments } from "../options/command-line.ts";
 import { terminalStyle } from "../output/print-runs.ts";
 import { print } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
@@ -30,7 +30,11 @@ const SAVING_MILLISECONDS = 5;
 const CLEAR = "\x1b[2J\x1b[3J\x1b[H";
 
 /** Checks until it is interrupted.  @returns the exit code.  @throws UsageError if there is nothing to watch */
-export async function watch(options: CheckOptions, typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+export async function watchAndCheck(
+  options: CheckCommandOptions,
+  typed: RawArguments,
+  loadCatalog: LoadCatalog,
+): Promise<number> {
   const files = watchedFiles(options, typed);
   const { signal } = watchForInterrupts();
   const sources = new SourceWatcher([...files.keys()], (name) => {
@@ -67,11 +71,14 @@ export async function watch(options: CheckOptions, typed: Typed, loadCatalog: Lo
     await wait(SAVING_MILLISECONDS);
   }
   sources.close();
-  return INTERRUPTED;
+  return EXIT_INTERRUPTED;
 }
 
 /** The file of each target.  @throws UsageError */
-function watchedFiles(options: CheckOptions, typed: Typed): ReadonlyMap<string, string | undefined> {
+function watchedFiles(
+  options: CheckCommandOptions,
+  typed: RawArguments,
+): ReadonlyMap<string, string | undefined> {
   const other = ["json", "out", "html", "checkpoint", "resume", "queue"].find(
     (option) => typed.has(option) || typed.value(option) !== undefined,
   );
@@ -89,7 +96,7 @@ type Search = (plan: PlannedRun) => Promise<Run>;
 /** Checks all models of a target. Yields functions that print a run or an error. */
 async function* answersTo(
   name: string,
-  options: CheckOptions,
+  options: CheckCommandOptions,
   loadCatalog: LoadCatalog,
   search: Search,
 ): AsyncGenerator<() => void> {
@@ -110,7 +117,7 @@ async function* answersTo(
     }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    yield () => remark(printableLines(error.message).join("\n"));
+    yield () => printRemark(printableLines(error.message).join("\n"));
   }
 }
 
@@ -118,7 +125,7 @@ const violatedNames = ({ properties }: Run): string =>
   properties.flatMap(({ name, verdict }) => (verdict === "violated" ? [name] : [])).join();
 
 /** Plans the run at the smallest bounds, where a violation is found soonest and is easiest to read. */
-function leastPlan(target: Target, options: CheckOptions): PlannedRun | undefined {
+function leastPlan(target: Target, options: CheckCommandOptions): PlannedRun | undefined {
   const { bounds } = target.model;
   const least = Object.fromEntries(Object.entries(bounds).map(([name, { min }]) => [name, min]));
   if (

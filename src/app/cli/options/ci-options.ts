@@ -2,18 +2,18 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { nearest } from "../../../modelling/model/stack.ts";
+import { displayPath } from "../../../modelling/model/stack.ts";
 import { KnownFile } from "../../runner/files/known-file.ts";
-import { STANDARD_PARTS } from "../../runner/plan/defaults.ts";
+import { DEFAULT_PARTS_FOLDER } from "../../runner/plan/defaults.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { CertificateFolder } from "../../runner/suite/certificate-folder.ts";
 import { type ConfigFile, readConfig } from "../../runner/suite/config-file.ts";
-import { type Shard, shardOf } from "../../runner/suite/suite-parts.ts";
+import { parseShard, type Shard } from "../../runner/suite/suite-parts.ts";
 import type { SuiteSettings } from "../../runner/suite/suite-settings.ts";
-import { workersOf } from "./check-options.ts";
-import type { Typed } from "./command-line.ts";
+import { workerCountOf } from "./check-options.ts";
+import type { RawArguments } from "./command-line.ts";
 
-export interface Asked {
+export interface ReporterRequest {
   /** `junit=report.xml` */
   readonly text: string;
   /** The folder that its file is relative to. */
@@ -23,7 +23,7 @@ export interface Asked {
 }
 
 export interface CiOptions extends SuiteSettings {
-  readonly reporters: readonly Asked[];
+  readonly reporters: readonly ReporterRequest[];
   readonly known: KnownFile | undefined;
   /** The shard to run; `undefined` for the whole suite. */
   readonly part: Shard | undefined;
@@ -35,7 +35,7 @@ export interface CiOptions extends SuiteSettings {
 const STANDARD_FOLDER = "results/certificates";
 
 /** @throws UsageError */
-export async function ciOptions(typed: Typed): Promise<CiOptions> {
+export async function ciOptions(typed: RawArguments): Promise<CiOptions> {
   if (typed.targets.length > 0) {
     throw new UsageError(
       `unexpected argument ${JSON.stringify(typed.targets[0])}: the configuration names the runs`,
@@ -53,25 +53,25 @@ export async function ciOptions(typed: Typed): Promise<CiOptions> {
   if (typed.has("accept") && (shard ?? merged) !== undefined)
     throw new UsageError("--accept needs the whole suite in one process: leave out --shard and --merge");
   const { config, folder } = file;
-  const path = config.known === undefined ? undefined : nearest(join(folder, config.known));
+  const path = config.known === undefined ? undefined : displayPath(join(folder, config.known));
   return {
     file,
     known: await KnownFile.open({ path, folder, accepts: typed.has("accept") }),
     reporters: reportersAsked(typed, file),
     certificates: openCertificates(file, isCertifying),
     isCertifying,
-    part: shard === undefined ? undefined : shardOf(shard),
-    parts: merged ?? typed.value("parts") ?? STANDARD_PARTS,
+    part: shard === undefined ? undefined : parseShard(shard),
+    parts: merged ?? typed.value("parts") ?? DEFAULT_PARTS_FOLDER,
     isMerging: merged !== undefined,
     isFresh: typed.has("fresh"),
-    workers: workersOf(typed, file.config.workers),
+    workers: workerCountOf(typed, file.config.workers),
     isQuiet: typed.has("quiet"),
     isPlain: typed.has("no-color"),
   };
 }
 
 /** The reporters on the command line, or else those of the configuration. */
-function reportersAsked(typed: Typed, { config, folder, place }: ConfigFile): Asked[] {
+function reportersAsked(typed: RawArguments, { config, folder, place }: ConfigFile): ReporterRequest[] {
   const words = [...typed.values("reporter"), ...(typed.has("json") ? ["json"] : [])];
   if (words.length > 0) return words.map((text) => ({ text, folder: ".", by: "--reporter" }));
   return (config.reporters ?? []).map((text, i) => ({ text, folder, by: place(["reporters", i]) }));
@@ -86,7 +86,7 @@ function openCertificates(
       throw new UsageError(`${place(["certificates"])}: no certificates are kept, so --certify has no use`);
     return undefined;
   }
-  const path = nearest(join(folder, config.certificates ?? STANDARD_FOLDER));
+  const path = displayPath(join(folder, config.certificates ?? STANDARD_FOLDER));
   if (config.certificates === undefined && !isCertifying && !existsSync(path)) return undefined;
   const certificates = new CertificateFolder(path);
   if (isCertifying) certificates.checkWritable();

@@ -3,17 +3,18 @@
 import yargs, { type Options } from "yargs";
 import { didYouMean } from "../../../base/suggestion.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { type Command, type CommandInfo, commandForm, commands, commandWord, isCommand } from "./flags.ts";
+import type { CommandDeclaration } from "./command-declaration.ts";
+import { type Command, commandSynopsis, commands, commandWord, isCommand } from "./flags.ts";
 import { optionWords } from "./option-words.ts";
 
 /** A parsed command line. */
-export interface Invocation {
+export interface ParsedCommandLine {
   readonly kind: Command;
-  readonly typed: Typed;
+  readonly typed: RawArguments;
 }
 
 /** Options as typed: nothing is converted yet. */
-export interface Typed {
+export interface RawArguments {
   readonly targets: readonly string[];
   /** All values of an option that takes one; none where it is not given. */
   values(option: string): readonly string[];
@@ -31,13 +32,13 @@ const HIDDEN = false;
 const NOTHING_TO_DO = "say what to do, for instance `muchado check`; `muchado --help` lists the commands";
 
 /** @throws UsageError */
-export function readCommandLine(words: readonly string[]): Invocation {
-  let invocation: Invocation | undefined;
-  const parser = Object.entries<CommandInfo>(commands)
+export function readCommandLine(words: readonly string[]): ParsedCommandLine {
+  let invocation: ParsedCommandLine | undefined;
+  const parser = Object.entries<CommandDeclaration>(commands)
     .reduce((parser, [name, command]) => {
       const { operand, options } = command;
       return parser.command(
-        commandForm(name, command),
+        commandSynopsis(name, command),
         HIDDEN,
         (own) =>
           (operand ? own.positional(operand.name, { type: "string" }) : own).options(forYargs(options)),
@@ -81,7 +82,7 @@ interface Found {
   readonly [option: string]: unknown;
 }
 
-function forYargs(options: CommandInfo["options"]): { [option: string]: Options } {
+function forYargs(options: CommandDeclaration["options"]): { [option: string]: Options } {
   const entries = Object.entries(options).map(([name, { value, standard }]): [string, Options] => {
     const kind: Options = value === undefined ? { type: "boolean" } : { type: "string", requiresArg: true };
     return [name, { ...kind, hidden: true, ...(standard !== undefined && { default: standard }) }];
@@ -90,7 +91,7 @@ function forYargs(options: CommandInfo["options"]): { [option: string]: Options 
 }
 
 /** @param positional the name under which yargs stores the positional arguments. */
-function typedArguments(found: Found, positional: string): Typed {
+function typedArguments(found: Found, positional: string): RawArguments {
   const values = (option: string): string[] => {
     const given = found[option];
     const all: string[] = given === undefined ? [] : Array.isArray(given) ? given : [given as string];
@@ -113,7 +114,7 @@ function refuseValuesOfFlags(words: readonly string[]): void {
   for (const [i, word] of optionWords(words).entries()) {
     const [, flag, given] = /^--([\w-]+)(=)?/.exec(word) ?? [];
     const name = given === "=" || /^(true|false)$/.test(words[i + 1] ?? "") ? flag : undefined;
-    const known = Object.values<CommandInfo>(commands).map(({ options }) => options[name ?? ""]);
+    const known = Object.values<CommandDeclaration>(commands).map(({ options }) => options[name ?? ""]);
     if (known.some((option) => option && option.value === undefined))
       throw new UsageError(`--${name} takes no value`);
   }

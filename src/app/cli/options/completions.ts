@@ -1,7 +1,8 @@
 /** Computes the shell completions for a partly typed command line. */
 
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
-import { type CommandInfo, commands, commandWord, isCommand } from "./flags.ts";
+import type { CommandDeclaration } from "./command-declaration.ts";
+import { commands, commandWord, isCommand } from "./flags.ts";
 
 /** Returns nothing where a file or a free value is expected: the shell completes files itself. */
 export async function completions(
@@ -11,7 +12,7 @@ export async function completions(
   const before = words.slice(0, -1);
   const command = commandWord(before);
   if (!isCommand(command)) return Object.keys(commands);
-  const { options, operand }: CommandInfo = commands[command];
+  const { options, operand }: CommandDeclaration = commands[command];
   if ((words.at(-1) ?? "").startsWith("-")) return Object.keys(options).map((option) => `--${option}`);
   const last = before.at(-1) ?? "";
   if (last.startsWith("--") && options[last.slice(2)]?.value !== undefined) return [];

@@ -1,7 +1,8 @@
 /** Formats the help. It imports very little, so that `--help` answers quickly. */
 
 import { wrap } from "../../../reports/text/wrap.ts";
-import { type Command, type CommandInfo, commandForm, commands, isCommand } from "./flags.ts";
+import type { CommandDeclaration } from "./command-declaration.ts";
+import { type Command, commandSynopsis, commands, isCommand } from "./flags.ts";
 import { optionWords } from "./option-words.ts";
 
 const ABOUT = "Checks models of replicated systems: every state they can reach within stated bounds.";
@@ -49,7 +50,7 @@ const COMMON = [
 ] as const;
 
 /** The command whose help `words` ask for, or `"all"` for the overview; `undefined` if they ask for no help. */
-export function helpAsked(words: readonly string[]): Command | "all" | undefined {
+export function requestedHelp(words: readonly string[]): Command | "all" | undefined {
   const own = optionWords(words);
   const isHelp = (word: string): boolean => word === "--help" || word === "-h";
   // `muchado help`, `muchado help check` and `muchado check help`.
@@ -65,7 +66,7 @@ export function helpText(asked: Command | "all", width: number): string {
 }
 
 function overview(width: number): string[] {
-  const rowOf = (name: Command): Row => [commandForm(name, commands[name]), commands[name].about];
+  const rowOf = (name: Command): Row => [commandSynopsis(name, commands[name]), commands[name].about];
   const groups = Object.entries(GROUPS).map(([title, names]): Section => [title, names.map(rowOf)]);
   return [
     "muchado <command> [options]",
@@ -80,7 +81,7 @@ function overview(width: number): string[] {
 }
 
 function helpOf(name: Command, width: number): string[] {
-  const command: CommandInfo = commands[name];
+  const command: CommandDeclaration = commands[name];
   const { operand, about, options } = command;
   const rowOf = (option: string): Row => {
     const { value, about, standard } = options[option]!;
@@ -98,7 +99,7 @@ function helpOf(name: Command, width: number): string[] {
           ["More options", rest],
         ];
   return [
-    ...wrap(`muchado ${commandForm(name, command)} [options]`, width),
+    ...wrap(`muchado ${commandSynopsis(name, command)} [options]`, width),
     "",
     ...wrap(about, width),
     ...(operand ? sections([["Arguments", [[operand.name, operand.about]]]], width) : []),

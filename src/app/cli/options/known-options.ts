@@ -2,15 +2,15 @@
 
 import { KnownFile } from "../../runner/files/known-file.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import type { Typed } from "./command-line.ts";
+import type { RawArguments } from "./command-line.ts";
 
 /**
  * Opens the file of known violations, if there is one, and removes from it those that `--forget` names.
  * @returns also the ids of `--forget` that the file lacks, which can only be those of a sweep's results
  * @throws UsageError
  */
-export async function knownOptions(
-  typed: Typed,
+export async function openKnownFile(
+  typed: RawArguments,
 ): Promise<{ readonly known: KnownFile | undefined; readonly forgets: readonly string[] }> {
   const [path, accepts, ids] = [typed.value("known"), typed.has("accept"), typed.values("forget")];
   if (typed.has("ignore-known")) {

@@ -3,11 +3,11 @@
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { shellWord } from "../../../reports/text/shell-word.ts";
 import type { Ranges } from "../../../verdicts/sweep/summary.ts";
-import { byteCount } from "../../runner/plan/amounts.ts";
+import { parseByteCount } from "../../runner/plan/amounts.ts";
 import { MAX_SECONDS } from "../../runner/plan/defaults.ts";
 import { MIN_BYTES } from "../../runner/plan/settings.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import type { Typed } from "./command-line.ts";
+import type { RawArguments } from "./command-line.ts";
 
 interface Range {
   readonly min: number;
@@ -15,8 +15,8 @@ interface Range {
 }
 
 /** `undefined` if the option is not given.  @throws UsageError unless it is decimal digits for a number in the range. */
-export function wholeNumber(
-  typed: Typed,
+export function readWholeNumber(
+  typed: RawArguments,
   option: string,
   { min, max = Number.MAX_SAFE_INTEGER }: Range,
 ): number | undefined {
@@ -30,7 +30,7 @@ export function wholeNumber(
 }
 
 /** A time such as `90` or `0.5`, in seconds. */
-export function seconds(typed: Typed, option: string): number | undefined {
+export function readSeconds(typed: RawArguments, option: string): number | undefined {
   const text = typed.value(option);
   if (text === undefined) return undefined;
   const value = Number(text);
@@ -43,14 +43,14 @@ export function seconds(typed: Typed, option: string): number | undefined {
 }
 
 /** An amount of memory such as `500M`, in bytes. */
-export function bytes(typed: Typed, option: string, max: number): number | undefined {
+export function readByteCount(typed: RawArguments, option: string, max: number): number | undefined {
   const text = typed.value(option);
-  return text === undefined ? undefined : byteCount(`--${option}`, text, { min: MIN_BYTES, max });
+  return text === undefined ? undefined : parseByteCount(`--${option}`, text, { min: MIN_BYTES, max });
 }
 
 /** One of two words; the first if the option is not given. */
-export function either<Word extends string>(
-  typed: Typed,
+export function readEitherWord<Word extends string>(
+  typed: RawArguments,
   option: string,
   words: readonly [Word, Word],
 ): Word {
@@ -61,17 +61,17 @@ export function either<Word extends string>(
 }
 
 /** Those of `options` that are given, as words for the command that repeats a run. */
-export function asTyped(typed: Typed, options: readonly string[]): string[] {
+export function repeatOptionWords(typed: RawArguments, options: readonly string[]): string[] {
   return options.flatMap((option) => typed.values(option).map((value) => `--${option} ${shellWord(value)}`));
 }
 
 /** Parses the values of `--bound a=1 --bound b=2` or `--faults a=1,b=2`. */
-export function assignments(typed: Typed, option: string): Assignments {
+export function readAssignments(typed: RawArguments, option: string): Assignments {
   return namedValues(typed, option, "name=number", naturalIn);
 }
 
-/** Like {@link assignments}, but a value may also be a range: `1..3`, `..3` or `2..`. */
-export function ranges(typed: Typed, option: string): Ranges {
+/** Like {@link readAssignments}, but a value may also be a range: `1..3`, `..3` or `2..`. */
+export function readRanges(typed: RawArguments, option: string): Ranges {
   return namedValues(typed, option, "name=number or name=from..to", (text) => {
     const [, from, to] = /^(\d{1,15})?\.\.(\d{1,15})?$/.exec(text) ?? [];
     if ((from ?? to) === undefined) return naturalIn(text);
@@ -83,7 +83,7 @@ const naturalIn = (text: string): number | undefined =>
   /^\d+$/.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : undefined;
 
 function namedValues<V>(
-  typed: Typed,
+  typed: RawArguments,
   option: string,
   form: string,
   parse: (text: string) => V | undefined,

@@ -7,22 +7,22 @@ import { STRATEGIES, type StrategyName } from "../../../search/simulate/strategy
 import { DEFAULT_RUNS, DEFAULT_STEPS } from "../../runner/plan/defaults.ts";
 import type { SimulationSettings } from "../../runner/plan/settings.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { type CheckOptions, checkOptions } from "./check-options.ts";
-import type { Typed } from "./command-line.ts";
-import { wholeNumber } from "./option-values.ts";
+import { type CheckCommandOptions, checkOptions } from "./check-options.ts";
+import type { RawArguments } from "./command-line.ts";
+import { readWholeNumber } from "./option-values.ts";
 
-export interface SimulateOptions extends CheckOptions, SimulationSettings {}
+export interface SimulateOptions extends CheckCommandOptions, SimulationSettings {}
 
 const MAX_STEPS = 1_000_000;
 
 /** @throws UsageError */
-export function simulateOptions(typed: Typed): SimulateOptions {
+export function simulateOptions(typed: RawArguments): SimulateOptions {
   const common = checkOptions(typed);
-  const seed = wholeNumber(typed, "seed", { min: 0, max: MAX_SEED }) ?? randomInt(MAX_SEED);
-  const steps = wholeNumber(typed, "steps", { min: 1, max: MAX_STEPS }) ?? DEFAULT_STEPS;
+  const seed = readWholeNumber(typed, "seed", { min: 0, max: MAX_SEED }) ?? randomInt(MAX_SEED);
+  const steps = readWholeNumber(typed, "steps", { min: 1, max: MAX_STEPS }) ?? DEFAULT_STEPS;
   const strategy = strategyNamed(typed.value("strategy"));
-  const runs = wholeNumber(typed, "runs", { min: 1, max: MAX_RUNS });
-  const path = wholeNumber(typed, "path", { min: 0, max: MAX_RUNS - 1 });
+  const runs = readWholeNumber(typed, "runs", { min: 1, max: MAX_RUNS });
+  const path = readWholeNumber(typed, "path", { min: 0, max: MAX_RUNS - 1 });
   if (path !== undefined && runs !== undefined)
     throw new UsageError("--path names one run, so --runs makes no sense beside it");
   if (path !== undefined && typed.value("seed") === undefined)

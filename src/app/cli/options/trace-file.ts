@@ -1,12 +1,12 @@
 /** Reads the trace file that a command is given, or else the last violation. */
 
 import { readFileSync } from "node:fs";
-import { roughly } from "../../../reports/text/figures.ts";
+import { roughDurationText } from "../../../reports/text/figures.ts";
 import { printable } from "../../../reports/text/printable.ts";
 import { decodeTrace, UnreadableTrace } from "../../../verdicts/trace/trace-bytes.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
 import { requireFile } from "../../runner/files/text-file.ts";
-import { remark } from "../../runner/process/notices.ts";
+import { printRemark } from "../../runner/process/notices.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { lastViolation } from "../../runner/run/last-violation.ts";
 
@@ -19,7 +19,9 @@ export function readTraceFile({ targets }: { readonly targets: readonly string[]
   if (more.length > 0) throw new UsageError("name one trace file");
   if (file !== undefined) return { file, document: readTrace(file) };
   const { document, ageSeconds } = lastViolation();
-  remark(`the last violation here, found ${roughly(ageSeconds)} ago by: ${printable(document.repeat)}`);
+  printRemark(
+    `the last violation here, found ${roughDurationText(ageSeconds)} ago by: ${printable(document.repeat)}`,
+  );
   return { file, document };
 }
 

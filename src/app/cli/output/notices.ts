@@ -3,7 +3,7 @@
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import { failureDocument } from "../../../reports/runs/failure-document.ts";
 import { noticeLine, sendNoticesTo } from "../../runner/process/notices.ts";
-import { readTool } from "../../runner/process/tool.ts";
+import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { optionWords } from "../options/option-words.ts";
 import { hasPrinted, print, printError } from "./streams.ts";
 
@@ -20,7 +20,7 @@ export function showNotices(words: readonly string[]): void {
     noAnswer(exitCode, message) {
       remark(message);
       if (isDocumentDue && !hasPrinted())
-        print(jsonText(failureDocument({ tool: readTool(), exitCode, message })));
+        print(jsonText(failureDocument({ tool: readToolVersion(), exitCode, message })));
     },
   });
 }

@@ -3,17 +3,17 @@
 import { jsonPieces } from "../../../modelling/schema/plain/json-text.ts";
 import { proofDocument } from "../../../reports/runs/proof-document.ts";
 import { runText } from "../../../reports/runs/run-text.ts";
-import { isToldByRow } from "../../../reports/suites/suite-table.ts";
+import { needsOnlyTableRow } from "../../../reports/suites/suite-table.ts";
 import { suiteText } from "../../../reports/suites/suite-text.ts";
 import { painter } from "../../../reports/text/paint.ts";
 import type { TextOptions } from "../../../reports/text/text-options.ts";
 import { documentToJson } from "../../../verdicts/judge/document.ts";
-import { FAULT } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_ERROR } from "../../../verdicts/judge/exit-codes.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { noAnswer } from "../../runner/process/notices.ts";
+import { reportNoAnswer } from "../../runner/process/notices.ts";
 import type { TraceFiles } from "../../runner/run/result-files.ts";
 import type { Results, RunListener } from "../../runner/run/run-jobs.ts";
-import type { CheckOptions } from "../options/check-options.ts";
+import type { CheckCommandOptions } from "../options/check-options.ts";
 import { hasColor, print, printPieces, terminalWidth } from "./streams.ts";
 import { TerminalProgress } from "./terminal-progress.ts";
 
@@ -22,13 +22,13 @@ export interface TextStyle extends Omit<TextOptions, "traceFiles"> {
   readonly isVerbose: boolean;
 }
 
-export function terminalStyle({ isVerbose, isQuiet, hasCoverage, isPlain }: CheckOptions): TextStyle {
+export function terminalStyle({ isVerbose, isQuiet, hasCoverage, isPlain }: CheckCommandOptions): TextStyle {
   return { isVerbose, isQuiet, hasCoverage, width: terminalWidth(), paint: painter(hasColor(isPlain)) };
 }
 
 /** Prints each run as it ends, and then a summary.  @returns the exit code */
 export async function printRuns(
-  options: CheckOptions,
+  options: CheckCommandOptions,
   start: (listener: RunListener) => Promise<Results>,
 ): Promise<number> {
   const results = await start({
@@ -42,12 +42,12 @@ export async function printRuns(
   const { document, unwritten } = results;
   if (options.isJson) printPieces(jsonPieces((options.proving ? proofDocument : documentToJson)(document)));
   else print(textOfSummary(results, terminalStyle(options)));
-  return unwritten === undefined ? document.exitCode : noAnswer(FAULT, unwritten);
+  return unwritten === undefined ? document.exitCode : reportNoAnswer(EXIT_ERROR, unwritten);
 }
 
 /** The report of a run; empty for one among several that its row in their table tells well enough. */
 export function textOfRun(run: Run, traceFiles: TraceFiles, plannedRuns: number, style: TextStyle): string {
-  const isInFull = style.isVerbose || style.hasCoverage || plannedRuns === 1 || !isToldByRow(run);
+  const isInFull = style.isVerbose || style.hasCoverage || plannedRuns === 1 || !needsOnlyTableRow(run);
   return isInFull ? runText(run, { ...style, traceFiles: new Map(traceFiles) }) : "";
 }
 

@@ -4,7 +4,7 @@ import { appendFileSync, existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { writeAtomically } from "../../../base/atomic-write.ts";
 import { didYouMean } from "../../../base/suggestion.ts";
-import { nearest } from "../../../modelling/model/stack.ts";
+import { displayPath } from "../../../modelling/model/stack.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import { annotations } from "../../../reports/pipeline/annotations.ts";
 import { outcomeDocument } from "../../../reports/pipeline/ci-json.ts";
@@ -14,7 +14,7 @@ import type { PipelineReport } from "../../../reports/pipeline/pipeline-report.t
 import { sarifLog } from "../../../reports/pipeline/sarif.ts";
 import { checkFolder, checkWritable } from "../../runner/files/writable.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import type { Asked } from "../options/ci-options.ts";
+import type { ReporterRequest } from "../options/ci-options.ts";
 import { writePages } from "./report-pages.ts";
 import { print } from "./streams.ts";
 
@@ -45,7 +45,7 @@ export class Reporters {
   readonly #summary: string | undefined;
 
   /** Validates all reporters before anything is written.  @throws UsageError */
-  constructor(asked: readonly Asked[], summary: string | undefined) {
+  constructor(asked: readonly ReporterRequest[], summary: string | undefined) {
     const read = asked.map(readReporter);
     const printed = read.filter(({ kind, file }) => file === undefined && !SHARING.includes(kind));
     const sharing = read.filter(({ kind }) => SHARING.includes(kind));
@@ -92,7 +92,11 @@ export class Reporters {
   }
 }
 
-function readReporter({ text, folder, by }: Asked): { kind: string; file: string | undefined; by: string } {
+function readReporter({ text, folder, by }: ReporterRequest): {
+  kind: string;
+  file: string | undefined;
+  by: string;
+} {
   const [, kind = "", named] = /^([^=]*)(?:=([\s\S]*))?$/.exec(text) ?? [];
   if (!KINDS.includes(kind)) {
     const suggestion = didYouMean(kind, KINDS) ?? `known are ${KINDS.join(", ")}`;
@@ -103,7 +107,7 @@ function readReporter({ text, folder, by }: Asked): { kind: string; file: string
   const noun = kind === PAGES ? "folder" : "file";
   if (named === "" || (kind === PAGES && named === undefined))
     throw new UsageError(`${by}: ${kind}= needs a ${noun}`);
-  const file = named === undefined ? undefined : folder === "." ? named : nearest(resolve(folder, named));
+  const file = named === undefined ? undefined : folder === "." ? named : displayPath(resolve(folder, named));
   return { kind, file, by };
 }
 

@@ -1,6 +1,6 @@
 /** Writes the output of the command line: results to stdout, everything else to stderr. */
 
-import { inPassages } from "../../../modelling/schema/plain/json-text.ts";
+import { batchPieces } from "../../../modelling/schema/plain/json-text.ts";
 import { interrupt } from "../../runner/process/interrupts.ts";
 
 let isReaderGone = false;
@@ -37,7 +37,7 @@ export function print(text: string): void {
 
 /** Prints results that may be longer than a string can be. */
 export function printPieces(pieces: Iterable<string>): void {
-  for (const passage of inPassages(pieces)) print(passage);
+  for (const passage of batchPieces(pieces)) print(passage);
 }
 
 /** Whether any result has been printed. */

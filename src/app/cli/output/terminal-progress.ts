@@ -1,13 +1,13 @@
 /** Shows progress on stderr: one line that is overwritten on a terminal, and otherwise a new line at intervals. */
 
 import type { WriteStream } from "node:tty";
-import { Pace } from "../../../reports/runs/pace.ts";
 import {
   countSentence,
   progressLine,
   progressSentence,
   stageSentence,
 } from "../../../reports/runs/progress-line.ts";
+import { ProgressRate } from "../../../reports/runs/progress-rate.ts";
 import { printable } from "../../../reports/text/printable.ts";
 import type { ProgressDisplay, ProgressLine } from "../../runner/run/progress.ts";
 import { beforeWriting } from "./streams.ts";
@@ -30,7 +30,7 @@ export class TerminalProgress implements ProgressDisplay {
   }
 
   begin(title: string): ProgressLine {
-    const pace = new Pace();
+    const pace = new ProgressRate();
     let nextLine = SECONDS_BETWEEN_LINES;
     const write = (seconds: number, line: (width: number) => string, sentence: () => string): void => {
       if (this.#isQuiet || this.#lines[0] !== own) return;

@@ -53,7 +53,7 @@ async function reply(
   request: IncomingMessage,
   { server, explorer, page }: { server: Server; explorer: Explorer; page: string },
 ): Promise<Reply> {
-  if (!isFromHere(request, portOf(server))) return text(403, "only the explorer's own page may ask");
+  if (!isSameOrigin(request, portOf(server))) return text(403, "only the explorer's own page may ask");
   const { pathname, searchParams } = new URL(request.url ?? "/", `http://${LOOPBACK}`);
   const watched = searchParams.get("watched") ?? "";
   const way = (): ChoicePath => readWay(searchParams.get("way") ?? "0");
@@ -76,7 +76,7 @@ async function reply(
  * that name as the host, and a plain cross-site request sends a foreign origin. A link on another site may open the
  * page, since that site cannot read it.
  */
-export function isFromHere(
+export function isSameOrigin(
   { headers, url }: Pick<IncomingMessage, "headers" | "url">,
   port: number,
 ): boolean {

@@ -1,17 +1,17 @@
 /** The tools that the MCP server offers to assistants. */
 
 import { painter } from "../../../reports/text/paint.ts";
-import { USAGE } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_USAGE } from "../../../verdicts/judge/exit-codes.ts";
 import type { Ranges } from "../../../verdicts/sweep/summary.ts";
 import { type ChildOptions, checkInChild } from "../../runner/check-in-child.ts";
 import type { CheckRequest, ProveOptions } from "../../runner/plan/request.ts";
-import { type LaunchOptions, launch } from "../../runner/process/launch.ts";
+import { type LaunchOptions, launchChild } from "../../runner/process/launch.ts";
 import { noticeLine } from "../../runner/process/notices.ts";
 import { textOfRun, textOfSummary } from "../output/print-runs.ts";
 
 type ToolContext = LaunchOptions & { readonly folder: string };
 
-export interface Tool {
+export interface McpTool {
   readonly name: string;
   readonly description: string;
   /** A JSON Schema of the fields. */
@@ -64,7 +64,7 @@ const verbose = {
 };
 const trace = text("the file of a counterexample, as `check` or `prove` names it");
 
-export const TOOLS: readonly Tool[] = [
+export const TOOLS: readonly McpTool[] = [
   {
     name: "check",
     description:
@@ -182,11 +182,14 @@ async function check(request: CheckRequest, options: ChildOptions, isVerbose: bo
   const style = { width: undefined, paint: painter(false), isVerbose, hasCoverage: false };
   const runs = traceFiles.map((files, i) => textOfRun(document.runs[i]!, files, document.runs.length, style));
   const notices = unwritten === undefined ? remarks : remarks + noticeLine(unwritten);
-  return { text: runs.join("") + textOfSummary(reply, style) + notices, isError: document.exitCode >= USAGE };
+  return {
+    text: runs.join("") + textOfSummary(reply, style) + notices,
+    isError: document.exitCode >= EXIT_USAGE,
+  };
 }
 
 /** The output of a command that only shows something. */
 async function command(signal: AbortSignal | undefined, words: readonly string[]): Promise<ToolAnswer> {
-  const { exitCode, stdout, stderr } = await launch("muchado.js", words, { signal });
-  return { text: stdout + stderr, isError: exitCode === null || exitCode >= USAGE };
+  const { exitCode, stdout, stderr } = await launchChild("muchado.js", words, { signal });
+  return { text: stdout + stderr, isError: exitCode === null || exitCode >= EXIT_USAGE };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Document } from "../../../verdicts/judge/document.ts";
+import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
 import { counting, folder, muchado, PATIENCE } from "./fixtures/command.ts";
 
 /** What is said of a model that is at fault, without the first line. */
@@ -49,7 +49,7 @@ describe.concurrent("a check", () => {
     const cwd = folder({ "model.ts": counting({ actions, top: 1, first: "const tried = new Set();" }) });
     const command = ["check", "model.ts", "--step-seconds", PATIENCE, "--workers", "1", "--json"];
     const { stdout } = await muchado(command, { cwd });
-    const { runs } = JSON.parse(stdout) as Document;
+    const { runs } = JSON.parse(stdout) as ResultsDocument;
     expect(runs[0]).toMatchObject({ verdict: "holds", failure: null, states: 4 });
     expect(runs[0]!.seconds).toBeGreaterThan(2 * Number(PATIENCE));
   });
@@ -62,7 +62,7 @@ describe.concurrent("a check", () => {
     const cwd = folder({ "model.ts": counting({ actions }) });
     const command = ["check", "model.ts", "--step-seconds", PATIENCE, "--max-seconds", PATIENCE, "--json"];
     const { exitCode, stdout } = await muchado(command, { cwd });
-    const { runs } = JSON.parse(stdout) as Document;
+    const { runs } = JSON.parse(stdout) as ResultsDocument;
     expect([exitCode, runs[0]]).toMatchObject([2, { verdict: "inconclusive", limit: "time", failure: null }]);
   });
 
@@ -79,7 +79,7 @@ describe.concurrent("a check", () => {
     const { exitCode, stdout } = await muchado(["check", "model.ts", ...limits, "--workers", "1", "--json"], {
       cwd,
     });
-    const { runs } = JSON.parse(stdout) as Document;
+    const { runs } = JSON.parse(stdout) as ResultsDocument;
     expect([exitCode, runs[0]]).toMatchObject([2, { verdict: "inconclusive", limit: "time", failure: null }]);
   });
 

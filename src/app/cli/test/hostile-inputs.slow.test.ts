@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileS
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, test, vi } from "vitest";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
-import { answer } from "../main.ts";
+import { runCommandLine } from "../main.ts";
 import { folder } from "./fixtures/command.ts";
 import type { HostileInput } from "./fixtures/hostile-input.ts";
 import { hostileInputs } from "./fixtures/hostile-inputs.ts";
@@ -36,7 +36,7 @@ async function tell(words: readonly string[]): Promise<{ exitCode: number; stdou
     }),
   );
   try {
-    return { exitCode: await answer(words, loadCatalog), ...said };
+    return { exitCode: await runCommandLine(words, loadCatalog), ...said };
   } finally {
     for (const spy of spies) spy.mockRestore();
   }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { schemaErrors } from "../../../reports/test/fixtures/schemas.ts";
-import type { Document } from "../../../verdicts/judge/document.ts";
+import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
 import { counting, folder, muchado, PATIENCE, telling } from "./fixtures/command.ts";
 import { expectNoAnswer } from "./fixtures/no-answer.ts";
 
@@ -73,7 +73,7 @@ describe.concurrent("JSON keeps to its schema", () => {
       cwd,
       meanwhile: (child) => child.stderr!.once("data", () => child.kill("SIGINT")),
     });
-    const document = JSON.parse(stdout) as Document;
+    const document = JSON.parse(stdout) as ResultsDocument;
     expect(schemaErrors("check", document)).toBeNull();
     expect(document.runs).toMatchObject([
       { target: "a.ts", verdict: "inconclusive", limit: "interrupted" },
@@ -96,7 +96,7 @@ describe.concurrent("JSON keeps to its schema", () => {
     const { stdout } = await muchado(["check", "program.ado", "called.ts", "vertical-paxos", "--json"], {
       cwd,
     });
-    const document = JSON.parse(stdout) as Document;
+    const document = JSON.parse(stdout) as ResultsDocument;
     expect(schemaErrors("check", document)).toBeNull();
     expect(document.composed).toEqual([
       {

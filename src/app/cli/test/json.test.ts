@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { schemaErrors } from "../../../reports/test/fixtures/schemas.ts";
-import type { Document } from "../../../verdicts/judge/document.ts";
+import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
 import { counting, folder, muchado } from "./fixtures/command.ts";
 import { expectNoAnswer } from "./fixtures/no-answer.ts";
 
@@ -18,7 +18,7 @@ describe.concurrent("JSON keeps to its schema", () => {
     const { exitCode, stdout } = await muchado(["check", ...targets, "--max-states", "500", "--json"], {
       cwd,
     });
-    const document = JSON.parse(stdout) as Document;
+    const document = JSON.parse(stdout) as ResultsDocument;
     expect(schemaErrors("check", document)).toBeNull();
     expect(document.runs.map(({ verdict }) => verdict)).toEqual([
       ...["holds", "violated", "holds", "inconclusive", "inconclusive"],
@@ -36,7 +36,7 @@ describe.concurrent("JSON keeps to its schema", () => {
   test("for a run that is stopped before its first state", async () => {
     const words = ["check", "model.ts", "--max-seconds", "0.001", "--json"];
     const { stdout } = await muchado(words, { cwd: folder({ "model.ts": counting() }) });
-    const document = JSON.parse(stdout) as Document;
+    const document = JSON.parse(stdout) as ResultsDocument;
     expect(schemaErrors("check", document)).toBeNull();
     expect(document.runs).toMatchObject([{ verdict: "inconclusive", limit: "time", states: 0, depth: 0 }]);
   });

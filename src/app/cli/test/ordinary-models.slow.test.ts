@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Document } from "../../../verdicts/judge/document.ts";
+import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
 import { folder, knowingThreads, muchado } from "./fixtures/command.ts";
 
 /** Only if `init`, the action and the view all see plain records does the view leap, in the third step. */
@@ -35,7 +35,7 @@ test.each(["check", "simulate"])("%s shows plain records to init, actions and vi
   const { stdout } = await muchado([command, "model.ts", "--seed", "1", "--json"], {
     cwd: folder({ "model.ts": spreading }),
   });
-  const { why, trace } = (JSON.parse(stdout) as Document).runs[0]!.properties[0]!;
+  const { why, trace } = (JSON.parse(stdout) as ResultsDocument).runs[0]!.properties[0]!;
   expect([why, trace?.steps.length]).toEqual(["a leap to 5", 3]);
 });
 
@@ -68,7 +68,7 @@ test("Ctrl-C stops the building of a long trace, and the violation is still repo
     cwd: folder({ "model.ts": slowToTrace }),
     meanwhile: (child) => child.stderr!.once("data", () => child.kill("SIGINT")),
   });
-  expect((JSON.parse(stdout) as Document).runs[0]!.properties).toMatchObject([
+  expect((JSON.parse(stdout) as ResultsDocument).runs[0]!.properties).toMatchObject([
     { verdict: "violated", trace: null, missingSteps: 10_000 },
   ]);
 });

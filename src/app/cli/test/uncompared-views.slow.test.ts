@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { isLong } from "../../../test/fixtures/tiers.ts";
-import type { Document } from "../../../verdicts/judge/document.ts";
+import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { folder, muchado } from "./fixtures/command.ts";
 
@@ -63,7 +63,7 @@ const WARNED = [
 async function runOf(line: string, exitCode = 0): Promise<Run> {
   const outcome = await muchado([...line.split(" "), "--json"], { cwd });
   expect(outcome.exitCode, outcome.stdout + outcome.stderr).toBe(exitCode);
-  return (JSON.parse(outcome.stdout) as Document).runs[0]!;
+  return (JSON.parse(outcome.stdout) as ResultsDocument).runs[0]!;
 }
 
 describe("a refinement of the ADO", () => {

@@ -9,7 +9,7 @@ import type { Model } from "../../../modelling/model/model.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { flag } from "../../../modelling/schema/schema.ts";
 import { exploreBriefly } from "../../../search/explore/explore-briefly.ts";
-import type { Document } from "../../../verdicts/judge/document.ts";
+import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
 import { check } from "../../embed/check.ts";
 import { openExports } from "../../runner/targets/model-file.ts";
 import { counting, folder, muchado, project } from "./fixtures/command.ts";
@@ -85,7 +85,7 @@ test.each(REFUSED_AT_ONCE)("%s is refused before it is searched", async (file, l
 });
 
 describe("in a search", () => {
-  let document: Document;
+  let document: ResultsDocument;
   beforeAll(async () => {
     const targets = REFUSED_IN_SEARCH.map(([target]) => target);
     const { exitCode, stdout } = await muchado(["check", ...targets, "--json"], { cwd });

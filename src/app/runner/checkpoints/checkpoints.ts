@@ -4,27 +4,32 @@ import { existsSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { printable } from "../../../reports/text/printable.ts";
 import type { ConvertStates } from "../../../search/explore/checkpoints/snapshot.ts";
-import { NoRoom, partsToFill, restore, type Snapshot } from "../../../search/explore/checkpoints/snapshot.ts";
+import {
+  partsToFill,
+  restoreSnapshot,
+  type Snapshot,
+  SnapshotTooLarge,
+} from "../../../search/explore/checkpoints/snapshot.ts";
 import type { DeadValues } from "../../../search/explore/dead/rules.ts";
 import type { Exploration, ParallelOptions } from "../../../search/explore/explore.ts";
 import type { IdGroup } from "../../../search/explore/reduce/symmetry.ts";
 import {
   CheckpointReader,
-  type Identity,
   looksLikeCheckpoint,
+  type SearchIdentity,
   writeCheckpoint,
 } from "../files/checkpoint-format.ts";
 import { isFolder } from "../files/folder-files.ts";
 import { makeFolder } from "../files/make-folder.ts";
-import { stemOf, UniqueNames } from "../files/run-name.ts";
+import { fileStemOf, UniqueNames } from "../files/run-name.ts";
 import type { OpenedCheckpoint } from "../old-formats/old-formats.ts";
 import { oldFormatsOf } from "../old-formats/old-formats.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckpointSettings } from "../plan/settings.ts";
-import { remark } from "../process/notices.ts";
+import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { modelDigest } from "../targets/model-digest.ts";
-import { identityOf, layoutDigest, refuseOther } from "./identity.ts";
+import { layoutDigest, requireSameIdentity, searchIdentityOf } from "./identity.ts";
 import { inputsWarning } from "./model-inputs.ts";
 
 /** The checkpoint that a run resumes. */
@@ -40,7 +45,7 @@ interface Source extends OpenedCheckpoint {
 
 /** The checkpoints of one run. */
 export class RunCheckpoints {
-  readonly #identity: Identity;
+  readonly #identity: SearchIdentity;
   readonly #to: string | undefined;
   readonly #everySeconds: number;
   readonly #from: Source | undefined;
@@ -50,20 +55,20 @@ export class RunCheckpoints {
 
   /** @throws UsageError if the checkpoint to resume belongs to another search. */
   constructor(
-    identity: Identity,
+    identity: SearchIdentity,
     { to, from, everySeconds }: { to: string | undefined; from: Source | undefined; everySeconds: number },
   ) {
     this.#identity = identity;
     this.#to = to;
     this.#everySeconds = everySeconds;
     if (from === undefined) return;
-    refuseOther(
+    requireSameIdentity(
       from.path,
       from.identity,
       from.isFormer ? { ...identity, layout: from.identity.layout } : identity,
     );
     if (from.doubt !== undefined) {
-      remark(printable(`${from.path}: ${from.doubt}, so ${identity.model} begins anew`));
+      printRemark(printable(`${from.path}: ${from.doubt}, so ${identity.model} begins anew`));
       return;
     }
     this.#from = from;
@@ -120,7 +125,7 @@ export class RunCheckpoints {
     } catch (error) {
       return writeFailureText(to, error);
     }
-    remark(
+    printRemark(
       printable(`left a checkpoint of ${snapshot.header.states} states; --resume ${to} goes on from there`),
     );
     return undefined;
@@ -131,17 +136,21 @@ export class RunCheckpoints {
   }
 
   async #keep(to: string, snapshot: Snapshot): Promise<void> {
-    if (await tryToWrite(to, this.#identity, snapshot)) this.#hasWritten = true;
+    if (await tryToWriteCheckpoint(to, this.#identity, snapshot)) this.#hasWritten = true;
   }
 }
 
 /** Writes a checkpoint. A failure is only a remark, so that the run goes on.  @returns whether it was written */
-export async function tryToWrite(to: string, identity: Identity, snapshot: Snapshot): Promise<boolean> {
+export async function tryToWriteCheckpoint(
+  to: string,
+  identity: SearchIdentity,
+  snapshot: Snapshot,
+): Promise<boolean> {
   try {
     await writeCheckpoint(to, identity, snapshot);
     return true;
   } catch (error) {
-    remark(printable(writeFailureText(to, error)));
+    printRemark(printable(writeFailureText(to, error)));
     return false;
   }
 }
@@ -150,11 +159,11 @@ export async function tryToWrite(to: string, identity: Identity, snapshot: Snaps
 export async function openCheckpoint(
   path: string,
   plan: PlannedRun,
-  now: Identity,
+  now: SearchIdentity,
 ): Promise<CheckpointReader> {
   const reader = new CheckpointReader(path);
   const { identity, doubt } = await oldFormatsOf(plan).checkpoint(path, reader, now);
-  refuseOther(path, identity, now);
+  requireSameIdentity(path, identity, now);
   if (doubt !== undefined) throw new UsageError(`${path}: this run cannot go on from there: ${doubt}`);
   return reader;
 }
@@ -164,7 +173,9 @@ function removeOld(path: string): void {
   try {
     rmSync(path, { force: true });
   } catch (error) {
-    remark(printable(`${path} is of no use any more, and could not be removed: ${(error as Error).message}`));
+    printRemark(
+      printable(`${path} is of no use any more, and could not be removed: ${(error as Error).message}`),
+    );
   }
 }
 
@@ -188,7 +199,7 @@ export function withResumedTheorems(
     const { code, bounds } = new CheckpointReader(path).identity;
     const isCurrent = code === (await modelDigest(plan.origin, plan.instance));
     if (isCurrent || bounds.times !== released.instance.bounds.times) return plan;
-    remark(
+    printRemark(
       printable(`${path}: an earlier version began this search, so it goes on with times=${bounds.times}`),
     );
     return released;
@@ -201,14 +212,14 @@ export function withResumedTheorems(
     const { properties } = new CheckpointReader(path).identity;
     if (properties.join() !== released.properties.join()) return plan;
     const lacking = plan.properties.filter((name) => !properties.includes(name));
-    remark(printable(`${path}: this search began without ${lacking.join(" and ")}, and goes on so`));
+    printRemark(printable(`${path}: this search began without ${lacking.join(" and ")}, and goes on so`));
     return released;
   };
   return Promise.all(plans.map(resumed));
 }
 
 const stemOfPlan = ({ target, instance }: PlannedRun): string =>
-  stemOf({ target, bounds: instance.bounds, faults: instance.budgets });
+  fileStemOf({ target, bounds: instance.bounds, faults: instance.budgets });
 
 /** @returns the checkpoints of each run, in the order of the plans.  @throws UsageError */
 export async function planCheckpoints(
@@ -225,24 +236,24 @@ export async function planCheckpoints(
     const name = names.next(stemOfPlan(plan), ".checkpoint");
     const to = checkpoint === undefined ? undefined : placeToWrite(checkpoint, name, plans.length);
     const from = resume === undefined ? undefined : placeToRead(resume, name, plans.length);
-    const identity = await identityOf(plan);
+    const identity = await searchIdentityOf(plan);
     // A folder has no checkpoint for runs that finished or never began.
     const isThere = from !== undefined && (from === resume || existsSync(from));
-    if (from !== undefined && !isThere) remark(printable(`${from} is not there: ${target} begins anew`));
+    if (from !== undefined && !isThere) printRemark(printable(`${from} is not there: ${target} begins anew`));
     const source = isThere ? await openSource(from, plan, identity) : undefined;
     found.push(new RunCheckpoints(identity, { to, from: source, everySeconds: checkpointSeconds }));
   }
   return found;
 }
 
-async function openSource(path: string, plan: PlannedRun, now: Identity): Promise<Source> {
+async function openSource(path: string, plan: PlannedRun, now: SearchIdentity): Promise<Source> {
   const reader = new CheckpointReader(path);
   const recognized = await oldFormatsOf(plan).checkpoint(path, reader, now);
   const warning = await inputsWarning(plan, reader.identity.inputs);
   const former = plan.instance.model.former && oldFormatsOf(plan).earlierPlan();
   const isFormer = former !== undefined && layoutDigest(former.instance) === reader.identity.layout;
   if (isFormer)
-    remark(
+    printRemark(
       printable(`${path}: an earlier version began this search, so it goes on with that version's model`),
     );
   return { ...recognized, path, reader, groups: plan.groups, warning, isFormer };
@@ -290,12 +301,12 @@ function resumingFrom({
 }: Source): NonNullable<ParallelOptions["resume"]> {
   return (...into) => {
     const restored = checkpointRestorer(path, reader, groups, convertStates)(...into);
-    if (warning !== undefined) remark(printable(warning));
+    if (warning !== undefined) printRemark(printable(warning));
     return restored;
   };
 }
 
-/** Fills the memory of a search from a checkpoint; see {@link restore} for `groups`. */
+/** Fills the memory of a search from a checkpoint; see {@link restoreSnapshot} for `groups`. */
 export function checkpointRestorer(
   path: string,
   reader: CheckpointReader,
@@ -305,9 +316,9 @@ export function checkpointRestorer(
   return (instance, memory, maxBytes) => {
     try {
       reader.fill(partsToFill(reader.snapshot, instance, memory, maxBytes, convertStates));
-      return restore(reader.snapshot, instance, memory, maxBytes, groups);
+      return restoreSnapshot(reader.snapshot, instance, memory, maxBytes, groups);
     } catch (error) {
-      if (error instanceof NoRoom)
+      if (error instanceof SnapshotTooLarge)
         throw new UsageError(`${path}: ${error.message}, more than --max-${error.place}`);
       throw error;
     }

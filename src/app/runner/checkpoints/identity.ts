@@ -6,31 +6,31 @@ import { assignmentsText } from "../../../modelling/model/assignments.ts";
 import { foreignCodeIn, foreignExecutables } from "../../../modelling/model/foreign-code.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PartitionId } from "../../../search/explore/kernel/partition-router.ts";
-import { namesOf } from "../../../search/explore/reduce/symmetry.ts";
-import type { Identity } from "../files/checkpoint-format.ts";
+import { idNamesOf } from "../../../search/explore/reduce/symmetry.ts";
+import type { SearchIdentity } from "../files/checkpoint-format.ts";
 import { changedInputs } from "../files/input.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { readTool } from "../process/tool.ts";
+import { readToolVersion } from "../process/tool-version.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { modelDigest } from "../targets/model-digest.ts";
 import { inputsOf } from "./model-inputs.ts";
 
 /** @throws UsageError, which names the differences, unless both identities are the same */
-export function refuseOther(path: string, then: Identity, now: Identity): void {
+export function requireSameIdentity(path: string, then: SearchIdentity, now: SearchIdentity): void {
   const differences = compare(then, now);
   if (differences.length > 0)
     throw new UsageError(`${path}: this run cannot go on from there: ${differences.join("; ")}`);
 }
 
 /** The identity of a run's search, or of one `partition` of it. */
-export async function identityOf(plan: PlannedRun, partition?: PartitionId): Promise<Identity> {
+export async function searchIdentityOf(plan: PlannedRun, partition?: PartitionId): Promise<SearchIdentity> {
   const { instance, origin, properties, groups, dead } = plan;
   const inputs = await inputsOf(plan);
   const { model, bounds, budgets: faults } = instance;
   const sites = groups.flatMap((group) => group.sites ?? []);
   const executables = foreignCodeIn(instance.root).flatMap((code) => foreignExecutables.get(code) ?? []);
   return {
-    version: readTool().version,
+    version: readToolVersion().version,
     model: model.name,
     code: await modelDigest(origin, instance),
     ...(executables.length > 0 && { executables }),
@@ -39,7 +39,7 @@ export async function identityOf(plan: PlannedRun, partition?: PartitionId): Pro
     bounds,
     faults,
     properties,
-    interchangeable: groups.map((group) => namesOf(instance, group)),
+    interchangeable: groups.map((group) => idNamesOf(instance, group)),
     ...(sites.length > 0 && { sites }),
     ...(dead && { resetsDead: true }),
     ...(model.whole && { leavesOut: true }),
@@ -55,7 +55,7 @@ export function layoutDigest({ address, words, isTiny }: Instance): string {
 }
 
 /** Describes the differences between two searches. */
-function compare(then: Identity, now: Identity): string[] {
+function compare(then: SearchIdentity, now: SearchIdentity): string[] {
   const differ = <T>(what: string, was: T, is: T, show: (value: T) => string): string[] =>
     JSON.stringify(was) === JSON.stringify(is) ? [] : [`${what} ${show(was)} there and ${show(is)} here`];
   const list = (values: Assignments): string => assignmentsText(values) || "none";

@@ -8,7 +8,7 @@ import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { loadModel, type ModelReference } from "../../../modelling/model/load.ts";
 import { isEngineFile } from "../../../modelling/model/stack.ts";
-import { fileInput, type Input, variableInput } from "../files/input.ts";
+import { fileInput, type ModelInput, variableInput } from "../files/input.ts";
 import { serveTask } from "../process/task-thread.ts";
 
 export interface InputsTask {
@@ -20,9 +20,9 @@ export interface InputsTask {
 /** Their contents differ from one process to the next. */
 const SYSTEM_FILE = /^\/(dev|proc|sys)\//;
 
-const inputs: Input[] = [];
+const inputs: ModelInput[] = [];
 
-async function* work({ reference, bounds, faults }: InputsTask): AsyncGenerator<Input[]> {
+async function* work({ reference, bounds, faults }: InputsTask): AsyncGenerator<ModelInput[]> {
   // Listings of folders are left out: the checkpoint itself may change them.
   watchFiles(fs, "readFileSync");
   watchFiles(fs, "existsSync");

@@ -1,7 +1,7 @@
 /** Finds the environment variables and files that a model reads. A checkpoint is valid only while they stay the same. */
 
 import { STEP_SECONDS } from "../../../search/explore/threads/watchdog.ts";
-import { type Input, variableInput } from "../files/input.ts";
+import { type ModelInput, variableInput } from "../files/input.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { runTask } from "../process/task-thread.ts";
 import { reachOf } from "../targets/model-reach.ts";
@@ -17,7 +17,7 @@ export async function inputsOf({
   origin,
   reference,
   instance,
-}: PlannedRun): Promise<Input[] | undefined> {
+}: PlannedRun): Promise<ModelInput[] | undefined> {
   if (file === undefined) return [];
   const { variables, isOpen } = await reachOf(origin);
   const seen = isOpen
@@ -29,7 +29,7 @@ export async function inputsOf({
 /** The warning for `--resume` if not all inputs can be compared. `then` are the inputs in the checkpoint. */
 export async function inputsWarning(
   { target, file, origin }: PlannedRun,
-  then: readonly Input[] | undefined,
+  then: readonly ModelInput[] | undefined,
 ): Promise<string | undefined> {
   if (file === undefined) return undefined;
   const { variables, isOpen } = await reachOf(origin);
@@ -39,11 +39,11 @@ export async function inputsWarning(
 }
 
 /** Loads the model again in a thread of its own, since watching replaces functions of Node. */
-function watchLoading(task: InputsTask): Promise<Input[] | undefined> {
+function watchLoading(task: InputsTask): Promise<ModelInput[] | undefined> {
   const script = new URL("./inputs-worker.js", import.meta.url);
   // The model has printed once already.
   const options = { stdout: true, stderr: true, cancel: AbortSignal.timeout(STEP_SECONDS * 1000) };
-  return runTask<Input[]>(script, task, options).then(
+  return runTask<ModelInput[]>(script, task, options).then(
     ({ replies }) => replies[0],
     () => undefined,
   );

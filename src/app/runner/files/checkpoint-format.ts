@@ -12,10 +12,10 @@ import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { PartToFill, Snapshot, SnapshotHeader } from "../../../search/explore/checkpoints/snapshot.ts";
 import { UsageError } from "../process/usage-error.ts";
-import type { Input } from "./input.ts";
+import type { ModelInput } from "./input.ts";
 
 /** Identifies a search. A run can resume a checkpoint only if all of this but the version is the same. */
-export interface Identity {
+export interface SearchIdentity {
   /** The version of Muchado that wrote it. The number of the format decides whether another one can read it. */
   readonly version: string;
   readonly model: string;
@@ -24,7 +24,7 @@ export interface Identity {
   /** Digests of the bytes of the harnesses that a toolchain has built, and of the packages of those in JavaScript. Earlier releases did not record them. */
   readonly executables?: readonly string[];
   /** What the model read besides its code; see `inputsOf`. Absent if that is not known, as in earlier releases. */
-  readonly inputs?: readonly Input[];
+  readonly inputs?: readonly ModelInput[];
   /** A digest of how states are laid out. */
   readonly layout: string;
   readonly bounds: { readonly [name: string]: number };
@@ -45,7 +45,7 @@ export interface Identity {
 }
 
 interface Header {
-  readonly identity: Identity;
+  readonly identity: SearchIdentity;
   readonly snapshot: SnapshotHeader;
   /** Length of each part. */
   readonly bytes: readonly number[];
@@ -64,7 +64,11 @@ const CHUNK_BYTES = 2 ** 22;
 type Part = Snapshot["parts"][number];
 
 /** Writes a checkpoint atomically.  @throws NodeJS.ErrnoException */
-export async function writeCheckpoint(path: string, identity: Identity, snapshot: Snapshot): Promise<void> {
+export async function writeCheckpoint(
+  path: string,
+  identity: SearchIdentity,
+  snapshot: Snapshot,
+): Promise<void> {
   const partial = `${path}.partial`;
   try {
     const file = await open(partial, "w");
@@ -82,7 +86,11 @@ export async function writeCheckpoint(path: string, identity: Identity, snapshot
   }
 }
 
-async function writeAll(file: FileHandle, identity: Identity, { header, parts }: Snapshot): Promise<void> {
+async function writeAll(
+  file: FileHandle,
+  identity: SearchIdentity,
+  { header, parts }: Snapshot,
+): Promise<void> {
   const bytes = parts.map(({ byteLength }) => byteLength);
   const text = Buffer.from(JSON.stringify({ identity, snapshot: header, bytes } satisfies Header));
   const prefix = Buffer.alloc(PREFIX_BYTES);
@@ -132,7 +140,7 @@ export function looksLikeCheckpoint(path: string): boolean {
 /** Reads the header of a checkpoint at once, and its parts on demand. */
 export class CheckpointReader {
   readonly format: number;
-  readonly identity: Identity;
+  readonly identity: SearchIdentity;
   readonly snapshot: SnapshotHeader;
   readonly #path: string;
   readonly #start: number;

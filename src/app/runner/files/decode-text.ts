@@ -22,12 +22,12 @@ function decompress(bytes: Uint8Array, maxBytes: number): Uint8Array {
     return gunzipSync(bytes, { maxOutputLength: maxBytes });
   } catch (error) {
     const isLarge = (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE";
-    throw new Error(isLarge ? tooLarge(maxBytes) : "it cannot be unpacked: it is cut or damaged");
+    throw new Error(isLarge ? tooLargeMessage(maxBytes) : "it cannot be unpacked: it is cut or damaged");
   }
 }
 
 /** The message for a file that exceeds `maxBytes`. */
-export function tooLarge(maxBytes: number): string {
+export function tooLargeMessage(maxBytes: number): string {
   return `it has more than ${maxBytes / 2 ** 20} MiB`;
 }
 

@@ -3,8 +3,8 @@
 import { randomUUID } from "node:crypto";
 import { closeSync, openSync, statfsSync, unlinkSync } from "node:fs";
 import { join } from "node:path";
-import { type DiskOptions, whyFull } from "../../../search/explore/kernel/disk.ts";
-import type { Memory } from "../../../search/explore/kernel/memory.ts";
+import type { SearchMemory } from "../../../search/explore/kernel/search-memory.ts";
+import { type DiskOptions, whyFull } from "../../../search/explore/kernel/spill-file.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { makeFolder } from "./make-folder.ts";
 
@@ -39,7 +39,7 @@ export class DiskFile implements DiskOptions {
   }
 
   /** An error message if the file could take no more states. */
-  failureOf({ disk }: Memory): string | undefined {
+  failureOf({ disk }: SearchMemory): string | undefined {
     const why = disk && whyFull(disk);
     if (why === undefined) return undefined;
     const limit = `they have filled the ${Math.round(this.maxBytes / 2 ** 20)} MiB that --max-disk allows`;

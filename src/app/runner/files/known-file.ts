@@ -7,12 +7,12 @@ import { withFileLock } from "../../../base/file-lock.ts";
 import { realPathOf } from "../../../base/real-path.ts";
 import { printable } from "../../../reports/text/printable.ts";
 import {
+  DEFAULT_KNOWN_FILE,
   type KnownViolation,
   type KnownViolations,
-  STANDARD_KNOWN,
 } from "../../../verdicts/gate/known-violations.ts";
-import { idOf } from "../../../verdicts/triage/signature.ts";
-import { remark } from "../process/notices.ts";
+import { violationId } from "../../../verdicts/triage/signature.ts";
+import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { readText } from "./text-file.ts";
 import { checkWritable } from "./writable.ts";
@@ -50,7 +50,7 @@ export class KnownFile {
     accepts = false,
   }: KnownOptions): Promise<KnownFile | undefined> {
     if (given === "") throw new UsageError("--known needs the name of a file");
-    const path = given ?? join(folder, STANDARD_KNOWN);
+    const path = given ?? join(folder, DEFAULT_KNOWN_FILE);
     if (!existsSync(path) && !accepts) {
       if (given === undefined) return undefined;
       throw new UsageError(`${path}: there is no such file of known violations; --accept writes it`);
@@ -62,14 +62,14 @@ export class KnownFile {
 
   private constructor(path: string, accepts: boolean, validate: Validate) {
     this.path = path;
-    this.isStandard = resolve(path) === resolve(STANDARD_KNOWN);
+    this.isStandard = resolve(path) === resolve(DEFAULT_KNOWN_FILE);
     this.accepts = accepts;
     this.#realPath = realPathOrRefusal(path);
     this.#validate = validate;
     this.#entries = this.#read().entries;
     for (const target of new Set(this.#entries.map(({ target }) => target).filter(this.#isMissing))) {
       const end = accepts ? "they are removed" : "if it was renamed, --accept replaces them";
-      remark(printable(`${path} has violations of ${target}, which does not exist: ${end}`));
+      printRemark(printable(`${path} has violations of ${target}, which does not exist: ${end}`));
     }
   }
 
@@ -89,7 +89,8 @@ export class KnownFile {
     const forgotten = this.#entries.filter(({ id }) => ids.includes(id));
     if (forgotten.length > 0) this.#write((all) => all.filter(({ id }) => !ids.includes(id)));
     this.#entries = this.#entries.filter((one) => !forgotten.includes(one));
-    for (const { id, target } of forgotten) remark(printable(`removed ${id} of ${target} from ${this.path}`));
+    for (const { id, target } of forgotten)
+      printRemark(printable(`removed ${id} of ${target} from ${this.path}`));
     return ids.filter((id) => forgotten.every((one) => one.id !== id));
   }
 
@@ -162,7 +163,7 @@ export class KnownFile {
     }
     const problem = this.#validate(value);
     if (problem !== undefined) refuse(problem);
-    return (value as KnownViolations).violations.map((one) => ({ ...one, id: idOf(one.signature) }));
+    return (value as KnownViolations).violations.map((one) => ({ ...one, id: violationId(one.signature) }));
   }
 }
 

@@ -7,21 +7,21 @@ import { writeAtomically } from "../../../base/atomic-write.ts";
 import { specifierOf } from "../../../modelling/model/bundling/bundled-models.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
-import type { Script } from "../../../proofs/prove/prove.ts";
+import type { SolverScript } from "../../../proofs/prove/prove.ts";
 import { proofDocument } from "../../../reports/runs/proof-document.ts";
 import { printable } from "../../../reports/text/printable.ts";
-import { type Document, documentToJson } from "../../../verdicts/judge/document.ts";
+import { documentToJson, type ResultsDocument } from "../../../verdicts/judge/document.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { encodeTrace, type TraceEncoding } from "../../../verdicts/trace/trace-bytes.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { makeFolder } from "./make-folder.ts";
-import { safeName, stemOf, UniqueNames } from "./run-name.ts";
+import { fileStemOf, safeFileName, UniqueNames } from "./run-name.ts";
 
 const LONGEST_PROPERTY_BYTES = 60;
 
 const stemOfRun = (run: Run): string =>
-  run.proof ? `${stemOf({ ...run, bounds: run.proof.fixed, faults: {} })}-proof` : stemOf(run);
+  run.proof ? `${fileStemOf({ ...run, bounds: run.proof.fixed, faults: {} })}-proof` : fileStemOf(run);
 
 export class OutFolder {
   readonly #path: string;
@@ -41,18 +41,18 @@ export class OutFolder {
   }
 
   /** Writes the document of one run. */
-  writeRun(document: Document): void {
+  writeRun(document: ResultsDocument): void {
     const run = document.runs[0]!;
     this.#write(stemOfRun(run), ".json", jsonText((run.proof ? proofDocument : documentToJson)(document)));
   }
 
   /** Writes the queries of a proof to a folder of their own, in place of those of an earlier run. */
-  writeScripts(run: Run, scripts: readonly Script[]): void {
+  writeScripts(run: Run, scripts: readonly SolverScript[]): void {
     const folder = join(this.#path, this.#names.next(stemOfRun(run), ""));
     makeFolder(folder);
     for (const old of readdirSync(folder)) if (/^\d+-.*\.smt2$/.test(old)) rmSync(join(folder, old));
     for (const [i, { name, text }] of scripts.entries()) {
-      const file = `${String(i + 1).padStart(3, "0")}-${safeName(name, 2 * LONGEST_PROPERTY_BYTES)}.smt2`;
+      const file = `${String(i + 1).padStart(3, "0")}-${safeFileName(name, 2 * LONGEST_PROPERTY_BYTES)}.smt2`;
       writeAtomically(join(folder, file), `; ${printable(name)}: it holds if this is unsat\n${text}`);
     }
   }
@@ -70,13 +70,13 @@ export class OutFolder {
     const from = JSON.stringify(specifierOf(origin) ?? this.#pathTo(origin));
     const name = origin.export === "default" ? "model" : `{ ${origin.export} as model }`;
     const target = basename(run.target).replace(/\.m?[jt]s(?=$|:)/, "");
-    const stem = stemOf({ ...run, target, bounds: run.proof!.fixed, faults: {} });
+    const stem = fileStemOf({ ...run, target, bounds: run.proof!.fixed, faults: {} });
     return this.#write(`${stem}-inferred`, extension, codeWith(`${name} from ${from}`));
   }
 
   /** Writes a trace.  @returns the path of the file. */
   writeTrace(trace: TraceDocument, encoding: TraceEncoding): string {
-    const stem = `${stemOf(trace)}-${safeName(trace.property.name, LONGEST_PROPERTY_BYTES)}`;
+    const stem = `${fileStemOf(trace)}-${safeFileName(trace.property.name, LONGEST_PROPERTY_BYTES)}`;
     return this.#write(stem, encoding === "json" ? ".trace.json" : ".trace", encodeTrace(trace, encoding));
   }
 

@@ -19,11 +19,11 @@ export async function pageAssets(script: "trace-page" | "explorer-page"): Promis
   // In `lib` they are bundled already: after a large search there may be no memory left to start the bundler.
   if (existsSync(style))
     return { script: await readFile(code, "utf8"), style: await readFile(style, "utf8") };
-  return { script: await joinPart(code), style: await joinPart(new URL("page.css", styles)) };
+  return { script: await bundleAsset(code), style: await bundleAsset(new URL("page.css", styles)) };
 }
 
 /** Bundles a script or a style sheet with its imports. */
-export async function joinPart(entry: URL): Promise<string> {
+export async function bundleAsset(entry: URL): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [fileURLToPath(entry)],
     write: false,

@@ -24,13 +24,13 @@ export class UniqueNames {
 }
 
 /** `models-counter.ts-top=3` */
-export function stemOf({ target, bounds, faults }: Pick<Run, "target" | "bounds" | "faults">): string {
+export function fileStemOf({ target, bounds, faults }: Pick<Run, "target" | "bounds" | "faults">): string {
   const values = assignmentsText({ ...bounds, ...faults }, "-");
-  return safeName(values === "" ? target : `${target}-${values}`, LONGEST_STEM_BYTES);
+  return safeFileName(values === "" ? target : `${target}-${values}`, LONGEST_STEM_BYTES);
 }
 
 /** Replaces characters that are unsafe in file names, and cuts the result to `longestBytes`. */
-export function safeName(text: string, longestBytes: number): string {
+export function safeFileName(text: string, longestBytes: number): string {
   let name = text.replaceAll(/[^\p{L}\d_.=-]+/gu, "-").replace(/^[.-]+/, "");
   while (Buffer.byteLength(name) > longestBytes) name = [...name].slice(0, -1).join("");
   return name;

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { UsageError } from "../process/usage-error.ts";
-import { decodeText, tooLarge } from "./decode-text.ts";
+import { decodeText, tooLargeMessage } from "./decode-text.ts";
 
 /** @throws UsageError, which begins with `what`, unless there is a file at `path` */
 export function requireFile(path: string, what = path): void {
@@ -17,14 +17,14 @@ export const LARGEST_TEXT_BYTES = 256 * 2 ** 20;
 export function readText(path: string): string {
   requireFile(path);
   if (statSync(path).size > LARGEST_TEXT_BYTES)
-    throw new UsageError(`${path}: it cannot be read (${tooLarge(LARGEST_TEXT_BYTES)})`);
-  return textOf(bytesOf(path), path);
+    throw new UsageError(`${path}: it cannot be read (${tooLargeMessage(LARGEST_TEXT_BYTES)})`);
+  return decodeFileText(bytesOf(path), path);
 }
 
 /** Decodes the bytes that were read from `path`.  @throws UsageError if they are not text, or too many */
-export function textOf(bytes: Uint8Array, path: string): string {
+export function decodeFileText(bytes: Uint8Array, path: string): string {
   try {
-    if (bytes.length > LARGEST_TEXT_BYTES) throw new Error(tooLarge(LARGEST_TEXT_BYTES));
+    if (bytes.length > LARGEST_TEXT_BYTES) throw new Error(tooLargeMessage(LARGEST_TEXT_BYTES));
     return decodeText(bytes, { maxBytes: LARGEST_TEXT_BYTES });
   } catch (error) {
     throw new UsageError(`${path}: it cannot be read (${(error as Error).message})`);

@@ -1,7 +1,7 @@
 /** Writes files that the answer of a run does not need. */
 
 import { writeFailureOf } from "../../../base/write-error.ts";
-import { remark } from "../process/notices.ts";
+import { printRemark } from "../process/notices.ts";
 
 const unwritable = new Set<string>();
 
@@ -11,7 +11,7 @@ export function tryToKeep(file: string, write: () => void): boolean {
     write();
     return true;
   } catch (error) {
-    if (!unwritable.has(file)) remark(`${file} cannot be written: ${writeFailureOf(error).reason}`);
+    if (!unwritable.has(file)) printRemark(`${file} cannot be written: ${writeFailureOf(error).reason}`);
     unwritable.add(file);
     return false;
   }

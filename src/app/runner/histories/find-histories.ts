@@ -1,8 +1,8 @@
 import { dirname } from "node:path";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
 import { recordingsAt } from "../files/folder-files.ts";
-import { LARGEST_TEXT_BYTES, textOf } from "../files/text-file.ts";
+import { decodeFileText, LARGEST_TEXT_BYTES } from "../files/text-file.ts";
 
 export const STANDARD_INPUT = "-";
 
@@ -40,7 +40,7 @@ interface FileOfClients {
 export function filesOfOneRun(all: readonly FileOfClients[]): string[] | undefined {
   const used = all.filter(({ clients }) => clients.length > 0);
   const folders = new Map<string, FileOfClients[]>();
-  for (const one of used) entry(folders, dirname(one.file), () => []).push(one);
+  for (const one of used) getOrCreate(folders, dirname(one.file), () => []).push(one);
   const run = [used, ...folders.values()].find((files) => {
     const clients = files.flatMap((one) => one.clients);
     return files.length > 1 && (clients.length === files.length || new Set(clients).size === clients.length);
@@ -51,7 +51,7 @@ export function filesOfOneRun(all: readonly FileOfClients[]): string[] | undefin
 /** Reads standard input; `undefined` after an interrupt.  @throws UsageError if it is not text */
 export async function readStandardInput(signal: AbortSignal): Promise<string | undefined> {
   const bytes = await Promise.race([allOf(process.stdin), waitForAbort(signal).then(() => undefined)]);
-  return bytes && textOf(bytes, "standard input");
+  return bytes && decodeFileText(bytes, "standard input");
 }
 
 async function allOf(stream: NodeJS.ReadableStream): Promise<Uint8Array> {

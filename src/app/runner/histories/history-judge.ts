@@ -10,8 +10,8 @@ import type { EventReadingOptions } from "../../../specifications/history/format
 import { valueOfWord } from "../../../specifications/history/formats/value-text.ts";
 import { demandsOf, type IsolationLevel } from "../../../specifications/history/isolation/isolation-level.ts";
 import { transactionRecording } from "../../../specifications/history/isolation/transaction.ts";
-import { CONFIGURATIONS_BETWEEN_QUESTIONS } from "../../../specifications/history/linearizability/search.ts";
-import { startingWith } from "../../../specifications/history/objects/specifications.ts";
+import { CONFIGURATIONS_PER_POLL } from "../../../specifications/history/linearizability/search.ts";
+import { withInitialValue } from "../../../specifications/history/objects/specifications.ts";
 import type { Value } from "../../../specifications/history/operations/value.ts";
 import { type HistoryJudgement, judgeHistory } from "../../../verdicts/judge/judge-history.ts";
 import { type IsolationJudgement, judgeIsolation } from "../../../verdicts/judge/judge-isolation.ts";
@@ -20,7 +20,7 @@ import type { SpecificationSource } from "./specification-source.ts";
 import { loadSpecification } from "./specification-source.ts";
 
 /** What histories are checked against: a sequential object, or an isolation level. */
-export type Comparison =
+export type ConsistencyCriterion =
   | {
       readonly kind: "object";
       readonly specification: SpecificationSource;
@@ -47,16 +47,19 @@ export interface JudgedHistory {
   /** Whether a limit or an interrupt came before the verdict. */
   readonly wasCut: boolean;
   /** Formats the answer as text if `options` are given, and as JSON otherwise. */
-  readonly print: (about: AboutAnswer, options: HistoryTextOptions | undefined) => string;
+  readonly print: (about: CommonAnswerFields, options: HistoryTextOptions | undefined) => string;
 }
 
 /** The fields that answers of both kinds share. */
-export type AboutAnswer = Pick<HistoryAnswer, "tool" | "exitCode" | "file" | "seconds" | "repeat"> & {
+export type CommonAnswerFields = Pick<HistoryAnswer, "tool" | "exitCode" | "file" | "seconds" | "repeat"> & {
   readonly isInterrupted: boolean;
 };
 
 /** @param initial the initial value of the object or of each key, as typed.  @throws UsageError */
-export async function judgeOf(comparison: Comparison, initial: string | undefined): Promise<HistoryJudge> {
+export async function judgeOf(
+  comparison: ConsistencyCriterion,
+  initial: string | undefined,
+): Promise<HistoryJudge> {
   const value = initial === undefined ? undefined : withUsageErrors(() => valueOfWord(initial));
   return comparison.kind === "isolation"
     ? isolationJudge(comparison.level, value ?? null)
@@ -64,16 +67,17 @@ export async function judgeOf(comparison: Comparison, initial: string | undefine
 }
 
 async function objectJudge(
-  { specification: source, name }: Extract<Comparison, { kind: "object" }>,
+  { specification: source, name }: Extract<ConsistencyCriterion, { kind: "object" }>,
   initial: Value | undefined,
 ): Promise<HistoryJudge> {
   const loaded = await loadSpecification(source);
-  const specification = initial === undefined ? loaded : withUsageErrors(() => startingWith(loaded, initial));
+  const specification =
+    initial === undefined ? loaded : withUsageErrors(() => withInitialValue(loaded, initial));
   return (parse, { keepGoing, ...limits }) => {
     const recorded = parse({ recording: specification.recording });
     const judgement = judgeHistory(recorded, specification, {
       ...limits,
-      keepGoing: () => keepGoing(CONFIGURATIONS_BETWEEN_QUESTIONS),
+      keepGoing: () => keepGoing(CONFIGURATIONS_PER_POLL),
     });
     return {
       verdict: judgement.verdict,

@@ -8,20 +8,20 @@ import {
 } from "../../../specifications/history/formats/history-file.ts";
 import type { EventReadingOptions } from "../../../specifications/history/formats/recorded-events.ts";
 import { HistoryFileError } from "../../../specifications/history/formats/text-cursor.ts";
-import { INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_INCONCLUSIVE, EXIT_INTERRUPTED, EXIT_VIOLATED } from "../../../verdicts/judge/exit-codes.ts";
 import { readText } from "../files/text-file.ts";
 import { serveTask } from "../process/task-thread.ts";
-import type { Tool } from "../process/tool.ts";
+import type { ToolVersion } from "../process/tool-version.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { STANDARD_INPUT } from "./find-histories.ts";
-import type { Comparison } from "./history-judge.ts";
+import type { ConsistencyCriterion } from "./history-judge.ts";
 import { type HistoryJudge, type JudgedHistory, judgeOf } from "./history-judge.ts";
 
 export interface HistoryTask {
   readonly histories: readonly HistoryToJudge[];
   /** What was read from standard input. */
   readonly input: string | undefined;
-  readonly comparison: Comparison;
+  readonly comparison: ConsistencyCriterion;
   /** The initial value of the object or of each key, as typed. */
   readonly initial: string | undefined;
   readonly maxConfigurations: number;
@@ -35,7 +35,7 @@ export interface HistoryTask {
     readonly width: number | undefined;
     readonly hasColor: boolean;
   };
-  readonly tool: Tool;
+  readonly tool: ToolVersion;
   /** Element 0 is set to stop the search. Element 1 counts the explored configurations. */
   readonly shared: Int32Array;
 }
@@ -70,10 +70,10 @@ export type HistoryReply =
 
 const EXIT_CODES: { readonly [Verdict in JudgedHistory["verdict"]]: number } = {
   linearizable: 0,
-  "not-linearizable": VIOLATED,
+  "not-linearizable": EXIT_VIOLATED,
   satisfied: 0,
-  violated: VIOLATED,
-  unknown: INCONCLUSIVE,
+  violated: EXIT_VIOLATED,
+  unknown: EXIT_INCONCLUSIVE,
 };
 
 async function* work(task: HistoryTask): AsyncGenerator<HistoryReply> {
@@ -116,7 +116,7 @@ function answerTo(
     const judged = judge(parse, { ...limits, keepGoing });
     const wasInterrupted = judged.wasCut && isInterrupted();
     const isAccepted = isUnknownAccepted && judged.verdict === "unknown";
-    const exitCode = wasInterrupted ? INTERRUPTED : isAccepted ? 0 : EXIT_CODES[judged.verdict];
+    const exitCode = wasInterrupted ? EXIT_INTERRUPTED : isAccepted ? 0 : EXIT_CODES[judged.verdict];
     const seconds = (performance.now() - start) / 1000;
     const about = { tool, exitCode, file, seconds, repeat, isInterrupted: wasInterrupted };
     const options = { width: print.width, paint: painter(print.hasColor) };

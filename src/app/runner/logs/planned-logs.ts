@@ -2,10 +2,10 @@
 
 import { resolve } from "node:path";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
-import { nearest } from "../../../modelling/model/stack.ts";
+import { displayPath } from "../../../modelling/model/stack.ts";
 import { shellWord } from "../../../reports/text/shell-word.ts";
 import type { Budget, ConfiguredLog } from "../../../verdicts/gate/config.ts";
-import { defaultLimits } from "../../../verdicts/validate/limits.ts";
+import { defaultValidationLimits } from "../../../verdicts/validate/limits.ts";
 import type { Mapping } from "../../../verdicts/validate/mapping.ts";
 import type { ValidateOptions } from "../../../verdicts/validate/validate.ts";
 import { pathAndExport } from "../files/extension.ts";
@@ -51,7 +51,7 @@ export async function planLogs(
   { options, seconds }: Pick<PlannedLog, "options" | "seconds">,
   { folder = ".", loadCatalog }: { readonly folder?: string; readonly loadCatalog: LoadCatalog },
 ): Promise<PlannedLog[]> {
-  const found = (file: string): string => (folder === "." ? file : nearest(resolve(folder, file)));
+  const found = (file: string): string => (folder === "." ? file : displayPath(resolve(folder, file)));
   const [target, ...more] = await findTargets(names.target, loadCatalog, { folder });
   if (more.length > 0)
     throw new UsageError(`${names.target}: it has several models; say which, for instance ${target!.name}`);
@@ -70,7 +70,7 @@ export function planConfiguredLogs(
 ): Promise<PlannedLog[]> {
   const files = typeof log === "string" ? [log] : log;
   const { seconds, states: places } = { ...surroundings.runBudget, ...budget };
-  for (const path of files.map((file) => nearest(resolve(surroundings.folder, file))))
+  for (const path of files.map((file) => displayPath(resolve(surroundings.folder, file))))
     if (!isFolder(path)) requireFile(path);
   return planLogs(
     { files, target, mapping },
@@ -103,7 +103,9 @@ function repeatOf(
   const assigned = (name: string, values: { readonly [name: string]: number }): string[] =>
     Object.entries(values).map(([key, value]) => `--${name} ${shellWord(`${key}=${value}`)}`);
   const changed = (["fill", "back", "skew"] as const).flatMap((name) =>
-    (limits[name] ?? defaultLimits[name]) === defaultLimits[name] ? [] : [`--${name} ${limits[name]}`],
+    (limits[name] ?? defaultValidationLimits[name]) === defaultValidationLimits[name]
+      ? []
+      : [`--${name} ${limits[name]}`],
   );
   return [
     "muchado validate",
@@ -114,7 +116,7 @@ function repeatOf(
     ...assigned("faults", faults),
     ...properties.map((name) => `--property ${shellWord(name)}`),
     ...changed,
-    ...(places === undefined || places === defaultLimits.places ? [] : [`--max-states ${places}`]),
+    ...(places === undefined || places === defaultValidationLimits.places ? [] : [`--max-states ${places}`]),
     ...(seconds === undefined ? [] : [`--max-seconds ${seconds}`]),
   ].join(" ");
 }

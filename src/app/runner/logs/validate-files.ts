@@ -2,16 +2,16 @@
 
 import { BoundsError } from "../../../modelling/model/model.ts";
 import { ActionError } from "../../../modelling/model/plain.ts";
-import { Misread } from "../../../modelling/schema/drafts/errors.ts";
+import { StateMisuse } from "../../../modelling/schema/drafts/errors.ts";
 import { type LogRunContext, runOfLog, unreadLog } from "../../../reports/runs/log-run.ts";
-import { finishUnless, Interrupted } from "../../../search/explore/paths/interruptible.ts";
+import { Interrupted, runUntilAborted } from "../../../search/explore/paths/interruptible.ts";
 import { bareFailure, type Run } from "../../../verdicts/judge/run.ts";
-import { MappingError, UnbuiltModel } from "../../../verdicts/validate/mapping.ts";
-import { type Validation, validating } from "../../../verdicts/validate/validate.ts";
+import { MappingError, ModelBuildError } from "../../../verdicts/validate/mapping.ts";
+import { type Validation, validateInterruptibly } from "../../../verdicts/validate/validate.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { startClock } from "../run/clock.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
-import { mistakeIn } from "../targets/model-file.ts";
+import { usageErrorIn } from "../targets/model-file.ts";
 import { EventLog } from "./event-log.ts";
 import type { PlannedLog } from "./planned-logs.ts";
 
@@ -39,10 +39,13 @@ export async function validateFiles(
     const showing = (what: string) => (number: number) =>
       line.showCount(number, what, (performance.now() - start) / 1000);
     const told = { onRead: showing("line"), onProgress: showing("event") };
-    return await finishUnless(validating(target.model, log, mapping, { ...options, ...told }), ending);
+    return await runUntilAborted(
+      validateInterruptibly(target.model, log, mapping, { ...options, ...told }),
+      ending,
+    );
   } catch (error) {
     if (error instanceof MappingError || error instanceof BoundsError) throw new UsageError(error.message);
-    throw error instanceof UnbuiltModel ? mistakeIn(target.name, error.cause) : error;
+    throw error instanceof ModelBuildError ? usageErrorIn(target.name, error.cause) : error;
   } finally {
     line.end();
     clock.stop();
@@ -78,7 +81,7 @@ export async function runLog(
   } catch (error) {
     if (error instanceof Interrupted)
       return { run: { ...unreadLog(circumstances()), limit: error.limit }, place };
-    if (!(error instanceof UsageError || error instanceof ActionError || error instanceof Misread))
+    if (!(error instanceof UsageError || error instanceof ActionError || error instanceof StateMisuse))
       throw error;
     return { run: { ...unreadLog(circumstances()), failure: bareFailure(error.message) }, place };
   }

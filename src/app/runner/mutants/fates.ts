@@ -4,39 +4,42 @@ import type { Catch, GeneratedMutant } from "../../../verdicts/gate/generated-mu
 import type { TrialResult, TrialSearch } from "./trial.ts";
 
 /** A search, the index of its plan, and what its failure would be reported as. */
-export interface Attempt {
+export interface MutantSearch {
   readonly search: TrialSearch;
   readonly plan: number;
   readonly caught: Omit<Catch, "by">;
 }
 
-export type Judgement = Pick<GeneratedMutant, "fate" | "caught" | "cutOff">;
+export type MutantJudgement = Pick<GeneratedMutant, "fate" | "caught" | "cutOff">;
 
 /** A mutant that survives here is still to be tried at larger bounds. */
-export function judgeAtOwnBounds(attempts: readonly Attempt[], result: TrialResult | undefined): Judgement {
+export function judgeAtOwnBounds(
+  attempts: readonly MutantSearch[],
+  result: TrialResult | undefined,
+): MutantJudgement {
   if (attempts.length === 0) return { fate: "not called", caught: null };
   if (result === undefined) return { fate: "not tried", caught: null };
   if (result.kind === "caught") return { fate: "caught", caught: catchOf(attempts, result) };
   return judgeUncaught(attempts, result);
 }
 
-export function judgeBeyond(
-  attempts: readonly Attempt[],
+export function judgeAtLargerBounds(
+  attempts: readonly MutantSearch[],
   result: TrialResult | undefined,
   { isDormant }: { readonly isDormant: boolean },
-): Judgement {
+): MutantJudgement {
   if (result?.kind === "caught") return { fate: "caught beyond", caught: catchOf(attempts, result) };
   return isDormant ? { fate: "not called", caught: null } : judgeUncaught(attempts, result);
 }
 
 export function catchOf(
-  attempts: readonly Attempt[],
+  attempts: readonly MutantSearch[],
   { search, by }: TrialResult & { kind: "caught" },
 ): Catch {
   return { ...attempts[search]!.caught, by };
 }
 
-function judgeUncaught(attempts: readonly Attempt[], result: TrialResult | undefined): Judgement {
+function judgeUncaught(attempts: readonly MutantSearch[], result: TrialResult | undefined): MutantJudgement {
   const unanswered = result?.kind === "passed" ? result.cutOff : attempts.map((_, search) => ({ search }));
   const cutOff = unanswered.map(({ search, ...counts }) => {
     const { target, raised } = attempts[search]!.caught;

@@ -1,6 +1,6 @@
 /** Lists the mutants of a file, and builds none of them yet. The file itself is only read. */
 
-import { nearest } from "../../../modelling/model/stack.ts";
+import { displayPath } from "../../../modelling/model/stack.ts";
 import type { TheoremSource } from "../../../systems/language/theorem/load-theorem.ts";
 import type { UnchangedCode } from "../../../verdicts/gate/generated-mutants.ts";
 import {
@@ -17,7 +17,7 @@ import {
   unchangedFunctions,
 } from "../../../verdicts/mutate/script-mutations.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import type { Coverage } from "./measure-coverage.ts";
+import type { FunctionCoverage } from "./measure-coverage.ts";
 import type { ModelScripts } from "./model-scripts.ts";
 import type { Variant } from "./mutant-models.ts";
 
@@ -56,7 +56,7 @@ export function listProgramMutants(sources: readonly TheoremSource[]): MutantLis
 export function listScriptMutants(
   plans: readonly PlannedRun[],
   files: ModelScripts,
-  { built, stepped, steppedBeyond, isComplete }: Coverage,
+  { built, stepped, steppedBeyond, isComplete }: FunctionCoverage,
 ): MutantList {
   const { scripts, unparsed } = files;
   const enabled = plans.flatMap(({ instance }) => instance.transitions.map(({ name }) => name));
@@ -68,7 +68,7 @@ export function listScriptMutants(
   const active = new Set(scriptMutations(scripts, { names: enabled, functions: stepped }, idle).map(keyOf));
   const mutants = scriptMutations(scripts, steps).map(
     (mutation): ListedMutant => ({
-      shown: { ...showMutation(mutation), file: nearest(mutation.source.file) },
+      shown: { ...showMutation(mutation), file: displayPath(mutation.source.file) },
       isReachedBy: () => true,
       isDormant: !active.has(keyOf(mutation)),
       build: async () => ({
@@ -81,5 +81,5 @@ export function listScriptMutants(
     ...unparsed.map((source) => ({ ...placeOf(source, 0), why: "not parsed" as const })),
     ...unchangedFunctions(scripts, steps, built).map((place) => ({ ...place, why: "not run" as const })),
   ];
-  return { mutants, unchanged: unchanged.map((one) => ({ ...one, file: nearest(one.file) })) };
+  return { mutants, unchanged: unchanged.map((one) => ({ ...one, file: displayPath(one.file) })) };
 }

@@ -7,7 +7,7 @@ import type { TrialSearch } from "./trial.ts";
 import type { PlannedTrial, RunTrials } from "./trial-pool.ts";
 
 /** The functions of a model's scripts that have run, by when they did. */
-export interface Coverage {
+export interface FunctionCoverage {
   /** While the model was loaded, or its system was built. */
   readonly built: ReadonlySet<AnyNode>;
   /** In a step at the target's own bounds. */
@@ -18,7 +18,7 @@ export interface Coverage {
   readonly isComplete: boolean;
 }
 
-export const NO_COVERAGE: Coverage = {
+export const NO_COVERAGE: FunctionCoverage = {
   built: new Set(),
   stepped: new Set(),
   steppedBeyond: new Set(),
@@ -29,7 +29,7 @@ export async function measureCoverage(
   files: ModelScripts,
   searches: { readonly own: readonly TrialSearch[]; readonly beyond: readonly TrialSearch[] },
   runTrials: RunTrials,
-): Promise<Coverage> {
+): Promise<FunctionCoverage> {
   const { texts, functions } = addProbes(files.scripts);
   const newMarks = () => new Uint8Array(new SharedArrayBuffer(functions.length));
   const building = newMarks();

@@ -5,11 +5,11 @@ import { pathToFileURL } from "node:url";
 import { writeAtomically } from "../../../base/atomic-write.ts";
 import { parseFile } from "../../../base/javascript/parse.ts";
 import { bundleModule } from "../../../modelling/model/bundling/bundle-module.ts";
-import type { Script, SourceFile } from "../../../verdicts/mutate/mutation.ts";
+import type { ParsedScript, SourceFile } from "../../../verdicts/mutate/mutation.ts";
 import { sourcesOf, temporaryFile } from "../targets/model-file.ts";
 
 export interface ModelScripts {
-  readonly scripts: readonly Script[];
+  readonly scripts: readonly ParsedScript[];
   /** The files with syntax that only the bundler knows. */
   readonly unparsed: readonly SourceFile[];
   /** Writes a bundle of the model, with these texts in place of their files.  @returns its URL */

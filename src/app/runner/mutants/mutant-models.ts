@@ -1,6 +1,6 @@
 /** Builds the models of one mutant, on the thread that tries it. */
 
-import { wrapped } from "../../../modelling/model/declared.ts";
+import { wrappedFunctions } from "../../../modelling/model/declared.ts";
 import { loadModel, type ModelReference } from "../../../modelling/model/load.ts";
 import type { Action, Model } from "../../../modelling/model/model.ts";
 import { parseWithImports } from "../../../systems/language/parser/join-imports.ts";
@@ -10,17 +10,17 @@ import { loadTheorem, type TheoremSource } from "../../../systems/language/theor
 import { checkProgram } from "../../../systems/language/types/check.ts";
 import { type Mutation, mutatedText } from "../../../verdicts/mutate/mutation.ts";
 import { PROBE } from "../../../verdicts/mutate/probes.ts";
-import { filesOf, withSpecificationsOf } from "../../../verdicts/mutate/program-mutations.ts";
+import { programFiles, withSpecificationsOf } from "../../../verdicts/mutate/program-mutations.ts";
 
 /** A target or a changed copy of it, as data that a thread can get. `module` is the URL of a script's bundle. */
 export type Variant =
   | { readonly kind: "unchanged" }
   | { readonly kind: "program"; readonly program: Program; readonly mutation: Mutation }
   | { readonly kind: "script"; readonly module: string }
-  | { readonly kind: "probed"; readonly module: string; readonly marks: Marks };
+  | { readonly kind: "probed"; readonly module: string; readonly marks: ProbeHits };
 
 /** Shared memory with a byte for each probe, which is set once its function has run. */
-export interface Marks {
+export interface ProbeHits {
   /** While the script was loaded, or its system was built. */
   readonly building: Uint8Array;
   readonly stepping: Uint8Array;
@@ -30,7 +30,7 @@ export interface Marks {
 export type LoadVariant = (original: ModelReference) => Promise<Model>;
 
 /** @returns `undefined` for a program that does not compile */
-export function loaderOf(variant: Variant): LoadVariant | undefined {
+export function variantLoaderOf(variant: Variant): LoadVariant | undefined {
   switch (variant.kind) {
     case "unchanged":
       return loadModel;
@@ -47,7 +47,7 @@ export function loaderOf(variant: Variant): LoadVariant | undefined {
 }
 
 function mutatedProgram(program: Program, mutation: Mutation): Program | undefined {
-  const texts = new Map(filesOf(program).map(({ source }) => [source.file, source.text]));
+  const texts = new Map(programFiles(program).map(({ source }) => [source.file, source.text]));
   texts.set(mutation.source.file, mutatedText(mutation));
   const read = (file: string): string => texts.get(file)!;
   const parsed = parseWithImports(read(program.file), program.file, read);
@@ -69,7 +69,7 @@ function withPropertiesOf(original: Model, mutant: Model): Model {
 }
 
 /** A model with probes. If a search of it checks no property, all code that runs once the system is built belongs to steps. */
-async function loadProbed(reference: ModelReference, { building, stepping }: Marks): Promise<Model> {
+async function loadProbed(reference: ModelReference, { building, stepping }: ProbeHits): Promise<Model> {
   let marks = building;
   const mark = (probe: number): void => {
     marks[probe] = 1;
@@ -90,7 +90,7 @@ async function loadProbed(reference: ModelReference, { building, stepping }: Mar
 /** An action without the observer or the history that was added to it. Those belong to the properties. */
 const bare = <A extends Action<unknown>>(action: A): A => ({
   ...action,
-  body: wrapped.get(action.body) ?? action.body,
+  body: wrappedFunctions.get(action.body) ?? action.body,
 });
 
 const allBare = <A extends Action<unknown>>(actions: { readonly [name: string]: A }) =>

@@ -3,13 +3,13 @@
 import { fileURLToPath } from "node:url";
 import { assignmentsText } from "../../../modelling/model/assignments.ts";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
-import { nearest } from "../../../modelling/model/stack.ts";
+import { displayPath } from "../../../modelling/model/stack.ts";
 import { shellWord } from "../../../reports/text/shell-word.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { findTargets, modelFileOf, type Target } from "../targets/targets.ts";
 
-export interface Generation {
+export interface MutantGeneration {
   readonly target: string;
   /** The checks that a mutant must fail one of. All are of one file. */
   readonly plans: readonly PlannedRun[];
@@ -22,7 +22,7 @@ export async function planGeneration(
   options: RunOptions,
   loadCatalog: LoadCatalog,
   folder = ".",
-): Promise<Generation> {
+): Promise<MutantGeneration> {
   const found = await findTargets(name, loadCatalog, { folder });
   // A mistake in a system that is known to be wrong shows nothing.
   const holding = found.filter(({ model }) => model.expected !== "violated");
@@ -44,7 +44,8 @@ export async function planGeneration(
 /** A target of the catalog as its source file has it. */
 async function fromSource({ name }: Target, loadCatalog: LoadCatalog): Promise<Target> {
   const { source } = (await loadCatalog(name)).find(({ model }) => model.name === name)!;
-  const inFile = source === undefined ? [] : await findTargets(nearest(fileURLToPath(source)), loadCatalog);
+  const inFile =
+    source === undefined ? [] : await findTargets(displayPath(fileURLToPath(source)), loadCatalog);
   const target = inFile.find(({ model }) => model.name === name);
   if (target === undefined)
     throw new UsageError(

@@ -7,16 +7,16 @@
 
 import { rmSync } from "node:fs";
 import { runTask } from "../process/task-thread.ts";
-import type { Trial, TrialLimits, TrialResult } from "./trial.ts";
+import type { MutantTrial, TrialLimits, TrialResult } from "./trial.ts";
 
 /** Builds a trial. The bundle of a script is removed after the trial. */
-export type PlannedTrial = () => Promise<Trial>;
+export type PlannedTrial = () => Promise<MutantTrial>;
 
 /** Runs trials, and shows their progress as so many of `what`. */
 export type RunTrials = (trials: readonly PlannedTrial[], what: string) => ReturnType<typeof runTrials>;
 
-export interface TrialTask {
-  readonly trials: readonly Trial[];
+export interface MutantTrialTask {
+  readonly trials: readonly MutantTrial[];
   readonly limits: TrialLimits;
 }
 
@@ -25,7 +25,7 @@ export interface TrialReply {
   readonly result?: TrialResult;
 }
 
-export interface PoolOptions extends TrialLimits {
+export interface TrialPoolOptions extends TrialLimits {
   readonly workers: number;
   /** Its abort ends the threads at once. */
   readonly signal: AbortSignal;
@@ -41,7 +41,7 @@ const MAX_BATCH = 24;
 /** The result of each trial; `undefined` for those that the signal has cut off. */
 export async function runTrials(
   planned: readonly PlannedTrial[],
-  { workers, signal, onProgress, maxBytes, stepSeconds }: PoolOptions,
+  { workers, signal, onProgress, maxBytes, stepSeconds }: TrialPoolOptions,
 ): Promise<(TrialResult | undefined)[]> {
   const threads = Math.min(workers, planned.length);
   const limits = { maxBytes: maxBytes / threads, stepSeconds };
@@ -52,7 +52,7 @@ export async function runTrials(
       let next = taken;
       // Batches shrink towards the end, so that the threads finish together.
       taken += Math.min(MAX_BATCH, Math.ceil((planned.length - taken) / (2 * threads - 1)));
-      const trials: Trial[] = [];
+      const trials: MutantTrial[] = [];
       for (const build of planned.slice(next, taken)) if (!signal.aborted) trials.push(await build());
       await runBatch({ trials, limits }, signal, (result) => onProgress(results.set(next++, result).size));
       for (const { variant } of trials) if ("module" in variant) rmSync(new URL(variant.module));
@@ -64,7 +64,7 @@ export async function runTrials(
 
 /** @param onResult gets the results in the order of the trials */
 async function runBatch(
-  { trials, limits }: TrialTask,
+  { trials, limits }: MutantTrialTask,
   signal: AbortSignal,
   onResult: (result: TrialResult) => void,
 ): Promise<void> {
@@ -77,7 +77,7 @@ async function runBatch(
       onResult(result);
     };
     const script = new URL("./trial-worker.js", import.meta.url);
-    const task: TrialTask = { trials: trials.slice(done), limits };
+    const task: MutantTrialTask = { trials: trials.slice(done), limits };
     const cancel = AbortSignal.any([signal, ended.signal]);
     const { replies, fault } = await runTask(script, task, { hear, cancel, spareSeconds: SPARE_SECONDS });
     if (fault !== undefined && replies.length === 0) throw new Error(fault);

@@ -3,9 +3,9 @@
 import { releaseMemory } from "../process/release-memory.ts";
 import { serveTask } from "../process/task-thread.ts";
 import { tryMutant } from "./trial.ts";
-import type { TrialReply, TrialTask } from "./trial-pool.ts";
+import type { MutantTrialTask, TrialReply } from "./trial-pool.ts";
 
-void serveTask(async function* ({ trials, limits }: TrialTask): AsyncIterable<TrialReply> {
+void serveTask(async function* ({ trials, limits }: MutantTrialTask): AsyncIterable<TrialReply> {
   yield {};
   for (const trial of trials) {
     yield { result: await tryMutant(trial, limits) };

@@ -14,9 +14,9 @@ import { judgeInterruptibly } from "../../../verdicts/judge/judge.ts";
 import { allowedReducers } from "../plan/reductions.ts";
 import { nextSlice } from "../run/in-slices.ts";
 import { isTheorem } from "../targets/model-digest.ts";
-import { type LoadVariant, loaderOf, type Variant } from "./mutant-models.ts";
+import { type LoadVariant, type Variant, variantLoaderOf } from "./mutant-models.ts";
 
-export interface Trial {
+export interface MutantTrial {
   readonly variant: Variant;
   readonly searches: readonly TrialSearch[];
 }
@@ -55,8 +55,11 @@ type Outcome =
   | { readonly kind: "stopped"; readonly states: number }
   | { readonly kind: "violated" | "failed"; readonly by: string };
 
-export async function tryMutant({ variant, searches }: Trial, limits: TrialLimits): Promise<TrialResult> {
-  const load = loaderOf(variant);
+export async function tryMutant(
+  { variant, searches }: MutantTrial,
+  limits: TrialLimits,
+): Promise<TrialResult> {
+  const load = variantLoaderOf(variant);
   if (load === undefined) return { kind: "invalid" };
   const cutOff: CutOff[] = [];
   for (const [i, search] of searches.entries()) {

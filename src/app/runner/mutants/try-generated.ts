@@ -17,12 +17,18 @@ import { startClock } from "../run/clock.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
 import { wholeMachine } from "../run/run-context.ts";
 import { isTheorem } from "../targets/model-digest.ts";
-import { type Attempt, catchOf, type Judgement, judgeAtOwnBounds, judgeBeyond } from "./fates.ts";
+import {
+  catchOf,
+  judgeAtLargerBounds,
+  judgeAtOwnBounds,
+  type MutantJudgement,
+  type MutantSearch,
+} from "./fates.ts";
 import { largerBounds } from "./larger-bounds.ts";
 import { type ListedMutant, listProgramMutants, listScriptMutants, type MutantList } from "./list-mutants.ts";
-import { type Coverage, measureCoverage, NO_COVERAGE } from "./measure-coverage.ts";
+import { type FunctionCoverage, measureCoverage, NO_COVERAGE } from "./measure-coverage.ts";
 import { type ModelScripts, readScripts } from "./model-scripts.ts";
-import type { Generation } from "./plan-generation.ts";
+import type { MutantGeneration } from "./plan-generation.ts";
 import type { TrialSearch } from "./trial.ts";
 import { type PlannedTrial, type RunTrials, runTrials } from "./trial-pool.ts";
 
@@ -43,8 +49,8 @@ const statesBeyond = (states: number): number => Math.min(250_000, Math.max(20_0
 const MAX_BYTES_PER_WORKER = 2 ** 30;
 
 /** @throws UsageError if the target has no code to change */
-export async function tryGenerated(
-  { target, plans, repeat }: Generation,
+export async function tryGeneratedMutants(
+  { target, plans, repeat }: MutantGeneration,
   settings: GenerationSettings,
 ): Promise<GeneratedMutants> {
   const start = performance.now();
@@ -55,7 +61,7 @@ export async function tryGenerated(
   try {
     const theorems = plans.map(({ reference }) => reference.argument).filter(isTheorem);
     const files = theorems.length > 0 ? undefined : readScripts(plans[0]!.file!);
-    const list = (coverage: Coverage): MutantList =>
+    const list = (coverage: FunctionCoverage): MutantList =>
       requireMutants(
         target,
         files ? listScriptMutants(plans, files, coverage) : listProgramMutants(theorems),
@@ -134,7 +140,7 @@ class Trials {
       );
   }
 
-  measureCoverage(files: ModelScripts): Promise<Coverage> {
+  measureCoverage(files: ModelScripts): Promise<FunctionCoverage> {
     const searches = { own: searchesOf(this.#atOwnBounds()), beyond: searchesOf(this.#beyond()) };
     return measureCoverage(files, searches, this.#run);
   }
@@ -143,7 +149,7 @@ class Trials {
   async judge(listed: readonly ListedMutant[]): Promise<Pick<GeneratedMutants, "mutants" | "failingBeyond">> {
     const own = this.#atOwnBounds();
     const results = await this.#try(listed, own, "mutants tried");
-    const judged = new Map<ListedMutant, Judgement>();
+    const judged = new Map<ListedMutant, MutantJudgement>();
     for (const [i, mutant] of listed.entries())
       if (results[i]?.kind !== "invalid")
         judged.set(mutant, judgeAtOwnBounds(reaching(mutant, own), results[i]));
@@ -151,13 +157,15 @@ class Trials {
     const { beyond, failingBeyond } = await this.#tryTarget(passing.length > 0 ? this.#beyond() : []);
     const further = await this.#try(passing, beyond, "mutants tried at larger bounds");
     for (const [i, mutant] of passing.entries())
-      judged.set(mutant, judgeBeyond(reaching(mutant, beyond), further[i], mutant));
+      judged.set(mutant, judgeAtLargerBounds(reaching(mutant, beyond), further[i], mutant));
     const mutants = [...judged].map(([{ shown }, judgement]) => ({ ...shown, ...judgement }));
     return { mutants, ...(failingBeyond.length > 0 && { failingBeyond }) };
   }
 
   /** Sorts out the larger bounds at which the target itself fails, since they tell nothing about a mutant. */
-  async #tryTarget(attempts: readonly Attempt[]): Promise<{ beyond: Attempt[]; failingBeyond: Catch[] }> {
+  async #tryTarget(
+    attempts: readonly MutantSearch[],
+  ): Promise<{ beyond: MutantSearch[]; failingBeyond: Catch[] }> {
     const trials = attempts.map(
       ({ search }): PlannedTrial =>
         async () => ({ variant: { kind: "unchanged" }, searches: [{ ...search, isBeyond: false }] }),
@@ -171,7 +179,11 @@ class Trials {
     };
   }
 
-  #try(mutants: readonly ListedMutant[], attempts: readonly Attempt[], what: string): ReturnType<RunTrials> {
+  #try(
+    mutants: readonly ListedMutant[],
+    attempts: readonly MutantSearch[],
+    what: string,
+  ): ReturnType<RunTrials> {
     const trials = mutants.map(
       (mutant): PlannedTrial =>
         async () => ({ variant: await mutant.build(), searches: searchesOf(reaching(mutant, attempts)) }),
@@ -179,7 +191,7 @@ class Trials {
     return this.#run(trials, what);
   }
 
-  #atOwnBounds(maxStates = this.#settings.limits.maxStates): Attempt[] {
+  #atOwnBounds(maxStates = this.#settings.limits.maxStates): MutantSearch[] {
     return this.#checks.map(({ index, plan: { target, instance, properties, reference }, run }) => {
       const { bounds, budgets: faults } = instance;
       const search = { reference, bounds, faults, properties, isBeyond: false };
@@ -191,7 +203,7 @@ class Trials {
     });
   }
 
-  #beyond(): Attempt[] {
+  #beyond(): MutantSearch[] {
     return this.#checks.flatMap(({ index, plan, run }) => {
       const { target, properties, reference } = plan;
       const maxStates = this.#settings.limits.maxStates ?? statesBeyond(run.states);
@@ -211,7 +223,7 @@ class Trials {
   };
 }
 
-const searchesOf = (attempts: readonly Attempt[]): TrialSearch[] => attempts.map(({ search }) => search);
+const searchesOf = (attempts: readonly MutantSearch[]): TrialSearch[] => attempts.map(({ search }) => search);
 
-const reaching = (mutant: ListedMutant, attempts: readonly Attempt[]): Attempt[] =>
+const reaching = (mutant: ListedMutant, attempts: readonly MutantSearch[]): MutantSearch[] =>
   attempts.filter(({ plan }) => mutant.isReachedBy(plan));

@@ -2,7 +2,7 @@
 
 import type { ConvertStates } from "../../../search/explore/checkpoints/snapshot.ts";
 import { fold } from "../../../search/explore/kernel/folding.ts";
-import { BLOCK, type Memory } from "../../../search/explore/kernel/memory.ts";
+import { BLOCK_STATES, type SearchMemory } from "../../../search/explore/kernel/search-memory.ts";
 
 type Words = Pick<Int32Array, "length" | "set">;
 
@@ -15,14 +15,14 @@ class UnfoldedStates {
   readonly BYTES_PER_ELEMENT = 4;
   readonly length: number;
   readonly byteLength: number;
-  readonly #memory: Memory;
+  readonly #memory: SearchMemory;
   readonly #folded: Words;
   readonly #makeRoom: () => boolean;
   /** The state that is being filled. */
   readonly #state: Int32Array;
 
   /** @param folded receives the two numbers of each state. @param makeRoom grows the memory, or throws. */
-  constructor(memory: Memory, folded: Words, makeRoom: () => boolean) {
+  constructor(memory: SearchMemory, folded: Words, makeRoom: () => boolean) {
     this.#memory = memory;
     this.#folded = folded;
     this.#makeRoom = makeRoom;
@@ -44,7 +44,7 @@ class UnfoldedStates {
 
   #keep(index: number): void {
     const { fill, tuples } = this.#memory;
-    const isState = index % BLOCK < fill[Math.floor(index / BLOCK)]!;
+    const isState = index % BLOCK_STATES < fill[Math.floor(index / BLOCK_STATES)]!;
     // A file must have whole blocks.
     this.#folded.set(isState ? fold(tuples, this.#state, this.#makeRoom)! : [0, 0], 2 * index);
   }

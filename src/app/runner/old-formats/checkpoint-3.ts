@@ -2,11 +2,11 @@
 
 import { statSync } from "node:fs";
 import type { ModelReference } from "../../../modelling/model/load.ts";
-import { nearest } from "../../../modelling/model/stack.ts";
-import type { Identity } from "../files/checkpoint-format.ts";
+import { displayPath } from "../../../modelling/model/stack.ts";
+import type { SearchIdentity } from "../files/checkpoint-format.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { isTheorem } from "../targets/model-digest.ts";
-import { explainDigestMismatch, type Recognized } from "./checkpoint-4.ts";
+import { explainDigestMismatch, type RecognizedCheckpoint } from "./checkpoint-4.ts";
 import { filesBeyondFirstDigest, isFirstDigest, isRestatedDigest } from "./old-digests.ts";
 import { changeSinceRelease, keptDeadLocals } from "./release-1-plan.ts";
 
@@ -14,9 +14,9 @@ import { changeSinceRelease, keptDeadLocals } from "./release-1-plan.ts";
 export async function recognizeFormat3(
   plan: PlannedRun,
   path: string,
-  then: Identity,
-  now: Identity,
-): Promise<Recognized> {
+  then: SearchIdentity,
+  now: SearchIdentity,
+): Promise<RecognizedCheckpoint> {
   const identity = { ...then, code: now.code, layout: now.layout };
   if (await isRestatedDigest(plan.origin, then.code))
     return {
@@ -39,5 +39,5 @@ async function newerCode(origin: ModelReference, checkpoint: string): Promise<st
   const newer = (await filesBeyondFirstDigest(origin)).find(
     (file) => (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) > written,
   );
-  return newer && `${nearest(newer)} is newer`;
+  return newer && `${displayPath(newer)} is newer`;
 }

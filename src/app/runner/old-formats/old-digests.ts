@@ -11,7 +11,7 @@ import { foreignCodeIn, formerDigestsOf } from "../../../modelling/model/foreign
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { canonicalScheme, type DigestScheme, joinDigests, moduleDigest } from "../targets/model-digest.ts";
-import { codeOf } from "../targets/module-code.ts";
+import { readModuleCode } from "../targets/module-code.ts";
 import frozen from "./old-digests.json" with { type: "json" };
 
 /** The version that b0b7cbb, 25724b7 and a9bfe7f all wrote into their files. */
@@ -22,20 +22,21 @@ const OLD_ESBUILD = "0.28.2";
 const tables: { readonly [table in keyof typeof frozen]: { readonly [key: string]: string } } = frozen;
 
 /** The scheme of 25724b7 and a9bfe7f. */
-export const RELEASED: DigestScheme = {
-  textOf: async (module) => (await codeOf(module)).text,
+export const RELEASED_DIGEST_SCHEME: DigestScheme = {
+  textOf: async (module) => (await readModuleCode(module)).text,
   ofBuiltIn: (identity) => tables.released[identity] ?? "",
   coversRules: true,
 };
 
 const FIRST_RELEASE: DigestScheme = {
-  textOf: async (module) => (await codeOf(module, false)).text,
-  ofBuiltIn: (identity) => tables.firstRelease[identity] ?? RELEASED.ofBuiltIn(identity),
+  textOf: async (module) => (await readModuleCode(module, false)).text,
+  ofBuiltIn: (identity) => tables.firstRelease[identity] ?? RELEASED_DIGEST_SCHEME.ofBuiltIn(identity),
   coversRules: false,
 };
 
 /** The digests that 25724b7 and a9bfe7f may have given to the model of a run. */
-export const oldDigests = (plan: PlannedRun): Promise<string[]> => formerDigests(plan, RELEASED);
+export const oldDigests = (plan: PlannedRun): Promise<string[]> =>
+  formerDigests(plan, RELEASED_DIGEST_SCHEME);
 
 /** The digests of a run's model, with each digest that its compiled code has or has had. The default scheme is that of 0.2.0. */
 export async function formerDigests(
@@ -65,13 +66,13 @@ export async function isRestatedDigest(origin: ModelReference, digest: string): 
 
 /** Whether an old digest of this model may be one that cannot be computed here, since the bundler has been replaced. */
 export async function hasOtherBundler({ identity, module }: ModelReference): Promise<boolean> {
-  if (identity !== undefined || (await codeOf(module)).files.size === 0) return false;
+  if (identity !== undefined || (await readModuleCode(module)).files.size === 0) return false;
   return (await import("esbuild")).version !== OLD_ESBUILD;
 }
 
 /** The files of a model that the digest of b0b7cbb left out. */
 export async function filesBeyondFirstDigest({ identity, module }: ModelReference): Promise<string[]> {
   if (identity !== undefined) return [];
-  const [all, covered] = [await codeOf(module), await codeOf(module, false)];
+  const [all, covered] = [await readModuleCode(module), await readModuleCode(module, false)];
   return [...all.files.keys()].filter((file) => !covered.files.has(file));
 }

@@ -5,12 +5,12 @@
 
 import type { ConvertStates } from "../../../search/explore/checkpoints/snapshot.ts";
 import type { Certificate } from "../../../verdicts/gate/certificate.ts";
-import type { CheckpointReader, Identity } from "../files/checkpoint-format.ts";
+import type { CheckpointReader, SearchIdentity } from "../files/checkpoint-format.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { changeSinceCertificate, isOldCertificate } from "./certificate-1.ts";
 import { recognizeFormat3 } from "./checkpoint-3.ts";
 import { foldStates } from "./checkpoint-3-states.ts";
-import { type Recognized, recognizeFormat4 } from "./checkpoint-4.ts";
+import { type RecognizedCheckpoint, recognizeFormat4 } from "./checkpoint-4.ts";
 import { formerPlan } from "./former-model.ts";
 import { formerDigests, OLD_VERSION, oldDigests } from "./old-digests.ts";
 import { releasedPlan } from "./release-1-plan.ts";
@@ -19,7 +19,7 @@ import { planWithReleasedTimes } from "./released-times.ts";
 
 export interface OldFormats {
   /** Compares a checkpoint with the run that wants to resume it, whose identity is `now`. */
-  checkpoint(path: string, reader: CheckpointReader, now: Identity): Promise<OpenedCheckpoint>;
+  checkpoint(path: string, reader: CheckpointReader, now: SearchIdentity): Promise<OpenedCheckpoint>;
   /** Whether an earlier version wrote a certificate for this very model, under another digest. */
   ownsCertificate(certificate: Certificate): Promise<boolean>;
   /** Why this version's figures may differ from those of a certificate. */
@@ -40,7 +40,7 @@ export interface PartKey {
   readonly digest: string;
 }
 
-export interface OpenedCheckpoint extends Recognized {
+export interface OpenedCheckpoint extends RecognizedCheckpoint {
   /** Converts the stored states, if their layout is not today's. */
   readonly convertStates?: ConvertStates;
 }

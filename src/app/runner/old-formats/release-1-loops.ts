@@ -1,9 +1,9 @@
-/** The first release compiled loops without `withKnownEnds`. Its clients therefore kept some dead locals, and had more states. */
+/** The first release compiled loops without `skipKnownLoopTests`. Its clients therefore kept some dead locals, and had more states. */
 
 import { isDeepStrictEqual } from "node:util";
-import { type Code, isOperation } from "../../../systems/language/compile/code.ts";
 import type { CompiledTheorem } from "../../../systems/language/compile/compile-theorem.ts";
-import { withLiveness } from "../../../systems/language/compile/liveness.ts";
+import { type ControlFlowGraph, isOperation } from "../../../systems/language/compile/control-flow-graph.ts";
+import { annotateLiveSlots } from "../../../systems/language/compile/liveness.ts";
 
 /** The theorem with the locals that the release kept; `undefined` if they are the same. */
 export function withDeadLocals(theorem: CompiledTheorem): CompiledTheorem | undefined {
@@ -13,11 +13,11 @@ export function withDeadLocals(theorem: CompiledTheorem): CompiledTheorem | unde
   return isSame ? undefined : { ...theorem, application: { ...application, procedures } };
 }
 
-const liveIn = (codes: Iterable<Code>): (readonly number[])[] =>
+const liveIn = (codes: Iterable<ControlFlowGraph>): (readonly number[])[] =>
   [...codes].flatMap(({ instructions }) => instructions.filter(isOperation).map(({ live }) => live));
 
 /** Has each counted loop exit to the instruction after its backward jump. Its test and its increment have the span of its counter. */
-function withPlainEnds(code: Code): Code {
+function withPlainEnds(code: ControlFlowGraph): ControlFlowGraph {
   const all = [...code.instructions];
   for (const [at, jump] of all.entries()) {
     if (jump.kind !== "jump" || jump.to >= at) continue;
@@ -25,5 +25,5 @@ function withPlainEnds(code: Code): Code {
     if (test.kind === "branch" && increment.kind === "set" && increment.span === test.span)
       all[jump.to] = { ...test, otherwise: at + 1 };
   }
-  return { ...code, instructions: withLiveness(all, code.owned) };
+  return { ...code, instructions: annotateLiveSlots(all, code.owned) };
 }

@@ -3,7 +3,7 @@
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import { restoreOmittedSteps } from "../../../systems/language/compile/compile-theorem.ts";
-import { compileNamed, type TheoremSource } from "../../../systems/language/theorem/load-theorem.ts";
+import { compileNamedTheorem, type TheoremSource } from "../../../systems/language/theorem/load-theorem.ts";
 import { theoremModel } from "../../../systems/language/theorem/theorem-model.ts";
 import { checkProgram } from "../../../systems/language/types/check.ts";
 import type { PlannedRun } from "../plan/plan.ts";
@@ -26,11 +26,11 @@ export function releasedPlan(plan: PlannedRun): PlannedRun | undefined {
 
 /** Whether the release kept locals of this theorem's clients that are forgotten now. */
 export const keptDeadLocals = ({ program, name }: TheoremSource): boolean =>
-  withDeadLocals(compileNamed(checkProgram(program).typed, name)) !== undefined;
+  withDeadLocals(compileNamedTheorem(checkProgram(program).typed, name)) !== undefined;
 
 /** The release took all steps, except that no pull skipped a time. Here pulls skip times only if a client can observe that. */
 export function releasedModel({ program, name }: TheoremSource): Model {
-  const theorem = compileNamed(checkProgram(program).typed, name);
+  const theorem = compileNamedTheorem(checkProgram(program).typed, name);
   return theoremModel({
     ...restoreOmittedSteps(withDeadLocals(theorem) ?? theorem),
     skipsTimes: theorem.skipsTimes,
@@ -45,7 +45,7 @@ export function changeSinceRelease({ origin: { argument }, instance }: PlannedRu
     return "an earlier version compiled the program differently";
   // A pull that skips needs a second time, and counts as a failure.
   const canSkip = instance.bounds.times !== 1 && instance.budgets.fails !== 0;
-  return canSkip && compileNamed(typed, argument.name).skipsTimes
+  return canSkip && compileNamedTheorem(typed, argument.name).skipsTimes
     ? "an earlier version missed the runs in which a pull skips a time"
     : undefined;
 }

@@ -5,7 +5,7 @@ import { UsageError } from "../process/usage-error.ts";
 const UNITS = ["", "k", "m", "g", "t"];
 
 /** Parses an amount of memory such as `500M`, `1.5G` or `512MiB`. Units are powers of 1024. Errors begin with `what`. */
-export function byteCount(
+export function parseByteCount(
   what: string,
   text: string,
   { min, max }: { readonly min: number; readonly max: number },

@@ -11,10 +11,10 @@ export const DEFAULT_STEPS = 100;
 export const PROOF_STATES = 30_000;
 export const SWEEP_SECONDS = 300;
 export const ESTIMATE_SECONDS = 20;
-export const STANDARD_PARTS = "muchado-parts";
+export const DEFAULT_PARTS_FOLDER = "muchado-parts";
 
 /** The default and the largest number of processes that share a search. */
-export const MACHINES = 2;
+export const DEFAULT_MACHINES = 2;
 export const MAX_MACHINES = 256;
 
 /** The longest that a timer can wait. */

@@ -4,12 +4,12 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import { shellWord } from "../../../reports/text/shell-word.ts";
 import type { KnownViolation } from "../../../verdicts/gate/known-violations.ts";
-import type { Known } from "../../../verdicts/judge/violations.ts";
+import type { ToleratedViolations } from "../../../verdicts/judge/violations.ts";
 import type { KnownFile } from "../files/known-file.ts";
 import type { Target } from "../targets/targets.ts";
 import { isOutdated } from "./outdated-signatures.ts";
 
-export interface KnownPlan extends Known {
+export interface KnownPlan extends ToleratedViolations {
   /** Where the signatures come from. The checks of a sweep lack it, since only the whole sweep reports to the file. */
   readonly source?: {
     readonly file: KnownFile;
@@ -43,7 +43,7 @@ export function planKnown(
 }
 
 /** The option that names the file, for the command that repeats a run. */
-export function knownWords(known: KnownPlan | undefined): string[] {
+export function knownOptionWords(known: KnownPlan | undefined): string[] {
   const file = known?.source?.file;
   return file === undefined || file.isStandard ? [] : [`--known ${shellWord(file.path)}`];
 }

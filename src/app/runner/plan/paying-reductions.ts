@@ -25,7 +25,7 @@ const FIRST_OBSERVED = 200;
 const MIN_SAVING = 3;
 
 /** @throws NoDeadValues for a mistake in the model's declarations */
-export function payingReducers(
+export function worthwhileReducers(
   instance: Instance,
   properties: readonly string[],
   { hasCheckpoints, hasMachines, run }: RunConstraints & { readonly run?: RunAnalysis } = {},

@@ -9,7 +9,7 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import { BoundsError } from "../../../modelling/model/model.ts";
-import { locate } from "../../../modelling/model/stack.ts";
+import { userCodeLocation } from "../../../modelling/model/stack.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import { type FoundSolver, findSolver, NoSolver } from "../../../proofs/prove/solver/solver.ts";
 import type { ProofRequest } from "../../../proofs/prove/stages/all-sizes.ts";
@@ -25,13 +25,13 @@ import { ProgramError, UsageError } from "../process/usage-error.ts";
 import type { Target } from "../targets/targets.ts";
 import { INFERENCE_SEED } from "./defaults.ts";
 import type { KnownPlan } from "./known-plan.ts";
-import { payingReducers, type RunConstraints } from "./paying-reductions.ts";
+import { type RunConstraints, worthwhileReducers } from "./paying-reductions.ts";
 import type { Reducers, RunAnalysis } from "./reductions.ts";
 import { allowedReducers, NO_REDUCERS } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";
 
 /** A run that is ready to begin. */
-export interface Plan extends Reducers {
+export interface RunPlan extends Reducers {
   /** What the user calls the model. */
   readonly target: string;
   readonly instance: Instance;
@@ -95,7 +95,7 @@ export interface ModelOptions
  * Runs model code that may never return. `lack` is the part of the error message that says what has not happened in that case. `isLong`
  * marks an analysis that takes long even if the model is right.
  */
-export type Guard = <T>(task: { readonly lack: string; readonly isLong: boolean }, code: () => T) => T;
+export type TimeoutGuard = <T>(task: { readonly lack: string; readonly isLong: boolean }, code: () => T) => T;
 
 /** The model does not allow a reduction that was asked for. */
 export class ReductionRefused extends UsageError {
@@ -118,7 +118,11 @@ export class NothingToProve extends UsageError {
  * Builds the instance of a run, and chooses its properties and reductions.
  * @throws UsageError, whose `cause` is the error that a caller of the library expects
  */
-export function planModel(subject: Subject, options: ModelOptions, guard: Guard): Omit<Plan, "repeat"> {
+export function planModel(
+  subject: Subject,
+  options: ModelOptions,
+  guard: TimeoutGuard,
+): Omit<RunPlan, "repeat"> {
   const instance = buildInstance(subject, options, guard);
   const { skip = [] } = options;
   // A library has some built-in properties only at some bounds.
@@ -145,7 +149,8 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
   };
   const isChosen = options.reductions.includes("all");
   const isPlainFirst = isChosen && mayRacePlainSearch(instance, options);
-  const paying = (run: RunAnalysis): Reducers => payingReducers(instance, properties, { ...options, run });
+  const paying = (run: RunAnalysis): Reducers =>
+    worthwhileReducers(instance, properties, { ...options, run });
   const choose = (deadline: number): Reducers =>
     paying((goal, analysis) =>
       guard({ lack: unendedSearchText(goal), isLong: false }, () =>
@@ -192,7 +197,7 @@ function planProof(
   { name: target, pinned }: Subject,
   instance: Instance,
   options: ModelOptions,
-): Omit<Plan, "repeat"> {
+): Omit<RunPlan, "repeat"> {
   const theorem = theoremOf(instance);
   const reason = theorem && unprovableReason(theorem.compiled);
   if (reason !== undefined) throw new NothingToProve(`${target} cannot be proved: ${reason}`);
@@ -227,7 +232,7 @@ function planProof(
 export function buildInstance(
   subject: Subject,
   { bounds, faults }: Pick<ModelOptions, "bounds" | "faults">,
-  guard: Guard,
+  guard: TimeoutGuard,
 ): Instance {
   const { name, model, pinned } = subject;
   try {
@@ -246,7 +251,7 @@ export function buildInstance(
     const message =
       cause instanceof BoundsError
         ? messageWithTargetName(subject, cause)
-        : `${locate(cause) ?? name}: ${thrownText(cause)}`;
+        : `${userCodeLocation(cause) ?? name}: ${thrownText(cause)}`;
     throw new UsageError(message, { cause });
   }
 }

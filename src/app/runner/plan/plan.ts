@@ -14,20 +14,20 @@ import { type Axis, assignmentsOf, type Choice } from "../../../verdicts/sweep/a
 import { extensionOf } from "../files/extension.ts";
 import { withWatchdog } from "../process/command-thread.ts";
 import { deliverSignals, suspendHandlers } from "../process/interrupts.ts";
-import { remark } from "../process/notices.ts";
+import { printRemark } from "../process/notices.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { findTargets, pinnedSuite, provedSuite, type Target, withInvariant } from "../targets/targets.ts";
-import { knownWords, planKnown } from "./known-plan.ts";
-import type { Guard, ModelOptions, Plan } from "./plan-model.ts";
+import { knownOptionWords, planKnown } from "./known-plan.ts";
+import type { ModelOptions, RunPlan, TimeoutGuard } from "./plan-model.ts";
 import { buildInstance, NothingToProve, planModel, ReductionRefused } from "./plan-model.ts";
-import type { CheckSettings, Sweeping } from "./settings.ts";
-import { axesOf, firstValues, movedDefaults, sweepWords } from "./sweep-plan.ts";
+import type { CheckSettings, SweepSettings } from "./settings.ts";
+import { axesOf, firstValues, movedDefaults, sweepOptionWords } from "./sweep-plan.ts";
 
 /** The command that a run is planned for. The same command repeats the run. */
 type Command = "check" | "simulate" | "prove";
 
 /** The plan for a model that other threads and processes can load. */
-export interface PlannedRun extends Plan {
+export interface PlannedRun extends RunPlan {
   readonly reference: ModelReference;
   readonly origin: ModelReference;
   readonly file: string | undefined;
@@ -36,21 +36,21 @@ export interface PlannedRun extends Plan {
 }
 
 export interface SweepPlan
-  extends Pick<Sweeping, "folder" | "forgets" | "seed">,
+  extends Pick<SweepSettings, "folder" | "forgets" | "seed">,
     Pick<RunOptions, "reductions"> {
   readonly axes: readonly Axis[];
   readonly movedDefaults: Assignments;
   /** The model's name in its file. */
   readonly export: string | undefined;
   /** @throws UsageError if the model refuses the choice */
-  planAt(choice: Choice, departure?: Departure): PlannedRun;
+  planAt(choice: Choice, departure?: SweepRunOverrides): PlannedRun;
 }
 
 /**
  * How one run of a sweep differs from the usual one, which checks a choice of bounds with the user's reductions. Its faults are added to
  * those of the choice.
  */
-export interface Departure extends Partial<Pick<RunOptions, "faults" | "reductions">> {
+export interface SweepRunOverrides extends Partial<Pick<RunOptions, "faults" | "reductions">> {
   readonly isRandom?: boolean;
   /** Further properties to leave out. */
   readonly skip?: readonly string[];
@@ -95,7 +95,7 @@ export async function planRuns(
       // A target that refuses a reduction is searched without it. It is an error only if all targets refuse it.
       if (refusals.filter(({ reduction }) => reduction === refusal.reduction).length === plans.length)
         throw refusal;
-      remark(printable(refusal.message.replace("check it without", "it is searched without")));
+      printRemark(printable(refusal.message.replace("check it without", "it is searched without")));
     }
     return plans;
   };
@@ -104,7 +104,7 @@ export async function planRuns(
     const wrong: string[] = [];
     for (const name of new Set(targets)) {
       if (targets.filter((other) => other === name).length > 1)
-        remark(printable(`${name} is named more than once: it is run once`));
+        printRemark(printable(`${name} is named more than once: it is run once`));
       try {
         found.push(...(await findTargets(name, loadCatalog, { stepSeconds })));
       } catch (error) {
@@ -132,7 +132,7 @@ export async function planRuns(
 function remarkOnUnprovable(theorems: readonly Target[], planned: number): void {
   const rule = "a proof covers theorems with implements, always or never, and without `over`";
   if (planned === 0) throw new UsageError(`${theorems[0]!.file} has nothing to prove: ${rule}`);
-  remark(printable(`left to muchado check: ${theorems.map((one) => one.export).join(", ")} (${rule})`));
+  printRemark(printable(`left to muchado check: ${theorems.map((one) => one.export).join(", ")} (${rule})`));
 }
 
 /** Plans a run without those reductions that its model refuses, and adds each refusal to `refusals`. */
@@ -174,12 +174,16 @@ export function planRun(
   const { reference, origin, file } = target;
   const known =
     command === "check" ? planKnown(target, plan.instance, options.known, options.expected) : undefined;
-  const words = [`muchado ${command}`, ...argumentWords(target.name, plan, options), ...knownWords(known)];
+  const words = [
+    `muchado ${command}`,
+    ...argumentWords(target.name, plan, options),
+    ...knownOptionWords(known),
+  ];
   return { ...plan, ...(known && { known }), reference, origin, file, repeat: words.join(" ") };
 }
 
 /** Plans a sweep. It ignores the target's pinned bounds, since those would give away where a mutant is known to fail. */
-function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping: Sweeping): PlannedRun {
+function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping: SweepSettings): PlannedRun {
   const options = { ...given, sweeping: undefined, limits: { typed: [] } };
   const usual = planRun(target, { ...options, ...firstValues(target.model, sweeping), reductions: [] });
   const axes = axesOf(usual.instance, sweeping);
@@ -194,9 +198,9 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
   const repeat = [
     "muchado sweep",
     shellWord(target.name),
-    ...sweepWords(sweeping),
+    ...sweepOptionWords(sweeping),
     ...optionWords(given),
-    ...knownWords(usual.known),
+    ...knownOptionWords(usual.known),
   ];
   const sweep = {
     axes,
@@ -244,7 +248,7 @@ export function buildTarget(
 }
 
 /** Lets an interrupt end the process while model code blocks this thread, and watches the code of a script for endless loops. */
-function guardOf({ file }: Target, seconds = STEP_SECONDS): Guard {
+function guardOf({ file }: Target, seconds = STEP_SECONDS): TimeoutGuard {
   // A program in `.ado` needs no watchdog, since its evaluator limits its own steps.
   const isScript = file !== undefined && extensionOf(file) !== ".ado";
   return ({ lack, isLong }, code) => {
@@ -263,7 +267,7 @@ function guardOf({ file }: Target, seconds = STEP_SECONDS): Guard {
  */
 function argumentWords(
   target: string,
-  { instance, proof }: Omit<Plan, "repeat">,
+  { instance, proof }: Omit<RunPlan, "repeat">,
   options: RunOptions,
 ): string[] {
   // A proof covers all values of a bound unless the command names it, so only the bounds that the user has fixed are spelt out.

@@ -94,7 +94,7 @@ export function allowedReducers(
 const ASKED: readonly AskedReduction[] = [...REDUCTIONS, "all"];
 
 /** Reads a list such as `symmetry,order`. `none` and `auto` ask for no reduction.  @throws UsageError */
-export function reductionsNamed(text: string): readonly AskedReduction[] {
+export function parseReductions(text: string): readonly AskedReduction[] {
   if (text === "none" || text === "auto") return [];
   const refuse = (wrong: string, advice: string): never => {
     throw new UsageError(`--reduce: ${wrong}; ${advice}`, { cause: new RangeError(`${wrong}; ${advice}`) });

@@ -4,9 +4,9 @@ import { STEP_SECONDS } from "../../../search/explore/threads/watchdog.ts";
 import type { ReductionText } from "../../../verdicts/judge/run.ts";
 import type { Ranges } from "../../../verdicts/sweep/summary.ts";
 import { CHECKPOINT_SECONDS, MAX_SECONDS, SWEEP_SECONDS } from "./defaults.ts";
-import { reductionsNamed } from "./reductions.ts";
+import { parseReductions } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";
-import { defaultBytes, usableWorkers } from "./settings.ts";
+import { defaultMemoryLimit, usableWorkers } from "./settings.ts";
 
 /** What to check, and how far. The defaults are those of `muchado check`. */
 export interface CheckOptions<B extends string = string> {
@@ -70,12 +70,12 @@ export interface SweepOptions
 }
 
 /** What turns a check into a proof. */
-export type Proving = Pick<CheckSettings, "proving" | "isFresh">;
+export type ProofMode = Pick<CheckSettings, "proving" | "isFresh">;
 
 /** A check as plain data, which can be sent to another process. */
 export interface CheckRequest
   extends Omit<CheckFileOptions, "signal">,
-    Proving,
+    ProofMode,
     Pick<CheckSettings, "sweeping"> {
   readonly target: string;
   /** The folder for trace files. */
@@ -83,7 +83,7 @@ export interface CheckRequest
 }
 
 /** @throws UsageError for an unknown reduction */
-export function settingsOf(request: CheckRequest): CheckSettings {
+export function checkSettingsOf(request: CheckRequest): CheckSettings {
   const { maxStates, maxDepth, maxBytes, all = false, workers, sweeping } = request;
   const { maxSeconds = sweeping && SWEEP_SECONDS } = request;
   const reduce: string = request.reduce ?? "auto";
@@ -95,7 +95,7 @@ export function settingsOf(request: CheckRequest): CheckSettings {
     faults: Object.fromEntries(definedEntries(request.faults)),
     properties: request.properties ?? [],
     skip: request.skip ?? [],
-    reductions: reductionsNamed(reduce),
+    reductions: parseReductions(reduce),
     mayReduce: reduce === "auto",
     workers: usableWorkers(workers),
     canBeBrief: (workers ?? 1) === 1,
@@ -104,7 +104,7 @@ export function settingsOf(request: CheckRequest): CheckSettings {
       maxDepth,
       pastViolations: all,
       maxSeconds: maxSeconds && Math.min(maxSeconds, MAX_SECONDS),
-      maxBytes: maxBytes ?? defaultBytes(),
+      maxBytes: maxBytes ?? defaultMemoryLimit(),
       typed: all ? [...typed, "--all"] : typed,
     },
     isSequential: maxSeconds !== undefined,

@@ -8,7 +8,7 @@ import type { Ranges } from "../../../verdicts/sweep/summary.ts";
 import type { TraceEncoding } from "../../../verdicts/trace/trace-bytes.ts";
 import type { DiskLimits } from "../files/disk-file.ts";
 import type { KnownFile } from "../files/known-file.ts";
-import { remark } from "../process/notices.ts";
+import { printRemark } from "../process/notices.ts";
 import { MEMORY_PERCENT } from "./defaults.ts";
 import type { AskedReduction } from "./reductions.ts";
 
@@ -49,10 +49,10 @@ export interface CheckSettings extends CheckpointSettings {
   /** Whether a proof asks the solver again what it has answered before. */
   readonly isFresh?: boolean;
   /** Set for `muchado sweep`. Its ranges take the place of `bounds` and `faults`. */
-  readonly sweeping?: Sweeping | undefined;
+  readonly sweeping?: SweepSettings | undefined;
 }
 
-export interface Sweeping {
+export interface SweepSettings {
   readonly bounds: Ranges;
   readonly faults: Ranges;
   /** Where results are kept for the next sweep. */
@@ -106,7 +106,7 @@ export const MIN_BYTES = 2 ** 20;
 const MAX_DEFAULT_BYTES = 16 * 2 ** 30;
 
 /** The memory that a search may take unless a limit is given. */
-export function defaultBytes(): number {
+export function defaultMemoryLimit(): number {
   const share = Math.floor((availableBytes() * MEMORY_PERCENT) / 100);
   return Math.max(MIN_BYTES, Math.min(MAX_DEFAULT_BYTES, share));
 }
@@ -115,7 +115,7 @@ export function defaultBytes(): number {
 export function usableWorkers(asked: number | undefined): number {
   const cores = availableCores();
   if (asked !== undefined && asked > cores)
-    remark(`${asked} workers are asked for and ${cores} cores are available: ${cores} workers are used`);
+    printRemark(`${asked} workers are asked for and ${cores} cores are available: ${cores} workers are used`);
   return Math.min(asked ?? cores, cores, maxThreads());
 }
 

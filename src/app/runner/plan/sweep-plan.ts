@@ -11,7 +11,7 @@ import { shellWord } from "../../../reports/text/shell-word.ts";
 import { type Axis, assignmentsOf } from "../../../verdicts/sweep/axes.ts";
 import type { Range, Ranges } from "../../../verdicts/sweep/summary.ts";
 import { UsageError } from "../process/usage-error.ts";
-import type { Sweeping } from "./settings.ts";
+import type { SweepSettings } from "./settings.ts";
 
 type Values = { readonly bounds: Assignments; readonly faults: Assignments };
 
@@ -19,7 +19,7 @@ const limitsOf = (range: Range = {}): Exclude<Range, number> =>
   typeof range === "number" ? { min: range, max: range } : range;
 
 /** The values at which the model is built to find its axes: within each range the nearest to the default.  @throws UsageError */
-export function firstValues({ bounds }: Model, sweeping: Sweeping): Values {
+export function firstValues({ bounds }: Model, sweeping: SweepSettings): Values {
   const nearest = (ranges: Ranges, usualOf: (name: string) => number): Assignments => {
     const values = Object.entries(ranges).map(([name, range]) => {
       const { min = 0, max = Infinity } = limitsOf(range);
@@ -35,14 +35,14 @@ export function firstValues({ bounds }: Model, sweeping: Sweeping): Values {
 }
 
 /** Those of the {@link firstValues} that may not be the defaults. Only a built model knows the default of a fault. */
-export function movedDefaults(model: Model, sweeping: Sweeping): Assignments {
+export function movedDefaults(model: Model, sweeping: SweepSettings): Assignments {
   const { bounds, faults } = firstValues(model, sweeping);
   const moved = Object.entries(bounds).filter(([name, value]) => value !== model.bounds[name]?.default);
   return { ...Object.fromEntries(moved), ...faults };
 }
 
 /** @param instance the model at its {@link firstValues} */
-export function axesOf(instance: Instance, sweeping: Sweeping): Axis[] {
+export function axesOf(instance: Instance, sweeping: SweepSettings): Axis[] {
   const ofBounds = Object.entries(instance.model.bounds).map(([name, { min, max }]): Axis => {
     const kind = kindOf(instance, name);
     const isTotal = kind === "restriction" && name === "inputs" && blackBoxOf(instance) !== undefined;
@@ -62,7 +62,7 @@ export function axesOf(instance: Instance, sweeping: Sweeping): Axis[] {
 }
 
 /** With 0, the faults that a program could name. A user who has limited all others wants a sweep that ends, and gets none of them. */
-function addedFaults(instance: Instance, { faults }: Sweeping): Assignments {
+function addedFaults(instance: Instance, { faults }: SweepSettings): Assignments {
   const isLimited = Object.keys(instance.budgets).every((name) => limitsOf(faults[name]).max !== undefined);
   return isLimited ? {} : Object.fromEntries(unnamedFaultsOf(instance).map((name) => [name, 0]));
 }
@@ -93,7 +93,7 @@ export function fixedValues(axes: readonly Axis[]): Values {
 }
 
 /** The ranges, the folder and the seed as options, for the command that repeats a sweep. */
-export function sweepWords({ bounds, faults, folder, seed }: Sweeping): string[] {
+export function sweepOptionWords({ bounds, faults, folder, seed }: SweepSettings): string[] {
   const words = (option: string, ranges: Ranges): string[] =>
     Object.entries(ranges).map(([name, range]) => `--${option} ${name}=${rangeText(range)}`);
   const results = folder === undefined ? [] : [`--results ${shellWord(folder)}`];

@@ -1,19 +1,26 @@
 /** The side of a command that runs on a thread of its own: it tells the supervisor what it does, and obeys it. */
 
 import { parentPort, workerData } from "node:worker_threads";
-import { locate } from "../../../modelling/model/stack.ts";
-import { callText, placeOfCall } from "../../../search/explore/calls/call-text.ts";
+import { userCodeLocation } from "../../../modelling/model/stack.ts";
+import { endlessCallText, placeOfCall } from "../../../search/explore/calls/call-text.ts";
 import { labelThread } from "../../../search/explore/calls/watch-threads.ts";
-import { FAULT, INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import { callSeconds } from "./call-limit.ts";
 import { allowAnyExit } from "./exit.ts";
-import { deliverSignals, hasHeardSignal, noteSignal, suspendHandlers } from "./interrupts.ts";
-import { noAnswer } from "./notices.ts";
+import { deliverSignals, hasReceivedSignal, noteSignal, suspendHandlers } from "./interrupts.ts";
+import { reportNoAnswer } from "./notices.ts";
 import { openStandardStreams } from "./standard-streams.ts";
-import { type Blockage, COMMAND, FLUSH, type Heartbeat, type Notification, SIGNALS } from "./supervisor.ts";
+import {
+  type Blockage,
+  COMMAND_THREAD,
+  FLUSH_SIGNALS,
+  type Heartbeat,
+  type Notification,
+  SIGNALS,
+} from "./supervisor.ts";
 
 /** Work that runs the code of a user's file, such as loading it. */
-export interface Task {
+export interface UserCodeTask {
   readonly path: string;
   /** The message if it does not end, such as "it was not loaded". */
   readonly lack: string;
@@ -23,8 +30,8 @@ export interface Task {
 const HEARTBEAT_MILLISECONDS = 100;
 
 /** How many signals the supervisor has passed on that no handler has had yet; `undefined` without a supervisor. */
-const unheardSignals: Int32Array | undefined = workerData?.[COMMAND];
-let latestTask: Task | undefined;
+const unheardSignals: Int32Array | undefined = workerData?.[COMMAND_THREAD];
+let latestTask: UserCodeTask | undefined;
 let isInTask = false;
 let hasHandlers = false;
 /** Those who wait for the supervisor to pass on its signals, in the order of their requests. */
@@ -33,9 +40,9 @@ const flushing: (() => void)[] = [];
 /** Gives this thread the streams and signals of the process, if it runs under a supervisor. Call it first. */
 export function joinSupervisor(): void {
   if (unheardSignals === undefined) return;
-  labelThread(COMMAND);
+  labelThread(COMMAND_THREAD);
   openStandardStreams();
-  process.once(COMMAND, (blockage: Blockage) => {
+  process.once(COMMAND_THREAD, (blockage: Blockage) => {
     allowAnyExit();
     // V8 may crash if the thread exits on top of blocked code. So the supervisor terminates it, which runs no handlers.
     process.emit("exit", complain(blockage));
@@ -49,7 +56,7 @@ export function joinSupervisor(): void {
  * Runs code of a user's file that may never return. If it takes too long, the process reports where it was and exits
  * with a fault. A signal meanwhile ends the process at once.
  */
-export function withWatchdog<T>(task: Task, code: () => T): T {
+export function withWatchdog<T>(task: UserCodeTask, code: () => T): T {
   latestTask = { ...task, seconds: callSeconds(task.seconds) };
   isInTask = true;
   const restoreHandlers = suspendHandlers();
@@ -74,7 +81,7 @@ export function hasRunUserCode(): boolean {
 }
 
 /** Whether a signal waits for this thread. Only a command under a supervisor can tell. */
-export function hasUnheardSignal(): boolean {
+export function hasPendingSignal(): boolean {
   return unheardSignals !== undefined && Atomics.load(unheardSignals, 0) > 0;
 }
 
@@ -86,11 +93,11 @@ export async function wasSignalled(): Promise<boolean> {
   if (unheardSignals === undefined) await deliverSignals();
   else {
     parentPort!.ref();
-    parentPort!.postMessage(FLUSH);
+    parentPort!.postMessage(FLUSH_SIGNALS);
     await new Promise<void>((resolve) => flushing.push(resolve));
     if (flushing.length === 0) parentPort!.unref();
   }
-  return hasHeardSignal();
+  return hasReceivedSignal();
 }
 
 function beat(): void {
@@ -125,7 +132,7 @@ function obey(notification: Notification): void {
   if (!process.emit(signal, signal)) process.kill(process.pid, signal);
 }
 
-function complaintOf({ lack, seconds }: Task): string {
+function complaintOf({ lack, seconds }: UserCodeTask): string {
   return `${lack} within ${seconds} s`;
 }
 
@@ -133,14 +140,17 @@ function complaintOf({ lack, seconds }: Task): string {
 function complain(blockage: Blockage): number {
   switch (blockage.kind) {
     case "task": {
-      const place = locate(new Error()) ?? latestTask!.path;
-      return noAnswer(FAULT, `${place}: ${complaintOf(latestTask!)}; does it loop for ever?`);
+      const place = userCodeLocation(new Error()) ?? latestTask!.path;
+      return reportNoAnswer(EXIT_ERROR, `${place}: ${complaintOf(latestTask!)}; does it loop for ever?`);
     }
     case "call":
-      return noAnswer(FAULT, callText(blockage.call));
+      return reportNoAnswer(EXIT_ERROR, endlessCallText(blockage.call));
     case "signal": {
       const place = blockage.call && placeOfCall(blockage.call);
-      return noAnswer(INTERRUPTED, `interrupted${place ? ` at ${place}` : ""} before there was an answer`);
+      return reportNoAnswer(
+        EXIT_INTERRUPTED,
+        `interrupted${place ? ` at ${place}` : ""} before there was an answer`,
+      );
     }
   }
 }

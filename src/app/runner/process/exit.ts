@@ -1,13 +1,13 @@
 /** Ends the process, and reports it as a fault if a model file does so instead. */
 
-import { locate } from "../../../modelling/model/stack.ts";
-import { FAULT } from "../../../verdicts/judge/exit-codes.ts";
-import { noAnswer } from "./notices.ts";
+import { userCodeLocation } from "../../../modelling/model/stack.ts";
+import { EXIT_ERROR } from "../../../verdicts/judge/exit-codes.ts";
+import { reportNoAnswer } from "./notices.ts";
 
 let isExpected = false;
 
 /** Ends the process. */
-export function end(exitCode: number): never {
+export function exitProcess(exitCode: number): never {
   isExpected = true;
   process.exit(exitCode);
 }
@@ -17,15 +17,15 @@ export function allowAnyExit(): void {
   isExpected = true;
 }
 
-/** Turns an exit that does not come from {@link end} into a fault, so that it cannot be mistaken for an answer. */
+/** Turns an exit that does not come from {@link exitProcess} into a fault, so that it cannot be mistaken for an answer. */
 export function reportUnexpectedExit(): void {
   process.on("exit", (code) => {
     if (isExpected) return;
     const ended = `the process ended with exit code ${code} before there was an answer`;
     // The caller of `process.exit` is on the stack, unless an uncaught error ends the process.
-    const place = locate(new Error());
-    process.exitCode = noAnswer(
-      FAULT,
+    const place = userCodeLocation(new Error());
+    process.exitCode = reportNoAnswer(
+      EXIT_ERROR,
       place === undefined ? `${ended}; does a model file end it?` : `${place}: ${ended}`,
     );
   });

@@ -1,9 +1,9 @@
 /** Handles interrupts: the first stops the work and keeps its results, and the second ends the process. */
 
 import { setImmediate } from "node:timers/promises";
-import { INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
-import { end } from "./exit.ts";
-import { noAnswer, remark } from "./notices.ts";
+import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { exitProcess } from "./exit.ts";
+import { printRemark, reportNoAnswer } from "./notices.ts";
 import { SIGNALS } from "./supervisor.ts";
 
 /** Runs `prepare`. An interrupt meanwhile ends the process at once, since there are no results yet. */
@@ -25,10 +25,11 @@ export async function deliverSignals(): Promise<void> {
 }
 
 /** Says that an interrupt has left no answer.  @returns the exit code */
-export const reportInterrupt = (): number => noAnswer(INTERRUPTED, "interrupted before there was an answer");
+export const reportInterrupt = (): number =>
+  reportNoAnswer(EXIT_INTERRUPTED, "interrupted before there was an answer");
 
 function endInterrupted(): never {
-  end(reportInterrupt());
+  exitProcess(reportInterrupt());
 }
 
 let isSignalled = false;
@@ -38,7 +39,7 @@ export function noteSignal(): void {
 }
 
 /** Whether this thread has got a signal. One may still be on its way. */
-export const hasHeardSignal = (): boolean => isSignalled;
+export const hasReceivedSignal = (): boolean => isSignalled;
 
 const PATIENCE_MILLISECONDS = 2000;
 
@@ -52,7 +53,7 @@ export function watchForInterrupts(): AbortController {
     noteSignal();
     controller.abort("interrupted");
     setTimeout(
-      () => remark("waiting for the current step; a second interrupt ends at once"),
+      () => printRemark("waiting for the current step; a second interrupt ends at once"),
       PATIENCE_MILLISECONDS,
     ).unref();
   };

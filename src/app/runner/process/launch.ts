@@ -22,7 +22,7 @@ export interface LaunchOptions {
 /** How long a child may take to end by itself. */
 const PATIENCE_MILLISECONDS = 3000;
 
-export interface Launched {
+export interface ChildOutcome {
   readonly exitCode: number | null;
   readonly stdout: string;
   readonly stderr: string;
@@ -37,11 +37,11 @@ const endAll = (): void => {
 };
 
 /** @throws the reason of `signal` once that is aborted */
-export async function launch(
+export async function launchChild(
   script: string,
   words: readonly string[],
   { signal, onProgress }: LaunchOptions = {},
-): Promise<Launched> {
+): Promise<ChildOutcome> {
   signal?.throwIfAborted();
   const child = await start([fileURLToPath(new URL(script, BIN)), ...words]);
   const read = (pipe: number): Promise<string> => text(child.stdio[pipe] as Readable);

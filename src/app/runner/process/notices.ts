@@ -1,11 +1,11 @@
 /** Tells the user what is not part of a result: remarks, and the reason why a process has no answer. */
 
-import { isConfined } from "../../../base/address-space.ts";
+import { isAddressSpaceLimited } from "../../../base/address-space.ts";
 import { sendCacheNoticesTo } from "../../../base/toolchain/cache.ts";
 import { WriteError, writeFailureOf } from "../../../base/write-error.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import { printable, printableLines } from "../../../reports/text/printable.ts";
-import { FAULT, USAGE } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_ERROR, EXIT_USAGE } from "../../../verdicts/judge/exit-codes.ts";
 import { ProgramError, ServiceError, UsageError } from "./usage-error.ts";
 
 /** Shows notices. The command line and the child process of a check each have their own. */
@@ -20,7 +20,7 @@ export const noticeLine = (text: string): string => `muchado: ${text}\n`;
 
 let sink: NoticeSink = {
   remark: (text) => process.stderr.write(noticeLine(text)),
-  noAnswer: (_, message) => remark(message),
+  noAnswer: (_, message) => printRemark(message),
 };
 
 export function sendNoticesTo(receiver: Partial<NoticeSink>): void {
@@ -28,34 +28,34 @@ export function sendNoticesTo(receiver: Partial<NoticeSink>): void {
 }
 
 /** Says something about the command, rather than about a model: one line, or a passage of a file with it. */
-export function remark(text: string): void {
+export function printRemark(text: string): void {
   sink.remark(text);
 }
 
-sendCacheNoticesTo((text) => remark(printable(text)));
+sendCacheNoticesTo((text) => printRemark(printable(text)));
 
 const WASM_ADVICE =
   "WebAssembly reserves 10 GiB of address space for each instance, which ulimit -v does not allow";
 
 /** Says why there is no answer.  @returns the exit code */
-export function noAnswer(exitCode: number, message: string): number {
-  const lacksRoom = message.includes("Cannot allocate Wasm memory") && isConfined();
+export function reportNoAnswer(exitCode: number, message: string): number {
+  const lacksRoom = message.includes("Cannot allocate Wasm memory") && isAddressSpaceLimited();
   sink.noAnswer(exitCode, lacksRoom ? `${message}; ${WASM_ADVICE}` : message);
   return exitCode;
 }
 
 /** Reports an error that ends a command: a user's mistake or a failed write in one line, anything else with its stack.  @returns the exit code */
-export function explain(error: unknown): number {
+export function reportCommandError(error: unknown): number {
   if (error instanceof ProgramError)
-    return noAnswer(USAGE, printableLines(error.message).map(shortenLine).join("\n"));
+    return reportNoAnswer(EXIT_USAGE, printableLines(error.message).map(shortenLine).join("\n"));
   if (error instanceof UsageError)
-    return noAnswer(USAGE, shortenLine(printable(error.message.replaceAll(/\s*\n\s*/g, " "))));
-  if (error instanceof ServiceError) return noAnswer(FAULT, printable(error.message));
+    return reportNoAnswer(EXIT_USAGE, shortenLine(printable(error.message.replaceAll(/\s*\n\s*/g, " "))));
+  if (error instanceof ServiceError) return reportNoAnswer(EXIT_ERROR, printable(error.message));
   const failure = writeFailureOf(error);
   if (error instanceof WriteError || failure.isDiskFull)
-    return noAnswer(FAULT, printable(new WriteError(failure).message));
+    return reportNoAnswer(EXIT_ERROR, printable(new WriteError(failure).message));
   const account = error instanceof Error ? (error.stack ?? error.message) : thrownText(error);
-  return noAnswer(FAULT, `a defect of the tool, please report it: ${account}`);
+  return reportNoAnswer(EXIT_ERROR, `a defect of the tool, please report it: ${account}`);
 }
 
 const MAX_CHARACTERS = 1500;

@@ -15,13 +15,13 @@ import {
   watchMemory,
 } from "../../../search/explore/calls/follow-call.ts";
 import { interruptThread, watchThreads } from "../../../search/explore/calls/watch-threads.ts";
-import { FAULT, INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 
 export { canInspect } from "../../../search/explore/calls/watch-threads.ts";
 
 export const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 /** The label of the command's thread, and the event that makes it report a {@link Blockage} and clean up. */
-export const COMMAND = "muchado:command";
+export const COMMAND_THREAD = "muchado:command";
 
 /** What the command's thread sends whenever it changes, and regularly while the thread is not blocked. */
 export interface Heartbeat {
@@ -33,7 +33,7 @@ export interface Heartbeat {
 }
 
 /** Asks for all signals that the process has got so far. The notification `flushed` follows them. */
-export const FLUSH = "flush";
+export const FLUSH_SIGNALS = "flush";
 
 /** What the command's thread is told. */
 export type Notification =
@@ -62,22 +62,22 @@ export async function supervise(script: string): Promise<void> {
   const thread = new Worker(script, {
     argv: process.argv.slice(2),
     env: SHARE_ENV,
-    workerData: { [COMMAND]: unheardSignals },
+    workerData: { [COMMAND_THREAD]: unheardSignals },
     // It opens the standard streams itself.
     stdout: true,
     stderr: true,
   });
   const notify = (notification: Notification): void => thread.postMessage(notification);
   const watch = new CommandWatch(() => Atomics.load(unheardSignals, 0) > 0);
-  thread.on("message", (message: Heartbeat | typeof FLUSH) => {
-    if (message !== FLUSH) watch.hear(message);
+  thread.on("message", (message: Heartbeat | typeof FLUSH_SIGNALS) => {
+    if (message !== FLUSH_SIGNALS) watch.hear(message);
     // This iteration of the event loop may have begun before a signal came.
     else setImmediate(() => setImmediate(() => notify({ kind: "flushed" })));
   });
   thread.on("exit", (code) => process.exit(process.exitCode ?? code));
   thread.on("error", (error) => {
     console.error(error);
-    process.exitCode = FAULT;
+    process.exitCode = EXIT_ERROR;
   });
   for (const signal of SIGNALS)
     process.on(signal, () => {
@@ -95,8 +95,8 @@ export async function supervise(script: string): Promise<void> {
     writeSync(2, `muchado: ${what}, and cannot be stopped: the process is killed\n`);
     kill("SIGKILL");
   }, GRACE_MILLISECONDS);
-  await interruptThread(COMMAND, `process.emit("${COMMAND}", ${JSON.stringify(blockage)})`);
-  process.exitCode = blockage.kind === "signal" ? INTERRUPTED : FAULT;
+  await interruptThread(COMMAND_THREAD, `process.emit("${COMMAND_THREAD}", ${JSON.stringify(blockage)})`);
+  process.exitCode = blockage.kind === "signal" ? EXIT_INTERRUPTED : EXIT_ERROR;
   await thread.terminate();
 }
 
@@ -155,7 +155,7 @@ class CommandWatch {
     const following = new AbortController();
     const isSignalled = (): boolean => this.#deafMilliseconds > 0;
     const seconds = (): number => Math.min(limit, isSignalled() ? INTERRUPTED_SECONDS : Infinity);
-    void watchThreads(COMMAND, { seconds, signal: following.signal }).then(
+    void watchThreads(COMMAND_THREAD, { seconds, signal: following.signal }).then(
       (call) => call && stop({ kind: isSignalled() ? "signal" : "call", call }),
     );
     return following;

@@ -1,9 +1,13 @@
 /** Runs one task on a thread of its own, so that the calling thread can hear interrupts and notice endless code. */
 
 import { parentPort, threadId, Worker, type WorkerOptions, workerData } from "node:worker_threads";
-import { callText } from "../../../search/explore/calls/call-text.ts";
+import { endlessCallText } from "../../../search/explore/calls/call-text.ts";
 import { INTERRUPTED_SECONDS } from "../../../search/explore/calls/follow-call.ts";
-import { labelThread, rest, watchThreads } from "../../../search/explore/calls/watch-threads.ts";
+import {
+  labelThread,
+  waitForNextInspection,
+  watchThreads,
+} from "../../../search/explore/calls/watch-threads.ts";
 import { callSeconds } from "./call-limit.ts";
 import { hasRunUserCode } from "./command-thread.ts";
 
@@ -55,9 +59,9 @@ export function runTask<Reply>(
     });
     // Programs and built-in models cannot loop, and a debugger would only slow them down.
     if (!hasRunUserCode()) return;
-    rest({ seconds, signal })
+    waitForNextInspection({ seconds, signal })
       .then(() => watchThreads(label, { seconds, signal }))
-      .then((call) => call && fail(callText(call)), reject);
+      .then((call) => call && fail(endlessCallText(call)), reject);
   }).finally(() => ended.abort());
 }
 

@@ -2,7 +2,7 @@
 
 import { UsageError } from "../process/usage-error.ts";
 
-export interface Address {
+export interface QueueAddress {
   /** For the client library. */
   readonly url: string;
   /** For messages: without user and password. */
@@ -12,20 +12,20 @@ export interface Address {
   readonly prefix: string;
 }
 
-export const ESCAPES =
+export const URL_ESCAPES_HINT =
   "in a user or password, write %25 for %, %40 for @, %2F for /, %3F for ? and %23 for #";
 
 /** A host with its port, and perhaps a scheme: whatever else is typed may hide a password. */
 const HARMLESS = /^(?:(?:https?|rediss?|tcp|valkey):\/*)?[\w.-]*(?::\d{1,5})?(?:\/\d*)?$/;
 
 /** @param option the option that gave the address, for messages  @throws UsageError */
-export function addressOf(option: string, text: string): Address {
+export function parseQueueAddress(option: string, text: string): QueueAddress {
   const refuse = (why: string): never => {
     throw new UsageError(`${option}: ${why}`);
   };
   const [, secret] = /^rediss?:\/\/(.*)@/is.exec(text) ?? [];
   if (secret !== undefined && (/[/?#]/.test(secret) || !isDecodable(secret)))
-    refuse(`the address is ambiguous: ${ESCAPES}`);
+    refuse(`the address is ambiguous: ${URL_ESCAPES_HINT}`);
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (url === undefined || !["redis:", "rediss:"].includes(url.protocol) || url.hostname === "") {
     const given = HARMLESS.test(text) ? `and not ${JSON.stringify(text)}` : "or redis://:PASSWORD@HOST:PORT";

@@ -1,8 +1,8 @@
 /** A worker's list of the simulations, searches and sweeps that are announced at a server. */
 
 import { once } from "node:events";
-import { ANNOUNCEMENTS, type Announcement, readAnnouncement } from "./announcement.ts";
-import type { Server } from "./server.ts";
+import { ANNOUNCEMENT_CHANNEL, type Announcement, readAnnouncement } from "./announcement.ts";
+import type { QueueServer } from "./server.ts";
 
 const POLL_MILLISECONDS = 1000;
 /** A run that is not announced again for this many polls counts as ended. */
@@ -21,9 +21,9 @@ export class AnnouncementFeed {
   /** Aborted and replaced whenever a new run is announced. */
   #news = new AbortController();
 
-  static async of(server: Server): Promise<AnnouncementFeed> {
+  static async of(server: QueueServer): Promise<AnnouncementFeed> {
     const feed = new AnnouncementFeed();
-    await server.listen(ANNOUNCEMENTS, (message) => feed.#hear(message));
+    await server.listen(ANNOUNCEMENT_CHANNEL, (message) => feed.#hear(message));
     setInterval(() => feed.#clear(), POLL_MILLISECONDS).unref();
     return feed;
   }

@@ -9,21 +9,21 @@ import { Ajv2020 } from "ajv/dist/2020.js";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { nearest } from "../../../modelling/model/stack.ts";
-import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced.ts";
+import { displayPath } from "../../../modelling/model/stack.ts";
+import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { printable } from "../../../reports/text/printable.ts";
 import type { IdGroup } from "../../../search/explore/reduce/symmetry.ts";
 import type { SimulationOptions } from "../../../search/simulate/simulation.ts";
 import { STRATEGIES } from "../../../search/simulate/strategy.ts";
 import { MAX_MACHINES } from "../plan/defaults.ts";
 import { type PlannedRun, planRun } from "../plan/plan.ts";
-import { remark } from "../process/notices.ts";
-import { readTool } from "../process/tool.ts";
+import { printRemark } from "../process/notices.ts";
+import { readToolVersion } from "../process/tool-version.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { moduleDigest } from "../targets/model-digest.ts";
-import { forgetCode } from "../targets/module-code.ts";
+import { clearCodeCache } from "../targets/module-code.ts";
 import { findTargets, modelFileOf } from "../targets/targets.ts";
-import type { Server } from "./server.ts";
+import type { QueueServer } from "./server.ts";
 
 /** Describes a run so that another machine can plan the same one. */
 export interface NamedRun {
@@ -67,7 +67,7 @@ export interface SweepAnnouncement extends NamedRun {
 
 export type Announcement = SimulationAnnouncement | SearchAnnouncement | SweepAnnouncement;
 
-export function kindOf(announcement: Announcement): "search" | "simulation" | "sweep" {
+export function announcementKind(announcement: Announcement): "search" | "simulation" | "sweep" {
   if ("isSweep" in announcement) return "sweep";
   return "partitions" in announcement ? "search" : "simulation";
 }
@@ -75,11 +75,12 @@ export function kindOf(announcement: Announcement): "search" | "simulation" | "s
 const ANNOUNCEMENT_MILLISECONDS = 1000;
 
 /** The channel on which runs are announced repeatedly while they last, and once when they end. */
-export const ANNOUNCEMENTS = "simulations";
+export const ANNOUNCEMENT_CHANNEL = "simulations";
 /** The channel on which workers say why they refuse a run. */
-export const refusalsOf = (id: string): string => `refusals:${id}`;
+export const refusalChannel = (id: string): string => `refusals:${id}`;
 
-export const OTHER_DATABASE = "the worker uses another database of the server: give both the same --queue";
+export const OTHER_DATABASE_MESSAGE =
+  "the worker uses another database of the server: give both the same --queue";
 
 interface Refusal {
   readonly worker: string;
@@ -88,20 +89,20 @@ interface Refusal {
 
 /** Announces a run until `over` is aborted, and passes on to the user why workers refuse it. */
 export async function keepAnnouncing(
-  server: Server,
+  server: QueueServer,
   announcement: Announcement,
   over: AbortSignal,
 ): Promise<void> {
-  const refusals = refusalsOf(announcement.id);
+  const refusals = refusalChannel(announcement.id);
   await server.listen(refusals, (message) => {
     const { worker, why } = message as Refusal;
-    remark(printable(`${worker} takes no part in this: ${why}`));
+    printRemark(printable(`${worker} takes no part in this: ${why}`));
   });
-  server.say(ANNOUNCEMENTS, announcement);
-  const again = setInterval(() => server.say(ANNOUNCEMENTS, announcement), ANNOUNCEMENT_MILLISECONDS);
+  server.say(ANNOUNCEMENT_CHANNEL, announcement);
+  const again = setInterval(() => server.say(ANNOUNCEMENT_CHANNEL, announcement), ANNOUNCEMENT_MILLISECONDS);
   over.addEventListener("abort", () => {
     clearInterval(again);
-    server.say(ANNOUNCEMENTS, { over: announcement.id });
+    server.say(ANNOUNCEMENT_CHANNEL, { over: announcement.id });
     server.leave(refusals);
   });
 }
@@ -112,7 +113,7 @@ export async function nameRun(
   stepSeconds: number,
 ): Promise<NamedRun> {
   return {
-    version: readTool().version,
+    version: readToolVersion().version,
     target: file === undefined ? target : pathFromHere(file) + target.slice(file.length),
     digest: await moduleDigest(origin),
     foreignCode: foreignCodeIn(instance.root),
@@ -124,7 +125,7 @@ export async function nameRun(
 }
 
 /** A digest of the layout of states and the names of actions. The same code builds others if it reads files or the environment. */
-export function shapeOf({ root, address, words, transitions }: Instance): string {
+export function instanceDigest({ root, address, words, transitions }: Instance): string {
   const used = new Int32Array(words);
   root.mark(used, address);
   const shape = JSON.stringify([address, [...used], transitions.map(({ name }) => name)]);
@@ -133,7 +134,7 @@ export function shapeOf({ root, address, words, transitions }: Instance): string
 
 /** @throws UsageError for a path outside of the working folder */
 export function pathFromHere(file: string): string {
-  const path = nearest(resolve(file));
+  const path = displayPath(resolve(file));
   if (isAbsolute(path))
     throw new UsageError(
       `--queue: ${file} is outside of this folder, and workers look for it by its path from theirs: start in a folder that has it`,
@@ -195,7 +196,7 @@ const isWhole = ajv.compile<Announcement>({
   },
 });
 
-/** Parses a message on the channel {@link ANNOUNCEMENTS}; `undefined` for an unknown one. */
+/** Parses a message on the channel {@link ANNOUNCEMENT_CHANNEL}; `undefined` for an unknown one. */
 export function readAnnouncement(message: unknown): Announcement | { readonly over: string } | undefined {
   if (isAnnouncement(message)) return message;
   const { over } = Object(message) as { readonly over?: unknown };
@@ -203,13 +204,13 @@ export function readAnnouncement(message: unknown): Announcement | { readonly ov
 }
 
 /** Plans an announced run from this machine's files.  @throws UsageError if the model is missing or differs */
-export async function planAnnounced(
+export async function planAnnouncedRun(
   announcement: Announcement,
   loadCatalog: LoadCatalog,
 ): Promise<PlannedRun> {
   const { version, target: name, digest, bounds, faults, properties, stepSeconds } = announcement;
-  const kind = kindOf(announcement);
-  const own = readTool().version;
+  const kind = announcementKind(announcement);
+  const own = readToolVersion().version;
   if (version !== own)
     throw new UsageError(`the worker has version ${own} of Muchado, and the ${kind} ${version}`);
   if (!isWhole(announcement)) throw new UsageError(`the announcement of the ${kind} is incomplete`);
@@ -221,7 +222,7 @@ export async function planAnnounced(
     throw new UsageError(`${name} is outside of the worker's folder, and only models in there are loaded`);
   const targets = await findTargets(name, loadCatalog, { stepSeconds });
   const target = targets.find((one) => one.name === name) ?? targets[0]!;
-  forgetCode();
+  clearCodeCache();
   if ((await moduleDigest(target.origin)) !== digest)
     throw new UsageError(
       `the worker's ${name} is not the model of the ${kind}: bring both folders to the same state`,
@@ -232,7 +233,7 @@ export async function planAnnounced(
     throw new UsageError(
       `the worker's ${name} runs other compiled code than the ${kind}: bring both folders to the same state`,
     );
-  if ("shape" in announcement && announcement.shape !== shapeOf(plan.instance))
+  if ("shape" in announcement && announcement.shape !== instanceDigest(plan.instance))
     throw new UsageError(
       `the worker's ${name} builds other states or actions from the same code: does it read a file or the environment?`,
     );
@@ -241,6 +242,6 @@ export async function planAnnounced(
 
 /** Whether a path leads to a file of the working folder's own, and not to an installed package. */
 function isBelow(file: string): boolean {
-  const path = nearest(resolve(file));
+  const path = displayPath(resolve(file));
   return !isAbsolute(file) && !isAbsolute(path) && !path.split(sep).includes("node_modules");
 }

@@ -4,7 +4,7 @@
  */
 
 import type { RunRange, RunRangeReport } from "../../../search/simulate/tally.ts";
-import type { Server } from "./server.ts";
+import type { QueueServer } from "./server.ts";
 
 const LIFE_SECONDS = 60;
 
@@ -20,11 +20,11 @@ export type BatchReport =
   | ({ readonly kind: "done"; readonly by: Participant } & RunRangeReport);
 
 export class BatchList {
-  readonly #server: Server;
+  readonly #server: QueueServer;
   readonly #channel: string;
   readonly #key: string;
 
-  constructor(server: Server, id: string) {
+  constructor(server: QueueServer, id: string) {
     this.#server = server;
     this.#channel = `runs:${id}`;
     this.#key = `${server.prefix}:simulation:${id}`;

@@ -10,14 +10,14 @@ import type { Redis } from "ioredis";
 import { Packr } from "msgpackr";
 import type {
   CoordinatorLink,
-  Order,
+  CoordinatorOrder,
   PartitionLink,
-  Piece,
-  Reported,
+  ReceivedReport,
+  StatesMessage,
 } from "../../../search/distribute/messages.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { OTHER_DATABASE } from "./announcement.ts";
-import type { Server } from "./server.ts";
+import { OTHER_DATABASE_MESSAGE } from "./announcement.ts";
+import type { QueueServer } from "./server.ts";
 
 type Role = "coordinator" | "partition";
 
@@ -38,7 +38,7 @@ const pushCommands = (inbox: string, message: object): unknown[][] => [
   ["expire", inbox, LIFE_SECONDS],
 ];
 
-export class Exchange {
+export class RedisExchange {
   readonly #prefix: string;
   readonly #partitions: number;
   readonly #sender: Redis;
@@ -48,7 +48,7 @@ export class Exchange {
   /** All pieces for a full inbox share one wait. */
   readonly #waitsForRoom = new Map<number, Promise<void>>();
 
-  constructor(server: Pick<Server, "connectOnce" | "prefix">, id: string, partitions: number) {
+  constructor(server: Pick<QueueServer, "connectOnce" | "prefix">, id: string, partitions: number) {
     this.#prefix = `${server.prefix}:search:${id}`;
     this.#partitions = partitions;
     this.#sender = server.connectOnce();
@@ -68,10 +68,10 @@ export class Exchange {
   async coordinate(): Promise<CoordinatorLink> {
     await this.#presence.subscribe(this.#key("coordinator"));
     await this.#sender.set(this.#key("seats"), 0, "EX", LIFE_SECONDS);
-    let failure: Reported | undefined;
-    let hear = (_: Reported): void => {};
+    let failure: ReceivedReport | undefined;
+    let hear = (_: ReceivedReport): void => {};
     this.#presence.once("message", (_, text: string) => {
-      failure = JSON.parse(text) as Reported;
+      failure = JSON.parse(text) as ReceivedReport;
       hear(failure);
     });
     return {
@@ -79,7 +79,7 @@ export class Exchange {
         failure ??
         new Promise((resolve, reject) => {
           hear = resolve;
-          this.#receive<Reported>("reports").then(resolve, reject);
+          this.#receive<ReceivedReport>("reports").then(resolve, reject);
         }),
       order: async (order) => {
         const pushes = this.#inboxes().flatMap((inbox) => pushCommands(inbox, order));
@@ -97,7 +97,7 @@ export class Exchange {
   async claimPartition(): Promise<{ readonly index: number; readonly link: PartitionLink } | undefined> {
     if ((await this.#sender.exists(this.#key("seats"))) === 0) {
       if ((await this.#count("coordinator")) === 0) return undefined;
-      throw new UsageError(OTHER_DATABASE);
+      throw new UsageError(OTHER_DATABASE_MESSAGE);
     }
     await this.#presence.subscribe(this.#key("partition"));
     const index = (await this.#sender.incr(this.#key("seats"))) - 1;
@@ -109,12 +109,12 @@ export class Exchange {
     const link: PartitionLink = {
       receive: async () => {
         for (;;) {
-          const message = await this.#receive<Order | Piece>(index);
+          const message = await this.#receive<CoordinatorOrder | StatesMessage>(index);
           if (!isStopping || message.kind !== "piece") return message;
         }
       },
       report: async (report) => {
-        const reported: Reported = { from: index, report };
+        const reported: ReceivedReport = { from: index, report };
         // A server that is full stores nothing, but still publishes.
         if (report.kind === "failed")
           await this.#sender.publish(this.#key("coordinator"), JSON.stringify(reported));

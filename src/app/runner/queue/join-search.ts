@@ -1,17 +1,17 @@
 /** Joins a distributed search: claims a free partition, and serves it until the search is over. */
 
-import { keepPartition, type PartitionOptions } from "../../../search/distribute/partition.ts";
+import { type PartitionOptions, servePartition } from "../../../search/distribute/partition.ts";
 import type { PartitionId } from "../../../search/explore/kernel/partition-router.ts";
-import { checkpointRestorer, openCheckpoint, tryToWrite } from "../checkpoints/checkpoints.ts";
-import { identityOf } from "../checkpoints/identity.ts";
+import { checkpointRestorer, openCheckpoint, tryToWriteCheckpoint } from "../checkpoints/checkpoints.ts";
+import { searchIdentityOf } from "../checkpoints/identity.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { releaseMemory } from "../process/release-memory.ts";
 import type { SearchAnnouncement } from "./announcement.ts";
-import { Exchange } from "./exchange.ts";
-import { fileOf, setOf } from "./partition-files.ts";
-import type { Server } from "./server.ts";
+import { RedisExchange } from "./exchange.ts";
+import { fileSetPrefix, partitionFile } from "./partition-files.ts";
+import type { QueueServer } from "./server.ts";
 
-export interface Joining {
+export interface JoinSearchOptions {
   readonly workers: number;
   readonly maxBytes: number;
   /** Aborting it makes this process leave. */
@@ -22,14 +22,14 @@ export interface Joining {
 
 /** Resolves when this process has no part in the search any more.  @throws Error if the server does not let it join */
 export async function joinSearch(
-  server: Server,
+  server: QueueServer,
   announcement: SearchAnnouncement,
   plan: PlannedRun,
-  { workers, maxBytes, signal, onPartition }: Joining,
+  { workers, maxBytes, signal, onPartition }: JoinSearchOptions,
 ): Promise<void> {
   const { id, partitions, groups, habits, stepSeconds } = announcement;
   const { instance, reference, properties } = plan;
-  const exchange = new Exchange(server, id, partitions);
+  const exchange = new RedisExchange(server, id, partitions);
   try {
     const taken = await exchange.claimPartition();
     if (taken === undefined) return onPartition(undefined);
@@ -39,7 +39,7 @@ export async function joinSearch(
     const end = (): void => over.abort();
     exchange.coordinatorGone().then(end, end);
     Object.assign(instance.accessPatterns, habits);
-    await keepPartition(instance, {
+    await servePartition(instance, {
       partitionId,
       reference,
       properties,
@@ -62,12 +62,16 @@ async function checkpointsOf(
   plan: PlannedRun,
   partitionId: PartitionId,
 ): Promise<Pick<PartitionOptions, "keep" | "resume">> {
-  const identity = await identityOf(plan, partitionId);
-  const from = resumeFrom && fileOf(resumeFrom, partitionId);
+  const identity = await searchIdentityOf(plan, partitionId);
+  const from = resumeFrom && partitionFile(resumeFrom, partitionId);
   return {
     ...(saveTo && {
       keep: (snapshot) =>
-        tryToWrite(fileOf(setOf(saveTo, snapshot.header.depth), partitionId), identity, snapshot),
+        tryToWriteCheckpoint(
+          partitionFile(fileSetPrefix(saveTo, snapshot.header.depth), partitionId),
+          identity,
+          snapshot,
+        ),
     }),
     ...(from && { resume: checkpointRestorer(from, await openCheckpoint(from, plan, identity)) }),
   };

@@ -4,16 +4,16 @@ import { setTimeout as wait } from "node:timers/promises";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
 import type { IdleThreads } from "../../../search/simulate/idle-threads.ts";
 import { simulateParallel } from "../../../search/simulate/simulate.ts";
-import { type RunRange, reportOf } from "../../../search/simulate/tally.ts";
+import { type RunRange, runRangeReportOf } from "../../../search/simulate/tally.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { SimulationAnnouncement } from "./announcement.ts";
 import { BatchList, type BatchReport, type Participant } from "./batch-list.ts";
-import type { Server } from "./server.ts";
+import type { QueueServer } from "./server.ts";
 
 const IDLE_MILLISECONDS = 50;
 const WORKING_MILLISECONDS = 1000;
 
-export interface Share {
+export interface JoinOptions {
   readonly by: Participant;
   readonly idleThreads: IdleThreads;
   /** Aborting it makes this process leave. Others take over its unfinished batches. */
@@ -24,10 +24,10 @@ export interface Share {
 
 /** Resolves when this process has no part in the simulation any more. */
 export async function joinSimulation(
-  server: Server,
+  server: QueueServer,
   { id, seed, strategy, steps, stepSeconds }: SimulationAnnouncement,
   { instance, reference, properties }: PlannedRun,
-  { by, idleThreads, signal, onDone }: Share,
+  { by, idleThreads, signal, onDone }: JoinOptions,
 ): Promise<void> {
   const options = { properties, strategy, steps, seed, stepSeconds, reference, idleThreads, signal };
   const list = new BatchList(server, id);
@@ -39,7 +39,7 @@ export async function joinSimulation(
       const result = await simulateParallel(instance, { ...options, ...batch, workers: 1, isRaw: true });
       if (result.ending === "interrupted" || result.ending === "time") return { kind: "left", ...batch };
       onDone?.(result.runs);
-      return { kind: "done", ...reportOf(batch, result), by };
+      return { kind: "done", ...runRangeReportOf(batch, result), by };
     } catch (error) {
       return { kind: "failed", ...batch, why: error instanceof Error ? error.message : String(error) };
     } finally {

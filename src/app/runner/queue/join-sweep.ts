@@ -5,12 +5,18 @@ import type { PlannedRun } from "../plan/plan.ts";
 import { LocalScouts } from "../sweep/scouts.ts";
 import type { SweepAnnouncement } from "./announcement.ts";
 import type { Participant } from "./batch-list.ts";
-import type { Server } from "./server.ts";
-import { BEAT_MILLISECONDS, reportsOf, type SentTask, tasksOf, type WorkerReport } from "./sweep-messages.ts";
+import type { QueueServer } from "./server.ts";
+import {
+  HEARTBEAT_MILLISECONDS,
+  reportChannel,
+  type SentTask,
+  taskChannel,
+  type WorkerReport,
+} from "./sweep-messages.ts";
 
 /** Works until the signal is aborted.  @returns how many tasks it has done */
 export async function joinSweep(
-  server: Server,
+  server: QueueServer,
   { id, stepSeconds }: SweepAnnouncement,
   { reference }: PlannedRun,
   {
@@ -22,7 +28,7 @@ export async function joinSweep(
   const { name, threads } = by;
   const scouts = new LocalScouts(threads, stepSeconds);
   const working = new Set<number>();
-  const say = (report: WorkerReport): void => void server.say(reportsOf(id), report);
+  const say = (report: WorkerReport): void => void server.say(reportChannel(id), report);
   let done = 0;
   const scout = async ({ number, task }: SentTask): Promise<void> => {
     working.add(number);
@@ -34,13 +40,13 @@ export async function joinSweep(
     done++;
     say({ kind: "done", name, number, answer });
   };
-  await server.listen(tasksOf(id, name), (sent) => void (Object(sent).task && scout(sent as SentTask)));
+  await server.listen(taskChannel(id, name), (sent) => void (Object(sent).task && scout(sent as SentTask)));
   const beat = (): void => say({ kind: "here", name, threads, working: [...working] });
-  const beating = setInterval(beat, BEAT_MILLISECONDS);
+  const beating = setInterval(beat, HEARTBEAT_MILLISECONDS);
   beat();
   await waitForAbort(signal);
   clearInterval(beating);
-  server.leave(tasksOf(id, name));
+  server.leave(taskChannel(id, name));
   await scouts.close();
   return done;
 }

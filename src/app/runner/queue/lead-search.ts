@@ -6,20 +6,26 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
 import { printable } from "../../../reports/text/printable.ts";
-import { coordinate, obstacleTo } from "../../../search/distribute/coordinator.ts";
+import { coordinateSearch, whyNotDistributable } from "../../../search/distribute/coordinator.ts";
 import type { Exploration } from "../../../search/explore/explore.ts";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckSettings } from "../plan/settings.ts";
-import { remark } from "../process/notices.ts";
+import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { SearchOnMachines } from "../run/run-context.ts";
 import { reachesBeyondDigest } from "../targets/model-reach.ts";
-import { keepAnnouncing, type NamedRun, nameRun, type SearchAnnouncement, shapeOf } from "./announcement.ts";
-import { Exchange } from "./exchange.ts";
+import {
+  instanceDigest,
+  keepAnnouncing,
+  type NamedRun,
+  nameRun,
+  type SearchAnnouncement,
+} from "./announcement.ts";
+import { RedisExchange } from "./exchange.ts";
 import { joinSearch } from "./join-search.ts";
-import { Recruiting } from "./recruiting.ts";
-import { Server } from "./server.ts";
+import { Recruiter } from "./recruiter.ts";
+import { QueueServer } from "./server.ts";
 import { SharedCheckpoints } from "./shared-checkpoints.ts";
 
 /** After losing this many workers, the search itself is the likely cause. */
@@ -28,7 +34,7 @@ const MAX_LOSSES = 10;
 const STOPPING_SECONDS = 10;
 
 interface Setting {
-  readonly server: Server;
+  readonly server: QueueServer;
   readonly plan: PlannedRun;
   readonly named: NamedRun;
   readonly partitions: number;
@@ -50,10 +56,10 @@ export async function planSharedSearches(
 ): Promise<SearchOnMachines[]> {
   const settings: Omit<Setting, "server">[] = [];
   for (const plan of plans) {
-    const obstacle = obstacleTo(plan.instance, plan.properties);
+    const obstacle = whyNotDistributable(plan.instance, plan.properties);
     if (obstacle !== undefined) throw new UsageError(`--queue: ${plan.target} cannot be split: ${obstacle}`);
     if (plan.file !== undefined && (await reachesBeyondDigest(plan.origin)))
-      remark(
+      printRemark(
         printable(
           `${plan.target} may read files or the environment: the verdict is right only if they are the same on all machines`,
         ),
@@ -67,7 +73,7 @@ export async function planSharedSearches(
       checkpoints: new SharedCheckpoints(plan, options, partitions),
     });
   }
-  const server = await Server.connect("--queue", url);
+  const server = await QueueServer.connect("--queue", url);
   if (await server.evictsKeys())
     throw new UsageError(
       `--queue: ${server.name} may evict states that are in transit: set its maxmemory-policy to noeviction`,
@@ -77,16 +83,16 @@ export async function planSharedSearches(
 
 async function lead(setting: Setting, asked: Asked): Promise<Exploration> {
   const { server, partitions, checkpoints } = setting;
-  const recruiting = new Recruiting(server, randomUUID(), partitions);
+  const recruiting = new Recruiter(server, randomUUID(), partitions);
   await checkpoints.verify(asked.groups);
   try {
     for (let losses = 0; losses < MAX_LOSSES; ) {
       const result = await attempt(setting, asked, recruiting);
       if (result === undefined) checkpoints.discard();
-      else if (result === "gave way") remark("another search waits for workers too, and goes first");
+      else if (result === "gave way") printRemark("another search waits for workers too, and goes first");
       else if (result === "lost") {
         losses++;
-        remark(
+        printRemark(
           `a worker is gone: the search goes on from ${checkpoints.latest ? "its last checkpoint" : "the first states"}`,
         );
       } else {
@@ -104,7 +110,7 @@ async function lead(setting: Setting, asked: Asked): Promise<Exploration> {
 async function attempt(
   setting: Setting,
   asked: Asked,
-  recruiting: Recruiting,
+  recruiting: Recruiter,
 ): Promise<Exploration | "lost" | "gave way" | undefined> {
   const { server, plan, named, partitions, options, checkpoints } = setting;
   const id = randomUUID();
@@ -113,13 +119,13 @@ async function attempt(
     ...named,
     id,
     partitions,
-    shape: shapeOf(plan.instance),
+    shape: instanceDigest(plan.instance),
     groups: asked.groups,
     habits: { ...plan.instance.accessPatterns },
     saveTo: saving?.to,
     resumeFrom: checkpoints.latest,
   };
-  const exchange = new Exchange(server, id, partitions);
+  const exchange = new RedisExchange(server, id, partitions);
   const over = new AbortController();
   let own: Promise<void> | undefined;
   try {
@@ -135,7 +141,7 @@ async function attempt(
     });
     await keepAnnouncing(server, announcement, over.signal);
     return await Promise.race([
-      coordinate(plan.instance, {
+      coordinateSearch(plan.instance, {
         ...asked,
         link,
         partitions,
@@ -157,7 +163,7 @@ async function attempt(
 }
 
 function mentionSilence(index: number): void {
-  remark(
+  printRemark(
     `the worker with partition ${index + 1} does not answer: the search waits until it does, or until you end that worker`,
   );
 }

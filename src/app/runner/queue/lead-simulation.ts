@@ -8,26 +8,26 @@ import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
 import { IdleThreads } from "../../../search/simulate/idle-threads.ts";
 import { type SimulationResult, simulateParallel } from "../../../search/simulate/simulate.ts";
 import { defaultStrategy } from "../../../search/simulate/strategy.ts";
-import type { Total } from "../../../search/simulate/tally.ts";
+import type { SimulationTotal } from "../../../search/simulate/tally.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { SimulationSettings } from "../plan/settings.ts";
-import type { Share, SharedResult, SharingOptions } from "../run/simulate-one.ts";
+import type { RunSharedSimulation, SharedResult, SharingOptions } from "../run/simulate-one.ts";
 import { keepAnnouncing, nameRun, type SimulationAnnouncement } from "./announcement.ts";
 import { BatchList } from "./batch-list.ts";
-import { Jobs } from "./jobs.ts";
 import { joinSimulation } from "./join-simulation.ts";
-import type { Server } from "./server.ts";
+import type { QueueServer } from "./server.ts";
+import { SimulationBatches } from "./simulation-batches.ts";
 
 const POLL_MILLISECONDS = 1000;
 /** The time for repeating runs after the time limit. Each is quick, but the machine may be busy. */
 const LATE_MILLISECONDS = 10_000;
 
 /** @throws UsageError for a model that others would not find */
-export async function planToShare(
+export async function planSharedSimulation(
   plan: PlannedRun,
   options: SimulationSettings,
-  server: Server,
-): Promise<Share> {
+  server: QueueServer,
+): Promise<RunSharedSimulation> {
   const { seed, strategy = defaultStrategy(plan.instance), steps, stepSeconds } = options;
   const named = await nameRun(plan, stepSeconds);
   const announcement = { ...named, id: randomUUID(), database: server.database, seed, strategy, steps };
@@ -39,13 +39,13 @@ async function shareOut(
   announcement: SimulationAnnouncement,
   plan: PlannedRun,
   options: SimulationSettings,
-  server: Server,
+  server: QueueServer,
   sharing: SharingOptions,
 ): Promise<SharedResult> {
   const idleThreads = new IdleThreads();
   try {
     const list = new BatchList(server, announcement.id);
-    const jobs = new Jobs(list, options, plan.instance.transitions.length);
+    const jobs = new SimulationBatches(list, options, plan.instance.transitions.length);
     await gather(announcement, plan, { list, jobs, idleThreads, server, threads: options.workers }, sharing);
     const again = runAgain(plan, announcement, idleThreads, sharing.signal);
     return { result: await withPaths(jobs.tally.finish(), again, sharing.signal), workers: jobs.workers };
@@ -56,9 +56,9 @@ async function shareOut(
 
 interface Gathering {
   readonly list: BatchList;
-  readonly jobs: Jobs;
+  readonly jobs: SimulationBatches;
   readonly idleThreads: IdleThreads;
-  readonly server: Server;
+  readonly server: QueueServer;
   readonly threads: number;
 }
 
@@ -121,7 +121,11 @@ function runAgain(
 }
 
 /** Completes the totals with the paths to the violation and the witnesses, by repeating their runs. */
-async function withPaths(total: Total, again: Again, signal: AbortSignal): Promise<SimulationResult> {
+async function withPaths(
+  total: SimulationTotal,
+  again: Again,
+  signal: AbortSignal,
+): Promise<SimulationResult> {
   const { runs, taken, longest, fired, events, failing, witnesses } = total;
   const failed = failing === null ? undefined : await again(failing.run);
   if (failing !== null && !failed?.violation && !failed?.fault)

@@ -7,12 +7,18 @@
 import { randomUUID } from "node:crypto";
 import { printable } from "../../../reports/text/printable.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { remark } from "../process/notices.ts";
+import { printRemark } from "../process/notices.ts";
 import type { ScoutAnswer, ScoutTask } from "../sweep/scout-worker.ts";
 import type { Scouts } from "../sweep/scouts.ts";
 import { keepAnnouncing, nameRun } from "./announcement.ts";
-import type { Server } from "./server.ts";
-import { BEAT_MILLISECONDS, reportsOf, type SentTask, tasksOf, type WorkerReport } from "./sweep-messages.ts";
+import type { QueueServer } from "./server.ts";
+import {
+  HEARTBEAT_MILLISECONDS,
+  reportChannel,
+  type SentTask,
+  taskChannel,
+  type WorkerReport,
+} from "./sweep-messages.ts";
 
 /** A worker or a task counts as lost after so many beats without a word. Elapsed time would mislead: this process may have been busy. */
 const MAX_SILENT_BEATS = 5;
@@ -32,15 +38,17 @@ interface OpenTask {
 }
 
 /** @returns what adds the workers' threads to those of a sweep  @throws UsageError for a model that others would not find */
-export async function planToShareSweep(
+export async function planSharedSweep(
   plan: PlannedRun,
   stepSeconds: number,
-  server: Server,
+  server: QueueServer,
 ): Promise<(local: Scouts) => Promise<Scouts>> {
   const announcement = { ...(await nameRun(plan, stepSeconds)), id: randomUUID(), isSweep: true } as const;
   return async (local) => {
     const scouts = new SharedScouts(local, server, announcement.id);
-    await server.listen(reportsOf(announcement.id), (report) => scouts.hear(Object(report) as WorkerReport));
+    await server.listen(reportChannel(announcement.id), (report) =>
+      scouts.hear(Object(report) as WorkerReport),
+    );
     await keepAnnouncing(server, announcement, scouts.over.signal);
     return scouts;
   };
@@ -49,14 +57,14 @@ export async function planToShareSweep(
 class SharedScouts implements Scouts {
   readonly over = new AbortController();
   readonly #local: Scouts;
-  readonly #server: Server;
+  readonly #server: QueueServer;
   readonly #id: string;
   readonly #workers = new Map<string, Worker>();
-  readonly #beat = setInterval(() => this.#giveUpOnSilent(), BEAT_MILLISECONDS);
+  readonly #beat = setInterval(() => this.#giveUpOnSilent(), HEARTBEAT_MILLISECONDS);
   readonly #atHome = new Set<Promise<unknown>>();
   #sent = 0;
 
-  constructor(local: Scouts, server: Server, id: string) {
+  constructor(local: Scouts, server: QueueServer, id: string) {
     this.#local = local;
     this.#server = server;
     this.#id = id;
@@ -88,7 +96,7 @@ class SharedScouts implements Scouts {
     signal.addEventListener("abort", abandon);
     const ending = await new Promise<Ending>((end) => {
       worker.tasks.set(number, { silentBeats: 0, end });
-      void this.#server.say(tasksOf(this.#id, worker.name), { number, task } satisfies SentTask);
+      void this.#server.say(taskChannel(this.#id, worker.name), { number, task } satisfies SentTask);
     });
     signal.removeEventListener("abort", abandon);
     worker.tasks.delete(number);
@@ -115,7 +123,7 @@ class SharedScouts implements Scouts {
       const isGone = ++worker.silentBeats > MAX_SILENT_BEATS;
       if (isGone) {
         this.#workers.delete(worker.name);
-        remark(printable(`${worker.name} no longer answers: the others take over its searches`));
+        printRemark(printable(`${worker.name} no longer answers: the others take over its searches`));
       }
       for (const task of worker.tasks.values())
         if (isGone || ++task.silentBeats > MAX_SILENT_BEATS) task.end("lost");
@@ -125,7 +133,7 @@ class SharedScouts implements Scouts {
   async close(): Promise<void> {
     clearInterval(this.#beat);
     this.over.abort();
-    this.#server.leave(reportsOf(this.#id));
+    this.#server.leave(reportChannel(this.#id));
     await this.#local.close();
   }
 }

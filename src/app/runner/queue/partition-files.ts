@@ -16,13 +16,13 @@ export interface CheckpointLocation {
 const AFTER_RUN = /^\.([0-9a-f]{8})\.level-(\d+)\.\d+-of-(\d+)\.checkpoint(\.partial)?$/;
 
 /** The path prefix of an attempt's files. */
-export const attemptAt = ({ folder, run }: CheckpointLocation, id: string): string =>
+export const attemptPrefix = ({ folder, run }: CheckpointLocation, id: string): string =>
   `${folder}/${run}.${id.slice(0, 8)}`;
 
 /** The path prefix of a set's files. */
-export const setOf = (attempt: string, depth: number): string => `${attempt}.level-${depth}`;
+export const fileSetPrefix = (attempt: string, depth: number): string => `${attempt}.level-${depth}`;
 
-export const fileOf = (set: string, { index, count }: PartitionId): string =>
+export const partitionFile = (set: string, { index, count }: PartitionId): string =>
   `${set}.${index + 1}-of-${count}.checkpoint`;
 
 /** The sets that have all their files, the deepest first. */
@@ -50,7 +50,7 @@ function filesAt(
     const depth = Number(level);
     return {
       path: `${folder}/${name}`,
-      set: setOf(attemptAt(location, id), depth),
+      set: fileSetPrefix(attemptPrefix(location, id), depth),
       depth,
       isPartial: partial !== undefined,
     };

@@ -5,7 +5,7 @@ import { plural } from "../../../reports/text/figures.ts";
 import { printable } from "../../../reports/text/printable.ts";
 import { IdleThreads } from "../../../search/simulate/idle-threads.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { remark } from "../process/notices.ts";
+import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type {
   Announcement,
@@ -13,16 +13,21 @@ import type {
   SimulationAnnouncement,
   SweepAnnouncement,
 } from "./announcement.ts";
-import { kindOf, OTHER_DATABASE, planAnnounced, refusalsOf } from "./announcement.ts";
+import {
+  announcementKind,
+  OTHER_DATABASE_MESSAGE,
+  planAnnouncedRun,
+  refusalChannel,
+} from "./announcement.ts";
 import { AnnouncementFeed } from "./announcement-feed.ts";
 import type { Participant } from "./batch-list.ts";
 import { joinSearch } from "./join-search.ts";
 import { joinSimulation } from "./join-simulation.ts";
 import { joinSweep } from "./join-sweep.ts";
-import type { Server } from "./server.ts";
+import type { QueueServer } from "./server.ts";
 
 export interface QueueWorker {
-  readonly server: Server;
+  readonly server: QueueServer;
   readonly by: Participant;
   readonly maxBytes: number;
   readonly ending: AbortSignal;
@@ -71,7 +76,7 @@ async function simulate(
   over: AbortSignal,
 ): Promise<void> {
   const { target, seed, database = server.database } = announcement;
-  if (database !== server.database) return refuse(announcement, OTHER_DATABASE, server, by);
+  if (database !== server.database) return refuse(announcement, OTHER_DATABASE_MESSAGE, server, by);
   tell(`takes part in the simulation of ${target} with seed ${seed}`);
   const signal = AbortSignal.any([ending, over]);
   const idleThreads = new IdleThreads();
@@ -109,20 +114,22 @@ async function search(
   if (hasPartition) tell(`has left ${what}`);
 }
 
-function refuse(announcement: Announcement, why: string, server: Server, { name }: Participant): void {
-  remark(printable(`takes no part in the ${kindOf(announcement)} of ${announcement.target}: ${why}`));
-  server.say(refusalsOf(announcement.id), { worker: name, why });
+function refuse(announcement: Announcement, why: string, server: QueueServer, { name }: Participant): void {
+  printRemark(
+    printable(`takes no part in the ${announcementKind(announcement)} of ${announcement.target}: ${why}`),
+  );
+  server.say(refusalChannel(announcement.id), { worker: name, why });
 }
 
 /** Plans an announced run. If this machine cannot run the same one, tells the user and the coordinator why. */
 async function planOrRefuse(
   announcement: Announcement,
   loadCatalog: LoadCatalog,
-  server: Server,
+  server: QueueServer,
   by: Participant,
 ): Promise<PlannedRun | undefined> {
   try {
-    return await planAnnounced(announcement, loadCatalog);
+    return await planAnnouncedRun(announcement, loadCatalog);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     refuse(announcement, error.message, server, by);

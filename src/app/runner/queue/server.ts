@@ -3,7 +3,7 @@
 import type { Redis } from "ioredis";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
 import { ServiceError, UsageError } from "../process/usage-error.ts";
-import { type Address, addressOf, ESCAPES } from "./address.ts";
+import { parseQueueAddress, type QueueAddress, URL_ESCAPES_HINT } from "./address.ts";
 
 /** How long a server may be unreachable or silent. */
 const PATIENCE_SECONDS = 10;
@@ -18,7 +18,7 @@ interface ConnectionOptions {
   readonly retryStrategy: (times: number) => number | null;
 }
 
-export class Server {
+export class QueueServer {
   /** The address, without a password. */
   readonly name: string;
   readonly database: number;
@@ -31,7 +31,7 @@ export class Server {
   readonly #hearers = new Map<string, (message: unknown) => void>();
   readonly #lost = new AbortController();
 
-  private constructor({ url, name, database, prefix }: Address, Client: typeof Redis) {
+  private constructor({ url, name, database, prefix }: QueueAddress, Client: typeof Redis) {
     [this.name, this.database, this.prefix] = [name, database, prefix];
     // The check for readiness needs INFO, which a server may deny.
     this.#open = (options) =>
@@ -45,8 +45,8 @@ export class Server {
    * @param option the option that gave the address, for messages
    * @throws UsageError if the address is malformed, or no server takes the connection; ServiceError if it is silent
    */
-  static async connect(option: string, url: string): Promise<Server> {
-    const server = new Server(addressOf(option, url), await loadClient(option));
+  static async connect(option: string, url: string): Promise<QueueServer> {
+    const server = new QueueServer(parseQueueAddress(option, url), await loadClient(option));
     server.#watchForSilence();
     for (const connection of [server.#speaker, server.#listener]) {
       let refused: Error | undefined;
@@ -187,7 +187,7 @@ function refusal(option: string, name: string, error: NodeJS.ErrnoException): st
   const why = error.message || (error.code ?? "");
   // A server that does not know a command repeats its arguments.
   if (/NOAUTH|WRONGPASS|\bauth\b/i.test(why))
-    return `${option}: ${name} wants another password, which is given as redis://:PASSWORD@HOST; ${ESCAPES}`;
+    return `${option}: ${name} wants another password, which is given as redis://:PASSWORD@HOST; ${URL_ESCAPES_HINT}`;
   if (isReply(error)) return `${option}: ${name} refuses the connection (${why})`;
   return `${option}: no Redis server answers at ${name} (${why}); \`redis-server\` starts one`;
 }

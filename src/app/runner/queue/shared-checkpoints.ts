@@ -7,22 +7,22 @@ import { shellWord } from "../../../reports/text/shell-word.ts";
 import type { CoordinatorOptions } from "../../../search/distribute/coordinator.ts";
 import type { IdGroup } from "../../../search/explore/reduce/symmetry.ts";
 import { openCheckpoint } from "../checkpoints/checkpoints.ts";
-import { identityOf } from "../checkpoints/identity.ts";
+import { searchIdentityOf } from "../checkpoints/identity.ts";
 import { inputsWarning } from "../checkpoints/model-inputs.ts";
 import { makeFolder } from "../files/make-folder.ts";
-import { stemOf } from "../files/run-name.ts";
+import { fileStemOf } from "../files/run-name.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckpointSettings } from "../plan/settings.ts";
-import { remark } from "../process/notices.ts";
+import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { pathFromHere } from "./announcement.ts";
 import {
-  attemptAt,
+  attemptPrefix,
   type CheckpointLocation,
   completeSets,
-  fileOf,
+  fileSetPrefix,
+  partitionFile,
   removeSets,
-  setOf,
 } from "./partition-files.ts";
 
 export class SharedCheckpoints {
@@ -40,7 +40,7 @@ export class SharedCheckpoints {
     partitions: number,
   ) {
     const { target, instance } = plan;
-    const run = stemOf({ target, bounds: instance.bounds, faults: instance.budgets });
+    const run = fileStemOf({ target, bounds: instance.bounds, faults: instance.budgets });
     this.#plan = plan;
     this.#partitions = partitions;
     this.#everySeconds = checkpointSeconds;
@@ -49,7 +49,7 @@ export class SharedCheckpoints {
     if (resume === undefined) return;
     [this.latest] = completeSets({ folder: folderFor("resume", resume), run, partitions });
     if (this.latest === undefined)
-      remark(
+      printRemark(
         printable(`${resume} has no checkpoint of this run on ${partitions} machines: ${target} begins anew`),
       );
   }
@@ -60,22 +60,22 @@ export class SharedCheckpoints {
     let warning: string | undefined;
     for (let index = 0; index < this.#partitions; index++) {
       const partitionId = { index, count: this.#partitions };
-      const now = await identityOf({ ...this.#plan, groups }, partitionId);
-      const { identity } = await openCheckpoint(fileOf(this.latest, partitionId), this.#plan, now);
+      const now = await searchIdentityOf({ ...this.#plan, groups }, partitionId);
+      const { identity } = await openCheckpoint(partitionFile(this.latest, partitionId), this.#plan, now);
       warning ??= await inputsWarning(this.#plan, identity.inputs);
     }
-    if (warning !== undefined) remark(printable(warning));
+    if (warning !== undefined) printRemark(printable(warning));
   }
 
   /** The checkpoint options of an attempt; `undefined` if it writes none. */
   savingFor(id: string): (CoordinatorOptions["checkpoints"] & { readonly to: string }) | undefined {
     const location = this.#location;
     if (location === undefined) return undefined;
-    const to = attemptAt(location, id);
+    const to = attemptPrefix(location, id);
     const onSaved = (depth: number): void => {
-      if (completeSets(location).includes(setOf(to, depth))) this.latest = setOf(to, depth);
+      if (completeSets(location).includes(fileSetPrefix(to, depth))) this.latest = fileSetPrefix(to, depth);
       else
-        remark(
+        printRemark(
           printable(
             `the checkpoint of level ${depth} lacks files: can all machines write to the same ${location.folder}?`,
           ),
@@ -94,7 +94,7 @@ export class SharedCheckpoints {
   /** Tells the user how to go on, if a set was written. */
   mention(): void {
     if (this.#location === undefined || !this.latest?.startsWith(`${this.#location.folder}/`)) return;
-    remark(
+    printRemark(
       printable(
         `left the checkpoint ${this.latest}; --resume ${shellWord(this.#location.folder)} goes on from there`,
       ),

@@ -2,7 +2,7 @@
 
 import type { ScoutAnswer, ScoutTask } from "../sweep/scout-worker.ts";
 
-export const BEAT_MILLISECONDS = 1000;
+export const HEARTBEAT_MILLISECONDS = 1000;
 
 /** A task names no file. A worker runs it on the model that it has loaded from its own folder. */
 export interface SentTask {
@@ -15,6 +15,6 @@ export type WorkerReport = { readonly name: string } & (
   | { readonly kind: "done"; readonly number: number; readonly answer: ScoutAnswer | undefined }
 );
 
-export const reportsOf = (sweep: string): string => `scouts:${sweep}`;
+export const reportChannel = (sweep: string): string => `scouts:${sweep}`;
 
-export const tasksOf = (sweep: string, worker: string): string => `scouts:${sweep}:${worker}`;
+export const taskChannel = (sweep: string, worker: string): string => `scouts:${sweep}:${worker}`;

@@ -11,30 +11,30 @@
  * A proof (`proof-stages.ts`) and `--reduce all` (`race/`) go through these stages several times.
  */
 
-import { isConfined } from "../../../base/address-space.ts";
+import { isAddressSpaceLimited } from "../../../base/address-space.ts";
 import type { FinishedSearch } from "../../../search/explore/explore.ts";
 import { auditBeforeSearch } from "../../../search/explore/explore-briefly.ts";
 import { theoremOf, unprovableReason } from "../../../systems/language/theorem/theorem-of.ts";
 import { withTheorem } from "../../../verdicts/judge/blank-run.ts";
 import { buildTraces } from "../../../verdicts/judge/build-traces.ts";
 import { checkLiveness } from "../../../verdicts/judge/check-liveness.ts";
-import { withPlace } from "../../../verdicts/judge/failure-place.ts";
-import { verdictOn } from "../../../verdicts/judge/judge.ts";
+import { locateFailure } from "../../../verdicts/judge/failure-place.ts";
+import { assembleRun } from "../../../verdicts/judge/judge.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { bareFailure } from "../../../verdicts/judge/run.ts";
-import type { Plan } from "../plan/plan-model.ts";
+import type { RunPlan } from "../plan/plan-model.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { allowedReducers, NO_REDUCERS } from "../plan/reductions.ts";
 import { releaseReservations } from "../process/release-memory.ts";
 import { startWorkClock } from "./clock.ts";
 import { runProofStages } from "./proof-stages.ts";
-import { plainFirst } from "./race/plain-first.ts";
+import { raceSearches } from "./race/plain-first.ts";
 import { withReductionAdvice } from "./reduction-advice.ts";
 import type { Resources, RunSettings } from "./run-context.ts";
 import { RunContext } from "./run-context.ts";
-import { search } from "./search.ts";
+import { searchWithEngines } from "./search.ts";
 import { settleCheck } from "./settle-known.ts";
-import { sortStage, sortsViolations } from "./sort-stage.ts";
+import { runTriageStage, sortsViolations } from "./sort-stage.ts";
 import { reasonToDropSymmetry, withoutSymmetry } from "./symmetry-doubts.ts";
 import { runBrokenBy, withProofField } from "./unfinished-runs.ts";
 
@@ -42,13 +42,13 @@ import { runBrokenBy, withProofField } from "./unfinished-runs.ts";
  * Takes a plan through all its stages, and returns its result. An error in a stage becomes the `failure` of that result.
  * @throws UsageError if the run cannot resume its checkpoint
  */
-export async function carryOut(plan: Plan, settings: RunSettings, resources: Resources): Promise<Run> {
+export async function carryOut(plan: RunPlan, settings: RunSettings, resources: Resources): Promise<Run> {
   const context = new RunContext(plan, settings, resources);
   const run = await runStages(context)
     .catch((error) => runBrokenBy(error, context))
     .finally(() => context.close());
   const whole = plan.proof ? withProofField(run, plan) : withReductionAdvice(run, plan);
-  return settleCheck(plan, withPlace(withTheorem(whole, plan.instance, plan.properties), plan.instance));
+  return settleCheck(plan, locateFailure(withTheorem(whole, plan.instance, plan.properties), plan.instance));
 }
 
 async function runStages(context: RunContext): Promise<Run> {
@@ -65,10 +65,13 @@ async function runStages(context: RunContext): Promise<Run> {
 async function searchAndJudge(context: RunContext): Promise<Run> {
   const audited = auditCaching(context);
   const reducers = audited ? NO_REDUCERS : chooseReductions(context);
-  const { run, doubt } = await judgeSearch(context, audited ?? (await search(context, reducers)));
+  const { run, doubt } = await judgeSearch(context, audited ?? (await searchWithEngines(context, reducers)));
   if (doubt === undefined) return run;
   await releaseReservations();
-  const again = await judgeSearch(context, await search(context, withoutSymmetry(context.plan, reducers)));
+  const again = await judgeSearch(
+    context,
+    await searchWithEngines(context, withoutSymmetry(context.plan, reducers)),
+  );
   // If the model fails either way, the symmetry was not the cause.
   if (again.run.failure !== null) return again.run;
   return { ...again.run, reductionAdvice: `searched again without symmetry: ${doubt}` };
@@ -82,11 +85,11 @@ async function judgeSearch(
   const circumstances = context.circumstances(found.exploration.workers);
   const liveness = await context.finish(checkLiveness(found, circumstances), context.ending);
   const traces = await context.finishTraces(buildTraces(found, circumstances), found.exploration);
-  const run = verdictOn(found, { liveness, traces }, circumstances);
+  const run = assembleRun(found, { liveness, traces }, circumstances);
   if (context.plan.proof) return { run };
   const doubt = reasonToDropSymmetry(context, found, traces);
   if (doubt !== undefined) return { run, doubt };
-  return { run: await sortStage(context, found, await concludeFiles(context, found, run)) };
+  return { run: await runTriageStage(context, found, await concludeFiles(context, found, run)) };
 }
 
 /**
@@ -119,7 +122,7 @@ async function concludeFiles(
 }
 
 /** If the safety theorem of a program holds, tests the program's invariants too. */
-async function testInvariants(run: Run, { instance }: Plan): Promise<Run> {
+async function testInvariants(run: Run, { instance }: RunPlan): Promise<Run> {
   const theorem = theoremOf(instance)?.compiled;
   if (
     theorem === undefined ||
@@ -128,7 +131,7 @@ async function testInvariants(run: Run, { instance }: Plan): Promise<Run> {
     run.failure !== null
   )
     return run;
-  return (await import("./program-invariants.ts")).withInvariantsTested(run, theorem);
+  return (await import("./program-invariants.ts")).testProgramInvariants(run, theorem);
 }
 
 /**
@@ -138,14 +141,14 @@ async function testInvariants(run: Run, { instance }: Plan): Promise<Run> {
 const mayRace = (context: RunContext): boolean =>
   context.plan.isPlainFirst === true &&
   context.settings.limits.disk === undefined &&
-  !isConfined() &&
+  !isAddressSpaceLimited() &&
   !sortsViolations(context);
 
 /** The stages of `--reduce all`: a search without reductions, and beside it their preparation and a search with them. */
 async function racePlainAndReduced(context: RunContext): Promise<Run> {
   const { settings, resources, ending } = context;
   const plan = { ...context.plan, isPlainFirst: false, choose: undefined };
-  const run = await plainFirst({
+  const run = await raceSearches({
     searchPlainly: (own) => carryOut(plan, settings, own),
     async searchReduced(own) {
       const reduced = await (await import("./race/reduced-plan.ts")).reducedPlan(plan, own.signal);
@@ -160,7 +163,7 @@ async function racePlainAndReduced(context: RunContext): Promise<Run> {
 }
 
 /** Carries out another plan as a stage of a run. The stage ends when the time of that run is up. */
-function carryOutWithin(context: RunContext, plan: Plan, maxStates?: number): Promise<Run> {
+function carryOutWithin(context: RunContext, plan: RunPlan, maxStates?: number): Promise<Run> {
   return carryOut(plan, settingsWithin(context, maxStates), { ...context.resources, signal: context.ending });
 }
 

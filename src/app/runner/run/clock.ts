@@ -1,12 +1,12 @@
 /** The clocks of a run: its time limit, as a signal, and the processor time that it has had. */
 
-export interface Clock {
+export interface RunClock {
   /** Aborted with the reason `"time"` when time is up. */
   readonly signal: AbortSignal;
   stop(): void;
 }
 
-export function startClock({ maxSeconds }: { readonly maxSeconds: number | undefined }): Clock {
+export function startClock({ maxSeconds }: { readonly maxSeconds: number | undefined }): RunClock {
   const controller = new AbortController();
   const ring = (): void => controller.abort("time");
   const timer = maxSeconds === undefined ? undefined : setTimeout(ring, Math.ceil(maxSeconds * 1000));
@@ -40,7 +40,7 @@ const GRACE_MILLISECONDS = 500;
 const waiting = new WeakMap<AbortSignal, AbortSignal>();
 
 /** A signal that is aborted a moment after `signal`, for the same reason; a moment from now if that is aborted already. */
-export function withGrace(signal: AbortSignal): AbortSignal {
+export function delayAbort(signal: AbortSignal): AbortSignal {
   const known = waiting.get(signal);
   if (known !== undefined && !signal.aborted) return known;
   const controller = new AbortController();
@@ -64,7 +64,7 @@ const MIN_TRACE_SECONDS = 10;
 export function startTraceClock(
   signals: readonly AbortSignal[],
   { maxSeconds = 0 }: { readonly maxSeconds: number | undefined },
-): Clock {
+): RunClock {
   const controller = new AbortController();
   const timers: NodeJS.Timeout[] = [];
   const begin = ({ reason }: AbortSignal): void => {

@@ -1,10 +1,10 @@
 /** Runs the work for a model in hand in slices, so that the caller's event loop goes on: a test runner gives up on a silent thread. */
 
-import { realNow, SLICE_MILLISECONDS } from "../../../search/explore/breadth-first/slices.ts";
+import { realNow, SLICE_MILLISECONDS } from "../../../search/explore/breadth-first/time-slices.ts";
 import type { Interruptible } from "../../../search/explore/paths/interruptible.ts";
 import type { CheckLimits } from "../plan/settings.ts";
 import { yieldToEventLoop } from "../process/event-loop.ts";
-import { unlessOverdue } from "./overdue.ts";
+import { runUntilOverdue } from "./overdue.ts";
 
 /** @throws Overdue */
 export async function finishInSlices<T>(
@@ -13,7 +13,7 @@ export async function finishInSlices<T>(
   spentSeconds: () => number,
 ): Promise<T> {
   for (;;) {
-    const { done, value } = unlessOverdue(limits, spentSeconds(), () => nextSlice(work));
+    const { done, value } = runUntilOverdue(limits, spentSeconds(), () => nextSlice(work));
     if (done) return value;
     await yieldToEventLoop();
   }

@@ -1,20 +1,20 @@
 /** The stages of a proof that follow its search. */
 
 import { setMaxListeners } from "node:events";
-import { assume, restingOn } from "../../../base/explanations/assumptions.ts";
+import { assumptionFields, assumptionText } from "../../../base/explanations/assumptions.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { Difference } from "../../../proofs/prove/check/translation.ts";
 import { Misreading } from "../../../proofs/prove/programs/comparison.ts";
 import { ProgramProver } from "../../../proofs/prove/programs/prove-program.ts";
-import { Prover, type Script } from "../../../proofs/prove/prove.ts";
+import { Prover, type SolverScript } from "../../../proofs/prove/prove.ts";
 import { Queries } from "../../../proofs/prove/solver/queries.ts";
 import { Pace } from "../../../proofs/prove/stages/pace.ts";
 import { theoremOf } from "../../../systems/language/theorem/theorem-of.ts";
 import { blankProof, type Proof } from "../../../verdicts/judge/proof.ts";
 import type { Limit, Run } from "../../../verdicts/judge/run.ts";
-import { missing } from "../../../verdicts/judge/vacuity.ts";
+import { vacuityMessages } from "../../../verdicts/judge/vacuity.ts";
 import type { ProofPlan } from "../plan/plan-model.ts";
-import { hasUnheardSignal } from "../process/command-thread.ts";
+import { hasPendingSignal } from "../process/command-thread.ts";
 import { AnswerFile } from "./answer-file.ts";
 import { translatePristine } from "./pristine.ts";
 import type { RunContext } from "./run-context.ts";
@@ -22,7 +22,7 @@ import type { RunContext } from "./run-context.ts";
 const PROGRESS_MILLISECONDS = 250;
 
 /** Turns the result of a search into that of a proof.  @throws Error if the solver breaks */
-export async function induce(
+export async function proveByInduction(
   search: Run,
   { scope, overridden, inference, solver: start, isHasty = false, isInner }: ProofPlan,
   context: RunContext,
@@ -89,14 +89,14 @@ export async function induce(
       ...(prover instanceof Prover ? ofModel(prover, plan.instance) : ofProgram(prover, search, proof)),
       ...(queries.hasLackedMemory && proof.verdict !== "proved" && { warnings: withLack(search.warnings) }),
       ...(proof.verdict === "proved" &&
-        restingOn([
+        assumptionFields([
           ...prover.assumptions,
-          ...(reference === undefined && !theorem ? [assume("stateless-model")] : []),
+          ...(reference === undefined && !theorem ? [assumptionText("stateless-model")] : []),
         ])),
       workers: settings.workers,
       seconds: context.seconds,
     };
-    scripts.set(proof, prover.scripts);
+    scriptsByProof.set(proof, prover.scripts);
     // A proof that throws keeps nothing, since the solver may be what is broken.
     memory.save();
     return run;
@@ -127,11 +127,11 @@ function ofProgram(
 const ofModel = ({ neverEnabled }: Prover, { transitions }: Instance): Partial<Run> => ({
   vacuous: transitions
     .filter(({ name, mayBeAbsent }) => neverEnabled.includes(name) && !mayBeAbsent)
-    .map(({ name, budget }) => missing[budget === undefined ? "action" : "fault"](name)),
+    .map(({ name, budget }) => vacuityMessages[budget === undefined ? "action" : "fault"](name)),
 });
 
 export const paceOf = ({ deadline }: RunContext, signal: AbortSignal): Pace =>
-  new Pace(signal, () => performance.now() > deadline || hasUnheardSignal());
+  new Pace(signal, () => performance.now() > deadline || hasPendingSignal());
 
 const withLack = (warnings: Run["warnings"] = []): string[] => [
   ...warnings,
@@ -139,7 +139,7 @@ const withLack = (warnings: Run["warnings"] = []): string[] => [
 ];
 
 /** The queries behind each proof, for `--out`. */
-export const scripts = new WeakMap<Proof, readonly Script[]>();
+export const scriptsByProof = new WeakMap<Proof, readonly SolverScript[]>();
 
 /** A search says nothing of all sizes, so only the proof decides the properties. */
 export function concludeFromProof(run: Run, proof: Proof): Run {

@@ -4,10 +4,15 @@ import { variantOf } from "../../../modelling/model/audit/row-watch.ts";
 import { chosenProperties } from "../../../modelling/model/chosen-properties.ts";
 import { instanceAt, instantiate, SPENT } from "../../../modelling/model/instance.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { guessFor, Inference, type InferenceEnding, type Written } from "../../../proofs/infer/infer.ts";
-import { modelWith, referenceWith } from "../../../proofs/infer/invariant-code.ts";
+import {
+  guessConjunct,
+  Inference,
+  type InferenceEnding,
+  type InferredInvariant,
+} from "../../../proofs/infer/infer.ts";
+import { modelWithConjuncts, referenceWithConjuncts } from "../../../proofs/infer/invariant-code.ts";
 import { pathTo } from "../../../proofs/infer/samples.ts";
-import type { Sample } from "../../../proofs/infer/separate/sizes.ts";
+import type { StateSample } from "../../../proofs/infer/separate/sizes.ts";
 import type { FoundSolver } from "../../../proofs/prove/solver/solver.ts";
 import type { Pace } from "../../../proofs/prove/stages/pace.ts";
 import { PlainInduction } from "../../../proofs/prove/stages/plain-induction.ts";
@@ -18,7 +23,7 @@ import { findingsOf, type Limit, type Run } from "../../../verdicts/judge/run.ts
 import { describePath } from "../../../verdicts/trace/describe-path.ts";
 import type { Trace } from "../../../verdicts/trace/trace.ts";
 import { extensionOf } from "../files/extension.ts";
-import type { Plan } from "../plan/plan-model.ts";
+import type { RunPlan } from "../plan/plan-model.ts";
 import { concludeFromProof, paceOf } from "./induction.ts";
 import type { RunContext } from "./run-context.ts";
 
@@ -30,21 +35,23 @@ const MAX_UNDECIDED = 4;
 const MAX_BOUND = 32;
 
 /** The inferred conjuncts behind each proof, for `--out`. */
-export const modules = new WeakMap<Proof, Written["module"]>();
+export const modulesByProof = new WeakMap<Proof, InferredInvariant["module"]>();
 
-const isTyped = ({ file }: Plan): boolean => file === undefined || extensionOf(file).endsWith("ts");
+const isTyped = ({ file }: RunPlan): boolean => file === undefined || extensionOf(file).endsWith("ts");
 
-const isTooLarge = ({ proof, bounds }: Run, { instance }: Plan): boolean =>
+const isTooLarge = ({ proof, bounds }: Run, { instance }: RunPlan): boolean =>
   Object.entries(proof!.counterexample?.bounds ?? bounds).some(
     ([name, value]) => value > MAX_BOUND && value > instance.bounds[name]!,
   );
 
 /** Adds a guess to a run that is not inductive. */
-export async function withGuess(run: Run, context: RunContext): Promise<Run> {
+export async function addGuessedConjunct(run: Run, context: RunContext): Promise<Run> {
   const { plan, ending } = context;
   if (isTooLarge(run, plan)) return run;
   try {
-    const guess = await paceOf(context, ending).run(() => guessFor(plan.instance, run.proof!, isTyped(plan)));
+    const guess = await paceOf(context, ending).run(() =>
+      guessConjunct(plan.instance, run.proof!, isTyped(plan)),
+    );
     return { ...run, proof: { ...run.proof!, ...(guess && { guess }) }, seconds: context.seconds };
   } catch (error) {
     // The verdict stands without a guess.
@@ -58,7 +65,7 @@ export async function withGuess(run: Run, context: RunContext): Promise<Run> {
 export async function inferAndProve(
   failed: Run,
   context: RunContext,
-  prove: (plan: Plan) => Promise<Run>,
+  prove: (plan: RunPlan) => Promise<Run>,
 ): Promise<Run> {
   // A solver takes seconds to load and to warm up, so all rounds use the same.
   const solver = context.plan.proof!.solver(context.settings.workers);
@@ -87,7 +94,7 @@ export async function inferAndProve(
 
 /** Some conjuncts, and how far the prover has come with them. */
 interface Try {
-  readonly written: Written;
+  readonly written: InferredInvariant;
   readonly run: Run;
 }
 
@@ -95,13 +102,13 @@ interface Try {
 class Rounds {
   readonly #failed: Run;
   readonly #context: RunContext;
-  readonly #prove: (plan: Plan) => Promise<Run>;
+  readonly #prove: (plan: RunPlan) => Promise<Run>;
   readonly #pace: Pace;
   /** By their code, the conjuncts that the prover has tried. */
   readonly #tried = new Map<string, Run>();
   #inference: Inference | undefined;
 
-  constructor(failed: Run, context: RunContext, prove: (plan: Plan) => Promise<Run>) {
+  constructor(failed: Run, context: RunContext, prove: (plan: RunPlan) => Promise<Run>) {
     this.#failed = failed;
     this.#context = context;
     this.#prove = prove;
@@ -131,7 +138,7 @@ class Rounds {
   }
 
   /** The conjuncts on which it was working when it was stopped. */
-  unfinished(): Written | undefined {
+  unfinished(): InferredInvariant | undefined {
     this.#inference?.keepNeeded();
     return this.#inference?.written(isTyped(this.#context.plan));
   }
@@ -209,7 +216,7 @@ class Rounds {
   }
 
   /** Proves what can be proved, and shows the state that is left. */
-  async #stuck(inference: Inference, sample: Sample | undefined): Promise<Run> {
+  async #stuck(inference: Inference, sample: StateSample | undefined): Promise<Run> {
     const { plan } = this.#context;
     await this.#pace.run(() => inference.keepInductive());
     const written = inference.written(isTyped(plan), true);
@@ -230,27 +237,27 @@ const isUndecided = ({ proof, failure, limit }: Run): boolean =>
 
 function withInferred(
   run: Run,
-  written: Written | undefined,
+  written: InferredInvariant | undefined,
   areProved = run.proof!.verdict === "proved",
 ): Run {
   if (run.proof!.verdict === "violated") return run;
   const conjuncts = written?.conjuncts ?? [];
   // The proof keeps its identity, by which its queries are found.
   const proof = Object.assign(run.proof!, { inferred: { conjuncts, areProved } });
-  if (conjuncts.length > 0) modules.set(proof, written!.module);
+  if (conjuncts.length > 0) modulesByProof.set(proof, written!.module);
   return run;
 }
 
 /** The plan of a proof with inferred conjuncts. Alone, they are all that is proved. */
-function planWith(plan: Plan, { addition }: Written, { isHasty = false } = {}): Plan {
+function planWith(plan: RunPlan, { addition }: InferredInvariant, { isHasty = false } = {}): RunPlan {
   const { model, bounds, budgets } = plan.instance;
-  const instance = instantiate(variantOf(model, modelWith(model, addition)), bounds, budgets);
+  const instance = instantiate(variantOf(model, modelWithConjuncts(model, addition)), bounds, budgets);
   const { inference: _, ...proof } = plan.proof!;
   const properties = addition.isAlone ? [] : proof.scope.properties;
   return {
     ...plan,
     instance,
-    ...(plan.reference && { reference: referenceWith(plan.reference, addition) }),
+    ...(plan.reference && { reference: referenceWithConjuncts(plan.reference, addition) }),
     properties: chosenProperties(instance, [...properties, ...instance.conjuncts]),
     proof: {
       ...proof,
@@ -262,8 +269,8 @@ function planWith(plan: Plan, { addition }: Written, { isHasty = false } = {}): 
 }
 
 function counterexampleFrom(
-  { state, size }: Sample,
-  plan: Plan,
+  { state, size }: StateSample,
+  plan: RunPlan,
   { unlimited }: Proof,
 ): InductionCounterexample | undefined {
   const instance = instanceAt(plan.instance, size.instance.bounds);

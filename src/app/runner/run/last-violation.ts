@@ -8,14 +8,14 @@ import { readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { cacheFolder, readCached, writeCached } from "../../../base/toolchain/cache.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { unlessInterrupted } from "../../../search/explore/paths/interruptible.ts";
+import { resultUnlessAborted } from "../../../search/explore/paths/interruptible.ts";
 import { documentFinding } from "../../../verdicts/judge/document-finding.ts";
 import { type Run, tracesOf } from "../../../verdicts/judge/run.ts";
 import { decodeTrace, encodeTrace, UnreadableTrace } from "../../../verdicts/trace/trace-bytes.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
-import { readTool } from "../process/tool.ts";
+import { readToolVersion } from "../process/tool-version.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { withGrace } from "./clock.ts";
+import { delayAbort } from "./clock.ts";
 
 const PREFIX = "last-violation-";
 /** Nobody has asked for this file, so a trace that takes longer to document is not kept. Most take a few milliseconds. */
@@ -33,11 +33,11 @@ export async function keepViolation(instance: Instance, run: Run, interrupt: Abo
   const finding = tracesOf(run).findings.find(({ verdict }) => verdict === "violated");
   if (finding === undefined) return false;
   const { target, repeat, simulation } = run;
-  const origin = { tool: readTool(), target, repeat, ...(simulation && { seed: simulation.seed }) };
+  const origin = { tool: readToolVersion(), target, repeat, ...(simulation && { seed: simulation.seed }) };
   try {
-    const signal = AbortSignal.any([withGrace(interrupt), AbortSignal.timeout(MAX_MILLISECONDS)]);
+    const signal = AbortSignal.any([delayAbort(interrupt), AbortSignal.timeout(MAX_MILLISECONDS)]);
     const work = documentFinding(instance, run, finding, origin);
-    const trace = await unlessInterrupted(work, signal);
+    const trace = await resultUnlessAborted(work, signal);
     forgetOldProjects();
     if (trace !== undefined && writeCached(fileName(), encodeTrace(trace, "json"))) return true;
     // An earlier violation must not pass for this one.

@@ -18,7 +18,7 @@ export class Overdue extends Error {
 }
 
 /** Calls `code`, and breaks it off wherever it is once the grace is over.  @throws Overdue in that case */
-export function unlessOverdue<T>(
+export function runUntilOverdue<T>(
   { maxSeconds }: Pick<CheckLimits, "maxSeconds">,
   spentSeconds: number,
   code: () => T,

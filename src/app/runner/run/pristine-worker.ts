@@ -4,9 +4,9 @@ import { loadModel } from "../../../modelling/model/load.ts";
 import { digestOfFormulas } from "../../../proofs/prove/stages/digest.ts";
 import { Unprovable } from "../../../proofs/prove/values/execution.ts";
 import { serveTask } from "../process/task-thread.ts";
-import type { Pristine, PristineTask } from "./pristine.ts";
+import type { PristineTask, PristineTranslation } from "./pristine.ts";
 
-void serveTask(async function* ({ reference, request }: PristineTask): AsyncGenerator<Pristine> {
+void serveTask(async function* ({ reference, request }: PristineTask): AsyncGenerator<PristineTranslation> {
   const model = await loadModel(reference);
   try {
     yield { digest: digestOfFormulas(model, request) };

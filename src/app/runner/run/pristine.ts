@@ -18,14 +18,21 @@ export interface PristineTask {
   readonly request: ProofRequest;
 }
 
-export type Pristine = { readonly digest: string } | { readonly refusal: string };
+export type PristineTranslation = { readonly digest: string } | { readonly refusal: string };
 
 /** The translation of a model as it is loaded; `undefined` if `signal` ends the wait.  @throws Error */
-export function translatePristine(task: PristineTask, signal: AbortSignal): Promise<Pristine | undefined> {
+export function translatePristine(
+  task: PristineTask,
+  signal: AbortSignal,
+): Promise<PristineTranslation | undefined> {
   const done = new AbortController();
   // The model has printed once already.
   const options = { stdout: true, stderr: true, env: FIRST_ENVIRONMENT, cancel: done.signal };
-  const pristine = runTask<Pristine>(new URL("./pristine-worker.js", import.meta.url), task, options)
+  const pristine = runTask<PristineTranslation>(
+    new URL("./pristine-worker.js", import.meta.url),
+    task,
+    options,
+  )
     .then(({ replies, fault }) => {
       if (fault !== undefined) throw new Error(fault);
       return replies[0];

@@ -1,6 +1,6 @@
 /** The stage of a check that tests the invariants of a program in `.ado`. A search on the ADO cannot, since they speak of what only a proof keeps. */
 
-import { count } from "../../../base/count.ts";
+import { count } from "../../../base/format-count.ts";
 import { moveText, stateLines } from "../../../systems/language/abstraction/describe.ts";
 import { exploreInvariants } from "../../../systems/language/abstraction/explore.ts";
 import type { CompiledTheorem } from "../../../systems/language/compile/compile-theorem.ts";
@@ -8,7 +8,7 @@ import { errorAt, formatError } from "../../../systems/language/syntax/errors.ts
 import { bareFailure, type Run } from "../../../verdicts/judge/run.ts";
 
 /** A false invariant is an error of the program, as a false assertion is. */
-export function withInvariantsTested(run: Run, theorem: CompiledTheorem): Run {
+export function testProgramInvariants(run: Run, theorem: CompiledTheorem): Run {
   const found = exploreInvariants(theorem, { hasLateRequests: (run.faults.late ?? 0) > 0 });
   if (found === undefined || found.isComplete) return run;
   if (found.broken === undefined) {

@@ -3,11 +3,11 @@
 import { chosenProperties } from "../../../modelling/model/chosen-properties.ts";
 import { instanceAt, isPlainOnly } from "../../../modelling/model/instance.ts";
 import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { againstExpectation, isRefuted } from "../../../verdicts/judge/expected-violation.ts";
+import { applyExpectation, hasExpectedViolation } from "../../../verdicts/judge/expected-violation.ts";
 import { blankProof } from "../../../verdicts/judge/proof.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { LAST_SEARCH_STATES, PROOF_STATES } from "../plan/defaults.ts";
-import type { Plan } from "../plan/plan-model.ts";
+import type { RunPlan } from "../plan/plan-model.ts";
 import { releaseReservations } from "../process/release-memory.ts";
 import type { RunContext } from "./run-context.ts";
 
@@ -16,7 +16,7 @@ export interface CheckStages {
   /** Searches the plan of this run. */
   searchAndJudge(): Promise<Run>;
   /** Carries out another plan. It ends when the time of this run is up. */
-  carryOut(plan: Plan, maxStates?: number): Promise<Run>;
+  carryOut(plan: RunPlan, maxStates?: number): Promise<Run>;
 }
 
 /** Takes the plan of a proof to its verdict. */
@@ -26,14 +26,15 @@ export async function runProofStages(context: RunContext, stages: CheckStages): 
   if (refuted !== undefined) return refuted;
   const searched = await stages.searchAndJudge();
   await releaseReservations();
-  const induced = await (await import("./induction.ts")).induce(searched, proof!, context);
-  const run = againstExpectation(
+  const induced = await (await import("./induction.ts")).proveByInduction(searched, proof!, context);
+  const run = applyExpectation(
     (await searchAtCounterexampleBounds(induced, context, stages)) ??
       (await strengthenFailedProof(induced, context, stages)),
   );
   // A search stops at its first violation. A conjunct may break a few steps before a property does, and so hide the violation that the
   // model expects.
-  const mayHide = run.verdict === "violated" && !isRefuted(run) && !isSame(run.bounds, instance.bounds);
+  const mayHide =
+    run.verdict === "violated" && !hasExpectedViolation(run) && !isSame(run.bounds, instance.bounds);
   return (mayHide ? await searchForExpectedViolation(run.bounds, context, stages) : undefined) ?? run;
 }
 
@@ -56,7 +57,7 @@ async function searchForExpectedViolation(
   const { reductionAdvice: _, ...found } = await stages.carryOut(check);
   await releaseReservations();
   if (found.failure !== null) return found;
-  if (!isRefuted(found)) return undefined;
+  if (!hasExpectedViolation(found)) return undefined;
   return { ...found, seconds: context.seconds, proof: { ...blankProof(scope), verdict: "violated" } };
 }
 
@@ -88,8 +89,8 @@ async function strengthenFailedProof(run: Run, context: RunContext, stages: Chec
   const isWanted = verdict === "not inductive" ? !isInner : verdict === "unknown" && inference !== undefined;
   // The proof of a program has made its own guesses.
   if (!isWanted || run.proof!.program || run.failure !== null || context.ending.aborted) return run;
-  const { inferAndProve, withGuess } = await import("./inference.ts");
-  if (inference === undefined) return withGuess(run, context);
+  const { inferAndProve, addGuessedConjunct } = await import("./inference.ts");
+  if (inference === undefined) return addGuessedConjunct(run, context);
   const inferred = await inferAndProve(run, context, (plan) => stages.carryOut(plan));
   return (await searchAtCounterexampleBounds(inferred, context, stages, LAST_SEARCH_STATES)) ?? inferred;
 }

@@ -1,9 +1,9 @@
 /** Tells the user when a reduction may help a run, or has not. */
 
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
-import { obstacleIn } from "../../../search/explore/dead/find-dead-values.ts";
+import { whyNoDeadValues } from "../../../search/explore/dead/find-dead-values.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import type { Plan } from "../plan/plan-model.ts";
+import type { RunPlan } from "../plan/plan-model.ts";
 
 /** After a search of more seconds than this, the result may advise a reduction. */
 const LONG_SECONDS = 20;
@@ -11,7 +11,7 @@ const LONG_SECONDS = 20;
 const MANY_STATES = 100_000;
 
 /** Adds advice to a result: that `--reduce all` may help, or that it was asked for and no reduction suits the run. */
-export function withReductionAdvice(run: Run, { instance, properties, isChosen, dead, order }: Plan): Run {
+export function withReductionAdvice(run: Run, { instance, properties, isChosen, dead, order }: RunPlan): Run {
   if (run.reductionAdvice !== undefined || run.failure !== null) return run;
   if (isChosen)
     return run.reductions.length > 0 || run.states === 0
@@ -27,6 +27,6 @@ export function withReductionAdvice(run: Run, { instance, properties, isChosen, 
     isLong &&
     run.growing === undefined &&
     (dead ?? order) === undefined &&
-    obstacleIn(instance, properties) === undefined;
+    whyNoDeadValues(instance, properties) === undefined;
   return mayHelp ? { ...run, reductionAdvice: "--reduce all may make this search much smaller" } : run;
 }

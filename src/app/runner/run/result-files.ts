@@ -2,17 +2,17 @@
 
 import { WriteError, writeFailureOf } from "../../../base/write-error.ts";
 import { INFERRED_FILE } from "../../../reports/runs/inference-text.ts";
-import { unlessInterrupted } from "../../../search/explore/paths/interruptible.ts";
-import type { Document } from "../../../verdicts/judge/document.ts";
+import { resultUnlessAborted } from "../../../search/explore/paths/interruptible.ts";
+import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
 import { documentFinding } from "../../../verdicts/judge/document-finding.ts";
 import { tracesOf } from "../../../verdicts/judge/run.ts";
 import type { TraceEncoding } from "../../../verdicts/trace/trace-bytes.ts";
 import { OutFolder } from "../files/out-folder.ts";
 import { PageFile } from "../files/page-file.ts";
-import type { Plan } from "../plan/plan-model.ts";
+import type { RunPlan } from "../plan/plan-model.ts";
 import type { CheckSettings } from "../plan/settings.ts";
-import { remark } from "../process/notices.ts";
-import { withGrace } from "./clock.ts";
+import { printRemark } from "../process/notices.ts";
+import { delayAbort } from "./clock.ts";
 
 /** The trace files of a run, as pairs of a path and the name of its property, or the id of its violation. */
 export type TraceFiles = readonly (readonly [property: string, path: string])[];
@@ -33,21 +33,21 @@ export class ResultFiles {
 
   /** Writes the document of one run, and its traces. */
   async add(
-    { instance, origin: written }: Plan,
-    document: Document,
+    { instance, origin: written }: RunPlan,
+    document: ResultsDocument,
     interrupt: AbortSignal,
   ): Promise<TraceFiles> {
     if (this.#page === undefined && this.#folder === undefined) return [];
     const run = document.runs[0]!;
     this.#page?.addRun(run);
     await this.#attempt(() => this.#folder?.writeRun(document));
-    const queries = run.proof && (await import("./induction.ts")).scripts.get(run.proof);
+    const queries = run.proof && (await import("./induction.ts")).scriptsByProof.get(run.proof);
     if (queries?.length) await this.#attempt(() => this.#folder?.writeScripts(run, queries));
     const { target, repeat, simulation } = run;
     const origin = { tool: document.tool, target, repeat, ...(simulation && { seed: simulation.seed }) };
-    const grace = withGrace(interrupt);
+    const grace = delayAbort(interrupt);
     const files: [string, string][] = [];
-    const module = run.proof?.inferred && (await import("./inference.ts")).modules.get(run.proof);
+    const module = run.proof?.inferred && (await import("./inference.ts")).modulesByProof.get(run.proof);
     // A mutant is made by a call, and cannot be imported.
     if (module && written && written.argument === undefined) {
       const file = await this.#attempt(() =>
@@ -56,9 +56,9 @@ export class ResultFiles {
       if (file !== undefined) files.push([INFERRED_FILE, file]);
     }
     for (const finding of tracesOf(run).findings) {
-      const trace = await unlessInterrupted(documentFinding(instance, run, finding, origin), grace);
+      const trace = await resultUnlessAborted(documentFinding(instance, run, finding, origin), grace);
       if (trace === undefined) {
-        remark(`interrupted before the trace of ${finding.name} was written`);
+        printRemark(`interrupted before the trace of ${finding.name} was written`);
         continue;
       }
       this.#page?.add(trace);

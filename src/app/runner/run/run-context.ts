@@ -4,16 +4,16 @@ import type { CoordinatorOptions } from "../../../search/distribute/coordinator.
 import type { Exploration, Progress } from "../../../search/explore/explore.ts";
 import { BRIEF_SECONDS } from "../../../search/explore/explore-briefly.ts";
 import type { Interruptible } from "../../../search/explore/paths/interruptible.ts";
-import { finishUnless } from "../../../search/explore/paths/interruptible.ts";
+import { runUntilAborted } from "../../../search/explore/paths/interruptible.ts";
 import type { IdGroup } from "../../../search/explore/reduce/symmetry.ts";
 import type { SpareThreads } from "../../../search/explore/threads/spare-threads.ts";
 import type { Circumstances } from "../../../verdicts/judge/blank-run.ts";
 import type { RunCheckpoints } from "../checkpoints/checkpoints.ts";
 import { DiskFile } from "../files/disk-file.ts";
-import type { Plan } from "../plan/plan-model.ts";
+import type { RunPlan } from "../plan/plan-model.ts";
 import type { CheckSettings } from "../plan/settings.ts";
-import type { Clock } from "./clock.ts";
-import { startClock, startTraceClock, withGrace } from "./clock.ts";
+import type { RunClock } from "./clock.ts";
+import { delayAbort, startClock, startTraceClock } from "./clock.ts";
 import { finishInSlices } from "./in-slices.ts";
 import type { ProgressLine } from "./progress.ts";
 
@@ -55,7 +55,7 @@ export function wholeMachine(signal: AbortSignal, line: ProgressLine): Resources
 }
 
 export class RunContext {
-  readonly plan: Plan;
+  readonly plan: RunPlan;
   readonly settings: RunSettings;
   readonly resources: Resources;
   /** Aborted by the time limit or an interrupt. */
@@ -64,11 +64,11 @@ export class RunContext {
   /** How far the search has come, for the result of a run that breaks. */
   progress: Progress | undefined;
   readonly #start = performance.now();
-  readonly #clock: Clock;
+  readonly #clock: RunClock;
   #grace: AbortSignal | undefined;
 
   /** @throws UsageError if the file for `--disk` cannot be made */
-  constructor(plan: Plan, settings: RunSettings, resources: Resources) {
+  constructor(plan: RunPlan, settings: RunSettings, resources: Resources) {
     this.plan = plan;
     this.settings = settings;
     this.resources = resources;
@@ -91,7 +91,7 @@ export class RunContext {
    * first use, so that a run which has reached its limit still gets most of its traces.
    */
   get grace(): AbortSignal {
-    this.#grace ??= withGrace(this.ending);
+    this.#grace ??= delayAbort(this.ending);
     return this.#grace;
   }
 
@@ -102,7 +102,7 @@ export class RunContext {
 
   /** Does interruptible work, and breaks it off once `signal` is aborted, unless the model is in hand. */
   finish<T>(work: Interruptible<T>, signal: AbortSignal): Promise<T> {
-    if (this.plan.reference !== undefined) return finishUnless(work, signal);
+    if (this.plan.reference !== undefined) return runUntilAborted(work, signal);
     return finishInSlices(work, this.settings.limits, () => this.seconds);
   }
 

@@ -1,15 +1,15 @@
 /** Runs the jobs of a check or a simulation, writes their files, and sums up their results. */
 
-import { composedTheorems, partOf } from "../../../verdicts/judge/compose.ts";
-import type { Document } from "../../../verdicts/judge/document.ts";
-import { FAULT, INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { composedRunOf, composedTheorems } from "../../../verdicts/judge/compose.ts";
+import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
+import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { exitCodeOf, verdictOf } from "../../../verdicts/judge/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckSettings } from "../plan/settings.ts";
 import { wasSignalled } from "../process/command-thread.ts";
 import { runPreparation, watchForInterrupts } from "../process/interrupts.ts";
-import { readTool } from "../process/tool.ts";
+import { readToolVersion } from "../process/tool-version.ts";
 import { typeErrorsIn } from "../targets/type-errors.ts";
 import { keepViolation } from "./last-violation.ts";
 import type { ProgressDisplay } from "./progress.ts";
@@ -34,7 +34,7 @@ export interface RunListener {
 /** The results of all runs. */
 export interface Results {
   /** The JSON result. It also lists the runs that an interrupt kept from beginning. */
-  readonly document: Document;
+  readonly document: ResultsDocument;
   /** One entry for each run that began. */
   readonly traceFiles: readonly TraceFiles[];
   readonly seconds: number;
@@ -73,21 +73,21 @@ export async function runJobs(
   const unwritten = await files.close();
   const isCut = unbegun.length > 0 || runs.some(({ limit }) => limit === "interrupted");
   const seconds = (performance.now() - start) / 1000;
-  const composed = composedTheorems(runs.map((run, i) => partOf(jobs[i]!.plan.instance, run)));
+  const composed = composedTheorems(runs.map((run, i) => composedRunOf(jobs[i]!.plan.instance, run)));
   const document = {
     ...documentOf([...runs, ...unbegun], settings, signal.aborted && isCut),
     ...(composed.length > 0 && { composed }),
-    ...(unwritten !== undefined && { exitCode: FAULT }),
-    ...((await wasSignalled()) && { exitCode: INTERRUPTED }),
+    ...(unwritten !== undefined && { exitCode: EXIT_ERROR }),
+    ...((await wasSignalled()) && { exitCode: EXIT_INTERRUPTED }),
   };
   return { document, traceFiles, seconds, unwritten };
 }
 
-function documentOf(runs: readonly Run[], settings: CheckSettings, isInterrupted: boolean): Document {
+function documentOf(runs: readonly Run[], settings: CheckSettings, isInterrupted: boolean): ResultsDocument {
   return {
-    tool: readTool(),
+    tool: readToolVersion(),
     verdict: isInterrupted && verdictOf(runs) === "holds" ? "inconclusive" : verdictOf(runs),
-    exitCode: isInterrupted ? INTERRUPTED : exitCodeOf(runs, settings),
+    exitCode: isInterrupted ? EXIT_INTERRUPTED : exitCodeOf(runs, settings),
     runs,
   };
 }

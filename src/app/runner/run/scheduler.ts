@@ -3,7 +3,7 @@
  * workers on different runs. So each run begins with one worker, and gets more when cores become free.
  */
 
-import { isConfined } from "../../../base/address-space.ts";
+import { isAddressSpaceLimited } from "../../../base/address-space.ts";
 import { SpareThreads } from "../../../search/explore/threads/spare-threads.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
@@ -76,7 +76,8 @@ class Scheduler {
     this.#jobs = jobs;
     this.#options = options;
     this.#waiting = [...jobs.keys()];
-    this.#maxAtOnce = options.isSequential || isConfined() ? 1 : Math.min(options.workers, jobs.length);
+    this.#maxAtOnce =
+      options.isSequential || isAddressSpaceLimited() ? 1 : Math.min(options.workers, jobs.length);
     this.#fillCores();
   }
 
@@ -118,7 +119,11 @@ class Scheduler {
     const { plan, carryOut } = this.#jobs[i]!;
     const line = this.#options.display.begin(plan.target);
     try {
-      const run = await carryOut({ ...resources, line, ...(!isConfined() && { spare: this.spare }) });
+      const run = await carryOut({
+        ...resources,
+        line,
+        ...(!isAddressSpaceLimited() && { spare: this.spare }),
+      });
       this.#answers.set(i, () => run);
       this.#garbageBytes += run.bytes;
       if (run.limit === "memory" && resources.maxBytes < Infinity) {
@@ -133,7 +138,7 @@ class Scheduler {
       });
     }
     line.end();
-    if (this.#waiting.length > 0 && (this.#garbageBytes > MAX_GARBAGE_BYTES || isConfined())) {
+    if (this.#waiting.length > 0 && (this.#garbageBytes > MAX_GARBAGE_BYTES || isAddressSpaceLimited())) {
       this.#garbageBytes = 0;
       await releaseMemory();
     }

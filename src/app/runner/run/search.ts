@@ -2,21 +2,21 @@
 
 import { blackBoxesIn } from "../../../modelling/model/black-box.ts";
 import type { ExploreOptions, FinishedSearch } from "../../../search/explore/explore.ts";
-import { hasKnown } from "../../../verdicts/judge/violations.ts";
+import { hasKnownViolations } from "../../../verdicts/judge/violations.ts";
 import { PROOF_STATES } from "../plan/defaults.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { searchBriefly } from "./engines/brief.ts";
 import type { Engine, EngineOptions } from "./engines/engine.ts";
-import { searchInHand } from "./engines/in-hand.ts";
 import { searchOnMachines } from "./engines/machines.ts";
+import { searchOnThisThread } from "./engines/this-thread.ts";
 import { searchOnThreads } from "./engines/threads.ts";
 import type { RunContext } from "./run-context.ts";
 import { searchNodes } from "./search-nodes.ts";
 
 /** The engines are asked in this order, and the first that returns a result has done the search. */
-const ENGINES: readonly Engine[] = [searchInHand, searchOnMachines, searchBriefly, searchOnThreads];
+const ENGINES: readonly Engine[] = [searchOnThisThread, searchOnMachines, searchBriefly, searchOnThreads];
 
-export function search(context: RunContext, reducers: Reducers): Promise<FinishedSearch> {
+export function searchWithEngines(context: RunContext, reducers: Reducers): Promise<FinishedSearch> {
   const options = { ...exploreOptionsOf(context), ...reducers };
   const nodes = blackBoxesIn(context.plan.instance);
   if (nodes.length > 0)
@@ -39,6 +39,6 @@ function exploreOptionsOf({ plan, settings: { limits }, resources }: RunContext)
     maxBytes: Math.min(limits.maxBytes, resources.maxBytes),
     ...(maxStates !== undefined && { maxStates }),
     ...(limits.maxDepth !== undefined && { maxDepth: limits.maxDepth }),
-    pastViolations: limits.pastViolations === true || hasKnown(plan.known),
+    pastViolations: limits.pastViolations === true || hasKnownViolations(plan.known),
   };
 }

@@ -1,20 +1,20 @@
 /** Holds a finished run against the violations that are known or expected, and updates their file if that is asked for. */
 
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { isOfRuns } from "../../../modelling/model/property.ts";
+import { isLivenessProperty } from "../../../modelling/model/property.ts";
 import { NO_REASON } from "../../../modelling/model/violation.ts";
 import type { KnownViolation } from "../../../verdicts/gate/known-violations.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { resultAmong } from "../../../verdicts/judge/sort-violations.ts";
+import { resultGivenViolations } from "../../../verdicts/judge/sort-violations.ts";
 import { missingViolation } from "../../../verdicts/judge/vacuity.ts";
-import { includesRunsAt, isNamed, type Violation } from "../../../verdicts/judge/violations.ts";
-import { isAmong, isBare } from "../../../verdicts/triage/signature.ts";
+import { includesRunsAt, signatureHasName, type Violation } from "../../../verdicts/judge/violations.ts";
+import { isAmong, isBareSignature } from "../../../verdicts/triage/signature.ts";
 import type { KnownPlan } from "../plan/known-plan.ts";
 import { isOutdated, isReplaced, warnOfOutdated } from "../plan/outdated-signatures.ts";
-import type { Plan } from "../plan/plan-model.ts";
+import type { RunPlan } from "../plan/plan-model.ts";
 
 /** Whether a check would have met a known violation, if that were still there. */
-export function decides(instance: Instance, run: Run, entry: KnownViolation): boolean {
+export function wouldHaveFound(instance: Instance, run: Run, entry: KnownViolation): boolean {
   const result = run.properties.find(({ name }) => name === entry.signature.property);
   const isComplete = run.limit === null && run.failure === null && includesRunsAt(instance, entry);
   if (!isComplete || result === undefined || result.verdict === "inconclusive") return false;
@@ -26,20 +26,20 @@ function mayHide(instance: Instance, { violations = [] }: Run, entry: KnownViola
   const { property } = entry.signature;
   const met = violations.map(({ signature }) => signature);
   // A check finds only one violation of a liveness property.
-  if (propertiesNamed(instance, [property]).some(([, one]) => isOfRuns(one))) return true;
+  if (propertiesNamed(instance, [property]).some(([, one]) => isLivenessProperty(one))) return true;
   return (
-    met.filter((one) => one.property === property).every(isBare) ||
+    met.filter((one) => one.property === property).every(isBareSignature) ||
     met.some((one) => entry.unchecked?.includes(one.property))
   );
 }
 
 /** The result of a check in the light of what its plan skips, knows and expects. */
-export function settleCheck({ known, instance, skipped }: Plan, result: Run): Run {
+export function settleCheck({ known, instance, skipped }: RunPlan, result: Run): Run {
   const run = skipped ? { ...result, skipped } : result;
   if (known === undefined) return run;
   // A new violation is the answer of its run, as if the search had ended there.
   const hasNew = run.violations?.some(({ isKnown }) => !isKnown) && !known.source?.file.accepts;
-  const isDecided = (entry: KnownViolation): boolean => decides(instance, run, entry);
+  const isDecided = (entry: KnownViolation): boolean => wouldHaveFound(instance, run, entry);
   const settled = settleKnown(known, hasNew ? { ...run, vacuous: [] } : run, isDecided);
   const outdatedNames = (run.violations ?? []).flatMap(({ id, signature }) =>
     known.expected?.includes(id) && isOutdated(instance, signature) ? id : [],
@@ -84,7 +84,7 @@ export function settleKnown(
   return {
     ...run,
     ...(run.violations && { violations: passing }),
-    properties: run.properties.map((result) => resultAmong(result, passing)),
+    properties: run.properties.map((result) => resultGivenViolations(result, passing)),
     known: { ...known, accepted: ids(fresh) },
   };
 }
@@ -108,6 +108,8 @@ function againstNames(run: Run, names: readonly string[] = []): Run {
   const { violations = [], verdict, limit } = run;
   if (names.length === 0 || verdict !== "violated") return run;
   if (violations.some(({ isKnown }) => !isKnown)) return { ...run, expected: "holds" };
-  const lacking = names.filter((name) => !violations.some(({ signature }) => isNamed(signature, name)));
+  const lacking = names.filter(
+    (name) => !violations.some(({ signature }) => signatureHasName(signature, name)),
+  );
   return limit === null ? { ...run, vacuous: [...run.vacuous, ...lacking.map(missingViolation)] } : run;
 }

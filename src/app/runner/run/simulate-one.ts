@@ -1,8 +1,8 @@
 /** Makes the random runs of one plan, and judges them. */
 
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
-import { finishUnless } from "../../../search/explore/paths/interruptible.ts";
-import { runsForTheCostOfOne, simulateInRounds } from "../../../search/simulate/in-rounds.ts";
+import { runUntilAborted } from "../../../search/explore/paths/interruptible.ts";
+import { runsPerUnitCost, simulateInRounds } from "../../../search/simulate/in-rounds.ts";
 import type { SimulationResult } from "../../../search/simulate/simulate.ts";
 import { simulateParallel } from "../../../search/simulate/simulate.ts";
 import { defaultStrategy } from "../../../search/simulate/strategy.ts";
@@ -12,7 +12,7 @@ import type { Run } from "../../../verdicts/judge/run.ts";
 import { BLACK_BOX_RUNS } from "../plan/defaults.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckSettings, SimulationSettings } from "../plan/settings.ts";
-import { startClock, startTraceClock, withGrace } from "./clock.ts";
+import { delayAbort, startClock, startTraceClock } from "./clock.ts";
 import type { Resources, RunSettings } from "./run-context.ts";
 
 export interface SharedResult {
@@ -28,7 +28,7 @@ export interface SharingOptions {
 }
 
 /** Runs the distributed simulation of a plan. */
-export type Share = (sharing: SharingOptions) => Promise<SharedResult>;
+export type RunSharedSimulation = (sharing: SharingOptions) => Promise<SharedResult>;
 
 type Settings = RunSettings &
   Omit<SimulationSettings, keyof CheckSettings | "queue"> & {
@@ -43,7 +43,7 @@ export async function simulateOne(
   plan: PlannedRun,
   settings: Settings,
   resources: Resources,
-  share?: Share,
+  share?: RunSharedSimulation,
 ): Promise<Run> {
   const run = await simulateAndJudge(plan, settings, resources, share);
   return plan.skipped ? { ...run, skipped: plan.skipped } : run;
@@ -53,14 +53,14 @@ async function simulateAndJudge(
   plan: PlannedRun,
   settings: Settings,
   { signal, line }: Resources,
-  share?: Share,
+  share?: RunSharedSimulation,
 ): Promise<Run> {
   const { limits, seed, strategy = defaultStrategy(plan.instance), steps, from, stepSeconds } = settings;
   let { workers } = settings;
   const { target, instance, reference, properties, repeat } = plan;
   const isBlackBox = blackBoxOf(instance) !== undefined;
   const isShortened = isBlackBox && settings.hasDefaultRuns && share === undefined;
-  const runs = BLACK_BOX_RUNS * runsForTheCostOfOne(instance, strategy);
+  const runs = BLACK_BOX_RUNS * runsPerUnitCost(instance, strategy);
   const { to, budget } = isShortened ? { to: runs, budget: `--runs ${runs}` } : settings;
   const start = performance.now();
   const elapsed = (): number => (performance.now() - start) / 1000;
@@ -97,10 +97,10 @@ async function simulateAndJudge(
     const failing = result.violation ?? result.fault;
     const how = failing === undefined ? budget : `--path ${failing.run}`;
     const judging = judgeSimulation(instance, result, circumstances(how));
-    if (settings.awaitsTrace) return await finishUnless(judging, withGrace(signal));
-    if (result.violation === undefined) return await finishUnless(judging, withGrace(ending));
+    if (settings.awaitsTrace) return await runUntilAborted(judging, delayAbort(signal));
+    if (result.violation === undefined) return await runUntilAborted(judging, delayAbort(ending));
     const traceClock = startTraceClock([ending, signal], limits);
-    return await finishUnless(judging, traceClock.signal).finally(traceClock.stop);
+    return await runUntilAborted(judging, traceClock.signal).finally(traceClock.stop);
   } catch (error) {
     const message = `the simulation broke off: ${error instanceof Error ? error.message : String(error)}`;
     return brokenRun(instance, message, undefined, circumstances(budget));

@@ -12,7 +12,7 @@ export const sortsViolations = ({ plan, settings }: RunContext): boolean =>
   plan.known !== undefined || settings.limits.pastViolations === true;
 
 /** Like the building of traces, it may go on for a while after the time limit. */
-export async function sortStage(context: RunContext, found: FinishedSearch, run: Run): Promise<Run> {
+export async function runTriageStage(context: RunContext, found: FinishedSearch, run: Run): Promise<Run> {
   if (!sortsViolations(context) || run.verdict !== "violated" || run.failure !== null) return run;
   const { plan, settings, resources, ending } = context;
   const progress = { states: 0 };

@@ -1,8 +1,8 @@
 /** Decides when a search with symmetry cannot be trusted, and what to search with instead. */
 
 import type { FinishedSearch } from "../../../search/explore/explore.ts";
-import type { Answers } from "../../../verdicts/judge/judge-properties.ts";
-import type { Plan } from "../plan/plan-model.ts";
+import type { JudgedProperties } from "../../../verdicts/judge/judge-properties.ts";
+import type { RunPlan } from "../plan/plan-model.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { allowedReducers, NO_REDUCERS } from "../plan/reductions.ts";
 import type { RunContext } from "./run-context.ts";
@@ -14,7 +14,7 @@ import type { RunContext } from "./run-context.ts";
 export function reasonToDropSymmetry(
   { plan, settings, ending }: RunContext,
   { exploration: { groups, fault } }: FinishedSearch,
-  { hasDisagreed, failure }: Answers,
+  { hasDisagreed, failure }: JudgedProperties,
 ): string | undefined {
   if (groups.length === 0 || settings.checkpoints !== undefined) return undefined;
   if (fault?.asymmetry !== undefined) return `some ids are not interchangeable, since ${fault.asymmetry}`;
@@ -27,6 +27,6 @@ export function reasonToDropSymmetry(
 }
 
 /** Drops the symmetry, and with it the observations of partial order, which depend on it. */
-export function withoutSymmetry({ instance, properties }: Plan, { dead, order }: Reducers): Reducers {
+export function withoutSymmetry({ instance, properties }: RunPlan, { dead, order }: Reducers): Reducers {
   return order === undefined ? { ...NO_REDUCERS, dead } : allowedReducers(instance, properties, ["order"]);
 }

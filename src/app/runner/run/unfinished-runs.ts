@@ -4,7 +4,7 @@ import { TimedOut } from "../../../search/explore/steps/within-time.ts";
 import { brokenRun, unbegunRun } from "../../../verdicts/judge/broken-run.ts";
 import { blankProof } from "../../../verdicts/judge/proof.ts";
 import type { Limit, Run } from "../../../verdicts/judge/run.ts";
-import type { Plan } from "../plan/plan-model.ts";
+import type { RunPlan } from "../plan/plan-model.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { Overdue } from "./overdue.ts";
 import type { RunContext } from "./run-context.ts";
@@ -21,7 +21,7 @@ export function runBrokenBy(error: unknown, context: RunContext): Run {
 }
 
 /** The result of a planned run that a limit kept from beginning. */
-export function notBegun(plan: Plan, limit: Limit, workers: number): Run {
+export function notBegun(plan: RunPlan, limit: Limit, workers: number): Run {
   const { instance, target, repeat, properties } = plan;
   return withProofField(
     unbegunRun(instance, limit, { target, repeat, properties, workers, seconds: 0 }),
@@ -30,5 +30,5 @@ export function notBegun(plan: Plan, limit: Limit, workers: number): Run {
 }
 
 /** Gives the result of a proof a blank `proof` if it has none, because the run ended before the solver was asked. */
-export const withProofField = (run: Run, { proof }: Plan): Run =>
+export const withProofField = (run: Run, { proof }: RunPlan): Run =>
   proof ? { proof: blankProof(proof.scope), ...run } : run;

@@ -3,9 +3,9 @@
 import { allowedBytes } from "../../../base/machine.ts";
 import type { Budget } from "../../../verdicts/gate/config.ts";
 import type { Limit, Run } from "../../../verdicts/judge/run.ts";
-import { byteCount } from "../plan/amounts.ts";
+import { parseByteCount } from "../plan/amounts.ts";
 import type { CheckLimits } from "../plan/settings.ts";
-import { defaultBytes, MIN_BYTES } from "../plan/settings.ts";
+import { defaultMemoryLimit, MIN_BYTES } from "../plan/settings.ts";
 
 export class BudgetTracker {
   readonly #whole: Budget;
@@ -30,12 +30,12 @@ export class BudgetTracker {
   limits({ seconds = Infinity, states = Infinity, memory }: Budget): CheckLimits {
     const maxSeconds = Math.min(seconds, this.#secondsLeft);
     const maxStates = Math.min(states, this.#statesLeft);
-    const maxBytes = Math.min(bytesOf(memory), bytesOf(this.#whole.memory));
+    const maxBytes = Math.min(budgetBytes(memory), budgetBytes(this.#whole.memory));
     return {
       maxSeconds: Number.isFinite(maxSeconds) ? Math.max(0.001, maxSeconds) : undefined,
       maxStates: Number.isFinite(maxStates) ? maxStates : undefined,
       maxDepth: undefined,
-      maxBytes: Number.isFinite(maxBytes) ? maxBytes : defaultBytes(),
+      maxBytes: Number.isFinite(maxBytes) ? maxBytes : defaultMemoryLimit(),
       typed: [],
     };
   }
@@ -50,10 +50,10 @@ export class BudgetTracker {
 }
 
 /** The memory of a budget in bytes, capped at the memory of this machine or container.  @throws UsageError */
-export function bytesOf(memory: Budget["memory"]): number {
+export function budgetBytes(memory: Budget["memory"]): number {
   if (memory === undefined) return Infinity;
   return Math.min(
     allowedBytes(),
-    byteCount("memory", String(memory), { min: MIN_BYTES, max: Number.MAX_SAFE_INTEGER }),
+    parseByteCount("memory", String(memory), { min: MIN_BYTES, max: Number.MAX_SAFE_INTEGER }),
   );
 }

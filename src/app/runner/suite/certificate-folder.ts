@@ -9,11 +9,11 @@ import {
   CERTIFICATE_VERSION,
   type Certificate,
   type CertifiedRun,
-  differenceOf,
+  certificateDifference,
   isSameRun,
 } from "../../../verdicts/gate/certificate.ts";
 import { makeFolder } from "../files/make-folder.ts";
-import { stemOf, UniqueNames } from "../files/run-name.ts";
+import { fileStemOf, UniqueNames } from "../files/run-name.ts";
 import { checkFolder } from "../files/writable.ts";
 import { UsageError } from "../process/usage-error.ts";
 
@@ -49,7 +49,7 @@ export class CertificateFolder {
   objection(now: Certificate): string | undefined {
     const kept = this.#find(now);
     if (kept === undefined) return `there is no certificate in ${this.#path}`;
-    const difference = differenceOf(kept.certificate, now);
+    const difference = certificateDifference(kept.certificate, now);
     return difference && `${difference} (${join(this.#path, kept.file)})`;
   }
 
@@ -76,7 +76,10 @@ export class CertificateFolder {
 
   #freshName(run: CertifiedRun): string {
     const names = new UniqueNames(this.#kept.map(({ file }) => file));
-    return names.next([stemOf(run), ...run.reductions, ...(run.proof ? ["proof"] : [])].join("-"), ".json");
+    return names.next(
+      [fileStemOf(run), ...run.reductions, ...(run.proof ? ["proof"] : [])].join("-"),
+      ".json",
+    );
   }
 }
 

@@ -14,7 +14,7 @@ import type { Suite } from "./plan-suite.ts";
 import type { SuiteSettings } from "./suite-settings.ts";
 
 /** What is known of a run before it begins. */
-export interface Recalled {
+export interface RecalledRun {
   readonly digest: string | undefined;
   /** Its result, if its certificate replaces the search. */
   readonly run?: Run;
@@ -24,12 +24,12 @@ export interface Recalled {
  * Finds the runs that need no search. A proof is never among them: it must pass the checks of today's prover. All digests are
  * taken here, since after a search this process may have reserved too much memory to start the bundler.
  */
-export async function recall(
+export async function recallCertifiedRuns(
   runs: Suite["runs"],
   { certificates, isCertifying, isFresh, isMerging }: SuiteSettings,
   signal: AbortSignal,
-): Promise<readonly Recalled[]> {
-  const all: Recalled[] = [];
+): Promise<readonly RecalledRun[]> {
+  const all: RecalledRun[] = [];
   for (const { plan, demands, certifiedAs } of runs) {
     // A sweep never holds, so it has no certificate.
     if (plan.sweep !== undefined) {
@@ -75,7 +75,7 @@ async function digestOf(
 }
 
 /** Compares a new certificate with the kept one. With `--certify` it writes the new one, if the run passes the other gates. */
-export function settle(
+export function reconcileCertificate(
   plan: PlannedRun,
   certificate: Certificate,
   { certificates, isCertifying }: SuiteSettings,

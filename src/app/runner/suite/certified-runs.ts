@@ -7,14 +7,14 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import { restingOn } from "../../../base/explanations/assumptions.ts";
+import { assumptionFields } from "../../../base/explanations/assumptions.ts";
 import { engineFiles } from "../../../modelling/model/bundling/engine-modules.ts";
 import { propertiesNamed } from "../../../modelling/model/instance.ts";
 import { witnessesOf } from "../../../modelling/model/property.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import { type Certificate, type CertifiedRun, certifiedProof } from "../../../verdicts/gate/certificate.ts";
 import type { GateRequirements } from "../../../verdicts/gate/gates.ts";
-import { blankRun, withShortfalls, withTheorem } from "../../../verdicts/judge/blank-run.ts";
+import { blankRun, warnOfSmallBounds, withTheorem } from "../../../verdicts/judge/blank-run.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
@@ -54,10 +54,10 @@ export function runFromCertificate(plan: PlannedRun, certificate: Certificate): 
       why: null,
       trace: null,
     })),
-    ...restingOn(certificate.assumptions ?? []),
+    ...assumptionFields(certificate.assumptions ?? []),
     isRecalled: true,
   };
-  return withTheorem(withShortfalls(run, instance), instance, properties);
+  return withTheorem(warnOfSmallBounds(run, instance), instance, properties);
 }
 
 /** The key by which a run's certificate is looked up before the run. */

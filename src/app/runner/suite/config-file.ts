@@ -9,7 +9,7 @@ import {
 } from "../../../specifications/history/formats/json-reader.ts";
 import { HistoryFileError, TextCursor } from "../../../specifications/history/formats/text-cursor.ts";
 import type { Config } from "../../../verdicts/gate/config.ts";
-import { findProblem, pathText } from "../../../verdicts/gate/validate.ts";
+import { findConfigProblem, pathText } from "../../../verdicts/gate/validate.ts";
 import { extensionOf } from "../files/extension.ts";
 import { readText, requireFile } from "../files/text-file.ts";
 import { UsageError } from "../process/usage-error.ts";
@@ -25,7 +25,7 @@ export interface ConfigFile {
   place(path: readonly (string | number)[]): string;
 }
 
-export const STANDARD_NAMES = ["ts", "mts", "js", "mjs", "json"].map(
+export const CONFIG_FILE_NAMES = ["ts", "mts", "js", "mjs", "json"].map(
   (extension) => `muchado.config.${extension}`,
 );
 
@@ -51,13 +51,13 @@ export async function readConfig(given?: string): Promise<ConfigFile> {
     const names = parts.map(String);
     return names.length === 0 ? locate(names) : `${locate(names)}: ${pathText(names)}`;
   };
-  const problem = findProblem(value);
+  const problem = findConfigProblem(value);
   if (problem !== undefined) throw new UsageError(`${place(problem.path)}: ${problem.message}`);
   return { config: value as Config, path, folder: dirname(path), place };
 }
 
 function findStandard(): string | undefined {
-  const found = STANDARD_NAMES.filter((name) => existsSync(name));
+  const found = CONFIG_FILE_NAMES.filter((name) => existsSync(name));
   if (found.length > 1)
     throw new UsageError(`${found.join(" and ")}: name the one that is meant, with --config`);
   return found[0];

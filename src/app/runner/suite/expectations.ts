@@ -7,7 +7,7 @@ import { UsageError } from "../process/usage-error.ts";
 import type { Target } from "../targets/targets.ts";
 
 /** @throws UsageError for a violation that the run cannot have */
-export function planExpecting(
+export function planExpectedViolations(
   target: Target,
   options: RunOptions,
   { expected, violation }: Pick<ConfiguredRun, "expected" | "violation">,

@@ -5,7 +5,7 @@ import { didYouMean } from "../../../base/suggestion.ts";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../../modelling/model/catalog.ts";
 import { propertiesNamed } from "../../../modelling/model/instance.ts";
 import { witnessesOf } from "../../../modelling/model/property.ts";
-import { nearest } from "../../../modelling/model/stack.ts";
+import { displayPath } from "../../../modelling/model/stack.ts";
 import type {
   Budget,
   ConfiguredMutant,
@@ -16,11 +16,11 @@ import type {
 import type { GateRequirements } from "../../../verdicts/gate/gates.ts";
 import type { KnownFile } from "../files/known-file.ts";
 import { type PlannedLog, planConfiguredLogs } from "../logs/planned-logs.ts";
-import { type Generation, planGeneration } from "../mutants/plan-generation.ts";
+import { type MutantGeneration, planGeneration } from "../mutants/plan-generation.ts";
 import { PROOF_STATES, SWEEP_SECONDS } from "../plan/defaults.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
 import { chosenMutants, type PlannedMutant, planMutantRuns } from "../plan/planned-mutants.ts";
-import { reductionsNamed } from "../plan/reductions.ts";
+import { parseReductions } from "../plan/reductions.ts";
 import { UsageError } from "../process/usage-error.ts";
 import {
   findTargets,
@@ -30,9 +30,9 @@ import {
   targetOf,
   withInvariant,
 } from "../targets/targets.ts";
-import { bytesOf } from "./budget.ts";
+import { budgetBytes } from "./budget.ts";
 import type { ConfigFile } from "./config-file.ts";
-import { planExpecting, withExpectedVerdict } from "./expectations.ts";
+import { planExpectedViolations, withExpectedVerdict } from "./expectations.ts";
 
 export interface SuiteRun {
   readonly plan: PlannedRun;
@@ -53,7 +53,7 @@ export interface Suite {
   /** They are read on the main thread, after all runs. */
   readonly logs: readonly PlannedLog[];
   /** The targets whose mutants are generated, last of all. */
-  readonly generations: readonly Generation[];
+  readonly generations: readonly MutantGeneration[];
 }
 
 /** All searches of a suite in their order, those of mutants last. */
@@ -68,8 +68,8 @@ export async function planSuite(
   known?: KnownFile,
 ): Promise<Suite> {
   const { config, place } = file;
-  await withPlaceInErrors(place(["budget"]), () => bytesOf(config.budget?.memory));
-  await withPlaceInErrors(place(["runBudget"]), () => bytesOf(config.runBudget?.memory));
+  await withPlaceInErrors(place(["budget"]), () => budgetBytes(config.budget?.memory));
+  await withPlaceInErrors(place(["runBudget"]), () => budgetBytes(config.runBudget?.memory));
   const planEach = async <Entry, Planned>(
     key: string,
     entries: readonly Entry[] | undefined,
@@ -138,9 +138,9 @@ async function planConfigured(
     );
   }
   const budget: Budget = { ...config.runBudget, ...configured.budget };
-  bytesOf(budget.memory);
+  budgetBytes(budget.memory);
   return targets.map((target) => {
-    const plan = planExpecting(target, { ...optionsOf(configured, budget), known }, configured);
+    const plan = planExpectedViolations(target, { ...optionsOf(configured, budget), known }, configured);
     if (counts !== undefined && plan.instance.model.expected === "violated") {
       throw new UsageError("counts are of a complete run, and this one ends at a counterexample");
     }
@@ -187,8 +187,8 @@ async function planSweep(
 ): Promise<SuiteRun[]> {
   const targets = await findTargets(name, loadCatalog, { folder });
   const budget: Budget = { seconds: SWEEP_SECONDS, ...own };
-  bytesOf(budget.memory);
-  const sweeping = { bounds, faults, seed, folder: results && nearest(resolve(folder, results)) };
+  budgetBytes(budget.memory);
+  const sweeping = { bounds, faults, seed, folder: results && displayPath(resolve(folder, results)) };
   return targets.map((target) => {
     const plan = planRun(target, { ...optionsOf(configured, budget), sweeping, known });
     return { plan, demands: {}, budget, certifiedAs: certifiedName(name, target, targets) };
@@ -261,7 +261,7 @@ function optionsOf(
     ...(seconds === undefined ? [] : [`--max-seconds ${seconds}`]),
     ...(memory === undefined ? [] : [`--max-memory ${memory}`]),
   ];
-  return { bounds, faults, properties, skip, reductions: reductionsNamed(reduce), limits: { typed } };
+  return { bounds, faults, properties, skip, reductions: parseReductions(reduce), limits: { typed } };
 }
 
 async function withPlaceInErrors<T>(place: string, plan: () => T | Promise<T>): Promise<T> {

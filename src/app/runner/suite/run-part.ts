@@ -1,13 +1,13 @@
 /** Runs one part of a suite, as `muchado ci --shard` does on each machine, and merges the parts. */
 
-import { INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import { exitCodeOf, type Run } from "../../../verdicts/judge/run.ts";
 import { oldFormatsOf, type PartKey } from "../old-formats/old-formats.ts";
-import { remark } from "../process/notices.ts";
+import { printRemark } from "../process/notices.ts";
 import { modelDigest, sha256 } from "../targets/model-digest.ts";
 import { runsIn, type Suite } from "./plan-suite.ts";
 import { runWithinBudget } from "./run-within-budget.ts";
-import { inShard, readParts, type Shard, writePart } from "./suite-parts.ts";
+import { readParts, type Shard, selectShard, writePart } from "./suite-parts.ts";
 import type { SuiteListener, SuiteSettings } from "./suite-settings.ts";
 import { budgetOptions } from "./suite-settings.ts";
 
@@ -26,15 +26,15 @@ export async function runPart(
   const all = runsIn(suite);
   const digests = await digestsOf(suite);
   const runs: Run[] = [];
-  for await (const run of runWithinBudget(inShard(all, part), budgetOptions(settings, listener))) {
+  for await (const run of runWithinBudget(selectShard(all, part), budgetOptions(settings, listener))) {
     runs.push(run);
     listener.onRun(run);
   }
-  if (listener.signal.aborted) return INTERRUPTED;
-  remark(
+  if (listener.signal.aborted) return EXIT_INTERRUPTED;
+  printRemark(
     `wrote ${writePart(parts, part, digests, runs)}; \`muchado ci --merge ${parts}\` judges all parts together`,
   );
-  const isMutant = inShard(
+  const isMutant = selectShard(
     all.map((_, i) => i >= suite.runs.length),
     part,
   );
@@ -47,7 +47,7 @@ export async function mergeParts(
   settings: SuiteSettings,
   listener: SuiteListener,
 ): Promise<AsyncIterator<Run>> {
-  const merged = await partsOf(suite, settings.parts);
+  const merged = await readPartResults(suite, settings.parts);
   const due = runsIn(suite).filter((_, i) => merged[i] === null);
   const proofs = runWithinBudget(due, budgetOptions(settings, listener));
   async function* inOrder(): AsyncGenerator<Run> {
@@ -57,7 +57,7 @@ export async function mergeParts(
 }
 
 /** The results that the parts in `folder` have for a suite.  @throws UsageError as `readParts` does */
-export async function partsOf(suite: Suite, folder: string): Promise<(Run | null)[]> {
+export async function readPartResults(suite: Suite, folder: string): Promise<(Run | null)[]> {
   return readParts(folder, await digestsOf(suite), () => oldDigestsOf(suite));
 }
 

@@ -1,43 +1,43 @@
 /** Runs a suite, as `muchado ci` does: its searches, logs and mutants, each through its gates. */
 
 import type { RunSource } from "../../../reports/pipeline/pipeline-report.ts";
-import { unlessInterrupted } from "../../../search/explore/paths/interruptible.ts";
+import { resultUnlessAborted } from "../../../search/explore/paths/interruptible.ts";
 import type { Certificate } from "../../../verdicts/gate/certificate.ts";
 import { certify } from "../../../verdicts/gate/certificate.ts";
 import type { GateFailure } from "../../../verdicts/gate/gates.ts";
 import { applyGates } from "../../../verdicts/gate/gates.ts";
 import {
   type GeneratedMutants,
-  generatedCode,
+  generatedMutantsExitCode,
   objectionsTo,
 } from "../../../verdicts/gate/generated-mutants.ts";
 import type { TriedMutant } from "../../../verdicts/gate/mutants.ts";
 import { unexpectedResults } from "../../../verdicts/gate/mutants.ts";
 import type { SuiteOutcome } from "../../../verdicts/gate/outcome.ts";
-import { outcomeCode, outcomeVerdict, runsOf } from "../../../verdicts/gate/outcome.ts";
+import { outcomeExitCode, outcomeVerdict, runsOf } from "../../../verdicts/gate/outcome.ts";
 import { documentFinding } from "../../../verdicts/judge/document-finding.ts";
-import { gravest, INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { EXIT_INTERRUPTED, gravestExitCode } from "../../../verdicts/judge/exit-codes.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { tracesOf } from "../../../verdicts/judge/run.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
 import { runLog } from "../logs/validate-files.ts";
-import { tryGenerated } from "../mutants/try-generated.ts";
+import { tryGeneratedMutants } from "../mutants/try-generated.ts";
 import { oldFormatsOf } from "../old-formats/old-formats.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { callSeconds } from "../process/call-limit.ts";
-import { readTool } from "../process/tool.ts";
-import { startClock, withGrace } from "../run/clock.ts";
+import { readToolVersion } from "../process/tool-version.ts";
+import { delayAbort, startClock } from "../run/clock.ts";
 import { keepViolation } from "../run/last-violation.ts";
 import { settleCheck } from "../run/settle-known.ts";
 import { BudgetTracker } from "./budget.ts";
-import type { Recalled } from "./certificate-gate.ts";
-import { recall, settle } from "./certificate-gate.ts";
+import type { RecalledRun } from "./certificate-gate.ts";
+import { recallCertifiedRuns, reconcileCertificate } from "./certificate-gate.ts";
 import { canBeSealed, sealCertificate } from "./certified-runs.ts";
 import type { Suite } from "./plan-suite.ts";
 import { runsIn } from "./plan-suite.ts";
 import { mergeParts } from "./run-part.ts";
 import { runWithinBudget } from "./run-within-budget.ts";
-import { fileOf, fromRoot, placesOfActions } from "./source-places.ts";
+import { modelSourceFile, pathFromRepositoryRoot, placesOfActions } from "./source-places.ts";
 import type { SuiteListener, SuiteSettings } from "./suite-settings.ts";
 import { budgetOptions } from "./suite-settings.ts";
 
@@ -53,7 +53,7 @@ export async function runSuite(
   listener: SuiteListener,
 ): Promise<SuiteResults> {
   const { signal, display } = listener;
-  const recalled = await recall(suite.runs, settings, signal);
+  const recalled = await recallCertifiedRuns(suite.runs, settings, signal);
   const due = suite.runs.filter((_, i) => recalled[i]!.run === undefined);
   const clock = startClock({ maxSeconds: settings.file.config.budget?.seconds });
   const ending = AbortSignal.any([signal, clock.signal]);
@@ -83,7 +83,7 @@ export async function runSuite(
   }
   for (const log of suite.logs) {
     const { run, place } = await runLog(log, { signal: ending, display });
-    add(applyGates(run, {}), { ...place, file: fromRoot(place.file), actions: {}, traces: [] });
+    add(applyGates(run, {}), { ...place, file: pathFromRepositoryRoot(place.file), actions: {}, traces: [] });
   }
   const mutants: TriedMutant[] = [];
   for (const { mutant, plans } of suite.mutants) {
@@ -104,16 +104,18 @@ export async function runSuite(
   failures.push(...orphans.map((message): GateFailure => ({ gate: "certificate", run: null, message })));
   const parts = { runs: gated.map(({ run }) => run), mutants, failures };
   const isInterrupted = signal.aborted || runsOf(parts).some(({ limit }) => limit === "interrupted");
-  const ofGenerated = generatedCode(generated);
+  const ofGenerated = generatedMutantsExitCode(generated);
   const exitCode =
-    isInterrupted || ofGenerated === INTERRUPTED ? INTERRUPTED : gravest([outcomeCode(parts), ofGenerated]);
+    isInterrupted || ofGenerated === EXIT_INTERRUPTED
+      ? EXIT_INTERRUPTED
+      : gravestExitCode([outcomeExitCode(parts), ofGenerated]);
   failures.push(
     ...generated
       .flatMap(objectionsTo)
       .map((message): GateFailure => ({ gate: "mutants", run: null, message })),
   );
   const certified = gated.flatMap(({ written }) => written ?? []);
-  const outcome = { tool: readTool(), verdict: outcomeVerdict(parts), exitCode, ...parts, certified };
+  const outcome = { tool: readToolVersion(), verdict: outcomeVerdict(parts), exitCode, ...parts, certified };
   return { outcome: generated.length > 0 ? { ...outcome, generated } : outcome, sources };
 }
 
@@ -137,7 +139,7 @@ async function generateMutants(
       display,
       signal: AbortSignal.any([signal, timeUp]),
     };
-    all.push(await tryGenerated(generation, own));
+    all.push(await tryGeneratedMutants(generation, own));
     onGenerated(all.at(-1)!);
   }
   return all;
@@ -155,7 +157,7 @@ interface Gated {
 /** Holds a search against the demands of its entry in the configuration, and against its certificate. */
 async function gateSearch(
   { plan, budget, demands, certifiedAs }: Suite["runs"][number],
-  searched: Recalled & { readonly run: Run },
+  searched: RecalledRun & { readonly run: Run },
   settings: SuiteSettings,
   listener: SuiteListener,
 ): Promise<Gated> {
@@ -164,10 +166,12 @@ async function gateSearch(
   const gate = (result: Run): Gated => {
     const { run, failures } = applyGates(result, demands);
     const bare =
-      digest === undefined ? undefined : certify(run, { target: certifiedAs, digest, tool: readTool() });
+      digest === undefined
+        ? undefined
+        : certify(run, { target: certifiedAs, digest, tool: readToolVersion() });
     const certificate = bare && canBeSealed(demands) ? sealCertificate(bare) : bare;
     if (certificate === undefined || run.verdict !== "holds") return { run, failures, certificate };
-    const { written, message } = settle(plan, certificate, settings, failures.length === 0);
+    const { written, message } = reconcileCertificate(plan, certificate, settings, failures.length === 0);
     const more = message === undefined ? [] : [{ gate: "certificate", message } as const];
     return { run, failures: [...failures, ...more], certificate, written };
   };
@@ -196,12 +200,16 @@ function hasOtherFigures({ failures, certificate }: Gated, { certificates }: Sui
 /** The source positions of a run's model and its counterexamples, for reports. */
 async function sourceOf(plan: PlannedRun, run: Run, signal: AbortSignal): Promise<RunSource> {
   const violations = tracesOf(run).findings.filter(({ verdict }) => verdict === "violated");
-  const origin = { tool: readTool(), target: run.target, repeat: run.repeat };
-  const patience = withGrace(signal);
+  const origin = { tool: readToolVersion(), target: run.target, repeat: run.repeat };
+  const patience = delayAbort(signal);
   const traces: TraceDocument[] = [];
   for (const finding of violations) {
-    const trace = await unlessInterrupted(documentFinding(plan.instance, run, finding, origin), patience);
+    const trace = await resultUnlessAborted(documentFinding(plan.instance, run, finding, origin), patience);
     if (trace !== undefined) traces.push(trace);
   }
-  return { file: fileOf(plan), actions: violations.length > 0 ? placesOfActions(plan.instance) : {}, traces };
+  return {
+    file: modelSourceFile(plan),
+    actions: violations.length > 0 ? placesOfActions(plan.instance) : {},
+    traces,
+  };
 }

@@ -6,15 +6,15 @@ import { fileURLToPath } from "node:url";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { isEngineFile } from "../../../modelling/model/stack.ts";
 import type { FileLocation } from "../../../reports/pipeline/pipeline-report.ts";
-import { factsOf, scriptAt } from "../../../search/explore/calls/own-inspector.ts";
+import { functionFactsOf, scriptAt } from "../../../search/explore/calls/own-inspector.ts";
 import { sourcePosition } from "../../../search/explore/calls/source-position.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
 /** The file that a run's model is written in, if it is one of the repository. */
-export function fileOf({ file, origin }: PlannedRun): string | undefined {
+export function modelSourceFile({ file, origin }: PlannedRun): string | undefined {
   const script = fileURLToPath(origin.module);
-  if (file !== undefined || isEngineFile(script)) return file && fromRoot(file);
-  return fromRoot(sourcePosition({ file: script, line: 0, column: 0 })?.file ?? script);
+  if (file !== undefined || isEngineFile(script)) return file && pathFromRepositoryRoot(file);
+  return pathFromRepositoryRoot(sourcePosition({ file: script, line: 0, column: 0 })?.file ?? script);
 }
 
 /**
@@ -31,11 +31,11 @@ export function placesOfActions({ model, bounds }: Instance): { readonly [action
 }
 
 function placeOf(body: object): FileLocation | undefined {
-  const { start } = factsOf(body);
+  const { start } = functionFactsOf(body);
   const script = scriptAt(start);
   if (start === undefined || script === undefined || isEngineFile(script.file)) return undefined;
   const at = script.sourceOf(start.lineNumber, start.columnNumber);
-  const file = at && isAbsolute(at.file) && fromRoot(at.file);
+  const file = at && isAbsolute(at.file) && pathFromRepositoryRoot(at.file);
   return at && file ? { file, line: at.line + 1, column: at.column + 1 } : undefined;
 }
 
@@ -43,7 +43,7 @@ function placeOf(body: object): FileLocation | undefined {
  * The path of a file from the repository's root, with `/` between folders. Outside a repository, the root is the
  * working directory. `undefined` for a file outside the root or in an installed package.
  */
-export function fromRoot(file: string): string | undefined {
+export function pathFromRepositoryRoot(file: string): string | undefined {
   const path = relative(rootAbove(process.cwd()), resolve(file));
   const folders = path.split(sep);
   const isOutside = path === "" || folders[0] === ".." || isAbsolute(path);

@@ -1,12 +1,12 @@
 /** Fits a suite to the certificates and parts of a release, whose bundled theorems had a bound on their times, and whose libraries had fewer properties. */
 
 import { oldFormatsOf } from "../old-formats/old-formats.ts";
-import { remark } from "../process/notices.ts";
+import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { modelDigest } from "../targets/model-digest.ts";
 import { certifiedRunOf } from "./certified-runs.ts";
 import type { Suite, SuiteRun } from "./plan-suite.ts";
-import { partsOf } from "./run-part.ts";
+import { readPartResults } from "./run-part.ts";
 import type { SuiteSettings } from "./suite-settings.ts";
 
 /** The suite with each theorem as it was stated when its certificate or the parts were written. `--certify` takes today's. */
@@ -24,7 +24,7 @@ export async function withStoredTheorems(suite: Suite, settings: SuiteSettings):
     runs.push((await isCertifiedAs(released[i]!, run, settings)) ? released[i]! : run);
   const names = runs.flatMap((run, i) => (run === suite.runs[i] ? [] : run.plan.target));
   if (names.length > 0)
-    remark(
+    printRemark(
       `${names.join(", ")}: checked as an earlier version stated and certified them; --certify takes today's theorems and properties`,
     );
   return { ...suite, runs };
@@ -46,7 +46,7 @@ async function isCertifiedAs(
 
 async function hasParts(suite: Suite, folder: string): Promise<boolean> {
   try {
-    await partsOf(suite, folder);
+    await readPartResults(suite, folder);
     return true;
   } catch (error) {
     if (error instanceof UsageError) return false;

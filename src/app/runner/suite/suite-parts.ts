@@ -29,7 +29,7 @@ interface PartFile extends Shard {
 }
 
 /** @throws UsageError */
-export function shardOf(text: string): Shard {
+export function parseShard(text: string): Shard {
   const [, number, of] = /^(\d{1,4})\/(\d{1,4})$/.exec(text)?.map(Number) ?? [];
   if (number === undefined || of === undefined || number < 1 || number > of)
     throw new UsageError(`--shard ${text}: write which part of how many, as in 2/5`);
@@ -37,7 +37,7 @@ export function shardOf(text: string): Shard {
 }
 
 /** The runs of a part: every `of`-th, which spreads out neighbours, since those often take equally long. */
-export function inShard<T>(all: readonly T[], { number, of }: Shard): T[] {
+export function selectShard<T>(all: readonly T[], { number, of }: Shard): T[] {
   return all.filter((_, i) => i % of === number - 1);
 }
 

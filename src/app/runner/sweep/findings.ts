@@ -4,18 +4,18 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import { isCostly } from "../../../modelling/model/property.ts";
 import type { KnownViolation } from "../../../verdicts/gate/known-violations.ts";
 import type { PropertyResult, Run } from "../../../verdicts/judge/run.ts";
-import type { Known, Violation } from "../../../verdicts/judge/violations.ts";
+import type { ToleratedViolations, Violation } from "../../../verdicts/judge/violations.ts";
 import type { Axis } from "../../../verdicts/sweep/axes.ts";
-import type { Needs } from "../../../verdicts/sweep/turn.ts";
-import { isAmong, isBare, NO_TRAP, type Signature } from "../../../verdicts/triage/signature.ts";
+import type { NeededActions } from "../../../verdicts/sweep/turn.ts";
+import { isAmong, isBareSignature, NO_TRAP, type Signature } from "../../../verdicts/triage/signature.ts";
 import type { KnownPlan } from "../plan/known-plan.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { decides, settleKnown } from "../run/settle-known.ts";
-import { leastPlaceOf } from "./narrowing.ts";
+import { settleKnown, wouldHaveFound } from "../run/settle-known.ts";
+import { leastBoundsOf } from "./narrowing.ts";
 
 const isNew = (result?: PropertyResult): boolean => result?.verdict === "violated" && !result.isKnown;
 
-export class Findings {
+export class SweepFindings {
   readonly isAll: boolean;
   /** Those that the file has for this target. */
   readonly entries: readonly KnownViolation[];
@@ -35,7 +35,7 @@ export class Findings {
   }
 
   /** What a check lets pass; `undefined` if this sweep does not tell violations apart. */
-  get passing(): Known | undefined {
+  get passing(): ToleratedViolations | undefined {
     if (this.#known === undefined && !this.isAll) return undefined;
     const found = [...this.#met.values()].flatMap(({ signature, isKnown }) => (isKnown ? [] : signature));
     return { signatures: [...(this.#known?.signatures ?? []), ...found] };
@@ -55,7 +55,7 @@ export class Findings {
   }
 
   /** What the violations need whose properties are costly, or are optional and so lacking in this instance. */
-  costlyIn({ properties }: Instance): Needs[] {
+  costlyIn({ properties }: Instance): NeededActions[] {
     const cheap = properties.flatMap(([name, property]) => (isCostly(property) ? [] : name));
     return this.unsuspected.flatMap(({ property, needs }) =>
       needs && !cheap.includes(property) ? [needs] : [],
@@ -90,7 +90,7 @@ export class Findings {
 
   /** Notes which known violations a check would have met. */
   noteCheck({ instance }: PlannedRun, run: Run): void {
-    for (const entry of this.entries) if (decides(instance, run, entry)) this.#decided.add(entry);
+    for (const entry of this.entries) if (wouldHaveFound(instance, run, entry)) this.#decided.add(entry);
   }
 
   dismiss(signature: Signature): void {
@@ -116,11 +116,13 @@ export class Findings {
   settle(result: Run, axes: readonly Axis[]): Run {
     if (this.passing === undefined) return result;
     const all = [...this.#met.values()];
-    const told = all.flatMap(({ signature }) => (isBare(signature) ? [] : signature));
-    const violations = all.filter(({ signature }) => !isBare(signature) || !isAmong(signature, told));
+    const told = all.flatMap(({ signature }) => (isBareSignature(signature) ? [] : signature));
+    const violations = all.filter(
+      ({ signature }) => !isBareSignature(signature) || !isAmong(signature, told),
+    );
     const run = { ...result, violations };
     if (this.#known === undefined) return run;
     const isDecided = (entry: KnownViolation): boolean => this.#decided.has(entry);
-    return settleKnown(this.#known, run, isDecided, (violation) => leastPlaceOf(axes, violation));
+    return settleKnown(this.#known, run, isDecided, (violation) => leastBoundsOf(axes, violation));
   }
 }

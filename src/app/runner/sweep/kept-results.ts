@@ -9,33 +9,33 @@ import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
 import { foreignCodeIn, foreignExecutables } from "../../../modelling/model/foreign-code.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { theoremOf } from "../../../systems/language/theorem/theorem-of.ts";
-import type { Report } from "../../../verdicts/sweep/turn.ts";
-import { idOf, type Signature } from "../../../verdicts/triage/signature.ts";
-import { identityOf } from "../checkpoints/identity.ts";
+import type { TurnReport } from "../../../verdicts/sweep/turn.ts";
+import { type Signature, violationId } from "../../../verdicts/triage/signature.ts";
+import { searchIdentityOf } from "../checkpoints/identity.ts";
 import { inputsOf } from "../checkpoints/model-inputs.ts";
 import { makeFolder } from "../files/make-folder.ts";
-import { safeName } from "../files/run-name.ts";
+import { safeFileName } from "../files/run-name.ts";
 import { tryToKeep } from "../files/try-to-keep.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { remark } from "../process/notices.ts";
+import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { sha256 } from "../targets/model-digest.ts";
 import { reachOf } from "../targets/model-reach.ts";
 import { KeptViolations } from "./kept-violations.ts";
-import type { Row } from "./table.ts";
+import type { SweepRow } from "./table.ts";
 
 /** What is known of one choice. */
-export interface Result extends Report {
+export interface ChoiceResult extends TurnReport {
   /** Whether a check gave it, and not a scout. */
   readonly isChecked: boolean;
   /** Set if it holds. */
-  readonly row?: Row;
+  readonly row?: SweepRow;
 }
 
 /** The place of one choice in the file. */
-export interface Entry {
-  readonly result: Result | undefined;
-  keep(result: Result): void;
+export interface KeptResultEntry {
+  readonly result: ChoiceResult | undefined;
+  keep(result: ChoiceResult): void;
 }
 
 const FORMAT = 1;
@@ -50,19 +50,19 @@ export class KeptResults {
   /** Each key depends on this digest too, since a sweep of an older model may still be adding to the file. */
   readonly #model: string;
   readonly #mayHaveChanged: boolean;
-  readonly #results = new Map<string, Result>();
+  readonly #results = new Map<string, ChoiceResult>();
   /** After a failed write, the file may lack its head or end within a line. So this sweep adds nothing more to it. */
   #canAppend = true;
 
   /** Results of another model, or of a version before {@link RESULTS_SINCE}, are dropped.  @throws UsageError */
   static async open(folder: string, plan: PlannedRun): Promise<KeptResults> {
-    const { code, inputs } = await identityOf(plan);
+    const { code, inputs } = await searchIdentityOf(plan);
     const model = sha256(JSON.stringify([RESULTS_SINCE, code, inputs]));
     const mayHaveChanged = await canChangeUnseen(plan);
     try {
       makeFolder(folder);
       const target = targetFrom(folder, plan);
-      const stem = join(folder, safeName(target, MAX_NAME_BYTES));
+      const stem = join(folder, safeFileName(target, MAX_NAME_BYTES));
       const violations = new KeptViolations(`${stem}.violations.json`, target, plan.sweep!);
       violations.dropKnown(plan.known?.source?.entries ?? []);
       violations.forget(plan.sweep?.forgets ?? []);
@@ -88,10 +88,10 @@ export class KeptResults {
     const [first = "", ...lines] = (text ?? head).split(/\r?\n/);
     if (!HEAD_START.startsWith(first.slice(0, HEAD_START.length)))
       throw new Error(`${file} was not written by a sweep: move it away`);
-    if (first !== head) remark(`${file} is of another model or version: the sweep begins anew`);
+    if (first !== head) printRemark(`${file} is of another model or version: the sweep begins anew`);
     for (const line of first === head ? lines : []) {
       try {
-        const [key, given] = JSON.parse(line) as [string, Result & { readonly seconds?: number }];
+        const [key, given] = JSON.parse(line) as [string, ChoiceResult & { readonly seconds?: number }];
         // Version 0.2.0 has timed its searches.
         const { seconds, work = seconds!, ...result } = given;
         if (work >= 0) this.#results.set(key, { ...result, work });
@@ -105,7 +105,7 @@ export class KeptResults {
       writeAtomically(file, tidied);
     } catch (error) {
       if (!writeFailureOf(error).isDiskFull) throw error;
-      remark((error as Error).message);
+      printRemark((error as Error).message);
       this.#canAppend = false;
     }
   }
@@ -118,12 +118,13 @@ export class KeptResults {
     plan: PlannedRun,
     isNovelty = false,
     passed: readonly Signature[] = [],
-  ): Promise<Entry | undefined> {
+  ): Promise<KeptResultEntry | undefined> {
     const ofChoice = await keyOf(this.#model, plan);
     if (ofChoice === undefined) return undefined;
-    const ofSearch = passed.length === 0 ? ofChoice : sha256([ofChoice, ...passed.map(idOf).sort()].join());
+    const ofSearch =
+      passed.length === 0 ? ofChoice : sha256([ofChoice, ...passed.map(violationId).sort()].join());
     const key = isNovelty ? `${ofSearch} novelty` : ofSearch;
-    const keep = (result: Result): void => {
+    const keep = (result: ChoiceResult): void => {
       this.#results.set(key, result);
       const line = `${JSON.stringify([key, result])}\n`;
       this.#canAppend &&= tryToKeep(this.#file, () => appendFileSync(this.#file, line));
@@ -144,7 +145,7 @@ function targetFrom(folder: string, { target, file, sweep }: PlannedRun): string
 const canChangeUnseen = async ({ instance, file, origin }: PlannedRun): Promise<boolean> =>
   hasBlackBoxes(instance) || (file !== undefined && (await reachOf(origin)).isOpen);
 
-const asScouted = ({ row: _row, ...result }: Result): Result => ({ ...result, isChecked: false });
+const asScouted = ({ row: _row, ...result }: ChoiceResult): ChoiceResult => ({ ...result, isChecked: false });
 
 /** At other bounds, a model may read other files, and a library may run other code. */
 async function keyOf(model: string, plan: PlannedRun): Promise<string | undefined> {

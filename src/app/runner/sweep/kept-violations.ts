@@ -14,16 +14,16 @@ import { readText } from "../files/text-file.ts";
 import { tryToKeep } from "../files/try-to-keep.ts";
 import type { SweepPlan } from "../plan/plan.ts";
 import type { AskedReduction } from "../plan/reductions.ts";
-import type { RandomRun } from "./scout-worker.ts";
+import type { SeededRun } from "./scout-worker.ts";
 
 /** How a violation was shown. */
-export interface Way {
+export interface ViolationRecipe {
   /** Those that its check was asked for; by default the user's. */
   readonly reductions?: readonly AskedReduction[];
-  readonly random?: RandomRun;
+  readonly random?: SeededRun;
 }
 
-export interface KeptViolation extends Way {
+export interface KeptViolation extends ViolationRecipe {
   /** Two targets may share a file. */
   readonly target: string;
   readonly property: string;
@@ -39,7 +39,7 @@ export interface KeptViolation extends Way {
 const nameOf = ({ id, property, bounds, faults }: KeptViolation): string =>
   id ?? nameWithHash(property, JSON.stringify([bounds, faults]));
 
-export const warningOf = (kept: KeptViolation): string =>
+export const keptViolationWarning = (kept: KeptViolation): string =>
   `an earlier sweep's violation has neither recurred nor been ruled out; if it is fixed, add --forget ${nameOf(kept)}; it was found by: ${kept.repeat}`;
 
 /** Whether two runs have the same values. A run leaves out what is off. */
@@ -80,7 +80,7 @@ export class KeptViolations {
   }
 
   /** Keeps each new violation of a run, or else one for each violated property. */
-  add({ properties, violations, bounds, faults, repeat }: Run, way: Way): void {
+  add({ properties, violations, bounds, faults, repeat }: Run, way: ViolationRecipe): void {
     const { axes, reductions } = this.#sweep;
     // A run leaves out what is off.
     const off = assignmentsOf(

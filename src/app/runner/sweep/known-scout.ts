@@ -8,26 +8,26 @@ import type { FoundPath } from "../../../search/simulate/simulation.ts";
 import { depthCovered, searchViolations } from "../../../verdicts/triage/search-violations.ts";
 import { exceptionIn, isAmong, NO_TRAP, type Signature } from "../../../verdicts/triage/signature.ts";
 import { prefixesOf } from "../../../verdicts/triage/trail.ts";
-import { type Distinct, Triage } from "../../../verdicts/triage/triage.ts";
-import type { Slice } from "./slice.ts";
+import { type DistinctViolation, Triage } from "../../../verdicts/triage/triage.ts";
+import type { WorkSlice } from "./slice.ts";
 
 /** A violation that is not known. A check finds it within `steps`, or else finds that it is known after all. */
-export interface Lead {
+export interface ViolationLead {
   readonly signature: Signature;
   readonly steps: number;
   readonly state: Int32Array;
 }
 
-export function leadOf({ signature, trail }: Distinct): Lead {
+export function leadOf({ signature, trail }: DistinctViolation): ViolationLead {
   return { signature, steps: prefixesOf(trail).length - 1, state: trail.state };
 }
 
 /** The first new violation of a search that has gone past its violations; `"cut"` if there was no time or room to sort them all. */
-export function leadIn(
+export function firstNewLead(
   instance: Instance,
   exploration: Exploration,
-  { known, slice, maxBytes }: { known: readonly Signature[]; slice: Slice; maxBytes: number },
-): Lead | "cut" | undefined {
+  { known, slice, maxBytes }: { known: readonly Signature[]; slice: WorkSlice; maxBytes: number },
+): ViolationLead | "cut" | undefined {
   const { violations, groups } = exploration;
   const unheard = violations.find(({ property }) => !isAmong({ property }, known));
   if (unheard !== undefined) {
@@ -35,7 +35,7 @@ export function leadIn(
     return { signature: { property }, steps: depth + (step ? 1 : 0), state: step?.after ?? state };
   }
   if (violations.length === 0) return undefined;
-  const isNew = ({ signature }: Distinct): boolean => !isAmong(signature, known);
+  const isNew = ({ signature }: DistinctViolation): boolean => !isAmong(signature, known);
   const properties = violations.map(({ property }) => property);
   const triage = new Triage(instance, properties, known);
   const options = { groups, maxDepth: depthCovered(exploration), maxBytes, isLast: isNew };

@@ -6,52 +6,58 @@ import type { Violation } from "../../../verdicts/judge/violations.ts";
 import {
   type Axis,
   assignmentsOf,
+  type BudgetUsage,
   type Choice,
-  choiceOf,
-  fittedTo,
+  choiceOfAssignments,
+  fitToUsage,
   isFeature,
-  type Usage,
 } from "../../../verdicts/sweep/axes.ts";
-import type { Turn } from "../../../verdicts/sweep/turn.ts";
-import type { Suspect } from "./scout-worker.ts";
+import type { SweepTurn } from "../../../verdicts/sweep/turn.ts";
+import type { SuspectedViolation } from "./scout-worker.ts";
 
 /** The least slice of a scout that tries smaller bounds. */
 const MIN_WORK = 0.3;
 
 /** The turn of each scout that looks for a suspect again. */
-export const again = (turn: Turn, { work }: Suspect): Turn => ({
+export const retryTurn = (turn: SweepTurn, { work }: SuspectedViolation): SweepTurn => ({
   ...turn,
   work: Math.max(MIN_WORK, 2 * work),
 });
 
-export class Narrowing {
+export class SuspectNarrower {
   readonly #axes: readonly Axis[];
-  readonly #isSuspect: (turn: Turn) => Promise<Suspect | undefined>;
+  readonly #isSuspect: (turn: SweepTurn) => Promise<SuspectedViolation | undefined>;
 
   /** @param isSuspect tells whether a scout meets a violation or a fault in a turn */
-  constructor(axes: readonly Axis[], isSuspect: (turn: Turn) => Promise<Suspect | undefined>) {
+  constructor(
+    axes: readonly Axis[],
+    isSuspect: (turn: SweepTurn) => Promise<SuspectedViolation | undefined>,
+  ) {
     this.#axes = axes;
     this.#isSuspect = isSuspect;
   }
 
   /** A suspect with just the budgets that a violating run has used, if a scout finds one in a short turn. */
-  async ofRun(generous: Turn, usage: Usage): Promise<[Turn, Usage | undefined] | undefined> {
-    const turn = { ...generous, choice: fittedTo(this.#axes, generous.choice, usage) };
+  async ofRun(
+    generous: SweepTurn,
+    usage: BudgetUsage,
+  ): Promise<[SweepTurn, BudgetUsage | undefined] | undefined> {
+    const turn = { ...generous, choice: fitToUsage(this.#axes, generous.choice, usage) };
     const suspect = await this.#isSuspect(turn);
-    return suspect && [again(turn, suspect), suspect.usage];
+    return suspect && [retryTurn(turn, suspect), suspect.usage];
   }
 
   /** Leaves out the budgets and features that a violation does not need. Each further scout searches as the turn says. */
-  async leastChoice(suspect: Turn, usage?: Usage): Promise<Choice> {
+  async leastChoice(suspect: SweepTurn, usage?: BudgetUsage): Promise<Choice> {
     const axes = this.#axes;
     let least = suspect.choice;
     const tryWith = async (choice: Choice): Promise<void> => {
       if (!isSame(choice, least) && (await this.#isSuspect({ ...suspect, choice }))) least = choice;
     };
     if (usage !== undefined) {
-      await tryWith(fittedTo(axes, least, usage));
+      await tryWith(fitToUsage(axes, least, usage));
       // A feature may matter although its budget was not used. The other budgets can still fall.
-      await tryWith(keepingFeatures(axes, least, fittedTo(axes, least, usage)));
+      await tryWith(keepingFeatures(axes, least, fitToUsage(axes, least, usage)));
     }
     for (const [i, axis] of axes.entries())
       if (isFeature(axis, least[i]!)) await tryWith(least.with(i, axis.usual));
@@ -60,14 +66,14 @@ export class Narrowing {
 }
 
 /** The bounds of a violation with only the budgets that its trace has used. A check can then rule out one that a random run has found. */
-export function leastPlaceOf(
+export function leastBoundsOf(
   axes: readonly Axis[],
   violation: Violation,
 ): Pick<Violation, "bounds" | "faults"> {
   const { bounds, faults, trace } = violation;
-  const [choice, usage] = [choiceOf(axes, bounds, faults), trace?.steps.at(-1)?.state];
+  const [choice, usage] = [choiceOfAssignments(axes, bounds, faults), trace?.steps.at(-1)?.state];
   if (choice === undefined || usage === undefined) return { bounds, faults };
-  const least = assignmentsOf(axes, keepingFeatures(axes, choice, fittedTo(axes, choice, usage)));
+  const least = assignmentsOf(axes, keepingFeatures(axes, choice, fitToUsage(axes, choice, usage)));
   const lowered = (all: Assignments, to: Assignments): Assignments =>
     Object.fromEntries(Object.entries(all).map(([name, value]) => [name, to[name] ?? value]));
   return { bounds: lowered(bounds, least.bounds), faults: lowered(faults, least.faults) };

@@ -2,23 +2,23 @@
 
 import type { NovelStep } from "../../../modelling/model/black-box.ts";
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
-import { type Instance, pack } from "../../../modelling/model/instance.ts";
+import { type Instance, packState } from "../../../modelling/model/instance.ts";
 import { initialStates } from "../../../modelling/model/plain.ts";
 import { DictionaryFull } from "../../../modelling/schema/types/interned.ts";
-import { Activity } from "../../../search/explore/steps/activity.ts";
-import { type Found, PropertyMonitor } from "../../../search/simulate/property-monitor.ts";
-import { startThread } from "../../../search/simulate/shared.ts";
+import { WorkerActivity } from "../../../search/explore/steps/worker-activity.ts";
+import { type MonitorFindings, PropertyMonitor } from "../../../search/simulate/property-monitor.ts";
+import { newThreadBuffers } from "../../../search/simulate/shared.ts";
 import { isAmong, type Signature } from "../../../verdicts/triage/signature.ts";
 import type { Trail } from "../../../verdicts/triage/trail.ts";
 import { Triage } from "../../../verdicts/triage/triage.ts";
-import { type Lead, leadOf } from "./known-scout.ts";
-import type { Slice } from "./slice.ts";
+import { leadOf, type ViolationLead } from "./known-scout.ts";
+import type { WorkSlice } from "./slice.ts";
 
 export interface NoveltyOptions {
   /** These are asked about every step, and the costly ones only about landmarks. */
   readonly cheap: readonly string[];
   readonly costly: readonly string[];
-  readonly slice: Slice;
+  readonly slice: WorkSlice;
   readonly maxBytes: number;
   /** The violations that it goes past. */
   readonly known?: readonly Signature[];
@@ -27,22 +27,22 @@ export interface NoveltyOptions {
 export type NoveltyResult =
   | { readonly ending: "complete" | "cut"; readonly steps: number }
   /** A violation or a fault. It has no state if the harness has failed. */
-  | { readonly ending: "suspect"; readonly state: Int32Array | undefined; readonly lead?: Lead };
+  | { readonly ending: "suspect"; readonly state: Int32Array | undefined; readonly lead?: ViolationLead };
 
 /** What a kept state takes besides its words. */
 const BYTES_PER_STATE = 320;
 
-const violatedIn = (found: Found | undefined): readonly string[] => found?.violated ?? [];
+const violatedIn = (found: MonitorFindings | undefined): readonly string[] => found?.violated ?? [];
 
 /** `undefined` if the instance has no novelty search. */
-export function searchNovel(
+export function runNoveltySearch(
   instance: Instance,
   { cheap, costly, slice, maxBytes, known = [] }: NoveltyOptions,
 ): NoveltyResult | undefined {
-  const first = pack(instance, initialStates(instance)[0]!);
+  const first = packState(instance, initialStates(instance)[0]!);
   const novel = blackBoxOf(instance)?.novelSteps(instance, first);
   if (novel === undefined) return undefined;
-  const activity = new Activity(startThread(instance.words).activity, 0, instance.words);
+  const activity = new WorkerActivity(newThreadBuffers(instance.words).activity, 0, instance.words);
   const ofSteps = new PropertyMonitor(instance, cheap, activity);
   const ofLandmarks = new PropertyMonitor(instance, costly, activity);
   let source: Int32Array | undefined;
@@ -54,7 +54,7 @@ export function searchNovel(
     const isAsked = violated.length === 0 && isLandmark && !trails?.isBehind(before);
     return isAsked ? violatedIn(ofLandmarks.first(after)) : violated;
   };
-  const suspectAfter = (step: Step, violated: readonly string[]): NoveltyResult | undefined => {
+  const suspectAfter = (step: ScoutStep, violated: readonly string[]): NoveltyResult | undefined => {
     if (trails === undefined)
       return violated.length > 0 ? { ending: "suspect", state: step.after } : undefined;
     const lead = trails.add(step, violated);
@@ -81,17 +81,22 @@ export function searchNovel(
 }
 
 /** A step of a novelty search, or with the action −1 its first state. */
-type Step = Pick<NovelStep, "action" | "after"> & { readonly before?: Int32Array };
+type ScoutStep = Pick<NovelStep, "action" | "after"> & { readonly before?: Int32Array };
 
 /** Keeps the runs of a novelty search, so that its violations can be told from the known ones. */
 class Trails {
   readonly #triage: Triage;
   readonly #known: readonly Signature[];
-  readonly #slice: Slice;
+  readonly #slice: WorkSlice;
   /** A novelty search takes steps from the very arrays that its earlier steps have led to. */
   readonly #trails = new WeakMap<Int32Array, Trail & { readonly isBehind: boolean }>();
 
-  constructor(instance: Instance, properties: readonly string[], known: readonly Signature[], slice: Slice) {
+  constructor(
+    instance: Instance,
+    properties: readonly string[],
+    known: readonly Signature[],
+    slice: WorkSlice,
+  ) {
     this.#triage = new Triage(instance, properties, known);
     this.#known = known;
     this.#slice = slice;
@@ -103,7 +108,7 @@ class Trails {
   }
 
   /** Notes a step, and the properties that it violates.  @returns a new violation, if it is one */
-  add({ action, before: source, after }: Step, violated: readonly string[]): Lead | undefined {
+  add({ action, before: source, after }: ScoutStep, violated: readonly string[]): ViolationLead | undefined {
     const before = source && this.#trails.get(source);
     const wasBehind = before?.isBehind ?? false;
     const trail = { state: after, before, action, isBehind: wasBehind || violated.length > 0 };

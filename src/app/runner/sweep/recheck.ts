@@ -5,10 +5,10 @@
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { type Choice, choiceOf } from "../../../verdicts/sweep/axes.ts";
+import { type Choice, choiceOfAssignments } from "../../../verdicts/sweep/axes.ts";
 import type { KeptViolation } from "./kept-violations.ts";
-import type { Row } from "./table.ts";
-import type { SweepUnderWay, Verdicts } from "./verdicts.ts";
+import type { SweepRow } from "./table.ts";
+import type { SweepUnderWay, SweepVerdicts } from "./verdicts.ts";
 
 /** The most of a sweep's time that this takes. */
 const TIME_PART = 1 / 4;
@@ -21,21 +21,21 @@ interface Slot {
   readonly signal: AbortSignal;
 }
 
-type Place = { readonly bounds: Assignments; readonly faults: Assignments };
+type RecheckSettings = { readonly bounds: Assignments; readonly faults: Assignments };
 
 /** A rough measure, so that a check that cannot end does not take the time of those that can. */
-const sizeOf = ({ bounds, faults }: Place): number =>
+const sizeOf = ({ bounds, faults }: RecheckSettings): number =>
   [...Object.values(bounds), ...Object.values(faults)].reduce((sum, value) => sum + value, 0);
 
 /** @param addRow gets the checks that are complete and find nothing new */
 export async function recheck(
   sweep: SweepUnderWay,
-  verdicts: Verdicts,
-  addRow: (choice: Choice, row: Row) => void,
+  verdicts: SweepVerdicts,
+  addRow: (choice: Choice, row: SweepRow) => void,
 ): Promise<void> {
   const { axes, kept, findings } = sweep;
-  const check = async ({ bounds, faults }: Place, slot: Slot): Promise<Row | undefined> => {
-    const choice = choiceOf(axes, bounds, faults);
+  const check = async ({ bounds, faults }: RecheckSettings, slot: Slot): Promise<SweepRow | undefined> => {
+    const choice = choiceOfAssignments(axes, bounds, faults);
     // A model may have further faults at these bounds.
     const plan = choice && !slot.signal.aborted ? sweep.planAt(choice, { faults }) : undefined;
     const result = plan && (await verdicts.check(plan, { seconds: SEARCH_PART * slot.seconds }, slot.signal));
@@ -70,10 +70,10 @@ export async function recheck(
 async function repeatAsFound(
   { bounds, faults, random, reductions = [] }: KeptViolation,
   sweep: SweepUnderWay,
-  verdicts: Verdicts,
+  verdicts: SweepVerdicts,
   { seconds, signal }: Slot,
 ): Promise<void> {
-  const choice = choiceOf(sweep.axes, bounds, faults);
+  const choice = choiceOfAssignments(sweep.axes, bounds, faults);
   if (choice === undefined) return;
   const share = { seconds: seconds / 2 };
   if (random === undefined) {
@@ -94,8 +94,8 @@ async function repeatAsFound(
 }
 
 /** Whether a check of a kept violation's bounds would have met it. */
-function rulesOut(row: Row, { property, bounds, faults }: KeptViolation, sweep: SweepUnderWay): boolean {
-  const plan = sweep.planAt(choiceOf(sweep.axes, bounds, faults)!, { faults })!;
+function rulesOut(row: SweepRow, { property, bounds, faults }: KeptViolation, sweep: SweepUnderWay): boolean {
+  const plan = sweep.planAt(choiceOfAssignments(sweep.axes, bounds, faults)!, { faults })!;
   // A new bound may have been a constant of another value.
   return plan.properties.includes(property) && Object.keys(row.bounds).every((name) => name in bounds);
 }

@@ -1,6 +1,6 @@
 /** A thread that scouts one choice of bounds after another. It keeps a library's harness running, and remembers its calls. */
 
-import { isConfined } from "../../../base/address-space.ts";
+import { isAddressSpaceLimited } from "../../../base/address-space.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { prepareLibraries } from "../../../modelling/model/audit/audit.ts";
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
@@ -13,16 +13,16 @@ import { MAX_RUNS } from "../../../search/simulate/shared.ts";
 import { simulate } from "../../../search/simulate/simulate.ts";
 import { defaultStrategy } from "../../../search/simulate/strategy.ts";
 import { judge } from "../../../verdicts/judge/judge.ts";
-import type { Usage } from "../../../verdicts/sweep/axes.ts";
-import type { Report, Turn } from "../../../verdicts/sweep/turn.ts";
+import type { BudgetUsage } from "../../../verdicts/sweep/axes.ts";
+import type { SweepTurn, TurnReport } from "../../../verdicts/sweep/turn.ts";
 import type { Signature } from "../../../verdicts/triage/signature.ts";
 import { allowedReducers } from "../plan/reductions.ts";
 import { releaseMemory } from "../process/release-memory.ts";
-import { isKnownException, type Lead, leadIn } from "./known-scout.ts";
-import { searchNovel } from "./novelty-scout.ts";
-import { Slice, type SliceOptions } from "./slice.ts";
+import { firstNewLead, isKnownException, type ViolationLead } from "./known-scout.ts";
+import { runNoveltySearch } from "./novelty-scout.ts";
+import { type SliceOptions, WorkSlice } from "./slice.ts";
 
-export interface ScoutTask extends SliceOptions, Pick<Turn, "seed"> {
+export interface ScoutTask extends SliceOptions, Pick<SweepTurn, "seed"> {
   readonly reference: ModelReference;
   readonly bounds: Assignments;
   readonly faults: Assignments;
@@ -36,30 +36,30 @@ export interface ScoutTask extends SliceOptions, Pick<Turn, "seed"> {
 export const RANDOM_STEPS = 200;
 
 /** One of the runs that a seed stands for. */
-export interface RandomRun {
+export interface SeededRun {
   readonly seed: number;
   readonly number: number;
 }
 
 /** A fault of the model ends the runs unreported: few models are made for such bounds. */
-export interface RandomReport extends Pick<Report, "work"> {
+export interface RandomReport extends Pick<TurnReport, "work"> {
   readonly runs: number;
-  readonly violating?: RandomRun;
+  readonly violating?: SeededRun;
   /** That of the violating run. */
-  readonly usage?: Usage;
+  readonly usage?: BudgetUsage;
 }
 
 /** A search has met a violation or a fault, which only a check can report. */
-export interface Suspect extends Pick<Report, "work"> {
+export interface SuspectedViolation extends Pick<TurnReport, "work"> {
   readonly ending: "suspect";
   /** That of a library's violating run. */
-  readonly usage?: Usage;
+  readonly usage?: BudgetUsage;
   readonly isReduced?: boolean;
   /** Set if the scout has gone past known violations. */
-  readonly lead?: Omit<Lead, "state">;
+  readonly lead?: Omit<ViolationLead, "state">;
 }
 
-export type ScoutAnswer = Report | Suspect | RandomReport;
+export type ScoutAnswer = TurnReport | SuspectedViolation | RandomReport;
 
 /** How much memory finished turns may keep. With a library's calls on the heap, a collection takes longer than most turns. */
 const MAX_LEFT_BYTES = 2 ** 28;
@@ -78,7 +78,7 @@ export default async function scout(task: ScoutTask): Promise<ScoutAnswer> {
 }
 
 async function instanceFor({ reference, bounds, faults, work }: ScoutTask): Promise<Instance> {
-  if (leftBytes > (isConfined() ? 0 : MAX_LEFT_BYTES)) {
+  if (leftBytes > (isAddressSpaceLimited() ? 0 : MAX_LEFT_BYTES)) {
     leftBytes = 0;
     await releaseMemory();
   }
@@ -100,7 +100,7 @@ function byCost(instance: Instance, properties: readonly string[]): { cheap: str
 }
 
 async function runAtRandom(instance: Instance, task: ScoutTask): Promise<RandomReport> {
-  const [{ seed = 0, known = [] }, slice] = [task, new Slice(task)];
+  const [{ seed = 0, known = [] }, slice] = [task, new WorkSlice(task)];
   // Some clusters stay stuck, and others are so in one state only.
   const isSparing = seed % 2 === 0;
   const { cheap, costly } = byCost(instance, task.properties);
@@ -129,23 +129,23 @@ async function runAtRandom(instance: Instance, task: ScoutTask): Promise<RandomR
   }
 }
 
-function tryNovelty(instance: Instance, task: ScoutTask): Report | Suspect | undefined {
+function tryNovelty(instance: Instance, task: ScoutTask): TurnReport | SuspectedViolation | undefined {
   const { properties, maxBytes, known = [] } = task;
-  const slice = new Slice(task);
-  const result = searchNovel(instance, { ...byCost(instance, properties), slice, maxBytes, known });
+  const slice = new WorkSlice(task);
+  const result = runNoveltySearch(instance, { ...byCost(instance, properties), slice, maxBytes, known });
   if (result === undefined) return undefined;
   if (result.ending === "suspect") return suspectAt(instance, slice, result.state, result.lead);
   // Steps stand in for states, as a measure of size.
   return { ending: result.ending, states: result.steps, work: slice.work, isReduced: true };
 }
 
-function search(instance: Instance, task: ScoutTask): Report | Suspect {
+function search(instance: Instance, task: ScoutTask): TurnReport | SuspectedViolation {
   const { properties, maxBytes, known = [] } = task;
   blackBoxOf(instance)?.dropIgnored();
   const pastViolations = known.length > 0;
   const groups = task.method === "symmetric" ? payingSymmetry(instance, properties) : [];
   const isReduced = groups.length > 0;
-  const slice = new Slice({ ...task, method: isReduced ? "symmetric" : "exhaustive" });
+  const slice = new WorkSlice({ ...task, method: isReduced ? "symmetric" : "exhaustive" });
   const { isSpent } = slice;
   const untested = { auditWork: 0, isTrusting: true };
   const exploration = explore(instance, {
@@ -157,20 +157,20 @@ function search(instance: Instance, task: ScoutTask): Report | Suspect {
     ...untested,
   });
   leftBytes += exploration.bytes;
-  const report = (ending: Report["ending"]): Report => ({
+  const report = (ending: TurnReport["ending"]): TurnReport => ({
     ending,
     states: exploration.states,
     work: slice.work,
     isReduced,
   });
-  const suspect = (state?: Int32Array, lead?: Lead): Suspect => ({
+  const suspect = (state?: Int32Array, lead?: ViolationLead): SuspectedViolation => ({
     ...suspectAt(instance, slice, state, lead),
     isReduced,
   });
   const [first] = exploration.violations;
   if (exploration.ending === "violation" || exploration.ending === "fault")
     return suspect(first?.step?.after ?? first?.state);
-  const lead = pastViolations ? leadIn(instance, exploration, { known, maxBytes, slice }) : undefined;
+  const lead = pastViolations ? firstNewLead(instance, exploration, { known, maxBytes, slice }) : undefined;
   if (typeof lead === "object") return suspect(lead.state, lead);
   if (exploration.ending !== "complete" || lead === "cut") return report("cut");
   const run = judge(
@@ -187,7 +187,12 @@ function payingSymmetry(instance: Instance, properties: readonly string[]): read
   return countPermutations(groups) >= MIN_PERMUTATIONS ? groups : [];
 }
 
-function suspectAt(instance: Instance, { work }: Slice, state?: Int32Array, lead?: Lead): Suspect {
+function suspectAt(
+  instance: Instance,
+  { work }: WorkSlice,
+  state?: Int32Array,
+  lead?: ViolationLead,
+): SuspectedViolation {
   return {
     ending: "suspect",
     work,
@@ -197,4 +202,4 @@ function suspectAt(instance: Instance, { work }: Slice, state?: Int32Array, lead
 }
 
 /** Only these two fields of a plain state go to the other thread. */
-const usageIn = ({ used, spent }: Usage): Usage => ({ used, spent });
+const usageIn = ({ used, spent }: BudgetUsage): BudgetUsage => ({ used, spent });

@@ -12,7 +12,7 @@ export interface Scouts {
   close(): Promise<void>;
 }
 
-export interface Sharing {
+export interface ScoutSharing {
   /** Adds the threads of other machines to a sweep's own. */
   readonly shareScouts?: ((local: Scouts) => Promise<Scouts>) | undefined;
 }

@@ -4,21 +4,21 @@
  */
 
 import type { Run } from "../../../verdicts/judge/run.ts";
-import type { Report, Turn } from "../../../verdicts/sweep/turn.ts";
+import type { SweepTurn, TurnReport } from "../../../verdicts/sweep/turn.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { releaseMemory, releaseReservations } from "../process/release-memory.ts";
 import { carryOut } from "../run/carry-out.ts";
 import { NO_PROGRESS } from "../run/progress.ts";
 import { type Resources, type RunSettings, wholeMachine } from "../run/run-context.ts";
 import { simulateOne } from "../run/simulate-one.ts";
-import type { Findings } from "./findings.ts";
+import type { SweepFindings } from "./findings.ts";
 import {
   RANDOM_STEPS,
   type RandomReport,
-  type RandomRun,
   type ScoutAnswer,
   type ScoutTask,
-  type Suspect,
+  type SeededRun,
+  type SuspectedViolation,
 } from "./scout-worker.ts";
 import type { Scouts } from "./scouts.ts";
 
@@ -29,45 +29,45 @@ const MAX_LEFT_BYTES = 2 ** 28;
 const SHRINKING_SECONDS = 30;
 
 /** The limits of a check; by default it has none. */
-export interface Share {
+export interface CheckAllowance {
   readonly seconds?: number;
   readonly depth?: number;
   readonly states?: number;
 }
 
 /** What a sweep runs with. */
-export interface Means {
+export interface SweepResources {
   readonly settings: RunSettings;
   readonly resources: Resources;
   readonly scouts: Scouts;
 }
 
-type Asked = Omit<Turn, "choice">;
+type Asked = Omit<SweepTurn, "choice">;
 
 const silently = (signal: AbortSignal): Resources => wholeMachine(signal, NO_PROGRESS.begin(""));
 
 /** Each search has one thread, and its part of the memory. */
-export class Searches {
+export class SweepSearches {
   checksUnderWay = 0;
   readonly #settings: RunSettings;
   readonly #maxBytes: number;
-  readonly #findings: Findings;
+  readonly #findings: SweepFindings;
   readonly #scouts: Scouts;
   #leftBytes = 0;
 
-  constructor({ settings, resources: { maxBytes }, scouts }: Means, findings: Findings) {
+  constructor({ settings, resources: { maxBytes }, scouts }: SweepResources, findings: SweepFindings) {
     this.#scouts = scouts;
     this.#findings = findings;
     this.#settings = settings;
     this.#maxBytes = Math.floor(Math.min(maxBytes, settings.limits.maxBytes) / settings.workers);
   }
 
-  check(plan: PlannedRun, share: Share, signal: AbortSignal): Promise<Run> {
+  check(plan: PlannedRun, share: CheckAllowance, signal: AbortSignal): Promise<Run> {
     this.checksUnderWay++;
     return this.#check(plan, share, signal).finally(() => this.checksUnderWay--);
   }
 
-  async #check(plan: PlannedRun, share: Share, signal: AbortSignal): Promise<Run> {
+  async #check(plan: PlannedRun, share: CheckAllowance, signal: AbortSignal): Promise<Run> {
     if (this.#leftBytes > MAX_LEFT_BYTES) {
       this.#leftBytes = 0;
       await releaseMemory();
@@ -88,8 +88,8 @@ export class Searches {
     plan: PlannedRun,
     asked: Asked,
     signal: AbortSignal,
-  ): Promise<Report | Suspect | { readonly ending: "broken" }> {
-    const report = await this.#ask<Report | Suspect>(plan, asked, signal);
+  ): Promise<TurnReport | SuspectedViolation | { readonly ending: "broken" }> {
+    const report = await this.#ask<TurnReport | SuspectedViolation>(plan, asked, signal);
     return report ?? (signal.aborted ? { ending: "cut", states: 0, work: 0 } : { ending: "broken" });
   }
 
@@ -99,11 +99,11 @@ export class Searches {
   }
 
   /** Judges and shrinks a random run, as `simulate` does. */
-  async repeat(plan: PlannedRun, { seed, number }: RandomRun, signal: AbortSignal): Promise<Run> {
+  async repeat(plan: PlannedRun, { seed, number }: SeededRun, signal: AbortSignal): Promise<Run> {
     const seeded = { ...plan, repeat: `${plan.repeat} --seed ${seed} --steps ${RANDOM_STEPS}` };
     const one = { from: number, to: number + 1, budget: `--path ${number}`, hasDefaultRuns: false };
     const asked = { seed, steps: RANDOM_STEPS, ...one, strategy: undefined, awaitsTrace: true };
-    const simulate = (share: Share, isRaw: boolean): Promise<Run> =>
+    const simulate = (share: CheckAllowance, isRaw: boolean): Promise<Run> =>
       simulateOne(seeded, { ...this.#settingsFor(share), ...asked, isRaw }, silently(signal));
     const run = await simulate({ seconds: SHRINKING_SECONDS }, false);
     // The run itself may take longer than its shrinking may.
@@ -130,7 +130,7 @@ export class Searches {
     return this.#scouts.ask(task, signal) as Promise<Answer | undefined>;
   }
 
-  #settingsFor({ seconds = Infinity, depth, states }: Share): RunSettings {
+  #settingsFor({ seconds = Infinity, depth, states }: CheckAllowance): RunSettings {
     const maxBytes = this.#bytesFor(seconds);
     const maxSeconds = seconds === Infinity ? undefined : seconds;
     const limits = { maxStates: states, maxDepth: depth, maxSeconds, maxBytes, typed: [] };

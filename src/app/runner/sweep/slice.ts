@@ -2,12 +2,12 @@
 
 import { foreignCalls } from "../../../modelling/model/foreign-code.ts";
 import type { Interruptible } from "../../../search/explore/paths/interruptible.ts";
-import type { Method, Turn } from "../../../verdicts/sweep/turn.ts";
+import type { SearchMethod, SweepTurn } from "../../../verdicts/sweep/turn.ts";
 
 /** In seconds on an ordinary machine: a real call of a node, each input that it replays, and a look for a shared outcome. */
 const OF_CALL = { real: 500e-6, input: 10e-6, shared: 20e-6 };
 /** The same for a step of each method, and for a piece of the sorting of violations. */
-export const OF_STEP: { readonly [method in Method]: number } = {
+export const SECONDS_PER_STEP: { readonly [method in SearchMethod]: number } = {
   exhaustive: 1e-6,
   symmetric: 5e-6,
   novelty: 8e-6,
@@ -17,13 +17,13 @@ const OF_SORTING = 1e-3;
 /** A test of recovery may go past the end of a slice, since the failing ones take longest. After so much more work it counts as hung. */
 const MAX_OVERRUN = 10;
 
-export interface SliceOptions extends Pick<Turn, "method" | "work"> {
+export interface SliceOptions extends Pick<SweepTurn, "method" | "work"> {
   /** Its one word changes as long as the turn makes progress. Another thread can watch it. */
   readonly pulse?: Int32Array;
 }
 
 /** The latest slice of a thread counts all its calls of nodes. */
-export class Slice {
+export class WorkSlice {
   readonly #stepWork: number;
   readonly #pulse: Int32Array;
   #limit: number;
@@ -32,7 +32,7 @@ export class Slice {
 
   constructor({ method, work, pulse = new Int32Array(1) }: SliceOptions) {
     this.#limit = work;
-    this.#stepWork = OF_STEP[method];
+    this.#stepWork = SECONDS_PER_STEP[method];
     this.#pulse = pulse;
     foreignCalls.onCall = (inputs) => {
       this.#otherWork += inputs === 0 ? OF_CALL.shared : OF_CALL.real + inputs * OF_CALL.input;

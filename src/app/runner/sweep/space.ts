@@ -3,8 +3,8 @@
 import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { propertiesNamed } from "../../../modelling/model/instance.ts";
-import { isOfProgress } from "../../../modelling/model/property.ts";
-import { type Axis, type Choice, hasFeature, type Space } from "../../../verdicts/sweep/axes.ts";
+import { dependsOnEnabledness } from "../../../modelling/model/property.ts";
+import { type Axis, type Choice, hasFeature, type SweepSpace } from "../../../verdicts/sweep/axes.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
 type Built = Pick<PlannedRun, "instance" | "properties">;
@@ -15,13 +15,13 @@ export function spaceOf(
   { instance, properties, reductions, isChosen }: Built & Pick<PlannedRun, "reductions" | "isChosen">,
   axes: readonly Axis[],
   build: Build,
-): Space {
+): SweepSpace {
   const isLibrary = blackBoxOf(instance) !== undefined;
   const features = axes.filter((axis) => axis.kind !== "budget" && hasFeature(axis));
   return {
     axes,
     isLibrary,
-    isMonotone: !propertiesNamed(instance, properties).some(([, one]) => isOfProgress(one)),
+    isMonotone: !propertiesNamed(instance, properties).some(([, one]) => dependsOnEnabledness(one)),
     // The user's choice of reductions stands, and foreign code keeps the ids.
     mayBeSymmetric:
       reductions.length === 0 && !isChosen && !isLibrary && foreignCodeIn(instance.root).length === 0,
@@ -33,7 +33,7 @@ function sorted(
   features: Axis[],
   axes: readonly Axis[],
   build: Build,
-): Pick<Space, "options" | "roles" | "properties"> {
+): Pick<SweepSpace, "options" | "roles" | "properties"> {
   const withOnly = (axis?: Axis) => {
     const plan = build(axes.map((one) => one.usual + Number(one === axis)));
     return { properties: plan?.properties.length ?? 0, setup: plan && blackBoxOf(plan.instance)?.setup };

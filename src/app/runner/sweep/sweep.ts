@@ -2,33 +2,38 @@
 
 import { randomInt } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
-import { entry } from "../../../base/entry.ts";
-import { restingOn } from "../../../base/explanations/assumptions.ts";
+import { assumptionFields } from "../../../base/explanations/assumptions.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { brokerAddress } from "../../../base/toolchain/processes/broker.ts";
 import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
 import { MAX_SEED } from "../../../search/simulate/shared.ts";
 import { blankRun, type Circumstances } from "../../../verdicts/judge/blank-run.ts";
 import { brokenRun } from "../../../verdicts/judge/broken-run.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { assignmentsOf, type Choice, isRestricted } from "../../../verdicts/sweep/axes.ts";
+import { assignmentsOf, type Choice, isRestrictedChoice } from "../../../verdicts/sweep/axes.ts";
 import { Scheduler } from "../../../verdicts/sweep/scheduler.ts";
-import { answers, isComplete, REFUSED, type Turn } from "../../../verdicts/sweep/turn.ts";
-import type { Departure, PlannedRun, SweepPlan } from "../plan/plan.ts";
+import {
+  isComplete,
+  makesTurnNeedless,
+  REFUSED_REPORT,
+  type SweepTurn,
+} from "../../../verdicts/sweep/turn.ts";
+import type { PlannedRun, SweepPlan, SweepRunOverrides } from "../plan/plan.ts";
 import { fixedValues } from "../plan/sweep-plan.ts";
 import { yieldToEventLoop } from "../process/event-loop.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { startClock } from "../run/clock.ts";
 import type { Resources, RunSettings } from "../run/run-context.ts";
-import { Findings } from "./findings.ts";
-import { type Entry, KeptResults, type Result } from "./kept-results.ts";
-import { warningOf } from "./kept-violations.ts";
+import { SweepFindings } from "./findings.ts";
+import { type ChoiceResult, type KeptResultEntry, KeptResults } from "./kept-results.ts";
+import { keptViolationWarning } from "./kept-violations.ts";
 import { recheck } from "./recheck.ts";
-import { LocalScouts, type Sharing } from "./scouts.ts";
-import { type Means, Searches } from "./searches.ts";
-import { OF_STEP } from "./slice.ts";
+import { LocalScouts, type ScoutSharing } from "./scouts.ts";
+import { type SweepResources, SweepSearches } from "./searches.ts";
+import { SECONDS_PER_STEP } from "./slice.ts";
 import { spaceOf } from "./space.ts";
-import { type CheckCost, type Scouted, SweepTable } from "./table.ts";
-import { type SweepUnderWay, Verdicts } from "./verdicts.ts";
+import { type CheckCost, type ScoutedChoice, SweepTable } from "./table.ts";
+import { type SweepUnderWay, SweepVerdicts } from "./verdicts.ts";
 
 /** With a longer slice, a model gets a check at once, unless other machines help. That is then as quick as a scout, and quicker with reductions. */
 const MAX_SCOUT_WORK = 4;
@@ -42,9 +47,9 @@ const MAX_FAILURES = 5;
 const PROGRESS_MILLISECONDS = 200;
 
 /** @returns the check that is violated or has failed, or else an inconclusive run; either has `sweep`  @throws UsageError */
-export async function sweep(
+export async function runSweep(
   plan: PlannedRun,
-  settings: RunSettings & Sharing,
+  settings: RunSettings & ScoutSharing,
   resources: Resources,
 ): Promise<Run> {
   // Other bounds may need a compiler when the searches have reserved too much memory for this process to start one.
@@ -60,7 +65,7 @@ export async function sweep(
   }
 }
 
-interface SweepMeans extends Means {
+interface SweepMeans extends SweepResources {
   readonly kept: KeptResults | undefined;
 }
 
@@ -72,10 +77,10 @@ class Sweeper {
   readonly #seed: number;
   readonly #scheduler: Scheduler;
   readonly #table: SweepTable;
-  readonly #findings: Findings;
-  readonly #searches: Searches;
+  readonly #findings: SweepFindings;
+  readonly #searches: SweepSearches;
   readonly #underWay: SweepUnderWay;
-  readonly #verdicts: Verdicts;
+  readonly #verdicts: SweepVerdicts;
   readonly #start: number;
   readonly #clock;
   #refusal: string | undefined;
@@ -88,13 +93,13 @@ class Sweeper {
     this.#plan = plan;
     this.#sweep = plan.sweep!;
     this.#means = means;
-    this.#findings = new Findings(plan.known, means.settings.limits.pastViolations === true);
+    this.#findings = new SweepFindings(plan.known, means.settings.limits.pastViolations === true);
     const space = spaceOf(plan, this.#sweep.axes, (choice) => this.#planAt(choice, { isRandom: true }));
     this.#isLibrary = space.isLibrary;
     this.#seed = this.#sweep.seed ?? randomInt(MAX_SEED);
     this.#scheduler = new Scheduler(space, this.#seed);
     this.#table = new SweepTable(space.axes, space.isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
-    this.#searches = new Searches(means, this.#findings);
+    this.#searches = new SweepSearches(means, this.#findings);
     // The time starts only now, since it may take minutes to build the harness with each feature.
     this.#start = performance.now();
     this.#clock = startClock(means.settings.limits);
@@ -109,7 +114,7 @@ class Sweeper {
       planAt: (choice, departure) => this.#planAt(choice, departure),
       secondsLeft: () => this.#left,
     };
-    this.#verdicts = new Verdicts(this.#underWay);
+    this.#verdicts = new SweepVerdicts(this.#underWay);
   }
 
   get #seconds(): number {
@@ -177,17 +182,17 @@ class Sweeper {
     return last && this.#confirm(last);
   }
 
-  async #take(turn: Turn): Promise<void> {
+  async #take(turn: SweepTurn): Promise<void> {
     const plan = this.#planAt(turn.choice);
-    if (plan === undefined) return this.#scheduler.settle(turn, REFUSED);
+    if (plan === undefined) return this.#scheduler.settle(turn, REFUSED_REPORT);
     const passed = this.#findings.passing?.signatures ?? [];
     const kept = await this.#means.kept?.entryFor(plan, turn.method === "novelty", passed);
     const earlier = kept?.result;
-    const isKnown = earlier !== undefined && answers(earlier, turn);
+    const isKnown = earlier !== undefined && makesTurnNeedless(earlier, turn);
     const result = isKnown ? earlier : await this.#searchPastFinds(plan, turn);
     const isVacuous = result.ending === "vacuous";
     if (isComplete(result))
-      entry(this.#searched, turn.choice.join(), () => ({ isRecalled: isKnown, isVacuous }));
+      getOrCreate(this.#searched, turn.choice.join(), () => ({ isRecalled: isKnown, isVacuous }));
     // An earlier sweep may have run in another folder.
     if (result.row !== undefined) this.#table.add(turn.choice, { ...result.row, repeat: plan.repeat });
     else if (result.ending === "complete" && !result.isChecked && !result.isReduced)
@@ -200,9 +205,9 @@ class Sweeper {
     if (turn.method !== "novelty") this.#giveUpIfHopeless(result);
   }
 
-  async #runAtRandom(turn: Turn): Promise<void> {
+  async #runAtRandom(turn: SweepTurn): Promise<void> {
     const plan = this.#planAt(turn.choice, { isRandom: true });
-    if (plan === undefined) return this.#scheduler.settle(turn, REFUSED);
+    if (plan === undefined) return this.#scheduler.settle(turn, REFUSED_REPORT);
     const { runs, work, violating, usage } = await this.#searches.runAtRandom(
       plan,
       turn,
@@ -214,7 +219,7 @@ class Sweeper {
   }
 
   /** Checks a choice that a scout has finished. */
-  async #confirm(scouted: Scouted): Promise<void> {
+  async #confirm(scouted: ScoutedChoice): Promise<void> {
     const { choice } = scouted;
     this.#table.dropScouted(scouted);
     const plan = this.#planAt(choice);
@@ -227,7 +232,7 @@ class Sweeper {
     this.#giveUpIfHopeless(result);
   }
 
-  #giveUpIfHopeless({ ending }: Result): void {
+  #giveUpIfHopeless({ ending }: ChoiceResult): void {
     if (
       ending === "failed" &&
       !this.#findings.hasNew &&
@@ -237,7 +242,7 @@ class Sweeper {
       this.#verdicts.close();
   }
 
-  #keep(kept: Entry | undefined, result: Result): void {
+  #keep(kept: KeptResultEntry | undefined, result: ChoiceResult): void {
     const { ending, unconfirmed } = this.#verdicts;
     // A later sweep must meet an unconfirmed violation again.
     const isBrokenOff = result.ending === "cut" && (ending.aborted || unconfirmed.size > 0);
@@ -245,7 +250,7 @@ class Sweeper {
   }
 
   /** `undefined` if the model refuses these bounds. */
-  #planAt(choice: Choice, departure?: Departure): PlannedRun | undefined {
+  #planAt(choice: Choice, departure?: SweepRunOverrides): PlannedRun | undefined {
     const skip = departure?.isRandom ? this.#findings.unfitForRandomRuns : [];
     try {
       return this.#sweep.planAt(choice, { ...departure, skip });
@@ -258,13 +263,13 @@ class Sweeper {
       if (isMistake) {
         const broken = brokenRun(this.#plan.instance, error.message, undefined, this.#circumstances());
         this.#verdicts.fail({ ...broken, ...assignmentsOf(this.#sweep.axes, choice) });
-      } else if (!isRestricted(this.#sweep.axes, choice)) this.#refusal ??= error.message;
+      } else if (!isRestrictedChoice(this.#sweep.axes, choice)) this.#refusal ??= error.message;
       return undefined;
     }
   }
 
   /** Repeats a search for as long as it stops at something that the next one can go past. */
-  async #searchPastFinds(plan: PlannedRun, turn: Turn): Promise<Result> {
+  async #searchPastFinds(plan: PlannedRun, turn: SweepTurn): Promise<ChoiceResult> {
     for (;;) {
       const passed = this.#findings.unsuspected.length;
       const result = await this.#search(plan, turn);
@@ -274,11 +279,11 @@ class Sweeper {
     }
   }
 
-  async #search(plan: PlannedRun, turn: Turn): Promise<Result> {
+  async #search(plan: PlannedRun, turn: SweepTurn): Promise<ChoiceResult> {
     const verdicts = this.#verdicts;
     const isAlone = this.#means.scouts.threads === this.#means.settings.workers;
     if (!this.#isLibrary && isAlone && turn.method === "exhaustive" && turn.work > MAX_SCOUT_WORK) {
-      const states = Math.ceil(turn.work / (STEPS_PER_STATE * OF_STEP.exhaustive));
+      const states = Math.ceil(turn.work / (STEPS_PER_STATE * SECONDS_PER_STEP.exhaustive));
       const result = await verdicts.check(plan, { states });
       return result.ending === "cut" ? { ...result, work: turn.work } : result;
     }
@@ -327,7 +332,7 @@ class Sweeper {
     const { resources, kept } = this.#means;
     const unsettled = kept?.violations.all.filter(({ property }) => !this.#findings.hasNewOf(property)) ?? [];
     const blank = blankRun(this.#plan.instance, this.#circumstances());
-    const warnings = [...(blank.warnings ?? []), ...unsettled.map(warningOf)];
+    const warnings = [...(blank.warnings ?? []), ...unsettled.map(keptViolationWarning)];
     const assumptions = [...new Set(rows.flatMap((row) => row.assumptions))];
     return {
       ...blank,
@@ -335,7 +340,7 @@ class Sweeper {
       ...fixedValues(this.#sweep.axes),
       theorem: null,
       limit: resources.signal.aborted ? "interrupted" : this.#clock.signal.aborted ? "time" : null,
-      ...restingOn(assumptions),
+      ...assumptionFields(assumptions),
       sweep: { ...sweep, ...(unsettled.length > 0 && { unsettled: unsettled.map(({ repeat }) => repeat) }) },
     };
   }

@@ -2,10 +2,10 @@
 
 import { type Axis, type Choice, isAtLeast } from "../../../verdicts/sweep/axes.ts";
 import type { HeldChoice } from "../../../verdicts/sweep/summary.ts";
-import type { Report } from "../../../verdicts/sweep/turn.ts";
+import type { TurnReport } from "../../../verdicts/sweep/turn.ts";
 
 /** A choice that holds, and what its check has assumed. */
-export interface Row extends HeldChoice {
+export interface SweepRow extends HeldChoice {
   readonly assumptions: readonly string[];
 }
 
@@ -15,7 +15,7 @@ export interface CheckCost {
   readonly timesScout: number;
 }
 
-export interface Scouted {
+export interface ScoutedChoice {
   readonly choice: Choice;
   readonly states: number;
   /** A guess of the work of its check. */
@@ -23,7 +23,7 @@ export interface Scouted {
 }
 
 /** How far a sweep has got. */
-export interface Progress {
+export interface SweepProgress {
   readonly work: number;
   readonly seconds: number;
   readonly secondsLeft: number;
@@ -45,8 +45,8 @@ const SMALL_WORTH = 1 / 100;
 export class SweepTable {
   readonly #axes: readonly Axis[];
   readonly #checkCost: CheckCost;
-  #rows: { readonly choice: Choice; readonly row: Row }[] = [];
-  #scouted: Scouted[] = [];
+  #rows: { readonly choice: Choice; readonly row: SweepRow }[] = [];
+  #scouted: ScoutedChoice[] = [];
   /** The guesses for the checks that have begun. */
   #checkedWork = 0;
 
@@ -60,11 +60,11 @@ export class SweepTable {
   }
 
   /** With the most states first. */
-  get rows(): Row[] {
+  get rows(): SweepRow[] {
     return this.#rows.map(({ row }) => row).sort((a, b) => b.states - a.states);
   }
 
-  add(choice: Choice, row: Row): void {
+  add(choice: Choice, row: SweepRow): void {
     if (this.#hasAtLeast(choice)) return;
     const isLeft = (other: { readonly choice: Choice }): boolean =>
       !isAtLeast(this.#axes, choice, other.choice);
@@ -72,14 +72,14 @@ export class SweepTable {
     this.#scouted = this.#scouted.filter(isLeft);
   }
 
-  addScouted(choice: Choice, { states, work }: Pick<Report, "states" | "work">): void {
+  addScouted(choice: Choice, { states, work }: Pick<TurnReport, "states" | "work">): void {
     const cost = this.#checkCost;
     if (!this.#hasAtLeast(choice))
       this.#scouted.push({ choice, states, work: cost.fixed + cost.timesScout * work });
   }
 
   /** The scouted choice whose check should begin now. The clock only leaves out checks that would take too long, and starts the last ones. */
-  due({ work, seconds, secondsLeft, threads }: Progress): Scouted | undefined {
+  due({ work, seconds, secondsLeft, threads }: SweepProgress): ScoutedChoice | undefined {
     // A slow machine or library takes more than a second for a unit of work.
     const pace = Math.max(1, (threads * seconds) / Math.max(1, work + this.#checkedWork));
     const [left, last] = [secondsLeft / pace, (LAST_PART * (seconds + secondsLeft)) / pace];
@@ -92,8 +92,8 @@ export class SweepTable {
   }
 
   /** The scouted choice that would add most to the table, among those whose check takes at most so much work. */
-  bestScouted(work: number, minWorth = 0): Scouted | undefined {
-    let [best, most]: [Scouted | undefined, number] = [undefined, 0];
+  bestScouted(work: number, minWorth = 0): ScoutedChoice | undefined {
+    let [best, most]: [ScoutedChoice | undefined, number] = [undefined, 0];
     for (const one of this.#scouted) {
       const worth = one.work <= work ? this.#worthOf(one, minWorth) : undefined;
       if (worth !== undefined && (best === undefined || worth > most)) [best, most] = [one, worth];
@@ -105,7 +105,7 @@ export class SweepTable {
    * Its states, and more for each value that is above those of all its rivals: the rows whose system is at least as large.
    * @returns `undefined` if that is less than the part `minWorth` of a rival's states
    */
-  #worthOf({ choice, states }: Scouted, minWorth: number): number | undefined {
+  #worthOf({ choice, states }: ScoutedChoice, minWorth: number): number | undefined {
     const sizes = [...this.#axes.keys()].filter((i) => this.#axes[i]!.kind === "size");
     const rivals = this.#rows.filter((other) => sizes.every((i) => other.choice[i]! >= choice[i]!));
     const newValues = choice.filter((value, i) => value > 0 && rivals.every((one) => value > one.choice[i]!));
@@ -115,7 +115,7 @@ export class SweepTable {
   }
 
   /** Its check has begun. */
-  dropScouted(scouted: Scouted): void {
+  dropScouted(scouted: ScoutedChoice): void {
     this.#checkedWork += scouted.work;
     this.#scouted = this.#scouted.filter((other) => other !== scouted);
   }

@@ -1,20 +1,20 @@
 /** Turns what the scouts and random runs of a sweep suspect into verdicts, by ordinary checks, and keeps those that are bad. */
 
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
-import { finish } from "../../../search/explore/paths/interruptible.ts";
+import { runToCompletion } from "../../../search/explore/paths/interruptible.ts";
 import { hasOnlyKnown, lacksAnswer, type PropertyResult, type Run } from "../../../verdicts/judge/run.ts";
-import { signRandomRun } from "../../../verdicts/judge/sort-violations.ts";
-import { hasKnown } from "../../../verdicts/judge/violations.ts";
-import type { Choice, Usage } from "../../../verdicts/sweep/axes.ts";
-import { type Method, REFUSED, type Turn } from "../../../verdicts/sweep/turn.ts";
-import type { Departure, PlannedRun, SweepPlan } from "../plan/plan.ts";
-import type { Findings } from "./findings.ts";
-import type { Result } from "./kept-results.ts";
-import type { KeptViolations, Way } from "./kept-violations.ts";
-import { again, Narrowing } from "./narrowing.ts";
-import type { RandomRun, Suspect } from "./scout-worker.ts";
-import type { Searches, Share } from "./searches.ts";
-import { OF_STEP } from "./slice.ts";
+import { addViolationSignature } from "../../../verdicts/judge/sort-violations.ts";
+import { hasKnownViolations } from "../../../verdicts/judge/violations.ts";
+import type { BudgetUsage, Choice } from "../../../verdicts/sweep/axes.ts";
+import { REFUSED_REPORT, type SearchMethod, type SweepTurn } from "../../../verdicts/sweep/turn.ts";
+import type { PlannedRun, SweepPlan, SweepRunOverrides } from "../plan/plan.ts";
+import type { SweepFindings } from "./findings.ts";
+import type { ChoiceResult } from "./kept-results.ts";
+import type { KeptViolations, ViolationRecipe } from "./kept-violations.ts";
+import { retryTurn, SuspectNarrower } from "./narrowing.ts";
+import type { SeededRun, SuspectedViolation } from "./scout-worker.ts";
+import type { CheckAllowance, SweepSearches } from "./searches.ts";
+import { SECONDS_PER_STEP } from "./slice.ts";
 
 /** A false symmetry can feign a violation, so the check of such a find has a limit: this many times the slice of a further scout, or of one second. */
 const REDUCED_PATIENCE = 10;
@@ -24,48 +24,48 @@ const FITTED_WORK = { raw: 0.5, shrunk: 1, signed: 4 };
 const NOVELTY_OVERTIME_SECONDS = 120;
 
 export interface SweepUnderWay extends Pick<SweepPlan, "axes" | "reductions"> {
-  readonly searches: Searches;
-  readonly findings: Findings;
+  readonly searches: SweepSearches;
+  readonly findings: SweepFindings;
   readonly kept: KeptViolations | undefined;
   readonly interrupt: AbortSignal;
   readonly timeUp: AbortSignal;
   /** `undefined` if the model refuses these bounds. */
-  planAt(choice: Choice, departure?: Departure): PlannedRun | undefined;
+  planAt(choice: Choice, departure?: SweepRunOverrides): PlannedRun | undefined;
   secondsLeft(): number;
 }
 
 /** What a scout has seen of a violating run, and what ends its repetition. */
-type RandomFind = { readonly usage?: Usage | undefined; readonly signal?: AbortSignal };
+type RandomFind = { readonly usage?: BudgetUsage | undefined; readonly signal?: AbortSignal };
 
 const lacksTrace = ({ verdict, trace, isKnown }: PropertyResult): boolean =>
   verdict === "violated" && trace === null && !isKnown;
 
-const workOf = ({ transitions }: Run): number => OF_STEP.exhaustive * transitions;
+const workOf = ({ transitions }: Run): number => SECONDS_PER_STEP.exhaustive * transitions;
 
 /** The limit of a check that is to see all runs of so many steps. To see that a run has ended takes a further level. */
-function depthFor({ instance }: PlannedRun, steps: number): Share {
+function depthFor({ instance }: PlannedRun, steps: number): CheckAllowance {
   return { depth: steps + Number(instance.properties.some(([, { kind }]) => kind === "atEnd")) };
 }
 
-export class Verdicts {
+export class SweepVerdicts {
   /** Aborted by an answer or an interrupt, and the second also by the time limit. */
   readonly cancel: AbortSignal;
   readonly ending: AbortSignal;
   /** The commands of the checks of suspects that a limit has stopped. */
   readonly unconfirmed = new Set<string>();
   readonly #sweep: SweepUnderWay;
-  readonly #narrowing: Narrowing;
+  readonly #narrowing: SuspectNarrower;
   readonly #answered = new AbortController();
   #firstFailure: Run | undefined;
   /** By choice, what its latest suspicious scout has seen. */
-  readonly #leads = new Map<string, Suspect["lead"]>();
+  readonly #leads = new Map<string, SuspectedViolation["lead"]>();
   #suspects = 0;
 
   constructor(sweep: SweepUnderWay) {
     this.#sweep = sweep;
     this.cancel = AbortSignal.any([sweep.interrupt, this.#answered.signal]);
     this.ending = AbortSignal.any([this.cancel, sweep.timeUp]);
-    this.#narrowing = new Narrowing(sweep.axes, (turn) => this.#isSuspect(turn));
+    this.#narrowing = new SuspectNarrower(sweep.axes, (turn) => this.#isSuspect(turn));
   }
 
   /** The first new violation, or else the first failure. */
@@ -84,7 +84,7 @@ export class Verdicts {
   }
 
   /** Notes a run that is violated or has failed.  @returns whether it has failed or is violated in a new way */
-  fail(run: Run, way: Way = {}): boolean {
+  fail(run: Run, way: ViolationRecipe = {}): boolean {
     const { findings, kept } = this.#sweep;
     if (run.failure !== null) this.#firstFailure ??= run;
     else if (findings.add(run) && !findings.isAccepting) kept?.add(run, way);
@@ -92,22 +92,24 @@ export class Verdicts {
     return run.failure !== null || !hasOnlyKnown(run);
   }
 
-  async check(plan: PlannedRun, share: Share, signal = this.ending): Promise<Result> {
+  async check(plan: PlannedRun, share: CheckAllowance, signal = this.ending): Promise<ChoiceResult> {
     return this.#resultOf(await this.#tracedCheck(plan, share, signal));
   }
 
   /** A violation gets its trace even if the time runs out. */
-  async #tracedCheck(plan: PlannedRun, share: Share, signal: AbortSignal): Promise<Run> {
+  async #tracedCheck(plan: PlannedRun, share: CheckAllowance, signal: AbortSignal): Promise<Run> {
     const { searches, findings } = this.#sweep;
     const run = await searches.check(plan, share, signal);
     const untraced = run.properties.find(lacksTrace);
     if (untraced === undefined || run.limit === "memory" || this.cancel.aborted) return run;
-    const limit = hasKnown(findings.passing) ? depthFor(plan, untraced.missingSteps ?? run.depth) : {};
+    const limit = hasKnownViolations(findings.passing)
+      ? depthFor(plan, untraced.missingSteps ?? run.depth)
+      : {};
     const whole = await searches.check(plan, limit, this.cancel);
     return whole.verdict === "violated" ? whole : run;
   }
 
-  #resultOf(run: Run): Result {
+  #resultOf(run: Run): ChoiceResult {
     const { bounds, faults, states, seconds, repeat, assumptions = [], violations = [] } = run;
     const cost = { states, work: workOf(run), isChecked: true };
     if ((run.failure !== null || run.verdict === "violated") && this.fail(run))
@@ -123,8 +125,8 @@ export class Verdicts {
   }
 
   /** Checks what a scout has found, even if the time runs out meanwhile. */
-  ofScout(found: Turn, suspect: Suspect): Promise<Result> {
-    const [turn, { isReduced, usage, lead }] = [again(found, suspect), suspect];
+  ofScout(found: SweepTurn, suspect: SuspectedViolation): Promise<ChoiceResult> {
+    const [turn, { isReduced, usage, lead }] = [retryTurn(found, suspect), suspect];
     this.#leads.set(turn.choice.join(), lead);
     if (!isReduced) return this.#pending(() => this.#checkSuspect(turn, usage));
     const share = { seconds: REDUCED_PATIENCE * Math.max(1, turn.work) };
@@ -134,12 +136,16 @@ export class Verdicts {
   ofRandomRun(
     plan: PlannedRun,
     choice: Choice,
-    random: RandomRun,
+    random: SeededRun,
     { usage, signal = this.cancel }: RandomFind = {},
   ): Promise<void> {
     const { searches, findings } = this.#sweep;
     const passed = findings.passing?.signatures.length;
-    const isFoundBy = async (method: Method, work: number, used: Usage | undefined): Promise<boolean> => {
+    const isFoundBy = async (
+      method: SearchMethod,
+      work: number,
+      used: BudgetUsage | undefined,
+    ): Promise<boolean> => {
       const fitted = used && (await this.#narrowing.ofRun({ choice, method, work }, used));
       return fitted !== undefined && (await this.#checkSuspect(...fitted)).ending === "failed";
     };
@@ -155,7 +161,9 @@ export class Verdicts {
         this.fail(run, { random });
       else if (run.verdict === "violated" && known!.signatures.length === passed) {
         const properties = [...plan.properties, ...findings.unfitForRandomRuns];
-        this.fail(finish(signRandomRun(plan.instance, run, { known: known!, properties })), { random });
+        this.fail(runToCompletion(addViolationSignature(plan.instance, run, { known: known!, properties })), {
+          random,
+        });
       }
     });
   }
@@ -165,7 +173,7 @@ export class Verdicts {
     return work().finally(() => this.#suspects--);
   }
 
-  async #isSuspect({ choice, method, work }: Turn): Promise<Suspect | undefined> {
+  async #isSuspect({ choice, method, work }: SweepTurn): Promise<SuspectedViolation | undefined> {
     const sweep = this.#sweep;
     // The find of a novelty search must be narrowed even if the time runs out, since no check gets through its bounds.
     const signal =
@@ -177,14 +185,14 @@ export class Verdicts {
     return report;
   }
 
-  async #checkSuspect(suspect: Turn, usage?: Usage): Promise<Result> {
+  async #checkSuspect(suspect: SweepTurn, usage?: BudgetUsage): Promise<ChoiceResult> {
     const least = await this.#narrowing.leastChoice(suspect, usage);
-    const checkAt = async (choice: Choice): Promise<Result> => {
+    const checkAt = async (choice: Choice): Promise<ChoiceResult> => {
       const plan = this.#sweep.planAt(choice)!;
       const lead = this.#leads.get(choice.join());
       const seconds = Math.max(suspect.work, this.#sweep.secondsLeft() + NOVELTY_OVERTIME_SECONDS);
       // A check that goes past known violations does not end at a new one, so it needs a limit.
-      const isEndless = lead === undefined && hasKnown(this.#sweep.findings.passing);
+      const isEndless = lead === undefined && hasKnownViolations(this.#sweep.findings.passing);
       const share = {
         ...((suspect.method === "novelty" || isEndless) && { seconds }),
         ...(lead && depthFor(plan, lead.steps)),
@@ -205,12 +213,12 @@ export class Verdicts {
   /** Checks with other reductions than the user's. Nobody has vouched for those, so only a violation with its trace counts. */
   async checkOtherwise(
     choice: Choice,
-    departure: Departure & Required<Pick<Way, "reductions">>,
-    share: Share,
+    departure: SweepRunOverrides & Required<Pick<ViolationRecipe, "reductions">>,
+    share: CheckAllowance,
     signal = this.cancel,
-  ): Promise<Result> {
+  ): Promise<ChoiceResult> {
     const plan = this.#sweep.planAt(choice, departure);
-    if (plan === undefined) return { ...REFUSED, isChecked: false };
+    if (plan === undefined) return { ...REFUSED_REPORT, isChecked: false };
     const run = await this.#sweep.searches.check(plan, share, signal);
     const result = { states: run.states, work: 0, isChecked: false, isReduced: true };
     const counts = run.failure === null && run.verdict === "violated" && !run.properties.some(lacksTrace);

@@ -5,10 +5,10 @@ import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import { withoutHints } from "../../../systems/language/syntax/hints.ts";
-import { printAround } from "../../../systems/language/syntax/print.ts";
-import { compileNamed, type TheoremSource } from "../../../systems/language/theorem/load-theorem.ts";
+import { printWithOneTheorem } from "../../../systems/language/syntax/print.ts";
+import { compileNamedTheorem, type TheoremSource } from "../../../systems/language/theorem/load-theorem.ts";
 import { checkProgram } from "../../../systems/language/types/check.ts";
-import { codeOf } from "./module-code.ts";
+import { readModuleCode } from "./module-code.ts";
 
 /** How digests are made. Only `old-formats` has other schemes than the current one. */
 export interface DigestScheme {
@@ -28,7 +28,7 @@ export const sha256 = (text: string): string => createHash("sha256").update(text
 /** The scheme that hashes the `canonicalSource` of a module, with these options. */
 export const canonicalScheme = (options: { readonly isPortable: boolean }): DigestScheme => ({
   async textOf(module) {
-    const code = await codeOf(module);
+    const code = await readModuleCode(module);
     return code.files.size === 0
       ? ""
       : (await import("./canonical-source.ts")).canonicalSource(code, options);
@@ -71,11 +71,16 @@ async function portable(argument: unknown, scheme: DigestScheme): Promise<unknow
     const { program, name, over } = argument;
     // Results of an engine whose pulls could not skip times belong to a different model.
     const rules =
-      scheme.coversRules && compileNamed(checkProgram(program).typed, name).canSkipTimes
+      scheme.coversRules && compileNamedTheorem(checkProgram(program).typed, name).canSkipTimes
         ? ["pulls may skip times"]
         : [];
     return portable(
-      [printAround(name, scheme.coversHints ? program : withoutHints(program)), name, over ?? null, ...rules],
+      [
+        printWithOneTheorem(name, scheme.coversHints ? program : withoutHints(program)),
+        name,
+        over ?? null,
+        ...rules,
+      ],
       scheme,
     );
   }

@@ -10,10 +10,10 @@ import { prepareLibraries } from "../../../modelling/model/audit/audit.ts";
 import { bundleModule, bundleProblem } from "../../../modelling/model/bundling/bundle-module.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import type { Bound, Model } from "../../../modelling/model/model.ts";
-import { locate } from "../../../modelling/model/stack.ts";
+import { userCodeLocation } from "../../../modelling/model/stack.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import { STEP_SECONDS } from "../../../search/explore/threads/watchdog.ts";
-import { type Task, withWatchdog } from "../process/command-thread.ts";
+import { type UserCodeTask, withWatchdog } from "../process/command-thread.ts";
 import { UsageError } from "../process/usage-error.ts";
 
 /** The environment before any file was loaded, whose code may change it. */
@@ -75,7 +75,7 @@ function modelsIn(path: string, { module, exports }: OpenedModule): FoundModel[]
 
 type Exports = { readonly [name: string]: unknown };
 
-async function load(module: string, task: Task): Promise<Exports> {
+async function load(module: string, task: UserCodeTask): Promise<Exports> {
   const { path, lack, seconds } = task;
   const loading = withExplainedErrors(path, () =>
     withWatchdog(task, () => import(module) as Promise<Exports>),
@@ -93,15 +93,15 @@ export async function withExplainedErrors<T>(path: string, read: () => T | Promi
     return await read();
   } catch (error) {
     throwIfDiskFull(error);
-    throw mistakeIn(path, error);
+    throw usageErrorIn(path, error);
   }
 }
 
 /** What code of the file at `path` threw, with its position. */
-export function mistakeIn(path: string, error: unknown): UsageError {
+export function usageErrorIn(path: string, error: unknown): UsageError {
   if (error instanceof UsageError) return error;
   const what = error instanceof Error ? thrownText(error) : `threw ${thrownText(error)}`;
-  return new UsageError(`${locate(error) ?? path}: ${what}`);
+  return new UsageError(`${userCodeLocation(error) ?? path}: ${what}`);
 }
 
 function isModelLike(value: unknown): boolean {

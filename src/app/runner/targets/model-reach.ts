@@ -2,10 +2,10 @@
 
 import { transform } from "../../../modelling/model/bundling/bundler.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
-import { codeOf } from "./module-code.ts";
+import { readModuleCode } from "./module-code.ts";
 
 /** What a model can read that its digest does not cover. */
-export interface Reach {
+export interface ModelReach {
   /** The environment variables that its code names. */
   readonly variables: readonly string[];
   /** Whether it may read anything else: files, other variables, or whatever an installed package reads. */
@@ -20,8 +20,8 @@ const NAMED_VARIABLE = /\$\$process\??\.env\??\.([\w$]+)(?![\w$(])/g;
 const READS_SURROUNDINGS =
   /\$\$process(?!\??\.std(out|err)\b)|\$\$global(?!\.(?!process\b|fetch\b))|\bfetch\(|\bimport\(|\btypeof require\b|\bparseArgs\b/;
 
-export async function reachOf({ module }: ModelReference): Promise<Reach> {
-  const { text, externals } = await codeOf(module);
+export async function reachOf({ module }: ModelReference): Promise<ModelReach> {
+  const { text, externals } = await readModuleCode(module);
   const mayUseGlobals = /\b(process|global|globalThis)\b/.test(text);
   const marked = mayUseGlobals
     ? (await transform(text, { define: MARKS, minifyWhitespace: true })).code

@@ -3,7 +3,7 @@
 import { isAbsolute, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "esbuild";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { revisedSpecifier } from "../../../modelling/model/bundling/bundled-models.ts";
 import { build } from "../../../modelling/model/bundling/bundler.ts";
 import { engineFiles, engineNameOf } from "../../../modelling/model/bundling/engine-modules.ts";
@@ -23,16 +23,16 @@ export interface ModuleCode {
 const cache = new Map<string, Promise<ModuleCode>>();
 
 /** Clears the cache, for a process during whose life the files may change. */
-export function forgetCode(): void {
+export function clearCodeCache(): void {
   cache.clear();
 }
 
 /** @param hasWorkspace whether workspace packages and aliases such as `#limits` count as the model's own files */
-export async function codeOf(module: string, hasWorkspace = true): Promise<ModuleCode> {
+export async function readModuleCode(module: string, hasWorkspace = true): Promise<ModuleCode> {
   const path = fileURLToPath(module);
   return isEngineFile(path)
     ? { text: "", files: new Map(), externals: [] }
-    : entry(cache, `${hasWorkspace} ${path}`, () => bundle(path, hasWorkspace));
+    : getOrCreate(cache, `${hasWorkspace} ${path}`, () => bundle(path, hasWorkspace));
 }
 
 /** For each file, the names of the externals that it imports, by their specifiers. */
@@ -78,7 +78,7 @@ const leaveOut = (hasWorkspace: boolean, names: ExternalNames): Plugin => ({
       const find = async () => (await build.resolve(path, { kind, resolveDir, pluginData: leaveOut })).path;
       const name = await externalNameOf(path, { resolveDir, hasWorkspace, find });
       if (name === undefined) return path.startsWith("file:") ? { path: fileURLToPath(path) } : undefined;
-      entry(names, importer, () => []).push([path, name]);
+      getOrCreate(names, importer, () => []).push([path, name]);
       return { path: name, external: true };
     });
   },

@@ -6,7 +6,7 @@ import { didYouMean } from "../../../base/suggestion.ts";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../../modelling/model/catalog.ts";
 import { loadModel, type ModelReference } from "../../../modelling/model/load.ts";
 import type { Model } from "../../../modelling/model/model.ts";
-import { nearest } from "../../../modelling/model/stack.ts";
+import { displayPath } from "../../../modelling/model/stack.ts";
 import { extensionOf, pathAndExport } from "../files/extension.ts";
 import { readText, requireFile } from "../files/text-file.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
@@ -102,7 +102,7 @@ export async function findTargets(
   const { path, wanted } = pathAndExport(name);
   const open = openers[extensionOf(path)];
   if (open !== undefined) {
-    const file = folder === "." ? path : nearest(resolve(folder, path));
+    const file = folder === "." ? path : displayPath(resolve(folder, path));
     return openFile(file, wanted, (found) => open(found, loadCatalog, stepSeconds));
   }
   const catalog = await loadCatalog(name);

@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { writeAtomically } from "../../../base/atomic-write.ts";
 import { NAMED_MODELS_FOLDER } from "../../../modelling/model/bundling/bundled-models.ts";
 import { engineFiles } from "../../../modelling/model/bundling/engine-modules.ts";
-import { nearest, packageFolder } from "../../../modelling/model/stack.ts";
+import { displayPath, packageFolder } from "../../../modelling/model/stack.ts";
 import { tryToKeep } from "../files/try-to-keep.ts";
 import { temporaryFile } from "./model-file.ts";
 
@@ -32,7 +32,7 @@ export async function typeErrorsIn(file: string, signal: AbortSignal): Promise<s
   }).catch(() => "");
   const errors = [...output.matchAll(/^(.+)\((\d+),(\d+)\): error (.*)$/gm)]
     .filter(([, path, , , message]) => !/node_modules|\.json$/.test(path!) && !OF_SETTINGS.test(message!))
-    .map(([, path, line, column, message]) => `${nearest(resolve(path!))}:${line}:${column}: ${message}`);
+    .map(([, path, line, column, message]) => `${displayPath(resolve(path!))}:${line}:${column}: ${message}`);
   const more = errors.length - MAX_SHOWN;
   return more > 1 ? [...errors.slice(0, MAX_SHOWN), `and ${more} more type errors`] : errors;
 }

@@ -2,7 +2,7 @@
 
 import type { Assumptions } from "../entries.ts";
 
-export const REDUCTIONS = {
+export const REDUCTION_ASSUMPTIONS = {
   symmetry: {
     summary: "no action or property tells the permuted ids apart",
     sentence:

@@ -1,10 +1,16 @@
 import { expect, test } from "vitest";
-import { ASSUMPTIONS, assume, assumeOf, identify, restingOn } from "../assumptions.ts";
+import {
+  ASSUMPTIONS,
+  assumptionFields,
+  assumptionsAbout,
+  assumptionText,
+  identifyAssumptions,
+} from "../assumptions.ts";
 import { REMARKS } from "../remarks.ts";
-import { fill, outline, type Particulars, recognize } from "../template.ts";
+import { fillTemplate, matchTemplate, outlineTemplate, type TemplateValues } from "../template.ts";
 
 /** A value for each place of a template, with characters that mean something in a pattern. */
-const particularsFor = (template: string, choice: boolean): Particulars =>
+const particularsFor = (template: string, choice: boolean): TemplateValues =>
   Object.fromEntries(
     [...template.matchAll(/\{(\w+)(\?)?/g)].map(([, name, isChoice]) => [
       name,
@@ -18,9 +24,9 @@ test.for([true, false])(
     for (const entries of [ASSUMPTIONS, REMARKS])
       for (const [id, { sentence, note = "" }] of Object.entries(entries)) {
         const particulars = particularsFor(sentence, choice);
-        const found = recognize<{ sentence: string }>(fill(sentence, particulars), entries);
+        const found = matchTemplate<{ sentence: string }>(fillTemplate(sentence, particulars), entries);
         expect(found).toMatchObject({ id, particulars });
-        expect(() => fill(note, found!.particulars)).not.toThrow();
+        expect(() => fillTemplate(note, found!.particulars)).not.toThrow();
       }
   },
 );
@@ -33,23 +39,24 @@ test("a summary is one short line, and an example and a remedy are sentences", (
 });
 
 test("a template shows its placeholders in an outline, and refuses to leave one unfilled", () => {
-  expect(outline("{ids} {up?rise|fall}{fast? fast}")).toBe("IDS [rise / fall][ fast]");
-  expect(() => assume("small-quorum", { size: 1 })).toThrow("needs nodes");
+  expect(outlineTemplate("{ids} {up?rise|fall}{fast? fast}")).toBe("IDS [rise / fall][ fast]");
+  expect(() => assumptionText("small-quorum", { size: 1 })).toThrow("needs nodes");
 });
 
 test("an assumption that several hosts share belongs to the contract that the run has", () => {
-  const contracts = (...sentences: string[]) => identify(sentences).map(({ contract }) => contract);
-  expect(contracts(assume("whole-dump"), assume("rust-json"))).toEqual(["rust", "rust"]);
-  expect(contracts(assume("whole-dump"), assume("observing"))).toEqual([undefined, "nodes"]);
+  const contracts = (...sentences: string[]) =>
+    identifyAssumptions(sentences).map(({ contract }) => contract);
+  expect(contracts(assumptionText("whole-dump"), assumptionText("rust-json"))).toEqual(["rust", "rust"]);
+  expect(contracts(assumptionText("whole-dump"), assumptionText("observing"))).toEqual([undefined, "nodes"]);
 });
 
 test("a run lists each assumption with an id and a summary, and keeps a model's own as it is", () => {
   const assumptions = [
-    ...assumeOf("entry-fields", ["type", "time"]),
-    ...assumeOf("stand-ins", []),
+    ...assumptionsAbout("entry-fields", ["type", "time"]),
+    ...assumptionsAbout("stand-ins", []),
     "disks never lie",
   ];
-  expect(restingOn(assumptions)).toEqual({
+  expect(assumptionFields(assumptions)).toEqual({
     assumptions: [
       "log entries with the same term and value are equal, whatever their type, time",
       "disks never lie",
@@ -59,5 +66,5 @@ test("a run lists each assumption with an id and a summary, and keeps a model's 
       { id: null, summary: "disks never lie" },
     ],
   });
-  expect(restingOn([])).toEqual({});
+  expect(assumptionFields([])).toEqual({});
 });

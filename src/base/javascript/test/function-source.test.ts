@@ -1,10 +1,12 @@
 import { expect, test } from "vitest";
-import { type AnyFunction, marked, parameterOf, sourceOf } from "../function-source.ts";
+import { type AnyFunction, markInsertedCode, parameterOf, sourceOf } from "../function-source.ts";
 
 const functionFrom = (text: string): AnyFunction => new Function(`return ${text};`)();
 
 test("the source of a function has no inserted code", () => {
-  expect(sourceOf(functionFrom(`(s) => ${marked("probe(")}s.x${marked(")")}`))).toBe("(s) => s.x");
+  expect(sourceOf(functionFrom(`(s) => ${markInsertedCode("probe(")}s.x${markInsertedCode(")")}`))).toBe(
+    "(s) => s.x",
+  );
 });
 
 test.for([

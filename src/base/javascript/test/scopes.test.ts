@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse, parseFile, parseFunction } from "../parse.ts";
-import { freeNamesOf, resolveNames, type Use } from "../scopes.ts";
+import { freeNamesOf, resolveNames, type VariableReference } from "../scopes.ts";
 
 test.for([
   ["() => [x.a, { b: 1, c, [d]: 2 }]", "x c d"],
@@ -22,7 +22,7 @@ test.for([
 });
 
 /** The last use of `a` in a module of TypeScript. */
-const lastUseIn = (code: string): Use =>
+const lastUseIn = (code: string): VariableReference =>
   [...resolveNames(parseFile("module.ts", code)!).uses.values()].findLast(({ name }) => name === "a")!;
 
 test.for([

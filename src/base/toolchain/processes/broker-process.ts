@@ -10,7 +10,7 @@ import { createInterface } from "node:readline";
 import type { PipePaths } from "./pipes.ts";
 
 /** The first line on a connection to the broker. Once the program runs, another line or the end of the connection kills it. */
-export interface Launch {
+export interface LaunchRequest {
   readonly command: readonly string[];
   readonly folder: string;
   readonly env: NodeJS.ProcessEnv;
@@ -24,7 +24,7 @@ export interface Launch {
  * The broker's first line tells where the program's stdin and stdout are, unless that is a tool. The program starts on a connection
  * to the socket, or on a line which says that the pipes are open. An ending is the broker's last line.
  */
-export type Notice =
+export type BrokerNotice =
   | { readonly kind: "listening"; readonly address: string }
   | { readonly kind: "piped"; readonly paths: PipePaths }
   | ProcessExit;
@@ -49,15 +49,15 @@ const running = new Set<ChildProcess>();
 let launches = 0;
 
 function serve(control: Socket): void {
-  const notify = (notice: Notice): void => void control.write(`${JSON.stringify(notice)}\n`);
+  const notify = (notice: BrokerNotice): void => void control.write(`${JSON.stringify(notice)}\n`);
   const lines = createInterface({ input: control }).on("error", () => control.destroy());
-  const supervise = (child: ChildProcess, launch: Launch): void => {
+  const supervise = (child: ChildProcess, launch: LaunchRequest): void => {
     follow(child, launch, notify);
     lines.once("line", () => kill(child));
     control.once("close", () => kill(child));
   };
   lines.once("line", (line) => {
-    const launch: Launch = JSON.parse(line);
+    const launch: LaunchRequest = JSON.parse(line);
     if (launch.isTool) return supervise(start(launch, "ignore", "pipe"), launch);
     const own = `${address}-${++launches}`;
     const paths = launch.needsSocket ? undefined : makePipes(own);
@@ -74,7 +74,10 @@ function serve(control: Socket): void {
   });
 }
 
-function start({ command, folder, env }: Launch, ...stdio: (IOType | Socket | number)[]): ChildProcess {
+function start(
+  { command, folder, env }: LaunchRequest,
+  ...stdio: (IOType | Socket | number)[]
+): ChildProcess {
   const options = { cwd: folder, env, detached: !isWindows, windowsHide: true };
   return spawn(command[0]!, command.slice(1), { ...options, stdio: [...stdio, "pipe"] });
 }
@@ -86,7 +89,7 @@ function makePipes(prefix: string): PipePaths | undefined {
   return areMade ? { stdin, stdout } : undefined;
 }
 
-function startOnPipes({ stdin, stdout }: PipePaths, launch: Launch): ChildProcess {
+function startOnPipes({ stdin, stdout }: PipePaths, launch: LaunchRequest): ChildProcess {
   // Without these two, opening would block if the caller has closed its ends meanwhile.
   const spares = [openSync(stdin, "r+"), openSync(stdout, "r+")];
   const ends = [openSync(stdin, "r"), openSync(stdout, "w")];
@@ -97,7 +100,7 @@ function startOnPipes({ stdin, stdout }: PipePaths, launch: Launch): ChildProces
 }
 
 /** The program gets the socket itself, so calls do not pass through this process. Windows cannot hand it over. */
-function startOn(stdio: Socket, launch: Launch): ChildProcess {
+function startOn(stdio: Socket, launch: LaunchRequest): ChildProcess {
   const given = isWindows ? "pipe" : stdio;
   const child = start(launch, given, given);
   if (isWindows) {
@@ -107,7 +110,7 @@ function startOn(stdio: Socket, launch: Launch): ChildProcess {
   return child;
 }
 
-function follow(child: ChildProcess, { isTool }: Launch, notify: (ending: ProcessExit) => void): void {
+function follow(child: ChildProcess, { isTool }: LaunchRequest, notify: (ending: ProcessExit) => void): void {
   running.add(child);
   let [stdout, stderr] = ["", ""];
   let failure: string | undefined;

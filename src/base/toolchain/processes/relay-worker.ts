@@ -8,7 +8,7 @@ import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type MessagePort, parentPort } from "node:worker_threads";
-import type { Launch, Notice, ProcessExit } from "./broker-process.ts";
+import type { BrokerNotice, LaunchRequest, ProcessExit } from "./broker-process.ts";
 import {
   closePipes,
   LineCutter,
@@ -20,9 +20,9 @@ import {
 } from "./pipes.ts";
 
 /** Asks for a new program. Each text on `port` then goes to its stdin, unless it has pipes, and `null` kills it. */
-export interface Opening {
+export interface RelayRequest {
   readonly broker: string;
-  readonly launch: Launch;
+  readonly launch: LaunchRequest;
   readonly port: MessagePort;
   /** Counts the messages that the relay has posted to `port`. */
   readonly posted: Int32Array;
@@ -31,7 +31,7 @@ export interface Opening {
 }
 
 /** A line of the program's stdout, its pipes, its end, or the loss of the broker. */
-export type Heard =
+export type RelayEvent =
   | string
   | { readonly kind: "piped"; readonly pipes: Pipes }
   | ProcessExit
@@ -42,7 +42,10 @@ const MAX_UNASKED_LINES = 100;
 const RETRY_MILLISECONDS = 10;
 const MAX_RETRIES = 1000;
 
-async function relay({ broker, launch, port, alarm }: Opening, tell: (heard: Heard) => void): Promise<void> {
+async function relay(
+  { broker, launch, port, alarm }: RelayRequest,
+  tell: (heard: RelayEvent) => void,
+): Promise<void> {
   const closed = once(port, "close");
   const control = await reach(broker);
   let stdio: Socket | undefined;
@@ -51,7 +54,7 @@ async function relay({ broker, launch, port, alarm }: Opening, tell: (heard: Hea
     void closed.then(() => control.destroy());
     control.write(`${JSON.stringify(launch)}\n`);
     for await (const line of createInterface({ input: control })) {
-      const notice: Notice = JSON.parse(line);
+      const notice: BrokerNotice = JSON.parse(line);
       if (notice.kind === "ended") {
         // Its last words come through another socket, and may be late.
         if (stdio?.closed === false) await Promise.race([once(stdio, "close").catch(() => {}), sleep(500)]);
@@ -126,8 +129,8 @@ class PipeKeeper {
   }
 }
 
-parentPort!.on("message", (opening: Opening) => {
-  const tell = (heard: Heard): void => {
+parentPort!.on("message", (opening: RelayRequest) => {
+  const tell = (heard: RelayEvent): void => {
     opening.port.postMessage(heard);
     Atomics.add(opening.posted, 0, 1);
     Atomics.notify(opening.posted, 0);

@@ -1,17 +1,17 @@
 /** Runs a compiler or another tool, and waits for its end. */
 
 import { spawnSync } from "node:child_process";
-import type { Launch, ProcessExit } from "./broker-process.ts";
+import type { LaunchRequest, ProcessExit } from "./broker-process.ts";
 import { RunningProgram } from "./running-program.ts";
 
 export const NOT_FOUND = "was not found";
 
 /** After a search, this may work only if the broker was started before it. */
-export const runToEnd = (launch: Launch): ProcessExit =>
+export const runToEnd = (launch: LaunchRequest): ProcessExit =>
   runHere(launch) ?? runByBroker({ ...launch, isTool: true });
 
 /** Ctrl-C reaches a tool that runs here. Returns `undefined` if an earlier search has reserved too much memory to fork. */
-function runHere({ command, folder, env }: Launch): ProcessExit | undefined {
+function runHere({ command, folder, env }: LaunchRequest): ProcessExit | undefined {
   const { error, status, stdout, stderr } = spawnSync(command[0]!, command.slice(1), {
     cwd: folder,
     env,
@@ -26,7 +26,7 @@ function runHere({ command, folder, env }: Launch): ProcessExit | undefined {
   return { kind: "ended", how, isSuccess: status === 0, stdout: stdout ?? "", stderr: stderr ?? "" };
 }
 
-function runByBroker(launch: Launch): ProcessExit {
+function runByBroker(launch: LaunchRequest): ProcessExit {
   const tool = new RunningProgram(launch);
   const ending = tool.read(Number.POSITIVE_INFINITY) as ProcessExit;
   tool.close();

@@ -3,9 +3,9 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
 import { HostError } from "../host-error.ts";
 import { brokerAddress } from "./broker.ts";
-import type { Launch, ProcessExit } from "./broker-process.ts";
+import type { LaunchRequest, ProcessExit } from "./broker-process.ts";
 import { LineCutter, type Pipes, readSome, SLICE_MILLISECONDS, wake, writeSome } from "./pipes.ts";
-import type { Heard, Opening } from "./relay-worker.ts";
+import type { RelayEvent, RelayRequest } from "./relay-worker.ts";
 
 /** How long to wait for room in a full pipe. */
 const FULL_MILLISECONDS = 0.2;
@@ -29,9 +29,9 @@ export class RunningProgram {
   /** What has been read from the pipes, and not yet asked for. */
   #lines: string[] = [];
 
-  constructor(launch: Launch) {
+  constructor(launch: LaunchRequest) {
     const { port1, port2 } = new MessageChannel();
-    const opening: Opening = {
+    const opening: RelayRequest = {
       broker: brokerAddress(),
       launch,
       port: port2,
@@ -118,7 +118,7 @@ export class RunningProgram {
       Atomics.wait(this.#posted, 0, this.#received, Math.min(left, SLICE_MILLISECONDS));
     }
     this.#received = (this.#received + 1) | 0;
-    const heard: Heard = receiveMessageOnPort(this.#port)!.message;
+    const heard: RelayEvent = receiveMessageOnPort(this.#port)!.message;
     if (typeof heard === "string" || heard.kind === "ended") return heard;
     if (heard.kind === "lost")
       throw new HostError(`the process that starts harnesses does not answer: ${heard.why}`);

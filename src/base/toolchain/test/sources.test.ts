@@ -2,7 +2,7 @@ import { join, relative, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { folder } from "../../../app/cli/test/fixtures/command.ts";
-import { builtAt, replaceIn, sourceAt } from "../sources.ts";
+import { builtPathOf, replaceIn, sourcePathOf } from "../sources.ts";
 
 const root = folder({
   "check/main.go": "",
@@ -22,12 +22,12 @@ test.each([
   ["lib/check/", "lib/check"],
   ["dist/none", "dist/none"],
 ])("the sources of %s are at %s", (given, found) => {
-  expect(resolve(sourceAt(urlOf(given)))).toBe(resolve(root, found));
+  expect(resolve(sourcePathOf(urlOf(given)))).toBe(resolve(root, found));
 });
 
 test("a folder of built JavaScript stays if that is to run, or if a relative path names it", () => {
   const built = join(root, "dist", "check");
-  expect([builtAt(urlOf("dist/check")), sourceAt(relative(".", built))]).toEqual([built, built]);
+  expect([builtPathOf(urlOf("dist/check")), sourcePathOf(relative(".", built))]).toEqual([built, built]);
 });
 
 test("a replacement of several lines finds its text in a checkout on Windows, and only once", () => {

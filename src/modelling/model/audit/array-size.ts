@@ -3,11 +3,11 @@
  * and arrays.
  */
 
-import { muted } from "../../schema/drafts/alarm.ts";
-import { Misread } from "../../schema/drafts/errors.ts";
+import { runMuted } from "../../schema/drafts/alarm.ts";
+import { StateMisuse } from "../../schema/drafts/errors.ts";
 
 export class ArraySizes {
-  #asked: { readonly array: object; readonly error: Misread } | undefined;
+  #asked: { readonly array: object; readonly error: StateMisuse } | undefined;
 
   /** Notes that the code reads the property `name` of an array. */
   note(array: object, name: string | symbol): void {
@@ -15,12 +15,12 @@ export class ArraySizes {
     if (name !== "size") return;
     this.#asked ??= {
       array,
-      error: muted(() => new Misread("an array, sequence or subset has no size: write length")),
+      error: runMuted(() => new StateMisuse("an array, sequence or subset has no size: write length")),
     };
   }
 
   /** Returns the mistake of the run that has just ended, if it made one. */
-  take(): Misread | undefined {
+  take(): StateMisuse | undefined {
     const error = this.#asked?.error;
     this.#asked = undefined;
     return error;

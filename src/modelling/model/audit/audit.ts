@@ -7,11 +7,11 @@
  */
 
 import { alarm } from "../../schema/drafts/alarm.ts";
-import { type Instance, pack, propertiesNamed } from "../instance.ts";
+import { type Instance, packState, propertiesNamed } from "../instance.ts";
 import type { PlainStep } from "../plain.ts";
 import { watching } from "./built-ins/guards.ts";
 import { now } from "./built-ins/impure-calls.ts";
-import { comparedConstants, hasSensors, resetSensors, seen } from "./sensors.ts";
+import { comparedConstants, hasSensors, resetSensors, sensorReadings } from "./sensors.ts";
 import { StateAudit } from "./state-audit.ts";
 
 export { guarded, prepareLibraries, watching } from "./built-ins/guards.ts";
@@ -19,13 +19,13 @@ export { now } from "./built-ins/impure-calls.ts";
 export { findCachedAnswers } from "./cached-answers.ts";
 
 /** A packed state, and the length of a shortest path to it; −1 if that is unknown. */
-export interface Reached {
+export interface StateAtDepth {
   readonly state: Int32Array;
   readonly depth: number;
 }
 
 /** A state for which a sensor has asked. */
-export interface Wanted extends Reached {
+export interface RequestedState extends StateAtDepth {
   /** Whether the run has taken its steps. */
   readonly hasSteps: boolean;
   /** The number of its steps by transition, if a sensor in a body asked. */
@@ -33,10 +33,10 @@ export interface Wanted extends Reached {
 }
 
 /** The states that a run has visited. */
-export interface Visited {
+export interface VisitedStates {
   readonly count: number;
   /** Yields each state once, in an order such that every prefix is spread over the whole run. */
-  states(): Iterable<Reached>;
+  states(): Iterable<StateAtDepth>;
   /** All are audited if that takes at most this much {@link StateAudit.work}. */
   readonly maxWork: number;
   /** Otherwise, a sample is audited for this long. */
@@ -46,9 +46,9 @@ export interface Visited {
 }
 
 /** The work for auditing a whole run: enough for a few thousand states, and a few tenths of a second. */
-export const WHOLE_WORK = 200_000;
+export const AUDIT_WORK = 200_000;
 /** The same for a model that is passed as an object, and so has no sensors: a few seconds. */
-export const WHOLE_WORK_WITHOUT_SENSORS = 3_000_000;
+export const AUDIT_WORK_WITHOUT_SENSORS = 3_000_000;
 
 /** A sample has at least this many states, unless they take this share of the work for a whole run. */
 const [MIN_STATES, MIN_SHARE] = [16, 0.01];
@@ -60,14 +60,14 @@ const MAX_REPEATING = 1024;
 export class Audit {
   readonly #instance: Instance;
   readonly #properties: Instance["properties"];
-  readonly #onState: (reached: Reached) => void;
-  #wanted: Wanted[] = [];
+  readonly #onState: (reached: StateAtDepth) => void;
+  #wanted: RequestedState[] = [];
   /** The steps so far by transition, and the transitions that had none yet. */
   readonly #fired: Float64Array;
   #unfired: readonly number[];
   /** The steps before the current state; kept only for sensors. */
   readonly #firedBefore: Float64Array;
-  #firstSteps: (Reached & { readonly actions: readonly number[] })[] = [];
+  #firstSteps: (StateAtDepth & { readonly actions: readonly number[] })[] = [];
   #states: StateAudit | undefined;
   #isWhole = false;
 
@@ -79,7 +79,7 @@ export class Audit {
     instance: Instance,
     properties: readonly string[],
     fired: Float64Array,
-    onState: (reached: Reached) => void,
+    onState: (reached: StateAtDepth) => void,
   ) {
     this.#instance = instance;
     this.#properties = propertiesNamed(instance, properties);
@@ -109,7 +109,7 @@ export class Audit {
   afterQuestions(depth: number): void {
     alarm.wantsAudit = false;
     // The run may end before it takes the steps of a state that a property was asked about.
-    for (const asked of seen.states.splice(0)) this.#wanted.push({ ...asked, depth });
+    for (const asked of sensorReadings.states.splice(0)) this.#wanted.push({ ...asked, depth });
   }
 
   #noteFirstSteps(state: Int32Array, depth: number): void {
@@ -133,7 +133,7 @@ export class Audit {
    * @param also runs a further check on each state that a sensor asked for
    * @throws ActionError or Misread for a mistake
    */
-  auditNoted(also?: (wanted: Wanted) => void): void {
+  auditNoted(also?: (wanted: RequestedState) => void): void {
     const { transitions } = this.#instance;
     if (this.#states !== undefined) this.#states.repeatsStores = true;
     for (const reached of this.#firstSteps.splice(0))
@@ -151,7 +151,7 @@ export class Audit {
   }
 
   /** Audits all visited states or a sample.  @throws ActionError or Misread for a mistake */
-  auditVisited(visited: Visited): void {
+  auditVisited(visited: VisitedStates): void {
     if (this.#instance.isPure) return;
     const audit = this.#begin();
     const known = audit.constants.size;
@@ -162,7 +162,7 @@ export class Audit {
   }
 
   /** @returns whether it has audited all states, and not only a sample */
-  #auditAll({ count, states, maxWork, sampleMilliseconds, isHurried }: Visited): boolean {
+  #auditAll({ count, states, maxWork, sampleMilliseconds, isHurried }: VisitedStates): boolean {
     const audit = this.#begin();
     const [deadline, before] = [now() + sampleMilliseconds, audit.work];
     let audited = 0;
@@ -177,7 +177,11 @@ export class Audit {
     return true;
   }
 
-  #audit(reached: Reached, properties: Instance["properties"], transitions: Instance["transitions"]): void {
+  #audit(
+    reached: StateAtDepth,
+    properties: Instance["properties"],
+    transitions: Instance["transitions"],
+  ): void {
     const { root, address } = this.#instance;
     const audit = this.#begin();
     this.#onState(reached);
@@ -189,7 +193,7 @@ export class Audit {
     if (this.#states !== undefined) return this.#states;
     const { root, init } = this.#instance;
     this.#states = new StateAudit(this.#instance);
-    this.#onState({ state: pack(this.#instance, root.initial), depth: -1 });
+    this.#onState({ state: packState(this.#instance, root.initial), depth: -1 });
     this.#states.audit(root.initial, [], [init]);
     return this.#states;
   }

@@ -3,8 +3,8 @@
  * before they write.
  */
 
-import { Misread } from "../../schema/drafts/errors.ts";
-import { type Blame, blameProperty, type Subject } from "../blame.ts";
+import { StateMisuse } from "../../schema/drafts/errors.ts";
+import { type Blame, type BlameSubject, blameProperty } from "../blame.ts";
 import { thrownText } from "../thrown.ts";
 
 /** The error for a body that is not deterministic, or that writes before its guards have passed. */
@@ -12,7 +12,7 @@ export class Breach extends Error {
   readonly blame: Blame | undefined;
 
   /** @param what the message, or what follows the subject in it */
-  constructor(what: string, subject?: Subject) {
+  constructor(what: string, subject?: BlameSubject) {
     super(subject ? `${subject.kind} ${subject.name} ${what}` : what);
     this.blame = subject && { kind: "breach", subject };
   }
@@ -23,7 +23,7 @@ export const actionBreach = (name: string, what: string): Breach =>
   new Breach(what, { kind: "action", name });
 
 /** A mistake that the audit found in a property. */
-export class PropertyMisread extends Misread {
+export class PropertyMisuse extends StateMisuse {
   readonly blame: Blame;
 
   constructor(name: string, cause: unknown) {
@@ -32,7 +32,7 @@ export class PropertyMisread extends Misread {
   }
 }
 
-export const BROKEN = {
+export const BREACH_MESSAGES = {
   wrote: "wrote to the state and then returned false",
   differs: "did something else when it was run again",
   promise: "answered a promise: a body cannot be async",
@@ -40,5 +40,5 @@ export const BROKEN = {
 } as const;
 
 /** The explanation for a body or property that reads other parts of the state when it runs again. */
-export const KEEPS_ANSWERS =
+export const CACHED_ANSWERS_MESSAGE =
   "it keeps answers in a variable of its own, where one may be that of another state; it must depend on the state alone";

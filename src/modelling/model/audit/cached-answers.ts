@@ -4,15 +4,15 @@
  * first.
  */
 
-import { noAccessPatterns } from "../../schema/drafts/replaced.ts";
-import { Unit } from "../../schema/drafts/unit.ts";
+import { CodeUnit } from "../../schema/drafts/code-unit.ts";
+import { noAccessPatterns } from "../../schema/drafts/replaced-parts.ts";
 import type { Blame } from "../blame.ts";
 import type { Instance } from "../instance.ts";
-import { choices } from "../plain.ts";
-import { actionBreach, Breach, KEEPS_ANSWERS } from "./breach.ts";
+import { parameterChoices } from "../plain.ts";
+import { actionBreach, Breach, CACHED_ANSWERS_MESSAGE } from "./breach.ts";
 import { guarded, watching } from "./built-ins/guards.ts";
 
-const KEEPS = `looked at other parts of the state when it was run again: ${KEEPS_ANSWERS}`;
+const KEEPS = `looked at other parts of the state when it was run again: ${CACHED_ANSWERS_MESSAGE}`;
 
 /** The number of states whose steps are tried, and the total number of choices. */
 const STATES = 16;
@@ -39,7 +39,7 @@ function findIn(instance: Instance): Caching | undefined {
   ];
   // An element that a body assigns must not stay in the draft afterwards.
   const accessPatterns = { ...noAccessPatterns(), assignsElements: true };
-  const unit = new Unit(state, { read, written: { wrote, added } }, accessPatterns);
+  const unit = new CodeUnit(state, { read, written: { wrote, added } }, accessPatterns);
   const draft: unknown = unit.evaluate(
     `${root.accessor(unit)}("", ${unit.bind(address as object, "address")})`,
   );
@@ -70,7 +70,9 @@ function findIn(instance: Instance): Caching | undefined {
       if (read.some((bits, i) => bits !== first[i])) throw actionBreach(transition.name, KEEPS);
       return answer;
     };
-    for (const choice of twice(() => [...choices({ root, state: plain, show }, transition, plain)])) {
+    for (const choice of twice(() => [
+      ...parameterChoices({ root, state: plain, show }, transition, plain),
+    ])) {
       if (tried++ > CHOICES) return;
       if (twice(() => transition.body(show(), choice)) !== false) meet(state);
     }

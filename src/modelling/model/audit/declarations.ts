@@ -2,7 +2,7 @@
 
 import { requireFlag, requireNamed, requireSpelling, suggestionFor } from "../../schema/arguments.ts";
 import { requireArity, requireNoAction } from "../../schema/drafts/callbacks.ts";
-import { kindOf, noField } from "../../schema/drafts/errors.ts";
+import { describeKind, noSuchFieldError } from "../../schema/drafts/errors.ts";
 import { Scalar } from "../../schema/drafts/type.ts";
 import { declarationOf } from "../declared.ts";
 import type { Action, Bound, Fault, Model, System } from "../model.ts";
@@ -101,7 +101,8 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
     for (const flag of ["runsOut", "isFree", "isOptional", "isRestriction"] as const)
       requireFlag(`${model}: ${flag} of ${name}`, bound[flag]);
   }
-  if (typeof system !== "object") refuse(model, `its system is ${kindOf(system)}: return system(state, …)`);
+  if (typeof system !== "object")
+    refuse(model, `its system is ${describeKind(system)}: return system(state, …)`);
   requireKnown(model, "the system", system, SYSTEM);
   checkOthers(model, system);
   const { init, actions, faults = {}, properties = {}, extraProperties = {} } = system;
@@ -119,7 +120,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
     requireNamed(`${model}: its invariant`, system.invariant ?? {}),
   )) {
     if (typeof test !== "function")
-      refuse(model, `conjunct ${name} is ${kindOf(test)}: write ${name}: (s) => …, without always`);
+      refuse(model, `conjunct ${name} is ${describeKind(test)}: write ${name}: (s) => …, without always`);
     requireArity(test, 1, `${model}: conjunct ${name}`, "the state", name);
     if (Object.hasOwn({ ...properties, ...extraProperties }, name))
       refuse(model, `${name} is both a property and a conjunct: rename one of them`);
@@ -222,7 +223,10 @@ function checkProperty(
   steps: readonly string[],
 ): void {
   if (!Object.hasOwn(PROPERTY, property?.kind))
-    refuse(model, `${name} is ${kindOf(property)}: write always((s) => …), or another sort of property`);
+    refuse(
+      model,
+      `${name} is ${describeKind(property)}: write always((s) => …), or another sort of property`,
+    );
   if ("fair" in property) refuse(model, `${name} cannot be fair: give fairness to actions`, property);
   // A text may describe the property, and asks nothing of the check.
   const asked = Object.entries(property).filter(([, value]) => typeof value !== "string");
@@ -273,7 +277,7 @@ function checkFairness(model: string, name: string, { fair, per, parameters }: A
 function requireKnown(model: string, what: string, given: object, names: readonly string[]): void {
   const stray = Object.keys(given).find((name) => !names.includes(name));
   if (stray === undefined) return;
-  const error = noField(model, stray, what, names);
+  const error = noSuchFieldError(model, stray, what, names);
   error.message += suggestionFor(stray, names);
   throw error;
 }

@@ -4,14 +4,14 @@
  * all of them, and must do the same. Records in arrays stay apart from each other, because `peer !== me` is a valid test.
  */
 
-import { Misread } from "../../schema/drafts/errors.ts";
+import { StateMisuse } from "../../schema/drafts/errors.ts";
 import { equal } from "../../schema/equal.ts";
-import { type Constants, ownObjectsIn } from "./constants.ts";
 import { contentOf, contentOfValue } from "./content.ts";
-import { isLikeValue, sortOf } from "./sorts.ts";
-import type { MutablePart } from "./strict/observer.ts";
+import { type ModelConstants, ownObjectsIn } from "./model-constants.ts";
+import { comparisonKeyOf, isLikeValue } from "./sorts.ts";
+import type { MutablePart } from "./strict/draft-observer.ts";
 
-export const COMPARED =
+export const IDENTITY_ADVICE =
   "parts of the state are never the same object as other parts, values or constants: compare them by equal(a, b), which muchado exports, not by === or includes";
 
 /**
@@ -23,7 +23,7 @@ export const COMPARED =
  * * `shared if flat`: like `shared`, but an object that the run has stored stands for nothing if it holds further objects.
  * * `apart`: a part is a new object each time that it is read.
  */
-export type Identities = "own" | "bare" | "shared" | "shared with values" | "shared if flat" | "apart";
+export type IdentityMode = "own" | "bare" | "shared" | "shared with values" | "shared if flat" | "apart";
 
 /** Each part is compared with at most this many others. */
 const MAX_PARTS = 64;
@@ -43,13 +43,13 @@ interface Group {
 type ShownPart = Pick<MutablePart, "draft" | "type" | "path" | "isRow"> & { readonly state: number };
 
 /** Chooses the objects that one run of model code gets. */
-export class Sharing {
+export class ObjectSharing {
   /** Whether the run has seen different objects that are equal. */
   hasEquals = false;
   /** The paths that the run has written to. */
   readonly written: string[] = [];
-  readonly #identities: Identities;
-  readonly #constants: Constants;
+  readonly #identities: IdentityMode;
+  readonly #constants: ModelConstants;
   readonly #keepsOrder: boolean;
   readonly #groupOf = new Map<object, Group>();
   readonly #ofValues = new Map<string, Group>();
@@ -59,7 +59,7 @@ export class Sharing {
   #enumerated: Set<string | undefined> | undefined;
 
   /** @param own the same code's run with its own objects */
-  constructor(identities: Identities, constants: Constants, own?: Sharing) {
+  constructor(identities: IdentityMode, constants: ModelConstants, own?: ObjectSharing) {
     this.#keepsOrder = own !== undefined && own.#enumerated !== undefined;
     this.#identities = identities;
     this.#constants = constants;
@@ -79,7 +79,7 @@ export class Sharing {
     const known = this.#groupOf.get(part.view);
     if (known !== undefined) return this.#shown(known, part.view);
     // Code that copies a record field by field would make one copy of two parts.
-    if (sortOf(part.type) === undefined || this.#enumerated?.has(part.parent)) return part.view;
+    if (comparisonKeyOf(part.type) === undefined || this.#enumerated?.has(part.parent)) return part.view;
     const own = { draft: part.draft, type: part.type, path: part.path, isRow: part.isRow, state };
     const group = this.#groupFor(own) ?? this.#begin(part.view, part.draft, undefined);
     if (!this.#hasOrderOf(group, part.draft)) return part.view;
@@ -103,8 +103,11 @@ export class Sharing {
   /** @throws Misread if the write would go to one object that stands for several */
   writing(path: string): void {
     this.written.push(path);
-    if (this.#identities.startsWith("shared") && this.sharedPaths.some((shared) => overlap(shared, path)))
-      throw new Misread(COMPARED);
+    if (
+      this.#identities.startsWith("shared") &&
+      this.sharedPaths.some((shared) => pathsOverlap(shared, path))
+    )
+      throw new StateMisuse(IDENTITY_ADVICE);
   }
 
   /** Whether the run has put an object into the state, to which a part may be equal. */
@@ -124,7 +127,7 @@ export class Sharing {
   #groupFor(part: ShownPart): Group | undefined {
     const accepts = (group: Group): boolean => group.parts.every((other) => this.#canShare(part, other));
     const rivals = this.#ofParts.filter(
-      (group) => sortOf(group.parts[0]!.type) === sortOf(part.type) && accepts(group),
+      (group) => comparisonKeyOf(group.parts[0]!.type) === comparisonKeyOf(part.type) && accepts(group),
     );
     const mayBeValue =
       isLikeValue(part.type) && (this.#ofValues.size > 0 || this.#constants.size > 0 || this.hasStored);
@@ -202,7 +205,7 @@ const objectsIn = (object: object): object[] =>
   [...new Set([...ownObjectsIn(object)].flatMap(Object.values))].filter((one) => Object(one) === one);
 
 /** Whether one path is the other, or leads to a part of it. */
-export function overlap(a: string, b: string): boolean {
+export function pathsOverlap(a: string, b: string): boolean {
   const [short, long] = a.length < b.length ? [a, b] : [b, a];
   return short === "" || (long.startsWith(short) && !/\w/.test(long[short.length] ?? ""));
 }

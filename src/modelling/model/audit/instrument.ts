@@ -4,7 +4,7 @@
  */
 
 import type { AnyNode, WhileStatement } from "acorn";
-import { marked } from "../../../base/javascript/function-source.ts";
+import { markInsertedCode } from "../../../base/javascript/function-source.ts";
 import { parse } from "../../../base/javascript/parse.ts";
 import { childrenOf, isFunction, isOptionalChain, targetsIn } from "../../../base/javascript/syntax-tree.ts";
 import { type Insertion, insert, type MappedCode } from "../bundling/insertions.ts";
@@ -130,7 +130,7 @@ class Sensors {
   }
 
   #add(offset: number, text: string): void {
-    if (text !== "") this.insertions.push([offset, marked(text)]);
+    if (text !== "") this.insertions.push([offset, markInsertedCode(text)]);
   }
 }
 

@@ -1,6 +1,6 @@
 /** Detects a change to an object after the state has taken a copy of it, as in `(s.lease ??= { age: 0 }).age++`. */
 
-import { Misread } from "../../schema/drafts/errors.ts";
+import { StateMisuse } from "../../schema/drafts/errors.ts";
 
 /** The objects that one run of a body has put into the state. */
 export class StoredObjects {
@@ -32,7 +32,7 @@ export class StoredObjects {
   check(): void {
     for (const [value, { path, text }] of this.#stored) {
       if (textOf(value) !== text)
-        throw new Misread(
+        throw new StateMisuse(
           `${path} took a copy of an object, so a later change to that object is lost: change the object first`,
         );
     }

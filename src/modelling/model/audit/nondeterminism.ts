@@ -3,10 +3,10 @@
  * only after many runs, such as a body that counts outside of the state. A property that reads no state is asked only once.
  */
 
-import { type Instance, pack, propertiesNamed } from "../instance.ts";
-import { draftOf, initialStates, isSameState, steps } from "../plain.ts";
-import { isFine } from "../property.ts";
-import { actionBreach, BROKEN, Breach } from "./breach.ts";
+import { type Instance, packState, propertiesNamed } from "../instance.ts";
+import { enabledSteps, initialStates, isSameState, plainDraftOf } from "../plain.ts";
+import { isPassingAnswer } from "../property.ts";
+import { actionBreach, BREACH_MESSAGES, Breach } from "./breach.ts";
 import { now } from "./built-ins/impure-calls.ts";
 
 /** The number of states whose steps are taken again, each at least once. */
@@ -29,7 +29,7 @@ interface Visit {
 }
 
 /** A state whose steps or property results differ from those of the search. */
-export interface Change {
+export interface DivergentState {
   readonly breach: Breach;
   readonly words: Int32Array;
   readonly depth: number;
@@ -71,7 +71,7 @@ export class DeterminismCheck {
    * @param isViolated whether some state violates a property. Properties are then skipped, since they may fail in the noted
    * states.
    */
-  findChange(isViolated: boolean): Change | undefined {
+  findChange(isViolated: boolean): DivergentState | undefined {
     const properties = isViolated ? [] : this.#properties;
     const again = (): string => JSON.stringify(initialStates(this.#instance, FIRST_STATES));
     const first =
@@ -80,8 +80,8 @@ export class DeterminismCheck {
     for (let i = 0; i < FIRST_VISITS && (i === 0 || now() < deadline); i++) {
       if (again() !== first)
         return {
-          breach: actionBreach(this.#instance.init.name, BROKEN.differs),
-          words: pack(this.#instance, this.#instance.root.initial),
+          breach: actionBreach(this.#instance.init.name, BREACH_MESSAGES.differs),
+          words: packState(this.#instance, this.#instance.root.initial),
           depth: -1,
         };
     }
@@ -90,8 +90,8 @@ export class DeterminismCheck {
       const visit = this.#visits[i % this.#visits.length]!;
       const { words, depth } = visit;
       const breach =
-        changeOfSteps(this.#instance, words, visit.steps) ??
-        changeOfAnswers(this.#instance, words, properties);
+        findStepDivergence(this.#instance, words, visit.steps) ??
+        findAnswerDivergence(this.#instance, words, properties);
       if (breach !== undefined) return { breach, words, depth };
     }
     return undefined;
@@ -103,24 +103,24 @@ export class DeterminismCheck {
 }
 
 /** Names the action whose steps on plain data are not those that were `taken` on the packed state; `undefined` if none. */
-export function changeOfSteps(
+export function findStepDivergence(
   instance: Instance,
   words: Int32Array,
   taken: Visit["steps"],
 ): Breach | undefined {
   const { root, address, transitions } = instance;
-  const found = [...steps(instance, root.load(words, address))];
+  const found = [...enabledSteps(instance, root.load(words, address))];
   const changed =
     transitions.find(({ name }, i) => {
       const before = taken.filter(({ action }) => action === i);
       return before.length !== found.filter(({ label }) => label.action === name).length;
     })?.name ??
     found.find(({ after }, i) => !isSameState(after, root.load(taken[i]!.after, address)))?.label.action;
-  return changed === undefined ? undefined : actionBreach(changed, BROKEN.differs);
+  return changed === undefined ? undefined : actionBreach(changed, BREACH_MESSAGES.differs);
 }
 
 /** Names the invariant that fails on plain data, though no packed state has violated it; `undefined` if none. */
-export function changeOfAnswers(
+export function findAnswerDivergence(
   instance: Instance,
   words: Int32Array,
   properties: readonly string[],
@@ -128,9 +128,9 @@ export function changeOfAnswers(
   const { root, address } = instance;
   for (const [name, property] of propertiesNamed(instance, properties)) {
     if (property.kind !== "always") continue;
-    const draft = draftOf(instance, { state: root.load(words, address) });
+    const draft = plainDraftOf(instance, { state: root.load(words, address) });
     for (let part = 0; part < property.parts; part++)
-      if (!isFine(property.test(draft, part)))
+      if (!isPassingAnswer(property.test(draft, part)))
         return new Breach("answered something else when it was asked again", { kind: "property", name });
   }
   return undefined;

@@ -1,10 +1,10 @@
 /** Detects a body that assigns the next state to its own parameter, as in `s = { ...s, count: 1 }`. That changes nothing. */
 
 import type { AnyNode } from "acorn";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { type AnyFunction, parameterOf, sourceOf } from "../../../base/javascript/function-source.ts";
-import type { Use } from "../../../base/javascript/scopes.ts";
-import { Misread } from "../../schema/drafts/errors.ts";
+import type { VariableReference } from "../../../base/javascript/scopes.ts";
+import { StateMisuse } from "../../schema/drafts/errors.ts";
 
 const LOST =
   "the body assigns a next state to its parameter, which is not used: change the state itself, as in s.count = s.count + 1";
@@ -12,10 +12,10 @@ const LOST =
 /** @throws Misread if a body assigns an object literal to its state, and keeps the state under no other name */
 export function requireStateKept(body: AnyFunction): void {
   const uses = usesIfAssigned(body);
-  const isKept = ({ node, parent }: Use): boolean =>
+  const isKept = ({ node, parent }: VariableReference): boolean =>
     (parent.type === "VariableDeclarator" && parent.id.type === "Identifier") ||
     (parent.type === "AssignmentExpression" && parent.right === node);
-  if (uses.some((use) => isLiteral(assignedBy(use))) && !uses.some(isKept)) throw new Misread(LOST);
+  if (uses.some((use) => isLiteral(assignedBy(use))) && !uses.some(isKept)) throw new StateMisuse(LOST);
 }
 
 /**
@@ -24,18 +24,18 @@ export function requireStateKept(body: AnyFunction): void {
  * @throws Misread if the body assigns to its state
  */
 export function requireNoAssignment(body: AnyFunction): void {
-  if (usesIfAssigned(body).some((use) => assignedBy(use) !== undefined)) throw new Misread(LOST);
+  if (usesIfAssigned(body).some((use) => assignedBy(use) !== undefined)) throw new StateMisuse(LOST);
 }
 
-const known = new WeakMap<AnyFunction, readonly Use[]>();
+const known = new WeakMap<AnyFunction, readonly VariableReference[]>();
 
 /** The first parameter of a function's source. */
 const FIRST_PARAMETER = /^(?:[^(=]*\(\s*)?([\p{ID_Continue}$]+)/u;
 
 /** The uses of a body's state; none if its text shows at once that it is never assigned. */
-function usesIfAssigned(body: AnyFunction): readonly Use[] {
+function usesIfAssigned(body: AnyFunction): readonly VariableReference[] {
   if (typeof body !== "function") return [];
-  return entry(known, body, () => {
+  return getOrCreate(known, body, () => {
     const source = sourceOf(body);
     const name = FIRST_PARAMETER.exec(source)?.[1]?.replaceAll("$", "\\$");
     if (name === undefined || !new RegExp(`(?<![.\\w$])${name}\\s*=(?![=>])`).test(source)) return [];
@@ -43,7 +43,7 @@ function usesIfAssigned(body: AnyFunction): readonly Use[] {
   });
 }
 
-const assignedBy = ({ node, parent }: Use): AnyNode | undefined =>
+const assignedBy = ({ node, parent }: VariableReference): AnyNode | undefined =>
   parent.type === "AssignmentExpression" && parent.operator === "=" && parent.left === node
     ? parent.right
     : undefined;

@@ -4,7 +4,7 @@
  */
 
 import { types } from "node:util";
-import { Misread } from "../../schema/drafts/errors.ts";
+import { StateMisuse } from "../../schema/drafts/errors.ts";
 import type { AnyType } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
 import { isHashConsed } from "../../schema/plain/hash-consing.ts";
@@ -21,9 +21,10 @@ export function requireNoResult(
   stored: StoredObjects,
 ): void {
   if (typeof answer === "function")
-    throw new Misread("the body returned a function, which nobody calls: write (s, { … }) => { … }");
+    throw new StateMisuse("the body returned a function, which nobody calls: write (s, { … }) => { … }");
   if (typeof answer !== "object" || answer === null || "$path" in answer || stored.has(answer)) return;
-  if (types.isGeneratorObject(answer)) throw new Misread("a body cannot be a generator, which nobody runs");
+  if (types.isGeneratorObject(answer))
+    throw new StateMisuse("a body cannot be a generator, which nobody runs");
   const isState = (one: unknown): boolean => {
     if (typeof one !== "object" || one === null || "$path" in one || stored.has(one)) return false;
     if (isHashConsed(one)) return false;
@@ -35,7 +36,7 @@ export function requireNoResult(
     return names.length > 0 && typesIn(root).some(isOf);
   };
   if (Array.isArray(answer) ? stored.isEmpty && answer.some(isState) : isState(answer))
-    throw new Misread(
+    throw new StateMisuse(
       "the body returned a next state, which is not used: change the state itself, as in s.count = s.count + 1",
     );
 }

@@ -3,7 +3,7 @@
  * Watching halves the speed, so a large search stops it if no step has needed it so far.
  */
 
-import type { AccessPatterns } from "../../schema/drafts/replaced.ts";
+import type { AccessPatterns } from "../../schema/drafts/replaced-parts.ts";
 import type { AnyType } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
 import { RowsPlace } from "../../schema/types/array.ts";

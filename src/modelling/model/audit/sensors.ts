@@ -14,7 +14,7 @@ import { valueBehind } from "./strict/strict-values.ts";
 export { sourceOf } from "../../../base/javascript/function-source.ts";
 
 /** What sensors have seen since {@link resetSensors}. */
-export const seen: {
+export const sensorReadings: {
   /** The packed states in which a sensor in a property has asked for an audit, and whether it was about a step. */
   states: { readonly state: Int32Array; readonly hasSteps: boolean }[];
   /** The model's own objects that were compared with an equal part or value, and whether that `===` was ever true. */
@@ -59,14 +59,14 @@ export const hasSensors = (): boolean => files.length > 0;
 
 /** The objects that code has compared with equal ones. Sentinels, for which the comparison was sometimes true, are left out. */
 export const comparedConstants = (): object[] =>
-  [...seen.constants].filter(([, wasSame]) => !wasSame()).map(([constant]) => constant);
+  [...sensorReadings.constants].filter(([, wasSame]) => !wasSame()).map(([constant]) => constant);
 
 /** Resets all sensors, so that each asks for an audit again. */
 export function resetSensors(): void {
   for (const { counts, runs } of files) for (const numbers of [counts, runs]) numbers.fill(0);
   reportedRuns = 1;
-  seen.states.length = 0;
-  seen.constants.clear();
+  sensorReadings.states.length = 0;
+  sensorReadings.constants.clear();
   alarm.wantsAudit = false;
 }
 
@@ -85,7 +85,8 @@ export function probesOfFile(count: number) {
       return;
     }
     if (alarm.isMuted) {
-      if (seen.keepsStack && areMistaken(valueBehind(a), valueBehind(b))) seen.comparison = new Error();
+      if (sensorReadings.keepsStack && areMistaken(valueBehind(a), valueBehind(b)))
+        sensorReadings.comparison = new Error();
       return;
     }
     if (!areMistaken(a, b)) return;
@@ -94,8 +95,8 @@ export function probesOfFile(count: number) {
     if ((times & (times - 1)) !== 0) return;
     alarm.wantsAudit = true;
     for (const one of [a, b])
-      if (!isOfState(one) && seen.constants.size < MAX_CONSTANTS)
-        seen.constants.set(one, () => wasSame[sensor] === 1);
+      if (!isOfState(one) && sensorReadings.constants.size < MAX_CONSTANTS)
+        sensorReadings.constants.set(one, () => wasSame[sensor] === 1);
   }
 
   function search(sensor: number, among: unknown, sought: object | null): void {
@@ -104,10 +105,10 @@ export function probesOfFile(count: number) {
 
   function reach(sensor: number): void {
     if (alarm.isMuted) return;
-    seen.branchRuns++;
+    sensorReadings.branchRuns++;
     if (runs[sensor] === 0) {
       runs[sensor] = 1;
-      seen.branches++;
+      sensorReadings.branches++;
       alarm.wantsAudit = true;
     }
     if (++runs[sensor]! > reportedRuns) counts[sensor] = 1;

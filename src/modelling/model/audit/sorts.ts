@@ -16,13 +16,13 @@ import type { Instance } from "../instance.ts";
 const sorts = new WeakMap<AnyType, string | undefined>();
 
 /** A key that is equal for types of the same sort; `undefined` for types whose parts are never compared. */
-export function sortOf(type: AnyType): string | undefined {
+export function comparisonKeyOf(type: AnyType): string | undefined {
   if (!sorts.has(type)) sorts.set(type, makeSort(type));
   return sorts.get(type);
 }
 
 /** Whether a record has no lists, sets or arrays in it, so that it is read like a value or an ordinary object. */
-export const isLikeValue = (type: AnyType): boolean => sortOf(type)?.startsWith("value") === true;
+export const isLikeValue = (type: AnyType): boolean => comparisonKeyOf(type)?.startsWith("value") === true;
 
 function makeSort(type: AnyType): string | undefined {
   if (type instanceof RecordPlace || type instanceof RecordValueType) {
@@ -43,7 +43,9 @@ function makeSort(type: AnyType): string | undefined {
 
 /** An array of parts has no sort, but it tells its record from others. */
 const sortOfField = (type: AnyType): string | undefined =>
-  type instanceof RowsPlace ? `array of ${type.index.domain} of ${sortOfField(type.row)}` : sortOf(type);
+  type instanceof RowsPlace
+    ? `array of ${type.index.domain} of ${sortOfField(type.row)}`
+    : comparisonKeyOf(type);
 
 /** The types of the parts that can be equal to another part of the same state, or to a value. */
 export function typesWithEquals({ root, transitions }: Instance): ReadonlySet<AnyType> {
@@ -54,9 +56,11 @@ export function typesWithEquals({ root, transitions }: Instance): ReadonlySet<An
   const values = [root, ...parameters].flatMap(typesIn);
   // Any record can be equal to a JSON value.
   const hasJson = values.some((type) => type instanceof InternedType);
-  const all = [...places, ...values.filter((type) => type instanceof RecordValueType)].map(sortOf);
+  const all = [...places, ...values.filter((type) => type instanceof RecordValueType)].map(comparisonKeyOf);
   const isShared = (sort: string | undefined): boolean => all.indexOf(sort) !== all.lastIndexOf(sort);
-  return new Set(places.filter((type) => isShared(sortOf(type)) || (hasJson && type instanceof RecordPlace)));
+  return new Set(
+    places.filter((type) => isShared(comparisonKeyOf(type)) || (hasJson && type instanceof RecordPlace)),
+  );
 }
 
 /**
@@ -65,7 +69,11 @@ export function typesWithEquals({ root, transitions }: Instance): ReadonlySet<An
  */
 function placesIn(type: AnyType, isRepeated: boolean): AnyType[] {
   const own =
-    sortOf(type) === undefined || type instanceof RecordValueType ? [] : isRepeated ? [type, type] : [type];
+    comparisonKeyOf(type) === undefined || type instanceof RecordValueType
+      ? []
+      : isRepeated
+        ? [type, type]
+        : [type];
   if (type instanceof RecordPlace)
     return [...own, ...type.fields.flatMap(([, field]) => placesIn(field, isRepeated))];
   if (!(type instanceof RowsPlace)) return own;

@@ -3,26 +3,34 @@
  * notice.
  */
 
-import { alarm, muted, takeError } from "../../schema/drafts/alarm.ts";
-import { Misread } from "../../schema/drafts/errors.ts";
+import { alarm, runMuted, takeError } from "../../schema/drafts/alarm.ts";
+import { StateMisuse } from "../../schema/drafts/errors.ts";
 import { hashCons } from "../../schema/plain/hash-consing.ts";
 import { isSame } from "../../schema/plain/same.ts";
-import { type Unwatched, withPartsOf } from "../../schema/same-parts.ts";
+import { type RunUnwatched, rebindParts } from "../../schema/same-parts.ts";
 import { RowsPlace } from "../../schema/types/array.ts";
 import { type Instance, systemOf, type Transition } from "../instance.ts";
-import { ActionError, choiceOn, choices, isUntyped, labelOf, Stage, type StepLabel } from "../plain.ts";
+import {
+  ActionError,
+  isUntyped,
+  parameterChoices,
+  ReusableDraft,
+  rebindChoice,
+  type StepLabel,
+  stepLabelOf,
+} from "../plain.ts";
 import type { Property } from "../property.ts";
 import { ArraySizes } from "./array-size.ts";
-import { PropertyMisread } from "./breach.ts";
-import { Constants } from "./constants.ts";
+import { PropertyMisuse } from "./breach.ts";
 import { contentOf } from "./content.ts";
-import { COMPARED, type Identities, overlap, Sharing } from "./identity.ts";
+import { IDENTITY_ADVICE, type IdentityMode, ObjectSharing, pathsOverlap } from "./identity.ts";
 import { StoredObjects } from "./lost-writes.ts";
+import { ModelConstants } from "./model-constants.ts";
 import { requireNoAssignment } from "./reassigned-state.ts";
 import { requireNoResult } from "./returned-state.ts";
-import { hasSensors, seen } from "./sensors.ts";
+import { hasSensors, sensorReadings } from "./sensors.ts";
 import { typesWithEquals } from "./sorts.ts";
-import type { Observer } from "./strict/observer.ts";
+import type { DraftObserver } from "./strict/draft-observer.ts";
 import { WrongIndex } from "./strict/strict-draft.ts";
 import { StrictValues } from "./strict/strict-values.ts";
 
@@ -30,7 +38,10 @@ import { StrictValues } from "./strict/strict-values.ts";
 type Code = () => unknown;
 
 /** The result of one run, or its exception. */
-type Outcome = { readonly sharing: Sharing } & ({ readonly result: unknown } | { readonly thrown: unknown });
+type Outcome = { readonly sharing: ObjectSharing } & (
+  | { readonly result: unknown }
+  | { readonly thrown: unknown }
+);
 
 /** The number of audited states in which to look for a valid use of `===`. */
 const MAX_REMEMBERED = 64;
@@ -55,20 +66,20 @@ export class StateAudit {
   /** Whether the current body has gone through the fields of the whole state. */
   #hasListedState = false;
   readonly #instance: Instance;
-  readonly constants = new Constants();
+  readonly constants = new ModelConstants();
   readonly #stored = new StoredObjects();
   readonly #sizes = new ArraySizes();
-  readonly #stages: readonly [before: Stage, after: Stage];
+  readonly #stages: readonly [before: ReusableDraft, after: ReusableDraft];
   readonly #values: StrictValues;
   readonly #shown = (value: unknown): unknown => this.#values.within(value);
   readonly #remembered: object[] = [];
-  #sharing = new Sharing("own", this.constants);
+  #sharing = new ObjectSharing("own", this.constants);
   /** The actions and properties that are known to ask whether two variables hold the same part. */
   readonly #testingIdentity = new Set<object>();
 
   constructor(instance: Instance) {
     const withEquals = typesWithEquals(instance);
-    const observer = (state: number): Observer => ({
+    const observer = (state: number): DraftObserver => ({
       reading: () => {
         if (++this.work > this.#maxWork) throw new RangeError("it does not end with other objects");
       },
@@ -90,7 +101,7 @@ export class StateAudit {
       },
     });
     this.#instance = instance;
-    this.#stages = [new Stage(instance, observer(0)), new Stage(instance, observer(1))];
+    this.#stages = [new ReusableDraft(instance, observer(0)), new ReusableDraft(instance, observer(1))];
     this.#values = new StrictValues(instance.root, observer(0));
   }
 
@@ -112,9 +123,9 @@ export class StateAudit {
     this.#audit(state, properties, (successors) => {
       if (transition === undefined) return;
       // The choice may hold parts of another draft. A run that shares objects could not find their places in this one.
-      this.#sharing = new Sharing("bare", this.constants);
+      this.#sharing = new ObjectSharing("bare", this.constants);
       const own = transition.parameters.some(isUntyped)
-        ? withPartsOf(this.#stages[0].show(state), { ...choice })
+        ? rebindParts(this.#stages[0].show(state), { ...choice })
         : choice;
       this.#auditSteps(state, transition, [own], successors);
     });
@@ -128,7 +139,7 @@ export class StateAudit {
     if (this.#remembered.length < MAX_REMEMBERED) this.#remembered.push(state);
     this.work += WORK_OF_RUN + this.#instance.words;
     this.#isOfStep = false;
-    muted(() => {
+    runMuted(() => {
       const successors: object[] = [];
       auditSteps(successors);
       this.#auditProperties(state, properties, successors);
@@ -142,7 +153,7 @@ export class StateAudit {
         for (const code of this.#questions(property, state, successors))
           this.#auditCode(code, property, (other) => this.#questions(property, other, []));
       } catch (error) {
-        throw new PropertyMisread(name, error);
+        throw new PropertyMisuse(name, error);
       }
     }
   }
@@ -161,7 +172,7 @@ export class StateAudit {
         const outcome = this.#auditCode(this.#step(state, transition, choice), transition, elsewhere);
         if ("result" in outcome && outcome.result !== false) successors.push(outcome.result as object);
       } catch (cause) {
-        throw new ActionError(labelOf(transition, choice), state, cause);
+        throw new ActionError(stepLabelOf(transition, choice), state, cause);
       }
     }
   }
@@ -170,7 +181,7 @@ export class StateAudit {
   #choices(state: object, transition: Transition): readonly StepLabel["choice"][] {
     const listed = (): StepLabel["choice"][] => {
       const found: StepLabel["choice"][] = [];
-      for (const choice of choices(this.#stages[0], transition, state, this.#shown))
+      for (const choice of parameterChoices(this.#stages[0], transition, state, this.#shown))
         if (found.push(choice) === MAX_CHOICES) break;
       return found;
     };
@@ -204,7 +215,7 @@ export class StateAudit {
       this.#hasListedState = false;
       const answer: unknown = transition.body(
         draft,
-        choiceOn(draft, transition, values, this.#shown, this.#barely),
+        rebindChoice(draft, transition, values, this.#shown, this.#barely),
       );
       requireNoResult(answer, this.#instance.root, this.#stored);
       this.#stored.check();
@@ -214,9 +225,9 @@ export class StateAudit {
   }
 
   /** Runs code of the audit's own, which must see each part as itself. */
-  readonly #barely: Unwatched = (code) => {
+  readonly #barely: RunUnwatched = (code) => {
     const sharing = this.#sharing;
-    this.#sharing = new Sharing("bare", this.constants);
+    this.#sharing = new ObjectSharing("bare", this.constants);
     try {
       return code();
     } finally {
@@ -270,7 +281,7 @@ export class StateAudit {
       // `type.values().indexOf(s.value)` finds a value, but not its strict view.
       const bare = cause instanceof WrongIndex ? this.#run(code, "bare") : own;
       if ("result" in bare) return bare;
-      if (cause instanceof Misread) throw own.thrown;
+      if (cause instanceof StateMisuse) throw own.thrown;
       return own;
     }
     // A second run shows which stored objects are constants, and a third whether the code sees objects equal to them.
@@ -284,7 +295,7 @@ export class StateAudit {
     const comparison = this.#comparisonIn(code);
     // What code reads out of a stored object is not shared. So where no sensor has seen a comparison, that may be the cause.
     if (comparison === undefined && hasSensors() && !this.#differs(code, own, "shared if flat")) return own;
-    throw Object.assign(new Misread(COMPARED), comparison && { stack: comparison.stack });
+    throw Object.assign(new StateMisuse(IDENTITY_ADVICE), comparison && { stack: comparison.stack });
   }
 
   /** Notes the objects that the last run has stored.  @returns whether another run could reveal more */
@@ -295,8 +306,8 @@ export class StateAudit {
     return (isFirstRun && this.repeatsStores) || this.constants.size > known;
   }
 
-  #run(code: Code, identities: Identities, own?: Sharing): Outcome {
-    const sharing = new Sharing(identities, this.constants, own);
+  #run(code: Code, identities: IdentityMode, own?: ObjectSharing): Outcome {
+    const sharing = new ObjectSharing(identities, this.constants, own);
     this.#sharing = sharing;
     this.work += WORK_OF_RUN;
     const start = this.work;
@@ -321,14 +332,14 @@ export class StateAudit {
   }
 
   /** Whether code behaves differently from its `own` run when it gets other objects. */
-  #differs(code: Code, own: Outcome, identities: Identities): boolean {
+  #differs(code: Code, own: Outcome, identities: IdentityMode): boolean {
     const other = this.#run(code, identities, own.sharing);
     const { written } = own.sharing;
     // A write to a shared object ends the run. That says nothing if the code writes there anyway.
     if (this.constants.restore()) return written.length === 0;
     if (!("result" in own)) return false;
     if ("result" in other) return !isSame(own.result, other.result);
-    return !other.sharing.sharedPaths.some((shared) => written.some((path) => overlap(shared, path)));
+    return !other.sharing.sharedPaths.some((shared) => written.some((path) => pathsOverlap(shared, path)));
   }
 
   /** Whether the code ever relies on a part being the same object as itself, as in `me === s.primary`. */
@@ -345,10 +356,10 @@ export class StateAudit {
 
   /** Holds the stack at which `===` has told equal objects apart, if a sensor has seen that. */
   #comparisonIn(code: Code): Error | undefined {
-    seen.comparison = undefined;
-    seen.keepsStack = true;
+    sensorReadings.comparison = undefined;
+    sensorReadings.keepsStack = true;
     this.#run(code, "own");
-    seen.keepsStack = false;
-    return seen.comparison;
+    sensorReadings.keepsStack = false;
+    return sensorReadings.comparison;
   }
 }

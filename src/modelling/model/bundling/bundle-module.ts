@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { dirname, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { BuildFailure, Plugin } from "esbuild";
-import { nearest } from "../stack.ts";
+import { displayPath } from "../stack.ts";
 import { bundledModelFile } from "./bundled-models.ts";
 import { build } from "./bundler.ts";
 import { ENGINE_NAMESPACE, engineFiles, engineNameOf } from "./engine-modules.ts";
@@ -67,7 +67,7 @@ export function bundleProblem(path: string, error: unknown): string | undefined 
   const [first] = (error as Partial<BuildFailure>).errors ?? [];
   if (first === undefined) return undefined;
   const { file, line, column } = first.location ?? { file: path };
-  const place = line === undefined ? path : `${nearest(resolve(file))}:${line}:${column! + 1}`;
+  const place = line === undefined ? path : `${displayPath(resolve(file))}:${line}:${column! + 1}`;
   return `${place}: ${first.text.replace(`${ENGINE_NAMESPACE}:muchado`, "muchado")}`;
 }
 

@@ -3,7 +3,7 @@ import { received } from "../../schema/received.ts";
 import { channels, messages, range } from "../../schema/schema.ts";
 import { instantiate } from "../instance.ts";
 import { BoundsError, model, type Vocabulary } from "../model.ts";
-import { initialStates, openChoices, steps } from "../plain.ts";
+import { enabledSteps, initialStates, openChoices } from "../plain.ts";
 import type { Specification } from "../property.ts";
 import { system } from "../vocabulary.ts";
 
@@ -87,7 +87,7 @@ describe("a fault", () => {
     const walk = (state: object, happened: { readonly [name: string]: number }, left: number): void => {
       for (const [name, times] of Object.entries(happened)) most[name] = Math.max(most[name] ?? 0, times);
       if (left === 0) return;
-      for (const { label, after } of steps(instance, state)) {
+      for (const { label, after } of enabledSteps(instance, state)) {
         const name = label.action;
         walk(after, name === "up" ? happened : { ...happened, [name]: (happened[name] ?? 0) + 1 }, left - 1);
       }
@@ -111,7 +111,7 @@ describe("a fault", () => {
   test("is not counted where it is not enabled", () => {
     const instance = instantiate(counter, {}, { lose: 0 });
     const top = { count: 2, spent: { jump: 0 } };
-    expect([...steps(instance, top)]).toEqual([]);
+    expect([...enabledSteps(instance, top)]).toEqual([]);
   });
 });
 

@@ -14,7 +14,7 @@ export const alarm: {
 } = { error: undefined, wantsAudit: false, isMuted: false };
 
 /** Notes an error that is about to be thrown into model code. */
-export function noted<E extends Error>(error: E): E {
+export function noteError<E extends Error>(error: E): E {
   alarm.error ??= error;
   return error;
 }
@@ -39,7 +39,7 @@ export function rethrowSwallowed<T>(code: () => T): T {
 }
 
 /** Calls model code on a state that may be unreachable, and discards whatever it notes. */
-export function muted<T>(code: () => T): T {
+export function runMuted<T>(code: () => T): T {
   const { error, wantsAudit, isMuted } = alarm;
   alarm.isMuted = true;
   try {

@@ -20,17 +20,17 @@ export function maskOf(
 }
 
 /** Whether two states differ in some of these bits. */
-export function differ(bits: WordMasks, a: Int32Array, b: Int32Array): boolean {
+export function differInBits(bits: WordMasks, a: Int32Array, b: Int32Array): boolean {
   for (const { word, mask } of bits) if (((a[word]! ^ b[word]!) & mask) !== 0) return true;
   return false;
 }
 
-export function meets(bits: WordMasks, masks: Int32Array): boolean {
+export function bitsIntersect(bits: WordMasks, masks: Int32Array): boolean {
   for (const { word, mask } of bits) if ((masks[word]! & mask) !== 0) return true;
   return false;
 }
 
-export function isWithin(bits: WordMasks, masks: Int32Array): boolean {
+export function areBitsWithin(bits: WordMasks, masks: Int32Array): boolean {
   for (const { word, mask } of bits) if ((~masks[word]! & mask) !== 0) return false;
   return true;
 }

@@ -14,7 +14,7 @@ export const isBoundless = (): boolean => mode === "boundless";
 export const isPacked = (): boolean => mode === "packed";
 
 /** Calls `make`; the types that it creates are of this kind. */
-export function withTypes<T>(kind: typeof mode, make: () => T): T {
+export function withTypeMode<T>(kind: typeof mode, make: () => T): T {
   const before = mode;
   mode = kind;
   try {
@@ -24,4 +24,4 @@ export function withTypes<T>(kind: typeof mode, make: () => T): T {
   }
 }
 
-export const boundlessly = <T>(make: () => T): T => withTypes("boundless", make);
+export const withBoundlessTypes = <T>(make: () => T): T => withTypeMode("boundless", make);

@@ -1,17 +1,17 @@
 /** Refuses a model's function if it counts on an argument that it never gets, such as the index of an element of a set, or mistakes one. */
 
 import type { AnyNode } from "acorn";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import {
   type AnyFunction,
   parameterOf,
-  resultOf,
+  returnedExpression,
   sourceOf,
 } from "../../../base/javascript/function-source.ts";
-import type { Use } from "../../../base/javascript/scopes.ts";
+import type { VariableReference } from "../../../base/javascript/scopes.ts";
 import { childrenOf } from "../../../base/javascript/syntax-tree.ts";
-import { noted } from "./alarm.ts";
-import { Misread } from "./errors.ts";
+import { noteError } from "./alarm.ts";
+import { StateMisuse } from "./errors.ts";
 
 /**
  * Checks a function that gets `count` arguments.
@@ -23,7 +23,7 @@ export function requireArity(code: unknown, count: number, what: string, gets: s
   if (typeof code !== "function") return;
   for (let position = count; position < code.length; position++) {
     if (needs(code as AnyFunction, position, member))
-      throw new Misread(`${what} has ${code.length} parameters, but gets only ${gets}`);
+      throw new StateMisuse(`${what} has ${code.length} parameters, but gets only ${gets}`);
   }
 }
 
@@ -31,7 +31,7 @@ export function requireArity(code: unknown, count: number, what: string, gets: s
 export function requireTest(test: unknown, path: string): void {
   if (typeof test !== "function") {
     const advice = "such as (one) => one.x === 1; only match takes fields";
-    throw noted(new TypeError(`${path} must be queried with a function, ${advice}`));
+    throw noteError(new TypeError(`${path} must be queried with a function, ${advice}`));
   }
   if (test.length <= 1 || passed.has(test)) return;
   requireArity(test, 1, `the test for ${path}`, `the element: for an index, query ${path}.values()`);
@@ -45,10 +45,10 @@ const passed = new WeakSet<object>();
  * @throws Misread if it is a test, so that it was meant to select values
  */
 export function requirePrinter(print: unknown, what: string, member = ""): void {
-  if (typeof print !== "function") throw new Misread(`${what} must be a function: write (value) => text`);
+  if (typeof print !== "function") throw new StateMisuse(`${what} must be a function: write (value) => text`);
   requireArity(print, 1, what, "one value", member);
-  if (MAY_TEST.test(sourceOf(print as AnyFunction)) && isTest(resultOf(print as AnyFunction)))
-    throw new Misread(`${what} is a test, but only prints a value: it selects none`);
+  if (MAY_TEST.test(sourceOf(print as AnyFunction)) && isTest(returnedExpression(print as AnyFunction)))
+    throw new StateMisuse(`${what} is a test, but only prints a value: it selects none`);
 }
 
 const MAY_TEST = /[<!]|[^=]>|==|\.(has|includes|some|every)\(/;
@@ -80,7 +80,7 @@ export function requireWholeChoice(body: unknown, parameters: readonly string[])
   // A body that reads a field of it knows that it is an object.
   if (name === undefined || source.match(OWNERS)?.includes(name)) return;
   const isOwnName = parameters.includes(name);
-  const isMistaken = entry(known, `choice ${isOwnName} ${source}`, () => {
+  const isMistaken = getOrCreate(known, `choice ${isOwnName} ${source}`, () => {
     const uses = parameterOf(body as AnyFunction, 1)?.uses ?? [];
     if (uses.some(({ node, parent }) => parent.type === "AssignmentExpression" && parent.left === node))
       return false;
@@ -88,13 +88,13 @@ export function requireWholeChoice(body: unknown, parameters: readonly string[])
     return uses.some(takesForPrimitive) || (isOwnName && uses.some(asksIfGiven));
   });
   if (isMistaken)
-    throw new Misread(
+    throw new StateMisuse(
       `a body takes ${name} for a value, but gets one object with all parameters: write (s, { ${parameters.join(", ")} }) => …`,
     );
 }
 
 /** Whether a use makes no sense for a fresh object: as an index, in arithmetic, or in a comparison with a value. */
-function takesForPrimitive(use: Use): boolean {
+function takesForPrimitive(use: VariableReference): boolean {
   const { node, parent } = use;
   switch (parent.type) {
     case "MemberExpression":
@@ -118,7 +118,9 @@ export function requireNoAction(code: unknown, what: string, actions: readonly s
   const uses = parameterOf(code as AnyFunction, 2)?.uses ?? [];
   const name = actions.find((action) => uses.some(({ parent }) => comparedIn(parent).includes(action)));
   if (name !== undefined)
-    throw new Misread(`${what} is not told that a step is by ${name}: let the action note that in the state`);
+    throw new StateMisuse(
+      `${what} is not told that a step is by ${name}: let the action note that in the state`,
+    );
 }
 
 function comparedIn(use: AnyNode): unknown[] {
@@ -139,7 +141,7 @@ const known = new Map<string, boolean>();
  */
 function needs(code: AnyFunction, position: number, member: string): boolean {
   const isNamed = code.name !== "" && code.name !== member;
-  return entry(known, `${position} ${isNamed} ${Function.prototype.toString.call(code)}`, () => {
+  return getOrCreate(known, `${position} ${isNamed} ${Function.prototype.toString.call(code)}`, () => {
     const parameter = parameterOf(code, position);
     if (parameter === undefined) return false;
     const { pattern, uses } = parameter;
@@ -149,14 +151,14 @@ function needs(code: AnyFunction, position: number, member: string): boolean {
 }
 
 /** Whether a use makes no sense for `undefined`: as an index, in arithmetic, beside a number, or as the owner of a field. */
-function needsValue({ parent }: Use): boolean {
+function needsValue({ parent }: VariableReference): boolean {
   if (parent.type !== "BinaryExpression") return parent.type === "MemberExpression";
   const isNumber = (side: AnyNode): boolean => side.type === "Literal" && typeof side.value === "number";
   return !/^[=!]=/.test(parent.operator) || isNumber(parent.left) || isNumber(parent.right);
 }
 
 /** Whether a use is one of the ways to find out if an optional argument was given, or to replace it. */
-function asksIfGiven({ node, parent }: Use): boolean {
+function asksIfGiven({ node, parent }: VariableReference): boolean {
   switch (parent.type) {
     case "IfStatement":
     case "ConditionalExpression":

@@ -4,15 +4,15 @@
  * comparing it field by field throws.
  */
 
-import { noted } from "./alarm.ts";
-import { Misread, noField, requireAtMost, show } from "./errors.ts";
+import { noteError } from "./alarm.ts";
+import { noSuchFieldError, requireAtMost, StateMisuse, showValue } from "./errors.ts";
 
 /**
  * The return type of `push`, `add` and `delete`, which return what those of an array or a `Set` do. It is `any` so that
  * `(s): void => s.log.push(1)` compiles too.
  */
 // biome-ignore lint/suspicious/noExplicitAny: see above
-export type Answered<_T> = any;
+export type MutatorResult<_T> = any;
 
 /** The draft of a set, list or network. */
 export interface CollectionDraft {
@@ -25,7 +25,7 @@ export interface CollectionDraft {
  * `JSON.stringify` reads `toJSON`. `await` and promises read `then`, to recognize a thenable. A debugger reads `splice`
  * at each pause, to see whether `this` is like an array.
  */
-export const ASKED_BY_ALL = ["toJSON", "then", "splice"];
+export const NAMES_READ_BY_TOOLS = ["toJSON", "then", "splice"];
 
 /** The end of the prototype chain, which throws for unknown names. Names that exist never reach it, so it costs nothing. */
 const nowhere: object = new Proxy(
@@ -34,7 +34,7 @@ const nowhere: object = new Proxy(
     get(target, name, draft) {
       // Trapped here, because a real property of this name would slow down every `concat` in the thread.
       if (name === Symbol.isConcatSpreadable) throw flatteningError(draft.$path);
-      if (typeof name === "symbol" || name in target || ASKED_BY_ALL.includes(name))
+      if (typeof name === "symbol" || name in target || NAMES_READ_BY_TOOLS.includes(name))
         return Reflect.get(target, name, draft);
       throw unknownMemberError(draft, name);
     },
@@ -44,13 +44,13 @@ const nowhere: object = new Proxy(
       throw unknownMemberError(draft, name);
     },
     ownKeys() {
-      throw new Misread(`a set, list or network has no keys to enumerate: write ".values()" after it`);
+      throw new StateMisuse(`a set, list or network has no keys to enumerate: write ".values()" after it`);
     },
   },
 );
 
 /** The base prototype of all collections. */
-export const collection: object = Object.setPrototypeOf(
+export const collectionPrototype: object = Object.setPrototypeOf(
   {
     toJSON(this: CollectionDraft) {
       return this.values();
@@ -72,21 +72,21 @@ export const collection: object = Object.setPrototypeOf(
 const UNREADABLE = "values()";
 const unreadable: PropertyDescriptor = {
   get(this: CollectionDraft) {
-    throw refusal(this.$path);
+    throw fieldwiseUseError(this.$path);
   },
   enumerable: true,
 };
 
 /** The error for copying or comparing a collection field by field. */
-export function refusal(path: string): Misread {
-  return new Misread(
+export function fieldwiseUseError(path: string): StateMisuse {
+  return new StateMisuse(
     `${path} cannot be copied or compared field by field: write ${path}.values(), or equal(a, b) to compare`,
   );
 }
 
 /** The error for flattening a collection. */
-export const flatteningError = (path: string): Misread =>
-  new Misread(
+export const flatteningError = (path: string): StateMisuse =>
+  new StateMisuse(
     `${path} is no array, so flat, flatMap and concat do not open it: write flatMap((part) => part.values())`,
   );
 
@@ -96,7 +96,7 @@ export function requireOneElement(path: string, method: string, given: ArrayLike
 }
 
 /** The prototype of lists. As with an array, a loop sees the changes made while it runs. */
-export const listPrototype: object = Object.create(collection, {
+export const listPrototype: object = Object.create(collectionPrototype, {
   splice: {
     value(this: CollectionDraft): never {
       throw unknownMemberError(this, "splice");
@@ -113,7 +113,7 @@ export const listPrototype: object = Object.create(collection, {
 export const UNORDERED = Symbol("unordered");
 
 /** The prototype of bags. */
-export const bagPrototype: object = Object.create(collection, { [UNORDERED]: { value: true } });
+export const bagPrototype: object = Object.create(collectionPrototype, { [UNORDERED]: { value: true } });
 
 /** The prototype of sets. As with a `Set`, a loop sees elements added while it runs, and skips deleted ones. */
 export const setPrototype: object = Object.create(bagPrototype, {
@@ -160,11 +160,11 @@ export function elementsOf(list: Iterable<unknown>): unknown[] {
 export function elementsFrom(given: unknown, path: string): unknown[] {
   if (typeof given === "object" && given !== null && Symbol.iterator in given)
     return elementsOf(given as Iterable<unknown>);
-  throw noted(new TypeError(`${path}: ${show(given)} is no list of elements`));
+  throw noteError(new TypeError(`${path}: ${showValue(given)} is no list of elements`));
 }
 
 function unknownMemberError(draft: object & { readonly $path?: string }, name: string): TypeError {
   const names = Object.getOwnPropertyNames(Object.getPrototypeOf(draft));
   const known = names.filter((other) => !other.startsWith("$") && other !== "constructor");
-  return noField("", name, draft.$path || "the state", known);
+  return noSuchFieldError("", name, draft.$path || "the state", known);
 }

@@ -1,7 +1,7 @@
 /** The errors for misusing a state, and the functions that word their messages. */
 
 import { jsonOf } from "../plain/plain-copy.ts";
-import { alarm, noted } from "./alarm.ts";
+import { alarm, noteError } from "./alarm.ts";
 
 /** A write outside a type's domain. The message names the field, the value and the range. */
 export class OutOfRange extends RangeError {
@@ -10,38 +10,38 @@ export class OutOfRange extends RangeError {
   readonly value: unknown;
 
   constructor(path: string, value: unknown, domain: string) {
-    super(`${path}: ${show(value)} is not in ${domain}`);
+    super(`${path}: ${showValue(value)} is not in ${domain}`);
     this.path = path;
     this.value = value;
-    noted(this);
+    noteError(this);
   }
 }
 
 /** A list, a sequence or a set gets more items than its type has room for. */
-export class NoRoom extends OutOfRange {}
+export class CapacityExceeded extends OutOfRange {}
 
 /** Whether a caught error is an {@link OutOfRange}. The caller deals with it, so it no longer counts as swallowed. */
-export function handlesOutOfRange(error: unknown): error is OutOfRange {
+export function claimOutOfRange(error: unknown): error is OutOfRange {
   if (!(error instanceof OutOfRange)) return false;
   if (alarm.error === error) alarm.error = undefined;
   return true;
 }
 
 /** Model code used a state in a way that would go wrong silently. The model cannot swallow this error. */
-export class Misread extends TypeError {
+export class StateMisuse extends TypeError {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);
-    noted(this);
+    noteError(this);
   }
 }
 
 /** Prints any value for an error message. */
-export function show(value: unknown): string {
+export function showValue(value: unknown): string {
   return typeof value === "number" ? String(value) : (jsonOf(value) ?? String(value));
 }
 
 /** Names the kind of a value for an error message: `a promise`, `nothing`. */
-export function kindOf(value: unknown): string {
+export function describeKind(value: unknown): string {
   if (value === undefined) return "nothing";
   if (value === null) return "null";
   if (value instanceof Promise) return "a promise";
@@ -57,9 +57,14 @@ export function strayField(value: object, names: readonly string[]): string | un
 }
 
 /** The error for an unknown field of `what`. It lists the fields that exist. */
-export function noField(path: string, name: string, what: string, names: readonly string[]): Misread {
+export function noSuchFieldError(
+  path: string,
+  name: string,
+  what: string,
+  names: readonly string[],
+): StateMisuse {
   const where = path === "" ? "" : `${path}: `;
-  return new Misread(`${where}${name} is not a field of ${what}; it has ${names.join(", ") || "none"}`);
+  return new StateMisuse(`${where}${name} is not a field of ${what}; it has ${names.join(", ") || "none"}`);
 }
 
 /** Whether `forEach` or `map` made these arguments: an element, its index, and the collection. */
@@ -72,7 +77,7 @@ export const isCallback = (given: ArrayLike<unknown>): boolean =>
 export function requireAtMost(most: number, given: ArrayLike<unknown>, what: string, advice: string): void {
   if (given.length <= most || isCallback(given)) return;
   const takes = ["no argument", "one argument", "two arguments"][most];
-  throw new Misread(`${what} takes ${takes} and got ${given.length}: ${advice}`);
+  throw new StateMisuse(`${what} takes ${takes} and got ${given.length}: ${advice}`);
 }
 
 /** The path of a field: `leader.ballot`. */

@@ -5,7 +5,7 @@
  */
 
 import { hide } from "./collection.ts";
-import { type Replaced, Unforeseen } from "./replaced.ts";
+import { type ReplacedParts, Unforeseen } from "./replaced-parts.ts";
 
 const GUARD = Symbol("guard");
 
@@ -15,7 +15,7 @@ const GUARD = Symbol("guard");
  * @throws Unforeseen if `target` is a guarded array
  */
 export function beforeAssignment<T>(target: T): T {
-  if (Array.isArray(target)) (target as { [GUARD]?: Replaced })[GUARD]?.interrupt("assignsElements");
+  if (Array.isArray(target)) (target as { [GUARD]?: ReplacedParts })[GUARD]?.interrupt("assignsElements");
   return target;
 }
 
@@ -25,7 +25,7 @@ export class GuardedArrays {
   /** An unrolled {@link check} for the hot loop. It must follow every step, because a second swap would undo the first. */
   afterStep: () => void = () => {};
 
-  add(path: string, array: unknown[], replaced: Replaced): void {
+  add(path: string, array: unknown[], replaced: ReplacedParts): void {
     Object.defineProperty(array, GUARD, { value: replaced });
     for (const method of ["fill", "splice"]) hide(array, method, () => beforeAssignment(array));
     this.#all.push({ path, array, parts: [...array] });

@@ -1,7 +1,7 @@
 /** Packs a run of codes of equal width into a state's words. Arrays, lists and sparse sets use this layout. */
 
+import type { RecordAccessSource } from "./code-unit.ts";
 import { type Address, type Allocator, type BitPosition, bitsFor } from "./layout.ts";
-import type { Note } from "./unit.ts";
 
 /** `count` codes with `size` possible values each. A short run lies within one word; a longer one starts a new word. */
 export class PackedCodes {
@@ -60,13 +60,13 @@ export class PackedCodes {
   }
 
   /** Source that records an access to the code at `index`. */
-  noteSource(note: Note, o: string, b: string, index: string): string {
+  noteSource(note: RecordAccessSource, o: string, b: string, index: string): string {
     const { word, shift } = this.#addressSource(o, b, index);
     return note(word, `${this.#mask} << ${shift}`);
   }
 
   /** Source that records an access to the whole run. */
-  noteAllSource(note: Note, o: string, b: string): string {
+  noteAllSource(note: RecordAccessSource, o: string, b: string): string {
     if (this.#isShort) return note(o, `${2 ** this.bits - 1} << ${b}`);
     return `for (let k = 0; k < ${this.bits / 32}; k++) { ${note(`${o} + k`, "-1")} }`;
   }

@@ -1,6 +1,6 @@
 /** Manages the draft of one mutable part of a plain state. */
 
-import { Misread } from "./errors.ts";
+import { StateMisuse } from "./errors.ts";
 import type { Place, Slot } from "./type.ts";
 
 /**
@@ -37,7 +37,7 @@ export class PlainPart<V, D> {
       this.#shown.place.slot = {
         get: () => kept,
         set: () => {
-          throw new Misread(
+          throw new StateMisuse(
             `${this.#path} was replaced, so a write through an earlier variable would be lost: read it from the state again, or change a copy`,
           );
         },

@@ -1,7 +1,7 @@
 /** Refuses the arguments that a method of a draft would ignore, as in `s.waiting.clear(1)`. */
 
+import type { CodeUnit } from "./code-unit.ts";
 import { requireAtMost } from "./errors.ts";
-import type { Unit } from "./unit.ts";
 
 const ONE_TEST = { parameters: ["test"], advice: "join tests by && or ||" };
 const NESTED = "it takes a single index; of several arrays or lists, choose one by [i] first";
@@ -29,7 +29,7 @@ const FURTHER = ["further", "last"];
  * Source of a method's parameters, and of the start of its body. It names the further arguments, because `arguments`
  * would cost an allocation in each call until the method is optimized.
  */
-export function methodSource(unit: Unit, method: Method, path = "this.$path"): string {
+export function methodSource(unit: CodeUnit, method: Method, path = "this.$path"): string {
   const all = [...METHODS[method].parameters, ...FURTHER].join(", ");
   const refuse = unit.define(`surplus of ${method}`, "surplus", (name) => {
     const call = `${unit.bind(requireNoSurplus, "requireNoSurplus")}(path, "${method}", [${all}])`;
@@ -39,7 +39,7 @@ export function methodSource(unit: Unit, method: Method, path = "this.$path"): s
 }
 
 /** Wraps a method of a plain draft. */
-export function withoutSurplus<A extends unknown[], R>(
+export function rejectExtraArguments<A extends unknown[], R>(
   path: string,
   method: Method,
   call: (...given: A) => R,

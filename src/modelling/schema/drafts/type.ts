@@ -9,8 +9,8 @@
 
 import { hashCons, keepForGood, registerCache } from "../plain/hash-consing.ts";
 import { isBoundless } from "./boundless.ts";
+import type { CodeUnit, Encodable } from "./code-unit.ts";
 import { type Address, type Allocator, type BitPosition, bitsFor } from "./layout.ts";
-import type { Encodable, Unit } from "./unit.ts";
 
 /** What scalars and places have in common. `V` is the value as plain data, and `D` is what an action body holds. */
 export interface Type<V, D = V> {
@@ -212,10 +212,10 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
   }
 
   /** Source of the body of `function (value)` that returns the code, or −1 for a value outside the domain. */
-  abstract encoderSource(unit: Unit): string;
+  abstract encoderSource(unit: CodeUnit): string;
 
   /** Source of an expression that decodes the code `code`, itself a source. */
-  decoderSource(unit: Unit, code: string): string {
+  decoderSource(unit: CodeUnit, code: string): string {
     const table = unit.bind(this.#kept, "values");
     const type = unit.bind(this, "type");
     const known = this.#kept instanceof Map ? `${table}.get(code)` : `${table}[code]`;
@@ -246,11 +246,11 @@ export abstract class Place<V, D> implements Type<V, D> {
     return !this.isVolatile;
   }
   /** Generates a function `(path, address)` that creates a draft over the unit's words, and returns its name. */
-  abstract accessor(unit: Unit): string;
-  /** Source that points `draft` at `address`, or retires it if there is none; see `replaced.ts`. `gone` is in scope. */
-  abstract retargetSource(unit: Unit, draft: string, address?: string): string;
+  abstract accessor(unit: CodeUnit): string;
+  /** Source that points `draft` at `address`, or retires it if there is none; see `replaced-parts.ts`. `gone` is in scope. */
+  abstract retargetSource(unit: CodeUnit, draft: string, address?: string): string;
   /** Whether the accessor creates an `OpenArray`, which hands out the draft when a body asks for it. */
-  opensIn(_unit: Unit): boolean {
+  opensIn(_unit: CodeUnit): boolean {
     return false;
   }
   /** Creates the same draft over plain data. It is slow and simple: the reference for the generated draft. */

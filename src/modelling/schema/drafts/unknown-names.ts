@@ -3,18 +3,18 @@
  * would silently compare with that. The trap is at the end of the prototype chain, so names that exist never reach it.
  */
 
-import { ASKED_BY_ALL } from "./collection.ts";
-import { type Misread, noField } from "./errors.ts";
+import { NAMES_READ_BY_TOOLS } from "./collection.ts";
+import { noSuchFieldError, type StateMisuse } from "./errors.ts";
 
-/** {@link ASKED_BY_ALL}, and the names that test libraries read when they compare or print an object. */
-const ASKED_BY_LIBRARIES = [...ASKED_BY_ALL, "nodeType", "asymmetricMatch", "length", "size"];
+/** {@link NAMES_READ_BY_TOOLS}, and the names that test libraries read when they compare or print an object. */
+const ASKED_BY_LIBRARIES = [...NAMES_READ_BY_TOOLS, "nodeType", "asymmetricMatch", "length", "size"];
 
 /** Whether libraries read this name from any object, to find out what it is. No field has a name like `$$typeof`. */
 export const isAskedByLibraries = (name: string): boolean =>
   ASKED_BY_LIBRARIES.includes(name) || /[^\w]/.test(name);
 
 /** Creates a prototype that calls `refusal` for each unknown name, and throws the error that it returns, if any. */
-export function refusingNames(refusal: (owner: object, name: string) => Error | undefined): object {
+export function refusingPrototype(refusal: (owner: object, name: string) => Error | undefined): object {
   const refuse = (owner: object, name: string | symbol): void => {
     const error = typeof name === "symbol" ? undefined : refusal(owner, name);
     if (error !== undefined) throw error;
@@ -34,24 +34,24 @@ export function refusingNames(refusal: (owner: object, name: string) => Error | 
 }
 
 /** The error for a name that the record at `path` does not have. */
-export const unknownField = (path: string, name: string, names: readonly string[]): Misread =>
-  noField("", name, path || "the state", names);
+export const unknownField = (path: string, name: string, names: readonly string[]): StateMisuse =>
+  noSuchFieldError("", name, path || "the state", names);
 
 /** The prototype of packed record drafts. Drafts are not extensible, so an extensible object is a library's copy. */
-export const recordPrototype: object = refusingNames((draft, name) =>
+export const recordPrototype: object = refusingPrototype((draft, name) =>
   Object.isExtensible(draft)
     ? undefined
     : unknownField((draft as { readonly $path: string }).$path, name, Object.keys(draft)),
 );
 
 /** Fields that code can read by name, but that are no keys of a draft and no part of a state. */
-export type Constants = { readonly [name: string]: unknown };
+export type ConstantFields = { readonly [name: string]: unknown };
 
-export function withConstants<D extends object>(draft: D, constants: Constants): D {
+export function withConstants<D extends object>(draft: D, constants: ConstantFields): D {
   for (const name in constants) Object.defineProperty(draft, name, { value: constants[name] });
   return draft;
 }
 
 /** What code sees of a record that has only constants. */
-export const constantRecord = (path: string, constants: Constants): object =>
+export const constantRecord = (path: string, constants: ConstantFields): object =>
   Object.freeze(withConstants(Object.create(recordPrototype), { ...constants, $path: path }));

@@ -46,7 +46,7 @@ function isWritten(whole: object, part: unknown): boolean {
 const PASSAGE_CHARACTERS = 2 ** 20;
 
 /** Joins small pieces of text into passages that are worth one write each. */
-export function* inPassages(pieces: Iterable<string>): Generator<string, void, undefined> {
+export function* batchPieces(pieces: Iterable<string>): Generator<string, void, undefined> {
   let passage = "";
   for (const piece of pieces) {
     passage += piece;

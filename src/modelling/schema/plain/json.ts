@@ -15,7 +15,7 @@ export function asJson<V>(value: V, path: string): V {
 }
 
 function plain(value: unknown, path: string): unknown {
-  if (isSimple(value)) return value;
+  if (isJsonPrimitive(value)) return value;
   if (typeof value !== "object" || value === null) throw refusal(value, path);
   if (isHashConsed(value)) return value;
   if ("$path" in value) return JSON.parse(JSON.stringify(value));
@@ -24,7 +24,7 @@ function plain(value: unknown, path: string): unknown {
   let copy: { [name: string]: unknown } | undefined;
   for (const name of Object.keys(value)) {
     const field = value[name as never] as unknown;
-    if (field === undefined || isSimple(field)) continue;
+    if (field === undefined || isJsonPrimitive(field)) continue;
     const own = plain(field, `${path}.${name}`);
     if (own === field) continue;
     copy ??= { ...value };
@@ -37,7 +37,7 @@ function plainItems(items: readonly unknown[], path: string): unknown {
   let copy: unknown[] | undefined;
   for (let i = 0; i < items.length; i++) {
     const item = items[i];
-    if (isSimple(item)) continue;
+    if (isJsonPrimitive(item)) continue;
     if (item === undefined && areRows(items)) return JSON.parse(JSON.stringify(items));
     const own = plain(item, `${path}[${i}]`);
     if (own === item) continue;
@@ -56,7 +56,7 @@ function areRows(items: readonly unknown[]): boolean {
 }
 
 /** Whether a value is JSON without parts. */
-export const isSimple = (value: unknown): boolean =>
+export const isJsonPrimitive = (value: unknown): boolean =>
   value === null || typeof value === "string" || typeof value === "boolean" || Number.isFinite(value);
 
 function isPlain(value: object): boolean {

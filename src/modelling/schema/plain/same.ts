@@ -1,14 +1,14 @@
 /** Compares plain values, mostly without serializing them. */
 
-import { isSimple } from "./json.ts";
-import { sharedStart } from "./shared-list.ts";
+import { isJsonPrimitive } from "./json.ts";
+import { sharedPrefixLength } from "./shared-list.ts";
 
 /** Whether two values have the same JSON text. */
 export function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
-  if (isSimple(a) && isSimple(b)) return false;
+  if (isJsonPrimitive(a) && isJsonPrimitive(b)) return false;
   if (Array.isArray(a) && Array.isArray(b))
-    return a.length === b.length && isSameFrom(sharedStart(a, b), a, b);
+    return a.length === b.length && isSameFrom(sharedPrefixLength(a, b), a, b);
   if (!isRecord(a) || !isRecord(b)) return JSON.stringify([a]) === JSON.stringify([b]);
   const names = Object.keys(a);
   const others = Object.keys(b);
@@ -18,7 +18,7 @@ export function isSame(a: unknown, b: unknown): boolean {
 }
 
 /** The first of each group of values that have the same JSON text. */
-export const distinct = <T>(all: readonly T[]): T[] =>
+export const distinctByJson = <T>(all: readonly T[]): T[] =>
   all.filter((one, i) => all.findIndex((other) => isSame(one, other)) === i);
 
 function isSameFrom(start: number, a: readonly unknown[], b: readonly unknown[]): boolean {
@@ -29,10 +29,10 @@ function isSameFrom(start: number, a: readonly unknown[], b: readonly unknown[])
 /** Like {@link isSame}, but the order of an object's fields does not matter. A field that is `undefined` counts as absent. */
 export function isSameData(a: unknown, b: unknown): boolean {
   if (a === b) return true;
-  if (isSimple(a) && isSimple(b)) return false;
+  if (isJsonPrimitive(a) && isJsonPrimitive(b)) return false;
   if (Array.isArray(a) && Array.isArray(b)) {
     if (a.length !== b.length) return false;
-    for (let i = sharedStart(a, b); i < a.length; i++)
+    for (let i = sharedPrefixLength(a, b); i < a.length; i++)
       if (!isSameData(a[i] ?? null, b[i] ?? null)) return false;
     return true;
   }

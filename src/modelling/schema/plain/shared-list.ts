@@ -5,7 +5,7 @@
  */
 
 /** The append-only storage of several lists, each of which is a prefix of it. */
-export class Trunk {
+export class SharedListStorage {
   /** All pieces but the last are full, and other trunks may share them. */
   readonly #pieces: unknown[][];
   length = 0;
@@ -32,10 +32,10 @@ export class Trunk {
   }
 
   /** A new trunk that starts with the first `length` items of this one. */
-  branch(length: number): Trunk {
+  branch(length: number): SharedListStorage {
     const full = length >> PIECE_BITS;
     const last = this.#pieces[full]!.slice(0, length & LAST_IN_PIECE);
-    const other = new Trunk(this.taker, [...this.#pieces.slice(0, full), last]);
+    const other = new SharedListStorage(this.taker, [...this.#pieces.slice(0, full), last]);
     other.length = length;
     other.taken = Math.min(this.taken, length);
     return other;
@@ -46,7 +46,7 @@ export class Trunk {
   }
 
   /** A lower bound on the length of the common prefix of two trunks. */
-  common(other: Trunk): number {
+  common(other: SharedListStorage): number {
     if (this === other) return this.length;
     let full = 0;
     while (full < this.#pieces.length && this.#pieces[full] === other.#pieces[full]) full++;
@@ -62,10 +62,10 @@ const SHARED = Symbol("shared list");
 
 /** The first `length` items of a trunk, as an array. */
 class SharedList implements ProxyHandler<unknown[]> {
-  readonly trunk: Trunk;
+  readonly trunk: SharedListStorage;
   readonly length: number;
 
-  constructor(trunk: Trunk, length: number) {
+  constructor(trunk: SharedListStorage, length: number) {
     this.trunk = trunk;
     this.length = length;
   }
@@ -141,15 +141,17 @@ class SharedList implements ProxyHandler<unknown[]> {
 /** Indices sort before this character, and method names after it. */
 const LAST_INDEX = ":";
 
-const arrayOf = (trunk: Trunk, length: number): readonly unknown[] =>
+const arrayOf = (trunk: SharedListStorage, length: number): readonly unknown[] =>
   new Proxy([], new SharedList(trunk, length));
 
 /** The trunk and length of a shared list; `undefined` for an ordinary array. */
-export const sharedPart = (array: object): { readonly trunk: Trunk; readonly length: number } | undefined =>
+export const sharedPart = (
+  array: object,
+): { readonly trunk: SharedListStorage; readonly length: number } | undefined =>
   (array as { readonly [SHARED]?: SharedList })[SHARED];
 
 /** A lower bound on the length of the common prefix of two arrays, found without reading their items. */
-export function sharedStart(a: readonly unknown[], b: readonly unknown[]): number {
+export function sharedPrefixLength(a: readonly unknown[], b: readonly unknown[]): number {
   const [one, other] = [sharedPart(a), sharedPart(b)];
   if (one === undefined || other === undefined) return 0;
   return Math.min(one.length, other.length, one.trunk.common(other.trunk));
@@ -161,7 +163,7 @@ const FEW = 4;
 /** Creates the shared lists of one item type. */
 export class SharedLists<V> {
   /** The recent trunks, most recently used first. */
-  #trunks: Trunk[] = [];
+  #trunks: SharedListStorage[] = [];
   readonly #take: (item: V, i: number) => V;
 
   /** @param take normalizes an item, and throws if it is not of the type */
@@ -176,7 +178,7 @@ export class SharedLists<V> {
       this.#takeUpTo(part.trunk, part.length);
       return array;
     }
-    const trunk = this.#trunks.find((known) => startsAlike(known, array)) ?? new Trunk(this);
+    const trunk = this.#trunks.find((known) => startsAlike(known, array)) ?? new SharedListStorage(this);
     for (let i = trunk.length; i < array.length; i++) trunk.push(array[i]);
     this.#trunks = [trunk, ...this.#trunks.filter((other) => other !== trunk)].slice(0, FEW);
     this.#takeUpTo(trunk, array.length);
@@ -184,14 +186,14 @@ export class SharedLists<V> {
   }
 
   /** Normalizes each item only once. */
-  #takeUpTo(trunk: Trunk, length: number): void {
+  #takeUpTo(trunk: SharedListStorage, length: number): void {
     for (; trunk.taken < length; trunk.taken++)
       trunk.replace(trunk.taken, this.#take(trunk.at(trunk.taken) as V, trunk.taken));
   }
 }
 
 /** Whether one of the two is a prefix of the other. It compares from the end, where they most often differ. */
-function startsAlike(trunk: Trunk, array: readonly unknown[]): boolean {
+function startsAlike(trunk: SharedListStorage, array: readonly unknown[]): boolean {
   for (let i = Math.min(trunk.length, array.length) - 1; i >= 0; i--)
     if (!isEqual(trunk.at(i), array[i])) return false;
   return true;

@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Domain } from "../domain.ts";
+import { CodeUnit } from "../drafts/code-unit.ts";
 import type { Address } from "../drafts/layout.ts";
 import type { AnyType } from "../drafts/type.ts";
-import { Unit } from "../drafts/unit.ts";
 import type { Head } from "../heads.ts";
-import { asDomain, Chosen, elementOf, received, Where } from "../received.ts";
+import { asDomain, ComputedDomain, elementOf, FilteredDomain, received } from "../received.ts";
 import { bags, channels, node, range, record, set } from "../schema.ts";
 import { RowsPlace } from "../types/array.ts";
 import { ListPlace } from "../types/list.ts";
-import { part, RecordPlace } from "../types/record.ts";
+import { fieldAddress, RecordPlace } from "../types/record.ts";
 import { SetPlace } from "../types/set.ts";
 import { Packed, Plain } from "./fixtures/packed.ts";
 import { scalars } from "./fixtures/scalars.ts";
@@ -17,7 +17,7 @@ import { states } from "./fixtures/states.ts";
 
 /** The choices that the generated loop runs through, each with its code. */
 function looped(packed: Packed, domain: Domain<unknown>, address: Address): [code: number, value: unknown][] {
-  const unit = new Unit(packed.words);
+  const unit = new CodeUnit(packed.words);
   const root = unit.bind(packed.address as object, "address");
   const loop = domain.loopSource(unit, "w", address, (code, value) => `found.push([${code}, ${value}]);`);
   const accessor = packed.type.accessor(unit);
@@ -35,7 +35,7 @@ function domainsIn(type: AnyType, address: Address, value: unknown): [Domain<unk
   }
   if (!(type instanceof RecordPlace)) return [];
   return type.fields.flatMap(([name, field]) =>
-    domainsIn(field, part(address, name), (value as { [field: string]: unknown })[name]),
+    domainsIn(field, fieldAddress(address, name), (value as { [field: string]: unknown })[name]),
   );
 }
 
@@ -67,8 +67,8 @@ describe("the choices of a parameter", () => {
   test("may depend on the state", () => {
     const type = record({ top: range(0, 5), seen: set(range(0, 9)) });
     type Draft = { top: number };
-    const below = new Chosen<Draft, number>((s) => [s.top, s.top + 1], String);
-    const high = new Where<Draft, number>(
+    const below = new ComputedDomain<Draft, number>((s) => [s.top, s.top + 1], String);
+    const high = new FilteredDomain<Draft, number>(
       elementOf(type.fields[1]![1] as never),
       (s, value) => value > s.top,
     );
@@ -76,12 +76,14 @@ describe("the choices of a parameter", () => {
     packed.value = plain.value = { top: 3, seen: [1, 4, 7] };
     expect(looped(packed, below, []).map(([, choice]) => choice)).toEqual([3, 4]);
     expect(below.choices(undefined, plain.draft)).toEqual([3, 4]);
-    expect(looped(packed, high, part(packed.address, "seen")).map(([, choice]) => choice)).toEqual([4, 7]);
+    expect(looped(packed, high, fieldAddress(packed.address, "seen")).map(([, choice]) => choice)).toEqual([
+      4, 7,
+    ]);
     expect(high.choices([1, 4, 7], plain.draft)).toEqual([4, 7]);
   });
 
   test("are refused if they are not an array", () => {
-    const nothing = new Chosen<unknown, number>((() => undefined) as never, String);
+    const nothing = new ComputedDomain<unknown, number>((() => undefined) as never, String);
     expect(() => nothing.choices(undefined, undefined)).toThrow("`chosen` must return an array");
   });
 
@@ -111,7 +113,9 @@ describe("the choices of a parameter", () => {
     ];
     const domain = received(links);
     expect(
-      looped(packed, domain as Domain<unknown>, part(packed.address, "links")).map(([, head]) => head),
+      looped(packed, domain as Domain<unknown>, fieldAddress(packed.address, "links")).map(
+        ([, head]) => head,
+      ),
     ).toEqual(heads);
     expect(domain.print(heads[1] as never)).toBe("n2→1 a{n: 3}");
   });

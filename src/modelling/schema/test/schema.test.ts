@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Allocator } from "../drafts/layout.ts";
-import { part } from "../types/record.ts";
+import { fieldAddress } from "../types/record.ts";
 import { Packed } from "./fixtures/packed.ts";
 import { states } from "./fixtures/states.ts";
 
@@ -39,7 +39,7 @@ describe("the layout of any state", () => {
       const together = new Int32Array(words.length);
       for (const [name, field] of type.fields) {
         const mask = new Int32Array(words.length);
-        field.mark(mask, part(address, name));
+        field.mark(mask, fieldAddress(address, name));
         expect(together.map((bits, i) => bits & mask[i]!)).toEqual(together.map(() => 0));
         for (const i of together.keys()) together[i]! |= mask[i]!;
       }

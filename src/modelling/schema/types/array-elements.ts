@@ -1,7 +1,7 @@
 /** Defines the indexed properties of an array's draft, whose indices need not start at 0. */
 
-import { collection, hide, seal } from "../drafts/collection.ts";
-import { Misread } from "../drafts/errors.ts";
+import { collectionPrototype, hide, seal } from "../drafts/collection.ts";
+import { StateMisuse } from "../drafts/errors.ts";
 import type { RangeType } from "./values.ts";
 
 /**
@@ -9,7 +9,7 @@ import type { RangeType } from "./values.ts";
  * collection.
  */
 export function newCells({ low }: RangeType): unknown[] {
-  return low < 0 ? Object.create(collection) : [];
+  return low < 0 ? Object.create(collectionPrototype) : [];
 }
 
 /** Completes the draft by defining each element at its index. */
@@ -24,7 +24,7 @@ export function showElements(
     seal(cells);
     return;
   }
-  for (const element of [...placesBefore(cells, index), ...elements])
+  for (const element of [...belowRangeProperties(cells, index), ...elements])
     Object.defineProperty(cells, cells.length, element);
   hideIteration(cells, index);
   Object.preventExtensions(cells);
@@ -36,7 +36,7 @@ export function hideIteration(cells: unknown[], { low }: RangeType): void {
 }
 
 function refuseToIterate(this: { readonly $path: string }): never {
-  throw new Misread(noElementZeroMessage(this.$path));
+  throw new StateMisuse(noElementZeroMessage(this.$path));
 }
 
 /** The message for iterating over an array that starts above 0. */
@@ -44,7 +44,7 @@ export const noElementZeroMessage = (path: string): string =>
   `${path} has no element 0, with which its iteration would begin: write ${path}.values()`;
 
 /** The properties for the indices below the first: they read as `undefined`, and throw on assignment. */
-export function placesBefore(draft: unknown[], index: RangeType): readonly PropertyDescriptor[] {
+export function belowRangeProperties(draft: unknown[], index: RangeType): readonly PropertyDescriptor[] {
   const { $path: path } = draft as unknown as { readonly $path: string };
   return Array.from({ length: index.low }, (_, i) => ({
     get: () => undefined,

@@ -1,15 +1,15 @@
 /** Fixed arrays, indexed by nodes, a range, or 0 … n−1. */
 
+import type { CodeUnit } from "../drafts/code-unit.ts";
 import { elementsFrom, hide } from "../drafts/collection.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
 import { refuseLength, retargetOpenSource } from "../drafts/open-arrays.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
-import { methodSource, withoutSurplus } from "../drafts/surplus.ts";
+import { methodSource, rejectExtraArguments } from "../drafts/surplus.ts";
 import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
-import type { Unit } from "../drafts/unit.ts";
-import { hideIteration, newCells, placesBefore, showElements } from "./array-elements.ts";
+import { belowRangeProperties, hideIteration, newCells, showElements } from "./array-elements.ts";
 import { EnumerationType, FlagType, OptionType, RangeType } from "./values.ts";
 import { storedType } from "./wide.ts";
 
@@ -84,15 +84,15 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
     return printElements(this.index, value, this.item);
   }
 
-  override opensIn(unit: Unit): boolean {
+  override opensIn(unit: CodeUnit): boolean {
     return unit.opensArrays && this.index.low >= 0 && this.index.size <= MAX_OPEN && isSimple(this.item);
   }
 
-  accessor(unit: Unit): string {
+  accessor(unit: CodeUnit): string {
     return this.opensIn(unit) ? this.#openAccessor(unit) : this.#methodsAccessor(unit);
   }
 
-  retargetSource(unit: Unit, draft: string, address?: string): string {
+  retargetSource(unit: CodeUnit, draft: string, address?: string): string {
     const aim = `${draft}.o = ${targetSource(address, "word")};`;
     // A retired open array keeps its values, and only a later change has to be packed.
     return this.opensIn(unit)
@@ -101,7 +101,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
   }
 
   /** The accessor that gives bodies an ordinary array of decoded values; see `open-arrays.ts`. */
-  #openAccessor(unit: Unit): string {
+  #openAccessor(unit: CodeUnit): string {
     const run = this.#run;
     const first = this.index.low;
     const codes = Array.from({ length: this.index.size }, (_, i) => i);
@@ -154,7 +154,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
     );
   }
 
-  #methodsAccessor(unit: Unit): string {
+  #methodsAccessor(unit: CodeUnit): string {
     const position = unit.encode(this.index, "i", "index", 'this.$path + ".index"');
     const path = `${unit.bind(elementPath, "elementPath")}(this.$path, ${unit.bind(this.index, "index")}, i)`;
     const run = this.#run;
@@ -212,7 +212,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
     const cells = newCells(this.index);
     hide(cells, "$path", path);
     for (const name of ["get", "set", "values"] as const)
-      hide(cells, name, withoutSurplus<never[], unknown>(path, name, methods[name]));
+      hide(cells, name, rejectExtraArguments<never[], unknown>(path, name, methods[name]));
     const elements = this.index.values().map((i) => ({
       get: () => methods.get(i),
       set: (value: V) => methods.set(i, value),
@@ -293,11 +293,11 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
     return printElements(this.index, value, this.row);
   }
 
-  override opensIn(unit: Unit): boolean {
+  override opensIn(unit: CodeUnit): boolean {
     return this.row.opensIn(unit);
   }
 
-  accessor(unit: Unit): string {
+  accessor(unit: CodeUnit): string {
     const row = this.row.accessor(unit);
     const place = unit.bind(elementPath, "elementPath");
     const index = unit.bind(this.index, "index");
@@ -333,7 +333,7 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
     );
   }
 
-  retargetSource(unit: Unit, draft: string, address?: string): string {
+  retargetSource(unit: CodeUnit, draft: string, address?: string): string {
     const [i, isOpen] = [unit.fresh("i"), this.opensIn(unit)];
     const row = isOpen ? `${draft}.rows[${i}]` : `${draft}[${i} + ${this.index.low}]`;
     return `for (let ${i} = 0; ${i} < ${this.index.size}; ${i}++) { ${this.row.retargetSource(unit, row, address && `${address}[${i}]`)} }
@@ -343,7 +343,8 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
   plain(slot: Slot<readonly V[]>, path: string): Rows<D> {
     const rows: D[] = [];
     hide(rows, "$path", path);
-    for (const [i, place] of placesBefore(rows, this.index).entries()) Object.defineProperty(rows, i, place);
+    for (const [i, place] of belowRangeProperties(rows, this.index).entries())
+      Object.defineProperty(rows, i, place);
     for (const [i, at] of this.index.values().entries()) {
       const row = { get: () => slot.get()[i]!, set: (value: V) => slot.set(slot.get().with(i, value)) };
       const part = new PlainPart(this.row, row, elementPath(path, this.index, i));

@@ -1,11 +1,11 @@
 /** Checks the numbers that limit a type. */
 
-import { show } from "../drafts/errors.ts";
+import { showValue } from "../drafts/errors.ts";
 
 /** Returns `limit`.  @throws TypeError unless it is a number from 0 */
 export function requireLimit(what: string, limit: number): number {
   if (limit >= 0) return limit;
-  throw new TypeError(`${what} is ${show(limit)}: write a number from 0, such as 3`);
+  throw new TypeError(`${what} is ${showValue(limit)}: write a number from 0, such as 3`);
 }
 
 /** How many items fit: a fraction would take bits of the next field.  @throws TypeError unless it is a number from 0 */

@@ -8,21 +8,21 @@ export type Budgets = readonly (readonly [name: string, most: number])[];
 type Counts = { [name: string]: number };
 
 /** The budgets above 0. */
-export const possibleOf = (budgets: Budgets): Budgets => budgets.filter(([, most]) => most > 0);
+export const positiveBudgets = (budgets: Budgets): Budgets => budgets.filter(([, most]) => most > 0);
 
 const zerosOf = (budgets: Budgets): Counts => Object.fromEntries(budgets.filter(([, most]) => most === 0));
 
 /** A count with a budget of 0 reads 0, and is no part of a state. */
 export function counters(budgets: Budgets): RecordPlace<Counts, Counts> {
-  const fields = possibleOf(budgets).map(([name, most]) => [name, new RangeType(0, most)]);
+  const fields = positiveBudgets(budgets).map(([name, most]) => [name, new RangeType(0, most)]);
   return new RecordPlace(Object.fromEntries(fields), { constants: zerosOf(budgets) });
 }
 
 /** A state with the counts of faults. */
-export function withSpent<V extends object, D>(
+export function addFaultCounters<V extends object, D>(
   state: RecordPlace<V, D>,
   budgets: Budgets,
 ): RecordPlace<V, D> {
-  if (possibleOf(budgets).length > 0) return state.with({ [SPENT]: counters(budgets) });
+  if (positiveBudgets(budgets).length > 0) return state.with({ [SPENT]: counters(budgets) });
   return state.with({}, budgets.length > 0 ? { [SPENT]: constantRecord(SPENT, zerosOf(budgets)) } : {});
 }

@@ -3,20 +3,20 @@
  * a number when it first appears, so a large part of a state takes a few bits and equal parts are stored once.
  */
 
-import { addressSpace } from "../../../base/address-space.ts";
-import { entry } from "../../../base/entry.ts";
+import { addressSpaceLimit } from "../../../base/address-space.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hashText } from "../../../base/hash-text.ts";
-import { noted } from "../drafts/alarm.ts";
+import { noteError } from "../drafts/alarm.ts";
+import type { CodeUnit } from "../drafts/code-unit.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
-import type { Unit } from "../drafts/unit.ts";
 import { hashConsJson, isHashConsed } from "../plain/hash-consing.ts";
 import { asJson } from "../plain/json.ts";
 import { isSame, isSameData } from "../plain/same.ts";
 import type { NodeType } from "./values.ts";
 
 /** The total length of JSON text that one dictionary can hold, in characters. */
-const maxText = (): number => Math.min(2 ** 28, Math.floor(addressSpace() / 512));
+const maxText = (): number => Math.min(2 ** 28, Math.floor(addressSpaceLimit() / 512));
 const LOCKED = 0;
 const COUNT = 1;
 const LENGTH = 2;
@@ -29,7 +29,7 @@ export class DictionaryFull extends Error {
 
   constructor(message: string) {
     super(message);
-    noted(this);
+    noteError(this);
   }
 }
 
@@ -276,7 +276,7 @@ export class InternedType<V> extends Scalar<V> {
     try {
       return deepFreeze(asJson(value, "the value") as V);
     } catch (error) {
-      throw noted(error as Error);
+      throw noteError(error as Error);
     }
   }
 
@@ -308,7 +308,7 @@ export class InternedType<V> extends Scalar<V> {
   /** A memoized map from a value's number to its number after renaming; only for a type with {@link ids}. */
   renaming(image: readonly number[]): (number: number) => number {
     const inverse = image.map((_, id) => image.indexOf(id));
-    const tableOf = (one: readonly number[]) => entry(this.#images, one.join(), () => []);
+    const tableOf = (one: readonly number[]) => getOrCreate(this.#images, one.join(), () => []);
     const [images, origins] = [tableOf(image), tableOf(inverse)];
     const imageOf = (number: number): number => {
       const value = this.decode(number);
@@ -328,7 +328,7 @@ export class InternedType<V> extends Scalar<V> {
 
   /** A memoized map from a value's number to its sign for `id`; only for a type with {@link IdsWithin.signOf}. */
   signsOf(id: number): (number: number) => number {
-    const known = entry(this.#signs, id, () => []);
+    const known = getOrCreate(this.#signs, id, () => []);
     return (number) => {
       known[number] ??= this.ids!.signOf!(this.decode(number), id);
       return known[number];
@@ -351,7 +351,7 @@ export class InternedType<V> extends Scalar<V> {
     return this.dictionary.textOf(a) < this.dictionary.textOf(b) ? -1 : 1;
   }
 
-  encoderSource(unit: Unit): string {
+  encoderSource(unit: CodeUnit): string {
     return `return ${unit.bind(this, "type")}.numberOf(value);`;
   }
 

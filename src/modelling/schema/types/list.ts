@@ -1,18 +1,18 @@
 /** Lists that are changed in place, and FIFO channels made of them. For short immutable sequences see `sequence`. */
 
+import type { CodeUnit } from "../drafts/code-unit.ts";
 import {
-  type Answered,
   asCollection,
   elementsFrom,
   listPrototype,
+  type MutatorResult,
   requireOneElement,
 } from "../drafts/collection.ts";
-import { NoRoom, OutOfRange, requireAtMost } from "../drafts/errors.ts";
+import { CapacityExceeded, OutOfRange, requireAtMost } from "../drafts/errors.ts";
 import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
-import { methodSource, withoutSurplus } from "../drafts/surplus.ts";
+import { methodSource, rejectExtraArguments } from "../drafts/surplus.ts";
 import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
-import type { Unit } from "../drafts/unit.ts";
 import { storedType } from "./wide.ts";
 
 /** A list of bounded length. Positions count from 0. */
@@ -21,7 +21,7 @@ export interface ListDraft<V> extends Iterable<V> {
   /** A negative position counts from the end, as in an array.  @throws OutOfRange past either end. */
   at(position: number): V;
   /** Appends values, and returns the new length. */
-  push(...values: V[]): Answered<number>;
+  push(...values: V[]): MutatorResult<number>;
   /** Removes and returns the first value.  @throws OutOfRange when empty. */
   shift(): V;
   /** Keeps the first `length` values. */
@@ -120,7 +120,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     return `if (${count} > 0) { const head = ${first}; ${body("head")} }`;
   }
 
-  accessor(unit: Unit): string {
+  accessor(unit: CodeUnit): string {
     const { item, max } = this;
     const length = this.#length.readSource("w", "this.lo", "this.lb", "0");
     const read = (i: string): string => this.#items.readSource("w", "this.o", "this.b", i);
@@ -203,7 +203,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     );
   }
 
-  retargetSource(_unit: Unit, draft: string, address?: string): string {
+  retargetSource(_unit: CodeUnit, draft: string, address?: string): string {
     return `${draft}.lo = ${targetSource(address, "length.word")}; ${draft}.o = ${targetSource(address, "items.word")};`;
   }
 
@@ -220,9 +220,9 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
       get length() {
         return slot.get().length;
       },
-      at: withoutSurplus(path, "at", (i) => slot.get()[this.position(path, i, slot.get().length)]!),
-      values: withoutSurplus(path, "values", () => [...slot.get()]),
-      set: withoutSurplus(path, "set", (i, value) => {
+      at: rejectExtraArguments(path, "at", (i) => slot.get()[this.position(path, i, slot.get().length)]!),
+      values: rejectExtraArguments(path, "values", () => [...slot.get()]),
+      set: rejectExtraArguments(path, "set", (i, value) => {
         check(i);
         slot.set(slot.get().with(i, item(value)));
       }),
@@ -241,7 +241,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         slot.set(slot.get().slice(1));
         return first;
       },
-      truncate: withoutSurplus(path, "truncate", (length) => {
+      truncate: rejectExtraArguments(path, "truncate", (length) => {
         this.checkLength(path, length);
         slot.set(slot.get().slice(0, length));
       }),
@@ -282,6 +282,10 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
   }
 
   #badLength(path: string, length: number): OutOfRange {
-    return new (length > this.max ? NoRoom : OutOfRange)(`${path}.length`, length, `0..${this.max}`);
+    return new (length > this.max ? CapacityExceeded : OutOfRange)(
+      `${path}.length`,
+      length,
+      `0..${this.max}`,
+    );
   }
 }

@@ -1,8 +1,8 @@
 /** Records and messages as immutable values. */
 
-import { join, noField, OutOfRange, strayField } from "../drafts/errors.ts";
+import type { CodeUnit } from "../drafts/code-unit.ts";
+import { join, noSuchFieldError, OutOfRange, strayField } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
-import type { Unit } from "../drafts/unit.ts";
 import { isHashConsed } from "../plain/hash-consing.ts";
 
 /** Whether a pattern gives a field. One that is named like `valueOf` is inherited by every pattern. */
@@ -100,7 +100,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
       return new OutOfRange(join(path, "type"), value.type, tag);
     const stray = strayField(value, names);
     if (stray === undefined) return undefined;
-    return noField(path, stray, tag === undefined ? "the record" : `message ${tag}`, names);
+    return noSuchFieldError(path, stray, tag === undefined ? "the record" : `message ${tag}`, names);
   }
 
   protected override copied(value: V, path: string): V {
@@ -166,7 +166,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     return `${this.tag ?? ""}{${this.fields.map(([name, type]) => `${name}: ${type.print(value[name as keyof V])}`).join(", ")}}`;
   }
 
-  encoderSource(unit: Unit): string {
+  encoderSource(unit: CodeUnit): string {
     const digits = this.fields.map(
       ([name, field], i) => `const digit${i} = ${unit.encoder(field)}(value[${JSON.stringify(name)}]);
         if (digit${i} < 0) return -1;
@@ -243,7 +243,7 @@ export class VariantType<V extends { readonly type: string }> extends Scalar<V> 
     return this.variants.get(value.type)!.record.print(value);
   }
 
-  encoderSource(unit: Unit): string {
+  encoderSource(unit: CodeUnit): string {
     const cases = [...this.variants].map(
       ([type, { record, base }]) => `if (type === ${JSON.stringify(type)}) {
         const code = ${unit.encoder(record)}(value);

@@ -1,16 +1,16 @@
 /** Records: named fields, as a place (`s.leader.ballot = 2`) or, where another type holds them, as a value. */
 
-import { entry } from "../../../base/entry.ts";
-import { noted } from "../drafts/alarm.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { noteError } from "../drafts/alarm.ts";
 import { bitsOf, maskOf, type WordMasks } from "../drafts/bits.ts";
+import type { CodeUnit } from "../drafts/code-unit.ts";
 import { hide } from "../drafts/collection.ts";
-import { join, noField, requireAtMost, show, strayField } from "../drafts/errors.ts";
+import { join, noSuchFieldError, requireAtMost, showValue, strayField } from "../drafts/errors.ts";
 import type { Address, Allocator } from "../drafts/layout.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
-import { SpareDrafts } from "../drafts/replaced.ts";
+import { SpareDrafts } from "../drafts/replaced-parts.ts";
 import { type AnyType, Place, Scalar, type Slot, targetSource, valueFrom } from "../drafts/type.ts";
-import type { Unit } from "../drafts/unit.ts";
-import { type Constants, recordPrototype, withConstants } from "../drafts/unknown-names.ts";
+import { type ConstantFields, recordPrototype, withConstants } from "../drafts/unknown-names.ts";
 import { RecordValueType } from "./record-values.ts";
 import { asScalar, type NodeType, Volatile } from "./values.ts";
 import { storedType, WideType } from "./wide.ts";
@@ -21,7 +21,7 @@ interface RecordOptions {
   readonly nodes?: NodeType | undefined;
   /** Fields that drafts have, but do not list among their keys. */
   readonly unlisted?: readonly string[];
-  readonly constants?: Constants;
+  readonly constants?: ConstantFields;
 }
 
 /** The name of the field of the state that counts faults. */
@@ -40,7 +40,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   /** The ids that the fields belong to, in order, if there are any. */
   readonly nodes: NodeType | undefined;
   readonly #volatile: ReadonlySet<string>;
-  readonly #constants: Constants;
+  readonly #constants: ConstantFields;
   #value: RecordValueType<V> | undefined;
 
   constructor(
@@ -81,7 +81,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   }
 
   /** A record with more fields after these. If {@link SPENT} is one of them, it is no key of a draft: no model has declared it. */
-  with(fields: { readonly [name: string]: AnyType }, constants?: Constants): RecordPlace<V, D> {
+  with(fields: { readonly [name: string]: AnyType }, constants?: ConstantFields): RecordPlace<V, D> {
     return this.withUnlisted(fields, [SPENT], constants);
   }
 
@@ -126,25 +126,25 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
 
   load(words: Int32Array, address: Address): V {
     return Object.fromEntries(
-      this.fields.map(([name, type]) => [name, type.load(words, part(address, name))]),
+      this.fields.map(([name, type]) => [name, type.load(words, fieldAddress(address, name))]),
     ) as V;
   }
 
   store(words: Int32Array, address: Address, value: V, path: string): void {
     for (const [name, type] of this.fields) {
-      type.store(words, part(address, name), value[name as keyof V], join(path, name));
+      type.store(words, fieldAddress(address, name), value[name as keyof V], join(path, name));
     }
   }
 
   mark(mask: Int32Array, address: Address): void {
-    for (const [name, type] of this.fields) type.mark(mask, part(address, name));
+    for (const [name, type] of this.fields) type.mark(mask, fieldAddress(address, name));
   }
 
   print(value: V): string {
     return `{${this.fields.map(([name, type]) => `${name}: ${type.print(value[name as keyof V])}`).join(", ")}}`;
   }
 
-  accessor(unit: Unit): string {
+  accessor(unit: CodeUnit): string {
     return unit.define(this, "record", (name) => {
       const hidden = this.fields.flatMap(([field, type]) => hiddenSource(unit, field, type));
       const unlisted = this.names.filter((field) => !this.keys.includes(field));
@@ -171,7 +171,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     });
   }
 
-  retargetSource(unit: Unit, draft: string, address?: string): string {
+  retargetSource(unit: CodeUnit, draft: string, address?: string): string {
     const fields = this.fields.map(([name, type]) =>
       type instanceof Scalar
         ? `${draft}.o$${name} = ${targetSource(address, `${name}.word`)};`
@@ -217,9 +217,11 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   /** @throws TypeError if `value` is not an object, or has a field that the record lacks */
   checkNames(value: unknown, path: string): asserts value is object {
     if (typeof value !== "object" || value === null)
-      throw noted(new TypeError(`${path}: ${show(value)} is not a record with ${this.names.join(", ")}`));
+      throw noteError(
+        new TypeError(`${path}: ${showValue(value)} is not a record with ${this.names.join(", ")}`),
+      );
     const stray = strayField(value, this.names);
-    if (stray !== undefined) throw noField(path, stray, "the record", this.names);
+    if (stray !== undefined) throw noSuchFieldError(path, stray, "the record", this.names);
   }
 
   forgotten(value: V): V {
@@ -234,8 +236,10 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   override markVolatile(mask: Int32Array, address: Address): boolean {
     return this.fields.every(([name, type]) => {
       if (!this.#volatile.has(name))
-        return type instanceof Scalar ? !type.isVolatile : type.markVolatile(mask, part(address, name));
-      type.mark(mask, part(address, name));
+        return type instanceof Scalar
+          ? !type.isVolatile
+          : type.markVolatile(mask, fieldAddress(address, name));
+      type.mark(mask, fieldAddress(address, name));
       return true;
     });
   }
@@ -247,7 +251,7 @@ export function forget(...given: [object]): void {
   const [record] = given;
   requireAtMost(1, given, "forget", "call it once for each record");
   if (!("$forget" in Object(record)))
-    throw noted(new TypeError("forget() takes a record of the state with volatile fields"));
+    throw noteError(new TypeError("forget() takes a record of the state with volatile fields"));
   (record as { $forget(): void }).$forget();
 }
 
@@ -286,7 +290,7 @@ class Eraser {
 }
 
 /** Source of the method `$forget` of a record's draft. */
-function forgetSource(unit: Unit, type: AnyType): string {
+function forgetSource(unit: CodeUnit, type: AnyType): string {
   // A watcher learns which elements of a set are read only from the set's draft.
   const reads = unit.watcher
     ? `if (this.$eraser.reads.length > 0) ${unit.bind(type, "type")}.from(this, this.$path);`
@@ -299,7 +303,7 @@ function forgetSource(unit: Unit, type: AnyType): string {
 }
 
 /** The hidden properties that a draft needs for a field, with the sources of their values. */
-function hiddenSource(unit: Unit, field: string, type: AnyType): [name: string, value: string][] {
+function hiddenSource(unit: CodeUnit, field: string, type: AnyType): [name: string, value: string][] {
   if (type instanceof Scalar)
     return [
       [`o$${field}`, `address.${field}.word`],
@@ -317,7 +321,7 @@ const giveSource = (array: string): string => `if (!${array}.isGiven) opened.giv
 
 /** Sources that copy `value` to a field of the draft `owner`. All reads come first, since `value` may hold parts of that field. */
 function copySource(
-  unit: Unit,
+  unit: CodeUnit,
   owner: string,
   [field, type]: readonly [string, AnyType],
   value: string,
@@ -350,11 +354,11 @@ const knownBits = new WeakMap<object, WordMasks>();
 
 /** The bits that a place occupies, word by word. */
 function bitsAt(type: AnyType, address: Address, words: number): WordMasks {
-  return entry(knownBits, address, () => bitsOf(maskOf({ type, address }, words)));
+  return getOrCreate(knownBits, address, () => bitsOf(maskOf({ type, address }, words)));
 }
 
 /** Source that replaces a part by `value`, and retires its draft; see `replaced.ts`. */
-function replaceSource(unit: Unit, field: string, type: Place<unknown, unknown>): string {
+function replaceSource(unit: CodeUnit, field: string, type: Place<unknown, unknown>): string {
   if (unit.onlyLooks) return "readonly();";
   const { read, write } = copySource(unit, "this", [field, type], "value");
   const spares = `new ${unit.bind(SpareDrafts, "SpareDrafts")}(replaced, ${type.accessor(unit)}, join(this.$path, "${field}"), address)`;
@@ -366,7 +370,7 @@ function replaceSource(unit: Unit, field: string, type: Place<unknown, unknown>)
     ${write}`;
 }
 
-function accessorSource(unit: Unit, field: string, type: AnyType): string {
+function accessorSource(unit: CodeUnit, field: string, type: AnyType): string {
   if (!(type instanceof Scalar)) {
     const get = type.opensIn(unit)
       ? `const array = this.d$${field}; ${giveSource("array")} return array.cells;`
@@ -389,6 +393,6 @@ function accessorSource(unit: Unit, field: string, type: AnyType): string {
     }`;
 }
 
-export function part(address: Address, name: string): Address {
+export function fieldAddress(address: Address, name: string): Address {
   return (address as { readonly [part: string]: Address })[name]!;
 }

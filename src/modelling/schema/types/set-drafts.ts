@@ -1,6 +1,6 @@
 /** The interfaces through which bodies and properties use sets, networks and bags. */
 
-import type { Answered } from "../drafts/collection.ts";
+import type { MutatorResult } from "../drafts/collection.ts";
 
 /** The queries on a set in the state. In a bag, every copy counts as an element. */
 export interface Elements<V> extends Iterable<V> {
@@ -21,9 +21,9 @@ export interface Elements<V> extends Iterable<V> {
 
 /** A set that a body may change. Adding a present element or deleting an absent one changes nothing. */
 export interface SetDraft<V> extends Elements<V> {
-  add(value: V): Answered<SetDraft<V>>;
+  add(value: V): MutatorResult<SetDraft<V>>;
   /** Returns whether the value was there. */
-  delete(value: V): Answered<boolean>;
+  delete(value: V): MutatorResult<boolean>;
   clear(): void;
 }
 

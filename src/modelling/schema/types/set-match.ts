@@ -1,12 +1,12 @@
 /** `match`, which finds the first record or message of a set that has the fields of a *pattern*. */
 
-import { join, kindOf, Misread } from "../drafts/errors.ts";
+import { type CodeUnit, unmatched } from "../drafts/code-unit.ts";
+import { describeKind, join, StateMisuse } from "../drafts/errors.ts";
 import { MAX_CODES, type Scalar } from "../drafts/type.ts";
-import { type Unit, unmatched } from "../drafts/unit.ts";
 import { isSameData } from "../plain/same.ts";
 import { hasField, RecordValueType } from "./record-values.ts";
-import type { Storage } from "./set-storage.ts";
-import { holdsJson, plainIn, unwrapWide } from "./wide.ts";
+import type { SetStorage } from "./set-storage.ts";
+import { canonicalValue, holdsJson, unwrapWide } from "./wide.ts";
 
 type Fields = { readonly [name: string]: unknown };
 
@@ -28,31 +28,33 @@ function soughtIn(type: Scalar<unknown>, value: unknown, path: string): unknown 
   if (type.isBoundless || type.size <= MAX_CODES) return type.taken(value, path);
   // Called only to throw for an invalid value.
   type.encode(value, path);
-  return plainIn(type, value);
+  return canonicalValue(type, value);
 }
 
 /** @throws Misread for a function or a collection, which has no fields and so would match any element */
 function requirePattern(pattern: unknown, path: string): asserts pattern is Fields {
   const isObject = typeof pattern === "object" && pattern !== null;
   if (isObject && !(Symbol.iterator in pattern)) return;
-  const kind = isObject ? "a collection" : kindOf(pattern);
-  throw new Misread(`${path}.match takes fields, such as { x: 1 }, and got ${kind}; find takes a function`);
+  const kind = isObject ? "a collection" : describeKind(pattern);
+  throw new StateMisuse(
+    `${path}.match takes fields, such as { x: 1 }, and got ${kind}; find takes a function`,
+  );
 }
 
 /** Source that checks the kind of the pattern `fields`. */
-export const patternSource = (unit: Unit): string =>
+export const patternSource = (unit: CodeUnit): string =>
   `if (typeof fields !== "object" || fields === null || (checks.names && Symbol.iterator in fields))
     ${unit.bind(requirePattern, "requirePattern")}(fields, this.$path);`;
 
 /** How generated code goes through a set. */
 interface Loops {
-  readonly storage: Storage;
+  readonly storage: SetStorage;
   /** Source that reads the whole set, and runs `body` for each code in the order of the domain. */
   each(body: (code: string) => string): string;
 }
 
 /** Source of `match` for the pattern `fields`. */
-export function matchSource(unit: Unit, item: Scalar<unknown>, { storage, each }: Loops): string {
+export function matchSource(unit: CodeUnit, item: Scalar<unknown>, { storage, each }: Loops): string {
   const record = unwrapWide(item);
   if (!(record instanceof RecordValueType)) return "unmatched(this.$path);";
   const search =
@@ -73,7 +75,7 @@ function sourcesOf({ fields }: RecordValueType<object>) {
 }
 
 /** The given leading fields select a range of codes; the others are compared as digits of each code. */
-function byDigitsSource(unit: Unit, item: RecordValueType<object>, storage: Storage): string {
+function byDigitsSource(unit: CodeUnit, item: RecordValueType<object>, storage: SetStorage): string {
   const places = sourcesOf(item).map((place, i) => ({
     ...place,
     weight: item.fields.slice(i + 1).reduce((product, [, { size }]) => product * size, 1),
@@ -100,7 +102,7 @@ function byDigitsSource(unit: Unit, item: RecordValueType<object>, storage: Stor
 }
 
 /** For elements whose codes do not tell their fields. Equal values are one object, unless they hold JSON. */
-function byValuesSource(unit: Unit, item: Scalar<unknown>, each: Loops["each"]): string {
+function byValuesSource(unit: CodeUnit, item: Scalar<unknown>, each: Loops["each"]): string {
   const places = sourcesOf(unwrapWide(item) as RecordValueType<object>);
   const take = places.map(({ type, isGiven, given, path, sought }) => {
     const assign =
@@ -121,7 +123,7 @@ function byValuesSource(unit: Unit, item: Scalar<unknown>, each: Loops["each"]):
 }
 
 /** Source that counts the names in a pattern. A mismatch means a wrong name or a draft, so the full check then runs. */
-export function checkNamesSource(unit: Unit, item: Scalar<unknown>): string {
+export function checkNamesSource(unit: CodeUnit, item: Scalar<unknown>): string {
   const record = unwrapWide(item);
   if (!(record instanceof RecordValueType)) return "";
   const hasTag = `("type" in fields && fields.type === ${JSON.stringify(record.tag)})`;

@@ -2,10 +2,10 @@
 
 import { LongList, partitionPoint, spliceList } from "../../../base/long-list.ts";
 import { requireTest } from "../drafts/callbacks.ts";
+import { missing, overflow } from "../drafts/code-unit.ts";
 import { requireOneElement } from "../drafts/collection.ts";
-import { withoutSurplus } from "../drafts/surplus.ts";
+import { rejectExtraArguments } from "../drafts/surplus.ts";
 import type { Scalar, Slot } from "../drafts/type.ts";
-import { missing, overflow } from "../drafts/unit.ts";
 import { isSameData } from "../plain/same.ts";
 import type { Elements } from "./set-drafts.ts";
 import { elementMatcher } from "./set-match.ts";
@@ -20,7 +20,7 @@ interface SetType<V> {
 }
 
 /** The first of `elements` that equals `value` as data; else `value` itself. */
-export const heldIn = <V>(elements: readonly V[], value: V): V =>
+export const findEqualElement = <V>(elements: readonly V[], value: V): V =>
   elements.find((element) => isSameData(element, value)) ?? value;
 
 /** The methods of the draft.  @param whole gives the draft itself, which `add` returns */
@@ -38,7 +38,7 @@ export function plainSet<V>(
     return slot.get();
   };
   const held = (value: V): V =>
-    type.hasJson && typeof value === "object" ? heldIn(slot.get(), value) : value;
+    type.hasJson && typeof value === "object" ? findEqualElement(slot.get(), value) : value;
   const position = (value: V): number => {
     const { at, isThere } = placeOf(
       item,
@@ -87,14 +87,14 @@ export function plainSet<V>(
       look();
       return position(value) >= 0;
     }),
-    some: withoutSurplus(path, "some", (test) => look().some(asked(test))),
-    every: withoutSurplus(path, "every", (test) => look().every(asked(test))),
-    find: withoutSurplus(path, "find", (test) => look().find(asked(test))),
-    count: withoutSurplus(path, "count", (test) => look().filter(asked(test)).length),
+    some: rejectExtraArguments(path, "some", (test) => look().some(asked(test))),
+    every: rejectExtraArguments(path, "every", (test) => look().every(asked(test))),
+    find: rejectExtraArguments(path, "find", (test) => look().find(asked(test))),
+    count: rejectExtraArguments(path, "count", (test) => look().filter(asked(test)).length),
     match: one("match", (fields: Partial<V>) => look().find(elementMatcher(item, fields, path))),
-    values: withoutSurplus(path, "values", () => [...look()]),
+    values: rejectExtraArguments(path, "values", () => [...look()]),
   };
-  return Object.assign(queries, changes, { clear: withoutSurplus(path, "clear", () => slot.set([])) });
+  return Object.assign(queries, changes, { clear: rejectExtraArguments(path, "clear", () => slot.set([])) });
 }
 
 /** The position of the first element that is not less than `sought`, and whether it equals `sought`. */

@@ -1,11 +1,11 @@
 /** The two packed representations of a set, a bit set and a sorted list of codes, with the source of their operations. */
 
+import { type CodeUnit, overflow, type RecordAccessSource } from "../drafts/code-unit.ts";
 import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
-import { type Note, overflow, type Unit } from "../drafts/unit.ts";
 
 /** How a set's elements are stored. In sources, `code` is the element's code and `this.o`, `this.b` the word and shift. */
-export interface Storage {
+export interface SetStorage {
   allocate(space: Allocator): Address;
   codes(words: Int32Array, address: Address): number[];
   fill(words: Int32Array, address: Address, codes: readonly number[], path: string): void;
@@ -15,24 +15,24 @@ export interface Storage {
   /** The same for the elements with `low` ≤ code < `high`, two variables in scope. */
   between(low: string, high: string, body: (code: string) => string): string;
   /** Source that records an access to the whole set. */
-  noteAll(note: Note): string;
+  noteAll(note: RecordAccessSource): string;
   /** The same for the codes with `low` ≤ code < `high`, and for `code` alone, if they have bits of their own. */
-  noteBetween(note: Note, low: string, high: string): string;
-  noteCode(note: Note): string;
+  noteBetween(note: RecordAccessSource, low: string, high: string): string;
+  noteCode(note: RecordAccessSource): string;
   /** Source of statements that return the number of elements. */
   size: string;
   /** The most elements there can be. */
   capacity: number;
-  has(unit: Unit): string;
+  has(unit: CodeUnit): string;
   add: string;
   delete: string;
   clear: string;
 }
 
-const clearBits: Note = (word, mask) => `w[${word}] &= ~(${mask});`;
+const clearBits: RecordAccessSource = (word, mask) => `w[${word}] &= ~(${mask});`;
 
 /** A set over `universe` codes, one bit each. */
-export class Bits implements Storage {
+export class BitSetStorage implements SetStorage {
   readonly #universe: number;
 
   constructor(universe: number) {
@@ -108,12 +108,12 @@ export class Bits implements Storage {
     }`;
   }
 
-  noteAll(note: Note): string {
+  noteAll(note: RecordAccessSource): string {
     if (this.isShort) return note("this.o", `${this.#mask} << this.b`);
     return `for (let k = 0; k < ${this.#words}; k++) { ${note("this.o + k", "-1")} }`;
   }
 
-  noteBetween(note: Note, low: string, high: string): string {
+  noteBetween(note: RecordAccessSource, low: string, high: string): string {
     if (this.isShort) return note("this.o", `((-1 >>> (32 - (${high} - ${low}))) << ${low}) << this.b`);
     return `for (let k = ${low} >>> 5, last = (${high} - 1) >>> 5; k <= last; k++) {
       let mask = k === ${low} >>> 5 ? -1 << ${low} : -1;
@@ -122,7 +122,7 @@ export class Bits implements Storage {
     }`;
   }
 
-  noteCode(note: Note): string {
+  noteCode(note: RecordAccessSource): string {
     return this.isShort ? note("this.o", "1 << (this.b + code)") : note("this.o + (code >>> 5)", "1 << code");
   }
 
@@ -131,7 +131,7 @@ export class Bits implements Storage {
     return `let size = 0; for (let k = 0; k < ${this.#words}; k++) size += bitCount(w[this.o + k]); return size;`;
   }
 
-  has(unit: Unit): string {
+  has(unit: CodeUnit): string {
     const bit = this.isShort ? "w[this.o] >>> (this.b + code)" : "w[this.o + (code >>> 5)] >>> code";
     return `${this.noteCode(unit.touch)} return ((${bit}) & 1) === 1;`;
   }
@@ -162,7 +162,7 @@ export class Bits implements Storage {
 }
 
 /** A count followed by at most `capacity` codes in ascending order. With `multiple`, codes may repeat. */
-export class SortedCodes implements Storage {
+export class SortedCodeStorage implements SetStorage {
   readonly capacity: number;
   readonly #multiple: boolean;
   readonly #count: PackedCodes;
@@ -274,16 +274,16 @@ export class SortedCodes implements Storage {
     );
   }
 
-  noteAll(note: Note): string {
+  noteAll(note: RecordAccessSource): string {
     return `${this.#count.noteAllSource(note, "this.o.count", "this.b.count")}
       ${this.#codes.noteAllSource(note, "this.o.codes", "this.b.codes")}`;
   }
 
-  noteBetween(note: Note): string {
+  noteBetween(note: RecordAccessSource): string {
     return this.noteAll(note);
   }
 
-  noteCode(note: Note): string {
+  noteCode(note: RecordAccessSource): string {
     return this.noteAll(note);
   }
 
@@ -291,7 +291,7 @@ export class SortedCodes implements Storage {
     return `return ${this.#length("w", "this.o", "this.b")};`;
   }
 
-  has(unit: Unit): string {
+  has(unit: CodeUnit): string {
     const search = this.each("w", "this.o", "this.b", (other) => `if (${other} === sought) return true;`);
     return `const sought = code; ${this.noteAll(unit.touch)} { ${search} } return false;`;
   }

@@ -6,6 +6,7 @@
 
 import { isPacked } from "../drafts/boundless.ts";
 import { requireTest } from "../drafts/callbacks.ts";
+import { type CodeUnit, overflow, type RecordAccessSource } from "../drafts/code-unit.ts";
 import {
   asCollection,
   bagPrototype,
@@ -16,14 +17,13 @@ import {
 import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
 import { methodSource } from "../drafts/surplus.ts";
 import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
-import { type Note, overflow, type Unit } from "../drafts/unit.ts";
 import { isSameData } from "../plain/same.ts";
 import { wholeCapacity } from "./capacity.ts";
 import { RecordValueType } from "./record-values.ts";
 import type { Elements } from "./set-drafts.ts";
 import { checkNamesSource, matchSource, patternSource } from "./set-match.ts";
-import { heldIn, plainSet } from "./set-plain.ts";
-import { Bits, SortedCodes, type Storage } from "./set-storage.ts";
+import { findEqualElement, plainSet } from "./set-plain.ts";
+import { BitSetStorage, type SetStorage, SortedCodeStorage } from "./set-storage.ts";
 import { holdsJson, storedType, unwrapWide, WideType } from "./wide.ts";
 
 export interface SetOptions {
@@ -42,7 +42,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   readonly hasJson: boolean;
   /** Whether a body or a property has queried the set's plain data, rather than just received an element. */
   isLookedInto = false;
-  readonly #packed: Storage | undefined;
+  readonly #packed: SetStorage | undefined;
 
   constructor(item: Scalar<V>, { capacity, isBag = false }: SetOptions & { isBag?: boolean }) {
     super();
@@ -54,7 +54,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 
   /** How elements are packed. */
-  get #storage(): Storage {
+  get #storage(): SetStorage {
     if (this.#packed === undefined) throw new TypeError("a set without limits cannot be packed");
     return this.#packed;
   }
@@ -103,21 +103,21 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
 
   /** The bit that says whether the element with `code` is in the set, if it has one of its own. */
   bitOf(address: Address, code: number): BitPosition | undefined {
-    return this.#packed instanceof Bits ? this.#packed.at(address as BitPosition, code) : undefined;
+    return this.#packed instanceof BitSetStorage ? this.#packed.at(address as BitPosition, code) : undefined;
   }
 
   /** The storage of the set if it is a sorted list of codes, and `undefined` otherwise. */
-  get sparse(): SortedCodes | undefined {
-    return this.#packed instanceof SortedCodes ? this.#packed : undefined;
+  get sparse(): SortedCodeStorage | undefined {
+    return this.#packed instanceof SortedCodeStorage ? this.#packed : undefined;
   }
 
   /** Whether `some`, `every` and the like read all elements before they call the test, which may then change the set. */
   get isReadAtOnce(): boolean {
-    return this.#packed === undefined || (this.#packed instanceof Bits && this.#packed.isShort);
+    return this.#packed === undefined || (this.#packed instanceof BitSetStorage && this.#packed.isShort);
   }
 
   /** Source of a loop over the different elements in `words`, for drawing a step's parameter from them. */
-  loopSource(unit: Unit, words: string, address: Address, body: (code: string) => string): string {
+  loopSource(unit: CodeUnit, words: string, address: Address, body: (code: string) => string): string {
     const at = isPosition(address) ? address : (address as { readonly [part: string]: BitPosition });
     if (isPosition(at)) return this.#storage.each(words, String(at.word), String(at.shift), body);
     const o = unit.bind({ count: at.count!.word, codes: at.codes!.word }, "words");
@@ -131,7 +131,11 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 
   /** Source of a loop over the codes of the elements, in the order of the domain. By default it is part of a draft. */
-  #eachSource(unit: Unit, body: (code: string) => string, [words, o, b] = ["w", "this.o", "this.b"]): string {
+  #eachSource(
+    unit: CodeUnit,
+    body: (code: string) => string,
+    [words, o, b] = ["w", "this.o", "this.b"],
+  ): string {
     const { item } = this;
     if (!(item instanceof WideType)) return this.#storage.each(words, o, b, body);
     // These codes are stored in the order in which the run met their values.
@@ -151,7 +155,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     }`;
   }
 
-  accessor(unit: Unit): string {
+  accessor(unit: CodeUnit): string {
     const storage = this.#storage;
     const decode = (code: string): string => this.item.decoderSource(unit, code);
     const encode = this.hasJson
@@ -198,7 +202,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 
   /** Source of a method that gives the code of the element which equals a value as data; else the value's own code. */
-  #heldSource(unit: Unit): string {
+  #heldSource(unit: CodeUnit): string {
     const decode = (code: string): string => this.item.decoderSource(unit, code);
     const test = (code: string): string =>
       `if (${unit.bind(isSameData, "isSameData")}(${decode(code)}, sought)) return ${code};`;
@@ -217,10 +221,10 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 
   /** Source of the methods that change the set. `encode` declares the `code` of `value`. */
-  #changesSource(unit: Unit, encode: string): string {
+  #changesSource(unit: CodeUnit, encode: string): string {
     const storage = this.#storage;
-    const note = (note: Note): string => storage.noteCode(note);
-    const isDense = storage instanceof Bits;
+    const note = (note: RecordAccessSource): string => storage.noteCode(note);
+    const isDense = storage instanceof BitSetStorage;
     const one = (method: string): string => oneElementSource(unit, method);
     const add = unit.writes({
       prepare: encode,
@@ -243,7 +247,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       clear${methodSource(unit, "clear")} ${unit.writes({ note: (note) => storage.noteAll(note), write: storage.clear })} }`;
   }
 
-  retargetSource(_unit: Unit, draft: string, address?: string): string {
+  retargetSource(_unit: CodeUnit, draft: string, address?: string): string {
     if (this.sparse === undefined) return `${draft}.o = ${targetSource(address, "word")};`;
     return `${draft}.o = ${address ? `{ count: ${address}.count.word, codes: ${address}.codes.word }` : "gone"};`;
   }
@@ -259,7 +263,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
 
   from(given: unknown, path: string): readonly V[] {
     const taken = elementsFrom(given, path).map((element) => this.item.taken(element as V, path));
-    const elements = this.hasJson ? taken.map((element) => heldIn(taken, element)) : taken;
+    const elements = this.hasJson ? taken.map((element) => findEqualElement(taken, element)) : taken;
     elements.sort((a, b) => this.item.compareValues(a, b));
     const isOther = (element: V, i: number): boolean =>
       i === 0 || this.item.compareValues(element, elements[i - 1]!) !== 0;
@@ -269,17 +273,17 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 }
 
-const oneElementSource = (unit: Unit, method: string): string =>
+const oneElementSource = (unit: CodeUnit, method: string): string =>
   `if (arguments.length > 1) ${unit.bind(requireOneElement, "requireOne")}(this.$path, "${method}", arguments);`;
 
-function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBag: boolean): Storage {
+function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBag: boolean): SetStorage {
   if (capacity === undefined) {
-    if (!isBag && item.size <= DENSE) return new Bits(item.size);
+    if (!isBag && item.size <= DENSE) return new BitSetStorage(item.size);
     const need = isBag ? "a bag" : `a set over ${item.size} values (${item.domain})`;
     throw new RangeError(`${need} needs a capacity: the most elements it ever holds`);
   }
-  const sorted = new SortedCodes(item.size, wholeCapacity("the capacity", capacity), isBag);
-  return !isBag && item.size <= sorted.bits ? new Bits(item.size) : sorted;
+  const sorted = new SortedCodeStorage(item.size, wholeCapacity("the capacity", capacity), isBag);
+  return !isBag && item.size <= sorted.bits ? new BitSetStorage(item.size) : sorted;
 }
 
 function isPosition(address: Address): address is BitPosition {

@@ -1,9 +1,9 @@
 /** Subsets as immutable values. */
 
+import type { CodeUnit } from "../drafts/code-unit.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { bitCount } from "../drafts/layout.ts";
 import { MAX_CODES, Scalar } from "../drafts/type.ts";
-import type { Unit } from "../drafts/unit.ts";
 
 /** For domains up to this size, all subsets are listed in the order of their bit masks. */
 const LISTED_ELEMENTS = 16;
@@ -106,7 +106,7 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
     return `{${value.map((element) => this.of.print(element)).join(", ")}}`;
   }
 
-  encoderSource(unit: Unit): string {
+  encoderSource(unit: CodeUnit): string {
     const codeOf = (elements: readonly number[]): number => this.#codeOf(differentOf(elements));
     const { codes } = this.#coding;
     const [begin, add, end] =

@@ -1,9 +1,9 @@
 /** The basic immutable types: integers, node ids, names, flags, options and sequences. */
 
-import { NoRoom, OutOfRange, show } from "../drafts/errors.ts";
+import type { CodeUnit } from "../drafts/code-unit.ts";
+import { CapacityExceeded, OutOfRange, showValue } from "../drafts/errors.ts";
 import { type AnyType, Place, Scalar, type ValueOf } from "../drafts/type.ts";
-import type { Unit } from "../drafts/unit.ts";
-import { SharedLists, sharedStart } from "../plain/shared-list.ts";
+import { SharedLists, sharedPrefixLength } from "../plain/shared-list.ts";
 
 /** Integers from `low` to `high`, both included. */
 export class RangeType extends Scalar<number> {
@@ -58,7 +58,7 @@ export class RangeType extends Scalar<number> {
     return `return ${isInteger} && value >= ${this.low} && value <= ${this.high} ? value - ${this.low} : -1;`;
   }
 
-  override decoderSource(_unit: Unit, code: string): string {
+  override decoderSource(_unit: CodeUnit, code: string): string {
     return this.low === 0 ? code : `(${code} + ${this.low})`;
   }
 }
@@ -89,10 +89,10 @@ export class EnumerationType<N extends string> extends Scalar<N> {
     super(names.length, names.join(" | "));
     if (names.length === 1 && Array.isArray(names[0]))
       throw new TypeError(
-        `an enumeration takes its names one by one, not in an array: write ...${show(names[0])}`,
+        `an enumeration takes its names one by one, not in an array: write ...${showValue(names[0])}`,
       );
     if (names.length === 0 || new Set(names).size < names.length) {
-      throw new RangeError(`an enumeration needs one or more different names: ${show(names)}`);
+      throw new RangeError(`an enumeration needs one or more different names: ${showValue(names)}`);
     }
     this.names = names;
   }
@@ -130,7 +130,7 @@ export class EnumerationType<N extends string> extends Scalar<N> {
     return `${cases.join(" ")} return -1;`;
   }
 
-  override decoderSource(unit: Unit, code: string): string {
+  override decoderSource(unit: CodeUnit, code: string): string {
     return `${unit.bind(this.names, "names")}[${code}]`;
   }
 }
@@ -160,7 +160,7 @@ export class FlagType extends Scalar<boolean> {
     return `return value === true ? 1 : value === false ? 0 : -1;`;
   }
 
-  override decoderSource(_unit: Unit, code: string): string {
+  override decoderSource(_unit: CodeUnit, code: string): string {
     return `(${code} === 1)`;
   }
 }
@@ -204,7 +204,7 @@ export class OptionType<V> extends Scalar<V | null> {
     return value === null ? "none" : this.some.print(value);
   }
 
-  encoderSource(unit: Unit): string {
+  encoderSource(unit: CodeUnit): string {
     return `if (value === null) return 0;
       const code = ${unit.encoder(this.some)}(value);
       return code < 0 ? -1 : 1 + code;`;
@@ -231,7 +231,7 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
 
   encode(value: readonly V[], path: string): number {
     if (!Array.isArray(value)) throw new OutOfRange(path, value, this.domain);
-    if (value.length > this.max) throw new NoRoom(path, value, this.domain);
+    if (value.length > this.max) throw new CapacityExceeded(path, value, this.domain);
     let digits = 0;
     for (let i = 0; i < value.length; i++) {
       digits = digits * this.item.size + this.item.encode(value[i]!, `${path}[${i}]`);
@@ -250,7 +250,7 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
 
   protected override order(a: readonly V[], b: readonly V[]): number {
     if (a === b || a.length !== b.length) return a.length - b.length;
-    for (let i = sharedStart(a, b); i < a.length; i++) {
+    for (let i = sharedPrefixLength(a, b); i < a.length; i++) {
       const order = this.item.compareValues(a[i]!, b[i]!);
       if (order !== 0) return order;
     }
@@ -288,7 +288,7 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
     return `[${value.map((item) => this.item.print(item)).join(", ")}]`;
   }
 
-  encoderSource(unit: Unit): string {
+  encoderSource(unit: CodeUnit): string {
     const shorter = unit.bind(this.#shorter, "shorter");
     return `
       if (!Array.isArray(value) || value.length > ${this.max}) return -1;
@@ -332,6 +332,6 @@ export function requireType(type: unknown): void {
   throw new TypeError(
     type instanceof Volatile
       ? "volatile marks a whole field of a record or of the state, and nothing inside one: write votes: volatile(array(…))"
-      : `${show(type)} is no type: write range(0, 9), flag(), record({ … })`,
+      : `${showValue(type)} is no type: write range(0, 9), flag(), record({ … })`,
   );
 }

@@ -3,9 +3,9 @@
  * numbered as they appear, like interned values, but are still checked against their domain.
  */
 
+import type { CodeUnit } from "../drafts/code-unit.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { type AnyType, MAX_CODES, type Scalar } from "../drafts/type.ts";
-import type { Unit } from "../drafts/unit.ts";
 import { hashCons } from "../plain/hash-consing.ts";
 import { NumberSorter } from "../plain/number-sorter.ts";
 import { DictionaryFull, InternedType, JsonType } from "./interned.ts";
@@ -25,7 +25,7 @@ export class WideType<V> extends InternedType<V> {
   #sorter: NumberSorter | undefined;
 
   constructor(of: Scalar<V>) {
-    super(plainIn(of, of.initial), MAX_VALUES, (value) => of.print(value), undefined, of.domain);
+    super(canonicalValue(of, of.initial), MAX_VALUES, (value) => of.print(value), undefined, of.domain);
     this.of = of;
   }
 
@@ -80,7 +80,7 @@ export class WideType<V> extends InternedType<V> {
   }
 
   /** Where the mixed-radix code of a value is still an exact number, it finds the value's number faster than its text does. */
-  override encoderSource(unit: Unit): string {
+  override encoderSource(unit: CodeUnit): string {
     if (this.of.size > Number.MAX_SAFE_INTEGER || hasInterned(this.of)) return super.encoderSource(unit);
     const [known, type] = [unit.bind(new Map<number, number>(), "numbers"), unit.bind(this, "type")];
     return `const code = ${unit.encoder(this.of)}(value);
@@ -94,7 +94,7 @@ export class WideType<V> extends InternedType<V> {
   }
 
   protected override plain(value: V): V {
-    return this.of === undefined ? value : plainIn(this.of, value);
+    return this.of === undefined ? value : canonicalValue(this.of, value);
   }
 
   protected override make(number: number): V {
@@ -123,7 +123,7 @@ export function storedType<V>(type: Scalar<V>): Scalar<V> {
 export const unwrapWide = (type: AnyType): AnyType => (type instanceof WideType ? type.of : type);
 
 /** The canonical object for a value of a type.  @throws OutOfRange or TypeError if it is outside the domain */
-export function plainIn<V>(type: Scalar<V>, value: V): V {
+export function canonicalValue<V>(type: Scalar<V>, value: V): V {
   return plain(type, value) as V;
 }
 

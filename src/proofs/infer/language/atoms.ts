@@ -1,28 +1,28 @@
 /** The plain atoms of some terms: comparisons, flags, and whether a set has an element. */
 
-import { product } from "../../../base/product.ts";
+import { cartesianProduct } from "../../../base/cartesian-product.ts";
 import {
+  type BoundFormula,
+  type ClauseExpression,
   compare,
-  constant,
-  type Expression,
-  type Formula,
-  joined,
+  constantExpression,
+  joinExpressions,
   type QuantifiedVariable,
 } from "./expression.ts";
 import type { NumberForm } from "./forms.ts";
 import { positionAtoms } from "./positions.ts";
-import type { Signature } from "./signature.ts";
+import type { ModelSignature } from "./signature.ts";
 import {
+  type BooleanTerm,
   binderOver,
   type CollectionTerm,
-  fits,
-  type Term,
+  fitsForm,
+  type ScalarTerm,
   type Terms,
-  type Test,
   termsOfBinders,
 } from "./terms.ts";
 
-export interface Atom extends Test {
+export interface Atom extends BooleanTerm {
   /** Whether it compares two numbers, for which a stricter comparison may hold too. */
   readonly isOrdered?: boolean;
 }
@@ -34,9 +34,9 @@ export const ELEMENT: QuantifiedVariable = { kind: "variable", id: "element", no
 const MAX_CONSTANTS = 6;
 const MAX_LOOKUPS = 30;
 
-export const limitOf = (formula: Formula): Expression => ({ kind: "formula", formula });
+export const formulaExpression = (formula: BoundFormula): ClauseExpression => ({ kind: "formula", formula });
 
-export function atomsOf(signature: Signature, { terms, tests, collections, records }: Terms): Atom[] {
+export function atomsOf(signature: ModelSignature, { terms, tests, collections, records }: Terms): Atom[] {
   // In a refinement, that a message was sent is a last resort; see `quantified.ts`.
   const sets = collections.filter(
     ({ form, item }) => form.kind === "set" && !(signature.refinement && item.kind === "record"),
@@ -52,24 +52,24 @@ export function atomsOf(signature: Signature, { terms, tests, collections, recor
   ];
 }
 
-const areComparable = ({ form: a }: Term, { form: b }: Term): boolean =>
+const areComparable = ({ form: a }: ScalarTerm, { form: b }: ScalarTerm): boolean =>
   a.sort === b.sort ||
   (a.kind === "name" &&
     b.kind === "name" &&
     (a.names?.filter((name) => b.names?.includes(name)).length ?? 0) > 1);
 
 /** Two values have no order worth asking for. */
-export const hasOrder = (signature: Signature, { form }: Term): boolean =>
+export const hasOrder = (signature: ModelSignature, { form }: ScalarTerm): boolean =>
   form.kind === "number" &&
   signature.isOrdered(form) &&
   (form.bounds.length > 0 || form.highs[0]! - form.low > 1);
 
 /** A number, in which `null` counts as less than all others. */
-const numberOf = ({ expression, form, isNullable }: Term): Expression =>
+const numberOf = ({ expression, form, isNullable }: ScalarTerm): ClauseExpression =>
   isNullable ? { kind: "default", of: expression, value: (form as NumberForm).low - 1 } : expression;
 
-function equality(a: Term, b: Term): Expression {
-  const mayMeet = (none: Term, other: Term): boolean =>
+function equality(a: ScalarTerm, b: ScalarTerm): ClauseExpression {
+  const mayMeet = (none: ScalarTerm, other: ScalarTerm): boolean =>
     none.isNullable === true &&
     (other.isNullable === true || (other.form as NumberForm).low < (none.form as NumberForm).low);
   const isNumeric =
@@ -78,16 +78,16 @@ function equality(a: Term, b: Term): Expression {
 }
 
 /** The names of a term, or the numbers of a small fixed range. */
-function constantsOf({ form }: Term): (string | number)[] {
+function constantsOf({ form }: ScalarTerm): (string | number)[] {
   if (form.kind === "name") return [...(form.names ?? [])];
   const count = form.bounds.length > 0 || form.prefix !== undefined ? 0 : form.highs[0]! - form.low + 1;
   return Array.from({ length: Math.min(count, MAX_CONSTANTS) }, (_, i) => form.low + i);
 }
 
-function comparisonsWithConstants(signature: Signature, term: Term): Atom[] {
+function comparisonsWithConstants(signature: ModelSignature, term: ScalarTerm): Atom[] {
   const { expression, form, name, isFar, isNullable } = term;
   const equals = (value: string | number): Atom => ({
-    test: compare(expression, "===", constant(value)),
+    test: compare(expression, "===", constantExpression(value)),
     isFar,
   });
   const all = constantsOf(term);
@@ -98,13 +98,13 @@ function comparisonsWithConstants(signature: Signature, term: Term): Atom[] {
   // A clause about the last ballot is seldom of use, but one about the last vote is.
   const isCount = signature.domains.some(({ quorums, counts }) => quorums && form.sort === counts);
   for (const limit of signature.limitsOf(form, name))
-    atoms.push({ test: compare(numberOf(term), ">=", limitOf(limit)), isFar: isFar || !isCount });
+    atoms.push({ test: compare(numberOf(term), ">=", formulaExpression(limit)), isFar: isFar || !isCount });
   for (const limit of signature.ceilingsOf(form, name))
-    atoms.push({ test: compare(numberOf(term), "<=", limitOf(limit)), isFar: true });
+    atoms.push({ test: compare(numberOf(term), "<=", formulaExpression(limit)), isFar: true });
   return atoms;
 }
 
-function comparisonsOf(signature: Signature, a: Term, b: Term): Atom[] {
+function comparisonsOf(signature: ModelSignature, a: ScalarTerm, b: ScalarTerm): Atom[] {
   if (!areComparable(a, b)) return [];
   const isFar = a.isFar || b.isFar;
   if (!hasOrder(signature, a) && !hasOrder(signature, b)) return [{ test: equality(a, b), isFar }];
@@ -113,7 +113,7 @@ function comparisonsOf(signature: Signature, a: Term, b: Term): Atom[] {
     { test: equality(a, b), isFar, isOrdered: !a.isNullable && !b.isNullable },
     ...(["<", ">"] as const).map((by) => ({ test: compare(left, by, right), isFar, isOrdered: true })),
   ];
-  const apart = (one: Expression, other: Expression): Atom[] =>
+  const apart = (one: ClauseExpression, other: ClauseExpression): Atom[] =>
     signature.offsets.flatMap((formula) =>
       (["===", "<="] as const).map((by) => ({
         test: compare(one, by, { kind: "formula", formula, of: other, isLink: true }),
@@ -125,32 +125,35 @@ function comparisonsOf(signature: Signature, a: Term, b: Term): Atom[] {
 }
 
 function sizeAtoms(
-  signature: Signature,
+  signature: ModelSignature,
   { expression, form, name, isFar }: CollectionTerm,
-  terms: readonly Term[],
+  terms: readonly ScalarTerm[],
 ): Atom[] {
   if (form.item.kind !== "number") return [];
-  const size: Expression = { kind: "size", of: expression, name: form.isValue ? "length" : "size" };
-  const own: Term = { expression: size, name, form: form.size, isFar: isFar === true };
+  const size: ClauseExpression = { kind: "size", of: expression, name: form.isValue ? "length" : "size" };
+  const own: ScalarTerm = { expression: size, name, form: form.size, isFar: isFar === true };
   return [
-    { test: compare(size, "===", constant(0)), isFar: true },
+    { test: compare(size, "===", constantExpression(0)), isFar: true },
     ...signature
       .limitsOf(form.size, name)
-      .map((limit) => ({ test: compare(size, ">=", limitOf(limit)), isFar })),
+      .map((limit) => ({ test: compare(size, ">=", formulaExpression(limit)), isFar })),
     ...terms.flatMap((term) => comparisonsOf(signature, own, term)).map((atom) => ({ ...atom, isFar: true })),
   ];
 }
 
 /** Whether a set has an element that is made of some terms. */
-function lookupsIn(set: CollectionTerm, terms: readonly Term[]): Atom[] {
-  const fields = fieldsOf(set);
+function lookupsIn(set: CollectionTerm, terms: readonly ScalarTerm[]): Atom[] {
+  const fields = elementFields(set);
   const isWide = fields.length > 1;
   const choices = fields.map((field) =>
-    valuesFor(field, isWide ? terms.filter((term) => !term.isFar && fits(term, field.form)) : terms),
+    comparableTerms(
+      field,
+      isWide ? terms.filter((term) => !term.isFar && fitsForm(term, field.form)) : terms,
+    ),
   );
   if (isWide && choices.reduce((product, { length }) => product * length, 1) > MAX_LOOKUPS) return [];
-  return product(choices).map((values) => ({
-    test: patternIn(
+  return cartesianProduct(choices).map((values) => ({
+    test: someElementMatches(
       set,
       values.map((value, i) => ({ field: fields[i]!, by: "===", value })),
     ),
@@ -159,35 +162,38 @@ function lookupsIn(set: CollectionTerm, terms: readonly Term[]): Atom[] {
 }
 
 /** The numbers, names and flags in an element. */
-export function fieldsOf(collection: CollectionTerm): Term[] {
+export function elementFields(collection: CollectionTerm): ScalarTerm[] {
   const { terms, tests } = termsOfBinders([binderOver(collection, ELEMENT, true)]);
   const flags = tests.filter(({ test }) => test.kind !== "compare");
-  return [...terms, ...flags.map(({ test }): Term => ({ expression: test, name: "", form: FLAG }))];
+  return [...terms, ...flags.map(({ test }): ScalarTerm => ({ expression: test, name: "", form: FLAG }))];
 }
 
 const FLAG = { kind: "name", sort: "flag", names: undefined } as const;
 
 /** The terms and constants that a field of an element can be compared with. */
-export function valuesFor(field: Term, terms: readonly Term[]): Term[] {
+export function comparableTerms(field: ScalarTerm, terms: readonly ScalarTerm[]): ScalarTerm[] {
   const constants = field.form === FLAG ? [false, true] : constantsOf(field);
   return [
     ...terms.filter(({ form }) => form.sort === field.form.sort),
-    ...constants.map((value) => ({ expression: constant(value), name: "", form: field.form })),
+    ...constants.map((value) => ({ expression: constantExpression(value), name: "", form: field.form })),
   ];
 }
 
 /** What a pattern asks of one field. */
-export interface Condition {
-  readonly field: Term;
+export interface FieldCondition {
+  readonly field: ScalarTerm;
   readonly by: "===" | "<" | "<=" | ">" | ">=";
-  readonly value: Term;
+  readonly value: ScalarTerm;
 }
 
-export const testOf = ({ field, by, value }: Condition): Expression =>
+export const conditionTest = ({ field, by, value }: FieldCondition): ClauseExpression =>
   by === "===" ? equality(field, value) : compare(numberOf(field), by, numberOf(value));
 
 /** Whether some element meets all conditions. */
-export function patternIn(collection: CollectionTerm, conditions: readonly Condition[]): Expression {
+export function someElementMatches(
+  collection: CollectionTerm,
+  conditions: readonly FieldCondition[],
+): ClauseExpression {
   const { form, item } = collection;
   const parts = item.kind === "record" ? item.fields.map(([, field]) => field) : [item];
   const isDetermined =
@@ -196,7 +202,7 @@ export function patternIn(collection: CollectionTerm, conditions: readonly Condi
     conditions.length === parts.length &&
     parts.every(({ kind }) => kind === "number" || kind === "name" || kind === "flag") &&
     conditions.every(({ by }) => by === "===");
-  const isLookup = isDetermined && conditions.every(({ field, value }) => fits(value, field.form));
-  const body = joined("and", conditions.map(testOf));
+  const isLookup = isDetermined && conditions.every(({ field, value }) => fitsForm(value, field.form));
+  const body = joinExpressions("and", conditions.map(conditionTest));
   return { kind: "some", binder: binderOver(collection, ELEMENT, true), body, isDetermined, isLookup };
 }

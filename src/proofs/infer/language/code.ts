@@ -1,14 +1,14 @@
 /** Writes expressions as JavaScript or TypeScript. */
 
-import type { Expression, Primitive, Quantifier } from "./expression.ts";
-import { compare, constant, joined } from "./expression.ts";
+import type { ClauseExpression, Primitive, Quantifier } from "./expression.ts";
+import { compare, constantExpression, joinExpressions } from "./expression.ts";
 
 /** What differs between the code that tests samples and the code that a person gets. */
-export interface Style {
+export interface CodeStyle {
   /** Whether an element of an array needs a `!`. */
   readonly isTyped: boolean;
   /** The code of a quantifier; and of any other expression that it writes in its own way. */
-  own(expression: Expression): string | undefined;
+  own(expression: ClauseExpression): string | undefined;
 }
 
 const constantCode = (value: Primitive): string => JSON.stringify(value) ?? "undefined";
@@ -17,11 +17,11 @@ const constantCode = (value: Primitive): string => JSON.stringify(value) ?? "und
 export const keyCode = (name: string): string =>
   /^[a-z_$][\w$]*$/i.test(name) ? name : JSON.stringify(name);
 
-export function codeOf(expression: Expression, style: Style): string {
+export function expressionCode(expression: ClauseExpression, style: CodeStyle): string {
   const own = style.own(expression);
   if (own !== undefined) return own;
-  const code = (part: Expression): string => codeOf(part, style);
-  const operand = (part: Expression, loosest: number): string =>
+  const code = (part: ClauseExpression): string => expressionCode(part, style);
+  const operand = (part: ClauseExpression, loosest: number): string =>
     loosenessOf(part) > loosest ? `(${code(part)})` : code(part);
   switch (expression.kind) {
     case "constant":
@@ -68,19 +68,19 @@ export function codeOf(expression: Expression, style: Style): string {
 
 const [PRIMARY, ARITHMETIC, COMPARISON, LOOSE] = [0, 1, 2, 3];
 
-function loosenessOf(expression: Expression): number {
+function loosenessOf(expression: ClauseExpression): number {
   if (expression.kind === "compare" || expression.kind === "matches") return COMPARISON;
   if (expression.kind === "formula") return expression.formula.text.includes("?") ? LOOSE : ARITHMETIC;
   return ["and", "or", "default"].includes(expression.kind) ? LOOSE : PRIMARY;
 }
 
 /** The body of a quantifier, with the test of a message's type before it. */
-export function taggedBody({ kind, binder: { variable, tag }, body }: Quantifier): Expression {
+export function taggedBody({ kind, binder: { variable, tag }, body }: Quantifier): ClauseExpression {
   if (tag === undefined) return body;
-  const type: Expression = { kind: "field", of: variable, name: "type", isOptional: false };
+  const type: ClauseExpression = { kind: "field", of: variable, name: "type", isOptional: false };
   const [connective, by] = kind === "every" ? (["or", "!=="] as const) : (["and", "==="] as const);
   const rest = body.kind === connective ? body.parts : [body];
-  return joined(connective, [compare(type, by, constant(tag)), ...rest]);
+  return joinExpressions(connective, [compare(type, by, constantExpression(tag)), ...rest]);
 }
 
 /** A quantifier as a call of a method of `array`. */

@@ -4,16 +4,16 @@
  */
 
 import type { AnyNode } from "acorn";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { resolveNames } from "../../../base/javascript/scopes.ts";
 import { childrenOf, isFunction, nodesIn } from "../../../base/javascript/syntax-tree.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { functionsIn, lastName, type ModelFunction, readModelFunction } from "./model-functions.ts";
 
 /** A mark for the places in a copy where TypeScript needs a type, since the types of the original are gone. */
-export const UNTYPED = "/*: any */";
+export const MISSING_TYPE_MARK = "/*: any */";
 
-export class Copies {
+export class CopiedDeclarations {
   /** Each uses only bounds and earlier ones, unless it is a function. */
   readonly declarations: string[] = [];
   readonly #instance: Instance;
@@ -43,7 +43,7 @@ export class Copies {
         code += within.source.slice(at, part.start) + (isBare ? `(${copied(part)})` : copied(part));
         at = part.end;
       }
-      return code + within.source.slice(at, node.end) + (parameters.includes(node) ? UNTYPED : "");
+      return code + within.source.slice(at, node.end) + (parameters.includes(node) ? MISSING_TYPE_MARK : "");
     };
     const code = dedented(copied(root));
     return root.type === "FunctionExpression" && code.startsWith("(") ? `function ${code}` : code;
@@ -79,13 +79,13 @@ export class Copies {
   }
 
   #declare(value: unknown, wish: string, code: () => string): string {
-    return entry(this.#names, value, () => {
+    return getOrCreate(this.#names, value, () => {
       let name = wish;
       for (let number = 2; this.#taken.has(name); number++) name = `${wish}${number}`;
       this.#taken.add(name);
       // A function may call itself.
       this.#names.set(value, name);
-      this.declarations.push(`const ${name}${UNTYPED} = ${code()};`);
+      this.declarations.push(`const ${name}${MISSING_TYPE_MARK} = ${code()};`);
       return name;
     });
   }

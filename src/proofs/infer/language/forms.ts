@@ -15,8 +15,8 @@ import {
   RangeType,
   SequenceType,
 } from "../../../modelling/schema/types/values.ts";
-import type { Formula } from "./expression.ts";
-import type { NearbySizes, Readings } from "./formulas.ts";
+import type { BoundFormula } from "./expression.ts";
+import type { NearbySizes, ValuesBySize } from "./formulas.ts";
 
 export interface NumberForm {
   readonly kind: "number";
@@ -26,8 +26,8 @@ export interface NumberForm {
   /** The free bounds with which it grows. */
   readonly bounds: readonly string[];
   readonly low: number;
-  readonly highs: Readings;
-  readonly high: Formula | undefined;
+  readonly highs: ValuesBySize;
+  readonly high: BoundFormula | undefined;
 }
 
 export interface NameForm {
@@ -40,7 +40,7 @@ export interface NameForm {
 export interface RecordForm {
   readonly kind: "record";
   readonly tag: string | undefined;
-  readonly fields: readonly (readonly [string, Form])[];
+  readonly fields: readonly (readonly [string, TypeForm])[];
 }
 
 export interface CollectionForm {
@@ -48,24 +48,34 @@ export interface CollectionForm {
   /** Whether it is an array of JavaScript, and no draft. */
   readonly isValue: boolean;
   readonly isBag: boolean;
-  readonly item: Form;
+  readonly item: TypeForm;
   /** The form of its size or length. */
   readonly size: NumberForm;
 }
 
-export type Form =
+export type TypeForm =
   | NumberForm
   | NameForm
   | RecordForm
   | CollectionForm
   | { readonly kind: "flag" | "other" }
-  | { readonly kind: "option"; readonly some: Form }
-  | { readonly kind: "array"; readonly hasCells: boolean; readonly index: NumberForm; readonly item: Form }
+  | { readonly kind: "option"; readonly some: TypeForm }
+  | {
+      readonly kind: "array";
+      readonly hasCells: boolean;
+      readonly index: NumberForm;
+      readonly item: TypeForm;
+    }
   | { readonly kind: "variant"; readonly records: readonly RecordForm[] };
 
-const OTHER: Form = { kind: "other" };
+const OTHER: TypeForm = { kind: "other" };
 
-export function numberForm(nearby: NearbySizes, low: number, highs: Readings, prefix?: string): NumberForm {
+export function numberForm(
+  nearby: NearbySizes,
+  low: number,
+  highs: ValuesBySize,
+  prefix?: string,
+): NumberForm {
   const bounds = nearby.boundsOf(highs);
   const high = nearby.fit(highs);
   const sort = `${prefix ?? ""}:${high ? bounds.join() || highs[0] : highs}`;
@@ -73,13 +83,13 @@ export function numberForm(nearby: NearbySizes, low: number, highs: Readings, pr
 }
 
 /** @param types one type, as it is at each of the nearby sizes */
-export function formOf(types: readonly (AnyType | undefined)[], nearby: NearbySizes): Form {
+export function formOfType(types: readonly (AnyType | undefined)[], nearby: NearbySizes): TypeForm {
   const [type] = types;
   if (type === undefined || types.some((other) => other?.constructor !== type.constructor)) return OTHER;
   const each = <T extends AnyType, V>(_: T, read: (own: T) => V): V[] => (types as T[]).map(read);
-  const inner = <T extends AnyType>(own: T, read: (own: T) => AnyType | undefined): Form =>
-    formOf(each(own, read), nearby);
-  const collection = (kind: "set" | "list", item: Form, sizes: Readings): Form => ({
+  const inner = <T extends AnyType>(own: T, read: (own: T) => AnyType | undefined): TypeForm =>
+    formOfType(each(own, read), nearby);
+  const collection = (kind: "set" | "list", item: TypeForm, sizes: ValuesBySize): TypeForm => ({
     kind,
     isValue: type instanceof SubsetType || type instanceof SequenceType,
     isBag: type instanceof SetPlace && type.isBag,
@@ -143,8 +153,8 @@ export function formOf(types: readonly (AnyType | undefined)[], nearby: NearbySi
 }
 
 /** A form and all within it, each with the name of the nearest field. */
-export function formsIn(form: Form, name = ""): (readonly [name: string, form: Form])[] {
-  const inner = (): (readonly [string, Form])[] => {
+export function formsIn(form: TypeForm, name = ""): (readonly [name: string, form: TypeForm])[] {
+  const inner = (): (readonly [string, TypeForm])[] => {
     if (form.kind === "record") return form.fields.flatMap(([field, own]) => formsIn(own, field));
     if (form.kind === "variant") return form.records.flatMap((own) => formsIn(own, name));
     if (form.kind === "option") return formsIn(form.some, name);
@@ -155,5 +165,5 @@ export function formsIn(form: Form, name = ""): (readonly [name: string, form: F
 }
 
 /** Whether all values of one form are values of another. */
-export const isWithin = (some: NumberForm, all: NumberForm): boolean =>
+export const isSubform = (some: NumberForm, all: NumberForm): boolean =>
   some.sort === all.sort && some.low >= all.low && some.highs.every((high, i) => high! <= all.highs[i]!);

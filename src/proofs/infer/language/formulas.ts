@@ -2,12 +2,12 @@
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { type Instance, instantiatePlainly } from "../../../modelling/model/instance.ts";
-import type { Formula } from "./expression.ts";
+import type { BoundFormula } from "./expression.ts";
 
 /** The name of a bound in code, where `s` is the state. */
 export const boundCode = (name: string): string => name.replaceAll(/^(?=\d|s$)|\W/g, "_");
 
-export function formulaOf(text: string, bounds: readonly string[]): Formula {
+export function formulaOf(text: string, bounds: readonly string[]): BoundFormula {
   const code = new Function("$", ...bounds.map(boundCode), `return ${text}`);
   return { text, at: (values, operand) => code(operand, ...bounds.map((name) => values[name])) };
 }
@@ -17,7 +17,7 @@ const BOUND_OFFSETS = [6, 3, 2, 1, -1];
 const DIVISORS = [1, 2, 3];
 
 /** A number of the model, with one value for each of the {@link NearbySizes.instances}. */
-export type Readings = readonly (number | undefined)[];
+export type ValuesBySize = readonly (number | undefined)[];
 
 /** The model at its given bounds and at nearby ones, from which formulas for its numbers are fitted. */
 export class NearbySizes {
@@ -41,18 +41,18 @@ export class NearbySizes {
   }
 
   /** The free bounds on which a number depends. */
-  boundsOf(readings: Readings): string[] {
+  boundsOf(readings: ValuesBySize): string[] {
     return this.free.filter((name) => this.#moved(name).some((i) => readings[i] !== readings[0]));
   }
 
   /** A formula that gives these readings: a product of two bounds, or a sum of bounds that is perhaps divided. */
-  fit(readings: Readings): Formula | undefined {
+  fit(readings: ValuesBySize): BoundFormula | undefined {
     const names = this.boundsOf(readings);
     const texts = [
       ...DIVISORS.flatMap((by) => this.#quotients(readings, names, by)),
       ...this.#products(readings, names),
     ];
-    const fits = ({ at }: Formula): boolean =>
+    const fits = ({ at }: BoundFormula): boolean =>
       this.instances.every(({ bounds }, i) => at(bounds) === readings[i]);
     return texts.map((text) => formulaOf(text, this.free)).find(fits);
   }
@@ -66,7 +66,7 @@ export class NearbySizes {
     return this.instances[index]!.bounds;
   }
 
-  #quotients(readings: Readings, names: readonly string[], divisor: number): string[] {
+  #quotients(readings: ValuesBySize, names: readonly string[], divisor: number): string[] {
     const base = this.#bounds(0);
     const terms = names.map((name) => {
       const far = this.#moved(name)[0]!;
@@ -83,7 +83,7 @@ export class NearbySizes {
     });
   }
 
-  #products(readings: Readings, names: readonly string[]): string[] {
+  #products(readings: ValuesBySize, names: readonly string[]): string[] {
     if (names.length !== 2) return [];
     const rest = readings[0]! - names.reduce((product, name) => product * this.#bounds(0)[name]!, 1);
     return [sumText([{ code: names.map(boundCode).join(" * "), factor: 1 }], rest)];

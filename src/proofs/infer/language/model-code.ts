@@ -1,15 +1,15 @@
 /** Reads the arithmetic in a model's guards and helpers, such as `votes * 2 > nodes` and `(ballot - 1) % nodes`. */
 
 import type { AnyNode } from "acorn";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { childrenOf } from "../../../base/javascript/syntax-tree.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import type { Formula } from "./expression.ts";
+import type { BoundFormula } from "./expression.ts";
 import { boundCode, formulaOf, type NearbySizes } from "./formulas.ts";
-import { functionsOf, lastName, type ModelFunction } from "./model-functions.ts";
+import { lastName, type ModelFunction, modelFunctionsOf } from "./model-functions.ts";
 
 export interface Arithmetic {
-  readonly formula: Formula;
+  readonly formula: BoundFormula;
   /** The last name in its operand. */
   readonly operand: string;
 }
@@ -30,7 +30,7 @@ export interface ModelCode {
 export function readModelCode(nearby: NearbySizes): ModelCode {
   const all = new Map<Instance, ModelFunction[]>();
   const functionsAt = (instance: Instance): ModelFunction[] =>
-    entry(all, instance, () => functionsOf(instance));
+    getOrCreate(all, instance, () => modelFunctionsOf(instance));
   const [first] = nearby.instances as [Instance];
   const found = new ArithmeticCollector(nearby.free);
   for (const [i, own] of functionsAt(first).entries()) {

@@ -1,7 +1,7 @@
 /** The functions of a model, with their syntax and what they close over. */
 
 import type { AnyNode } from "acorn";
-import { resolveNames, type Use } from "../../../base/javascript/scopes.ts";
+import { resolveNames, type VariableReference } from "../../../base/javascript/scopes.ts";
 import { nodesIn } from "../../../base/javascript/syntax-tree.ts";
 import { type Instance, systemOf } from "../../../modelling/model/instance.ts";
 import { type RealFunction, reflect } from "../../prove/code/reflection.ts";
@@ -17,7 +17,7 @@ export interface ModelFunction {
 
 const MAX_DEPTH = 5;
 
-export function functionsOf(instance: Instance): ModelFunction[] {
+export function modelFunctionsOf(instance: Instance): ModelFunction[] {
   const { init, actions, faults, properties } = systemOf(instance)!;
   return functionsIn([{ init }, actions, faults, properties]);
 }
@@ -52,7 +52,7 @@ export function readModelFunction(value: unknown): ModelFunction | undefined {
   const { syntax, source, scopes, placeOf } = reflection;
   const { uses } = resolveNames(syntax);
   // The function's own name counts as an outer one, since a declaration and an expression have the same text.
-  const isOuter = (use: Use | undefined): boolean =>
+  const isOuter = (use: VariableReference | undefined): boolean =>
     use !== undefined && (use.variable?.declarations.includes(syntax as AnyNode) ?? true);
   // A node from the same function at other bounds may belong to another tree, so this lists the names that are not outer.
   const inner = new Set(nodesIn(syntax as AnyNode).filter((node) => !isOuter(uses.get(node))));

@@ -3,54 +3,54 @@
 import { isSame } from "../../../modelling/schema/plain/same.ts";
 import {
   atomsOf,
-  type Condition,
+  comparableTerms,
+  conditionTest,
   ELEMENT,
-  fieldsOf,
+  elementFields,
+  type FieldCondition,
+  formulaExpression,
   hasOrder,
-  limitOf,
-  patternIn,
-  testOf,
-  valuesFor,
+  someElementMatches,
 } from "./atoms.ts";
 import {
-  type Binder,
+  type ClauseExpression,
   compare,
-  constant,
-  type Expression,
-  joined,
-  mentions,
-  negated,
+  constantExpression,
+  joinExpressions,
+  mentionsVariable,
+  negateExpression,
   type QuantifiedVariable,
+  type VariableBinder,
 } from "./expression.ts";
 import { formulaOf } from "./formulas.ts";
-import { isUpTo, pairsIn } from "./positions.ts";
-import type { NamedDomain, Signature } from "./signature.ts";
+import { pairsIn, positionAtMost } from "./positions.ts";
+import type { ModelSignature, NamedDomain } from "./signature.ts";
 import {
+  availableTerms,
   binderOver,
   type CollectionTerm,
-  type Term,
+  type ScalarTerm,
   type Terms,
   type TypedBinder,
-  termsOf,
   termsOfBinders,
 } from "./terms.ts";
 
 /** There are thousands of such atoms. Those of one group share their binder, and are conjunctions of a few tests. */
-export interface Group {
-  readonly binder: Binder;
-  readonly tests: readonly Expression[];
+export interface AtomGroup {
+  readonly binder: VariableBinder;
+  readonly tests: readonly ClauseExpression[];
   /** How many values of the binder must pass. */
-  readonly thresholds: readonly Expression[];
-  readonly members: readonly Member[];
+  readonly thresholds: readonly ClauseExpression[];
+  readonly members: readonly GroupMember[];
 }
 
-export interface Member {
+export interface GroupMember {
   /** Twice the index of each test, and one more if it must fail. */
   readonly conjuncts: readonly number[];
-  readonly kind: Kind;
+  readonly kind: QuantifiedAtomKind;
 }
 
-export interface Kind {
+export interface QuantifiedAtomKind {
   /** The index of its threshold. */
   readonly threshold: number;
   readonly cost: number;
@@ -60,7 +60,7 @@ export interface Kind {
   readonly mayNegate: boolean;
   /** Of two that both hold, the lower one says more. */
   readonly rank: number;
-  testOf(conjuncts: readonly number[]): Expression;
+  testOf(conjuncts: readonly number[]): ClauseExpression;
 }
 
 export const MAX_CONJUNCTS = 4;
@@ -70,11 +70,15 @@ const MAX_PAIRS = 12_000;
 /** The cost of a pattern in a refinement. The tree says where a value comes from, and the prover loses itself among messages. */
 const LAST_RESORT_COST = 6;
 
-const [ONE, TWO] = [constant(1), constant(2)];
+const [ONE, TWO] = [constantExpression(1), constantExpression(2)];
 const VOTER: QuantifiedVariable = { kind: "variable", id: "voter", noun: "q" };
 const DOUBLE = formulaOf("2 * $", []);
 
-export function groupsOf(signature: Signature, binders: readonly TypedBinder[], found: Terms): Group[] {
+export function atomGroupsOf(
+  signature: ModelSignature,
+  binders: readonly TypedBinder[],
+  found: Terms,
+): AtomGroup[] {
   const near = found.terms.filter(({ isFar }) => !isFar);
   return [
     ...found.collections.filter(hasPatterns).map((collection) => patternGroup(signature, collection, near)),
@@ -86,21 +90,21 @@ export function groupsOf(signature: Signature, binders: readonly TypedBinder[], 
 
 const hasPatterns = (collection: CollectionTerm): boolean =>
   !collection.isFar &&
-  (collection.form.kind === "list" || collection.form.isBag || fieldsOf(collection).length > 1);
+  (collection.form.kind === "list" || collection.form.isBag || elementFields(collection).length > 1);
 
 /** Each field is free or equal to a term, and one may be above or below a term if `isOrdered` says so. */
 function patternsIn(
   collection: CollectionTerm,
-  terms: readonly Term[],
-  isOrdered: (field: Term) => boolean,
-): Condition[][] {
-  let patterns: Condition[][] = [[]];
-  for (const field of fieldsOf(collection)) {
+  terms: readonly ScalarTerm[],
+  isOrdered: (field: ScalarTerm) => boolean,
+): FieldCondition[][] {
+  let patterns: FieldCondition[][] = [[]];
+  for (const field of elementFields(collection)) {
     const relations = isOrdered(field) ? (["===", ">=", "<=", ">", "<"] as const) : (["==="] as const);
-    const conditions = valuesFor(field, terms).flatMap((value) =>
+    const conditions = comparableTerms(field, terms).flatMap((value) =>
       relations.map((by) => ({ field, by, value })),
     );
-    const mayFollow = (pattern: readonly Condition[], next: Condition): boolean =>
+    const mayFollow = (pattern: readonly FieldCondition[], next: FieldCondition): boolean =>
       pattern.length < MAX_CONJUNCTS && (next.by === "===" || pattern.every(({ by }) => by === "==="));
     patterns = patterns.flatMap((pattern) => [
       pattern,
@@ -113,31 +117,39 @@ function patternsIn(
   return patterns;
 }
 
-function patternGroup(signature: Signature, collection: CollectionTerm, terms: readonly Term[]): Group {
+function patternGroup(
+  signature: ModelSignature,
+  collection: CollectionTerm,
+  terms: readonly ScalarTerm[],
+): AtomGroup {
   const binder = binderOver(collection, ELEMENT, true);
   const patterns = patternsIn(collection, terms, (field) => hasOrder(signature, field));
   const conditions = [...new Set(patterns.flat())];
   const places = new Map(conditions.map((condition, i) => [condition, 2 * i]));
-  const patternOf = (conjuncts: readonly number[]): Condition[] =>
+  const patternOf = (conjuncts: readonly number[]): FieldCondition[] =>
     conjuncts.map((place) => conditions[place / 2]!);
-  const fields = fieldsOf(collection).length;
-  const some = (equalities: number, isDeep: boolean): Kind => ({
+  const fields = elementFields(collection).length;
+  const some = (equalities: number, isDeep: boolean): QuantifiedAtomKind => ({
     threshold: 0,
     cost: signature.refinement ? LAST_RESORT_COST : isDeep ? 4 : equalities < Math.min(3, fields) ? 3 : 2,
     isDeep,
     mayNegate: false,
     rank: -100 * equalities,
-    testOf: (conjuncts) => patternIn(collection, patternOf(conjuncts)),
+    testOf: (conjuncts) => someElementMatches(collection, patternOf(conjuncts)),
   });
   // Variables cannot tell two copies of a message apart.
-  const several: Kind = {
+  const several: QuantifiedAtomKind = {
     threshold: 1,
     cost: 2,
     isDeep: false,
     mayNegate: true,
     rank: 0,
     testOf: (conjuncts) =>
-      compare({ kind: "count", binder, body: joined("and", patternOf(conjuncts).map(testOf)) }, ">", ONE),
+      compare(
+        { kind: "count", binder, body: joinExpressions("and", patternOf(conjuncts).map(conditionTest)) },
+        ">",
+        ONE,
+      ),
   };
   const kinds = Array.from({ length: MAX_CONJUNCTS + 1 }, (_, equalities) => ({
     shallow: [some(equalities, false), ...(collection.form.isBag && equalities === fields ? [several] : [])],
@@ -151,32 +163,32 @@ function patternGroup(signature: Signature, collection: CollectionTerm, terms: r
       kind,
     }));
   });
-  return { binder, tests: conditions.map(testOf), thresholds: [ONE, TWO], members };
+  return { binder, tests: conditions.map(conditionTest), thresholds: [ONE, TWO], members };
 }
 
 function nodeGroup(
-  signature: Signature,
+  signature: ModelSignature,
   binders: readonly TypedBinder[],
   named: NamedDomain,
   near: Terms,
-): Group {
+): AtomGroup {
   const { terms } = near;
   const { domain, form, quorums = [] } = named;
   const binder: TypedBinder = { variable: VOTER, over: domain, form };
-  const inner = termsOf(signature, [...binders, binder]);
+  const inner = availableTerms(signature, [...binders, binder]);
   const known = [
     ...termsOfBinders(binders).terms.filter((term) => term.form.sort !== form.sort),
     ...termsOfBinders([binder]).terms,
   ];
-  const isAboutVoter = (test: Expression): boolean => mentions(test, VOTER);
+  const isAboutVoter = (test: ClauseExpression): boolean => mentionsVariable(test, VOTER);
   const plain = atomsOf(signature, inner).flatMap(({ test, isFar }) =>
     !isFar && isAboutVoter(test) ? test : [],
   );
-  const patternsWith = (values: readonly Term[]): Expression[] =>
+  const patternsWith = (values: readonly ScalarTerm[]): ClauseExpression[] =>
     inner.collections
       .filter(hasPatterns)
       .flatMap((collection) =>
-        patternsIn(collection, values, () => false).map((one) => patternIn(collection, one)),
+        patternsIn(collection, values, () => false).map((one) => someElementMatches(collection, one)),
       )
       .filter(isAboutVoter);
   const wide = patternsWith([...terms, ...termsOfBinders([binder]).terms]);
@@ -196,18 +208,18 @@ function nodeGroup(
       : [],
   );
 
-  const passes = (conjuncts: readonly number[]): Expression =>
-    joined(
+  const passes = (conjuncts: readonly number[]): ClauseExpression =>
+    joinExpressions(
       "and",
-      conjuncts.map((i) => (i % 2 === 0 ? tests[i / 2]! : negated(tests[(i - 1) / 2]!))),
+      conjuncts.map((i) => (i % 2 === 0 ? tests[i / 2]! : negateExpression(tests[(i - 1) / 2]!))),
     );
-  const count = (conjuncts: readonly number[]): Expression => ({
+  const count = (conjuncts: readonly number[]): ClauseExpression => ({
     kind: "count",
     binder,
     body: passes(conjuncts),
   });
-  const thresholds = [...quorums.map(limitOf), ...counted];
-  const [singles, pairs] = [1, 2].map((length): Kind[] => [
+  const thresholds = [...quorums.map(formulaExpression), ...counted];
+  const [singles, pairs] = [1, 2].map((length): QuantifiedAtomKind[] => [
     {
       threshold: 0,
       cost: length + 2,
@@ -225,8 +237,8 @@ function nodeGroup(
       testOf: (own: readonly number[]) => quorumTest(count(own), threshold, named),
     })),
   ]);
-  const members: Member[] = [];
-  const add = (kinds: readonly Kind[], ...conjuncts: number[]): void => {
+  const members: GroupMember[] = [];
+  const add = (kinds: readonly QuantifiedAtomKind[], ...conjuncts: number[]): void => {
     for (const kind of kinds) members.push({ conjuncts, kind });
   };
   for (let first = 0; first < 2 * simple.length; first++) add(singles!, first);
@@ -239,25 +251,27 @@ function nodeGroup(
 }
 
 /** Whether the only variable is a round of the ADO. */
-export const mayHaveReports = (signature: Signature, binders: readonly TypedBinder[]): boolean =>
+export const mayHaveReports = (signature: ModelSignature, binders: readonly TypedBinder[]): boolean =>
   binders.length === 1 && signature.isRound(binders[0]!.form);
 
 /** That the voter has sent a message for a round of the ADO, and perhaps that what it reports is at most, or at least, some term. */
 function reportsIn(
-  signature: Signature,
+  signature: ModelSignature,
   collection: CollectionTerm,
-  known: readonly Term[],
+  known: readonly ScalarTerm[],
   near: Terms,
-): Expression[] {
+): ClauseExpression[] {
   const binder = binderOver(collection, ELEMENT, true);
   const own = termsOfBinders([binder]);
   const pairs = pairsIn(signature, near.records).filter(({ isFar }) => !isFar);
-  const ordersOf = (field: Term): Expression[] =>
-    valuesFor(field, near.terms).flatMap((value) =>
-      (["<=", ">="] as const).map((by) => testOf({ field, by, value })),
+  const ordersOf = (field: ScalarTerm): ClauseExpression[] =>
+    comparableTerms(field, near.terms).flatMap((value) =>
+      (["<=", ">="] as const).map((by) => conditionTest({ field, by, value })),
     );
-  const upTo = pairsIn(signature, own.records).flatMap((pair) => pairs.map((other) => isUpTo(pair, other)));
-  const isVote = (pattern: readonly Condition[]): boolean =>
+  const upTo = pairsIn(signature, own.records).flatMap((pair) =>
+    pairs.map((other) => positionAtMost(pair, other)),
+  );
+  const isVote = (pattern: readonly FieldCondition[]): boolean =>
     pattern.length === 2 &&
     pattern.some(({ value }) => value.expression === VOTER) &&
     pattern.some(({ value }) => signature.isRound(value.form));
@@ -270,21 +284,25 @@ function reportsIn(
           !pattern.some(({ field }) => isSame(field.expression, term.expression)),
       );
       const bounded = [...upTo, ...free.flatMap(ordersOf)].map(
-        (order): Expression => ({
+        (order): ClauseExpression => ({
           kind: "some",
           binder,
-          body: joined("and", [...pattern.map(testOf), order]),
+          body: joinExpressions("and", [...pattern.map(conditionTest), order]),
         }),
       );
-      return [patternIn(collection, pattern), ...bounded];
+      return [someElementMatches(collection, pattern), ...bounded];
     });
 }
 
 /** `count >= quorum`; a majority is written as people write it. */
-function quorumTest(count: Expression, quorum: Expression, { domain }: NamedDomain): Expression {
+function quorumTest(
+  count: ClauseExpression,
+  quorum: ClauseExpression,
+  { domain }: NamedDomain,
+): ClauseExpression {
   const isMajority =
     quorum.kind === "formula" && quorum.formula.text === `Math.floor(${domain.count.text} / 2) + 1`;
   return isMajority
-    ? compare({ kind: "formula", formula: DOUBLE, of: count }, ">", limitOf(domain.count))
+    ? compare({ kind: "formula", formula: DOUBLE, of: count }, ">", formulaExpression(domain.count))
     : compare(count, ">=", quorum);
 }

@@ -6,13 +6,13 @@ import type { Refines } from "../../../modelling/model/property.ts";
 import type { AdoView } from "../../../specifications/refine/ado-view.ts";
 import { adoOptionsOf, matchesBranch } from "../../../specifications/refine/refines-ado.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
-import { Copies, UNTYPED } from "./copies.ts";
+import { CopiedDeclarations, MISSING_TYPE_MARK } from "./copies.ts";
 import { boundCode } from "./formulas.ts";
-import { functionsOf, lastName, type ModelFunction } from "./model-functions.ts";
+import { lastName, type ModelFunction, modelFunctionsOf } from "./model-functions.ts";
 
-export type Replay = Parameters<typeof matchesBranch>[2];
+export type BranchReplay = Parameters<typeof matchesBranch>[2];
 
-export interface Refinement {
+export interface AdoRefinement {
   readonly property: string;
   /** The names of what the model takes for rounds and indices, as in `{ round: ballot, index }`. */
   readonly rounds: readonly string[];
@@ -20,13 +20,16 @@ export interface Refinement {
   /** Statements that declare `view` and `replay`, given the bounds and the `system`. */
   readonly declarations: readonly string[];
   /** The view and the replay at one size. */
-  at(instance: Instance): { view(state: unknown): AdoView; replay: Replay };
+  at(instance: Instance): { view(state: unknown): AdoView; replay: BranchReplay };
 }
 
 /** The names that the code of a clause about a branch needs. */
 export const BRANCH_NAMES = ["matchesBranch", "view", "replay"];
 
-export function refinementOf(instance: Instance, { free, properties }: ProofScope): Refinement | undefined {
+export function refinementOf(
+  instance: Instance,
+  { free, properties }: ProofScope,
+): AdoRefinement | undefined {
   const { properties: own = {}, hints = {} } = systemOf(instance)!;
   const optionsOf = (name: string) =>
     own[name]?.kind === "refines"
@@ -38,16 +41,16 @@ export function refinementOf(instance: Instance, { free, properties }: ProofScop
     [...free, ...Object.keys(hints)],
   ];
   if (property === undefined || needed.some((name) => taken.includes(name))) return undefined;
-  const functions = functionsOf(instance);
-  const copies = new Copies(instance, free, [...needed, ...taken, "node", "range"]);
+  const functions = modelFunctionsOf(instance);
+  const copies = new CopiedDeclarations(instance, free, [...needed, ...taken, "node", "range"]);
   const { result = (methods) => methods } = optionsOf(property)!;
   const replay = replayIn(functions, copies) ?? copies.codeOfValue(result);
   const declarations = [
     `const { view } = system.properties[${JSON.stringify(property)}];`,
     ...copies.declarations,
-    `const replay${UNTYPED} = ${replay};`,
+    `const replay${MISSING_TYPE_MARK} = ${replay};`,
   ];
-  const at: Refinement["at"] = (sized) => {
+  const at: AdoRefinement["at"] = (sized) => {
     const code = `${declarations.join("\n")} return { view, replay };`;
     return new Function("system", ...free.map(boundCode), code)(
       systemOf(sized),
@@ -75,7 +78,7 @@ export function refinementOf(instance: Instance, { free, properties }: ProofScop
 }
 
 /** The code of what the model passes to `matchesBranch`. */
-function replayIn(functions: readonly ModelFunction[], copies: Copies): string | undefined {
+function replayIn(functions: readonly ModelFunction[], copies: CopiedDeclarations): string | undefined {
   for (const own of functions)
     for (const node of nodesIn(own.syntax)) {
       const replay =

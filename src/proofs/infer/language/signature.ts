@@ -3,27 +3,27 @@
 import { type Instance, systemOf } from "../../../modelling/model/instance.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
-import type { Domain, Formula } from "./expression.ts";
-import { type Form, formOf, formsIn, isWithin, type NumberForm, numberForm } from "./forms.ts";
-import { formulaOf, NearbySizes, type Readings } from "./formulas.ts";
+import type { BoundFormula, VariableDomain } from "./expression.ts";
+import { formOfType, formsIn, isSubform, type NumberForm, numberForm, type TypeForm } from "./forms.ts";
+import { formulaOf, NearbySizes, type ValuesBySize } from "./formulas.ts";
 import { type Arithmetic, type ModelCode, readModelCode } from "./model-code.ts";
-import { type Refinement, refinementOf } from "./refinement.ts";
+import { type AdoRefinement, refinementOf } from "./refinement.ts";
 
 export interface NamedDomain {
-  readonly domain: Domain;
+  readonly domain: VariableDomain;
   readonly form: NumberForm;
   /** What its variables are called. */
   readonly noun: string;
   /** The numbers of its nodes that the model waits for; `undefined` if its values are no nodes. */
-  readonly quorums: readonly Formula[] | undefined;
+  readonly quorums: readonly BoundFormula[] | undefined;
   /** The sort of the numbers that can count its values. */
   readonly counts: string;
 }
 
 /** The least value at which a guard changes its answer. */
 interface Limit {
-  readonly formula: Formula;
-  readonly readings: Readings;
+  readonly formula: BoundFormula;
+  readonly readings: ValuesBySize;
   readonly bounds: readonly string[];
   /** The name of what the guard compares. */
   readonly operand: string;
@@ -31,24 +31,24 @@ interface Limit {
 
 export interface HintForm {
   readonly name: string;
-  readonly given: readonly Form[];
-  readonly result: Form;
+  readonly given: readonly TypeForm[];
+  readonly result: TypeForm;
 }
 
 /** No guard is asked about larger numbers. */
 const MAX_LIMIT = 100;
 const MAX_OFFSETS = 3;
 
-export class Signature {
+export class ModelSignature {
   readonly free: readonly string[];
-  readonly state: Form;
+  readonly state: TypeForm;
   /** The free bounds with which the state grows. Any other is a limit, such as the size of a quorum. */
   readonly sizing: readonly string[];
   readonly domains: readonly NamedDomain[];
   readonly hints: readonly HintForm[];
-  readonly refinement: Refinement | undefined;
+  readonly refinement: AdoRefinement | undefined;
   /** `$ + 1`, and the like for each other number that the model adds or subtracts. */
-  readonly offsets: readonly Formula[];
+  readonly offsets: readonly BoundFormula[];
   readonly #nearby: NearbySizes;
   readonly #code: ModelCode;
   readonly #limits: readonly Limit[];
@@ -62,7 +62,7 @@ export class Signature {
     this.free = free;
     this.#nearby = nearby;
     this.#code = readModelCode(nearby);
-    this.state = formOf(
+    this.state = formOfType(
       instances.map(({ root }) => root),
       nearby,
     );
@@ -71,7 +71,7 @@ export class Signature {
     );
     const parameters = instances.map(({ transitions }) => transitions.flatMap((one) => one.parameters));
     const typesOf = (i: number) => parameters.map((all) => all[i]?.[1].type);
-    const chosen = parameters[0]!.flatMap(([name], i) => formsIn(formOf(typesOf(i), nearby), name));
+    const chosen = parameters[0]!.flatMap(([name], i) => formsIn(formOfType(typesOf(i), nearby), name));
     this.#numbers = [...formsIn(this.state), ...chosen].filter(
       (one): one is [string, NumberForm] => one[0] !== "" && one[1].kind === "number",
     );
@@ -103,16 +103,16 @@ export class Signature {
 
   /** Whether its values are nodes, also if the model numbers them with a range. */
   isNode(form: NumberForm): boolean {
-    return form.prefix !== undefined || this.domains.some((one) => one.quorums && isWithin(form, one.form));
+    return form.prefix !== undefined || this.domains.some((one) => one.quorums && isSubform(form, one.form));
   }
 
   /** Whether its values are rounds of the ADO. */
-  isRound(form: Form): boolean {
+  isRound(form: TypeForm): boolean {
     return this.#isCalled(form, this.refinement?.rounds);
   }
 
   /** Whether its values count the methods of a round. */
-  isIndex(form: Form): boolean {
+  isIndex(form: TypeForm): boolean {
     return this.#isCalled(form, this.refinement?.indices) && !this.isRound(form);
   }
 
@@ -120,7 +120,7 @@ export class Signature {
     return this.#numbers.some(([, form]) => this.isIndex(form));
   }
 
-  #isCalled(form: Form, names: readonly string[] = []): boolean {
+  #isCalled(form: TypeForm, names: readonly string[] = []): boolean {
     return (
       form.kind === "number" &&
       this.#numbers.some(([name, { sort }]) => form.sort === sort && names.includes(name))
@@ -136,7 +136,7 @@ export class Signature {
   }
 
   /** What the guards compare a number of this form and name with. */
-  limitsOf(form: NumberForm, name: string): Formula[] {
+  limitsOf(form: NumberForm, name: string): BoundFormula[] {
     const applies = ({ bounds, operand, readings }: Limit): boolean =>
       (operand === name || bounds.some((one) => form.bounds.includes(one))) &&
       readings.some((limit, i) => limit! > form.low + 1 && limit! <= form.highs[i]!);
@@ -144,14 +144,14 @@ export class Signature {
   }
 
   /** The limits in the guards on a field of this name that its type goes beyond. A guard may keep the field from passing them. */
-  ceilingsOf(form: NumberForm, name: string): Formula[] {
+  ceilingsOf(form: NumberForm, name: string): BoundFormula[] {
     const applies = ({ operand, readings }: Limit): boolean =>
       operand === name && readings.some((limit, i) => limit! > form.low + 1 && limit! < form.highs[i]!);
     return distinctFormulas(this.#limits.filter(applies));
   }
 
   /** The functions of the model that take a number of this form, each with the form of its result. */
-  functionsOn(form: NumberForm): { readonly formula: Formula; readonly form: NumberForm }[] {
+  functionsOn(form: NumberForm): { readonly formula: BoundFormula; readonly form: NumberForm }[] {
     const takes = ({ operand }: Arithmetic): boolean => {
       const named = this.#numbers.filter(([name]) => name === operand);
       return named.length === 0 || named.some(([, other]) => other.sort === form.sort);
@@ -172,7 +172,7 @@ export class Signature {
     });
   }
 
-  #limit(readings: Readings, operand: string): Limit | undefined {
+  #limit(readings: ValuesBySize, operand: string): Limit | undefined {
     const formula = readings.includes(undefined) ? undefined : this.#nearby.fit(readings);
     return formula && { formula, readings, bounds: this.#nearby.boundsOf(readings), operand };
   }
@@ -188,7 +188,7 @@ export class Signature {
       const sizes = highs.map((top) => top! - low + 1);
       const count = this.#nearby.fit(sizes);
       if (high === undefined || count === undefined) return [];
-      const domain: Domain = {
+      const domain: VariableDomain = {
         kind: "domain",
         id: `domain${i}`,
         isNode: prefix !== undefined,
@@ -207,10 +207,10 @@ export class Signature {
     });
   }
 
-  #quorums(form: NumberForm, sizes: readonly number[]): Formula[] {
+  #quorums(form: NumberForm, sizes: readonly number[]): BoundFormula[] {
     const isQuorum = ({ bounds, readings, operand }: Limit): boolean =>
       !this.#numbers.some(
-        ([name, other]) => name === operand && isWithin(other, form) && isWithin(form, other),
+        ([name, other]) => name === operand && isSubform(other, form) && isSubform(form, other),
       ) &&
       (bounds.length === 0
         ? form.bounds.length === 0
@@ -221,7 +221,7 @@ export class Signature {
   }
 }
 
-const distinctFormulas = (all: readonly { readonly formula: Formula }[]): Formula[] => [
+const distinctFormulas = (all: readonly { readonly formula: BoundFormula }[]): BoundFormula[] => [
   ...new Map(all.map(({ formula }) => [formula.text, formula])).values(),
 ];
 
@@ -236,7 +236,7 @@ function hintsOf(nearby: NearbySizes): HintForm[] {
   return Object.entries(all[0]!).map(([name, { of = [], is }]) => ({
     name,
     given: of.map((_, i) =>
-      formOf(
+      formOfType(
         all.map((hints) => hints[name]?.of?.[i]),
         nearby,
       ),
@@ -244,7 +244,7 @@ function hintsOf(nearby: NearbySizes): HintForm[] {
     result:
       is === undefined
         ? { kind: "flag" }
-        : formOf(
+        : formOfType(
             all.map((hints) => hints[name]?.is),
             nearby,
           ),

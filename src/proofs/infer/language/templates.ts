@@ -1,12 +1,12 @@
 /** The quantifiers with which a clause can begin. */
 
-import { spend } from "../../prove/logic/work.ts";
-import { fieldsOf } from "./atoms.ts";
-import { type Expression, partsOf, type QuantifiedVariable } from "./expression.ts";
-import type { Signature } from "./signature.ts";
-import { binderOver, type CollectionTerm, type TypedBinder, termsOf } from "./terms.ts";
+import { spendSteps } from "../../prove/logic/work.ts";
+import { elementFields } from "./atoms.ts";
+import { type ClauseExpression, type QuantifiedVariable, subexpressions } from "./expression.ts";
+import type { ModelSignature } from "./signature.ts";
+import { availableTerms, binderOver, type CollectionTerm, type TypedBinder } from "./terms.ts";
 
-export interface Template {
+export interface ClauseTemplate {
   readonly binders: readonly TypedBinder[];
   /** The number of its binders. Those that lead to a set or a list in an array are free. */
   readonly cost: number;
@@ -16,24 +16,24 @@ const MAX = { cost: 3, indices: 4, binders: 6 };
 const STEPS_PER_CHOICE = 20;
 
 /** Far and quantified atoms stand for one more variable. */
-export const hasRoomForMore = ({ cost, binders }: Template): boolean =>
+export const hasRoomForMore = ({ cost, binders }: ClauseTemplate): boolean =>
   cost < MAX.cost && binders.length <= MAX.indices;
 
 /** All templates, cheap ones first. Each has variables for nodes and indices, and then for elements of sets and lists. */
-export function templatesOf(signature: Signature): Template[] {
+export function templatesOf(signature: ModelSignature): ClauseTemplate[] {
   const variable = (at: number, noun: string): QuantifiedVariable => ({
     kind: "variable",
     id: `v${at}`,
     noun,
   });
-  const templates: Template[] = [];
+  const templates: ClauseTemplate[] = [];
   for (const domains of multisets(signature.domains, MAX.indices)) {
     const outer = domains.map(({ domain, form, noun }, i) => ({
       variable: variable(i, noun),
       over: domain,
       form,
     }));
-    const placed = termsOf(signature, outer)
+    const placed = availableTerms(signature, outer)
       .collections.filter(needsVariable)
       .map((collection) => ({
         collection,
@@ -41,7 +41,7 @@ export function templatesOf(signature: Signature): Template[] {
       }))
       .filter(({ indices }) => !indices.includes(-1) && new Set(indices).size === indices.length);
     for (const chosen of multisets(placed, Math.min(MAX.cost, MAX.binders - outer.length))) {
-      spend(STEPS_PER_CHOICE);
+      spendSteps(STEPS_PER_CHOICE);
       const used = [...new Set(chosen.flatMap(({ indices }) => indices))];
       const cost = outer.length - used.length + chosen.length;
       // Variables of one domain are alike, so they are used in their order.
@@ -57,19 +57,19 @@ export function templatesOf(signature: Signature): Template[] {
     }
   }
   // A clause about all nodes says more than one about the senders of some messages.
-  const elementsIn = ({ binders }: Template): number =>
+  const elementsIn = ({ binders }: ClauseTemplate): number =>
     binders.filter(({ over }) => over.kind !== "domain").length;
   return templates.sort(
     (a, b) => a.cost - b.cost || a.binders.length - b.binders.length || elementsIn(a) - elementsIn(b),
   );
 }
 
-const indicesOf = ({ expression }: CollectionTerm): Expression[] =>
-  partsOf(expression).flatMap((part) => (part.kind === "element" ? part.index : []));
+const indicesOf = ({ expression }: CollectionTerm): ClauseExpression[] =>
+  subexpressions(expression).flatMap((part) => (part.kind === "element" ? part.index : []));
 
 /** A variable for nodes, with `has`, says all about a set of nodes. */
 function needsVariable(collection: CollectionTerm): boolean {
-  const fields = fieldsOf(collection).map(({ form }) => form);
+  const fields = elementFields(collection).map(({ form }) => form);
   const grows = fields.some((form) =>
     form.kind === "name" ? !form.names && form.sort !== "flag" : form.prefix === undefined,
   );

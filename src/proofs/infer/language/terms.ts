@@ -1,27 +1,27 @@
 /** The terms that some variables give: their fields, and the parts of the state at those. */
 
-import { product } from "../../../base/product.ts";
+import { cartesianProduct } from "../../../base/cartesian-product.ts";
 import {
-  type Binder,
+  type ClauseExpression,
   compare,
-  constant,
-  type Expression,
-  partsOf,
+  constantExpression,
   type QuantifiedVariable,
   STATE,
+  subexpressions,
+  type VariableBinder,
 } from "./expression.ts";
 import {
   type CollectionForm,
-  type Form,
-  isWithin,
+  isSubform,
   type NameForm,
   type NumberForm,
   type RecordForm,
+  type TypeForm,
 } from "./forms.ts";
-import type { Signature } from "./signature.ts";
+import type { ModelSignature } from "./signature.ts";
 
 interface Reached {
-  readonly expression: Expression;
+  readonly expression: ClauseExpression;
   /** The name of the last field on the way to it. */
   readonly name: string;
   readonly isNullable?: boolean;
@@ -30,20 +30,20 @@ interface Reached {
 }
 
 /** A number or a name. */
-export interface Term extends Reached {
+export interface ScalarTerm extends Reached {
   readonly form: NumberForm | NameForm;
 }
 
 /** A test that is no comparison of terms. */
-export interface Test {
-  readonly test: Expression;
+export interface BooleanTerm {
+  readonly test: ClauseExpression;
   readonly isFar?: boolean | undefined;
 }
 
 /** A set or a list; of a channel, the messages of one type. */
 export interface CollectionTerm extends Reached {
   readonly form: CollectionForm;
-  readonly item: Form;
+  readonly item: TypeForm;
   /** What its elements are called. */
   readonly noun: string;
   readonly tag?: string | undefined;
@@ -54,25 +54,25 @@ export interface RecordTerm extends Reached {
 }
 
 export interface Terms {
-  readonly terms: Term[];
-  readonly tests: Test[];
+  readonly terms: ScalarTerm[];
+  readonly tests: BooleanTerm[];
   readonly collections: CollectionTerm[];
   readonly records: RecordTerm[];
 }
 
 /** A binder with the form of its variable, and that of its position. */
-export interface TypedBinder extends Binder {
-  readonly form: Form;
+export interface TypedBinder extends VariableBinder {
+  readonly form: TypeForm;
   readonly positions?: NumberForm | undefined;
 }
 
 const noTerms = (): Terms => ({ terms: [], tests: [], collections: [], records: [] });
 
 /** Whether a term is always a value of a form. */
-export const fits = ({ form, isNullable }: Term, other: Form): boolean =>
+export const fitsForm = ({ form, isNullable }: ScalarTerm, other: TypeForm): boolean =>
   !isNullable &&
   (form.kind === "number"
-    ? other.kind === "number" && isWithin(form, other)
+    ? other.kind === "number" && isSubform(form, other)
     : "sort" in other && form.sort === other.sort);
 
 export function binderOver(
@@ -80,7 +80,7 @@ export function binderOver(
   variable: QuantifiedVariable,
   isInner = false,
 ): TypedBinder {
-  const over: Expression =
+  const over: ClauseExpression =
     (form.kind === "list" && !form.isValue) || form.isBag ? { kind: "values", of: expression } : expression;
   if (form.kind === "set" || isInner) return { variable, over, tag, form: item };
   const positions = { ...form.size, highs: form.size.highs.map((most) => most! - 1) };
@@ -105,33 +105,41 @@ export function termsOfBinders(binders: readonly TypedBinder[]): Terms {
 }
 
 /** The terms of some binders, of the state, and of the model's functions and hints. */
-export function termsOf(signature: Signature, binders: readonly TypedBinder[]): Terms {
+export function availableTerms(signature: ModelSignature, binders: readonly TypedBinder[]): Terms {
   const found = termsOfBinders(binders);
   const globals = collect(signature.state, { expression: STATE, name: "" }, [], noTerms()).terms;
   const direct = [...found.terms, ...globals];
   const computed = direct.flatMap((term) => resultsFor(signature, term));
-  const firsts = signature.domains.flatMap(({ form }): Term[] =>
-    signature.hasFirst && form.low === 0 ? [{ expression: constant(0), name: "", form }] : [],
+  const firsts = signature.domains.flatMap(({ form }): ScalarTerm[] =>
+    signature.hasFirst && form.low === 0 ? [{ expression: constantExpression(0), name: "", form }] : [],
   );
   collect(signature.state, { expression: STATE, name: "" }, [...direct, ...computed, ...firsts], found);
   found.terms.push(...computed);
   for (const { name, given, result } of signature.hints)
-    for (const operands of product(given.map((form) => direct.filter((term) => isArgument(term, form))))) {
-      const expression: Expression = { kind: "hint", name, given: operands.map((term) => term.expression) };
+    for (const operands of cartesianProduct(
+      given.map((form) => direct.filter((term) => isArgument(term, form))),
+    )) {
+      const expression: ClauseExpression = {
+        kind: "hint",
+        name,
+        given: operands.map((term) => term.expression),
+      };
       if (result.kind !== "set" && result.kind !== "list") collect(result, { expression, name }, [], found);
     }
   return found;
 }
 
 /** An optional parameter takes `null`, but not the `undefined` of a field that is missing. */
-function isArgument(term: Term, form: Form): boolean {
-  const mayBeMissing = partsOf(term.expression).some(
+function isArgument(term: ScalarTerm, form: TypeForm): boolean {
+  const mayBeMissing = subexpressions(term.expression).some(
     (part) => (part.kind === "field" && part.isOptional) || (part.kind === "element" && part.by === "at"),
   );
-  return form.kind === "option" ? fits({ ...term, isNullable: mayBeMissing }, form.some) : fits(term, form);
+  return form.kind === "option"
+    ? fitsForm({ ...term, isNullable: mayBeMissing }, form.some)
+    : fitsForm(term, form);
 }
 
-function resultsFor(signature: Signature, { expression, form, isNullable }: Term): Term[] {
+function resultsFor(signature: ModelSignature, { expression, form, isNullable }: ScalarTerm): ScalarTerm[] {
   if (form.kind !== "number" || isNullable) return [];
   return signature.functionsOn(form).map(({ formula, form: result }) => ({
     expression: { kind: "formula", formula, of: expression, isLink: result.sort === form.sort },
@@ -142,9 +150,9 @@ function resultsFor(signature: Signature, { expression, form, isNullable }: Term
 }
 
 /** Adds what lies in a value to `found`. Arrays and lists are read at each of `indices` that suits them. */
-function collect(form: Form, from: Reached, indices: readonly Term[], found: Terms): Terms {
+function collect(form: TypeForm, from: Reached, indices: readonly ScalarTerm[], found: Terms): Terms {
   const { expression: of, isNullable = false, isFar } = from;
-  const into = (inner: Form, next: Partial<Reached>): void =>
+  const into = (inner: TypeForm, next: Partial<Reached>): void =>
     void collect(inner, { ...from, ...next }, indices, found);
   const fieldsOf = (record: RecordForm): void => {
     if (!isNullable) found.records.push({ ...from, form: record });
@@ -153,13 +161,13 @@ function collect(form: Form, from: Reached, indices: readonly Term[], found: Ter
   };
   if (form.kind === "number" || form.kind === "name") found.terms.push({ ...from, form });
   else if (form.kind === "flag")
-    found.tests.push({ test: isNullable ? compare(of, "===", constant(true)) : of, isFar });
+    found.tests.push({ test: isNullable ? compare(of, "===", constantExpression(true)) : of, isFar });
   else if (form.kind === "record") fieldsOf(form);
   else if (form.kind === "option") {
-    if (!isNullable) found.tests.push({ test: compare(of, "===", constant(null)), isFar });
+    if (!isNullable) found.tests.push({ test: compare(of, "===", constantExpression(null)), isFar });
     into(form.some, { isNullable: true });
   } else if (form.kind === "array") {
-    for (const { expression: index } of indices.filter((term) => fits(term, form.index)))
+    for (const { expression: index } of indices.filter((term) => fitsForm(term, form.index)))
       into(form.item, {
         expression: {
           kind: "element",
@@ -176,7 +184,12 @@ function collect(form: Form, from: Reached, indices: readonly Term[], found: Ter
 }
 
 /** Collects the terms about the items of a set or a list. */
-function collectItems(form: CollectionForm, from: Reached, indices: readonly Term[], found: Terms): void {
+function collectItems(
+  form: CollectionForm,
+  from: Reached,
+  indices: readonly ScalarTerm[],
+  found: Terms,
+): void {
   const { expression: of, isFar } = from;
   const items = form.item.kind === "variant" ? form.item.records : [form.item];
   for (const item of items) {
@@ -186,10 +199,10 @@ function collectItems(form: CollectionForm, from: Reached, indices: readonly Ter
   }
   if (form.kind === "set") return;
   found.terms.push({ ...from, expression: { kind: "size", of, name: "length" }, form: form.size });
-  const list: Expression = form.isValue ? of : { kind: "values", of };
+  const list: ClauseExpression = form.isValue ? of : { kind: "values", of };
   for (const { expression: index, form: own, isNullable } of indices) {
     if (own.kind !== "number" || own.sort !== form.size.sort || own.low < 0 || isNullable) continue;
-    const expression: Expression = { kind: "element", of: list, index, by: "at", low: 0 };
+    const expression: ClauseExpression = { kind: "element", of: list, index, by: "at", low: 0 };
     const element = { ...from, expression, isNullable: true, isFar: isFar || index.kind !== "variable" };
     collect(form.item, element, indices, found);
   }

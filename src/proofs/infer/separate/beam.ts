@@ -1,23 +1,23 @@
 /** Samples states by a beam and by random runs. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Random } from "../../../base/random.ts";
 import { variantOf } from "../../../modelling/model/audit/row-watch.ts";
-import { type Instance, instantiate, pack } from "../../../modelling/model/instance.ts";
+import { type Instance, instantiate, packState } from "../../../modelling/model/instance.ts";
 import { EnabledSteps } from "../../../search/explore/steps/enabled-steps.ts";
 import { firstStates } from "../../../search/explore/steps/sample.ts";
-import { spend } from "../../prove/logic/work.ts";
-import { loaderOf, mixHash } from "./loader.ts";
-import type { Sample, Size } from "./sizes.ts";
+import { spendSteps } from "../../prove/logic/work.ts";
+import { addWordToHash, stateLoaderOf } from "./loader.ts";
+import type { SampledSize, StateSample } from "./sizes.ts";
 
 /** A sample that a run has reached from its `parent`. */
-export interface Reached extends Sample {
-  readonly parent: Reached | undefined;
+export interface ReachedSample extends StateSample {
+  readonly parent: ReachedSample | undefined;
 }
 
 interface Candidate {
   readonly words: Int32Array;
-  readonly parent: Reached | undefined;
+  readonly parent: ReachedSample | undefined;
 }
 
 /** How one run treats an action. */
@@ -37,7 +37,12 @@ const DISORDER = 6;
 const STEPS_PER_STATE = 150;
 
 /** @param from where to begin, instead of the first states.  @returns no states if the model is too large at this size */
-export function beam(size: Size, wanted: number, random: Random, from?: object): Reached[] {
+export function sampleByBeamSearch(
+  size: SampledSize,
+  wanted: number,
+  random: Random,
+  from?: object,
+): ReachedSample[] {
   const choices = choicesOf(size.instance);
   const packed = choices > MAX_CHOICES.state ? undefined : packedStart(size.instance, from);
   if (packed === undefined) return [];
@@ -52,23 +57,23 @@ export function beam(size: Size, wanted: number, random: Random, from?: object):
 class Sampler {
   /** Whether the beam has left no state out. */
   isComplete = true;
-  readonly #size: Size;
+  readonly #size: SampledSize;
   readonly #random: Random;
   readonly #steps: EnabledSteps;
-  readonly #load: ReturnType<typeof loaderOf>;
+  readonly #load: ReturnType<typeof stateLoaderOf>;
   readonly #cost: number;
   /** By their hashes. */
-  readonly #found = new Map<number, Reached>();
+  readonly #found = new Map<number, ReachedSample>();
 
-  constructor(size: Size, packed: Instance, random: Random) {
+  constructor(size: SampledSize, packed: Instance, random: Random) {
     this.#size = size;
     this.#random = random;
     this.#steps = new EnabledSteps(packed);
-    this.#load = loaderOf(packed.root, packed.address, packed.words);
+    this.#load = stateLoaderOf(packed.root, packed.address, packed.words);
     this.#cost = STEPS_PER_STATE + choicesOf(packed);
   }
 
-  get found(): Reached[] {
+  get found(): ReachedSample[] {
     return [...this.#found.values()];
   }
 
@@ -131,11 +136,11 @@ class Sampler {
   }
 
   /** Takes a state as a sample, and as the current state. */
-  #visit({ words, parent }: Candidate): Reached {
-    spend(this.#cost);
+  #visit({ words, parent }: Candidate): ReachedSample {
+    spendSteps(this.#cost);
     this.#steps.before.set(words);
     const sample = { state: this.#load(words) as object, size: this.#size, parent };
-    entry(this.#found, hashOf(words, 0, words.length), () => sample);
+    getOrCreate(this.#found, hashOf(words, 0, words.length), () => sample);
     return sample;
   }
 
@@ -171,7 +176,7 @@ function packedStart({ model, bounds, budgets }: Instance, from: object | undefi
       bounds,
       budgets,
     );
-    return { instance, starts: from ? [pack(instance, from)] : firstStates(instance, MAX_FIRST_STATES) };
+    return { instance, starts: from ? [packState(instance, from)] : firstStates(instance, MAX_FIRST_STATES) };
   } catch {
     return undefined;
   }
@@ -180,7 +185,7 @@ function packedStart({ model, bounds, budgets }: Instance, from: object | undefi
 /** The hash of one of the states in `words`. Two states may share it, which only loses a sample. */
 function hashOf(words: Int32Array, state: number, length: number): number {
   let hash = 0;
-  for (let i = state * length; i < (state + 1) * length; i++) hash = mixHash(hash, words[i]!);
+  for (let i = state * length; i < (state + 1) * length; i++) hash = addWordToHash(hash, words[i]!);
   return hash >> 1;
 }
 

@@ -1,72 +1,74 @@
 /** A clause: a disjunction of literals under the binders of a template. */
 
-import { limitOf } from "../language/atoms.ts";
+import { formulaExpression } from "../language/atoms.ts";
 import {
+  type ClauseExpression,
   compare,
-  type Expression,
   forAll,
-  joined,
-  mentions,
+  joinExpressions,
+  mentionsVariable,
   operandsOf,
-  partsOf,
+  subexpressions,
 } from "../language/expression.ts";
-import type { Signature } from "../language/signature.ts";
-import { hasRoomForMore, type Template } from "../language/templates.ts";
-import { termsOf } from "../language/terms.ts";
-import { Generator, type Tuple } from "./generated.ts";
-import { namesIn, type Sample } from "./sizes.ts";
+import type { ModelSignature } from "../language/signature.ts";
+import { type ClauseTemplate, hasRoomForMore } from "../language/templates.ts";
+import { availableTerms } from "../language/terms.ts";
+import { type BinderValues, EvaluatorGenerator } from "./generated.ts";
+import { type StateSample, sizeVariableNames } from "./sizes.ts";
 
 export interface Clause {
-  readonly template: Template;
-  readonly literals: readonly Expression[];
+  readonly template: ClauseTemplate;
+  readonly literals: readonly ClauseExpression[];
   /** The whole clause. */
-  readonly test: Expression;
+  readonly test: ClauseExpression;
   /** The same for clauses with the same binders and literals. */
   readonly key: string;
   readonly cost: number;
   readonly isDeep: boolean;
   /** Values of its variables for which it fails. */
-  counterexampleIn(sample: Sample): Tuple | undefined;
+  counterexampleIn(sample: StateSample): BinderValues | undefined;
 }
 
 export function clauseOf(
   parts: Omit<Clause, "test" | "key" | "counterexampleIn">,
-  generator: Generator,
+  generator: EvaluatorGenerator,
 ): Clause {
   const { template, literals } = parts;
   const counterexample = generator.counterexample(literals);
   return {
     ...parts,
-    test: forAll(template.binders, joined("or", literals)),
+    test: forAll(template.binders, joinExpressions("or", literals)),
     key: String(counterexample),
     counterexampleIn: ({ state, size }) => counterexample(state, size.names),
   };
 }
 
-export const excludes = (clause: Clause, sample: Sample): boolean =>
+export const excludes = (clause: Clause, sample: StateSample): boolean =>
   clause.counterexampleIn(sample) !== undefined;
 
 /** Whether it asserts that something exists, which the prover has to find. An element with given fields is no such thing. */
 export const hasInnerQuantifier = ({ literals }: Clause): boolean => literals.some(isExistential);
 
-const isExistential = (part: Expression): boolean =>
+const isExistential = (part: ClauseExpression): boolean =>
   part.kind === "count" || (part.kind === "some" ? !part.isDetermined : operandsOf(part).some(isExistential));
 
 /** Whether it speaks of a successor or the like. A chain of such links ends at each small size, but the prover cannot follow it. */
-export const hasLinks = ({ test }: Clause): boolean =>
-  partsOf(test).some((part) => part.kind === "formula" && part.isLink);
+export const hasSuccessorLinks = ({ test }: Clause): boolean =>
+  subexpressions(test).some((part) => part.kind === "formula" && part.isLink);
 
 /** Whether it means something only where the view is defined, and its rounds form a tree. */
-export const needsTree = ({ test }: Clause): boolean => partsOf(test).some(({ kind }) => kind === "matches");
+export const needsTree = ({ test }: Clause): boolean =>
+  subexpressions(test).some(({ kind }) => kind === "matches");
 
 /** For each list that grows with a bound, that it stays within its type. A proof takes no such limit for granted, and a small size must. */
-export function lengthClauses(signature: Signature, templates: readonly Template[]): Clause[] {
+export function lengthClauses(signature: ModelSignature, templates: readonly ClauseTemplate[]): Clause[] {
   const clauses = new Map<unknown, Clause>();
   for (const template of templates.filter(hasRoomForMore))
-    for (const { expression, form, isFar } of termsOf(signature, template.binders).terms) {
+    for (const { expression, form, isFar } of availableTerms(signature, template.binders).terms) {
       const limit = form.kind === "number" && form.bounds.length > 0 ? form.high : undefined;
-      const isOwn = !isFar && template.binders.every(({ variable }) => mentions(expression, variable));
-      const indices = partsOf(expression).filter(({ kind }) => kind === "element");
+      const isOwn =
+        !isFar && template.binders.every(({ variable }) => mentionsVariable(expression, variable));
+      const indices = subexpressions(expression).filter(({ kind }) => kind === "element");
       if (
         expression.kind !== "size" ||
         !limit ||
@@ -77,11 +79,14 @@ export function lengthClauses(signature: Signature, templates: readonly Template
         continue;
       const parts = {
         template,
-        literals: [compare(expression, "<=", limitOf(limit))],
+        literals: [compare(expression, "<=", formulaExpression(limit))],
         cost: template.cost,
         isDeep: false,
       };
-      clauses.set(form, clauseOf(parts, new Generator(template.binders, namesIn(signature))));
+      clauses.set(
+        form,
+        clauseOf(parts, new EvaluatorGenerator(template.binders, sizeVariableNames(signature))),
+      );
     }
   return [...clauses.values()];
 }

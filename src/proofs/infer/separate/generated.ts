@@ -1,16 +1,20 @@
 /** Generates the code that evaluates atoms and clauses on plain states. */
 
-import { codeOf, quantifierCode, type Style, taggedBody } from "../language/code.ts";
-import { type Binder, type Expression, mentions } from "../language/expression.ts";
-import type { Group } from "../language/quantified.ts";
-import type { Size } from "./sizes.ts";
+import { type CodeStyle, expressionCode, quantifierCode, taggedBody } from "../language/code.ts";
+import { type ClauseExpression, mentionsVariable, type VariableBinder } from "../language/expression.ts";
+import type { AtomGroup } from "../language/quantified.ts";
+import type { SampledSize } from "./sizes.ts";
 
 /** A value for each variable of some binders. */
-export type Tuple = readonly unknown[];
+export type BinderValues = readonly unknown[];
 
-type Code<Given extends unknown[], Result> = (state: object, names: Size["names"], ...given: Given) => Result;
+type Code<Given extends unknown[], Result> = (
+  state: object,
+  names: SampledSize["names"],
+  ...given: Given
+) => Result;
 
-const ON_PLAIN_DATA: Style = {
+const ON_PLAIN_DATA: CodeStyle = {
   isTyped: false,
   own(expression) {
     switch (expression.kind) {
@@ -38,12 +42,12 @@ const ON_PLAIN_DATA: Style = {
   },
 };
 
-const code = (expression: Expression): string => codeOf(expression, ON_PLAIN_DATA);
+const code = (expression: ClauseExpression): string => expressionCode(expression, ON_PLAIN_DATA);
 
-const arrayCode = ({ over }: Binder): string => (over.kind === "domain" ? over.id : code(over));
+const arrayCode = ({ over }: VariableBinder): string => (over.kind === "domain" ? over.id : code(over));
 
 /** The head of a loop, up to its body. */
-function loopCode(binder: Binder): string {
+function loopCode(binder: VariableBinder): string {
   const { variable, position, tag } = binder;
   const [array, index] = [`${variable.id}Array`, position?.id ?? `${variable.id}Index`];
   return `for (let ${array} = ${arrayCode(binder)}, ${index} = 0; ${index} < ${array}.length; ${index}++) {
@@ -51,18 +55,18 @@ function loopCode(binder: Binder): string {
     ${tag === undefined ? "" : `if (${variable.id}.type !== ${JSON.stringify(tag)}) continue;`}`;
 }
 
-export class Generator {
-  readonly #binders: readonly Binder[];
+export class EvaluatorGenerator {
+  readonly #binders: readonly VariableBinder[];
   readonly #names: readonly string[];
   readonly #tuple: string;
 
-  constructor(binders: readonly Binder[], names: readonly string[]) {
+  constructor(binders: readonly VariableBinder[], names: readonly string[]) {
     this.#binders = binders;
     this.#names = names;
     this.#tuple = `[${binders.flatMap(({ variable, position }) => (position ? [variable.id, position.id] : variable.id))}]`;
   }
 
-  tuples(): Code<[], Tuple[]> {
+  tuples(): Code<[], BinderValues[]> {
     return this.#compile(
       [],
       `const $all = []; ${this.#loops(() => "", `$all.push(${this.#tuple});`)} return $all;`,
@@ -70,10 +74,11 @@ export class Generator {
   }
 
   /** Finds a tuple for which all literals are false. Each is asked as soon as its variables have values. */
-  counterexample(literals: readonly Expression[]): Code<[], Tuple | undefined> {
-    const depthOf = (literal: Expression): number =>
+  counterexample(literals: readonly ClauseExpression[]): Code<[], BinderValues | undefined> {
+    const depthOf = (literal: ClauseExpression): number =>
       this.#binders.findLastIndex(
-        ({ variable, position }) => mentions(literal, variable) || (position && mentions(literal, position)),
+        ({ variable, position }) =>
+          mentionsVariable(literal, variable) || (position && mentionsVariable(literal, position)),
       );
     const testsAt = (depth: number): string =>
       literals
@@ -85,7 +90,7 @@ export class Generator {
   }
 
   /** Sets a bit for each test that passes. */
-  bits(tests: readonly Expression[]): Code<[Tuple, Int32Array], void> {
+  bits(tests: readonly ClauseExpression[]): Code<[BinderValues, Int32Array], void> {
     const lines = tests.map((test, i) => `if (${code(test)}) $bits[${i >> 5}] |= ${1 << i};`);
     return this.#compile([this.#tuple, "$bits"], lines.join("\n"));
   }
@@ -95,7 +100,7 @@ export class Generator {
     binder,
     tests,
     thresholds,
-  }: Group): Code<[Tuple, Int32Array], { all: number; thresholds: number[] }> {
+  }: AtomGroup): Code<[BinderValues, Int32Array], { all: number; thresholds: number[] }> {
     const lines = tests.map((test, i) => `$masks[(${code(test)}) ? ${2 * i} : ${2 * i + 1}] |= $bit;`);
     return this.#compile(
       [this.#tuple, "$masks"],

@@ -4,14 +4,14 @@
  */
 
 import { bitCount } from "../../../modelling/schema/drafts/layout.ts";
-import { spend } from "../../prove/logic/work.ts";
-import type { Sample } from "./sizes.ts";
-import { type AtomTable, hasBit, type Row } from "./table.ts";
+import { spendSteps } from "../../prove/logic/work.ts";
+import type { StateSample } from "./sizes.ts";
+import { type AtomRow, type AtomTable, hasBit } from "./table.ts";
 
 /** A step from a state that no simple clause excludes. It is no use to try a clause that holds before it and not after it. */
 export interface DeadEnd {
-  readonly before: Sample;
-  readonly after: Sample;
+  readonly before: StateSample;
+  readonly after: StateSample;
 }
 
 /** Some quantified atoms: the index of a word and its bits, for each word that has any. */
@@ -23,7 +23,7 @@ export interface ChosenAtoms {
   readonly members: Members | undefined;
 }
 
-export function membersIn(members: Members): number[] {
+export function memberIndices(members: Members): number[] {
   const all: number[] = [];
   for (let i = 0; i < members.length; i += 2) all.push(...bitsIn(members[i]!, members[i + 1]!));
   return all;
@@ -37,11 +37,11 @@ function bitsIn(word: number, bits: number): number[] {
 
 export class HittingSet {
   readonly #table: AtomTable;
-  readonly #bad: Row;
+  readonly #bad: AtomRow;
   readonly #deadEnds: readonly DeadEnd[];
 
   /** @param deadEnds may grow between searches */
-  constructor(table: AtomTable, bad: Row, deadEnds: readonly DeadEnd[]) {
+  constructor(table: AtomTable, bad: AtomRow, deadEnds: readonly DeadEnd[]) {
     this.#table = table;
     this.#bad = bad;
     this.#deadEnds = deadEnds;
@@ -50,7 +50,7 @@ export class HittingSet {
   /** Adds at most `left` of the `allowed` atoms to a choice, so that it hits some rows. */
   extend(
     choice: ChosenAtoms,
-    rows: readonly Row[],
+    rows: readonly AtomRow[],
     left: number,
     allowed: Int32Array,
   ): ChosenAtoms | undefined {
@@ -78,7 +78,11 @@ export class HittingSet {
   }
 
   /** The last atom of a plain clause must hit all rows that are left. */
-  #withLast(atoms: readonly number[], rows: readonly Row[], allowed: Int32Array): ChosenAtoms | undefined {
+  #withLast(
+    atoms: readonly number[],
+    rows: readonly AtomRow[],
+    allowed: Int32Array,
+  ): ChosenAtoms | undefined {
     for (const atom of this.#hitting(rows, allowed)) {
       const found = this.#avoidingDeadEnds({ atoms: [...atoms, atom], members: undefined }, 0, allowed);
       if (found !== undefined) return found;
@@ -104,7 +108,7 @@ export class HittingSet {
   }
 
   /** Removes the row that the fewest atoms hit. */
-  #takeHardest(rows: Row[], allowed: Int32Array): Row {
+  #takeHardest(rows: AtomRow[], allowed: Int32Array): AtomRow {
     const bad = this.#bad.plain;
     let [hardest, least] = [0, Infinity];
     for (let at = 0; at < rows.length && least > 0; at++) {
@@ -114,7 +118,7 @@ export class HittingSet {
         count += bitCount((plain[word]! ^ bad[word]!) & allowed[word]!);
       if (count < least) [hardest, least] = [at, count];
     }
-    spend(rows.length * bad.length);
+    spendSteps(rows.length * bad.length);
     const row = rows[hardest]!;
     rows[hardest] = rows.at(-1)!;
     rows.pop();
@@ -122,7 +126,7 @@ export class HittingSet {
   }
 
   /** The atoms of which each hits all these rows. */
-  #hitting(rows: readonly Row[], allowed: Int32Array): number[] {
+  #hitting(rows: readonly AtomRow[], allowed: Int32Array): number[] {
     const bad = this.#bad.plain;
     const atoms: number[] = [];
     for (let word = 0; word < bad.length; word++) {
@@ -141,8 +145,8 @@ export class HittingSet {
     return some.sort((a, b) => rankOf(a) - rankOf(b));
   }
 
-  #missed(rows: readonly Row[], atoms: readonly number[]): readonly Row[] {
-    spend(rows.length);
+  #missed(rows: readonly AtomRow[], atoms: readonly number[]): readonly AtomRow[] {
+    spendSteps(rows.length);
     let missed = rows;
     for (const atom of atoms) {
       const isSet = hasBit(this.#bad.plain, atom);
@@ -152,7 +156,7 @@ export class HittingSet {
   }
 
   /** The members that miss one of the rows `unless`, or else hit all of `rows`. */
-  #narrowed(members: Members, unless: readonly Row[], rows: readonly Row[]): Members {
+  #narrowed(members: Members, unless: readonly AtomRow[], rows: readonly AtomRow[]): Members {
     const { quantified } = this.#table;
     const bad = quantified.bitsOf(this.#bad);
     const [spared, needed] = [unless, rows].map((some) => some.map((row) => quantified.bitsOf(row)));
@@ -164,7 +168,7 @@ export class HittingSet {
       for (const own of spared!) bits |= ~(own[word]! ^ bad[word]!);
       if ((bits & members[i + 1]!) !== 0) kept.push(word, bits & members[i + 1]!);
     }
-    spend(members.length * (unless.length + rows.length));
+    spendSteps(members.length * (unless.length + rows.length));
     return kept;
   }
 }

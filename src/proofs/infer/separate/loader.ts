@@ -8,7 +8,7 @@ import { RecordPlace } from "../../../modelling/schema/types/record.ts";
 type Loader = (words: Int32Array) => unknown;
 
 /** @param length the words of a state */
-export function loaderOf(type: AnyType, address: Address, length: number): Loader {
+export function stateLoaderOf(type: AnyType, address: Address, length: number): Loader {
   const inner = (own: AnyType, key: string | number): Loader =>
     cachingLoader(own, address[key as never], length);
   if (type instanceof RowsPlace) {
@@ -26,11 +26,11 @@ function cachingLoader(type: AnyType, address: Address, length: number): Loader 
   const mask = new Int32Array(length);
   type.mark(mask, address);
   const places = [...mask.keys()].filter((i) => mask[i] !== 0);
-  const load = loaderOf(type, address, length);
+  const load = stateLoaderOf(type, address, length);
   const known = new Map<number, { readonly words: Int32Array; readonly value: unknown }>();
   return (words) => {
     let hash = 0;
-    for (const i of places) hash = mixHash(hash, words[i]! & mask[i]!);
+    for (const i of places) hash = addWordToHash(hash, words[i]! & mask[i]!);
     const old = known.get(hash);
     if (old && places.every((i) => ((old.words[i]! ^ words[i]!) & mask[i]!) === 0)) return old.value;
     const value = load(words);
@@ -40,7 +40,7 @@ function cachingLoader(type: AnyType, address: Address, length: number): Loader 
 }
 
 /** A hash with one more word in it. */
-export function mixHash(hash: number, word: number): number {
+export function addWordToHash(hash: number, word: number): number {
   const product = Math.imul(hash ^ word, 0x9e3779b1);
   return product ^ (product >>> 15);
 }

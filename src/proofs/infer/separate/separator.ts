@@ -3,31 +3,31 @@
  * costs 1, and a clause may have one quantified literal, which costs 1 to 6.
  */
 
-import { entry } from "../../../base/entry.ts";
-import { spend, stepsTaken } from "../../prove/logic/work.ts";
-import { type Expression, mentions, negated } from "../language/expression.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { spendSteps, stepsTaken } from "../../prove/logic/work.ts";
+import { type ClauseExpression, mentionsVariable, negateExpression } from "../language/expression.ts";
 import { mayHaveReports } from "../language/quantified.ts";
-import type { Signature } from "../language/signature.ts";
-import { hasRoomForMore, type Template, templatesOf } from "../language/templates.ts";
+import type { ModelSignature } from "../language/signature.ts";
+import { type ClauseTemplate, hasRoomForMore, templatesOf } from "../language/templates.ts";
 import { type Clause, clauseOf, excludes } from "./clause.ts";
-import { type ChosenAtoms, type DeadEnd, HittingSet, membersIn } from "./hitting-set.ts";
-import type { Sample } from "./sizes.ts";
-import { AtomTable, hasBit, type Row, type Tier } from "./table.ts";
+import { type ChosenAtoms, type DeadEnd, HittingSet, memberIndices } from "./hitting-set.ts";
+import type { StateSample } from "./sizes.ts";
+import { type AtomRow, AtomTable, type CostTier, hasBit } from "./table.ts";
 
-export interface Sought {
+export interface ClauseCriteria {
   readonly maxCost: number;
   readonly mayBeDeep: boolean;
   readonly deadEnds: readonly DeadEnd[];
   isBanned(clause: Clause): boolean;
   /** Further counterexamples of the same step. */
-  others(): readonly Sample[];
+  others(): readonly StateSample[];
 }
 
 /** The clauses of one template with the same kinds of atoms. */
 interface Family {
   readonly table: AtomTable;
   readonly hasFarAtoms: boolean;
-  readonly tier: Tier | undefined;
+  readonly tier: CostTier | undefined;
   /** The most plain literals. */
   readonly literals: number;
   readonly cost: number;
@@ -49,22 +49,22 @@ const STRICTER = { "!==": ["<", ">"], "<=": ["<", "==="], ">=": [">", "==="] } a
 
 export class Separator {
   /** The states in which a clause must hold. One that refutes a clause moves forward, so that it is tried sooner next time. */
-  readonly samples: Sample[] = [];
-  readonly templates: readonly Template[];
-  readonly #signature: Signature;
-  readonly #tables = new Map<Template, AtomTable>();
+  readonly samples: StateSample[] = [];
+  readonly templates: readonly ClauseTemplate[];
+  readonly #signature: ModelSignature;
+  readonly #tables = new Map<ClauseTemplate, AtomTable>();
   /** The dead ends that have ruled out a clause of each table. */
   readonly #deadEnds = new Map<AtomTable, DeadEnd[]>();
   /** For each clause's key, the number of samples when it last held in all of them. Samples are never removed. */
   readonly #held = new Map<string, number>();
 
-  constructor(signature: Signature) {
+  constructor(signature: ModelSignature) {
     this.#signature = signature;
     this.templates = templatesOf(signature);
   }
 
   /** The cheapest clause that excludes `state`, or a slightly costlier one that excludes more of the `others`. */
-  separate(state: Sample, sought: Sought): Clause | undefined {
+  separate(state: StateSample, sought: ClauseCriteria): Clause | undefined {
     const { maxCost, mayBeDeep, others } = sought;
     const start = stepsTaken();
     let best: { clause: Clause; score: number; maxCost: number; maxSteps: number } | undefined;
@@ -81,14 +81,14 @@ export class Separator {
   }
 
   /** The rows of a state that a clause of this cost could exclude. Those of deep families come last. */
-  *#badRowsAt(cost: number, state: Sample, mayBeDeep: boolean): Generator<[Family, Row]> {
+  *#badRowsAt(cost: number, state: StateSample, mayBeDeep: boolean): Generator<[Family, AtomRow]> {
     for (const isDeep of mayBeDeep ? [false, true] : [false])
       for (const family of this.#families(state, cost, isDeep))
         for (const bad of badRows(family, state)) yield [family, bad];
   }
 
   /** A clause of the same family that excludes more of the `others`. */
-  #widen(first: Clause, bad: Row, family: Family, sought: Sought): Clause {
+  #widen(first: Clause, bad: AtomRow, family: Family, sought: ClauseCriteria): Clause {
     let clause = first;
     for (const other of sought.others())
       for (const row of badRows(family, other)) {
@@ -98,9 +98,9 @@ export class Separator {
     return clause;
   }
 
-  *#families(state: Sample, cost: number, isDeep: boolean): Generator<Family> {
+  *#families(state: StateSample, cost: number, isDeep: boolean): Generator<Family> {
     for (const template of this.templates.filter((one) => one.cost <= cost)) {
-      const table = entry(
+      const table = getOrCreate(
         this.#tables,
         template,
         () => new AtomTable(this.#signature, template, this.samples.slice(-TYPICAL_SAMPLES)),
@@ -121,9 +121,9 @@ export class Separator {
   }
 
   #clauseAgainst(
-    [bad, also = bad]: readonly [Row, Row?],
+    [bad, also = bad]: readonly [AtomRow, AtomRow?],
     family: Family,
-    sought: Sought,
+    sought: ClauseCriteria,
     leastScore: number,
   ): Clause | undefined {
     const { deadEnds, isBanned } = sought;
@@ -132,7 +132,7 @@ export class Separator {
       (bits, i) => bits & ~(bad.plain[i]! ^ also.plain[i]!),
     );
     const members = tier && falseMembers(table, tier, bad, also);
-    const known = entry(this.#deadEnds, table, () => []);
+    const known = getOrCreate(this.#deadEnds, table, () => []);
     const relevant = known.filter((step) => deadEnds.includes(step));
     const search = new HittingSet(table, bad, relevant);
     for (let refuted = 0; refuted < MAX_REFUTED && members?.length !== 0; refuted++) {
@@ -156,7 +156,7 @@ export class Separator {
     if (this.#held.get(clause.key) === samples.length) return true;
     for (let i = 0; i < samples.length; i++) {
       const sample = samples[i]!;
-      spend(STEPS_PER_SAMPLE);
+      spendSteps(STEPS_PER_SAMPLE);
       const tuple = clause.counterexampleIn(sample);
       if (tuple === undefined) continue;
       table.refuting.push(table.rowOf(sample, tuple));
@@ -191,7 +191,7 @@ export class Separator {
 
 const STEPS_PER_SAMPLE = 50;
 
-const scoreOf = (clause: Clause, { others }: Sought): number =>
+const scoreOf = (clause: Clause, { others }: ClauseCriteria): number =>
   others().filter((other) => excludes(clause, other)).length;
 
 const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean =>
@@ -199,15 +199,15 @@ const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean =>
 
 /** Whether a clause mentions all its variables over domains. If not, a cheaper clause says the same, and that one was ruled out. */
 const usesAllVariables = ({ template, test }: Clause): boolean =>
-  template.binders.every(({ variable, over }) => over.kind !== "domain" || mentions(test, variable));
+  template.binders.every(({ variable, over }) => over.kind !== "domain" || mentionsVariable(test, variable));
 
-function badRows({ table, tier }: Family, state: Sample): Iterable<Row> {
+function badRows({ table, tier }: Family, state: StateSample): Iterable<AtomRow> {
   const rows = table.rowsOf(state);
   return tier ? rows : new Map(rows.map((row) => [row.plain.join(), row])).values();
 }
 
 /** The members of a tier that give a literal which is false in a row. */
-function falseMembers({ quantified }: AtomTable, { bits }: Tier, row: Row, also: Row): number[] {
+function falseMembers({ quantified }: AtomTable, { bits }: CostTier, row: AtomRow, also: AtomRow): number[] {
   const members: number[] = [];
   const own = quantified.bitsOf(row);
   const other = quantified.bitsOf(also);
@@ -218,9 +218,9 @@ function falseMembers({ quantified }: AtomTable, { bits }: Tier, row: Row, also:
   return members;
 }
 
-function literalsOf(table: AtomTable, bad: Row, { atoms, members }: ChosenAtoms): Expression[] {
-  const falseIn = (bits: Int32Array, i: number, test: Expression): Expression =>
-    hasBit(bits, i) ? negated(test) : test;
+function literalsOf(table: AtomTable, bad: AtomRow, { atoms, members }: ChosenAtoms): ClauseExpression[] {
+  const falseIn = (bits: Int32Array, i: number, test: ClauseExpression): ClauseExpression =>
+    hasBit(bits, i) ? negateExpression(test) : test;
   const plain = atoms.toSorted((a, b) => a - b).map((i) => falseIn(bad.plain, i, table.atoms[i]!.test));
   if (members === undefined) return plain;
   const { quantified } = table;
@@ -230,7 +230,7 @@ function literalsOf(table: AtomTable, bad: Row, { atoms, members }: ChosenAtoms)
   ];
   const weaknessOf = (i: number): number =>
     rows.filter((own) => hasBit(own, i) !== hasBit(bits, i)).length + quantified.members[i]!.kind.rank;
-  const scored = membersIn(members)
+  const scored = memberIndices(members)
     .slice(0, STRONGEST.members)
     .map((member) => ({ member, weakness: weaknessOf(member) }));
   const { member } = scored.reduce((best, other) => (other.weakness < best.weakness ? other : best));
@@ -240,5 +240,5 @@ function literalsOf(table: AtomTable, bad: Row, { atoms, members }: ChosenAtoms)
 
 const clauseIn = (
   { table: { template, generator }, tier, cost }: Family,
-  literals: readonly Expression[],
+  literals: readonly ClauseExpression[],
 ): Clause => clauseOf({ template, literals, cost, isDeep: tier?.isDeep === true }, generator);

@@ -1,20 +1,20 @@
 /** The small sizes at which states are sampled and induction is tried. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { type Instance, instantiateUnpacked, systemOf } from "../../../modelling/model/instance.ts";
-import { draftOf } from "../../../modelling/model/plain.ts";
-import { show } from "../../../modelling/schema/drafts/errors.ts";
-import { distinct, isSameData } from "../../../modelling/schema/plain/same.ts";
-import { branch, exists } from "../../../specifications/ado/ado-r.ts";
+import { plainDraftOf } from "../../../modelling/model/plain.ts";
+import { showValue } from "../../../modelling/schema/drafts/errors.ts";
+import { distinctByJson, isSameData } from "../../../modelling/schema/plain/same.ts";
+import { branch, positionExists } from "../../../specifications/ado/ado-r.ts";
 import type { AdoView } from "../../../specifications/refine/ado-view.ts";
-import { valuesOf } from "../language/expression.ts";
+import { domainValues } from "../language/expression.ts";
 import { formsIn } from "../language/forms.ts";
 import { boundCode } from "../language/formulas.ts";
-import type { Refinement } from "../language/refinement.ts";
-import type { Signature } from "../language/signature.ts";
+import type { AdoRefinement } from "../language/refinement.ts";
+import type { ModelSignature } from "../language/signature.ts";
 
-export interface Size {
+export interface SampledSize {
   /** The model as a proof takes it, but with a few of each fault. */
   readonly instance: Instance;
   /** What generated code reads besides the state: the bounds, the values of each domain, the hints, and the test of a branch. */
@@ -24,9 +24,9 @@ export interface Size {
 }
 
 /** A state, which need not be reachable. */
-export interface Sample {
+export interface StateSample {
   readonly state: object;
-  readonly size: Size;
+  readonly size: SampledSize;
 }
 
 const FIRST_VALUE = 3;
@@ -34,7 +34,7 @@ const MAX_NODES = 7;
 /** A proof allows any number of faults. */
 const BUDGET = 3;
 
-export const namesIn = ({ free, domains }: Signature): string[] => [
+export const sizeVariableNames = ({ free, domains }: ModelSignature): string[] => [
   ...free.map(boundCode),
   ...domains.map(({ domain }) => domain.id),
   "hints",
@@ -44,9 +44,9 @@ export const namesIn = ({ free, domains }: Signature): string[] => [
 /** `undefined` if the model throws for these bounds. */
 export function sizeAt(
   { model, budgets }: Instance,
-  signature: Signature,
+  signature: ModelSignature,
   bounds: Assignments,
-): Size | undefined {
+): SampledSize | undefined {
   let instance: Instance;
   try {
     const faults = Object.entries(budgets).map(([name, budget]) => [
@@ -60,34 +60,34 @@ export function sizeAt(
   const hints = Object.entries(systemOf(instance)!.hints ?? {}).map(([name, hint]) => [
     name,
     (state: object, ...given: unknown[]) => {
-      const value = hint.value(draftOf(instance, { state }), ...given);
+      const value = hint.value(plainDraftOf(instance, { state }), ...given);
       if (hint.is !== undefined || typeof value === "boolean") return value;
       throw new TypeError(
-        `hint ${name} answers ${show(value)}: let it answer true or false, or name its type in \`is\``,
+        `hint ${name} answers ${showValue(value)}: let it answer true or false, or name its type in \`is\``,
       );
     },
   ]);
   const values = [
     ...signature.free.map((name) => bounds[name]),
-    ...signature.domains.map(({ domain }) => valuesOf(domain, bounds)),
+    ...signature.domains.map(({ domain }) => domainValues(domain, bounds)),
     Object.fromEntries(hints),
     signature.refinement && matcherAt(instance, signature.refinement),
   ];
   return {
     instance,
     reached: [],
-    names: Object.fromEntries(namesIn(signature).map((name, i) => [name, values[i]])),
+    names: Object.fromEntries(sizeVariableNames(signature).map((name, i) => [name, values[i]])),
   };
 }
 
-function matcherAt(instance: Instance, refinement: Refinement) {
+function matcherAt(instance: Instance, refinement: AdoRefinement) {
   const { view, replay } = refinement.at(instance);
   const views = new WeakMap<object, AdoView>();
   return (state: object, round: number, index: number, content: unknown): boolean => {
     try {
-      const { rounds } = entry(views, state, () => view(draftOf(instance, { state })));
+      const { rounds } = getOrCreate(views, state, () => view(plainDraftOf(instance, { state })));
       const at = { round, index };
-      return exists(rounds, at) && isSameData(content, replay(branch(rounds, at)));
+      return positionExists(rounds, at) && isSameData(content, replay(branch(rounds, at)));
     } catch {
       // In a state that no run reaches, the rounds may be no tree.
       return false;
@@ -99,7 +99,10 @@ function matcherAt(instance: Instance, refinement: Refinement) {
  * Small sizes mislead: two nodes are each other's neighbours, with three or four all majorities nearly agree, and two ballots have none between them.
  * @returns sizes to try induction at, the most telling first; and larger ones, which are only sampled unless the prover fails
  */
-export function sizesFor(instance: Instance, signature: Signature): { tried: Size[]; larger: Size[] } {
+export function samplingSizes(
+  instance: Instance,
+  signature: ModelSignature,
+): { tried: SampledSize[]; larger: SampledSize[] } {
   const { free, domains } = signature;
   const changed = (
     from: Assignments,
@@ -135,7 +138,7 @@ export function sizesFor(instance: Instance, signature: Signature): { tried: Siz
   );
   const ordered = free.filter((name) => numbers.includes(name) && !ofNodes.includes(name));
   const voters = domains.flatMap(({ form, quorums }) => (quorums?.length ? form.bounds : []));
-  const tried = distinct([
+  const tried = distinctByJson([
     first,
     ...raised(ordered.slice(0, 1), 1),
     ...raised(voters, 2),
@@ -146,7 +149,7 @@ export function sizesFor(instance: Instance, signature: Signature): { tried: Siz
     ),
     ...[2, 1].map((value) => changed(first, free, () => value)),
   ]);
-  const all = distinct([
+  const all = distinctByJson([
     ...tried,
     ...[1, 2].map((by) => changed(first, free, (value) => value + by)),
     // Where ballots are dealt out in turn, each node must get several.
@@ -159,13 +162,13 @@ export function sizesFor(instance: Instance, signature: Signature): { tried: Siz
   const isSmall = (bounds: Assignments): boolean =>
     bounds === first ||
     domains.every(({ domain, quorums }) => !quorums || (domain.count.at(bounds) as number) <= MAX_NODES);
-  const built = (some: readonly Assignments[]): Size[] =>
+  const built = (some: readonly Assignments[]): SampledSize[] =>
     some.filter(isSmall).flatMap((bounds) => sizeAt(instance, signature, bounds) ?? []);
   return { tried: built(tried), larger: built(all.slice(tried.length)) };
 }
 
-/** Each bound by itself beyond the sizes of {@link sizesFor}, at an even and an odd value. */
-export const farSizes = (instance: Instance, signature: Signature): Size[] =>
+/** Each bound by itself beyond the sizes of {@link samplingSizes}, at an even and an odd value. */
+export const farSizes = (instance: Instance, signature: ModelSignature): SampledSize[] =>
   [3, 4].flatMap((by) =>
     signature.free.flatMap(
       (name) =>

@@ -1,20 +1,20 @@
 /** The atoms of a template as a table. A *row* is one state with a value for each variable, and has a bit for each atom. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { bitCount } from "../../../modelling/schema/drafts/layout.ts";
-import { distinct } from "../../../modelling/schema/plain/same.ts";
-import { spend } from "../../prove/logic/work.ts";
+import { distinctByJson } from "../../../modelling/schema/plain/same.ts";
+import { spendSteps } from "../../prove/logic/work.ts";
 import { type Atom, atomsOf } from "../language/atoms.ts";
-import { type Group, groupsOf, MAX_CONJUNCTS, type Member } from "../language/quantified.ts";
-import type { Signature } from "../language/signature.ts";
-import { hasRoomForMore, type Template } from "../language/templates.ts";
-import { type Terms, termsOf } from "../language/terms.ts";
-import { Generator, type Tuple } from "./generated.ts";
-import { namesIn, type Sample } from "./sizes.ts";
+import { type AtomGroup, atomGroupsOf, type GroupMember, MAX_CONJUNCTS } from "../language/quantified.ts";
+import type { ModelSignature } from "../language/signature.ts";
+import { type ClauseTemplate, hasRoomForMore } from "../language/templates.ts";
+import { availableTerms, type Terms } from "../language/terms.ts";
+import { type BinderValues, EvaluatorGenerator } from "./generated.ts";
+import { type StateSample, sizeVariableNames } from "./sizes.ts";
 
-export interface Row {
-  readonly sample: Sample;
-  readonly tuple: Tuple;
+export interface AtomRow {
+  readonly sample: StateSample;
+  readonly tuple: BinderValues;
   readonly plain: Int32Array;
   /** The bits of the quantified atoms, once they were needed. */
   quantified?: Int32Array;
@@ -29,8 +29,8 @@ function bitsWhere<T>(items: readonly T[], test: (item: T) => boolean): Int32Arr
 }
 
 export class AtomTable {
-  readonly template: Template;
-  readonly generator: Generator;
+  readonly template: ClauseTemplate;
+  readonly generator: EvaluatorGenerator;
   readonly atoms: readonly Atom[];
   /** The bits of all atoms, and of those that are not far. */
   readonly all: Int32Array;
@@ -38,19 +38,19 @@ export class AtomTable {
   /** How often each atom is true. */
   readonly shares: readonly number[];
   /** Rows of samples. There are some typical ones, and one for each clause that a sample has refuted. */
-  readonly refuting: Row[] = [];
-  readonly #signature: Signature;
+  readonly refuting: AtomRow[] = [];
+  readonly #signature: ModelSignature;
   readonly #terms: Terms;
-  readonly #tuples: ReturnType<Generator["tuples"]>;
-  readonly #bits: ReturnType<Generator["bits"]>;
-  readonly #rows = new WeakMap<Sample, Row[]>();
+  readonly #tuples: ReturnType<EvaluatorGenerator["tuples"]>;
+  readonly #bits: ReturnType<EvaluatorGenerator["bits"]>;
+  readonly #rows = new WeakMap<StateSample, AtomRow[]>();
   #quantified: QuantifiedAtoms | undefined;
 
-  constructor(signature: Signature, template: Template, typical: readonly Sample[] = []) {
+  constructor(signature: ModelSignature, template: ClauseTemplate, typical: readonly StateSample[] = []) {
     this.template = template;
-    this.generator = new Generator(template.binders, namesIn(signature));
+    this.generator = new EvaluatorGenerator(template.binders, sizeVariableNames(signature));
     this.#signature = signature;
-    this.#terms = termsOf(signature, template.binders);
+    this.#terms = availableTerms(signature, template.binders);
     this.atoms = atomsOf(signature, this.#terms).filter(({ isFar }) => !isFar || hasRoomForMore(template));
     this.all = bitsWhere(this.atoms, () => true);
     this.near = bitsWhere(this.atoms, ({ isFar }) => !isFar);
@@ -64,33 +64,33 @@ export class AtomTable {
     this.shares = this.atoms.map(
       (_, atom) => rows.filter(({ plain }) => hasBit(plain, atom)).length / (rows.length || 1),
     );
-    spend(STEPS_PER_ATOM * this.atoms.length);
+    spendSteps(STEPS_PER_ATOM * this.atoms.length);
   }
 
   get quantified(): QuantifiedAtoms {
     this.#quantified ??= new QuantifiedAtoms(
-      groupsOf(this.#signature, this.template.binders, this.#terms),
+      atomGroupsOf(this.#signature, this.template.binders, this.#terms),
       this.generator,
     );
     return this.#quantified;
   }
 
-  rowsOf(sample: Sample): Row[] {
-    return entry(this.#rows, sample, () => {
+  rowsOf(sample: StateSample): AtomRow[] {
+    return getOrCreate(this.#rows, sample, () => {
       const { state, size } = sample;
       const counts = this.template.binders.map(({ over }) =>
         over.kind === "domain" ? over.count.at(size.instance.bounds) : 1,
       );
       // A limit must stop it before the tuples fill the memory.
-      spend(counts.reduce<number>((product, count) => product * (count as number), STEPS_PER_TUPLE));
+      spendSteps(counts.reduce<number>((product, count) => product * (count as number), STEPS_PER_TUPLE));
       return this.#tuples(state, size.names).map((tuple) => this.rowOf(sample, tuple));
     });
   }
 
-  rowOf(sample: Sample, tuple: Tuple): Row {
+  rowOf(sample: StateSample, tuple: BinderValues): AtomRow {
     const plain = new Int32Array((this.atoms.length + 31) >> 5);
     this.#bits(sample.state, sample.size.names, tuple, plain);
-    spend(this.atoms.length);
+    spendSteps(this.atoms.length);
     return { sample, tuple, plain };
   }
 }
@@ -99,27 +99,33 @@ const STEPS_PER_ATOM = 200;
 const STEPS_PER_TUPLE = 50;
 
 /** The members of one cost and depth. */
-export interface Tier {
+export interface CostTier {
   readonly cost: number;
   readonly isDeep: boolean;
   readonly bits: Int32Array;
 }
 
 export class QuantifiedAtoms {
-  readonly members: readonly Member[];
-  readonly tiers: readonly Tier[];
+  readonly members: readonly GroupMember[];
+  readonly tiers: readonly CostTier[];
   readonly negatable: Int32Array;
-  readonly #groups: { fill: ReturnType<Generator["masks"]>; masks: Int32Array; program: Int32Array }[];
+  readonly #groups: {
+    fill: ReturnType<EvaluatorGenerator["masks"]>;
+    masks: Int32Array;
+    program: Int32Array;
+  }[];
 
-  constructor(groups: readonly Group[], generator: Generator) {
+  constructor(groups: readonly AtomGroup[], generator: EvaluatorGenerator) {
     const members = groups.flatMap((group) => group.members);
     const kinds = [...new Set(members.map(({ kind }) => kind))];
     this.members = members;
-    this.tiers = distinct(kinds.map(({ cost, isDeep }) => ({ cost, isDeep }))).map(({ cost, isDeep }) => ({
-      cost,
-      isDeep,
-      bits: bitsWhere(members, ({ kind }) => kind.cost === cost && kind.isDeep === isDeep),
-    }));
+    this.tiers = distinctByJson(kinds.map(({ cost, isDeep }) => ({ cost, isDeep }))).map(
+      ({ cost, isDeep }) => ({
+        cost,
+        isDeep,
+        bits: bitsWhere(members, ({ kind }) => kind.cost === cost && kind.isDeep === isDeep),
+      }),
+    );
     this.negatable = bitsWhere(members, ({ kind }) => kind.mayNegate);
     this.#groups = groups.map((group) => {
       // Each member has the places of its masks, and then its threshold. The last mask has all values.
@@ -130,15 +136,15 @@ export class QuantifiedAtoms {
       }
       return { fill: generator.masks(group), masks: new Int32Array(2 * group.tests.length + 1), program };
     });
-    spend(STEPS_PER_ATOM * members.length);
+    spendSteps(STEPS_PER_ATOM * members.length);
   }
 
-  bitsOf(row: Row): Int32Array {
+  bitsOf(row: AtomRow): Int32Array {
     row.quantified ??= this.#evaluate(row);
     return row.quantified;
   }
 
-  #evaluate({ sample: { state, size }, tuple }: Row): Int32Array {
+  #evaluate({ sample: { state, size }, tuple }: AtomRow): Int32Array {
     const bits = new Int32Array(this.negatable.length);
     let member = 0;
     for (const { fill, masks, program } of this.#groups) {
@@ -153,7 +159,7 @@ export class QuantifiedAtoms {
         if (bitCount(passing) >= thresholds[program[at + MAX_CONJUNCTS]!]!) bits[member >> 5]! |= 1 << member;
       }
     }
-    spend(member);
+    spendSteps(member);
     return bits;
   }
 }

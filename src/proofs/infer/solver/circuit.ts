@@ -1,21 +1,21 @@
 /** Boolean circuits of `and` and `not`. A *wire* is twice the number of a gate or an input, and one more for its negation. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { tick } from "../../prove/logic/work.ts";
 
 export type Wire = number;
 
 export const [ON, OFF] = [0, 1];
 
-export const not = (wire: Wire): Wire => wire ^ 1;
+export const notWire = (wire: Wire): Wire => wire ^ 1;
 
 /** The values that something can have, each with the wire that says so. At most one wire is on. */
-export type Cases<T> = ReadonlyMap<T, Wire>;
+export type WireCases<T> = ReadonlyMap<T, Wire>;
 
-export const always = <T>(value: T): Cases<T> => new Map([[value, ON]]);
+export const constantCases = <T>(value: T): WireCases<T> => new Map([[value, ON]]);
 
-export const truthCases = (wire: Wire): Cases<boolean> =>
-  new Map([[true, wire] as const, [false, not(wire)] as const].filter(([, when]) => when !== OFF));
+export const truthCases = (wire: Wire): WireCases<boolean> =>
+  new Map([[true, wire] as const, [false, notWire(wire)] as const].filter(([, when]) => when !== OFF));
 
 export class Circuit {
   /** The operands of each gate; `undefined` for an input. */
@@ -29,61 +29,61 @@ export class Circuit {
   /** A new input, which is off by default. */
   input(): Wire {
     const wire = this.#add(undefined);
-    this.defaults.push(not(wire));
+    this.defaults.push(notWire(wire));
     return wire;
   }
 
   /** New inputs that choose one of some values, by default the first. */
-  choice<T>(values: readonly T[]): Cases<T> {
+  choice<T>(values: readonly T[]): WireCases<T> {
     if (values.length > MAX_FLAGS) return this.#binaryChoice(values);
     const others = values.slice(1).map(() => this.input());
     for (const [i, one] of others.entries())
-      for (const other of others.slice(0, i)) this.facts.push(not(this.both(one, other)));
-    const wires = [not(this.or(others)), ...others];
+      for (const other of others.slice(0, i)) this.facts.push(notWire(this.both(one, other)));
+    const wires = [notWire(this.or(others)), ...others];
     return new Map(values.map((value, i) => [value, wires[i]!]));
   }
 
-  #binaryChoice<T>(values: readonly T[]): Cases<T> {
+  #binaryChoice<T>(values: readonly T[]): WireCases<T> {
     let wires = [ON];
     while (wires.length < values.length) {
       const bit = this.input();
-      wires = wires.flatMap((wire) => [this.both(wire, not(bit)), this.both(wire, bit)]);
+      wires = wires.flatMap((wire) => [this.both(wire, notWire(bit)), this.both(wire, bit)]);
     }
-    this.facts.push(not(this.or(wires.slice(values.length))));
+    this.facts.push(notWire(this.or(wires.slice(values.length))));
     return new Map(values.map((value, i) => [value, wires[i]!]));
   }
 
   both(a: Wire, b: Wire): Wire {
     if (a > b) return this.both(b, a);
     if (a === ON || a === b) return b;
-    if (a === OFF || a === not(b)) return OFF;
-    return entry(this.#gates, a * WIRES + b, () => this.#add([a, b]));
+    if (a === OFF || a === notWire(b)) return OFF;
+    return getOrCreate(this.#gates, a * WIRES + b, () => this.#add([a, b]));
   }
 
   and(wires: readonly Wire[]): Wire {
     if (wires.includes(OFF)) return OFF;
     const open = [...new Set(wires)].filter((wire) => wire !== ON).sort((a, b) => a - b);
     if (open.length <= 2) return this.both(open[0] ?? ON, open[1] ?? ON);
-    if (open.some((wire, i) => open[i + 1] === not(wire))) return OFF;
-    return entry(this.#gates, open.join(), () => this.#add(open));
+    if (open.some((wire, i) => open[i + 1] === notWire(wire))) return OFF;
+    return getOrCreate(this.#gates, open.join(), () => this.#add(open));
   }
 
   or(wires: readonly Wire[]): Wire {
-    return not(this.and(wires.map(not)));
+    return notWire(this.and(wires.map(notWire)));
   }
 
   /** One case for each value among some that exclude each other, and of which one applies. */
-  merged<T>(cases: readonly (readonly [T, Wire])[]): Cases<T> {
+  merged<T>(cases: readonly (readonly [T, Wire])[]): WireCases<T> {
     const wires = new Map<T, Wire[]>();
-    for (const [value, wire] of cases) if (wire !== OFF) entry(wires, value, () => []).push(wire);
+    for (const [value, wire] of cases) if (wire !== OFF) getOrCreate(wires, value, () => []).push(wire);
     return new Map([...wires].map(([value, own]) => [value, wires.size === 1 ? ON : this.or(own)]));
   }
 
-  map<A, B>(cases: Cases<A>, code: (value: A) => B): Cases<B> {
+  map<A, B>(cases: WireCases<A>, code: (value: A) => B): WireCases<B> {
     return this.merged([...cases].map(([value, wire]) => [code(value), wire]));
   }
 
-  flatMap<A, B>(cases: Cases<A>, code: (value: A) => Cases<B>): Cases<B> {
+  flatMap<A, B>(cases: WireCases<A>, code: (value: A) => WireCases<B>): WireCases<B> {
     const all: [B, Wire][] = [];
     for (const [value, wire] of cases)
       for (const [result, own] of code(value)) all.push([result, this.both(wire, own)]);
@@ -91,7 +91,7 @@ export class Circuit {
   }
 
   /** That the values of two things pass a test. */
-  related<A, B>(some: Cases<A>, others: Cases<B>, test: (a: A, b: B) => boolean): Wire {
+  related<A, B>(some: WireCases<A>, others: WireCases<B>, test: (a: A, b: B) => boolean): Wire {
     const wires: Wire[] = [];
     for (const [a, wire] of some) {
       const passing = [...others].flatMap(([b, own]) => (test(a, b) ? own : []));
@@ -101,7 +101,7 @@ export class Circuit {
   }
 
   /** How many of some wires are on. */
-  count(wires: readonly Wire[]): Cases<number> {
+  count(wires: readonly Wire[]): WireCases<number> {
     let atLeast = [ON];
     for (const wire of wires.filter((one) => one !== OFF)) {
       const before = atLeast;
@@ -109,7 +109,7 @@ export class Circuit {
         i === 0 ? ON : this.or([own, this.both(before[i - 1]!, wire)]),
       );
     }
-    return this.merged(atLeast.map((own, i) => [i, this.both(own, not(atLeast[i + 1] ?? OFF))]));
+    return this.merged(atLeast.map((own, i) => [i, this.both(own, notWire(atLeast[i + 1] ?? OFF))]));
   }
 
   #add(operands: readonly Wire[] | undefined): Wire {

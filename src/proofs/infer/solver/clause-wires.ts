@@ -1,28 +1,28 @@
 /** Evaluates expressions in a state that depends on wires. The prover's interpreter could, but takes a hundred times as long. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { taggedBody } from "../language/code.ts";
 import {
-  type Comparison,
-  type Expression,
+  type ClauseExpression,
+  type ComparisonOperator,
+  domainValues,
   type Primitive,
-  partsOf,
   type Quantifier,
   STATE,
-  valuesOf,
+  subexpressions,
 } from "../language/expression.ts";
-import { always, type Circuit, not, OFF, ON, truthCases, type Wire } from "./circuit.ts";
-import type { Data, Items } from "./term-wires.ts";
+import { type Circuit, constantCases, notWire, OFF, ON, truthCases, type Wire } from "./circuit.ts";
+import type { WiredData, WiredItems } from "./term-wires.ts";
 
 export interface WiredState {
-  readonly data: Data;
-  hint(name: string, given: readonly Primitive[]): Data;
+  readonly data: WiredData;
+  hint(name: string, given: readonly Primitive[]): WiredData;
   /** The replay of the branch up to a position; `undefined` outside the tree. */
-  replayTo(round: number, index: number): Data;
+  replayTo(round: number, index: number): WiredData;
 }
 
-const COMPARISONS: { readonly [By in Comparison]: (a: unknown, b: unknown) => boolean } = {
+const COMPARISONS: { readonly [By in ComparisonOperator]: (a: unknown, b: unknown) => boolean } = {
   "===": (a, b) => a === b,
   "!==": (a, b) => a !== b,
   "<": (a, b) => (a as number) < (b as number),
@@ -31,17 +31,17 @@ const COMPARISONS: { readonly [By in Comparison]: (a: unknown, b: unknown) => bo
   ">=": (a, b) => (a as number) >= (b as number),
 };
 
-const NOTHING: Data = always(undefined);
+const NOTHING: WiredData = constantCases(undefined);
 const noMemo = (): Memo => ({});
 
 /** The values of an expression. Each level of branches is for one of its variables. */
 interface Memo {
-  data?: Data;
+  data?: WiredData;
   branches?: Map<unknown, Memo>;
 }
 
 export function wireOfClause(
-  clause: Expression,
+  clause: ClauseExpression,
   circuit: Circuit,
   state: WiredState,
   bounds: Assignments,
@@ -54,8 +54,11 @@ class Evaluation {
   readonly #state: WiredState;
   readonly #bounds: Assignments;
   /** For each variable, its value and what identifies that. */
-  readonly #bindings = new Map<Expression, { readonly data: Data; readonly key: unknown }>();
-  readonly #known = new Map<Expression, { readonly variables: Expression[]; readonly root: Memo }>();
+  readonly #bindings = new Map<ClauseExpression, { readonly data: WiredData; readonly key: unknown }>();
+  readonly #known = new Map<
+    ClauseExpression,
+    { readonly variables: ClauseExpression[]; readonly root: Memo }
+  >();
 
   constructor(circuit: Circuit, state: WiredState, bounds: Assignments) {
     this.#circuit = circuit;
@@ -63,8 +66,8 @@ class Evaluation {
     this.#bounds = bounds;
   }
 
-  wireOf(test: Expression): Wire {
-    if (test.kind === "not") return not(this.wireOf(test.of));
+  wireOf(test: ClauseExpression): Wire {
+    if (test.kind === "not") return notWire(this.wireOf(test.of));
     if (test.kind !== "and" && test.kind !== "or") return this.#dataOf(test).get(true) ?? OFF;
     const [wires, decisive] = [[] as Wire[], test.kind === "and" ? OFF : ON];
     for (const part of test.parts) {
@@ -74,27 +77,27 @@ class Evaluation {
     return this.#circuit[test.kind](wires);
   }
 
-  #dataOf(expression: Expression): Data {
-    const { variables, root } = entry(this.#known, expression, () => ({
-      variables: [...new Set(partsOf(expression))].filter((part) => this.#bindings.has(part)),
+  #dataOf(expression: ClauseExpression): WiredData {
+    const { variables, root } = getOrCreate(this.#known, expression, () => ({
+      variables: [...new Set(subexpressions(expression))].filter((part) => this.#bindings.has(part)),
       root: {},
     }));
     let memo: Memo = root;
     for (const variable of variables) {
       memo.branches ??= new Map();
-      memo = entry(memo.branches, this.#bindings.get(variable)!.key, noMemo);
+      memo = getOrCreate(memo.branches, this.#bindings.get(variable)!.key, noMemo);
     }
     memo.data ??= this.#compute(expression);
     return memo.data;
   }
 
-  #compute(expression: Expression): Data {
+  #compute(expression: ClauseExpression): WiredData {
     const circuit = this.#circuit;
     switch (expression.kind) {
       case "variable":
         return expression === STATE ? this.#state.data : this.#bindings.get(expression)!.data;
       case "constant":
-        return always(expression.value);
+        return constantCases(expression.value);
       case "field":
         return circuit.flatMap(
           this.#dataOf(expression.of),
@@ -141,7 +144,7 @@ class Evaluation {
     }
   }
 
-  #areSame(some: Data, others: Data): Wire {
+  #areSame(some: WiredData, others: WiredData): Wire {
     const circuit = this.#circuit;
     const areSame = (a: unknown, b: unknown): Wire => {
       if (a instanceof Map && b instanceof Map && a.size === b.size)
@@ -157,7 +160,7 @@ class Evaluation {
     );
   }
 
-  #hint(call: Expression & { kind: "hint" }, given: readonly Primitive[]): Data {
+  #hint(call: ClauseExpression & { kind: "hint" }, given: readonly Primitive[]): WiredData {
     const next = call.given[given.length];
     if (next === undefined) return this.#state.hint(call.name, given);
     return this.#circuit.flatMap(this.#dataOf(next), (value) =>
@@ -165,48 +168,48 @@ class Evaluation {
     );
   }
 
-  #quantified(quantifier: Quantifier): Data {
+  #quantified(quantifier: Quantifier): WiredData {
     const [circuit, { kind, binder }, body] = [this.#circuit, quantifier, taggedBody(quantifier)];
     const { variable, over, position } = binder;
     const items =
       over.kind === "domain"
-        ? valuesOf(over, this.#bounds).map((value) => ({ when: ON, item: always(value) }))
+        ? domainValues(over, this.#bounds).map((value) => ({ when: ON, item: constantCases(value) }))
         : this.#itemsOf(over);
     const wires = items.map(({ when, item }, i) => {
       this.#bind(variable, item);
       if (position) this.#bind(position, this.#positionOf(items, i));
       const passes = this.wireOf(body);
-      return circuit.both(when, kind === "every" ? not(passes) : passes);
+      return circuit.both(when, kind === "every" ? notWire(passes) : passes);
     });
     this.#bindings.delete(variable);
     if (kind === "count") return circuit.count(wires);
-    return truthCases(kind === "every" ? not(circuit.or(wires)) : circuit.or(wires));
+    return truthCases(kind === "every" ? notWire(circuit.or(wires)) : circuit.or(wires));
   }
 
-  #bind(variable: Expression, data: Data): void {
+  #bind(variable: ClauseExpression, data: WiredData): void {
     this.#bindings.set(variable, { data, key: data.size === 1 ? data.keys().next().value : data });
   }
 
-  #itemsOf(expression: Expression): Items {
+  #itemsOf(expression: ClauseExpression): WiredItems {
     return [...this.#dataOf(expression)].flatMap(([items, wire]) =>
       Array.isArray(items)
-        ? (items as Items).map(({ when, item }) => ({ when: this.#circuit.both(wire, when), item }))
+        ? (items as WiredItems).map(({ when, item }) => ({ when: this.#circuit.both(wire, when), item }))
         : [],
     );
   }
 
-  #positionOf(items: Items, at: number): Data {
+  #positionOf(items: WiredItems, at: number): WiredData {
     return this.#circuit.count(items.slice(0, at).map(({ when }) => when));
   }
 
-  #itemAt(items: Items, position: number): Data {
+  #itemAt(items: WiredItems, position: number): WiredData {
     if (items.every(({ when }) => when === ON)) return items[position]?.item ?? NOTHING;
     const circuit = this.#circuit;
     const cases = items.map(
       ({ when, item }, i) =>
         [item, circuit.both(when, this.#positionOf(items, i).get(position) ?? OFF)] as const,
     );
-    const none = not(circuit.or(cases.map(([, wire]) => wire)));
+    const none = notWire(circuit.or(cases.map(([, wire]) => wire)));
     return circuit.flatMap(circuit.merged([...cases, [NOTHING, none]]), (item) => item);
   }
 }

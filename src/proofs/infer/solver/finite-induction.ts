@@ -1,11 +1,11 @@
 /** Induction at one small size, as questions about a circuit. The prover translates the model's steps and properties. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { type Instance, systemOf } from "../../../modelling/model/instance.ts";
-import { branch, exists, type Position } from "../../../specifications/ado/ado-r.ts";
+import { branch, type Position, positionExists } from "../../../specifications/ado/ado-r.ts";
 import type { AdoView } from "../../../specifications/refine/ado-view.ts";
 import type { Proof } from "../../../verdicts/judge/proof.ts";
-import { field } from "../../prove/code/members.ts";
+import { readNamedMember } from "../../prove/code/members.ts";
 import { and, not as negation } from "../../prove/logic/formulas.ts";
 import { asState } from "../../prove/stages/plain-state.ts";
 import type { Store } from "../../prove/state/store.ts";
@@ -13,33 +13,33 @@ import { claimsOf } from "../../prove/system/claims.ts";
 import { Obligations } from "../../prove/system/obligations.ts";
 import { SymbolicSystem } from "../../prove/system/symbolic-system.ts";
 import { call } from "../../prove/values/callable.ts";
-import { execute, isDefined } from "../../prove/values/execution.ts";
+import { execute, noHazardGoal } from "../../prove/values/execution.ts";
 import type { Value } from "../../prove/values/value.ts";
-import type { Expression } from "../language/expression.ts";
-import type { Refinement, Replay } from "../language/refinement.ts";
-import { Circuit, not, OFF, type Wire } from "./circuit.ts";
+import type { ClauseExpression } from "../language/expression.ts";
+import type { AdoRefinement, BranchReplay } from "../language/refinement.ts";
+import { Circuit, notWire, OFF, type Wire } from "./circuit.ts";
+import { CircuitQuery } from "./circuit-query.ts";
 import { type WiredState, wireOfClause } from "./clause-wires.ts";
-import { Question } from "./question.ts";
-import { type Data, type Items, TermWires } from "./term-wires.ts";
+import { TermWires, type WiredData, type WiredItems } from "./term-wires.ts";
 
 /** The most elements of a set with a large domain. */
 const SLOTS = 6;
 
 /** In place of an action: the question is whether some clauses imply the goal, in any one state. */
-export const NO_STEP = "";
+export const IMPLICATION_ONLY = "";
 
 interface KnownState extends WiredState {
-  readonly clauses: Map<Expression, Wire>;
+  readonly clauses: Map<ClauseExpression, Wire>;
 }
 
 /** Whether a step of one action can break a goal. */
 export interface InductionQuery {
   /** @returns the clauses that it cannot do without, the two states of a counterexample, or `undefined` if it gives up */
   assuming(
-    clauses: readonly Expression[],
+    clauses: readonly ClauseExpression[],
     conflicts: number,
   ):
-    | { readonly core: readonly Expression[] }
+    | { readonly core: readonly ClauseExpression[] }
     | {
         readonly before: object;
         after(): object | undefined;
@@ -51,7 +51,7 @@ export interface InductionQuery {
 
 export class FiniteInduction {
   readonly #instance: Instance;
-  readonly #refinement: { readonly property: string; readonly replay: Replay } | undefined;
+  readonly #refinement: { readonly property: string; readonly replay: BranchReplay } | undefined;
   readonly #isRoomChecked: boolean;
   readonly #circuit = new Circuit();
   readonly #wires = new TermWires(this.#circuit);
@@ -61,7 +61,7 @@ export class FiniteInduction {
   readonly #failures = new Map<string, Wire[]>();
 
   /** @throws Unprovable if the model cannot be written out at this size, as the methods do */
-  constructor(instance: Instance, proof: Proof, refinement?: Refinement) {
+  constructor(instance: Instance, proof: Proof, refinement?: AdoRefinement) {
     const { fixed, properties, unlimited } = proof;
     this.#instance = instance;
     this.#refinement = refinement && { ...refinement, ...refinement.at(instance) };
@@ -85,34 +85,34 @@ export class FiniteInduction {
    * @param isImplied whether the properties of states need not be kept
    */
   attempts(
-    goal: Expression | undefined,
+    goal: ClauseExpression | undefined,
     action: string | undefined,
     { assumesModel = true, assumesProperties = true, isImplied = false } = {},
   ): InductionQuery[] {
     const failures =
       goal === undefined
-        ? entry(this.#failures, JSON.stringify([action, isImplied]), () =>
+        ? getOrCreate(this.#failures, JSON.stringify([action, isImplied]), () =>
             this.#failuresOf(action, isImplied),
           )
         : [this.#breach(goal, action)];
     if (failures.every((wire) => wire === OFF)) return [];
-    const implied = action === NO_STEP || !assumesProperties ? this.#obligations.properties : [];
+    const implied = action === IMPLICATION_ONLY || !assumesProperties ? this.#obligations.properties : [];
     const hypotheses = assumesModel && action !== undefined ? this.#obligations.hypotheses(implied) : [];
     // The prover's quick strategies do without the minor ones.
     const givens = [this.#system.setup, ...hypotheses.filter(({ isMinor }) => !isMinor)].map(({ term }) =>
       this.#wires.wireOf(term),
     );
-    const after = action === NO_STEP ? this.#system.arbitrary : this.#obligations.step(action).after;
+    const after = action === IMPLICATION_ONLY ? this.#system.arbitrary : this.#obligations.step(action).after;
     return failures.flatMap((failure) => (failure === OFF ? [] : this.#attempt(failure, givens, after)));
   }
 
   #attempt(failure: Wire, givens: readonly Wire[], after: Store): InductionQuery {
-    let question: Question;
+    let question: CircuitQuery;
     const before = this.#system.arbitrary;
     const read = (store: Store) => asState(this.#instance.root, plainOf(this.#stateOf(store).data, question));
     return {
       assuming: (clauses, conflicts) => {
-        question ??= new Question(this.#circuit, failure, givens);
+        question ??= new CircuitQuery(this.#circuit, failure, givens);
         const wires = clauses.map((clause) => this.#wireOf(clause, before));
         const answer = question.ask(wires, conflicts);
         if (answer === "unsat") return { core: clauses.filter((_, i) => question.isInCore(wires[i]!)) };
@@ -130,18 +130,18 @@ export class FiniteInduction {
     };
   }
 
-  #breach(clause: Expression, action: string | undefined): Wire {
-    if (action === NO_STEP) return not(this.#wireOf(clause, this.#system.arbitrary));
+  #breach(clause: ClauseExpression, action: string | undefined): Wire {
+    if (action === IMPLICATION_ONLY) return notWire(this.#wireOf(clause, this.#system.arbitrary));
     const { term, hazards, after } = this.#obligations.step(action);
     const holds = this.#wireOf(clause, after);
     if (action !== undefined && holds === this.#wireOf(clause, this.#system.arbitrary)) return OFF;
-    return this.#circuit.both(this.#wires.wireOf(and(term, isDefined(hazards))), not(holds));
+    return this.#circuit.both(this.#wires.wireOf(and(term, noHazardGoal(hazards))), notWire(holds));
   }
 
   #failuresOf(action: string | undefined, isImplied: boolean): Wire[] {
     const obligations = this.#obligations;
     const all =
-      action === NO_STEP
+      action === IMPLICATION_ONLY
         ? obligations.properties.flatMap((claim) => obligations.ofImplication(claim))
         : obligations.ofStep(action, isImplied ? obligations.properties : []);
     const open = all.filter(({ isEvident }) => !isEvident);
@@ -149,35 +149,38 @@ export class FiniteInduction {
       .flatMap(({ hazards }) => hazards)
       .filter(({ kind }) => kind === "limit" || (kind === "room" && !this.#isRoomChecked));
     return open.map(({ premise, goal }) =>
-      this.#wires.wireOf(and(isDefined(limits), premise, negation(goal))),
+      this.#wires.wireOf(and(noHazardGoal(limits), premise, negation(goal))),
     );
   }
 
-  #wireOf(clause: Expression, store: Store): Wire {
+  #wireOf(clause: ClauseExpression, store: Store): Wire {
     const state = this.#stateOf(store);
-    return entry(state.clauses, clause, () =>
+    return getOrCreate(state.clauses, clause, () =>
       wireOfClause(clause, this.#circuit, state, this.#instance.bounds),
     );
   }
 
   #stateOf(store: Store): KnownState {
     const system = this.#system;
-    const dataOf = (code: () => Value): Data => execute(true, () => this.#wires.dataOf(code())).result;
-    const [{ hints }, asked] = [systemOf(this.#instance)!, new Map<string, Data>()];
+    const dataOf = (code: () => Value): WiredData => execute(true, () => this.#wires.dataOf(code())).result;
+    const [{ hints }, asked] = [systemOf(this.#instance)!, new Map<string, WiredData>()];
     let view: Value;
-    return entry(this.#states, store, () => ({
+    return getOrCreate(this.#states, store, () => ({
       data: dataOf(() => system.draft(store).contents()),
       clauses: new Map(),
       replayTo: (round, index) =>
-        entry(asked, `${round} ${index}`, () =>
+        getOrCreate(asked, `${round} ${index}`, () =>
           dataOf(() => {
             const { property, replay } = this.#refinement!;
-            view ??= call(field(system.find(property, "properties"), "view"), system.draftOfModel(store));
+            view ??= call(
+              readNamedMember(system.find(property, "properties"), "view"),
+              system.draftOfModel(store),
+            );
             return system.run(replayTo, view, system.valueOf({ round, index }), system.valueOf(replay));
           }),
         ),
       hint: (name, given) =>
-        entry(asked, JSON.stringify([name, given]), () =>
+        getOrCreate(asked, JSON.stringify([name, given]), () =>
           dataOf(() =>
             system.run(hints![name]!.value, system.draft(store), ...given.map((one) => system.valueOf(one))),
           ),
@@ -186,26 +189,26 @@ export class FiniteInduction {
   }
 }
 
-const replayTo = ({ rounds }: AdoView, at: Position, replay: Replay): unknown =>
-  exists(rounds, at) ? replay(branch(rounds, at)) : undefined;
+const replayTo = ({ rounds }: AdoView, at: Position, replay: BranchReplay): unknown =>
+  positionExists(rounds, at) ? replay(branch(rounds, at)) : undefined;
 
 /** The wires that are on if some data is a plain value. */
-function wishesFor(data: Data, plain: unknown): Wire[] {
+function wishesFor(data: WiredData, plain: unknown): Wire[] {
   return [...data]
     .flatMap(([value, wire]) => {
       if (Object(value) !== value || Object(plain) !== plain) return value === plain ? wire : [];
       if (value instanceof Map)
         return [wire, ...[...value].flatMap(([name, own]) => wishesFor(own, Object(plain)[name]))];
       const left = [...(plain as unknown[])];
-      return (value as Items).flatMap(({ when, item }) => {
+      return (value as WiredItems).flatMap(({ when, item }) => {
         const at = left.findIndex((one) => mayBe(item, one));
-        return at < 0 ? not(when) : [when, ...wishesFor(item, left.splice(at, 1)[0])];
+        return at < 0 ? notWire(when) : [when, ...wishesFor(item, left.splice(at, 1)[0])];
       });
     })
     .filter((wire) => wire > OFF);
 }
 
-function mayBe(data: Data, plain: unknown): boolean {
+function mayBe(data: WiredData, plain: unknown): boolean {
   if (Object(plain) !== plain) return data.has(plain as never);
   return (
     Array.isArray(plain) ||
@@ -215,12 +218,12 @@ function mayBe(data: Data, plain: unknown): boolean {
   );
 }
 
-function plainOf(data: Data, question: Question): unknown {
+function plainOf(data: WiredData, question: CircuitQuery): unknown {
   const [value] = [...data].find(([, wire]) => question.isOn(wire)) ?? [];
   if (value instanceof Map)
     return Object.fromEntries([...value].map(([name, field]) => [name, plainOf(field, question)]));
   if (!Array.isArray(value)) return value;
-  return (value as Items)
+  return (value as WiredItems)
     .filter(({ when }) => question.isOn(when))
     .map(({ item }) => plainOf(item, question));
 }

@@ -4,10 +4,10 @@
  */
 
 import { growWords } from "../../../search/explore/steps/words.ts";
-import { spend } from "../../prove/logic/work.ts";
+import { spendSteps } from "../../prove/logic/work.ts";
 import { ActivityQueue } from "./activity-queue.ts";
 
-export type Answer = "sat" | "unsat" | "unknown";
+export type SatAnswer = "sat" | "unsat" | "unknown";
 
 /** Where its length is in the arena. Its literals follow, the two watched ones first. */
 type Clause = number;
@@ -76,7 +76,7 @@ export class SatSolver {
   }
 
   /** @param conflicts how many it may meet.  @param preferred literals that are made true, in their order, where that is easy */
-  solve(assumptions: readonly number[], conflicts: number, preferred: readonly number[] = []): Answer {
+  solve(assumptions: readonly number[], conflicts: number, preferred: readonly number[] = []): SatAnswer {
     this.#backtrack(0);
     this.core = new Set();
     let [met, restart, interval] = [0, FIRST_RESTART, FIRST_RESTART];
@@ -148,7 +148,7 @@ export class SatSolver {
     let conflict: Clause | undefined;
     while (conflict === undefined && this.#propagated < this.#trail.length)
       conflict = this.#visitWatchers(this.#trail[this.#propagated++]! ^ 1);
-    spend(this.#propagated - first);
+    spendSteps(this.#propagated - first);
     return conflict;
   }
 

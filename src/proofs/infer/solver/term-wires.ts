@@ -1,22 +1,31 @@
 /** Turns the prover's terms and values at a small size into wires. */
 
-import { entry } from "../../../base/entry.ts";
-import { product } from "../../../base/product.ts";
+import { cartesianProduct } from "../../../base/cartesian-product.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Literal } from "../../prove/logic/data.ts";
 import { instantiateForall } from "../../prove/logic/quantifiers.ts";
 import { type FunctionSymbol, literal, type Term } from "../../prove/logic/term.ts";
-import { refuse } from "../../prove/values/execution.ts";
-import { isListed } from "../../prove/values/list.ts";
-import { Fields } from "../../prove/values/record.ts";
-import { casesOf, type Single, Thing, type Value } from "../../prove/values/value.ts";
+import { refuseToProve } from "../../prove/values/execution.ts";
+import { isIterableObject } from "../../prove/values/list.ts";
+import { SymbolicRecord } from "../../prove/values/record.ts";
+import { casesOf, type SingleValue, SymbolicObject, type Value } from "../../prove/values/value.ts";
 import type { Primitive } from "../language/expression.ts";
-import { always, type Cases, type Circuit, not, OFF, ON, truthCases, type Wire } from "./circuit.ts";
+import {
+  type Circuit,
+  constantCases,
+  notWire,
+  OFF,
+  ON,
+  truthCases,
+  type Wire,
+  type WireCases,
+} from "./circuit.ts";
 
 /** Plain data, in which each part depends on wires. */
-export type Data = Cases<Primitive | Items | ReadonlyMap<string, Data>>;
+export type WiredData = WireCases<Primitive | WiredItems | ReadonlyMap<string, WiredData>>;
 
 /** The elements of an array, a set or a list. */
-export type Items = readonly { readonly when: Wire; readonly item: Data }[];
+export type WiredItems = readonly { readonly when: Wire; readonly item: WiredData }[];
 
 /** What stands for the values of a number that has too many to list, such as the place of a choice. */
 const ANY_NUMBER = Array.from({ length: 128 }, (_, i) => i);
@@ -25,8 +34,8 @@ const MAX_INDICES = 8;
 export class TermWires {
   readonly #circuit: Circuit;
   readonly #wires = new Map<Term, Wire>();
-  readonly #cases = new Map<Term, Cases<Literal>>();
-  readonly #cells = new Map<FunctionSymbol, Map<string, Cases<Literal>>>();
+  readonly #cases = new Map<Term, WireCases<Literal>>();
+  readonly #cells = new Map<FunctionSymbol, Map<string, WireCases<Literal>>>();
 
   constructor(circuit: Circuit) {
     this.#circuit = circuit;
@@ -34,11 +43,11 @@ export class TermWires {
 
   /** @throws Unprovable if it is not written out, as the other methods do */
   wireOf(term: Term): Wire {
-    return entry(this.#wires, term, () => this.#wire(term));
+    return getOrCreate(this.#wires, term, () => this.#wire(term));
   }
 
   /** Must run within an execution.  @param value has no drafts */
-  dataOf(value: Value): Data {
+  dataOf(value: Value): WiredData {
     const circuit = this.#circuit;
     const cases = circuit.merged(
       casesOf(value).map(({ when, value }) => [value, this.wireOf(when)] as const),
@@ -46,29 +55,31 @@ export class TermWires {
     return circuit.flatMap(cases, (single) => this.#dataOf(single));
   }
 
-  #dataOf(single: Single): Data {
-    if (single instanceof Fields)
-      return always(new Map(single.entries().map(([name, field]) => [name, this.dataOf(field)])));
-    if (!(single instanceof Thing)) return single ? this.#casesOf(single) : always(single);
-    const segments = isListed(single) ? single.items().segments : undefined;
+  #dataOf(single: SingleValue): WiredData {
+    if (single instanceof SymbolicRecord)
+      return constantCases(new Map(single.entries().map(([name, field]) => [name, this.dataOf(field)])));
+    if (!(single instanceof SymbolicObject)) return single ? this.#casesOf(single) : constantCases(single);
+    const segments = isIterableObject(single) ? single.items().segments : undefined;
     if (segments === undefined || segments.some(({ binders }) => binders.length > 0))
-      return refuse("this size is too large to be written out");
+      return refuseToProve("this size is too large to be written out");
     // An array whose indices begin above 0 has gaps before them.
     const present = segments.filter(({ item }) => item !== undefined);
-    return always(present.map(({ when, item }) => ({ when: this.wireOf(when), item: this.dataOf(item) })));
+    return constantCases(
+      present.map(({ when, item }) => ({ when: this.wireOf(when), item: this.dataOf(item) })),
+    );
   }
 
-  #casesOf(term: Term): Cases<Literal> {
+  #casesOf(term: Term): WireCases<Literal> {
     return term.sort === "Bool"
       ? truthCases(this.wireOf(term))
-      : entry(this.#cases, term, () => this.#value(term));
+      : getOrCreate(this.#cases, term, () => this.#value(term));
   }
 
   #wire(term: Term): Wire {
     const [circuit, { operator, operands }] = [this.#circuit, term];
     const related = (test: (a: Literal, b: Literal) => boolean): Wire =>
       circuit.related(this.#casesOf(operands[0]!), this.#casesOf(operands[1]!), test);
-    if (operator === "not") return not(this.wireOf(operands[0]!));
+    if (operator === "not") return notWire(this.wireOf(operands[0]!));
     if (operator === "and") return circuit.and(operands.map((operand) => this.wireOf(operand)));
     if (operator === "forall") return circuit.and(instancesOf(term).map((one) => this.wireOf(one)));
     if (operator === "=") return related((a, b) => a === b);
@@ -76,45 +87,45 @@ export class TermWires {
     return this.#value(term).get(true) ?? OFF;
   }
 
-  #value({ operator, operands, details: { value, factors, symbol } }: Term): Cases<Literal> {
+  #value({ operator, operands, details: { value, factors, symbol } }: Term): WireCases<Literal> {
     const circuit = this.#circuit;
     const all = operands.map((operand) => this.#casesOf(operand));
     const combined = (
-      a: Cases<Literal>,
-      b: Cases<Literal>,
+      a: WireCases<Literal>,
+      b: WireCases<Literal>,
       code: (x: number, y: number) => number,
-    ): Cases<Literal> => circuit.flatMap(a, (x) => circuit.map(b, (y) => code(x as number, y as number)));
+    ): WireCases<Literal> => circuit.flatMap(a, (x) => circuit.map(b, (y) => code(x as number, y as number)));
     switch (operator) {
       case "ite":
         return circuit.flatMap(all[0]!, (isFirst) => all[isFirst ? 1 : 2]!);
       case "sum":
         return all.reduce(
           (sum, part, i) => combined(sum, part, (x, y) => x + factors![i]! * y),
-          always(value!),
+          constantCases(value!),
         );
       case "div":
         return combined(all[0]!, all[1]!, (x, y) => Math.floor(x / y));
       case "mod":
         return combined(all[0]!, all[1]!, (x, y) => ((x % y) + y) % y);
       case "apply": {
-        const at = (keys: readonly Literal[]): Cases<Literal> =>
+        const at = (keys: readonly Literal[]): WireCases<Literal> =>
           keys.length === all.length
             ? this.#cell(symbol!, keys)
             : circuit.flatMap(all[keys.length]!, (key) => at([...keys, key]));
         return at([]);
       }
       default:
-        return always(value!);
+        return constantCases(value!);
     }
   }
 
-  #cell(symbol: FunctionSymbol, keys: readonly Literal[]): Cases<Literal> {
+  #cell(symbol: FunctionSymbol, keys: readonly Literal[]): WireCases<Literal> {
     const circuit = this.#circuit;
     const isNew = !this.#cells.has(symbol);
-    const cells = entry(this.#cells, symbol, () => new Map());
+    const cells = getOrCreate(this.#cells, symbol, () => new Map());
     const values =
       symbol.range === "Bool" ? [false, true] : (symbol.values?.map((one) => one.literal!) ?? ANY_NUMBER);
-    const cell = entry(cells, JSON.stringify(keys), () => circuit.choice([...new Set(values)]));
+    const cell = getOrCreate(cells, JSON.stringify(keys), () => circuit.choice([...new Set(values)]));
     for (const { term, level } of isNew ? symbol.facts : []) {
       const fact = level === 0 ? this.wireOf(term) : ON;
       if (fact !== ON) circuit.facts.push(fact);
@@ -130,6 +141,6 @@ export class TermWires {
 function instancesOf(quantifier: Term): Term[] {
   const bound = quantifier.details.bound!;
   if (bound.length > 2 || bound.some(({ sort }) => sort !== "Int")) return [];
-  const tuples = product(bound.map(() => ANY_NUMBER.slice(0, MAX_INDICES)));
+  const tuples = cartesianProduct(bound.map(() => ANY_NUMBER.slice(0, MAX_INDICES)));
   return tuples.map((tuple) => instantiateForall(quantifier, (_, i) => literal(tuple[i]!)).body);
 }

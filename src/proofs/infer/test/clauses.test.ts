@@ -1,17 +1,17 @@
 import { describe, expect, test } from "vitest";
 import { Random } from "../../../base/random.ts";
 import { instantiate, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { draftOf } from "../../../modelling/model/plain.ts";
+import { plainDraftOf } from "../../../modelling/model/plain.ts";
 import type { Always } from "../../../modelling/model/property.ts";
 import { blankProof } from "../../../verdicts/judge/proof.ts";
 import { scopeOf } from "../../prove/stages/scope.ts";
 import { modelFrom } from "../../prove/test/fixtures/random-program.ts";
-import { conjunctsOf } from "../conjuncts.ts";
-import { functionCode, modelWith } from "../invariant-code.ts";
-import { negated } from "../language/expression.ts";
+import { groupIntoConjuncts } from "../conjuncts.ts";
+import { functionCode, modelWithConjuncts } from "../invariant-code.ts";
+import { negateExpression } from "../language/expression.ts";
 import { hasRoomForMore } from "../language/templates.ts";
-import { laidOut } from "../layout.ts";
-import { pathTo, Sampling } from "../samples.ts";
+import { wrapCode } from "../layout.ts";
+import { pathTo, StateSampler } from "../samples.ts";
 import { type Clause, clauseOf, excludes } from "../separate/clause.ts";
 import { Separator } from "../separate/separator.ts";
 import { AtomTable } from "../separate/table.ts";
@@ -20,7 +20,7 @@ import { EVERYTHING, RING } from "./fixtures/models.ts";
 
 const instance = instantiate(EVERYTHING);
 const proof = blankProof(scopeOf(instance, ["any"], {}));
-const { signature, separator, sizes, reachable } = new Sampling(instance, proof, { seed: 1, width: 5 });
+const { signature, separator, sizes, reachable } = new StateSampler(instance, proof, { seed: 1, width: 5 });
 const size = sizes[0]!;
 
 function randomClauses(random: Random, count: number): Clause[] {
@@ -33,7 +33,7 @@ function randomClauses(random: Random, count: number): Clause[] {
       random.pick(atoms).test,
       random.oneIn(2) ? kind.testOf(conjuncts) : random.pick(atoms).test,
     ];
-    const literals = tests.map((one) => (random.oneIn(2) ? negated(one) : one));
+    const literals = tests.map((one) => (random.oneIn(2) ? negateExpression(one) : one));
     return clauseOf({ template, literals, cost: 0, isDeep: false }, generator);
   });
 }
@@ -64,16 +64,19 @@ describe("a random clause", () => {
     const [random, outcomes] = [new Random(1), new Set<boolean>()];
     const samples = reachable.filter((sample) => sample.size === size);
     for (const clause of randomClauses(random, 300)) {
-      const conjuncts = conjunctsOf([clause], { signature, taken: [], isTyped: false });
+      const conjuncts = groupIntoConjuncts([clause], { signature, taken: [], isTyped: false });
       const { name, code } = conjuncts[0]!;
-      const lines = [{ name, code: laidOut(code).join("\n") }];
-      const added = modelWith(EVERYTHING, { code: functionCode(lines, signature, false), isAlone: false });
+      const lines = [{ name, code: wrapCode(code).join("\n") }];
+      const added = modelWithConjuncts(EVERYTHING, {
+        code: functionCode(lines, signature, false),
+        isAlone: false,
+      });
       const { test: holds } = propertiesNamed(instantiate(added, size.instance.bounds), [
         name,
       ])[0]![1] as Always<unknown>;
       for (const sample of [1, 2, 3].map(() => random.pick(samples))) {
         outcomes.add(excludes(clause, sample));
-        expect(holds(draftOf(size.instance, { state: sample.state }), 0), code).toBe(
+        expect(holds(plainDraftOf(size.instance, { state: sample.state }), 0), code).toBe(
           !excludes(clause, sample),
         );
       }
@@ -123,7 +126,7 @@ test("no step has to keep a property that the clauses imply", () => {
 
 test("a long conjunct is broken at its loosest operators, and never within a string", () => {
   const long = `x.role === "a || b (${"c".repeat(70)}"`;
-  expect(laidOut(`(s) => s.all.every((x) => (${long} || x.isUp) && x.term > 0)`)).toEqual([
+  expect(wrapCode(`(s) => s.all.every((x) => (${long} || x.isUp) && x.term > 0)`)).toEqual([
     "(s) =>",
     "  s.all.every((x) =>",
     "    (",

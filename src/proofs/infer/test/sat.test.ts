@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Circuit, not } from "../solver/circuit.ts";
-import { Question } from "../solver/question.ts";
+import { Circuit, notWire } from "../solver/circuit.ts";
+import { CircuitQuery } from "../solver/circuit-query.ts";
 import { SatSolver } from "../solver/sat.ts";
 
 const VARIABLES = 10;
@@ -67,7 +67,7 @@ describe("a question about a circuit", () => {
     const values = Array.from({ length }, (_, i) => i);
     const [free, counted] = [circuit.choice(values), circuit.choice(values)];
     const inputs = values.slice(0, 4).map(() => circuit.input());
-    const question = new Question(
+    const question = new CircuitQuery(
       circuit,
       circuit.related(counted, circuit.count(inputs), (a, b) => a === b),
       [],
@@ -80,7 +80,7 @@ describe("a question about a circuit", () => {
       true,
       true,
     ]);
-    expect(question.ask([free.get(1)!, counted.get(4)!, not(inputs[0]!)], Infinity)).toBe("unsat");
+    expect(question.ask([free.get(1)!, counted.get(4)!, notWire(inputs[0]!)], Infinity)).toBe("unsat");
     expect([free.get(1)!, counted.get(4)!].map((wire) => question.isInCore(wire))).toEqual([false, true]);
   });
 });

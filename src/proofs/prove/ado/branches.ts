@@ -1,51 +1,51 @@
 /** The methods on a branch of the ADO's tree, as a symbolic array. The branch has any length, so it is defined by recursion. */
 
-import { exists, roundAt } from "../../../specifications/ado/ado-r.ts";
-import { itemsOf, slice } from "../code/lists.ts";
-import { field } from "../code/members.ts";
-import type { Program } from "../code/program.ts";
+import { positionExists, roundAt } from "../../../specifications/ado/ado-r.ts";
+import { itemsOf, sliceList } from "../code/lists.ts";
+import { readNamedMember } from "../code/members.ts";
+import type { JavaScriptProgram } from "../code/program.ts";
 import { compareNumbers, type Datum, Sequence } from "../logic/data.ts";
-import { define } from "../logic/definitions.ts";
+import { defineSymbols } from "../logic/definitions.ts";
 import { allEqual, and, atMost, equals, implies, ite, not, precedes } from "../logic/formulas.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
 import { isIn } from "../logic/sizes.ts";
 import {
   FALSE,
   type FunctionSymbol,
+  freshVariable,
   literal,
-  type Meaning,
   ONE,
+  type SymbolMeaning,
   Term,
   type TermValues,
   TRUE,
-  variable,
   ZERO,
 } from "../logic/term.ts";
 import { iterate } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
 import { call } from "../values/callable.ts";
 import { sameData } from "../values/equality.ts";
-import { execute, execution, hazard, refuse } from "../values/execution.ts";
-import { List } from "../values/list.ts";
-import { Fields } from "../values/record.ts";
-import { SequenceShape, type Shape, shapeOf } from "../values/shapes.ts";
-import { concatenated, requirePrintable, SOME_TEXT } from "../values/texts.ts";
+import { execute, execution, noteHazard, refuseToProve } from "../values/execution.ts";
+import { SymbolicArray } from "../values/list.ts";
+import { SymbolicRecord } from "../values/record.ts";
+import { commonShapeOf, SequenceShape, type Shape } from "../values/shapes.ts";
+import { concatenate, requirePrintable, SOME_TEXT } from "../values/texts.ts";
 import {
-  branch,
-  integer,
+  integerTermOf,
   isNullish,
-  merge,
-  present,
+  isTruthy,
+  mergeValues,
+  runBothBranches,
   substituteInValue,
-  truth,
   type Value,
+  withoutNullish,
 } from "../values/value.ts";
 import { isTree, methodAt, previous } from "./rules.ts";
 
-export class Branches {
-  readonly #program: Program;
+export class SymbolicBranches {
+  readonly #program: JavaScriptProgram;
 
-  constructor(program: Program) {
+  constructor(program: JavaScriptProgram) {
     this.#program = program;
   }
 
@@ -57,16 +57,16 @@ export class Branches {
   }
 
   /** `branch(rounds, at)` */
-  at(rounds: Value, at: Value): List {
+  at(rounds: Value, at: Value): SymbolicArray {
     const need = (answer: Value, message: string): void =>
-      hazard("limit", not(truth(answer)), message, { isOfValues: true });
-    need(this.#run(exists, rounds, at), "this position is not in the tree");
+      noteHazard("limit", not(isTruthy(answer)), message, { isOfValues: true });
+    need(this.#run(positionExists, rounds, at), "this position is not in the tree");
     need(this.#run(isTree, rounds), "a round continues at a position that is not in the tree");
     // The recursion reads these too, and its hazards are lost.
-    integer(field(rounds, "length"));
+    integerTermOf(readNamedMember(rounds, "length"));
     iterate(itemsOf(rounds), (round) => {
-      coordinates(field(round, "parent"));
-      itemsOf(field(round, "methods"));
+      coordinates(readNamedMember(round, "parent"));
+      itemsOf(readNamedMember(round, "methods"));
       return NO_EXIT;
     });
     if (execution.isFinite) return unrollBranch(itemsOf(rounds), at);
@@ -76,21 +76,23 @@ export class Branches {
 
   /** `matchesBranch(rounds, held, replay)` */
   matches(rounds: Value, held: Value, replay: Value): Value {
-    const [at, content] = [field(held, "at"), field(held, "content")];
-    for (const printed of [field(held, "where"), at]) requirePrintable(printed);
+    const [at, content] = [readNamedMember(held, "at"), readNamedMember(held, "content")];
+    for (const printed of [readNamedMember(held, "where"), at]) requirePrintable(printed);
     const isSame = (): Value => sameData(content, call(replay, this.at(rounds, at)));
-    const holds = truth(branch(truth(this.#run(exists, rounds, at)), isSame, () => FALSE));
-    return merge(holds, TRUE, concatenated([literal("the log does not match: "), SOME_TEXT]));
+    const holds = isTruthy(
+      runBothBranches(isTruthy(this.#run(positionExists, rounds, at)), isSame, () => FALSE),
+    );
+    return mergeValues(holds, TRUE, concatenate([literal("the log does not match: "), SOME_TEXT]));
   }
 
   /** That the branches of `before` are those of `after`, and the symbol of which that says something. */
   stay(before: Value, after: Value): { readonly term: Term; readonly about: FunctionSymbol } | undefined {
     const [old, next] = [this.#recursion(before), this.#recursion(after)];
     const [was, now] = [old.folded, next.folded];
-    const position = [variable("Int"), variable("Int")];
+    const position = [freshVariable("Int"), freshVariable("Int")];
     if (was.symbol === now.symbol || !areAlike(old.item, next.item)) return undefined;
     const isSame = implies(
-      truth(this.#run(exists, before, positionOf(position))),
+      isTruthy(this.#run(positionExists, before, symbolicPosition(position))),
       equals(was.of(...position), now.of(...position)),
     );
     return { term: forall(position, isSame, [[now.of(...position)]]), about: now.symbol };
@@ -98,21 +100,21 @@ export class Branches {
 
   /** Two symbols for one function. The solver unfolds the definition only of the first, so it does not go on for ever. */
   #recursion(rounds: Value) {
-    const position = [variable("Int"), variable("Int")];
+    const position = [freshVariable("Int"), freshVariable("Int")];
     const { result } = execute(false, () => {
-      const earlier = this.#run(previous, rounds, positionOf(position));
-      const from = coordinates(present(earlier));
+      const earlier = this.#run(previous, rounds, symbolicPosition(position));
+      const from = coordinates(withoutNullish(earlier));
       // The definition is stated in all states, and would contradict itself where a position came before itself.
       const descends = hasPlainParent(this.#run(roundAt, rounds, position[0]))
         ? TRUE
         : precedes(from, position);
-      const method = this.#run(methodAt, rounds, positionOf(position));
+      const method = this.#run(methodAt, rounds, symbolicPosition(position));
       // A branch has copies of the methods, so none of them may change later.
       substituteInValue(method, (term) => term);
       const methods = itemsOf(rounds).segments.flatMap(
-        ({ item }) => itemsOf(field(item, "methods")).segments,
+        ({ item }) => itemsOf(readNamedMember(item, "methods")).segments,
       );
-      const item = shapeOf(methods.map((segment) => segment.item));
+      const item = commonShapeOf(methods.map((segment) => segment.item));
       return { item, goesOn: and(not(isNullish(earlier)), descends), from, method: item.flatten(method) };
     });
     const { item, goesOn, from, method } = result;
@@ -130,13 +132,13 @@ export class Branches {
       }
       return found;
     };
-    const methodsTo: Meaning = (world, ...end) =>
+    const methodsTo: SymbolMeaning = (world, ...end) =>
       new Sequence(
         walk(world, ...end).map((at) =>
           world.with(position, at, () => method.map((term) => world.value(term))),
         ),
       );
-    const [unfolded, folded] = define(
+    const [unfolded, folded] = defineSymbols(
       { name: "branch", terms: [goesOn, ...from, ...method], own: position },
       (declare, parameters) => {
         const [outer, inner] = [declare(theory.sort, methodsTo, AT), declare(theory.sort, methodsTo, AT)];
@@ -152,11 +154,11 @@ export class Branches {
           ]),
         );
         // Each item is a method of the tree.
-        const i = variable("Int");
+        const i = freshVariable("Int");
         const origin = substitution(
           position,
           position.map((_, j) => {
-            const meaning: Meaning = (world, round, index, k) =>
+            const meaning: SymbolMeaning = (world, round, index, k) =>
               walk(world, round, index)[k as number]?.[j] ?? 0;
             return declare("Int", meaning, [...AT, "Int"]).of(...position, i);
           }),
@@ -183,38 +185,38 @@ export class Branches {
 
 /** Whether one term is the round of its parent. Of several kinds of value, `previous` may compare one and go on with another. */
 function hasPlainParent(round: Value): boolean {
-  const own = present(round);
-  const parent = own instanceof Fields ? own.get("parent") : undefined;
-  return parent instanceof Fields && parent.get("round") instanceof Term;
+  const own = withoutNullish(round);
+  const parent = own instanceof SymbolicRecord ? own.get("parent") : undefined;
+  return parent instanceof SymbolicRecord && parent.get("round") instanceof Term;
 }
 
 /** Whether two shapes write `equal` values as the same terms. */
 function areAlike(one: Shape, other: Shape): boolean {
   if (!one.isCanonical || !other.isCanonical || String(one.sorts) !== String(other.sorts)) return false;
-  const value = one.inflate(one.sorts.map(variable));
+  const value = one.inflate(one.sorts.map(freshVariable));
   return other.fits(value) === TRUE && allEqual(one.flatten(value), other.flatten(value)) === TRUE;
 }
 
 /** The sorts of a position. */
 const AT = ["Int", "Int"];
 
-export const positionOf = ([round, index]: readonly Term[]): Fields => Fields.of({ round, index });
+export const symbolicPosition = ([round, index]: readonly Term[]): SymbolicRecord =>
+  SymbolicRecord.of({ round, index });
 
 const coordinates = (position: Value): Term[] =>
-  ["round", "index"].map((name) => integer(field(position, name)));
+  ["round", "index"].map((name) => integerTermOf(readNamedMember(position, name)));
 
 /** At a small size, the branch is found by going through the rounds from the last. */
-function unrollBranch(rounds: List, at: Value): List {
+function unrollBranch(rounds: SymbolicArray, at: Value): SymbolicArray {
   let [round, index] = coordinates(at) as [Term, Term];
   const parts = rounds.segments.toReversed().map(({ when, binders, item }) => {
-    if (binders.length > 0) refuse("there are too many rounds to write them out at a small size");
-    const isOnBranch = and(when, equals(round, integer(field(item, "round"))));
-    const methods = slice(itemsOf(field(item, "methods")), ZERO, index).segments;
-    [round, index] = coordinates(merge(isOnBranch, field(item, "parent"), positionOf([round, index]))) as [
-      Term,
-      Term,
-    ];
+    if (binders.length > 0) refuseToProve("there are too many rounds to write them out at a small size");
+    const isOnBranch = and(when, equals(round, integerTermOf(readNamedMember(item, "round"))));
+    const methods = sliceList(itemsOf(readNamedMember(item, "methods")), ZERO, index).segments;
+    [round, index] = coordinates(
+      mergeValues(isOnBranch, readNamedMember(item, "parent"), symbolicPosition([round, index])),
+    ) as [Term, Term];
     return methods.map((segment) => ({ ...segment, when: and(isOnBranch, segment.when) }));
   });
-  return new List(parts.toReversed().flat());
+  return new SymbolicArray(parts.toReversed().flat());
 }

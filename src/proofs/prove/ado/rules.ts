@@ -8,8 +8,8 @@ import { isSameData } from "../../../modelling/schema/plain/same.ts";
 import {
   type AdoR,
   branch,
-  exists,
   type Position,
+  positionExists,
   type Round,
   roundAt,
 } from "../../../specifications/ado/ado-r.ts";
@@ -45,7 +45,7 @@ export const pullsAreAllowed = (before: AdoR, after: AdoR): boolean =>
   after.every(({ round, parent }) => {
     if (roundAt(before, round) !== undefined) return true;
     const isInTree =
-      exists(before, parent) || (parent.index === 0 && roundAt(after, parent.round) !== undefined);
+      positionExists(before, parent) || (parent.index === 0 && roundAt(after, parent.round) !== undefined);
     const skips = (earlier: Round): boolean =>
       earlier.round < round && earlier.committed >= 0 && isBefore(parent, commitOf(earlier));
     return parent.round < round && isInTree && !before.some(skips);
@@ -79,7 +79,7 @@ export const isOrdered = (rounds: AdoR): boolean => rounds.every(({ round, paren
 
 /** Each round continues an earlier one. The rules keep this true; see `theorems.ts`. */
 export const isTree = (rounds: AdoR): boolean =>
-  isOrdered(rounds) && rounds.every(({ parent }) => exists(rounds, parent));
+  isOrdered(rounds) && rounds.every(({ parent }) => positionExists(rounds, parent));
 
 /** No round has adopted less than an earlier one has committed. The rules keep this true as well. */
 export const isSafe = (rounds: AdoR): boolean =>
@@ -92,7 +92,7 @@ export const isSafe = (rounds: AdoR): boolean =>
 /** The position of the method before that at `at`; for index 0, the parent. `undefined` at the root, and outside the tree. */
 export function previous(rounds: AdoR, at: Position): Position | undefined {
   const own = roundAt(rounds, at.round);
-  if (own === undefined || at.round < 1 || !exists(rounds, at) || own.parent.round >= at.round)
+  if (own === undefined || at.round < 1 || !positionExists(rounds, at) || own.parent.round >= at.round)
     return undefined;
   return at.index > 1 ? { round: at.round, index: at.index - 1 } : own.parent;
 }

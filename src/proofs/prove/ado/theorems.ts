@@ -9,9 +9,9 @@ import {
   type AdoR,
   best,
   branch,
-  exists,
   type Method,
   type Position,
+  positionExists,
 } from "../../../specifications/ado/ado-r.ts";
 import {
   isBefore,
@@ -27,7 +27,7 @@ import {
 } from "./rules.ts";
 
 /** Any two views, and any two positions. */
-export interface Arbitrary {
+export interface TheoremVariables {
   readonly before: AdoR;
   readonly after: AdoR;
   readonly at: Position;
@@ -52,15 +52,15 @@ function byInduction(rounds: AdoR, at: Position, claim: (at: Position) => boolea
 }
 
 const staysAt = (before: AdoR, after: AdoR, at: Position): boolean =>
-  !exists(before, at) || equal(branch(before, at), branch(after, at));
+  !positionExists(before, at) || equal(branch(before, at), branch(after, at));
 
 const continuesAt = (rounds: AdoR, commit: Position, at: Position): boolean =>
   !isCommitted(rounds, commit) ||
-  !exists(rounds, at) ||
+  !positionExists(rounds, at) ||
   isBefore(at, commit) ||
   isPrefix(branch(rounds, commit), branch(rounds, at));
 
-export const THEOREMS: { readonly [name: string]: (any: Arbitrary) => boolean } = {
+export const THEOREMS: { readonly [name: string]: (any: TheoremVariables) => boolean } = {
   "the rounds stay a safe tree": ({ before, after }) =>
     !isSound(before) || !isStep(before, after) || (isTree(after) && isSafe(after)),
 

@@ -4,27 +4,27 @@
  */
 
 import type { Interpretation } from "../evaluate/interpretation.ts";
-import type { Formula } from "../system/symbolic-system.ts";
+import type { CodeFormula } from "../system/symbolic-system.ts";
 import type { Hazard } from "../values/execution.ts";
-import { cellsOf, load } from "./cells.ts";
-import type { Scene } from "./scene.ts";
-import type { Translation } from "./translation.ts";
-import { worldAt } from "./translation.ts";
+import { loadCells, stateCellsOf } from "./cells.ts";
+import type { ComparisonContext } from "./comparison-context.ts";
+import type { ModelTranslation } from "./translation.ts";
+import { interpretationAt } from "./translation.ts";
 
 const isLimit = ({ kind }: Hazard): boolean => kind === "limit";
 
 export class AssumedLimits {
-  readonly #translation: Translation;
-  readonly #scene: Scene;
+  readonly #translation: ModelTranslation;
+  readonly #scene: ComparisonContext;
   /** Has the state after a step, while that of the scene keeps the one before it. */
   readonly #world: Interpretation;
-  readonly #limited: readonly (readonly [string, Formula])[];
+  readonly #limited: readonly (readonly [string, CodeFormula])[];
   readonly #steps = new Map<string | undefined, number>();
 
-  constructor(translation: Translation, scene: Scene) {
+  constructor(translation: ModelTranslation, scene: ComparisonContext) {
     this.#translation = translation;
     this.#scene = scene;
-    this.#world = worldAt(translation, scene.instance.bounds);
+    this.#world = interpretationAt(translation, scene.instance.bounds);
     this.#limited = translation.obligations.assumed.filter(([, { hazards }]) => hazards.some(isLimit));
   }
 
@@ -41,7 +41,7 @@ export class AssumedLimits {
 
     const world = this.#world;
     const isMet = ({ happens }: Hazard): boolean => world.holds(happens);
-    load(world, cellsOf(world, this.#translation.system.root, after));
+    loadCells(world, stateCellsOf(world, this.#translation.system.root, after));
     for (const [, { hazards, presumed = [] }] of shown) {
       const passed = hazards.filter(isLimit).find(isMet);
       if (passed !== undefined && !presumed.some(isMet))

@@ -1,8 +1,8 @@
 /** A plain state as the values of the symbols of a symbolic one. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
-import { type Datum, keyOf } from "../logic/data.ts";
+import { type Datum, tupleKey } from "../logic/data.ts";
 import { equals, not } from "../logic/formulas.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { tick, withinSteps } from "../logic/work.ts";
@@ -16,13 +16,13 @@ interface Cell {
 }
 
 /** For each part without children, its cells by their keys. A set has none for the elements that it lacks. */
-export type Cells = ReadonlyMap<StatePart, ReadonlyMap<string, Cell>>;
+export type StateCells = ReadonlyMap<StatePart, ReadonlyMap<string, Cell>>;
 
 const leavesOf = (part: StatePart): StatePart[] =>
   "scalar" in part.type.form ? [part] : [...part.children.values()].flatMap(leavesOf);
 
 /** The bounds must have their values in `world`. */
-export function cellsOf(world: Interpretation, root: StatePart, state: object): Cells {
+export function stateCellsOf(world: Interpretation, root: StatePart, state: object): StateCells {
   const all = new Map(leavesOf(root).map((part) => [part, new Map<string, Cell>()]));
   const visit = (part: StatePart, keys: readonly Datum[], value: unknown): void => {
     tick();
@@ -36,11 +36,11 @@ export function cellsOf(world: Interpretation, root: StatePart, state: object): 
     } else if (form.kind === "set") {
       for (const element of value as unknown[]) {
         const own = [...keys, ...form.scalar.encode(element)!];
-        const copies = (all.get(part)!.get(keyOf(own))?.data[0] as number | undefined) ?? 0;
-        all.get(part)!.set(keyOf(own), { keys: own, data: [form.isBag ? copies + 1 : true] });
+        const copies = (all.get(part)!.get(tupleKey(own))?.data[0] as number | undefined) ?? 0;
+        all.get(part)!.set(tupleKey(own), { keys: own, data: [form.isBag ? copies + 1 : true] });
       }
     } else if (form.kind !== "volatile")
-      all.get(part)!.set(keyOf(keys), { keys, data: form.scalar.encode(value)! });
+      all.get(part)!.set(tupleKey(keys), { keys, data: form.scalar.encode(value)! });
   };
   visit(root, [], state);
   return all;
@@ -49,19 +49,20 @@ export function cellsOf(world: Interpretation, root: StatePart, state: object): 
 const initialTerms = new WeakMap<StatePart, readonly Term[]>();
 
 /** Makes the arbitrary state this one. Outside its indices, an array has initial values. */
-export function load(world: Interpretation, cells: Cells): void {
+export function loadCells(world: Interpretation, cells: StateCells): void {
   for (const [part, own] of cells) {
-    const initial = entry(initialTerms, part, () => part.leaf.initial());
+    const initial = getOrCreate(initialTerms, part, () => part.leaf.initial());
     const support = part.leaf.isSet ? [...own.values()].map(({ keys }) => [...keys]) : undefined;
     for (const [i, { details }] of arbitraryTerms(part.leaf).entries()) {
-      const at = (keys: readonly Datum[]): Datum => own.get(keyOf(keys))?.data[i] ?? world.value(initial[i]!);
+      const at = (keys: readonly Datum[]): Datum =>
+        own.get(tupleKey(keys))?.data[i] ?? world.value(initial[i]!);
       world.assign(details.symbol!, { at, support });
     }
   }
 }
 
 /** A cell in which a symbolic state is not a plain one. */
-export interface Mismatch {
+export interface CellMismatch {
   readonly part: StatePart;
   readonly keys: readonly Datum[];
   readonly symbolic: readonly Datum[];
@@ -73,16 +74,16 @@ const MAX_STEPS_OF_LISTING = 300_000;
 export function mismatchOf(
   world: Interpretation,
   store: Store,
-  { before, after }: { readonly before: Cells; readonly after: Cells },
-): Mismatch | undefined {
-  const at = (part: StatePart, keys: readonly Datum[]): Mismatch => ({
+  { before, after }: { readonly before: StateCells; readonly after: StateCells },
+): CellMismatch | undefined {
+  const at = (part: StatePart, keys: readonly Datum[]): CellMismatch => ({
     part,
     keys,
     symbolic: world.with(part.leaf.keys, keys, () => store.terms(part.leaf).map((term) => world.value(term))),
   });
   for (const [part, own] of after)
     for (const { keys, data } of own.values())
-      if (keyOf(at(part, keys).symbolic) !== keyOf(data)) return at(part, keys);
+      if (tupleKey(at(part, keys).symbolic) !== tupleKey(data)) return at(part, keys);
   for (const [part, own] of after) {
     const [{ leaf, type }, [term]] = [part, store.terms(part.leaf)];
     if (type.form.kind !== "set") continue;
@@ -90,7 +91,7 @@ export function mismatchOf(
     const members =
       withinSteps(MAX_STEPS_OF_LISTING, () => world.solutions(leaf.keys, isHeld)) ??
       [...before.get(part)!.values()].map(({ keys }) => keys).filter((keys) => at(part, keys).symbolic[0]);
-    const extra = members.find((keys) => !own.has(keyOf(keys)));
+    const extra = members.find((keys) => !own.has(tupleKey(keys)));
     if (extra !== undefined) return at(part, extra);
   }
   return undefined;

@@ -4,17 +4,24 @@ import { inspect } from "node:util";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Domain } from "../../../modelling/schema/domain.ts";
 import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
+import { blankDatum, type Datum, tupleKey } from "../logic/data.ts";
 import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
-import type { Parameter, Step } from "../system/symbolic-system.ts";
-import { describes, plainOf } from "../values/concrete.ts";
-import { type Cells, cellsOf, load, mismatchOf } from "./cells.ts";
-import { hasLargePicks, labelWith, type Picks, PlainSteps, positionOf, type Result } from "./plain-steps.ts";
-import { SameClaims } from "./same-claims.ts";
-import { SameOperands } from "./same-operands.ts";
+import type { SymbolicParameter, SymbolicStep } from "../system/symbolic-system.ts";
+import { describesRealValue, plainDataOf } from "../values/concrete.ts";
+import { loadCells, mismatchOf, type StateCells, stateCellsOf } from "./cells.ts";
+import { ClaimComparison } from "./claim-comparison.ts";
+import { ComparisonContext, type ComparisonFindings, type PredictedErrors } from "./comparison-context.ts";
+import { OperandComparison } from "./operand-comparison.ts";
+import {
+  hasLargePicks,
+  labelWith,
+  type ParameterPicks,
+  PlainSteps,
+  pickedPosition,
+  type ValueOrThrown,
+} from "./plain-steps.ts";
 import { SampleAudit } from "./sample-audit.ts";
-import { type Findings, Scene, type Trouble } from "./scene.ts";
-import { mayBeEndless, startOf, type Translation } from "./translation.ts";
+import { entryFunctionOf, type ModelTranslation, mayBeEndless } from "./translation.ts";
 
 /** A value that the formulas allow for a parameter. */
 interface Offer {
@@ -23,23 +30,23 @@ interface Offer {
   readonly value: unknown;
 }
 
-export class Comparison {
-  readonly scene: Scene;
+export class StepComparison {
+  readonly scene: ComparisonContext;
   readonly plain: PlainSteps;
-  readonly #translation: Translation;
-  readonly #operands: SameOperands;
-  readonly #claims: SameClaims;
+  readonly #translation: ModelTranslation;
+  readonly #operands: OperandComparison;
+  readonly #claims: ClaimComparison;
   readonly #audit: SampleAudit;
   /** The contents of the current state, as values for the symbols of the formulas. */
-  #cells: Cells = new Map();
+  #cells: StateCells = new Map();
 
   /** @throws Difference, as its methods do. They also throw TooMuchWork */
-  constructor(translation: Translation, instance: Instance, findings: Findings) {
-    this.scene = new Scene(translation, instance, findings);
+  constructor(translation: ModelTranslation, instance: Instance, findings: ComparisonFindings) {
+    this.scene = new ComparisonContext(translation, instance, findings);
     this.plain = new PlainSteps(instance);
     this.#translation = translation;
-    this.#operands = new SameOperands(translation, this.scene);
-    this.#claims = new SameClaims(translation, this.scene, this.#operands);
+    this.#operands = new OperandComparison(translation, this.scene);
+    this.#claims = new ClaimComparison(translation, this.scene, this.#operands);
     this.#audit = new SampleAudit(instance, translation.scope);
   }
 
@@ -47,8 +54,8 @@ export class Comparison {
   enter(state: object): void {
     const { scene } = this;
     scene.enter(state);
-    this.#cells = cellsOf(scene.world, this.#translation.system.root, state);
-    load(scene.world, this.#cells);
+    this.#cells = stateCellsOf(scene.world, this.#translation.system.root, state);
+    loadCells(scene.world, this.#cells);
     this.#claims.ofState();
   }
 
@@ -56,7 +63,7 @@ export class Comparison {
    * Compares a step from the state, which for `init` is the initial one, and the claims about it.
    * @returns the state after it, if there is one
    */
-  step(action: string | undefined, picks: Picks): object | undefined {
+  step(action: string | undefined, picks: ParameterPicks): object | undefined {
     const [{ scene, plain }, step] = [this, this.#translation.obligations.step(action)];
     const transition = plain.transition(action);
     scene.begin(() => `${transition.name}(…)`, hasLargePicks(transition, picks));
@@ -90,10 +97,14 @@ export class Comparison {
     return after;
   }
 
-  #compareResults(step: Step, trouble: Trouble, result: Result<object | undefined>): void {
+  #compareResults(
+    step: SymbolicStep,
+    trouble: PredictedErrors,
+    result: ValueOrThrown<object | undefined>,
+  ): void {
     const { scene } = this;
     if ("error" in result) {
-      if (trouble.kind === "none") scene.unforeseen(startOf(step), "the step", result.error);
+      if (trouble.kind === "none") scene.unforeseen(entryFunctionOf(step), "the step", result.error);
       return;
     }
     const after = result.value;
@@ -105,16 +116,16 @@ export class Comparison {
     if (trouble.kind === "limit") return;
     if (scene.world.holds(step.term) !== (after !== undefined))
       scene.differ(
-        startOf(step),
+        entryFunctionOf(step),
         `the step is ${after ? "" : "not "}enabled, and the formulas say the opposite`,
       );
     if (after !== undefined) this.#compareStates(step, after);
   }
 
   /** Gives the constants of a step their values.  @returns the real values, unless some parameter has none */
-  #choose(action: string | undefined, picks: Picks): unknown[] | undefined {
+  #choose(action: string | undefined, picks: ParameterPicks): unknown[] | undefined {
     const [{ scene }, step] = [this, this.#translation.obligations.step(action)];
-    const differ = (what: string): never => scene.differ(startOf(step), what);
+    const differ = (what: string): never => scene.differ(entryFunctionOf(step), what);
     const all = step.parameters.flatMap(({ constants }) => constants);
     scene.world.choose(
       all,
@@ -130,21 +141,21 @@ export class Comparison {
         return "error" in real
           ? undefined
           : differ(`choosing ${name} has no error, and the formulas have one`);
-      if ("error" in real) return scene.unforeseen(startOf(step), `choosing ${name}`, real.error);
+      if ("error" in real) return scene.unforeseen(entryFunctionOf(step), `choosing ${name}`, real.error);
       this.#operands.compare(
         parameter.watchpoints,
         ({ steps }) => steps.offered(scene.state, steps.transition(action).parameters[i]![1], picks[i]),
         (evaluate) => this.#withEachChoice(parameter, evaluate),
       );
       const values = offers.map(({ value }) => value);
-      if (!describes(values, real.value))
+      if (!describesRealValue(values, real.value))
         differ(
           `the choices of ${name} are ${inspectOnOneLine(real.value)}, and in the formulas ${inspectOnOneLine(values)}`,
         );
       if (offers.length === 0 && scene.world.holds(step.term) && !scene.world.holds(parameter.when))
         differ(`${name} has no choice, and the formulas say that the step is enabled`);
       if (offers.length === 0) return undefined;
-      const position = positionOf(domain, picks[i], offers.length);
+      const position = pickedPosition(domain, picks[i], offers.length);
       scene.world.choose(parameter.constants, offers[position]!.data);
       chosen.push(real.value[position]);
     }
@@ -152,7 +163,7 @@ export class Comparison {
   }
 
   /** Runs `code` with the current values of a parameter's constants, and again for each value that the real test of `where` gets. */
-  #withEachChoice({ source, constants }: Parameter, code: () => void): void {
+  #withEachChoice({ source, constants }: SymbolicParameter, code: () => void): void {
     const { world } = this.scene;
     code();
     for (const data of typeof source === "function" ? source(world) : []) {
@@ -162,9 +173,13 @@ export class Comparison {
   }
 
   /** The values that the formulas allow for a parameter. If it ranges over a whole type, only `pick` is tried. */
-  #offers(parameter: Parameter, { within }: Domain<unknown>, pick: unknown): Offer[] | Trouble {
+  #offers(
+    parameter: SymbolicParameter,
+    { within }: Domain<unknown>,
+    pick: unknown,
+  ): Offer[] | PredictedErrors {
     const [{ scene }, { source, constants, when, value }] = [this, parameter];
-    const troubleNow = (): Trouble | undefined => {
+    const troubleNow = (): PredictedErrors | undefined => {
       const trouble = scene.troubleIn(parameter);
       scene.note(parameter, trouble);
       return trouble.kind === "none" ? undefined : trouble;
@@ -177,7 +192,7 @@ export class Comparison {
       const trouble = troubleNow();
       if (trouble !== undefined) return trouble;
       if (!scene.world.holds(when)) continue;
-      const own = plainOf(scene.world, value);
+      const own = plainDataOf(scene.world, value);
       // The copies in a bag are one choice.
       const isCopy = within !== undefined && offers.length > 0 && isSame(own, offers.at(-1)!.value);
       if (!isCopy) offers.push({ data, value: own });
@@ -186,7 +201,7 @@ export class Comparison {
   }
 
   /** Whether the step overflows, in the code and in the formulas, and the proof assumes that none does. */
-  #isAssumedAway({ hazards }: Step, error: unknown): boolean {
+  #isAssumedAway({ hazards }: SymbolicStep, error: unknown): boolean {
     const { instance, world } = this.scene;
     return (
       this.#translation.scope.assumeInRange === true &&
@@ -195,18 +210,18 @@ export class Comparison {
     );
   }
 
-  #compareStates(step: Step, after: object): void {
+  #compareStates(step: SymbolicStep, after: object): void {
     const { scene } = this;
-    const cells = cellsOf(scene.world, this.#translation.system.root, after);
+    const cells = stateCellsOf(scene.world, this.#translation.system.root, after);
     const mismatch = mismatchOf(scene.world, step.after, { before: this.#cells, after: cells });
     if (mismatch === undefined) return;
     const { part, keys, symbolic } = mismatch;
-    const real = cells.get(part)!.get(keyOf(keys))?.data ?? [false];
-    const what = keys.length === 0 ? part.path : `${part.path} at ${keyOf(keys)}`;
+    const real = cells.get(part)!.get(tupleKey(keys))?.data ?? [false];
+    const what = keys.length === 0 ? part.path : `${part.path} at ${tupleKey(keys)}`;
     const place = step.after.written.get(part.leaf)?.place;
     scene.differ(
-      place?.isOfModel() ? place : startOf(step),
-      `after the step, ${what} is ${keyOf(real)}, and in the formulas ${keyOf(symbolic)}`,
+      place?.isOfModel() ? place : entryFunctionOf(step),
+      `after the step, ${what} is ${tupleKey(real)}, and in the formulas ${tupleKey(symbolic)}`,
     );
   }
 }

@@ -1,27 +1,27 @@
 /** Which branches of the model's code the compared states have taken. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import { blankDatum, Sequence } from "../logic/data.ts";
-import type { Loop } from "../logic/loop.ts";
+import type { SymbolicLoop } from "../logic/loop.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
 import { ifExact } from "../logic/sums.ts";
 import { FALSE, type Term } from "../logic/term.ts";
 import { TooMuchWork } from "../logic/work.ts";
-import type { Branch, CodeLocation, Extent, Watchpoint } from "../values/execution.ts";
+import type { BranchWatchpoint, CodeLocation, Watchpoint, WorkExtent } from "../values/execution.ts";
 
 /** Code that runs in a state: `"state"` stands for the claims about it, and an action for its steps. The action `undefined` is `init`. */
-export type InState = "state" | { readonly action: string | undefined };
-export type Origin = "system" | InState;
+export type StateCodeOrigin = "state" | { readonly action: string | undefined };
+export type CodeOrigin = "system" | StateCodeOrigin;
 
-/** One way that some code can go: a {@link Branch} with all its occurrences in the formulas, and how often it was covered. */
-export interface Way {
+/** One way that some code can go: a {@link BranchWatchpoint} with all its occurrences in the formulas, and how often it was covered. */
+export interface CoveredBranch {
   readonly key: string;
   readonly place: CodeLocation;
   readonly outcome: string;
-  readonly of: Branch["of"];
+  readonly of: BranchWatchpoint["of"];
   /** Some conditions under which it goes that way. They may have the variables of loops. */
-  readonly visits: { readonly origin: Origin; readonly when: Term }[];
+  readonly visits: { readonly origin: CodeOrigin; readonly when: Term }[];
   /** How often a comparison has gone that way, without an error. */
   count: number;
   /** Whether a comparison that ended in an error has gone that way. Some ways always end in one. */
@@ -32,7 +32,7 @@ export interface Way {
   isFollowed?: boolean;
 }
 
-export const keyOfWay = ({ place, outcome }: Branch): string => `${place.key} ${outcome}`;
+export const branchKey = ({ place, outcome }: BranchWatchpoint): string => `${place.key} ${outcome}`;
 
 /** A way counts as rare, and is watched, until so many comparisons have taken it. */
 const ENOUGH = 6;
@@ -40,24 +40,24 @@ const ENOUGH = 6;
 const MAX_VISITS = 24;
 
 type Watched =
-  | { readonly when: Term; readonly way: Way }
-  | { readonly when: Term; readonly loop: Loop; readonly inner: readonly Watched[] };
+  | { readonly when: Term; readonly way: CoveredBranch }
+  | { readonly when: Term; readonly loop: SymbolicLoop; readonly inner: readonly Watched[] };
 
-const isWitnessedError = ({ of, isTakenInError }: Way): boolean => of === "error" && isTakenInError;
+const isWitnessedError = ({ of, isTakenInError }: CoveredBranch): boolean => of === "error" && isTakenInError;
 
-export const isRareWay = (way: Way): boolean =>
+export const isRareBranch = (way: CoveredBranch): boolean =>
   (way.count < ENOUGH && !isWitnessedError(way)) || way.isFollowed === true;
 
-export const isMissed = (way: Way): boolean => way.count === 0 && !isWitnessedError(way);
+export const isMissedBranch = (way: CoveredBranch): boolean => way.count === 0 && !isWitnessedError(way);
 
 /** Whether code may go a rare way there. */
 const isRare = (one: Watched, isInError: boolean): boolean =>
   "way" in one
-    ? isRareWay(one.way) && (isInError || one.way.of !== "error")
+    ? isRareBranch(one.way) && (isInError || one.way.of !== "error")
     : one.inner.some((inner) => isRare(inner, isInError));
 
 /** Whether the comparisons that `code` makes go some way. */
-export function takesWay(way: Way, code: () => void): boolean {
+export function takesBranch(way: CoveredBranch, code: () => void): boolean {
   const { count } = way;
   way.isFollowed = true;
   code();
@@ -65,27 +65,27 @@ export function takesWay(way: Way, code: () => void): boolean {
   return way.count > count;
 }
 
-export class Coverage {
+export class BranchCoverage {
   /** The ways that were taken for the first time, until somebody notes where. */
-  readonly newlyTaken: Way[] = [];
-  readonly #ways = new Map<string, Way>();
+  readonly newlyTaken: CoveredBranch[] = [];
+  readonly #ways = new Map<string, CoveredBranch>();
   readonly #watched = new Map<readonly Watchpoint[], readonly Watched[]>();
 
   /** The ways whose conditions do not simplify to false. */
-  get ways(): Way[] {
+  get ways(): CoveredBranch[] {
     return [...this.#ways.values()].filter(({ visits }) => visits.length > 0);
   }
 
   /** Registers the branches of some code, so that {@link note} can count them. */
-  watch(origin: Origin, watchpoints: readonly Watchpoint[]): void {
+  watch(origin: CodeOrigin, watchpoints: readonly Watchpoint[]): void {
     const prepare = (watchpoint: Watchpoint): Watched[] => {
       if (watchpoint.kind === "loop")
         return [{ ...watchpoint, inner: watchpoint.watchpoints.flatMap(prepare) }];
       if (watchpoint.kind !== "branch") return [];
       // A hypothesis leaves out the states in which its claim throws, so each such error needs a witness. Goals must exclude the others.
       if (watchpoint.of === "error" && origin !== "state") return [];
-      const [key, { place, outcome, of }] = [keyOfWay(watchpoint), watchpoint];
-      const way = entry(this.#ways, key, () => ({
+      const [key, { place, outcome, of }] = [branchKey(watchpoint), watchpoint];
+      const way = getOrCreate(this.#ways, key, () => ({
         key,
         place,
         outcome,
@@ -99,12 +99,12 @@ export class Coverage {
       way.visits.push({ origin, when });
       return [{ when, way }];
     };
-    entry(this.#watched, watchpoints, () => watchpoints.flatMap(prepare));
+    getOrCreate(this.#watched, watchpoints, () => watchpoints.flatMap(prepare));
   }
 
   /** Counts the ways that some watched code takes.  @returns whether one of them is rare */
   note(world: Interpretation, watchpoints: readonly Watchpoint[], isInError: boolean): boolean {
-    const taken = new Set<Way>();
+    const taken = new Set<CoveredBranch>();
     const visit = (one: Watched): void => {
       if (!isRare(one, isInError) || ("way" in one && taken.has(one.way)) || !world.holds(one.when)) return;
       if ("way" in one) taken.add(one.way);
@@ -123,7 +123,7 @@ export class Coverage {
 }
 
 /** Runs every loop of some code, before the real code is tried.  @throws TooMuchWork if that would take long; Unprovable */
-export function requireQuick(world: Interpretation, watchpoints: readonly Watchpoint[]): void {
+export function requireQuickLoops(world: Interpretation, watchpoints: readonly Watchpoint[]): void {
   for (const watchpoint of watchpoints) {
     if (
       watchpoint.kind === "extent" &&
@@ -132,7 +132,7 @@ export function requireQuick(world: Interpretation, watchpoints: readonly Watchp
       throw watchpoint.refusal?.() ?? new TooMuchWork();
     if (watchpoint.kind !== "loop" || !world.holds(watchpoint.when)) continue;
     for (const data of watchpoint.loop.run(world).iterations)
-      world.with(watchpoint.loop.variables, data, () => requireQuick(world, watchpoint.watchpoints));
+      world.with(watchpoint.loop.variables, data, () => requireQuickLoops(world, watchpoint.watchpoints));
   }
 }
 
@@ -146,8 +146,8 @@ export const mayGrowLists = (watchpoints: readonly Watchpoint[]): boolean =>
   );
 
 /** The extents that the bounds alone decide. They tell whether a size is too slow before any state is tried. */
-export function extentsOfBounds(watchpoints: readonly Watchpoint[]): Extent[] {
-  const all = (some: readonly Watchpoint[]): Extent[] =>
+export function extentsOfBounds(watchpoints: readonly Watchpoint[]): WorkExtent[] {
+  const all = (some: readonly Watchpoint[]): WorkExtent[] =>
     some.flatMap((one) => (one.kind === "loop" ? all(one.watchpoints) : one.kind === "extent" ? [one] : []));
   const different = new Map(all(watchpoints).map((one) => [`${one.amount.id} ${one.most}`, one]));
   return [...different.values()].filter(

@@ -1,16 +1,16 @@
 /** Tests what the solver is told about symbols against their meanings. One false fact would let it prove anything. */
 
 import type { Random } from "../../../base/random.ts";
-import { narrowest } from "../evaluate/candidates.ts";
+import { narrowestVariable } from "../evaluate/candidates.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
-import { type Node, nodeOf, withBindings } from "../evaluate/node.ts";
-import { sizeOf, valueAt } from "../evaluate/ranges.ts";
+import { type TermNode, termNodeOf, withBindings } from "../evaluate/node.ts";
+import { rangeSize, valueAt } from "../evaluate/ranges.ts";
 import { type Datum, FiniteSet, Sequence } from "../logic/data.ts";
 import { conjunctsOf } from "../logic/formulas.ts";
 import { theoryOf } from "../logic/sequences.ts";
 import { theoryFor } from "../logic/smt-lib.ts";
 import { ifExact } from "../logic/sums.ts";
-import { type FunctionSymbol, type Sort, subterms, type Term, variable } from "../logic/term.ts";
+import { type FunctionSymbol, freshVariable, type Sort, subterms, type Term } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
 import type { RandomValues } from "./random-values.ts";
 
@@ -20,7 +20,7 @@ interface Fact {
 }
 
 /** Where the values of variables come from that nothing restricts. */
-export interface Source {
+export interface RandomValueSource {
   readonly world: Interpretation;
   readonly random: Random;
   readonly values: RandomValues;
@@ -31,8 +31,8 @@ export interface Source {
 const TRIES = 3;
 const MAX_STEPS = 50_000;
 
-/** The facts that some formulas rest on. Each call of {@link Facts.testNext} tests one, in a round robin. */
-export class Facts {
+/** The facts that some formulas rest on. Each call of {@link FactTester.testNext} tests one, in a round robin. */
+export class FactTester {
   readonly #facts: Fact[] = [];
   readonly #names: readonly string[];
   #next = 0;
@@ -58,22 +58,23 @@ export class Facts {
   }
 
   /** Tests the next fact.  @returns the symbol that it is about, if it is false */
-  testNext(source: Source): FunctionSymbol | undefined {
+  testNext(source: RandomValueSource): FunctionSymbol | undefined {
     const { symbol, term } = this.#facts[this.#next++ % this.#facts.length]!;
     for (let i = 0; i < (term.operator === "forall" ? TRIES : 1); i++)
-      if (withinSteps(MAX_STEPS, () => ifExact(() => this.#seemsFalse(nodeOf(term), source)))) return symbol;
+      if (withinSteps(MAX_STEPS, () => ifExact(() => this.#seemsFalse(termNodeOf(term), source))))
+        return symbol;
     return undefined;
   }
 
   /** Tries one instance of a fact. */
-  #seemsFalse(fact: Node, source: Source): boolean {
+  #seemsFalse(fact: TermNode, source: RandomValueSource): boolean {
     if (fact.operator === "and") return fact.operands.some((part) => this.#seemsFalse(part, source));
     if (fact.operator !== "forall") return source.world.evaluate(fact) === false;
     const [body, all] = [fact.operands[0]!, fact.bound];
     return withBindings(all, [], () => {
       for (let open = all; open.length > 0; open = open.filter(({ datum }) => datum === undefined)) {
-        const { variable, range } = narrowest(source.world, open, body, false);
-        const count = sizeOf(range);
+        const { variable, range } = narrowestVariable(source.world, open, body, false);
+        const count = rangeSize(range);
         if (count === 0) return false;
         if (count < Infinity) variable.datum = valueAt(range, source.random.below(count));
         else {
@@ -87,7 +88,7 @@ export class Facts {
   }
 
   /** A fact must hold for all arguments, and not only for those that the model has. */
-  #any(sort: Sort, source: Source): Datum {
+  #any(sort: Sort, source: RandomValueSource): Datum {
     const { world, random, values, largest } = source;
     if (sort === "Int") return values.number(-2, Math.min(largest, 100) + 2);
     if (sort === "Bool") return random.oneIn(2);
@@ -97,7 +98,7 @@ export class Facts {
     const some = <T>(make: () => T): T[] =>
       Array.from({ length: random.below(random.oneIn(4) ? 9 : 4) }, make);
     if (sort === "Set") return new FiniteSet(some(() => this.#any("Int", source) as number));
-    const { sorts } = theoryOf(variable(sort));
+    const { sorts } = theoryOf(freshVariable(sort));
     return new Sequence(some(() => sorts.map((part) => this.#any(part, source))));
   }
 }

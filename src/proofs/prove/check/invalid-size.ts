@@ -4,7 +4,7 @@ import { type Assignments, assignmentsText } from "../../../modelling/model/assi
 import { type Instance, instantiateUnpacked } from "../../../modelling/model/instance.ts";
 import { isThrownByEngine } from "../../../modelling/model/stack.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { attempt } from "./plain-steps.ts";
+import { tryModelCode } from "./plain-steps.ts";
 
 /** The errors of a model that is valid, and only too large to search. A proof covers such a size. */
 const TOO_LARGE = /too many|are exact up to/;
@@ -15,7 +15,7 @@ const TOO_LARGE = /too many|are exact up to/;
  */
 export function firstInvalidSize(searched: Instance, start: Assignments): string | undefined {
   const reasonAt = (bounds: Assignments): string | undefined => {
-    const built = attempt(() => instantiateUnpacked(searched.model, bounds, searched.budgets));
+    const built = tryModelCode(() => instantiateUnpacked(searched.model, bounds, searched.budgets));
     const reason = "error" in built && isThrownByEngine(built.error) ? thrownText(built.error) : undefined;
     return reason === undefined || TOO_LARGE.test(reason) ? undefined : reason;
   };

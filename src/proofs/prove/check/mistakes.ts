@@ -3,18 +3,27 @@
  * all code that may make one, and that code is refused or named in the verdict.
  */
 
-import { type AssumptionId, assume, assumeOf } from "../../../base/explanations/assumptions.ts";
+import {
+  type AssumptionId,
+  assumptionsAbout,
+  assumptionText,
+} from "../../../base/explanations/assumptions.ts";
 import { type Instance, typesOf } from "../../../modelling/model/instance.ts";
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
 import { isAskedByLibraries } from "../../../modelling/schema/drafts/unknown-names.ts";
 import { typesIn } from "../../../modelling/schema/parts.ts";
 import { RecordValueType } from "../../../modelling/schema/types/record-values.ts";
-import { type Absence, type Doubt, type ExecutionNotes, Unprovable } from "../values/execution.ts";
-import type { Translation } from "./translation.ts";
+import {
+  type AbsentFieldRead,
+  type ExecutionNotes,
+  type SuspectedMistake,
+  Unprovable,
+} from "../values/execution.ts";
+import type { ModelTranslation } from "./translation.ts";
 
 /** What a proof assumes of such code, with the actions and claims that have it. */
 export function assumptionsAboutCode(
-  { obligations, steps, system }: Translation,
+  { obligations, steps, system }: ModelTranslation,
   instance: Instance,
 ): string[] {
   const all = [
@@ -25,16 +34,16 @@ export function assumptionsAboutCode(
   ];
   const about = (isMeant: (code: ExecutionNotes) => boolean, id: AssumptionId): string[] => {
     const names = new Set(all.filter(({ formula }) => isMeant(formula)).map(({ name }) => name));
-    return assumeOf(id, [...names]);
+    return assumptionsAbout(id, [...names]);
   };
-  const has = (doubt: Doubt) => (code: ExecutionNotes) => code.doubts.has(doubt);
+  const has = (doubt: SuspectedMistake) => (code: ExecutionNotes) => code.doubts.has(doubt);
   const mayBeMisspelt = spellingTest(instance);
   return [
     ...(system.namedTypes.some((type) => Object.hasOwn(type, "print"))
       ? about(has("print"), "pure-print")
       : []),
-    ...assumeOf("pure-hooks", system.hooks),
-    ...(system.hasBareObject ? [assume("bare-objects")] : []),
+    ...assumptionsAbout("pure-hooks", system.hooks),
+    ...(system.hasBareObject ? [assumptionText("bare-objects")] : []),
     ...about(has("identity"), "compared-identity"),
     ...about(({ doubts }) => doubts.has("same row") && doubts.has("replacement"), "replaced-records"),
     ...about(({ doubts }) => doubts.has("chosen function") && doubts.has("replacement"), "chosen-functions"),
@@ -62,7 +71,7 @@ const keyOf = (fields: readonly string[]): string => fields.toSorted().join();
 const HEAD_OF_CHANNEL = keyOf(["from", "to", "message"]);
 
 /** An object may come from the state if it has the fields of one of its types, as `s.lease ?? { age: 0 }` does. */
-function spellingTest(instance: Instance): (absence: Absence) => boolean {
+function spellingTest(instance: Instance): (absence: AbsentFieldRead) => boolean {
   const { fields: parts, keys } = instance.root;
   const [root, ...ofParameters] = typesOf(instance);
   const withoutHistory = parts.flatMap(([name, type]) => (keys.includes(name) ? type : []));

@@ -1,8 +1,8 @@
 /** The claims of a proof on plain states, as a search decides them. They have the names that `system/claims.ts` gives them. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { Stage } from "../../../modelling/model/plain.ts";
+import { ReusableDraft } from "../../../modelling/model/plain.ts";
 import { explanationOf, type Refines, type StepProperty, viewIn } from "../../../modelling/model/property.ts";
 import { checkFirstView, checkViewStep, violationAt } from "../../../modelling/model/violation.ts";
 import type { AdoView } from "../../../specifications/refine/ado-view.ts";
@@ -46,9 +46,13 @@ function addRefinement(
   property: Refines<unknown, unknown>,
   instance: Instance,
 ): void {
-  const [{ specification }, stage, views] = [property, new Stage(instance), new WeakMap<object, unknown[]>()];
+  const [{ specification }, stage, views] = [
+    property,
+    new ReusableDraft(instance),
+    new WeakMap<object, unknown[]>(),
+  ];
   const view = (state: object): unknown =>
-    entry(views, state, () => [viewIn(property, stage.show(state))])[0];
+    getOrCreate(views, state, () => [viewIn(property, stage.show(state))])[0];
   claims.steps.set(`${name}/view`, (_, after) => {
     view(after);
     return true;

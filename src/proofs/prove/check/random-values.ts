@@ -4,7 +4,7 @@
  */
 
 import type { Random } from "../../../base/random.ts";
-import { muted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import { type AnyType, type Scalar, valueFrom } from "../../../modelling/schema/drafts/type.ts";
 import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
 import { ListPlace } from "../../../modelling/schema/types/list.ts";
@@ -14,7 +14,7 @@ import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import { OptionType, RangeType, SequenceType } from "../../../modelling/schema/types/values.ts";
 import { unwrapWide } from "../../../modelling/schema/types/wide.ts";
-import { spend, tick } from "../logic/work.ts";
+import { spendSteps, tick } from "../logic/work.ts";
 
 /** A loop up to a larger number may take long, so a list or set gets more items only if the code has that number. */
 const MAX_ITEMS = 70;
@@ -90,7 +90,7 @@ export class RandomValues {
       return Object.fromEntries(type.fields.map(([name, field]) => [name, this.extreme(field)]));
     if (type instanceof CellsPlace || type instanceof RowsPlace) {
       const items = [this.extreme(itemOf(type)), this.extreme(itemOf(type))];
-      spend(type.index.size * numbersIn(items).length);
+      spendSteps(type.index.size * numbersIn(items).length);
       return Array.from({ length: type.index.size }, () => random.pick(items));
     }
     if (random.oneIn(2)) return type.initial;
@@ -115,7 +115,7 @@ export class RandomValues {
     this.#recent = [...array];
     const items = random.oneIn(2) ? array : array.toSpliced(random.below(array.length), 1);
     try {
-      return muted(() => valueFrom(type, items, ""));
+      return runMuted(() => valueFrom(type, items, ""));
     } catch {
       return undefined;
     }

@@ -5,15 +5,15 @@ import { type Instance, instantiateUnpacked, systemOf } from "../../../modelling
 import { isThrownByEngine } from "../../../modelling/model/stack.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import { findReorderings } from "../../../modelling/schema/common-order.ts";
-import { withTypes } from "../../../modelling/schema/drafts/boundless.ts";
+import { withTypeMode } from "../../../modelling/schema/drafts/boundless.ts";
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
 import { adoOptionsOf } from "../../../specifications/refine/refines-ado.ts";
-import { field } from "../code/members.ts";
+import { readNamedMember } from "../code/members.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import type { StatePart } from "../state/layout.ts";
 import { PARTS } from "../system/symbolic-system.ts";
 import { AdoSpecification } from "../system/vocabulary.ts";
-import { plainOf } from "../values/concrete.ts";
+import { plainDataOf } from "../values/concrete.ts";
 import {
   type CodeLocation,
   type ExecutionNotes,
@@ -21,16 +21,16 @@ import {
   NOWHERE,
   Unprovable,
 } from "../values/execution.ts";
-import { type Coverage, requireQuick } from "./coverage.ts";
+import { type BranchCoverage, requireQuickLoops } from "./coverage.ts";
 import { firstInvalidSize } from "./invalid-size.ts";
-import { attempt } from "./plain-steps.ts";
-import type { Operands } from "./same-operands.ts";
-import { Difference, startOf, type Translation, worldAt } from "./translation.ts";
+import type { OperandCollector } from "./operand-comparison.ts";
+import { tryModelCode } from "./plain-steps.ts";
+import { Difference, entryFunctionOf, interpretationAt, type ModelTranslation } from "./translation.ts";
 
 interface Building {
   readonly bounds: Assignments;
-  readonly coverage: Coverage;
-  readonly operands: Operands;
+  readonly coverage: BranchCoverage;
+  readonly operands: OperandCollector;
   /** Gets the bounds if only the engine refuses them. */
   readonly unbuilt: string[];
   /** Gets the size at which the engine begins to refuse them, if they are far from those of the search. */
@@ -43,19 +43,19 @@ interface Building {
  * @throws Difference, TooMuchWork
  */
 export function sameSystemAt(
-  translation: Translation,
+  translation: ModelTranslation,
   like: Instance,
   { bounds, coverage, operands, unbuilt, invalid }: Building,
 ): Instance | undefined {
   const { setup, refusals } = translation.system;
-  const world = worldAt(translation, bounds);
-  const differ = (what: string, place = startOf(setup)): never => {
+  const world = interpretationAt(translation, bounds);
+  const differ = (what: string, place = entryFunctionOf(setup)): never => {
     throw new Difference(place, what, { bounds });
   };
-  requireQuick(world, setup.watchpoints);
+  requireQuickLoops(world, setup.watchpoints);
   // An obligation excludes these hazards, so the solver will fail.
   if (setup.hazards.some(({ happens }) => world.holds(happens))) return undefined;
-  const built = attempt(() => instantiateUnpacked(like.model, bounds, like.budgets));
+  const built = tryModelCode(() => instantiateUnpacked(like.model, bounds, like.budgets));
   const isBuilt = world.holds(setup.term);
   if ("error" in built) {
     // The engine has limits of its own, and a proof may as well cover the sizes beyond them.
@@ -77,7 +77,7 @@ export function sameSystemAt(
   }
   requireSameParts(translation, built.value, world, differ);
   const [system, all] = [operands.code.systemOf(like.model), { ...translation.scope.fixed, ...bounds }];
-  const real = () => withTypes("unpacked", () => system(all, like.budgets));
+  const real = () => withTypeMode("unpacked", () => system(all, like.budgets));
   const mismatch = operands.mismatchIn({ world, watchpoints: setup.watchpoints, real });
   if (mismatch !== undefined) differ(mismatch.what, mismatch.place);
   coverage.note(world, setup.watchpoints, false);
@@ -103,7 +103,7 @@ export function requireOwnOrders(
 }
 
 function requireSameParts(
-  { system, scope, overridden, obligations, steps }: Translation,
+  { system, scope, overridden, obligations, steps }: ModelTranslation,
   instance: Instance,
   world: Interpretation,
   differ: (what: string, place?: CodeLocation) => never,
@@ -138,10 +138,10 @@ function requireSameParts(
   for (const [name, property] of instance.properties.filter(([own]) => scope.properties.includes(own))) {
     const symbolic = system.find(name, "properties", "extraProperties");
     const [kind, specification] = executeSafely(false, () =>
-      ["kind", "specification"].map((own) => field(symbolic, own)),
+      ["kind", "specification"].map((own) => readNamedMember(symbolic, own)),
     );
     const isAdo = property.kind === "refines" && adoOptionsOf(property.specification) !== undefined;
-    if (property.kind !== plainOf(world, kind) || isAdo !== specification instanceof AdoSpecification)
+    if (property.kind !== plainDataOf(world, kind) || isAdo !== specification instanceof AdoSpecification)
       differ(`the formulas take ${name} for another kind of property`);
   }
 }

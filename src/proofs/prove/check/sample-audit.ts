@@ -6,11 +6,11 @@ import { StateAudit } from "../../../modelling/model/audit/state-audit.ts";
 import type { MakeChoice } from "../../../modelling/model/choice.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { ActionError, isUntyped, type StepLabel } from "../../../modelling/model/plain.ts";
-import { locate } from "../../../modelling/model/stack.ts";
-import { Misread } from "../../../modelling/schema/drafts/errors.ts";
+import { userCodeLocation } from "../../../modelling/model/stack.ts";
+import { StateMisuse } from "../../../modelling/schema/drafts/errors.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
 import { NOWHERE, Unprovable } from "../values/execution.ts";
-import type { Scene } from "./scene.ts";
+import type { ComparisonContext } from "./comparison-context.ts";
 
 /** The {@link StateAudit.work} at one size: for any steps, and for those that take a rare branch. */
 const MAX_WORK = { any: 2000, rare: 6000 };
@@ -26,12 +26,12 @@ export class SampleAudit {
   }
 
   /** The state must satisfy all claims: others may well make correct code look wrong.  @throws Unprovable for a mistake */
-  step(state: object, label: StepLabel, scene: Scene): void {
+  step(state: object, label: StepLabel, scene: ComparisonContext): void {
     this.#run(scene, (audit) => audit.auditStep(state, this.#properties, label));
   }
 
   /** Audits one choice of `init`.  @throws Unprovable for a mistake */
-  start({ choice }: StepLabel, scene: Scene): void {
+  start({ choice }: StepLabel, scene: ComparisonContext): void {
     const { init, root } = this.#instance;
     const makeChoice: MakeChoice = (_, shown) => init.makeChoice(choice, shown);
     // A chosen value may be a part of another draft.
@@ -39,7 +39,7 @@ export class SampleAudit {
       this.#run(scene, (audit) => audit.audit(root.initial, [], [{ ...init, parameters: [], makeChoice }]));
   }
 
-  #run({ isRare }: Scene, use: (audit: StateAudit) => void): void {
+  #run({ isRare }: ComparisonContext, use: (audit: StateAudit) => void): void {
     if (this.#instance.isPure) return;
     this.#audit ??= new StateAudit(this.#instance);
     const audit = this.#audit;
@@ -47,8 +47,8 @@ export class SampleAudit {
     try {
       watching(() => use(audit));
     } catch (error) {
-      if (!(error instanceof ActionError || error instanceof Misread)) throw error;
-      const place = { ...NOWHERE, locate: () => locate(error.cause ?? error) };
+      if (!(error instanceof ActionError || error instanceof StateMisuse)) throw error;
+      const place = { ...NOWHERE, locate: () => userCodeLocation(error.cause ?? error) };
       throw new Unprovable(place, `at ${assignmentsText(this.#instance.bounds)}, ${error.message}`);
     }
   }

@@ -1,21 +1,21 @@
 /** Chooses the sizes at which a translation is checked. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { distinct } from "../../../modelling/schema/plain/same.ts";
+import { distinctByJson } from "../../../modelling/schema/plain/same.ts";
 import { atMost } from "../logic/formulas.ts";
 import { ifExact } from "../logic/sums.ts";
 import { subterms, type Term } from "../logic/term.ts";
-import type { Translation } from "./translation.ts";
-import { worldAt } from "./translation.ts";
+import type { ModelTranslation } from "./translation.ts";
+import { interpretationAt } from "./translation.ts";
 
 /** The large sizes: values for all bounds together, and one for each bound alone. That is above 16, where subsets get another order. */
 const LARGE = { all: [7, 13], one: 17 };
 /** How many numbers of the code get sizes of their own, besides those that are compared with a bound. */
 const MAX_NUMBERS = 4;
 
-export interface Sizes {
+export interface ComparisonSizes {
   /** The default, the least, both sides of each comparison of bounds, and some large sizes; the more important ones first. */
   readonly all: readonly Assignments[];
   /** The sizes that the numbers in the code call for. */
@@ -23,11 +23,11 @@ export interface Sizes {
 }
 
 /** @param formulas all those of the translation.  @param numbers those of the code */
-export function sizesFor(
-  translation: Translation,
+export function comparisonSizes(
+  translation: ModelTranslation,
   { model, bounds }: Instance,
   { formulas, numbers }: { readonly formulas: readonly Term[]; readonly numbers: readonly number[] },
-): Sizes {
+): ComparisonSizes {
   const { free } = translation.scope;
   const at = (names: readonly string[], value: (name: string) => number): Assignments => ({
     ...bounds,
@@ -68,18 +68,20 @@ export function sizesFor(
   ];
   const near = new Map<Assignments, Assignments[]>();
   const withBuilt = (sizes: readonly Assignments[]): Assignments[] =>
-    distinct(sizes.flatMap((size) => [size, ...entry(near, size, () => builtNear(translation, size))]));
+    distinctByJson(
+      sizes.flatMap((size) => [size, ...getOrCreate(near, size, () => builtNear(translation, size))]),
+    );
   return { all: withBuilt(all), ofNumbers: withBuilt([...reaching.toReversed(), ...crossings.toReversed()]) };
 }
 
 /** `undefined` where a number is not exact. */
-const holdsAt = (translation: Translation, bounds: Assignments, test: Term): boolean | undefined =>
-  ifExact(() => worldAt(translation, bounds).holds(test));
+const holdsAt = (translation: ModelTranslation, bounds: Assignments, test: Term): boolean | undefined =>
+  ifExact(() => interpretationAt(translation, bounds).holds(test));
 
 const MAX_RAISE = 128;
 
 /** If `system` throws at a size, one where it does not, with one bound raised: `nodes >= 3 * faulty + 1` needs more nodes. */
-function builtNear(translation: Translation, size: Assignments): Assignments[] {
+function builtNear(translation: ModelTranslation, size: Assignments): Assignments[] {
   const { scope, system } = translation;
   const isBuilt = (one: Assignments): boolean => holdsAt(translation, one, system.setup.term) === true;
   if (isBuilt(size)) return [];

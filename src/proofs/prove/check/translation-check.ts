@@ -6,24 +6,31 @@
 import { Random } from "../../../base/random.ts";
 import { type Assignments, totalOf } from "../../../modelling/model/assignments.ts";
 import { type Instance, typesOf } from "../../../modelling/model/instance.ts";
-import { distinct } from "../../../modelling/schema/plain/same.ts";
+import { distinctByJson } from "../../../modelling/schema/plain/same.ts";
 import type { TranslationTest } from "../../../verdicts/judge/proof.ts";
 import { ifExact } from "../logic/sums.ts";
 import { subterms, type Term } from "../logic/term.ts";
 import { stepsTaken, withinSteps } from "../logic/work.ts";
 import type { Store } from "../state/store.ts";
 import type { Obligation } from "../system/obligations.ts";
-import type { Formula } from "../system/symbolic-system.ts";
-import { type Extent, messageAt } from "../values/execution.ts";
-import { Coverage, extentsOfBounds, isMissed, isRareWay, type Origin, type Way } from "./coverage.ts";
-import { Facts } from "./facts.ts";
+import type { CodeFormula } from "../system/symbolic-system.ts";
+import { messageAt, type WorkExtent } from "../values/execution.ts";
+import type { ViolatingStep } from "./comparison-context.ts";
+import {
+  BranchCoverage,
+  type CodeOrigin,
+  type CoveredBranch,
+  extentsOfBounds,
+  isMissedBranch,
+  isRareBranch,
+} from "./coverage.ts";
+import { FactTester } from "./facts.ts";
 import { requireKnownFields } from "./mistakes.ts";
-import { Operands } from "./same-operands.ts";
+import { OperandCollector } from "./operand-comparison.ts";
 import { cellsIn, requireOwnOrders, sameSystemAt } from "./same-system.ts";
-import type { Breach } from "./scene.ts";
-import { sizesFor } from "./sizes.ts";
-import { type Translation, worldAt } from "./translation.ts";
-import { type Bench, Trial } from "./trial.ts";
+import { comparisonSizes } from "./sizes.ts";
+import { interpretationAt, type ModelTranslation } from "./translation.ts";
+import { SizeTrial, type TestBench } from "./trial.ts";
 
 /** The steps of evaluation for all sizes together. Ten million take a second or two. */
 const EFFORT = {
@@ -45,7 +52,7 @@ const MAX_CELLS = 3000;
 const MAX_STEPS_TO_BUILD = 3_000_000;
 
 export class TranslationCheck {
-  readonly #bench: Bench;
+  readonly #bench: TestBench;
   readonly #instance: Instance;
   readonly sizes: readonly Assignments[];
   /** The sizes that the numbers in the code call for. */
@@ -53,20 +60,20 @@ export class TranslationCheck {
   /** The small sizes at which a type or a budget is invalid, each with the reason. */
   readonly unbuilt: string[] = [];
   readonly #invalid = new Set<string>();
-  readonly #trials = new Map<string, Trial | undefined>();
+  readonly #trials = new Map<string, SizeTrial | undefined>();
   /** Collects the operands in the code of `system`. */
-  readonly #operands = new Operands();
-  readonly #formulas: readonly Formula[];
-  readonly #extents: readonly Extent[];
+  readonly #operands = new OperandCollector();
+  readonly #formulas: readonly CodeFormula[];
+  readonly #extents: readonly WorkExtent[];
   readonly #stepsOfSize: number;
   /** How many values a state of the search has. */
   readonly #cells: number;
 
   /** @param instance the model at the bounds of the search.  @param share the fraction of the usual effort to spend */
-  constructor(translation: Translation, instance: Instance, share = 1) {
+  constructor(translation: ModelTranslation, instance: Instance, share = 1) {
     const { system, obligations, steps } = translation;
-    const [coverage, actions] = [new Coverage(), [...steps.keys()]];
-    const code: (readonly [Origin, Formula])[] = [
+    const [coverage, actions] = [new BranchCoverage(), [...steps.keys()]];
+    const code: (readonly [CodeOrigin, CodeFormula])[] = [
       ["system", system.setup],
       ...obligations.before.map(([, formula]) => ["state", formula] as const),
       ...actions.map((action) => [{ action }, obligations.step(action)] as const),
@@ -102,7 +109,7 @@ export class TranslationCheck {
       ),
     );
     const known = new Set<Term>();
-    const stateFacts = new Facts(ofStates, known);
+    const stateFacts = new FactTester(ofStates, known);
     this.#bench = {
       translation,
       coverage,
@@ -110,7 +117,7 @@ export class TranslationCheck {
       random: new Random(0),
       facts: {
         ofStates: stateFacts,
-        ofSteps: new Map(ofSteps.map(([action, own]) => [action, new Facts(own, known)])),
+        ofSteps: new Map(ofSteps.map(([action, own]) => [action, new FactTester(own, known)])),
       },
       compared: new Set(),
       breaches: [],
@@ -119,9 +126,9 @@ export class TranslationCheck {
       witnesses: [],
     };
     this.#instance = instance;
-    const sizes = sizesFor(translation, instance, { formulas, numbers });
+    const sizes = comparisonSizes(translation, instance, { formulas, numbers });
     [this.sizes, this.sizesOfNumbers] = [sizes.all.slice(0, MAX_SIZES), sizes.ofNumbers];
-    this.#cells = cellsIn(system.root, worldAt(translation, instance.bounds));
+    this.#cells = cellsIn(system.root, interpretationAt(translation, instance.bounds));
     const effort = Math.min(
       EFFORT.most,
       EFFORT.least + EFFORT.forEachTerm * terms.length + EFFORT.forEachCell * this.#cells,
@@ -130,7 +137,7 @@ export class TranslationCheck {
   }
 
   /** The failing steps that were met in states that satisfy all claims, those at small sizes first. */
-  get breaches(): Breach[] {
+  get breaches(): ViolatingStep[] {
     return this.#bench.breaches.toSorted((a, b) => totalOf(a.instance.bounds) - totalOf(b.instance.bounds));
   }
 
@@ -159,8 +166,8 @@ export class TranslationCheck {
   }
 
   /** The ways of the model's own code that no comparison has taken, or only one that ended in an error. */
-  get missed(): Way[] {
-    return this.#bench.coverage.ways.filter((way) => isMissed(way) && way.place.isOfModel());
+  get missed(): CoveredBranch[] {
+    return this.#bench.coverage.ways.filter((way) => isMissedBranch(way) && way.place.isOfModel());
   }
 
   /** Compares random states at one size.  @throws Difference */
@@ -193,17 +200,17 @@ export class TranslationCheck {
     const all = this.#bench.witnesses.filter(
       ({ way }) => way.place.isOfModel() && way.visits.some(({ origin }) => origin !== "system"),
     );
-    const rare = all.filter(({ way }) => isRareWay(way));
+    const rare = all.filter(({ way }) => isRareBranch(way));
     const steps = effort * Math.min(VARYING.each, 1 / rare.length);
     // One sample is often the witness of many ways, and its first variations go most of them.
-    for (const one of rare) one.trial.vary(one, isRareWay(one.way) ? steps : VARYING.common * steps);
+    for (const one of rare) one.trial.vary(one, isRareBranch(one.way) ? steps : VARYING.common * steps);
     const end = stepsTaken() + VARYING.common * effort;
     for (const one of all.toReversed())
       if (!rare.includes(one) && stepsTaken() < end) one.trial.vary(one, effort * VARYING.each);
   }
 
   /** The comparisons at one size; `undefined` if the model refuses these bounds, or is too large there.  @throws Difference */
-  trialAt(bounds: Assignments): Trial | undefined {
+  trialAt(bounds: Assignments): SizeTrial | undefined {
     const [key, { translation, coverage }] = [JSON.stringify(bounds), this.#bench];
     if (!this.#trials.has(key)) {
       const ifSmall = <T>(code: () => T) => withinSteps(MAX_STEPS_TO_BUILD, () => ifExact(code));
@@ -218,7 +225,7 @@ export class TranslationCheck {
       );
       // Each instance settles the order of fields in shared types anew, so the test is repeated at each size.
       if (instance !== undefined) requireOwnOrders(typesOf(instance), this.#formulas);
-      const world = worldAt(translation, bounds);
+      const world = interpretationAt(translation, bounds);
       const amounts =
         instance && cellsIn(translation.system.root, world) <= this.#cells + MAX_CELLS
           ? ifSmall(() => this.#extents.map(({ amount }) => world.value(amount) as number))
@@ -226,7 +233,7 @@ export class TranslationCheck {
       const isQuick = amounts?.every((amount, i) => amount <= this.#extents[i]!.most);
       this.#trials.set(
         key,
-        isQuick ? new Trial(this.#bench, instance!, Math.max(STEPS_OF_PLAIN, ...amounts!)) : undefined,
+        isQuick ? new SizeTrial(this.#bench, instance!, Math.max(STEPS_OF_PLAIN, ...amounts!)) : undefined,
       );
     }
     return this.#trials.get(key);
@@ -243,7 +250,7 @@ export class TranslationCheck {
     const { obligations, steps } = translation;
     const all = [...steps.values()].flat().filter(({ claim }) => claim !== "");
     const seen = new Set(all.flatMap(({ claim, formula }) => (compared.has(formula) ? [claim] : [])));
-    return distinct([
+    return distinctByJson([
       ...all.flatMap(({ claim, action }) => (enabled.has(action!) && !seen.has(claim) ? [claim] : [])),
       ...obligations.before.flatMap(([{ name }, formula]) => (compared.has(formula) ? [] : [name])),
       ...[...steps.keys()].flatMap((action) =>
@@ -255,7 +262,7 @@ export class TranslationCheck {
   get summary(): TranslationTest {
     const { coverage, counts } = this.#bench;
     // The summary leaves out impossible counts of iterations, such as none for a loop over a quorum, and errors that did not happen.
-    const isWay = ({ of, isImpossible }: Way): boolean =>
+    const isWay = ({ of, isImpossible }: CoveredBranch): boolean =>
       of === "condition" || (of === "loop" && !isImpossible);
     const untaken = this.missed.filter((way) => !way.isTakenInError && isWay(way));
     return {
@@ -267,7 +274,7 @@ export class TranslationCheck {
   }
 }
 
-const termsIn = ({ term, hazards }: Formula): Term[] => [
+const termsIn = ({ term, hazards }: CodeFormula): Term[] => [
   term,
   ...hazards.flatMap(({ when, surely }) => [when, surely]),
 ];

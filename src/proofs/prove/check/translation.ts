@@ -12,7 +12,7 @@ import type { SymbolicSystem } from "../system/symbolic-system.ts";
 import { type CodeLocation, type ExecutionNotes, messageAt, NOWHERE } from "../values/execution.ts";
 
 /** A model as formulas for all sizes. */
-export interface Translation {
+export interface ModelTranslation {
   readonly system: SymbolicSystem;
   readonly obligations: Obligations;
   readonly scope: ProofScope;
@@ -27,7 +27,10 @@ export interface Translation {
 }
 
 /** An interpretation in which the bounds have these values. */
-export function worldAt({ system }: Pick<Translation, "system">, bounds: Assignments): Interpretation {
+export function interpretationAt(
+  { system }: Pick<ModelTranslation, "system">,
+  bounds: Assignments,
+): Interpretation {
   const world = new Interpretation();
   for (const [name, term] of system.bounds)
     if (term.literal === undefined) world.assign(term.details.symbol!, { at: () => bounds[name]! });
@@ -35,7 +38,7 @@ export function worldAt({ system }: Pick<Translation, "system">, bounds: Assignm
 }
 
 /** Where the formulas were compared with the model. */
-export interface Occasion {
+export interface ComparisonPoint {
   readonly bounds: Instance["bounds"];
   readonly root?: Instance["root"];
   readonly state?: object | undefined;
@@ -47,7 +50,7 @@ export class Difference extends Error {
   override readonly name = "Difference";
   readonly failure: Failure;
 
-  constructor(place: CodeLocation, what: string, { bounds, root, state, step }: Occasion) {
+  constructor(place: CodeLocation, what: string, { bounds, root, state, step }: ComparisonPoint) {
     const size = assignmentsText(bounds);
     super(messageAt(place, `the proof has misread this code${size && ` at ${size}`}: ${what}`));
     this.failure = {
@@ -61,7 +64,7 @@ export class Difference extends Error {
 }
 
 /** The model's function that some code begins with. */
-export const startOf = ({ entered }: Pick<ExecutionNotes, "entered">): CodeLocation =>
+export const entryFunctionOf = ({ entered }: Pick<ExecutionNotes, "entered">): CodeLocation =>
   entered.find((place) => place.isOfModel()) ?? NOWHERE;
 
 /** Whether some code has a loop that may not end, at least in states that no run reaches. */

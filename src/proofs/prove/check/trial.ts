@@ -5,41 +5,44 @@
 
 import type { Random } from "../../../base/random.ts";
 import type { Instance, Transition } from "../../../modelling/model/instance.ts";
-import { INEXACT, InexactNumber } from "../logic/sums.ts";
-import { spend, stepsTaken, Unbounded, withinSteps } from "../logic/work.ts";
+import { INEXACT_MESSAGE, InexactNumber } from "../logic/sums.ts";
+import { spendSteps, stepsTaken, UnboundedWork, withinSteps } from "../logic/work.ts";
 import { Unprovable } from "../values/execution.ts";
-import { Comparison } from "./comparison.ts";
-import { takesWay, type Way } from "./coverage.ts";
-import type { Facts } from "./facts.ts";
-import { anyPicks, hasLargePicks, type Picks } from "./plain-steps.ts";
+import { StepComparison } from "./comparison.ts";
+import type { ComparisonFindings } from "./comparison-context.ts";
+import { type CoveredBranch, takesBranch } from "./coverage.ts";
+import type { FactTester } from "./facts.ts";
+import { hasLargePicks, type ParameterPicks, randomPicks } from "./plain-steps.ts";
 import { hasLargeNumbers, RandomValues } from "./random-values.ts";
-import type { Findings } from "./scene.ts";
-import { mayBeEndless, startOf, type Translation } from "./translation.ts";
+import { entryFunctionOf, type ModelTranslation, mayBeEndless } from "./translation.ts";
 
 /** A state, and perhaps a step from it. For `init`, the state is the initial one. */
-export interface Sample {
+export interface StepSample {
   readonly state: object;
-  readonly step?: { readonly action: string | undefined; readonly picks: Picks };
+  readonly step?: { readonly action: string | undefined; readonly picks: ParameterPicks };
 }
 
 /** The first sample that has taken some way. */
-export interface Witness {
-  readonly way: Way;
-  readonly trial: Trial;
-  readonly sample: Sample;
+export interface BranchWitness {
+  readonly way: CoveredBranch;
+  readonly trial: SizeTrial;
+  readonly sample: StepSample;
 }
 
 /** What the trials of all sizes share. */
-export interface Bench extends Findings {
-  readonly translation: Translation;
+export interface TestBench extends ComparisonFindings {
+  readonly translation: ModelTranslation;
   readonly random: Random;
   /** The numbers that the model's code mentions, and its arrays of several. */
   readonly constants: readonly (number | readonly number[])[];
   /** The facts behind the claims about a state, and the further facts behind each action. */
-  readonly facts: { readonly ofStates: Facts; readonly ofSteps: ReadonlyMap<string | undefined, Facts> };
+  readonly facts: {
+    readonly ofStates: FactTester;
+    readonly ofSteps: ReadonlyMap<string | undefined, FactTester>;
+  };
   readonly counts: { states: number; steps: number };
   /** In the order in which they were found, so those of rare ways come last. */
-  readonly witnesses: Witness[];
+  readonly witnesses: BranchWitness[];
 }
 
 const MAX_STEPS = 600_000;
@@ -56,17 +59,17 @@ const VARIATIONS = 24;
 const UNBOUNDED =
   "the formulas for this code list infinitely many values, so they cannot be compared with it: please report this";
 
-export class Trial {
+export class SizeTrial {
   readonly instance: Instance;
-  readonly comparison: Comparison;
+  readonly comparison: StepComparison;
   /** Whether some state took little enough work. */
   hasCompared = false;
-  readonly #bench: Bench;
+  readonly #bench: TestBench;
   readonly #weight: number;
   readonly #values: RandomValues;
-  readonly #rare: Sample[] = [];
+  readonly #rare: StepSample[] = [];
   /** Steps of random runs that wait to be compared, and how many there have been of each action. */
-  readonly #walked: Sample[] = [];
+  readonly #walked: StepSample[] = [];
   readonly #taken = new Map<Transition, number>();
   /** The end of a random run. */
   #reached: object | undefined;
@@ -75,9 +78,9 @@ export class Trial {
   #rounds = 0;
 
   /** @param weight the steps that a plain step counts as.  @throws Difference, as its methods do */
-  constructor(bench: Bench, instance: Instance, weight: number) {
+  constructor(bench: TestBench, instance: Instance, weight: number) {
     this.instance = instance;
-    this.comparison = new Comparison(bench.translation, instance, bench);
+    this.comparison = new StepComparison(bench.translation, instance, bench);
     this.#bench = bench;
     this.#weight = weight;
     this.#values = new RandomValues(bench.random, [
@@ -117,7 +120,7 @@ export class Trial {
     for (let i = 0; i < STARTS; i++) this.#start(this.#anyPicks(this.instance.init));
   }
 
-  #start(picks: Picks): void {
+  #start(picks: ParameterPicks): void {
     this.compare({ state: this.instance.root.initial, step: { action: undefined, picks } });
   }
 
@@ -130,7 +133,7 @@ export class Trial {
   }
 
   /** @returns whether that took little enough work */
-  compare({ state, step }: Sample): boolean {
+  compare({ state, step }: StepSample): boolean {
     const isEntered = this.#testing(this.#bench.facts.ofStates, { state }, () =>
       this.comparison.enter(state),
     );
@@ -145,30 +148,30 @@ export class Trial {
    * Compares more samples that go the way of one. A first one is often all zeros, on which a misread branch does no harm.
    * So each field and each parameter gets other values, and keeps those with which the code still goes that way.
    */
-  vary({ way, sample }: Witness, steps: number): void {
+  vary({ way, sample }: BranchWitness, steps: number): void {
     const end = stepsTaken() + steps;
     const changes = this.#changesOf(sample);
     for (let i = 0, latest = sample; i < VARIATIONS * changes.length && stepsTaken() < end; i++) {
       const next = changes[i % changes.length]!(latest);
-      if (takesWay(way, () => this.compare(next))) latest = next;
+      if (takesBranch(way, () => this.compare(next))) latest = next;
     }
   }
 
-  #changesOf({ step }: Sample): ((sample: Sample) => Sample)[] {
+  #changesOf({ step }: StepSample): ((sample: StepSample) => StepSample)[] {
     const [{ random }, values] = [this.#bench, this.#values];
     const isInit = step !== undefined && step.action === undefined;
-    const ofFields = (isInit ? [] : this.instance.root.fields).map(([name, type]) => (sample: Sample) => {
+    const ofFields = (isInit ? [] : this.instance.root.fields).map(([name, type]) => (sample: StepSample) => {
       const value = random.oneIn(2) ? values.of(type) : values.changed(type, Reflect.get(sample.state, name));
       return { ...sample, state: this.#asState({ ...sample.state, [name]: value }) };
     });
-    const ofPicks = (step?.picks ?? []).map((_, i) => ({ state, step: own }: Sample) => {
+    const ofPicks = (step?.picks ?? []).map((_, i) => ({ state, step: own }: StepSample) => {
       const other = this.#anyPicks(this.comparison.plain.transition(own!.action));
       return { state, step: { ...own!, picks: own!.picks.with(i, other[i]) } };
     });
     return [...ofFields, ...ofPicks];
   }
 
-  #step(state: object, action: string | undefined, picks: Picks): void {
+  #step(state: object, action: string | undefined, picks: ParameterPicks): void {
     const isDone = this.#testing(
       this.#bench.facts.ofSteps.get(action)!,
       { state, step: { action, picks } },
@@ -180,17 +183,17 @@ export class Trial {
   }
 
   /** Makes a comparison, and then spends half as much work on facts. */
-  #testing(facts: Facts, sample: Sample, compare: () => void): boolean {
+  #testing(facts: FactTester, sample: StepSample, compare: () => void): boolean {
     const [{ scene }, start] = [this.comparison, stepsTaken()];
     const { random, translation, coverage, witnesses } = this.#bench;
     const code = sample.step ? translation.obligations.step(sample.step.action) : translation.system.setup;
     const isDone = withinSteps(MAX_STEPS, () => {
-      spend(this.#weight);
+      spendSteps(this.#weight);
       try {
         compare();
       } catch (error) {
-        if (error instanceof InexactNumber) throw new Unprovable(startOf(code), INEXACT);
-        throw error instanceof Unbounded ? new Unprovable(startOf(code), UNBOUNDED) : error;
+        if (error instanceof InexactNumber) throw new Unprovable(entryFunctionOf(code), INEXACT_MESSAGE);
+        throw error instanceof UnboundedWork ? new Unprovable(entryFunctionOf(code), UNBOUNDED) : error;
       }
       return true;
     });
@@ -202,7 +205,7 @@ export class Trial {
     for (let i = 0; i < facts.count && (i < 2 || stepsTaken() < end); i++) {
       const symbol = facts.testNext({ world: scene.world, random, values: this.#values, largest });
       if (symbol !== undefined)
-        scene.differ(startOf(code), `a fact about the symbol "${symbol.name}" is false`);
+        scene.differ(entryFunctionOf(code), `a fact about the symbol "${symbol.name}" is false`);
     }
     return true;
   }
@@ -255,26 +258,26 @@ export class Trial {
     return this.#reached ?? root.initial;
   }
 
-  #picks(state: object, action: string | undefined): Picks {
+  #picks(state: object, action: string | undefined): ParameterPicks {
     const transition = this.comparison.plain.transition(action);
     this.#values.near(state);
     const enabled = this.#bench.random.oneIn(4) ? undefined : this.#enabledStep(state, transition);
     return enabled?.picks ?? this.#anyPicks(transition);
   }
 
-  #anyPicks(transition: Transition): Picks {
-    return anyPicks(transition, this.#values, this.#bench.random);
+  #anyPicks(transition: Transition): ParameterPicks {
+    return randomPicks(transition, this.#values, this.#bench.random);
   }
 
   /** Nothing limits the real code here, and it may loop up to any number in the state, so large ones are left out. */
-  #enabledStep(state: object, transition: Transition): { picks: Picks; after: object } | undefined {
+  #enabledStep(state: object, transition: Transition): { picks: ParameterPicks; after: object } | undefined {
     const step = this.#bench.translation.obligations.step(
       transition === this.instance.init ? undefined : transition.name,
     );
     if (mayBeEndless(step) || hasLargeNumbers([state, this.instance.bounds])) return undefined;
     if (this.comparison.scene.mayFillMemory(step.watchpoints)) return undefined;
     for (let left = transition.parameters.length === 0 ? 1 : TRIES; left > 0; left--) {
-      spend(this.#weight);
+      spendSteps(this.#weight);
       const picks = this.#anyPicks(transition);
       const after = hasLargePicks(transition, picks)
         ? undefined

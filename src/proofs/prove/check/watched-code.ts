@@ -5,28 +5,28 @@
 
 import { types } from "node:util";
 import type { AnyNode } from "acorn";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { outerWriteIn } from "../../../base/javascript/outer-writes.ts";
 import { freeNamesOf } from "../../../base/javascript/scopes.ts";
 import { childrenOf, isOptionalChain } from "../../../base/javascript/syntax-tree.ts";
-import { wrapped } from "../../../modelling/model/declared.ts";
+import { wrappedFunctions } from "../../../modelling/model/declared.ts";
 import type { Instance, Transition } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import type { Answer, Property } from "../../../modelling/model/property.ts";
-import type { ChangeCode } from "../../../modelling/schema/domain.ts";
+import type { CodeTransform } from "../../../modelling/schema/domain.ts";
 import { Place, Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { equal } from "../../../modelling/schema/equal.ts";
 import { type RealFunction, type Reflection, reflect } from "../code/reflection.ts";
 import type { CodeLocation } from "../values/execution.ts";
 
 /** One side of an operator, one argument of a call, one item of an array, an index, or what a branch tests. */
-export interface Operand {
+export interface WatchedOperand {
   readonly place: CodeLocation;
   readonly side: number;
 }
 
 /** @param isWhole whether the contents of an object are compared, and not its identity */
-export type Watcher = (operand: Operand, value: unknown, isWhole: boolean) => void;
+export type OperandWatcher = (operand: WatchedOperand, value: unknown, isWhole: boolean) => void;
 
 /** The names under which a copy calls its watcher. */
 const [OPERAND, FUNCTION, OWNER] = ["$$operand", "$$function", "$$owner"];
@@ -38,12 +38,12 @@ const CALLING = /^(every|some|find\w*|filter|map|flatMap|forEach|reduce\w*|sort|
 const MAX_TABLE_DEPTH = 16;
 
 export class WatchedCode {
-  readonly #watcher: Watcher;
+  readonly #watcher: OperandWatcher;
   readonly #copies = new Map<RealFunction, RealFunction>();
   /** What the copies close over, with the contents of tables. Any other function was made during a call, by a copy. */
   readonly #outer = new Set<unknown>();
 
-  constructor(watcher: Watcher) {
+  constructor(watcher: OperandWatcher) {
     this.#watcher = watcher;
   }
 
@@ -53,7 +53,7 @@ export class WatchedCode {
       const own = Object.entries(owner).filter(([name]) => ["body", "test", "view"].includes(name));
       return { ...owner, ...Object.fromEntries(own.map(([name, code]) => [name, this.#copyOf(code)])) };
     };
-    const copy: ChangeCode = (code) => this.#copyOf(code) as typeof code;
+    const copy: CodeTransform = (code) => this.#copyOf(code) as typeof code;
     const watched = (transition: Transition): Transition => ({
       ...withCopies(transition),
       parameters: transition.parameters.map(([name, domain]) => [name, domain.withCode?.(copy) ?? domain]),
@@ -61,7 +61,7 @@ export class WatchedCode {
     // The inspector takes long for a function of the engine, and `always` wraps each test in a new one at each size.
     const watchedProperty = (property: Property<unknown>): Property<unknown> => {
       if (property.kind !== "always") return withCopies(property);
-      const own = wrapped.get(property.test);
+      const own = wrappedFunctions.get(property.test);
       const test = copy(own ?? property.test) as (state: unknown, part?: number) => Answer;
       // The formulas stop at the first part that fails, and a search does not.
       const passes = (state: unknown): boolean => {
@@ -86,7 +86,7 @@ export class WatchedCode {
 
   /** The function itself if it cannot be copied.  The engine is only copied on its way to the model, as in a fault. */
   #copyOf(code: RealFunction, isCalledByModel = false): RealFunction {
-    return entry(this.#copies, code, () => {
+    return getOrCreate(this.#copies, code, () => {
       const real = reflect(code);
       if (real === undefined || outerWriteIn(real.syntax) !== undefined) return code;
       if (isCalledByModel && !isOfModel(real)) return code;
@@ -183,9 +183,9 @@ const isCallee = (node: AnyNode, parent: AnyNode | undefined): boolean =>
 /** The text in which each operand goes through a hook, as does each helper that is called. A hook gets its index in `hooks`. */
 function watchedSource({ syntax, source, placeOf }: Reflection): {
   readonly source: string;
-  readonly hooks: readonly Operand[];
+  readonly hooks: readonly WatchedOperand[];
 } {
-  const hooks: Operand[] = [];
+  const hooks: WatchedOperand[] = [];
   const insertions: [position: number, text: string][] = [];
   const hookFor = (node: AnyNode, parent: AnyNode, around: AnyNode | undefined): string | undefined => {
     const side = node.type === "SpreadElement" ? -1 : operandsOf(parent).indexOf(node);

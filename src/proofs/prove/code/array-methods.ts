@@ -8,37 +8,37 @@ import { assignItem } from "../loops/item-writes.ts";
 import { iterateAsWritten } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
 import { reduceSequence } from "../loops/recursion.ts";
-import { lookUp, methods } from "../values/built-in.ts";
-import { Callable, call, maySourceBe } from "../values/callable.ts";
-import { identical } from "../values/equality.ts";
-import { hazard, noteCondition, refuse } from "../values/execution.ts";
-import { Cell } from "../values/journal.ts";
-import { isListed, List } from "../values/list.ts";
-import { join } from "../values/printed.ts";
-import { Fields } from "../values/record.ts";
-import { single } from "../values/segment.ts";
+import { builtInMethods, lookUpBuiltIn } from "../values/built-in.ts";
+import { call, mayHaveSource, SymbolicFunction } from "../values/callable.ts";
+import { strictEquals } from "../values/equality.ts";
+import { noteCondition, noteHazard, refuseToProve } from "../values/execution.ts";
+import { MutableCell } from "../values/journal.ts";
+import { isIterableObject, SymbolicArray } from "../values/list.ts";
+import { joinToText } from "../values/printed.ts";
+import { SymbolicRecord } from "../values/record.ts";
+import { singleItemSegment } from "../values/segment.ts";
 import {
   casesOf,
-  distribute,
-  holdsOf,
-  integer,
-  merge,
+  holdsForCase,
+  integerTermOf,
+  isTruthy,
+  mapCases,
+  mergeValues,
   NEVER,
   Opaque,
-  type Single,
-  Thing,
-  truth,
+  type SingleValue,
+  SymbolicObject,
   typeOf,
   type Value,
 } from "../values/value.ts";
 import { ItemIterator } from "./collections/iterator.ts";
-import { sorted } from "./collections/sorting.ts";
-import { includes, itemsOf, joined, slice, withItem } from "./lists.ts";
+import { sortList } from "./collections/sorting.ts";
+import { concatLists, itemsOf, listIncludes, sliceList, withItem } from "./lists.ts";
 
 /** Whether `Array.isArray` is true of it.  @throws Unprovable if a proof cannot tell */
-export function isArray(one: Single): boolean {
-  if (one instanceof Opaque && one.type === "object") refuse(`a proof cannot look into ${one.noun}`);
-  return isListed(one) && one.isArray === true;
+export function isArray(one: SingleValue): boolean {
+  if (one instanceof Opaque && one.type === "object") refuseToProve(`a proof cannot look into ${one.noun}`);
+  return isIterableObject(one) && one.isArray === true;
 }
 
 /** An item, and its position if that was asked for. */
@@ -52,33 +52,39 @@ interface Search {
 }
 
 /** Goes through a list until `exits` answers true.  @returns whether it did, and the result there */
-function searchUntil(list: List, { needsPosition, isBackwards, result }: Search, exits: Visit) {
-  const items = needsPosition ? list.positioned((item, position) => List.of([item, position])) : list;
+function searchUntil(list: SymbolicArray, { needsPosition, isBackwards, result }: Search, exits: Visit) {
+  const items = needsPosition
+    ? list.positioned((item, position) => SymbolicArray.of([item, position]))
+    : list;
   const ordered = isBackwards ? items.reversed() : items;
   return iterateAsWritten(ordered === list ? list : ordered.showing(list), (one) => {
-    const [item, position] = needsPosition ? (one as List).fixedItems() : [one];
-    return { when: truth(exits(item, position)), value: result?.(item, position) };
+    const [item, position] = needsPosition ? (one as SymbolicArray).fixedItems() : [one];
+    return { when: isTruthy(exits(item, position)), value: result?.(item, position) };
   });
 }
 
 const looksAtPosition = (callback: Value, before = 1): boolean =>
-  casesOf(callback).some(({ value }) => value instanceof Callable && value.arity > before);
+  casesOf(callback).some(({ value }) => value instanceof SymbolicFunction && value.arity > before);
 
 /** A callback of an array method. */
 const callbackOf =
-  (list: List, callback: Value): Visit =>
+  (list: SymbolicArray, callback: Value): Visit =>
   (item, position) =>
     call(callback, item, position, list.draft ?? list);
 
 /** A callback whose answer is true or false. */
 const predicateOf =
-  (list: List, callback: Value) =>
+  (list: SymbolicArray, callback: Value) =>
   (item: Value, position: Value): Term =>
-    noteCondition(truth(callbackOf(list, callback)(item, position)), "the test of an item");
+    noteCondition(isTruthy(callbackOf(list, callback)(item, position)), "the test of an item");
 
 /** The array of all that `produce` gives for each item. */
-export function collect(list: List, callback: Value, produce: (item: Value, position: Value) => List): List {
-  const results = List.of([]);
+export function flatMapArray(
+  list: SymbolicArray,
+  callback: Value,
+  produce: (item: Value, position: Value) => SymbolicArray,
+): SymbolicArray {
+  const results = SymbolicArray.of([]);
   searchUntil(list, { needsPosition: looksAtPosition(callback) }, (item, position) => {
     results.append(produce(item, position).segments);
     return FALSE;
@@ -86,123 +92,137 @@ export function collect(list: List, callback: Value, produce: (item: Value, posi
   return results;
 }
 
-export const filter = (list: List, test: Value): List =>
-  collect(list, test, (item, position) => new List([single(item, predicateOf(list, test)(item, position))]));
+export const filterArray = (list: SymbolicArray, test: Value): SymbolicArray =>
+  flatMapArray(
+    list,
+    test,
+    (item, position) => new SymbolicArray([singleItemSegment(item, predicateOf(list, test)(item, position))]),
+  );
 
-export const some = (list: List, test: Value): Term =>
+export const someInArray = (list: SymbolicArray, test: Value): Term =>
   searchUntil(list, { needsPosition: looksAtPosition(test) }, predicateOf(list, test)).when;
 
-export function every(list: List, test: Value): Term {
+export function everyInArray(list: SymbolicArray, test: Value): Term {
   const fails: Visit = (item, position) => not(predicateOf(list, test)(item, position));
   return not(searchUntil(list, { needsPosition: looksAtPosition(test) }, fails).when);
 }
 
-export function find(list: List, test: Value, isBackwards = false): Value {
+export function findInArray(list: SymbolicArray, test: Value, isBackwards = false): Value {
   const search: Search = { needsPosition: looksAtPosition(test), isBackwards, result: (item) => item };
   const { when, value } = searchUntil(list, search, predicateOf(list, test));
-  return merge(when, value, undefined);
+  return mergeValues(when, value, undefined);
 }
 
-function findIndex(list: List, test: Visit, isBackwards = false): Value {
+function findIndex(list: SymbolicArray, test: Visit, isBackwards = false): Value {
   const { when, value } = searchUntil(
     list,
     { needsPosition: true, isBackwards, result: (_, position) => position },
     test,
   );
-  return merge(when, value, literal(-1));
+  return mergeValues(when, value, literal(-1));
 }
 
 /** @param given the arguments for an item, if they are not those of an array */
-export function forEach(list: List, code: Value, given?: (item: Value) => Value[]): void {
-  const hasStatements = maySourceBe(code, (source) => source.hasStatements);
+export function forEach(list: SymbolicArray, code: Value, given?: (item: Value) => Value[]): void {
+  const hasStatements = mayHaveSource(code, (source) => source.hasStatements);
   searchUntil(list, { needsPosition: !given && looksAtPosition(code) }, (item, position) => {
     const answer = given ? call(code, ...given(item)) : callbackOf(list, code)(item, position);
-    const isAnswer = holdsOf(answer, (one) => literal(["boolean", "string"].includes(typeOf(one))));
-    if (hasStatements) hazard("limit", isAnswer, "forEach does nothing with what its function returns");
+    const isAnswer = holdsForCase(answer, (one) => literal(["boolean", "string"].includes(typeOf(one))));
+    if (hasStatements) noteHazard("limit", isAnswer, "forEach does nothing with what its function returns");
     return FALSE;
   });
 }
 
 /** An array stands for its items, and anything else for itself. */
-const spread = (value: Value): List =>
+const spread = (value: Value): SymbolicArray =>
   itemsOf(
-    distribute(value, (one) => {
-      if (one instanceof List) return one;
-      if (isArray(one) || isListed(one)) refuse(`write [...it] to use ${(one as Thing).noun} as an array`);
-      return List.of([one]);
+    mapCases(value, (one) => {
+      if (one instanceof SymbolicArray) return one;
+      if (isArray(one) || isIterableObject(one))
+        refuseToProve(`write [...it] to use ${(one as SymbolicObject).noun} as an array`);
+      return SymbolicArray.of([one]);
     }),
   );
 
-function at(list: List, position: Term): Value {
+function at(list: SymbolicArray, position: Term): Value {
   return position === literal(-1) && list.segments.at(-1)?.whole?.sort.startsWith("List") !== true
     ? list.reversed().at(ZERO)
     : list.at(list.fromEnd(position));
 }
 
-const NO_TOTAL = new (class extends Thing {
+const NO_TOTAL = new (class extends SymbolicObject {
   readonly noun = "nothing";
 })();
 
-export function reduce(list: List, next: (total: Value, item: Value) => Value, ...initial: Value[]): Value {
+export function reduceArray(
+  list: SymbolicArray,
+  next: (total: Value, item: Value) => Value,
+  ...initial: Value[]
+): Value {
   const replay = initial.length > 0 ? reduceSequence(list, next, initial[0]) : undefined;
   if (replay !== undefined) return replay.value;
-  const total = new Cell(initial.length > 0 ? initial[0] : NO_TOTAL);
+  const total = new MutableCell(initial.length > 0 ? initial[0] : NO_TOTAL);
   iterateAsWritten(list, (item) => {
-    total.assign(distribute(total.value, (one) => (one === NO_TOTAL ? item : next(one, item))));
+    total.assign(mapCases(total.value, (one) => (one === NO_TOTAL ? item : next(one, item))));
     return NO_EXIT;
   });
-  return distribute(total.value, (one) => {
-    if (one === NO_TOTAL) hazard("throws", TRUE, "reduce has neither an item nor an initial value");
+  return mapCases(total.value, (one) => {
+    if (one === NO_TOTAL) noteHazard("throws", TRUE, "reduce has neither an item nor an initial value");
     return one === NO_TOTAL ? NEVER : one;
   });
 }
 
-/** {@link reduce} with a function of the model's. */
+/** {@link reduceArray} with a function of the model's. */
 function reduceWith(
-  list: List,
+  list: SymbolicArray,
   step: Value,
   { initial, isBackwards }: { initial: Value[]; isBackwards?: boolean },
 ): Value {
-  const ordered = (items: List): List => (isBackwards ? items.reversed().showing(list) : items);
+  const ordered = (items: SymbolicArray): SymbolicArray =>
+    isBackwards ? items.reversed().showing(list) : items;
   if (!looksAtPosition(step, 2))
-    return reduce(ordered(list), (total, item) => call(step, total, item), ...initial);
+    return reduceArray(ordered(list), (total, item) => call(step, total, item), ...initial);
   // The first item is the first total, so totals are pairs too.
-  const pair = (item: Value, position: Value): Value => Fields.of({ item, position });
-  const part = (one: Value, name: string): Value => distribute(one, (own) => (own as Fields).get(name));
+  const pair = (item: Value, position: Value): Value => SymbolicRecord.of({ item, position });
+  const part = (one: Value, name: string): Value => mapCases(one, (own) => (own as SymbolicRecord).get(name));
   const next = (total: Value, one: Value): Value =>
     pair(
       call(step, part(total, "item"), part(one, "item"), part(one, "position"), list.draft ?? list),
       undefined,
     );
   const pairs = ordered(list.positioned(pair).showing(list));
-  return part(reduce(pairs, next, ...initial.map((first) => pair(first, undefined))), "item");
+  return part(reduceArray(pairs, next, ...initial.map((first) => pair(first, undefined))), "item");
 }
 
 /** Removes the first or the last item. */
-function remove(list: List, position: 0 | -1): Value {
+function remove(list: SymbolicArray, position: 0 | -1): Value {
   const item = at(list, literal(position));
-  list.overwrite(position === 0 ? slice(list, ONE) : slice(list, ZERO, literal(-1)));
+  list.overwrite(position === 0 ? sliceList(list, ONE) : sliceList(list, ZERO, literal(-1)));
   return item;
 }
 
 /** What `splice` takes out and leaves.  @param given the start, perhaps a count, and the list of new items */
-function spliced(list: List, given: readonly Value[]): { readonly removed: List; readonly result: List } {
-  const low = greatest(list.fromEnd(integer(given[0])), ZERO);
-  const high = given.length > 2 ? plus(low, greatest(integer(given[1]), ZERO)) : undefined;
-  const rest = high === undefined ? [] : [given[2] as List, list.within({ low: high, high: list.length })];
+function spliced(
+  list: SymbolicArray,
+  given: readonly Value[],
+): { readonly removed: SymbolicArray; readonly result: SymbolicArray } {
+  const low = greatest(list.fromEnd(integerTermOf(given[0])), ZERO);
+  const high = given.length > 2 ? plus(low, greatest(integerTermOf(given[1]), ZERO)) : undefined;
+  const rest =
+    high === undefined ? [] : [given[2] as SymbolicArray, list.within({ low: high, high: list.length })];
   return {
     removed: list.within({ low, high: high ?? list.length }),
-    result: joined(list.within({ low: ZERO, high: low }), ...rest),
+    result: concatLists(list.within({ low: ZERO, high: low }), ...rest),
   };
 }
 
-const iteratorOver = (list: List, make: (list: List) => List): Value =>
+const iteratorOver = (list: SymbolicArray, make: (list: SymbolicArray) => SymbolicArray): Value =>
   new ItemIterator(list.draft ?? list, make);
 
 /** Gives an array new items.  @returns the array */
-function replaceItems(list: List, items: List): List {
+function replaceItems(list: SymbolicArray, items: SymbolicArray): SymbolicArray {
   // A frozen array throws only if an item moves.
-  hazard("limit", literal(list.isStored), "a value from the state cannot be changed in place");
+  noteHazard("limit", literal(list.isStored), "a value from the state cannot be changed in place");
   list.overwrite(items);
   return list;
 }
@@ -210,14 +230,20 @@ function replaceItems(list: List, items: List): List {
 /** What `push` and `unshift` return. Reading the length would keep a loop from collecting. */
 const NEW_LENGTH = new Opaque("the result of push or unshift", "number");
 
-const arrayReceiverOf = (self: Single): List | undefined =>
-  isListed(self) && self.isArray ? self.items() : undefined;
+const arrayReceiverOf = (self: SingleValue): SymbolicArray | undefined =>
+  isIterableObject(self) && self.isArray ? self.items() : undefined;
 
-const METHODS = methods("an array", arrayReceiverOf, {
-  at: ["number", (list, position) => at(list, integer(position))],
-  concat: ["...items", (list, others: List) => joined(list, ...others.fixedItems().map(spread))],
-  entries: ["", (list) => iteratorOver(list, (all) => all.positioned((item, i) => List.of([i, item])))],
-  every: ["callback", every],
+const METHODS = builtInMethods("an array", arrayReceiverOf, {
+  at: ["number", (list, position) => at(list, integerTermOf(position))],
+  concat: [
+    "...items",
+    (list, others: SymbolicArray) => concatLists(list, ...others.fixedItems().map(spread)),
+  ],
+  entries: [
+    "",
+    (list) => iteratorOver(list, (all) => all.positioned((item, i) => SymbolicArray.of([i, item]))),
+  ],
+  every: ["callback", everyInArray],
   fill: [
     "value",
     (list, value) =>
@@ -226,38 +252,39 @@ const METHODS = methods("an array", arrayReceiverOf, {
         list.positioned(() => value),
       ),
   ],
-  filter: ["callback", filter],
-  find: ["callback", (list, test) => find(list, test)],
+  filter: ["callback", filterArray],
+  find: ["callback", (list, test) => findInArray(list, test)],
   findIndex: ["callback", (list, test) => findIndex(list, predicateOf(list, test))],
-  findLast: ["callback", (list, test) => find(list, test, true)],
+  findLast: ["callback", (list, test) => findInArray(list, test, true)],
   findLastIndex: ["callback", (list, test) => findIndex(list, predicateOf(list, test), true)],
-  flat: ["", (list) => collect(list, undefined, spread)],
+  flat: ["", (list) => flatMapArray(list, undefined, spread)],
   flatMap: [
     "callback",
-    (list, make) => collect(list, make, (item, i) => spread(callbackOf(list, make)(item, i))),
+    (list, make) => flatMapArray(list, make, (item, i) => spread(callbackOf(list, make)(item, i))),
   ],
   forEach: ["callback", (list, code) => forEach(list, code)],
-  includes: ["value", includes],
+  includes: ["value", listIncludes],
   indexOf: [
     "value number?",
     (list, sought, from) => {
-      const first = from === undefined ? undefined : list.fromEnd(integer(from));
+      const first = from === undefined ? undefined : list.fromEnd(integerTermOf(from));
       return findIndex(list, (item, i) =>
-        and(first ? atMost(first, i as Term) : TRUE, identical(item, sought)),
+        and(first ? atMost(first, i as Term) : TRUE, strictEquals(item, sought)),
       );
     },
   ],
-  join: ["text?", join],
+  join: ["text?", joinToText],
   keys: ["", (list) => iteratorOver(list, (all) => all.positioned((_, i) => i))],
-  lastIndexOf: ["value", (list, sought) => findIndex(list, (item) => identical(item, sought), true)],
+  lastIndexOf: ["value", (list, sought) => findIndex(list, (item) => strictEquals(item, sought), true)],
   map: [
     "callback",
-    (list, make) => collect(list, make, (item, i) => List.of([callbackOf(list, make)(item, i)])),
+    (list, make) =>
+      flatMapArray(list, make, (item, i) => SymbolicArray.of([callbackOf(list, make)(item, i)])),
   ],
   pop: ["", (list) => remove(list, -1)],
   push: [
     "...value",
-    (list, given: List) => {
+    (list, given: SymbolicArray) => {
       list.append(given.segments);
       return NEW_LENGTH;
     },
@@ -269,9 +296,9 @@ const METHODS = methods("an array", arrayReceiverOf, {
   ],
   reverse: ["", (list) => replaceItems(list, list.reversed())],
   shift: ["", (list) => remove(list, 0)],
-  slice: ["number? number?", slice],
-  some: ["callback", some],
-  sort: ["callback?", (list, compare) => replaceItems(list, sorted(list, compare))],
+  slice: ["number? number?", sliceList],
+  some: ["callback", someInArray],
+  sort: ["callback?", (list, compare) => replaceItems(list, sortList(list, compare))],
   splice: [
     "number number? ...value",
     (list, ...given) => {
@@ -281,22 +308,22 @@ const METHODS = methods("an array", arrayReceiverOf, {
     },
   ],
   toReversed: ["", (list) => list.reversed()],
-  toString: ["", (list: List) => join(list)] as const,
-  toSorted: ["callback?", sorted],
+  toString: ["", (list: SymbolicArray) => joinToText(list)] as const,
+  toSorted: ["callback?", sortList],
   toSpliced: ["number number? ...value", (list, ...given) => spliced(list, given).result],
   unshift: [
     "...value",
-    (list, given: List) => {
+    (list, given: SymbolicArray) => {
       list.prepend(given.segments);
       return NEW_LENGTH;
     },
   ],
-  values: ["", (list) => iteratorOver(list, joined)],
+  values: ["", (list) => iteratorOver(list, concatLists)],
   with: [
     "number value",
     (list, given, value) => {
-      const position = list.fromEnd(integer(given));
-      hazard(
+      const position = list.fromEnd(integerTermOf(given));
+      noteHazard(
         "throws",
         not(isIn(position, { low: ZERO, high: list.length })),
         "the position is outside the array",
@@ -306,21 +333,21 @@ const METHODS = methods("an array", arrayReceiverOf, {
   ],
 });
 
-export const arrayMethod = (name: unknown): Value => lookUp(METHODS, name);
+export const arrayMethod = (name: unknown): Value => lookUpBuiltIn(METHODS, name);
 
 /** A field or an item of an array. */
-export function readArray(list: List, key: Term): Value {
+export function readArray(list: SymbolicArray, key: Term): Value {
   if (key.sort === "Int") return list.at(key);
   return key.literal === "length" ? list.length : arrayMethod(key.literal);
 }
 
-export function writeArray(list: List, key: Term, value: Value): void {
-  if (key.literal === "length") truncate(list, integer(value));
-  else assignItem(list, integer(key), value);
+export function writeArray(list: SymbolicArray, key: Term, value: Value): void {
+  if (key.literal === "length") truncate(list, integerTermOf(value));
+  else assignItem(list, integerTermOf(key), value);
 }
 
-function truncate(list: List, length: Term): void {
-  hazard(
+function truncate(list: SymbolicArray, length: Term): void {
+  noteHazard(
     "limit",
     not(and(atMost(ZERO, length), atMost(length, list.length))),
     "a proof can only lower the length of an array",

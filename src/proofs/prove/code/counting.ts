@@ -2,26 +2,26 @@
 
 import type { AnyNode, Expression, ForStatement, Statement } from "acorn";
 import { equals, not } from "../logic/formulas.ts";
-import { shifted } from "../logic/sums.ts";
+import { plusConstant } from "../logic/sums.ts";
 import { FALSE, Term, ZERO } from "../logic/term.ts";
 import { noteUnwatched } from "../values/concrete.ts";
-import { execution, hazard } from "../values/execution.ts";
-import { ANCIENT, Cell, withoutEffects } from "../values/journal.ts";
-import { List } from "../values/list.ts";
-import { floor, negated } from "../values/numbers.ts";
+import { execution, noteHazard } from "../values/execution.ts";
+import { BEFORE_PROOF, MutableCell, withoutEffects } from "../values/journal.ts";
+import { SymbolicArray } from "../values/list.ts";
+import { floor, negateNumber } from "../values/numbers.ts";
 import { denseSpan, interval } from "../values/segment.ts";
-import { integer, type Value } from "../values/value.ts";
-import { evaluate } from "./expressions.ts";
-import { assignedIn, assignedPatternsIn, conjunctsIn } from "./measure.ts";
-import { Scope } from "./scope.ts";
+import { integerTermOf, type Value } from "../values/value.ts";
+import { evaluateExpression } from "./expressions.ts";
+import { assignedNamesIn, assignedPatternsIn, conjunctsIn } from "./measure.ts";
+import { LexicalScope } from "./scope.ts";
 
 /** A loop as the items that it goes through. */
 export interface CountingLoop {
-  readonly items: List;
+  readonly items: SymbolicArray;
   /** The further conjuncts of its test. */
   readonly conditions: readonly Expression[];
   /** Runs an iteration in a scope with the counter. `code` ends on the path that leads to the next iteration. */
-  within(item: Value, code: (scope: Scope) => void): void;
+  within(item: Value, code: (scope: LexicalScope) => void): void;
 }
 
 /** Loops with constant ends run step by step, up to this length. */
@@ -30,7 +30,7 @@ const MAX_UNROLLED = 256;
 /** @param scope has the variables of the loop's `init`.  @returns `undefined` if the loop is to run step by step */
 export function countingLoopOf(
   { init, test, update, body }: ForStatement,
-  scope: Scope,
+  scope: LexicalScope,
 ): CountingLoop | undefined {
   const [first, ...conditions] = test ? conjunctsIn(test) : [];
   if (
@@ -43,40 +43,40 @@ export function countingLoopOf(
   const { id } = init.declarations[0]!;
   if (id.type !== "Identifier" || first.left.type !== "Identifier" || first.left.name !== id.name)
     return undefined;
-  if ([test!, body].flatMap(assignedIn).includes(id.name)) return undefined;
+  if ([test!, body].flatMap(assignedNamesIn).includes(id.name)) return undefined;
   const step = stepOf(update, id.name);
   if (step === undefined || !(step > 0 ? ["<", "<="] : [">", ">="]).includes(first.operator))
     return undefined;
 
-  const limitIn = (inner: Scope): Value =>
+  const limitIn = (inner: LexicalScope): Value =>
     withoutEffects(
-      () => evaluate(first.right, inner),
+      () => evaluateExpression(first.right, inner),
       "a proof needs an end of this loop that changes nothing",
     );
   /** The first value that fails the test. */
   const endAt = (limit: Value): Term => {
     const isUp = ["<", ">="].includes(first.operator);
-    return shifted(
-      integer(isUp ? negated(floor(negated(limit))) : floor(limit)),
+    return plusConstant(
+      integerTermOf(isUp ? negateNumber(floor(negateNumber(limit))) : floor(limit)),
       first.operator.length === 2 ? step : 0,
     );
   };
   const limit = limitIn(scope);
   if (!(floor(limit) instanceof Term)) return undefined;
-  const [start, end] = [integer(scope.find(id.name).value), endAt(limit)];
+  const [start, end] = [integerTermOf(scope.find(id.name).value), endAt(limit)];
   if (Math.abs((end.literal as number) - (start.literal as number)) <= MAX_UNROLLED) return undefined;
   noteUnwatched([first, ...conjunctionsIn(test!)].map(scope.surroundings.placeOf));
 
-  const at = (position: Value): Scope => {
-    const inner = new Scope(scope);
-    inner.declare(id.name, position, new Cell(position, ANCIENT));
+  const at = (position: Value): LexicalScope => {
+    const inner = new LexicalScope(scope);
+    inner.declare(id.name, position, new MutableCell(position, BEFORE_PROOF));
     return inner;
   };
-  const enter = (position: Value, code: (scope: Scope) => void): void => {
+  const enter = (position: Value, code: (scope: LexicalScope) => void): void => {
     code(at(position));
     if (execution.path === FALSE) return;
-    const next = endAt(limitIn(at(shifted(position as Term, step))));
-    hazard(
+    const next = endAt(limitIn(at(plusConstant(position as Term, step))));
+    noteHazard(
       "limit",
       not(equals(next, end)),
       "a proof needs the end of this loop to stay the same: use break",
@@ -88,15 +88,15 @@ export function countingLoopOf(
   if (list === undefined) {
     const items =
       step > 0
-        ? new List(interval({ low: start, high: end }))
-        : new List(interval({ low: shifted(end, 1), high: shifted(start, 1) })).reversed();
+        ? new SymbolicArray(interval({ low: start, high: end }))
+        : new SymbolicArray(interval({ low: plusConstant(end, 1), high: plusConstant(start, 1) })).reversed();
     return { items, conditions, within: enter };
   }
   return {
-    items: list.positioned((item, position) => List.of([position, item])).showing(list),
+    items: list.positioned((item, position) => SymbolicArray.of([position, item])).showing(list),
     conditions,
     within(pair, code) {
-      const [position, item] = (pair as List).fixedItems();
+      const [position, item] = (pair as SymbolicArray).fixedItems();
       list.knowing(position as Term, item, () => enter(position, code));
     },
   };
@@ -118,7 +118,7 @@ function stepOf(update: Expression | null | undefined, name: string): number | u
 }
 
 /** The array in `i < array.length`, if its items are simpler than its positions, as with a quorum. */
-function sparseListIn(limit: Expression, body: Statement, scope: Scope): List | undefined {
+function sparseListIn(limit: Expression, body: Statement, scope: LexicalScope): SymbolicArray | undefined {
   const isLength =
     limit.type === "MemberExpression" &&
     !limit.computed &&
@@ -128,7 +128,7 @@ function sparseListIn(limit: Expression, body: Statement, scope: Scope): List | 
     isLength && limit.object.type === "Identifier" && !assignsItemOf(limit.object.name, body)
       ? scope.find(limit.object.name).value
       : undefined;
-  return list instanceof List && list.segments.some((segment) => denseSpan(segment) === undefined)
+  return list instanceof SymbolicArray && list.segments.some((segment) => denseSpan(segment) === undefined)
     ? list
     : undefined;
 }

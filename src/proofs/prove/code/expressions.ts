@@ -15,41 +15,47 @@ import type {
 import { literal, ONE, Term } from "../logic/term.ts";
 import { callWith } from "../values/callable.ts";
 import { noteOperands } from "../values/concrete.ts";
-import { type CodeLocation, execution, noteCondition, noteTruthValue, refuse } from "../values/execution.ts";
-import type { Cell } from "../values/journal.ts";
-import { List } from "../values/list.ts";
+import {
+  type CodeLocation,
+  execution,
+  noteCondition,
+  noteTruthValue,
+  refuseToProve,
+} from "../values/execution.ts";
+import type { MutableCell } from "../values/journal.ts";
+import { SymbolicArray } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
-import { template } from "../values/printed.ts";
-import { Fields } from "../values/record.ts";
-import { single } from "../values/segment.ts";
+import { templateText } from "../values/printed.ts";
+import { SymbolicRecord } from "../values/record.ts";
+import { singleItemSegment } from "../values/segment.ts";
 import { requirePrintable } from "../values/texts.ts";
 import {
-  branch,
   casesOf,
-  distribute,
-  integer,
+  integerTermOf,
   isNullish,
-  kindOf,
+  isTruthy,
+  mapCases,
+  narrowToPath,
   Opaque,
-  onPath,
-  present,
-  Thing,
-  truth,
+  runBothBranches,
+  SymbolicObject,
   Union,
   type Value,
+  valueKindOf,
+  withoutNullish,
 } from "../values/value.ts";
 import { construct, refuseNew } from "./globals.ts";
 import { itemsOf } from "./lists.ts";
 import { readMember, writeMember } from "./members.ts";
-import { binary, unary } from "./operators.ts";
-import { destructure, keyOf } from "./patterns.ts";
-import type { Scope } from "./scope.ts";
+import { applyBinaryOperator, applyUnaryOperator } from "./operators.ts";
+import { destructure, evaluateKey } from "./patterns.ts";
+import type { LexicalScope } from "./scope.ts";
 import { noteThresholds } from "./thresholds.ts";
 
-export function evaluate(node: Expression, scope: Scope): Value {
+export function evaluateExpression(node: Expression, scope: LexicalScope): Value {
   scope.visit(node);
   const part = (inner: Expression): Value => {
-    const value = evaluate(inner, scope);
+    const value = evaluateExpression(inner, scope);
     scope.visit(node);
     return value;
   };
@@ -58,16 +64,17 @@ export function evaluate(node: Expression, scope: Scope): Value {
     case "Literal":
       if (typeof node.value === "number") return numberValue(node.value);
       if (typeof node.value === "string" || typeof node.value === "boolean") return literal(node.value);
-      return node.raw === "null" ? null : refuse(`a proof cannot follow ${node.raw}`);
+      return node.raw === "null" ? null : refuseToProve(`a proof cannot follow ${node.raw}`);
     case "Identifier":
-      return onPath(scope.find(node.name).value);
+      return narrowToPath(scope.find(node.name).value);
     case "ThisExpression":
       // The engine may call a function as a method of its own objects, and outside strict mode there is always a `this`.
       return (
-        scope.find("this").value ?? refuse("a proof can follow `this` only in a method that the model calls")
+        scope.find("this").value ??
+        refuseToProve("a proof can follow `this` only in a method that the model calls")
       );
     case "TemplateLiteral":
-      return template(
+      return templateText(
         node.quasis.flatMap(({ value }, i) => [
           ...(value.cooked ? [literal(value.cooked)] : []),
           ...node.expressions.slice(i, i + 1).map((inner) => printable(part(inner))),
@@ -81,7 +88,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
     case "FunctionExpression":
       return scope.surroundings.close(node, scope);
     case "UnaryExpression":
-      return unary(node.operator, (node.operator === "!" ? part : operand)(node.argument));
+      return applyUnaryOperator(node.operator, (node.operator === "!" ? part : operand)(node.argument));
     case "BinaryExpression": {
       const [left, right] = [operand(node.left as Expression), operand(node.right)];
       noteOperands([left, right].map(withoutObjects));
@@ -93,8 +100,8 @@ export function evaluate(node: Expression, scope: Scope): Value {
         value: () => part(node.right),
       });
     case "ConditionalExpression":
-      return branch(
-        noteCondition(truth(evaluateTest(node, node.test, scope))),
+      return runBothBranches(
+        noteCondition(isTruthy(evaluateTest(node, node.test, scope))),
         () => part(node.consequent),
         () => part(node.alternate),
       );
@@ -102,8 +109,8 @@ export function evaluate(node: Expression, scope: Scope): Value {
       return node.expressions.map(part).at(-1);
     case "UpdateExpression": {
       const { get, set } = reference(node.argument as Identifier, scope);
-      const old = integer(get());
-      const next = set(binary(node.operator[0]!, old, ONE));
+      const old = integerTermOf(get());
+      const next = set(applyBinaryOperator(node.operator[0]!, old, ONE));
       return node.prefix ? next : old;
     }
     case "AssignmentExpression":
@@ -119,13 +126,13 @@ export function evaluate(node: Expression, scope: Scope): Value {
       return construct(callee, listOf(node, scope));
     }
     default:
-      return refuse(`a proof cannot follow this ${inWords(node.type)}`);
+      return refuseToProve(`a proof cannot follow this ${syntaxTypeInWords(node.type)}`);
   }
 }
 
 /** Evaluates what decides on a branch or an item: a test, the left side of `&&`, or an index. */
-export function evaluateTest(owner: Node, test: Expression, scope: Scope): Value {
-  const value = evaluate(test, scope);
+export function evaluateTest(owner: Node, test: Expression, scope: LexicalScope): Value {
+  const value = evaluateExpression(test, scope);
   scope.visit(owner);
   noteOperands([withoutObjects(value)]);
   return value;
@@ -138,32 +145,35 @@ function printable(value: Value): Value {
 }
 
 function operate(operator: string, left: Value, right: Value): Value {
-  const result = binary(operator, left, right);
+  const result = applyBinaryOperator(operator, left, right);
   // The term of a remainder does not show its divisor.
-  if (operator === "%") noteThresholds(binary(">=", left, right));
+  if (operator === "%") noteThresholds(applyBinaryOperator(">=", left, right));
   return noteThresholds(result);
 }
 
 /** Notes a value that is stored, passed on or computed with.  @returns the value */
-function noteAsData(value: Value, node: Expression, scope: Scope): Value {
+function noteAsData(value: Value, node: Expression, scope: LexicalScope): Value {
   if (value instanceof Term && value.sort === "Bool" && value.literal === undefined)
     noteTruthValue(value, scope.surroundings.placeOf(node));
   return noteThresholds(value);
 }
 
-const evaluateAsData = (node: Expression, scope: Scope): Value =>
-  noteAsData(evaluate(node, scope), node, scope);
+const evaluateAsData = (node: Expression, scope: LexicalScope): Value =>
+  noteAsData(evaluateExpression(node, scope), node, scope);
 
 /** The contents of an object may still change. */
 const withoutObjects = (value: Value): Value =>
   new Union(
-    casesOf(value).map(({ when, value: one }) => ({ when, value: one instanceof Thing ? ANY_THING : one })),
+    casesOf(value).map(({ when, value: one }) => ({
+      when,
+      value: one instanceof SymbolicObject ? ANY_THING : one,
+    })),
   );
 
 const ANY_THING = new Opaque("an operand");
 
 /** `try statement` for `TryStatement`. */
-export const inWords = (type: string): string => type.replaceAll(/\B[A-Z]/g, " $&").toLowerCase();
+export const syntaxTypeInWords = (type: string): string => type.replaceAll(/\B[A-Z]/g, " $&").toLowerCase();
 
 /** The right side of `&&`, `||` or `??`. */
 interface Operand {
@@ -173,58 +183,63 @@ interface Operand {
 
 function evaluateLogical(operator: string, left: Value, { place, value: right }: Operand): Value {
   if (operator === "??")
-    return branch(noteCondition(isNullish(left), "the need for a default", place), right, () =>
-      present(left),
+    return runBothBranches(noteCondition(isNullish(left), "the need for a default", place), right, () =>
+      withoutNullish(left),
     );
   const [isAnd, holds] = [
     operator === "&&",
-    noteCondition(truth(left), `the left side of ${operator}`, place),
+    noteCondition(isTruthy(left), `the left side of ${operator}`, place),
   ];
-  const kept = (): Value => distribute(left, (one) => (kindOf(one) === "Bool" ? literal(!isAnd) : one));
-  return isAnd ? branch(holds, right, kept) : branch(holds, kept, right);
+  const kept = (): Value => mapCases(left, (one) => (valueKindOf(one) === "Bool" ? literal(!isAnd) : one));
+  return isAnd ? runBothBranches(holds, right, kept) : runBothBranches(holds, kept, right);
 }
 
 /** The items of an array, or the arguments of a call. */
-function listOf(node: ArrayExpression | CallExpression | NewExpression, scope: Scope): List {
+function listOf(node: ArrayExpression | CallExpression | NewExpression, scope: LexicalScope): SymbolicArray {
   const parts = (node.type === "ArrayExpression" ? node.elements : node.arguments).map((part) => {
-    if (part === null) return refuse("a proof cannot follow an array with holes");
+    if (part === null) return refuseToProve("a proof cannot follow an array with holes");
     if (part.type === "SpreadElement")
-      return { operand: ANY_THING, segments: itemsOf(evaluate(part.argument, scope)).segments };
+      return { operand: ANY_THING, segments: itemsOf(evaluateExpression(part.argument, scope)).segments };
     const value = evaluateAsData(part, scope);
-    return { operand: withoutObjects(value), segments: [single(value)] };
+    return { operand: withoutObjects(value), segments: [singleItemSegment(value)] };
   });
   scope.visit(node);
   noteOperands(parts.map(({ operand }) => operand));
-  return new List(parts.flatMap(({ segments }) => segments));
+  return new SymbolicArray(parts.flatMap(({ segments }) => segments));
 }
 
-function objectOf({ properties }: ObjectExpression, scope: Scope): Value {
-  let object: Value = new Fields([]);
+function objectOf({ properties }: ObjectExpression, scope: LexicalScope): Value {
+  let object: Value = new SymbolicRecord([]);
   const extended = (old: Value, more: Iterable<readonly [string, Value]>): Value =>
-    distribute(old, (one) => new Fields([...(one as Fields).entries(), ...more]));
+    mapCases(old, (one) => new SymbolicRecord([...(one as SymbolicRecord).entries(), ...more]));
   for (const property of properties) {
     const old: Value = object;
     if (property.type === "SpreadElement") {
-      object = distribute(evaluate(property.argument, scope), (one) =>
-        kindOf(one) === "Name"
-          ? refuse("a proof cannot spread a string")
-          : extended(old, one instanceof Thing ? one.entries() : []),
+      object = mapCases(evaluateExpression(property.argument, scope), (one) =>
+        valueKindOf(one) === "Name"
+          ? refuseToProve("a proof cannot spread a string")
+          : extended(old, one instanceof SymbolicObject ? one.entries() : []),
       );
     } else if (property.kind === "init") {
-      const name = keyOf(property, (key) => evaluate(key, scope));
-      if (name === "__proto__") refuse("a proof cannot follow an object with a prototype of its own");
+      const name = evaluateKey(property, (key) => evaluateExpression(key, scope));
+      if (name === "__proto__") refuseToProve("a proof cannot follow an object with a prototype of its own");
       object = extended(old, [[name, evaluateAsData(property.value, scope)]]);
     } else {
       scope.visit(property);
-      refuse("a proof cannot follow a getter or a setter: write a function");
+      refuseToProve("a proof cannot follow a getter or a setter: write a function");
     }
   }
   return object;
 }
 
 /** Evaluates members and calls, and hands the result to `rest`, unless a `?.` on the way skips that. */
-function evaluateChain(node: Expression, scope: Scope, rest: (value: Value, self?: Value) => Value): Value {
-  if (node.type !== "MemberExpression" && node.type !== "CallExpression") return rest(evaluate(node, scope));
+function evaluateChain(
+  node: Expression,
+  scope: LexicalScope,
+  rest: (value: Value, self?: Value) => Value,
+): Value {
+  if (node.type !== "MemberExpression" && node.type !== "CallExpression")
+    return rest(evaluateExpression(node, scope));
   const inner = (node.type === "MemberExpression" ? node.object : node.callee) as Expression;
   return evaluateChain(inner, scope, (value, self) => {
     const next = (found: Value): Value =>
@@ -232,16 +247,16 @@ function evaluateChain(node: Expression, scope: Scope, rest: (value: Value, self
         ? rest(noteThresholds(readMember(found, keyIn(node, scope))), found)
         : rest(noteThresholds(evaluateCall(node, found, self, scope)));
     return node.optional
-      ? branch(
+      ? runBothBranches(
           noteCondition(isNullish(value), "the absence before ?.", scope.surroundings.placeOf(node)),
           () => undefined,
-          () => next(present(value)),
+          () => next(withoutNullish(value)),
         )
       : next(value);
   });
 }
 
-function keyIn(node: MemberExpression, scope: Scope): Value {
+function keyIn(node: MemberExpression, scope: LexicalScope): Value {
   const { property, computed } = node;
   const key =
     property.type === "Identifier" && !computed
@@ -251,8 +266,8 @@ function keyIn(node: MemberExpression, scope: Scope): Value {
   return key;
 }
 
-function evaluateCall(node: CallExpression, callee: Value, self: Value, scope: Scope): Value {
-  if (node.callee.type === "ChainExpression") refuse("a proof cannot follow (a?.b)(…): write a?.b(…)");
+function evaluateCall(node: CallExpression, callee: Value, self: Value, scope: LexicalScope): Value {
+  if (node.callee.type === "ChainExpression") refuseToProve("a proof cannot follow (a?.b)(…): write a?.b(…)");
   const given = listOf(node, scope);
   scope.visit(node.callee.type === "MemberExpression" ? node.callee.property : node);
   return callWith(callee, self, given);
@@ -261,10 +276,12 @@ function evaluateCall(node: CallExpression, callee: Value, self: Value, scope: S
 /** A variable or a field. Its object and its key are evaluated once. */
 function reference(
   target: Identifier | MemberExpression,
-  scope: Scope,
+  scope: LexicalScope,
 ): { get(): Value; set(value: Value): Value } {
   const [object, key] =
-    target.type === "Identifier" ? [] : [evaluate(target.object as Expression, scope), keyIn(target, scope)];
+    target.type === "Identifier"
+      ? []
+      : [evaluateExpression(target.object as Expression, scope), keyIn(target, scope)];
   return {
     get: () => (target.type === "Identifier" ? scope.find(target.name).value : readMember(object, key)),
     set(value) {
@@ -276,16 +293,16 @@ function reference(
   };
 }
 
-function assignVariable(cell: Cell, value: Value): void {
-  if (cell.value instanceof Thing && cell.value.isWholeState) execution.doubts.add("next state");
+function assignVariable(cell: MutableCell, value: Value): void {
+  if (cell.value instanceof SymbolicObject && cell.value.isWholeState) execution.doubts.add("next state");
   cell.assign(value);
 }
 
-function assign({ operator, left, right }: AssignmentExpression, scope: Scope): Value {
+function assign({ operator, left, right }: AssignmentExpression, scope: LexicalScope): Value {
   if (left.type !== "Identifier" && left.type !== "MemberExpression") {
-    const value = evaluate(right, scope);
+    const value = evaluateExpression(right, scope);
     destructure(left, () => value, {
-      evaluate: (inner) => evaluate(inner, scope),
+      evaluate: (inner) => evaluateExpression(inner, scope),
       target: (node) => reference(node, scope).set,
     });
     return value;
@@ -302,10 +319,10 @@ function assign({ operator, left, right }: AssignmentExpression, scope: Scope): 
 }
 
 /** Declares the variables of a pattern in `scope`. */
-export function declare(pattern: Pattern, value: Value, scope: Scope): void {
+export function declarePattern(pattern: Pattern, value: Value, scope: LexicalScope): void {
   scope.visit(pattern);
   destructure(pattern, () => value, {
-    evaluate: (inner) => evaluate(inner, scope),
+    evaluate: (inner) => evaluateExpression(inner, scope),
     target: (node) => (part) => scope.declare((node as Identifier).name, part),
   });
 }

@@ -1,12 +1,12 @@
 /** The global names of JavaScript that a proof knows. */
 
-import { below } from "../logic/formulas.ts";
+import { lessThan } from "../logic/formulas.ts";
 import { literal, ONE, type Term, ZERO } from "../logic/term.ts";
-import { type BuiltInTable, functions, lookUp } from "../values/built-in.ts";
-import { Callable, call } from "../values/callable.ts";
+import { type BuiltInTable, builtInFunctions, lookUpBuiltIn } from "../values/built-in.ts";
+import { call, SymbolicFunction } from "../values/callable.ts";
 import { Compound } from "../values/compound.ts";
-import { execution, hazard, noteTruthValue, refuse } from "../values/execution.ts";
-import { isListed, List } from "../values/list.ts";
+import { execution, noteHazard, noteTruthValue, refuseToProve } from "../values/execution.ts";
+import { isIterableObject, SymbolicArray } from "../values/list.ts";
 import {
   floor,
   INFINITY,
@@ -15,33 +15,33 @@ import {
   MINUS_INFINITY,
   maximum,
   minimum,
-  negated,
+  negateNumber,
   numberValue,
-  round,
+  roundNumber,
 } from "../values/numbers.ts";
-import { stringified, template } from "../values/printed.ts";
-import { Fields } from "../values/record.ts";
-import { concatenated, FILLED, requirePrintable } from "../values/texts.ts";
+import { stringifyValue, templateText } from "../values/printed.ts";
+import { SymbolicRecord } from "../values/record.ts";
+import { concatenate, NON_EMPTY_TEXT, requirePrintable } from "../values/texts.ts";
 import {
-  distribute,
-  expecting,
+  expectCases,
   fixedText,
-  integer,
-  kindOf,
-  merge,
+  integerTermOf,
+  isTruthy,
+  mapCases,
+  mergeValues,
   Opaque,
-  Thing,
-  truth,
+  SymbolicObject,
   typeOf,
   type Value,
+  valueKindOf,
 } from "../values/value.ts";
-import { collect, isArray, reduce } from "./array-methods.ts";
-import { Holes, positions } from "./collections/holes.ts";
+import { flatMapArray, isArray, reduceArray } from "./array-methods.ts";
+import { indexList, SparseArray } from "./collections/holes.ts";
 import { LocalMap } from "./collections/local-map.ts";
 import { LocalSet } from "./collections/local-set.ts";
-import { itemsOf, joined, mapped } from "./lists.ts";
-import { field, onConstants, writeMember } from "./members.ts";
-import { unary } from "./operators.ts";
+import { concatLists, itemsOf, mapList } from "./lists.ts";
+import { applyToConstants, readNamedMember, writeMember } from "./members.ts";
+import { applyUnaryOperator } from "./operators.ts";
 
 /** A global object, of which a proof knows some functions. */
 class Namespace extends Opaque {
@@ -53,7 +53,7 @@ class Namespace extends Opaque {
   }
 
   override read(key: Term): Value {
-    return lookUp(this.#table, key.literal);
+    return lookUpBuiltIn(this.#table, key.literal);
   }
 }
 
@@ -61,11 +61,11 @@ interface Statics {
   readonly functions?: BuiltInTable;
   readonly constants?: ReadonlyMap<unknown, number>;
   /** What it does without `new`. */
-  readonly plain?: Callable | undefined;
+  readonly plain?: SymbolicFunction | undefined;
 }
 
 /** A global class. */
-class Constructor extends Callable {
+class Constructor extends SymbolicFunction {
   readonly arity: number;
   readonly name: string;
   readonly #statics: Statics;
@@ -77,44 +77,45 @@ class Constructor extends Callable {
     this.#statics = statics;
   }
 
-  call(_self: Value, given: List): Value {
-    return (this.#statics.plain ?? refuse(`a proof cannot call ${this.name}`)).call(undefined, given);
+  call(_self: Value, given: SymbolicArray): Value {
+    return (this.#statics.plain ?? refuseToProve(`a proof cannot call ${this.name}`)).call(undefined, given);
   }
 
   override read(key: Term): Value {
     const { functions, constants } = this.#statics;
     if (constants?.has(key.literal)) return numberValue(constants.get(key.literal)!);
-    if (functions !== undefined) return lookUp(functions, key.literal);
-    return refuse(`a proof cannot read ${key.literal ?? "a computed field"} of ${this.name}`);
+    if (functions !== undefined) return lookUpBuiltIn(functions, key.literal);
+    return refuseToProve(`a proof cannot read ${key.literal ?? "a computed field"} of ${this.name}`);
   }
 }
 
-const ceiling = (value: Value): Value => negated(floor(negated(value)));
+const ceiling = (value: Value): Value => negateNumber(floor(negateNumber(value)));
 
 function arrayFrom(source: Value, make?: Value): Value {
-  return distribute(source, (one) => {
-    if (isListed(one)) {
+  return mapCases(source, (one) => {
+    if (isIterableObject(one)) {
       const items = one.items();
       return make === undefined
-        ? joined(items)
-        : collect(items, make, (item, i) => List.of([call(make, item, i)]));
+        ? concatLists(items)
+        : flatMapArray(items, make, (item, i) => SymbolicArray.of([call(make, item, i)]));
     }
-    if (!(one instanceof Fields) || one.names.join() !== "length")
-      refuse("a proof can follow Array.from only on what a loop can go through, and on { length }");
-    const length = integer(field(one.frozen(), "length"));
+    if (!(one instanceof SymbolicRecord) || one.names.join() !== "length")
+      refuseToProve("a proof can follow Array.from only on what a loop can go through, and on { length }");
+    const length = integerTermOf(readNamedMember(one.frozen(), "length"));
     // The real function reads indices that are not there. That is a mistake with parameters, or a record of the state.
     one.read(length);
-    const all = positions(length);
-    if (make === undefined) return mapped(all, () => undefined);
-    return collect(all, undefined, (position) => List.of([call(make, undefined, position)]));
+    const all = indexList(length);
+    if (make === undefined) return mapList(all, () => undefined);
+    return flatMapArray(all, undefined, (position) => SymbolicArray.of([call(make, undefined, position)]));
   });
 }
 
 function entriesOf(object: Value, make: (name: Term, value: Value) => Value): Value {
   execution.listings.push(execution.place);
-  return distribute(
-    expecting(object, "an object", (one) => one instanceof Thing),
-    (one) => List.of((one as Thing).entries().map(([name, value]) => make(literal(name), value))),
+  return mapCases(
+    expectCases(object, "an object", (one) => one instanceof SymbolicObject),
+    (one) =>
+      SymbolicArray.of((one as SymbolicObject).entries().map(([name, value]) => make(literal(name), value))),
   );
 }
 
@@ -126,54 +127,62 @@ const choosing =
     return extreme(a, b);
   };
 
-const MATH = functions("Math", {
-  abs: ["number ...ignored", (value) => choosing(maximum)(value, negated(value))],
+const MATH = builtInFunctions("Math", {
+  abs: ["number ...ignored", (value) => choosing(maximum)(value, negateNumber(value))],
   ceil: ["number ...ignored", ceiling],
   floor: ["number ...ignored", floor],
-  max: ["...number", (given: List) => reduce(given, choosing(maximum), MINUS_INFINITY)],
-  min: ["...number", (given: List) => reduce(given, choosing(minimum), INFINITY)],
-  round: ["number ...ignored", round],
+  max: ["...number", (given: SymbolicArray) => reduceArray(given, choosing(maximum), MINUS_INFINITY)],
+  min: ["...number", (given: SymbolicArray) => reduceArray(given, choosing(minimum), INFINITY)],
+  round: ["number ...ignored", roundNumber],
   sign: [
     "number ...ignored",
-    (value) => merge(isAtMost(value, ZERO), merge(isAtMost(ZERO, value), ZERO, literal(-1)), ONE),
+    (value) => mergeValues(isAtMost(value, ZERO), mergeValues(isAtMost(ZERO, value), ZERO, literal(-1)), ONE),
   ],
-  trunc: ["number ...ignored", (value) => merge(isAtMost(ZERO, value), floor(value), ceiling(value))],
+  trunc: ["number ...ignored", (value) => mergeValues(isAtMost(ZERO, value), floor(value), ceiling(value))],
 });
 
-const NUMBER = functions("Number", { isInteger: ["number ...ignored", isWhole] });
+const NUMBER = builtInFunctions("Number", { isInteger: ["number ...ignored", isWhole] });
 
-const ARRAY = functions("Array", {
+const ARRAY = builtInFunctions("Array", {
   from: [
     "items callback?",
     (source, make) => {
-      const isFunction = make === undefined || make instanceof Callable;
+      const isFunction = make === undefined || make instanceof SymbolicFunction;
       return isFunction
         ? arrayFrom(source, make)
-        : refuse("a proof needs one function as the second argument");
+        : refuseToProve("a proof needs one function as the second argument");
     },
   ],
-  isArray: ["value ...ignored", (value) => distribute(value, (one) => literal(isArray(one)))],
+  isArray: ["value ...ignored", (value) => mapCases(value, (one) => literal(isArray(one)))],
 });
 
-const OBJECT = functions("Object", {
+const OBJECT = builtInFunctions("Object", {
   assign: [
     "object ...object",
-    (target, sources: List) => {
-      const object = expecting(target, "an object", (one) => one instanceof Thing && one.type === "object");
+    (target, sources: SymbolicArray) => {
+      const object = expectCases(
+        target,
+        "an object",
+        (one) => one instanceof SymbolicObject && one.type === "object",
+      );
       for (const source of sources.fixedItems())
         entriesOf(source, (name, value) => void writeMember(object, name, value));
       return object;
     },
   ],
-  entries: ["object ...ignored", (object) => entriesOf(object, (name, value) => List.of([name, value]))],
+  entries: [
+    "object ...ignored",
+    (object) => entriesOf(object, (name, value) => SymbolicArray.of([name, value])),
+  ],
   freeze: [
     "value ...ignored",
     (value) =>
-      distribute(value, (one) => {
-        if (one instanceof Fields && one.onAbsence) refuse("a body cannot freeze its parameters");
+      mapCases(value, (one) => {
+        if (one instanceof SymbolicRecord && one.onAbsence)
+          refuseToProve("a body cannot freeze its parameters");
         if (one instanceof Compound) return one.frozenByModel();
-        return one instanceof Thing && !(one instanceof Callable)
-          ? refuse(`a proof cannot freeze ${one.noun}`)
+        return one instanceof SymbolicObject && !(one instanceof SymbolicFunction)
+          ? refuseToProve(`a proof cannot freeze ${one.noun}`)
           : one;
       }),
   ],
@@ -182,65 +191,72 @@ const OBJECT = functions("Object", {
     (pairs) => {
       const entries = itemsOf(pairs)
         .fixedItems()
-        .map((pair) => itemsOf(expecting(pair, "an array", (one) => one instanceof List)).fixedItems());
-      return new Fields(entries.map(([name, value]) => [fixedText(concatenated([name])), value]));
+        .map((pair) =>
+          itemsOf(expectCases(pair, "an array", (one) => one instanceof SymbolicArray)).fixedItems(),
+        );
+      return new SymbolicRecord(entries.map(([name, value]) => [fixedText(concatenate([name])), value]));
     },
   ],
   keys: ["object ...ignored", (object) => entriesOf(object, (name) => name)],
   values: ["object ...ignored", (object) => entriesOf(object, (_, value) => value)],
 });
 
-const JSON_FUNCTIONS = functions("JSON", {
+const JSON_FUNCTIONS = builtInFunctions("JSON", {
   stringify: [
     "value nothing? number?",
     (value, replacer, indent) => {
-      if (replacer !== undefined && replacer !== null) refuse("a proof cannot follow a replacer");
+      if (replacer !== undefined && replacer !== null) refuseToProve("a proof cannot follow a replacer");
       for (const given of [value, indent]) requirePrintable(given);
-      return distribute(value, (one) => {
+      return mapCases(value, (one) => {
         if (["undefined", "function"].includes(typeOf(one))) return undefined;
-        return indent === undefined ? stringified(one) : FILLED;
+        return indent === undefined ? stringifyValue(one) : NON_EMPTY_TEXT;
       });
     },
   ],
 });
 
-const CONSOLE = functions(
+const CONSOLE = builtInFunctions(
   "console",
   Object.fromEntries(
     ["debug", "error", "info", "log", "warn"].map((name) => [name, ["...value", requirePrintable]]),
   ),
 );
 
-const CONVERSIONS = functions("globalThis", {
-  Boolean: ["value ...ignored", truth],
-  String: ["value ...ignored", (value) => template([value])],
+const CONVERSIONS = builtInFunctions("globalThis", {
+  Boolean: ["value ...ignored", isTruthy],
+  String: ["value ...ignored", (value) => templateText([value])],
   Number: [
     "value ...ignored",
     (value) =>
-      distribute(value, (one) =>
-        kindOf(one) === "Name" ? onConstants("Number", [one], Number) : unary("+", one),
+      mapCases(value, (one) =>
+        valueKindOf(one) === "Name"
+          ? applyToConstants("Number", [one], Number)
+          : applyUnaryOperator("+", one),
       ),
   ],
 });
 
-const NEW = functions("new", {
+const NEW = builtInFunctions("new", {
   Map: [
     "pairs?",
     (pairs) => {
       const entryOf = (pair: Value): Value => {
-        const both = itemsOf(expecting(pair, "an array", (one) => one instanceof List));
+        const both = itemsOf(expectCases(pair, "an array", (one) => one instanceof SymbolicArray));
         return LocalMap.entry(both.at(ZERO), both.at(ONE));
       };
-      return new LocalMap(pairs === undefined ? List.of([]) : mapped(itemsOf(pairs), entryOf));
+      return new LocalMap(pairs === undefined ? SymbolicArray.of([]) : mapList(itemsOf(pairs), entryOf));
     },
   ],
-  Set: ["items?", (items) => new LocalSet(items === undefined ? List.of([]) : joined(itemsOf(items)))],
+  Set: [
+    "items?",
+    (items) => new LocalSet(items === undefined ? SymbolicArray.of([]) : concatLists(itemsOf(items))),
+  ],
   Array: [
     "number",
     (given) => {
-      const length = integer(given);
-      hazard("throws", below(length, ZERO), "the length of an array cannot be negative");
-      return new Holes(length);
+      const length = integerTermOf(given);
+      noteHazard("throws", lessThan(length, ZERO), "the length of an array cannot be negative");
+      return new SparseArray(length);
     },
   ],
 });
@@ -270,15 +286,19 @@ const GLOBALS = new Map<string, Value>([
 
 export function globalNamed(name: string): Value {
   if (!GLOBALS.has(name))
-    refuse(`a proof cannot follow ${name}; of the global names it knows ${[...GLOBALS.keys()].join(", ")}`);
+    refuseToProve(
+      `a proof cannot follow ${name}; of the global names it knows ${[...GLOBALS.keys()].join(", ")}`,
+    );
   return GLOBALS.get(name);
 }
 
 export const refuseNew = (name: string): never =>
-  refuse(`a proof cannot follow new ${name}: use an array with filter, some or every, or a plain object`);
+  refuseToProve(
+    `a proof cannot follow new ${name}: use an array with filter, some or every, or a plain object`,
+  );
 
 /** `new callee(...given)` */
-export function construct(callee: Value, given: List): Value {
+export function construct(callee: Value, given: SymbolicArray): Value {
   const name = callee instanceof Constructor ? callee.name : "on a class of the model";
   return (NEW.get(name) ?? refuseNew(name)).call(undefined, given);
 }

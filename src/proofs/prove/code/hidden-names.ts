@@ -6,11 +6,11 @@
 
 import type { Debugger } from "node:inspector";
 import type { AnyNode } from "acorn";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { parse } from "../../../base/javascript/parse.ts";
 import { resolveNames } from "../../../base/javascript/scopes.ts";
 import { childrenOf, isFunction, namesIn, nodesIn } from "../../../base/javascript/syntax-tree.ts";
-import { inspecting, post } from "../../../search/explore/calls/own-inspector.ts";
+import { postToInspector, withRemoteObject } from "../../../search/explore/calls/own-inspector.ts";
 
 interface NamedExpression {
   readonly name: string;
@@ -29,7 +29,7 @@ const namesByScript = new Map<string, ScriptNames>();
 
 /** @param code any function of the script */
 export const namesOfScript = (code: object, scriptId: string): ScriptNames =>
-  entry(namesByScript, scriptId, () => findNames(inspecting(code, () => scriptOf(scriptId))));
+  getOrCreate(namesByScript, scriptId, () => findNames(withRemoteObject(code, () => scriptOf(scriptId))));
 
 /** Whether a function expression of that name may stand around a function. */
 export function mayBeWithinFunctionNamed(name: string, code: object, scriptId: string): boolean {
@@ -39,12 +39,13 @@ export function mayBeWithinFunctionNamed(name: string, code: object, scriptId: s
 }
 
 function scriptOf(scriptId: string): string {
-  post("Debugger.setSkipAllPauses", { skip: true });
-  post("Debugger.enable");
+  postToInspector("Debugger.setSkipAllPauses", { skip: true });
+  postToInspector("Debugger.enable");
   try {
-    return post<Debugger.GetScriptSourceReturnType>("Debugger.getScriptSource", { scriptId }).scriptSource;
+    return postToInspector<Debugger.GetScriptSourceReturnType>("Debugger.getScriptSource", { scriptId })
+      .scriptSource;
   } finally {
-    post("Debugger.disable");
+    postToInspector("Debugger.disable");
   }
 }
 
@@ -72,7 +73,7 @@ function findNames(script: string): ScriptNames {
     isOfConstructor: /^\((async )?function anonymous\(/.test(script),
     expressions,
     isSkippable: (name) =>
-      entry(
+      getOrCreate(
         known,
         name,
         () => uninitialized.has(name) || blocks.some((block) => isSkippableIn(block, name, program)),

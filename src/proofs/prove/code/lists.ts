@@ -4,30 +4,38 @@ import { equals, greatest } from "../logic/formulas.ts";
 import { type Term, ZERO } from "../logic/term.ts";
 import { iterate } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
-import { identical } from "../values/equality.ts";
-import { isListed, List, type Listed } from "../values/list.ts";
-import { single } from "../values/segment.ts";
-import { distribute, expecting, integer, merge, type Thing, Union, type Value } from "../values/value.ts";
+import { strictEquals } from "../values/equality.ts";
+import { type IterableObject, isIterableObject, SymbolicArray } from "../values/list.ts";
+import { singleItemSegment } from "../values/segment.ts";
+import {
+  expectCases,
+  integerTermOf,
+  mapCases,
+  mergeValues,
+  type SymbolicObject,
+  Union,
+  type Value,
+} from "../values/value.ts";
 
 /** What `for … of` goes through. */
-export function itemsOf(value: Value): List {
-  const lists: List[] = [];
-  const items = distribute(expecting(value, "an array", isListed), (one) => {
-    lists.push((one as Thing & Listed).items());
+export function itemsOf(value: Value): SymbolicArray {
+  const lists: SymbolicArray[] = [];
+  const items = mapCases(expectCases(value, "an array", isIterableObject), (one) => {
+    lists.push((one as SymbolicObject & IterableObject).items());
     return lists.at(-1);
   });
-  if (!(items instanceof List)) return List.of([]);
+  if (!(items instanceof SymbolicArray)) return SymbolicArray.of([]);
   return value instanceof Union && !lists.includes(items) ? items.showing(...lists) : items;
 }
 
-export const passesSome = (list: List, test: (item: Value) => Term): Term =>
+export const someItemPasses = (list: SymbolicArray, test: (item: Value) => Term): Term =>
   iterate(list, (item) => ({ when: test(item), value: undefined })).when;
 
-export const includes = (list: List, sought: Value): Term =>
-  passesSome(list, (item) => identical(item, sought));
+export const listIncludes = (list: SymbolicArray, sought: Value): Term =>
+  someItemPasses(list, (item) => strictEquals(item, sought));
 
-function collected(list: List, produce: (item: Value) => List): List {
-  const results = List.of([]);
+function collected(list: SymbolicArray, produce: (item: Value) => SymbolicArray): SymbolicArray {
+  const results = SymbolicArray.of([]);
   iterate(list, (item) => {
     results.append(produce(item).segments);
     return NO_EXIT;
@@ -35,22 +43,22 @@ function collected(list: List, produce: (item: Value) => List): List {
   return results;
 }
 
-export const filtered = (list: List, test: (item: Value) => Term): List =>
-  collected(list, (item) => new List([single(item, test(item))]));
+export const filterList = (list: SymbolicArray, test: (item: Value) => Term): SymbolicArray =>
+  collected(list, (item) => new SymbolicArray([singleItemSegment(item, test(item))]));
 
-export const mapped = (list: List, make: (item: Value) => Value): List =>
-  collected(list, (item) => List.of([make(item)]));
+export const mapList = (list: SymbolicArray, make: (item: Value) => Value): SymbolicArray =>
+  collected(list, (item) => SymbolicArray.of([make(item)]));
 
-export const joined = (...lists: readonly List[]): List =>
-  new List(lists.flatMap(({ segments }) => segments));
+export const concatLists = (...lists: readonly SymbolicArray[]): SymbolicArray =>
+  new SymbolicArray(lists.flatMap(({ segments }) => segments));
 
-export function slice(list: List, from?: Value, to?: Value): List {
-  const low = from === undefined ? ZERO : greatest(list.fromEnd(integer(from)), ZERO);
-  if (low === ZERO && to === undefined) return joined(list);
-  return list.within({ low, high: to === undefined ? list.length : list.fromEnd(integer(to)) });
+export function sliceList(list: SymbolicArray, from?: Value, to?: Value): SymbolicArray {
+  const low = from === undefined ? ZERO : greatest(list.fromEnd(integerTermOf(from)), ZERO);
+  if (low === ZERO && to === undefined) return concatLists(list);
+  return list.within({ low, high: to === undefined ? list.length : list.fromEnd(integerTermOf(to)) });
 }
 
 /** A copy with `value` at `position`, which must be in the array. */
-export function withItem(list: List, position: Term, value: Value): List {
-  return list.positioned((item, own) => merge(equals(own, position), value, item));
+export function withItem(list: SymbolicArray, position: Term, value: Value): SymbolicArray {
+  return list.positioned((item, own) => mergeValues(equals(own, position), value, item));
 }

@@ -4,19 +4,19 @@
  */
 
 import type { AnyNode, DoWhileStatement, Expression, ForStatement, WhileStatement } from "acorn";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { assignedPatternOf, isFunction, namesIn, nodesIn } from "../../../base/javascript/syntax-tree.ts";
 import { atMost, greatest, ite } from "../logic/formulas.ts";
-import { linear, minus, plus, shifted, times } from "../logic/sums.ts";
+import { linearForm, minus, plus, plusConstant, times } from "../logic/sums.ts";
 import { type Term, ZERO } from "../logic/term.ts";
 import { captureNotes } from "../values/execution.ts";
 import { withoutEffects } from "../values/journal.ts";
-import { casesOf, isNullish, kindOf, type Value } from "../values/value.ts";
-import { evaluate } from "./expressions.ts";
-import type { Scope } from "./scope.ts";
+import { casesOf, isNullish, type Value, valueKindOf } from "../values/value.ts";
+import { evaluateExpression } from "./expressions.ts";
+import type { LexicalScope } from "./scope.ts";
 
 export type LoopStatement = ForStatement | WhileStatement | DoWhileStatement;
-export type Measure = (scope: Scope) => Term;
+export type LoopMeasure = (scope: LexicalScope) => Term;
 
 export const conjunctsIn = (test: Expression): Expression[] =>
   test.type === "LogicalExpression" && test.operator === "&&"
@@ -28,7 +28,7 @@ export const assignedPatternsIn = (code: AnyNode): AnyNode[] =>
   nodesIn(code).flatMap((node) => assignedPatternOf(node) ?? []);
 
 /** The variables, and the names of the fields, that some code assigns. */
-export const assignedIn = (code: AnyNode): string[] =>
+export const assignedNamesIn = (code: AnyNode): string[] =>
   assignedPatternsIn(code).flatMap((target) =>
     target.type === "ArrayPattern" || target.type === "ObjectPattern" ? namesIn(target) : summandsIn(target),
   );
@@ -43,8 +43,8 @@ function summandsIn(node: AnyNode): string[] {
 const candidates = new WeakMap<LoopStatement, readonly Expression[]>();
 
 /** @returns `undefined` if the test compares no whole numbers */
-export function measureOf(loop: LoopStatement, scope: Scope): Measure | undefined {
-  const found = entry(candidates, loop, () => candidatesIn(loop)).find(
+export function measureOf(loop: LoopStatement, scope: LexicalScope): LoopMeasure | undefined {
+  const found = getOrCreate(candidates, loop, () => candidatesIn(loop)).find(
     (test) => gapIn(test, scope) !== undefined,
   );
   return found && ((own) => gapIn(found, own) ?? ZERO);
@@ -55,13 +55,13 @@ function candidatesIn(loop: LoopStatement): Expression[] {
   const update = loop.type === "ForStatement" ? loop.update : undefined;
   // A function from the update would share its variables with the next iteration.
   if (!loop.test || (update && nodesIn(update).some(isFunction))) return [];
-  const assigned = [update, loop.body].flatMap((code) => (code ? assignedIn(code) : []));
+  const assigned = [update, loop.body].flatMap((code) => (code ? assignedNamesIn(code) : []));
   const rankOf = (test: Expression): number => {
     const at = assigned.findIndex((name) => sidesOf(test).flatMap(summandsIn).includes(name));
     return at < 0 ? assigned.length : at;
   };
   return conjunctsIn(loop.test)
-    .filter((test) => sidesOf(test).flatMap(assignedIn).length === 0)
+    .filter((test) => sidesOf(test).flatMap(assignedNamesIn).length === 0)
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
@@ -72,14 +72,14 @@ const sidesOf = (test: Expression): AnyNode[] =>
     : [test];
 
 const numberIn = (value: Value): Term | undefined =>
-  casesOf(value).find((one) => kindOf(one.value) === "Int")?.value as Term | undefined;
+  casesOf(value).find((one) => valueKindOf(one.value) === "Int")?.value as Term | undefined;
 
 /** How far a comparison is from failing. */
-function gapIn(test: Expression, scope: Scope): Term | undefined {
+function gapIn(test: Expression, scope: LexicalScope): Term | undefined {
   const peek = (node: AnyNode): Value =>
     captureNotes(() =>
       withoutEffects(
-        () => evaluate(node as Expression, scope),
+        () => evaluateExpression(node as Expression, scope),
         "a proof needs a test of this loop that changes nothing",
       ),
     ).result;
@@ -89,10 +89,10 @@ function gapIn(test: Expression, scope: Scope): Term | undefined {
   const [left, right] = sides.map(numberIn);
   // A walk up a tree meets ever smaller numbers, and then none.
   if (left && test.operator[0] === "!" && (sides[1] === null || sides[1] === undefined))
-    return ite(isNullish(sides[0]), ZERO, shifted(left, 1));
+    return ite(isNullish(sides[0]), ZERO, plusConstant(left, 1));
   if (left === undefined || right === undefined) return undefined;
   if (test.operator[0] === "!") return greatest(minus(left, right), minus(right, left));
-  return shifted(
+  return plusConstant(
     test.operator[0] === "<" ? minus(right, left) : minus(left, right),
     test.operator.length - 1,
   );
@@ -100,7 +100,7 @@ function gapIn(test: Expression, scope: Scope): Term | undefined {
 
 /** Whether a change of a measure fails to lower it. Its cases are told apart, so that a loop can see under which of its own conditions it ends. */
 export function isNonNegative(change: Term, depth = 4): Term {
-  const [choice, factor] = [...linear(change).parts].find(([part]) => part.operator === "ite") ?? [];
+  const [choice, factor] = [...linearForm(change).parts].find(([part]) => part.operator === "ite") ?? [];
   if (choice === undefined || depth === 0) return atMost(ZERO, change);
   const [condition, ...sides] = choice.operands;
   const [yes, no] = sides.map((side) =>

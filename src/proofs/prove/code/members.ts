@@ -2,28 +2,32 @@
 
 import { equals } from "../logic/formulas.ts";
 import { literal, Term, TRUE } from "../logic/term.ts";
-import { type BuiltInTable, lookUp, methods } from "../values/built-in.ts";
-import { hazard, refuse, where } from "../values/execution.ts";
-import { List } from "../values/list.ts";
-import { byValue, numberValue } from "../values/numbers.ts";
+import { type BuiltInTable, builtInMethods, lookUpBuiltIn } from "../values/built-in.ts";
+import { noteHazard, refuseToProve, runWhere } from "../values/execution.ts";
+import { SymbolicArray } from "../values/list.ts";
+import { numberValue, splitByValue } from "../values/numbers.ts";
 import {
-  distribute,
-  expecting,
+  expectCases,
+  mapCases,
   NEVER,
   nounOf,
-  type Single,
-  type Thing,
+  type SingleValue,
+  type SymbolicObject,
   type Value,
 } from "../values/value.ts";
 import { readArray, writeArray } from "./array-methods.ts";
 
-function atMember(object: Value, key: Value, use: (object: Term | Thing, key: Term) => Value): Value {
-  return distribute(object, (one) =>
-    distribute(
-      expecting(key, "a number or a string", (part) => part instanceof Term),
+function atMember(
+  object: Value,
+  key: Value,
+  use: (object: Term | SymbolicObject, key: Term) => Value,
+): Value {
+  return mapCases(object, (one) =>
+    mapCases(
+      expectCases(key, "a number or a string", (part) => part instanceof Term),
       (name) => {
         if (one !== null && one !== undefined) return use(one, name as Term);
-        hazard("throws", TRUE, `${one} has no field ${(name as Term).literal ?? "at all"}`);
+        noteHazard("throws", TRUE, `${one} has no field ${(name as Term).literal ?? "at all"}`);
         return NEVER;
       },
     ),
@@ -33,38 +37,40 @@ function atMember(object: Value, key: Value, use: (object: Term | Thing, key: Te
 export function readMember(object: Value, key: Value): Value {
   return atMember(object, key, (one, name) => {
     if (one instanceof Term) return readPrimitive(one, name);
-    return one instanceof List ? readArray(one, name) : one.read(name);
+    return one instanceof SymbolicArray ? readArray(one, name) : one.read(name);
   });
 }
 
-export const field = (object: Value, name: string): Value => readMember(object, literal(name));
+export const readNamedMember = (object: Value, name: string): Value => readMember(object, literal(name));
 
 export function writeMember(object: Value, key: Value, value: Value): void {
   atMember(object, key, (one, name) => {
-    if (one instanceof Term) refuse(`a proof cannot assign to a field of ${nounOf(one)}`);
-    return void (one instanceof List ? writeArray(one, name, value) : one.write(name, value));
+    if (one instanceof Term) refuseToProve(`a proof cannot assign to a field of ${nounOf(one)}`);
+    return void (one instanceof SymbolicArray ? writeArray(one, name, value) : one.write(name, value));
   });
 }
 
 /** Runs `code` on the real values of some terms, each of which must have few.  @throws Unprovable naming `what` */
-export function onConstants(
+export function applyToConstants(
   what: string,
   values: readonly Value[],
   code: (...constants: unknown[]) => unknown,
 ): Value {
   const open = values.findIndex((value) => !(value instanceof Term) || value.literal === undefined);
   if (open < 0) return runNatively(what, () => code(...values.map((value) => (value as Term).literal)));
-  return distribute(values[open], (one) => {
+  return mapCases(values[open], (one) => {
     const result =
       one instanceof Term
-        ? byValue(one, (constant) => {
-            const own = (): Value => onConstants(what, values.with(open, constant), code);
-            return List.of([where(equals(one, constant), own, NEVER)]);
+        ? splitByValue(one, (constant) => {
+            const own = (): Value => applyToConstants(what, values.with(open, constant), code);
+            return SymbolicArray.of([runWhere(equals(one, constant), own, NEVER)]);
           })
         : undefined;
     if (result === undefined)
-      refuse(`a proof can follow ${what} only on values that are few: keep numbers in fields of their own`);
-    return (result as List).at(literal(0));
+      refuseToProve(
+        `a proof can follow ${what} only on values that are few: keep numbers in fields of their own`,
+      );
+    return (result as SymbolicArray).at(literal(0));
   });
 }
 
@@ -73,32 +79,32 @@ function runNatively(what: string, code: () => unknown): Value {
   try {
     result = code();
   } catch (error) {
-    hazard("throws", TRUE, `${what} throws ${error}`);
+    noteHazard("throws", TRUE, `${what} throws ${error}`);
     return NEVER;
   }
   return primitive(what, result);
 }
 
-function primitive(what: string, value: unknown): Single {
+function primitive(what: string, value: unknown): SingleValue {
   if (typeof value === "number") return numberValue(value);
   if (typeof value === "string" || typeof value === "boolean") return literal(value);
-  if (Array.isArray(value)) return List.of(value.map((item) => primitive(what, item)));
-  return value === undefined ? undefined : refuse(`a proof cannot follow ${what}`);
+  if (Array.isArray(value)) return SymbolicArray.of(value.map((item) => primitive(what, item)));
+  return value === undefined ? undefined : refuseToProve(`a proof cannot follow ${what}`);
 }
 
 /** The methods of a primitive are JavaScript's own, which run on each value that it can have. */
 function realMethods(noun: string, sample: unknown, names: string): BuiltInTable {
-  const receive = (self: Single): Term | undefined =>
+  const receive = (self: SingleValue): Term | undefined =>
     self instanceof Term && nounOf(self) === noun ? self : undefined;
   const entries = names.split(/\s+/).map((name) => {
     const method: (...given: unknown[]) => unknown = Object(sample)[name];
-    const run = (self: Term, given: List): Value =>
-      onConstants(`${name} of ${noun}`, [self, ...given.fixedItems()], (own, ...rest) =>
+    const run = (self: Term, given: SymbolicArray): Value =>
+      applyToConstants(`${name} of ${noun}`, [self, ...given.fixedItems()], (own, ...rest) =>
         method.apply(own, rest),
       );
     return [name, ["...constant", run]] as const;
   });
-  return methods(noun, receive, Object.fromEntries(entries));
+  return builtInMethods(noun, receive, Object.fromEntries(entries));
 }
 
 const OF_PRIMITIVES: { readonly [sort: string]: BuiltInTable } = {
@@ -115,12 +121,12 @@ const OF_PRIMITIVES: { readonly [sort: string]: BuiltInTable } = {
 function readPrimitive(term: Term, key: Term): Value {
   const sample = Object({ Bool: true, Int: 0 }[term.sort] ?? "");
   if (key.sort === "Int" || (term.sort === "Name" && /^(length|\d+)$/.test(String(key.literal))))
-    return onConstants(
+    return applyToConstants(
       `${key.literal ?? "an index"} of ${nounOf(term)}`,
       [term, key],
       (own, name) => Object(own)[name as string],
     );
   // Code that tells records from numbers or names may ask for a field of either.
   if (key.literal !== undefined && !(String(key.literal) in sample)) return undefined;
-  return lookUp(OF_PRIMITIVES[term.sort]!, key.literal);
+  return lookUpBuiltIn(OF_PRIMITIVES[term.sort]!, key.literal);
 }

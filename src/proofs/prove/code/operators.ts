@@ -3,52 +3,60 @@
 import { and, greatest, ite, not, or } from "../logic/formulas.ts";
 import { minus, quotient } from "../logic/sums.ts";
 import { literal, ONE, subterms, type Term, ZERO } from "../logic/term.ts";
-import { identical } from "../values/equality.ts";
-import { hazard, noteLimit, refuse } from "../values/execution.ts";
-import { add, divide, isAtMost, multiply, multiplyNumbers, negated, remainder } from "../values/numbers.ts";
-import { Fields } from "../values/record.ts";
-import { concatenated } from "../values/texts.ts";
+import { strictEquals } from "../values/equality.ts";
+import { noteHazard, noteLimit, refuseToProve } from "../values/execution.ts";
 import {
-  distribute,
+  addNumbers,
+  divide,
+  isAtMost,
+  multiply,
+  multiplyNumbers,
+  negateNumber,
+  remainder,
+} from "../values/numbers.ts";
+import { SymbolicRecord } from "../values/record.ts";
+import { concatenate } from "../values/texts.ts";
+import {
   fixedText,
-  holdsOf,
-  integer,
+  holdsForCase,
+  integerTermOf,
   isNullish,
-  kindOf,
+  isTruthy,
+  mapCases,
   nounOf,
-  truth,
   typeOf,
   type Value,
+  valueKindOf,
 } from "../values/value.ts";
 
-export function unary(operator: string, value: Value): Value {
+export function applyUnaryOperator(operator: string, value: Value): Value {
   switch (operator) {
     case "!":
-      return not(truth(value));
+      return not(isTruthy(value));
     case "-":
-      return negated(value);
+      return negateNumber(value);
     case "+":
-      return distribute(value, (one) =>
-        kindOf(one) === "Bool" ? ite(one as Term, ONE, ZERO) : integer(one),
+      return mapCases(value, (one) =>
+        valueKindOf(one) === "Bool" ? ite(one as Term, ONE, ZERO) : integerTermOf(one),
       );
     case "void":
       return undefined;
     case "typeof":
-      return distribute(value, (one) => literal(typeOf(one)));
+      return mapCases(value, (one) => literal(typeOf(one)));
     default:
-      return refuse(`a proof cannot follow the operator ${operator}`);
+      return refuseToProve(`a proof cannot follow the operator ${operator}`);
   }
 }
 
-export function binary(operator: string, a: Value, b: Value): Value {
+export function applyBinaryOperator(operator: string, a: Value, b: Value): Value {
   switch (operator) {
     case "===":
-      return identical(a, b);
+      return strictEquals(a, b);
     case "==":
       return looselyEqual(a, b);
     case "!==":
     case "!=":
-      return not(binary(operator.replace("!", "="), a, b) as Term);
+      return not(applyBinaryOperator(operator.replace("!", "="), a, b) as Term);
     case "<=":
       return isAtMost(a, b);
     case ">=":
@@ -58,38 +66,40 @@ export function binary(operator: string, a: Value, b: Value): Value {
     case ">":
       return not(isAtMost(a, b));
     case "+":
-      return distribute(a, (one) =>
-        distribute(b, (other) =>
-          [one, other].map(typeOf).includes("string") ? concatenated([one, other]) : add(one, other),
+      return mapCases(a, (one) =>
+        mapCases(b, (other) =>
+          [one, other].map(typeOf).includes("string") ? concatenate([one, other]) : addNumbers(one, other),
         ),
       );
     case "-":
-      return add(a, negated(b));
+      return addNumbers(a, negateNumber(b));
     case "*":
       return multiplyNumbers(a, b);
     case "/":
       return divide(a, b);
     case "%":
-      return remainder(integer(a), integer(b));
+      return remainder(integerTermOf(a), integerTermOf(b));
     case "in":
-      return distribute(b, (one) =>
-        one instanceof Fields
+      return mapCases(b, (one) =>
+        one instanceof SymbolicRecord
           ? literal(one.has(fixedText(a)))
-          : refuse(`a proof cannot use "in" on ${nounOf(one)}`),
+          : refuseToProve(`a proof cannot use "in" on ${nounOf(one)}`),
       );
     default:
-      return onConstant(operator, integer(a), integer(b));
+      return onConstant(operator, integerTermOf(a), integerTermOf(b));
   }
 }
 
 function looselyEqual(a: Value, b: Value): Term {
-  const isMixed = holdsOf(a, (one) => holdsOf(b, (other) => literal(typeOf(one) !== typeOf(other))));
-  hazard(
+  const isMixed = holdsForCase(a, (one) =>
+    holdsForCase(b, (other) => literal(typeOf(one) !== typeOf(other))),
+  );
+  noteHazard(
     "limit",
     and(isMixed, not(isNullish(a)), not(isNullish(b))),
     "a proof cannot follow == between different types: write ===",
   );
-  return or(and(isNullish(a), isNullish(b)), identical(a, b));
+  return or(and(isNullish(a), isNullish(b)), strictEquals(a, b));
 }
 
 const LARGEST_SHIFTED = 2 ** 12;
@@ -123,7 +133,7 @@ function onConstant(operator: string, a: Term, b: Term): Term {
     noteLimit(greatest(a, minus(literal(-1), a)), 2 ** 31 - 1, message);
     return quotient(a, 2 ** right);
   }
-  return refuse(
+  return refuseToProve(
     `a proof can follow ${operator} only on constants: use a set for bits, and + or * for arithmetic`,
   );
 }

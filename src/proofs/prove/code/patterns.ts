@@ -11,30 +11,38 @@ import type {
   Property,
 } from "acorn";
 import { literal } from "../logic/term.ts";
-import { hazard, noteCondition, refuse } from "../values/execution.ts";
-import type { List } from "../values/list.ts";
-import { Fields } from "../values/record.ts";
-import { concatenated } from "../values/texts.ts";
-import { distribute, expecting, fixedText, holdsOf, isNullish, Thing, type Value } from "../values/value.ts";
-import { itemsOf, slice } from "./lists.ts";
-import { field } from "./members.ts";
+import { noteCondition, noteHazard, refuseToProve } from "../values/execution.ts";
+import type { SymbolicArray } from "../values/list.ts";
+import { SymbolicRecord } from "../values/record.ts";
+import { concatenate } from "../values/texts.ts";
+import {
+  expectCases,
+  fixedText,
+  holdsForCase,
+  isNullish,
+  mapCases,
+  SymbolicObject,
+  type Value,
+} from "../values/value.ts";
+import { itemsOf, sliceList } from "./lists.ts";
+import { readNamedMember } from "./members.ts";
 
 /** What a pattern needs from the code around it. */
-export interface Destination {
+export interface PatternTarget {
   evaluate(expression: Expression): Value;
   /** Evaluates the object and the key of a target.  @returns what stores a value there */
   target(node: Identifier | MemberExpression): (value: Value) => void;
 }
 
-export function keyOf(
+export function evaluateKey(
   { key, computed }: Property | AssignmentProperty,
-  evaluate: Destination["evaluate"],
+  evaluate: PatternTarget["evaluate"],
 ): string {
-  return key.type === "Identifier" && !computed ? key.name : fixedText(concatenated([evaluate(key)]));
+  return key.type === "Identifier" && !computed ? key.name : fixedText(concatenate([evaluate(key)]));
 }
 
 /** @param read gives the value. As in JavaScript, it runs once a target is evaluated */
-export function destructure(pattern: Pattern, read: () => Value, to: Destination): void {
+export function destructure(pattern: Pattern, read: () => Value, to: PatternTarget): void {
   switch (pattern.type) {
     case "Identifier":
     case "MemberExpression":
@@ -54,41 +62,42 @@ export function destructure(pattern: Pattern, read: () => Value, to: Destination
   }
 }
 
-function orDefault(value: Value, otherwise: Expression, to: Destination): Value {
+function orDefault(value: Value, otherwise: Expression, to: PatternTarget): Value {
   noteCondition(
-    holdsOf(value, (one) => literal(one === undefined)),
+    holdsForCase(value, (one) => literal(one === undefined)),
     "the need for a default",
   );
-  return distribute(value, (one) => (one === undefined ? to.evaluate(otherwise) : one));
+  return mapCases(value, (one) => (one === undefined ? to.evaluate(otherwise) : one));
 }
 
-function destructureArray({ elements }: ArrayPattern, items: List, to: Destination): void {
+function destructureArray({ elements }: ArrayPattern, items: SymbolicArray, to: PatternTarget): void {
   const { version } = items;
   for (const [i, element] of elements.entries()) {
     const read = (): Value => {
       // The items of a part of the state are a copy, and a real pattern reads no more once it has met the end.
       if (items.hasChangedSince(version))
-        refuse("this changes the array that it takes apart: take apart a copy, such as values()");
-      return element!.type === "RestElement" ? slice(items, literal(i)) : items.at(literal(i));
+        refuseToProve("this changes the array that it takes apart: take apart a copy, such as values()");
+      return element!.type === "RestElement" ? sliceList(items, literal(i)) : items.at(literal(i));
     };
     if (element) destructure(element, read, to);
   }
 }
 
-function destructureObject({ properties }: ObjectPattern, value: Value, to: Destination): void {
-  if (properties.length === 0) hazard("throws", isNullish(value), "this cannot be taken apart");
+function destructureObject({ properties }: ObjectPattern, value: Value, to: PatternTarget): void {
+  if (properties.length === 0) noteHazard("throws", isNullish(value), "this cannot be taken apart");
   const taken: string[] = [];
   const rest = (): Value =>
-    distribute(
-      expecting(value, "an object", (one) => one instanceof Thing),
-      (one) => new Fields((one as Thing).entries().filter(([name]) => !taken.includes(name))),
+    mapCases(
+      expectCases(value, "an object", (one) => one instanceof SymbolicObject),
+      (one) =>
+        new SymbolicRecord((one as SymbolicObject).entries().filter(([name]) => !taken.includes(name))),
     );
   for (const property of properties) {
     if (property.type === "RestElement") destructure(property, rest, to);
     else {
-      const name = keyOf(property, to.evaluate);
+      const name = evaluateKey(property, to.evaluate);
       taken.push(name);
-      destructure(property.value, () => field(value, name), to);
+      destructure(property.value, () => readNamedMember(value, name), to);
     }
   }
 }

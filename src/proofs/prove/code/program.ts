@@ -6,23 +6,29 @@ import { outerWriteIn } from "../../../base/javascript/outer-writes.ts";
 import { nodesIn } from "../../../base/javascript/syntax-tree.ts";
 import { type AnyType, Place, Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { literal, type Term, TRUE } from "../logic/term.ts";
-import { Callable, callWith, type Source } from "../values/callable.ts";
-import { CHANGES_OUTSIDE, execution, noteBranch, refuse, Unprovable } from "../values/execution.ts";
-import { ANCIENT, Cell, Journal } from "../values/journal.ts";
-import { List } from "../values/list.ts";
+import { callWith, type FunctionSource, SymbolicFunction } from "../values/callable.ts";
+import {
+  execution,
+  noteBranch,
+  OUTSIDE_CHANGE_MESSAGE,
+  refuseToProve,
+  Unprovable,
+} from "../values/execution.ts";
+import { BEFORE_PROOF, Journal, MutableCell } from "../values/journal.ts";
+import { SymbolicArray } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
-import { Fields } from "../values/record.ts";
+import { SymbolicRecord } from "../values/record.ts";
 import { Opaque, type Value } from "../values/value.ts";
 import { LocalMap } from "./collections/local-map.ts";
 import { LocalSet } from "./collections/local-set.ts";
-import { declare, evaluate } from "./expressions.ts";
+import { declarePattern, evaluateExpression } from "./expressions.ts";
 import { globalNamed } from "./globals.ts";
-import { slice } from "./lists.ts";
+import { sliceList } from "./lists.ts";
 import { type RealFunction, reflect } from "./reflection.ts";
-import { type EnclosingFunction, Scope } from "./scope.ts";
+import { type EnclosingFunction, LexicalScope } from "./scope.ts";
 import { runBody } from "./statements.ts";
 
-export class Program {
+export class JavaScriptProgram {
   readonly #values = new Map<unknown, Value>();
   readonly #known: (real: object) => Value;
 
@@ -55,7 +61,7 @@ export class Program {
   /** Whether the code has named an object without a prototype, which is read as a plain one. */
   get hasBareObject(): boolean {
     return [...this.#values].some(
-      ([real, value]) => value instanceof Fields && Object.getPrototypeOf(real) === null,
+      ([real, value]) => value instanceof SymbolicRecord && Object.getPrototypeOf(real) === null,
     );
   }
 
@@ -75,7 +81,7 @@ export class Program {
   #objectValue(real: object): Value {
     if (hasProxy(real)) return new Opaque("a proxy", typeof real);
     if (Symbol.isConcatSpreadable in real)
-      refuse("a proof cannot follow an object with Symbol.isConcatSpreadable");
+      refuseToProve("a proof cannot follow an object with Symbol.isConcatSpreadable");
     if (types.isBoxedPrimitive(real)) return new Opaque("a boxed value");
     if (typeof real === "function") return new Closure(() => this.#readFunction(real as RealFunction));
     const fields = Object.getOwnPropertyDescriptors(real);
@@ -87,11 +93,11 @@ export class Program {
     if (Array.isArray(real)) {
       const isDense = names.length === real.length && names.every((name, i) => name === String(i));
       if (!isData || !isDense || kind !== "Array") return new Opaque("an array with holes or fields");
-      return List.of(real.map((item) => this.valueOf(item)))
+      return SymbolicArray.of(real.map((item) => this.valueOf(item)))
         .noted()
         .frozen();
     }
-    const listOf = (items: Value[]): List => List.of(items).frozen();
+    const listOf = (items: Value[]): SymbolicArray => SymbolicArray.of(items).frozen();
     if (names.length === 0 && kind === "Set" && types.isSet(real))
       return new LocalSet(listOf([...real].map((item) => this.valueOf(item))));
     if (names.length === 0 && kind === "Map" && types.isMap(real))
@@ -99,32 +105,36 @@ export class Program {
         listOf([...real].map(([key, value]) => LocalMap.entry(this.valueOf(key), this.valueOf(value)))),
       );
     if (!isData || kind !== "Object") return new Instance(real, this);
-    return new Fields(Object.entries(real).map(([name, field]) => [name, this.valueOf(field)])).frozen();
+    return new SymbolicRecord(
+      Object.entries(real).map(([name, field]) => [name, this.valueOf(field)]),
+    ).frozen();
   }
 
   /** Reads the syntax and the closure of a real function.  @throws Unprovable if the interpreter cannot follow it */
   #readFunction(real: RealFunction): Definition {
     const reflection =
       reflect(real) ??
-      refuse(`a proof cannot follow ${real.name || "this function"}, which has no source in JavaScript`);
+      refuseToProve(
+        `a proof cannot follow ${real.name || "this function"}, which has no source in JavaScript`,
+      );
     if (reflection.isInWith)
-      refuse(`a proof cannot follow ${real.name || "a function"} within a with statement`);
+      refuseToProve(`a proof cannot follow ${real.name || "a function"} within a with statement`);
     // Such a line need not run to do harm: after `sizes ??= …` has run at the first bounds, a proof and its check would both
     // take that value for the one of all sizes.
     const write = outerWriteIn(reflection.syntax);
-    if (write !== undefined) throw new Unprovable(reflection.placeOf(write), CHANGES_OUTSIDE);
+    if (write !== undefined) throw new Unprovable(reflection.placeOf(write), OUTSIDE_CHANGE_MESSAGE);
     const scopeOf = (name: string) => reflection.scopes.find((one) => Object.hasOwn(one, name));
     const surroundings: EnclosingFunction = {
       find: (name) => {
         const scope = scopeOf(name);
         if (name === reflection.syntax.id?.name)
-          refuse(`a proof cannot follow ${name}, which is another value outside this function`);
+          refuseToProve(`a proof cannot follow ${name}, which is another value outside this function`);
         if (reflection.isOfEval())
-          refuse(`a proof cannot tell what ${name} means in a function that eval has made`);
+          refuseToProve(`a proof cannot tell what ${name} means in a function that eval has made`);
         if (reflection.isHidden(name))
-          refuse(`a proof cannot tell whether ${name} is the function around this one: rename that`);
+          refuseToProve(`a proof cannot tell whether ${name} is the function around this one: rename that`);
         if (scope && scope[name] === undefined && reflection.mayBeUnset(name)) execution.doubts.add("unset");
-        return new Cell(scope ? this.valueOf(scope[name]) : globalNamed(name), ANCIENT);
+        return new MutableCell(scope ? this.valueOf(scope[name]) : globalNamed(name), BEFORE_PROOF);
       },
       placeOf: reflection.placeOf,
       close: (syntax, scope) => new Closure(() => ({ syntax, scope })),
@@ -132,7 +142,7 @@ export class Program {
     const name = reflection.syntax.id?.name ?? "";
     // In a declaration the name means the outer variable, in an expression the function itself, and both have the same text.
     const isAmbiguous = (scopeOf(name) ?? { [name]: real })[name] !== real;
-    return { syntax: reflection.syntax, scope: new Scope(surroundings), isAmbiguous };
+    return { syntax: reflection.syntax, scope: new LexicalScope(surroundings), isAmbiguous };
   }
 }
 
@@ -140,9 +150,9 @@ export class Program {
 class Instance extends Opaque {
   override readonly isExact = true;
   readonly #real: object;
-  readonly #program: Program;
+  readonly #program: JavaScriptProgram;
 
-  constructor(real: object, program: Program) {
+  constructor(real: object, program: JavaScriptProgram) {
     super(`an instance of ${real.constructor?.name ?? "a module"}`);
     this.#real = real;
     this.#program = program;
@@ -156,7 +166,7 @@ class Instance extends Opaque {
       return this.#program.valueOf(Reflect.get(this.#real, name));
     // The getter is interpreted, since it may count or read a clock, and one real call would then stand for all.
     const code = isModule(this.#real) ? this.#program.exportOf(getter) : this.#program.valueOf(getter);
-    return callWith(code, this, List.of([]));
+    return callWith(code, this, SymbolicArray.of([]));
   }
 }
 
@@ -193,7 +203,7 @@ function getterOf(real: object | null, name: string): RealFunction | undefined {
 
 interface Definition {
   readonly syntax: FunctionNode;
-  readonly scope: Scope;
+  readonly scope: LexicalScope;
   /** Whether its name is another value outside it, so that the name may mean either. */
   readonly isAmbiguous?: boolean;
 }
@@ -201,7 +211,7 @@ interface Definition {
 const MAX_NESTED_CALLS = 12;
 const MAX_NOTED_CALLS = 8;
 
-class Closure extends Callable {
+class Closure extends SymbolicFunction {
   readonly #define: () => Definition;
   #definition: Definition | undefined;
   #depth = 0;
@@ -221,7 +231,7 @@ class Closure extends Callable {
     return params.at(-1)?.type === "RestElement" ? Infinity : params.length;
   }
 
-  override get source(): Source {
+  override get source(): FunctionSource {
     const { syntax, scope } = this.#defined;
     const optional = syntax.params.findIndex(
       ({ type }) => type === "AssignmentPattern" || type === "RestElement",
@@ -233,32 +243,33 @@ class Closure extends Callable {
     };
   }
 
-  call(self: Value, given: List): Value {
+  call(self: Value, given: SymbolicArray): Value {
     const [{ place }, { syntax, scope: outer, isAmbiguous }] = [execution, this.#defined];
-    const scope = new Scope(outer);
-    if (syntax.async || syntax.generator) refuse("a proof cannot follow an async function or a generator");
+    const scope = new LexicalScope(outer);
+    if (syntax.async || syntax.generator)
+      refuseToProve("a proof cannot follow an async function or a generator");
     if (this.#depth >= MAX_NESTED_CALLS)
-      refuse("a proof cannot follow recursion of unknown depth: write a loop over an array");
+      refuseToProve("a proof cannot follow recursion of unknown depth: write a loop over an array");
     if (execution.entered.length < MAX_NOTED_CALLS)
       execution.entered.push(scope.surroundings.placeOf(syntax));
     // A conditional call counts as a branch of its own. If shared code makes the call, another caller may have covered that code's branch.
     if (execution.path !== TRUE)
       noteBranch("this function is called", () => TRUE, scope.surroundings.placeOf(syntax), "value");
     if (syntax.type === "FunctionExpression" && syntax.id && !isAmbiguous)
-      scope.declare(syntax.id.name, this, new Cell(this, ANCIENT));
+      scope.declare(syntax.id.name, this, new MutableCell(this, BEFORE_PROOF));
     for (const parameter of syntax.params) scope.reserve(parameter);
     if (syntax.type !== "ArrowFunctionExpression") scope.declare("this", self);
     this.#depth++;
     try {
       for (const [i, parameter] of syntax.params.entries())
-        declare(
+        declarePattern(
           parameter,
-          parameter.type === "RestElement" ? slice(given, literal(i)) : given.at(literal(i)),
+          parameter.type === "RestElement" ? sliceList(given, literal(i)) : given.at(literal(i)),
           scope,
         );
       return syntax.body.type === "BlockStatement"
-        ? runBody(syntax.body, new Scope(scope))
-        : evaluate(syntax.body, scope);
+        ? runBody(syntax.body, new LexicalScope(scope))
+        : evaluateExpression(syntax.body, scope);
     } catch (error) {
       if (!(error instanceof Unprovable) || error.hasPlace || place.locate() === undefined) throw error;
       throw new Unprovable(

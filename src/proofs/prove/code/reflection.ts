@@ -2,13 +2,17 @@
 
 import { isAbsolute } from "node:path";
 import type { AnyNode, Function as FunctionNode, Node } from "acorn";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hashText } from "../../../base/hash-text.ts";
 import { sourceOf } from "../../../base/javascript/function-source.ts";
 import { type ParsedFunction, parseFunction } from "../../../base/javascript/parse.ts";
 import { nodesIn } from "../../../base/javascript/syntax-tree.ts";
-import { isEngineFile, nearest } from "../../../modelling/model/stack.ts";
-import { type FunctionFacts, factsOf, scriptAt } from "../../../search/explore/calls/own-inspector.ts";
+import { displayPath, isEngineFile } from "../../../modelling/model/stack.ts";
+import {
+  type FunctionFacts,
+  functionFactsOf,
+  scriptAt,
+} from "../../../search/explore/calls/own-inspector.ts";
 import type { CodeLocation } from "../values/execution.ts";
 import { mayBeWithinFunctionNamed, namesOfScript } from "./hidden-names.ts";
 
@@ -39,10 +43,14 @@ export function reflect(code: RealFunction): Reflection | undefined {
   // The code that the audit has inserted is replaced by blanks, so that columns stay the same.
   const text = sourceOf(code, (length) => " ".repeat(length));
   if (parsedTexts.size > MAX_PARSED_TEXTS) parsedTexts.clear();
-  const parsed = entry(parsedTexts, text, () => parseFunction(text, { checkPrivateFields: false }) ?? null);
+  const parsed = getOrCreate(
+    parsedTexts,
+    text,
+    () => parseFunction(text, { checkPrivateFields: false }) ?? null,
+  );
   if (parsed === null) return undefined;
   const { syntax, source, offset } = parsed;
-  const facts = engineFacts.get(code) ?? factsOf(code);
+  const facts = engineFacts.get(code) ?? functionFactsOf(code);
   const { start, scopes, isInWith } = facts;
   const isOfModel = !isEngineFile(scriptAt(start)?.file ?? "");
   if (!isOfModel) engineFacts.set(code, facts);
@@ -76,7 +84,7 @@ export function reflect(code: RealFunction): Reflection | undefined {
       scriptAt(start) === undefined &&
       !namesOfScript(code, start.scriptId).isOfConstructor,
     mayBeUnset,
-    placeOf: (node) => entry(places, node, () => placeOf(node)),
+    placeOf: (node) => getOrCreate(places, node, () => placeOf(node)),
   };
 }
 
@@ -95,7 +103,7 @@ function locate(start: FunctionFacts["start"], text: string): string | undefined
   if (script === undefined || start === undefined || isEngineFile(script.file)) return undefined;
   const [line, column] = positionAfter(start, text);
   const at = script.sourceOf(line, column) ?? { file: script.file, line, column };
-  return `${isAbsolute(at.file) ? nearest(at.file) : at.file}:${at.line + 1}:${at.column + 1}`;
+  return `${isAbsolute(at.file) ? displayPath(at.file) : at.file}:${at.line + 1}:${at.column + 1}`;
 }
 
 function positionAfter(

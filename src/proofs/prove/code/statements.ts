@@ -12,36 +12,36 @@ import type {
   SwitchStatement,
   VariableDeclaration,
 } from "acorn";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { childrenOf, isFunction, namesIn } from "../../../base/javascript/syntax-tree.ts";
-import { and, equals, given, not, or } from "../logic/formulas.ts";
+import { and, equals, not, or, simplifyGiven } from "../logic/formulas.ts";
 import { minus } from "../logic/sums.ts";
 import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { iterateAsWritten } from "../loops/iterate.ts";
-import type { Exit } from "../loops/pass.ts";
-import { identical } from "../values/equality.ts";
+import type { EarlyExit } from "../loops/pass.ts";
+import { strictEquals } from "../values/equality.ts";
 import {
   execution,
-  hazard,
   noteBranch,
   noteCondition,
+  noteHazard,
   noteLoopCounts,
-  refuse,
-  where,
+  refuseToProve,
+  runWhere,
 } from "../values/execution.ts";
-import { List } from "../values/list.ts";
-import { Fields } from "../values/record.ts";
+import { SymbolicArray } from "../values/list.ts";
+import { SymbolicRecord } from "../values/record.ts";
 import { interval } from "../values/segment.ts";
-import { firstOf, truth, type Value } from "../values/value.ts";
+import { firstMatchingValue, isTruthy, type Value } from "../values/value.ts";
 import { countingLoopOf } from "./counting.ts";
-import { declare, evaluate, evaluateTest, inWords } from "./expressions.ts";
+import { declarePattern, evaluateExpression, evaluateTest, syntaxTypeInWords } from "./expressions.ts";
 import { itemsOf } from "./lists.ts";
-import { isNonNegative, type LoopStatement, type Measure, measureOf } from "./measure.ts";
-import { Scope } from "./scope.ts";
+import { isNonNegative, type LoopMeasure, type LoopStatement, measureOf } from "./measure.ts";
+import { LexicalScope } from "./scope.ts";
 
 /** The paths on which statements have jumped. */
 interface Jumps {
-  readonly returns: Exit[];
+  readonly returns: EarlyExit[];
   readonly breaks: Term[];
   readonly continues: Term[];
 }
@@ -70,35 +70,35 @@ function requireDistinctFunctions(owner: AnyNode, statements: readonly Statement
   const names = all.flatMap(namesIn);
   for (const one of statements)
     if (one.type === "FunctionDeclaration" && names.filter((name) => name === one.id.name).length > 1)
-      refuse(`a proof cannot follow two declarations of ${one.id.name} in one function: rename one`);
+      refuseToProve(`a proof cannot follow two declarations of ${one.id.name} in one function: rename one`);
   return all;
 }
 
 /** Runs the body of a function.  @returns its result */
-export function runBody(body: BlockStatement, scope: Scope): Value {
+export function runBody(body: BlockStatement, scope: LexicalScope): Value {
   const [{ path }, jumps] = [execution, noJumps()];
-  for (const pattern of entry(hoisted, body, () => requireDistinctFunctions(body, body.body)))
+  for (const pattern of getOrCreate(hoisted, body, () => requireDistinctFunctions(body, body.body)))
     scope.reserve(pattern);
   runAll(body.body, scope, jumps);
   const exits = [...jumps.returns, { when: execution.path, value: undefined }].filter(
     ({ when }) => when !== FALSE,
   );
   execution.path = path;
-  return firstOf(exits.map(({ when, value }) => ({ when: given(when, path), value })));
+  return firstMatchingValue(exits.map(({ when, value }) => ({ when: simplifyGiven(when, path), value })));
 }
 
 /** Hides the outer variables that the statements of a block declare again. */
-function reserve(statements: readonly Statement[], scope: Scope): void {
+function reserve(statements: readonly Statement[], scope: LexicalScope): void {
   for (const one of statements) {
     if (one.type === "LabeledStatement" && /^(Labeled|Function)/.test(one.body.type))
-      refuse("a proof cannot follow a label on a function or on another label");
+      refuseToProve("a proof cannot follow a label on a function or on another label");
     if (one.type === "ClassDeclaration" || one.type === "FunctionDeclaration") scope.reserve(one.id);
     if (one.type !== "VariableDeclaration") continue;
     for (const { id } of one.declarations) scope.reserve(id, { isConstant: one.kind === "const" });
   }
 }
 
-function runAll(statements: readonly Statement[], scope: Scope, jumps: Jumps): void {
+function runAll(statements: readonly Statement[], scope: LexicalScope, jumps: Jumps): void {
   reserve(statements, scope);
   for (const one of statements)
     if (one.type === "FunctionDeclaration") scope.declare(one.id.name, scope.surroundings.close(one, scope));
@@ -119,10 +119,10 @@ function jump(paths: Term[]): void {
 
 /** Goes on where any of `paths` has arrived, all of which lie within `start`. */
 function rejoin(start: Term, paths: readonly Term[]): void {
-  execution.path = and(start, or(...paths.map((path) => given(path, start))));
+  execution.path = and(start, or(...paths.map((path) => simplifyGiven(path, start))));
 }
 
-function run(node: Statement, scope: Scope, jumps: Jumps): void {
+function run(node: Statement, scope: LexicalScope, jumps: Jumps): void {
   if (execution.path === FALSE) return;
   scope.visit(node);
   switch (node.type) {
@@ -130,28 +130,28 @@ function run(node: Statement, scope: Scope, jumps: Jumps): void {
     case "FunctionDeclaration":
       break;
     case "ExpressionStatement":
-      evaluate(node.expression, scope);
+      evaluateExpression(node.expression, scope);
       break;
     case "VariableDeclaration":
       requireLexical(node);
       for (const { id, init } of node.declarations)
-        declare(id, init ? evaluate(init, scope) : undefined, scope);
+        declarePattern(id, init ? evaluateExpression(init, scope) : undefined, scope);
       break;
     case "BlockStatement":
-      runAll(node.body, new Scope(scope), jumps);
+      runAll(node.body, new LexicalScope(scope), jumps);
       break;
     case "IfStatement":
       runIf(node, scope, jumps);
       break;
     case "ReturnStatement":
       jumps.returns.push({
-        value: node.argument ? evaluate(node.argument, scope) : undefined,
+        value: node.argument ? evaluateExpression(node.argument, scope) : undefined,
         when: execution.path,
       });
       jump([]);
       break;
     case "ThrowStatement":
-      hazard("throws", TRUE, "this error is thrown");
+      noteHazard("throws", TRUE, "this error is thrown");
       jump([]);
       break;
     case "BreakStatement":
@@ -159,28 +159,28 @@ function run(node: Statement, scope: Scope, jumps: Jumps): void {
       jump(node.type === "BreakStatement" ? jumps.breaks : jumps.continues);
       break;
     case "SwitchStatement":
-      runSwitch(node, new Scope(scope), jumps);
+      runSwitch(node, new LexicalScope(scope), jumps);
       break;
     case "ForOfStatement":
       runForOf(node, scope, jumps);
       break;
     case "ForStatement":
-      runFor(node, new Scope(scope), jumps);
+      runFor(node, new LexicalScope(scope), jumps);
       break;
     case "WhileStatement":
     case "DoWhileStatement":
-      unroll(node, new Scope(scope), jumps);
+      unroll(node, new LexicalScope(scope), jumps);
       break;
     default:
-      refuse(
-        `a proof cannot follow this ${inWords(node.type)}: write it with if, for … of, and functions that return`,
+      refuseToProve(
+        `a proof cannot follow this ${syntaxTypeInWords(node.type)}: write it with if, for … of, and functions that return`,
       );
   }
 }
 
-function runIf(node: IfStatement, scope: Scope, jumps: Jumps): void {
+function runIf(node: IfStatement, scope: LexicalScope, jumps: Jumps): void {
   const { path } = execution;
-  const test = noteCondition(truth(evaluateTest(node, node.test, scope)));
+  const test = noteCondition(isTruthy(evaluateTest(node, node.test, scope)));
   const sides = [[test, node.consequent] as const, [not(test), node.alternate] as const].map(
     ([condition, side]) => {
       const start = and(path, condition);
@@ -192,19 +192,19 @@ function runIf(node: IfStatement, scope: Scope, jumps: Jumps): void {
   rejoin(path, sides.every(({ start, end }) => start === end) ? [path] : sides.map(({ end }) => end));
 }
 
-function runSwitch(node: SwitchStatement, scope: Scope, jumps: Jumps): void {
+function runSwitch(node: SwitchStatement, scope: LexicalScope, jumps: Jumps): void {
   const { discriminant, cases } = node;
   const [{ path }, value, breaks] = [execution, evaluateTest(node, discriminant, scope), [] as Term[]];
   // What one case declares, another cannot rely on.
   const statements = cases.flatMap(({ consequent }) => consequent);
   reserve(statements, scope);
-  entry(hoisted, node, () => requireDistinctFunctions(node, statements));
+  getOrCreate(hoisted, node, () => requireDistinctFunctions(node, statements));
   let isUnmatched = TRUE;
   const entries = cases.map(({ test }) => {
     if (!test) return undefined;
     const matches = and(
       isUnmatched,
-      where(isUnmatched, () => identical(value, evaluate(test, scope)), FALSE),
+      runWhere(isUnmatched, () => strictEquals(value, evaluateExpression(test, scope)), FALSE),
     );
     isUnmatched = and(isUnmatched, not(matches));
     noteBranch("this case applies", () => matches, scope.surroundings.placeOf(test));
@@ -214,25 +214,28 @@ function runSwitch(node: SwitchStatement, scope: Scope, jumps: Jumps): void {
   execution.path = FALSE;
   for (const [i, { consequent }] of cases.entries()) {
     rejoin(path, [execution.path, entries[i] ?? isUnmatched]);
-    runAll(consequent, new Scope(scope), { ...jumps, breaks });
+    runAll(consequent, new LexicalScope(scope), { ...jumps, breaks });
   }
   rejoin(path, [execution.path, ...breaks, entries.includes(undefined) ? FALSE : isUnmatched]);
 }
 
 /** Runs a loop over an array. `pass` runs one iteration.  @returns whether it jumps out */
-function runOverItems(items: List, jumps: Jumps, pass: (item: Value, inner: Jumps) => void): Term {
+function runOverItems(items: SymbolicArray, jumps: Jumps, pass: (item: Value, inner: Jumps) => void): Term {
   const { when, value } = iterateAsWritten(items, (item) => {
     const [{ path }, inner] = [execution, noJumps()];
     pass(item, inner);
     execution.path = path;
-    const returns = inner.returns.map(({ when, value }) => ({ when: given(when, path), value }));
+    const returns = inner.returns.map(({ when, value }) => ({ when: simplifyGiven(when, path), value }));
     const isReturn = or(...returns.map(({ when }) => when));
-    const isBreak = or(...inner.breaks.map((one) => given(one, path)));
-    const outcome = Fields.of({ isReturn: isBreak === FALSE ? TRUE : isReturn, result: firstOf(returns) });
+    const isBreak = or(...inner.breaks.map((one) => simplifyGiven(one, path)));
+    const outcome = SymbolicRecord.of({
+      isReturn: isBreak === FALSE ? TRUE : isReturn,
+      result: firstMatchingValue(returns),
+    });
     return { when: or(isReturn, isBreak), value: outcome };
   });
-  if (!(value instanceof Fields)) return when;
-  const returns = and(when, truth(value.get("isReturn")));
+  if (!(value instanceof SymbolicRecord)) return when;
+  const returns = and(when, isTruthy(value.get("isReturn")));
   if (returns !== FALSE)
     jumps.returns.push({ when: and(execution.path, returns), value: value.get("result") });
   execution.path = and(execution.path, not(returns));
@@ -240,31 +243,31 @@ function runOverItems(items: List, jumps: Jumps, pass: (item: Value, inner: Jump
 }
 
 function requireLexical({ kind }: VariableDeclaration): void {
-  if (kind !== "let" && kind !== "const") refuse(`a proof cannot follow ${kind}: write let or const`);
+  if (kind !== "let" && kind !== "const") refuseToProve(`a proof cannot follow ${kind}: write let or const`);
 }
 
-function runForOf(node: ForOfStatement, scope: Scope, jumps: Jumps): void {
+function runForOf(node: ForOfStatement, scope: LexicalScope, jumps: Jumps): void {
   const { left, right, body, await: waits } = node;
-  if (left.type !== "VariableDeclaration" || waits) refuse("a proof needs for (const … of …) here");
+  if (left.type !== "VariableDeclaration" || waits) refuseToProve("a proof needs for (const … of …) here");
   requireLexical(left);
-  const withNames = (): Scope => {
-    const own = new Scope(scope);
+  const withNames = (): LexicalScope => {
+    const own = new LexicalScope(scope);
     reserve([left], own);
     return own;
   };
-  const items = itemsOf(evaluate(right, withNames()));
+  const items = itemsOf(evaluateExpression(right, withNames()));
   scope.visit(node);
   runOverItems(items, jumps, (item, inner) => {
     const own = withNames();
-    declare(left.declarations[0]!.id, item, own);
+    declarePattern(left.declarations[0]!.id, item, own);
     run(body, own, inner);
   });
 }
 
-function runFor(node: ForStatement, scope: Scope, jumps: Jumps): void {
+function runFor(node: ForStatement, scope: LexicalScope, jumps: Jumps): void {
   const { init } = node;
   if (init?.type === "VariableDeclaration") runAll([init], scope, jumps);
-  else if (init) evaluate(init, scope);
+  else if (init) evaluateExpression(init, scope);
   const loop = countingLoopOf(node, scope);
   scope.visit(node);
   // A function that `init` has made keeps the variables from before the first iteration.
@@ -280,10 +283,10 @@ function runFor(node: ForStatement, scope: Scope, jumps: Jumps): void {
     );
 }
 
-function leaveUnless(test: Expression, scope: Scope, breaks: Term[]): void {
+function leaveUnless(test: Expression, scope: LexicalScope, breaks: Term[]): void {
   if (execution.path === FALSE) return;
   const holds = noteCondition(
-    truth(evaluate(test, scope)),
+    isTruthy(evaluateExpression(test, scope)),
     "the condition",
     scope.surroundings.placeOf(test),
   );
@@ -295,7 +298,7 @@ function leaveUnless(test: Expression, scope: Scope, breaks: Term[]): void {
 const MAX_ITERATIONS = { all: 10_000, uncertain: 24, uncertainIfFinite: 256 };
 
 /** Runs a loop one iteration after another, until no state is left on the path or its measure must take over. */
-function unroll(node: LoopStatement, first: Scope, jumps: Jumps): void {
+function unroll(node: LoopStatement, first: LexicalScope, jumps: Jumps): void {
   const [{ path }, breaks, returned] = [execution, [] as Term[], jumps.returns.length];
   /** The path at the start of each iteration. */
   const starts: Term[] = [];
@@ -320,13 +323,14 @@ function unroll(node: LoopStatement, first: Scope, jumps: Jumps): void {
     rejoin(start, jumped === breaks.length + jumps.returns.length ? [start] : [execution.path, ...continues]);
     if (execution.path !== before && execution.path !== FALSE) uncertain++;
     scope = scope.copy();
-    if (node.type === "ForStatement" && node.update && execution.path !== FALSE) evaluate(node.update, scope);
+    if (node.type === "ForStatement" && node.update && execution.path !== FALSE)
+      evaluateExpression(node.update, scope);
     scope.visit(node);
     if (
       count > MAX_ITERATIONS.all ||
       uncertain > MAX_ITERATIONS[execution.isFinite ? "uncertainIfFinite" : "uncertain"]
     )
-      refuse(
+      refuseToProve(
         "a proof cannot tell how often this loop runs: let its test compare a number with a limit, as in i < n",
       );
   }
@@ -334,36 +338,43 @@ function unroll(node: LoopStatement, first: Scope, jumps: Jumps): void {
   const [once = FALSE, twice = FALSE] = starts;
   if (!isMeasured)
     noteLoopCounts({ none: () => not(once), one: () => and(once, not(twice)), several: () => twice });
-  execution.path = and(path, ...jumps.returns.slice(returned).map(({ when }) => not(given(when, path))));
+  execution.path = and(
+    path,
+    ...jumps.returns.slice(returned).map(({ when }) => not(simplifyGiven(when, path))),
+  );
 }
 
 const STALLS =
   "a proof needs each iteration of this loop to bring the number in its test nearer to the limit";
 
 /** Goes through the values of the measure from the first down to 1. Where the measure has that value, an iteration runs. */
-function runMeasured(node: LoopStatement, measure: Measure, scope: Scope, jumps: Jumps): void {
-  const requireEnd = (own: Scope): void => {
-    const goesOn = truth(evaluate(node.test!, own));
+function runMeasured(node: LoopStatement, measure: LoopMeasure, scope: LexicalScope, jumps: Jumps): void {
+  const requireEnd = (own: LexicalScope): void => {
+    const goesOn = isTruthy(evaluateExpression(node.test!, own));
     own.visit(node);
-    hazard("limit", goesOn, STALLS, { mayBeEndless: true });
+    noteHazard("limit", goesOn, STALLS, { mayBeEndless: true });
   };
   const most = measure(scope);
   scope.visit(node);
-  const hasLeft = runOverItems(new List(interval({ low: ZERO, high: most })), jumps, (passed, inner) => {
-    const level = measure(scope);
-    execution.path = and(execution.path, equals(level, minus(most, passed as Term)));
-    const own = scope.copy();
-    leaveUnless(node.test!, own, inner.breaks);
-    const { path } = execution;
-    run(node.body, own, inner);
-    rejoin(path, [execution.path, ...inner.continues]);
-    if (execution.path === FALSE) return;
-    const next = own.copy();
-    if (node.type === "ForStatement" && node.update) evaluate(node.update, next);
-    scope.follow(next);
-    const stalls = given(isNonNegative(minus(measure(next), level)), execution.path);
-    where(stalls, () => requireEnd(next), undefined);
-    inner.breaks.push(and(execution.path, stalls));
-  });
-  where(not(hasLeft), () => requireEnd(scope), undefined);
+  const hasLeft = runOverItems(
+    new SymbolicArray(interval({ low: ZERO, high: most })),
+    jumps,
+    (passed, inner) => {
+      const level = measure(scope);
+      execution.path = and(execution.path, equals(level, minus(most, passed as Term)));
+      const own = scope.copy();
+      leaveUnless(node.test!, own, inner.breaks);
+      const { path } = execution;
+      run(node.body, own, inner);
+      rejoin(path, [execution.path, ...inner.continues]);
+      if (execution.path === FALSE) return;
+      const next = own.copy();
+      if (node.type === "ForStatement" && node.update) evaluateExpression(node.update, next);
+      scope.follow(next);
+      const stalls = simplifyGiven(isNonNegative(minus(measure(next), level)), execution.path);
+      runWhere(stalls, () => requireEnd(next), undefined);
+      inner.breaks.push(and(execution.path, stalls));
+    },
+  );
+  runWhere(not(hasLeft), () => requireEnd(scope), undefined);
 }

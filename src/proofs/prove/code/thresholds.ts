@@ -8,7 +8,7 @@ import { dependsOnState } from "../logic/smt-lib.ts";
 import { ifExact } from "../logic/sums.ts";
 import { FALSE, ONE, Term } from "../logic/term.ts";
 import { execution, noteBranch } from "../values/execution.ts";
-import { List } from "../values/list.ts";
+import { SymbolicArray } from "../values/list.ts";
 import { existsFor, type Segment, variablesOf } from "../values/segment.ts";
 import { casesOf, type Value } from "../values/value.ts";
 
@@ -26,7 +26,7 @@ export function noteThresholds(value: Value): Value {
   const all = casesOf(value).flatMap(({ when, value: one }) => [
     ...thresholdsIn(when),
     ...(one instanceof Term ? thresholdsIn(one) : []),
-    ...(one instanceof List ? one.segmentsWithoutUse.flatMap(thresholdsOfSegment) : []),
+    ...(one instanceof SymbolicArray ? one.segmentsWithoutUse.flatMap(thresholdsOfSegment) : []),
   ]);
   for (const [i, { term, test }] of all.entries()) {
     // A helper may get a field of the state from one caller, and a bound from another.

@@ -3,14 +3,14 @@
  * it can check that. It never rounds, but throws `InexactNumber`.
  */
 
-import { entry } from "../../../base/entry.ts";
-import { blankDatum, type Datum, isSameDatum, keyOf } from "../logic/data.ts";
-import { exact } from "../logic/sums.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { blankDatum, type Datum, isSameDatum, tupleKey } from "../logic/data.ts";
+import { requireExact } from "../logic/sums.ts";
 import type { FunctionSymbol, Sort, Term, TermValues } from "../logic/term.ts";
 import { TooMuchWork, tick } from "../logic/work.ts";
-import { type Evaluator, narrowest } from "./candidates.ts";
-import { type Node, nodeOf, withBindings } from "./node.ts";
-import { sizeOf, valueAt } from "./ranges.ts";
+import { type Evaluator, narrowestVariable } from "./candidates.ts";
+import { type TermNode, termNodeOf, withBindings } from "./node.ts";
+import { rangeSize, valueAt } from "./ranges.ts";
 
 /** The values of a symbol that has no meaning of its own. */
 export interface FunctionTable {
@@ -56,7 +56,7 @@ export class Interpretation implements TermValues, Evaluator {
   }
 
   value(term: Term): Datum {
-    return this.evaluate(nodeOf(term));
+    return this.evaluate(termNodeOf(term));
   }
 
   holds(formula: Term): boolean {
@@ -64,19 +64,19 @@ export class Interpretation implements TermValues, Evaluator {
   }
 
   with<T>(variables: readonly Term[], data: readonly Datum[], code: () => T): T {
-    return withBindings(variables.map(nodeOf), data, code);
+    return withBindings(variables.map(termNodeOf), data, code);
   }
 
   solutions(variables: readonly Term[], condition: Term, most = Infinity): Datum[][] {
-    const open = variables.map(nodeOf);
+    const open = variables.map(termNodeOf);
     const found: Datum[][] = [];
     const isEnough = (): boolean => found.push(open.map(({ datum }) => datum!)) >= most;
-    withBindings(open, [], () => this.#search(open, nodeOf(condition), true, isEnough));
+    withBindings(open, [], () => this.#search(open, termNodeOf(condition), true, isEnough));
     return found;
   }
 
   remember<T>(owner: object, variables: readonly Term[], compute: () => T): T {
-    return this.#once(owner, keyOf(variables.map((one) => this.value(one))), compute);
+    return this.#once(owner, tupleKey(variables.map((one) => this.value(one))), compute);
   }
 
   supportOf(symbol: FunctionSymbol, known: readonly (Datum | undefined)[]): readonly Datum[][] | undefined {
@@ -89,7 +89,7 @@ export class Interpretation implements TermValues, Evaluator {
     return (this.#tables.get(symbol)?.support ?? symbol.support?.(this, known))?.filter(fits);
   }
 
-  evaluate(node: Node): Datum {
+  evaluate(node: TermNode): Datum {
     const { operator, free, context } = node;
     if (operator === "literal" || operator === "variable") {
       if (node.datum === undefined) throw new Error("a formula has a free variable");
@@ -115,7 +115,7 @@ export class Interpretation implements TermValues, Evaluator {
     return node.datum;
   }
 
-  #compute(node: Node): Datum {
+  #compute(node: TermNode): Datum {
     const { operator, operands } = node;
     const first = operands[0]!;
     switch (operator) {
@@ -133,7 +133,9 @@ export class Interpretation implements TermValues, Evaluator {
       case "sum": {
         let total = node.offset;
         for (let i = 0; i < operands.length; i++)
-          total = exact(total + exact(node.factors[i]! * (this.evaluate(operands[i]!) as number)));
+          total = requireExact(
+            total + requireExact(node.factors[i]! * (this.evaluate(operands[i]!) as number)),
+          );
         return total + 0;
       }
       case "div":
@@ -141,7 +143,7 @@ export class Interpretation implements TermValues, Evaluator {
         const top = this.evaluate(first) as number;
         const divisor = operands[1]!.datum as number;
         const quotient = Math.floor(top / divisor);
-        return operator === "div" ? quotient : top - exact(quotient * divisor);
+        return operator === "div" ? quotient : top - requireExact(quotient * divisor);
       }
       case "forall":
         return !this.#hasCounterexample(node);
@@ -153,7 +155,7 @@ export class Interpretation implements TermValues, Evaluator {
     }
   }
 
-  #hasCounterexample({ bound, operands }: Node): boolean {
+  #hasCounterexample({ bound, operands }: TermNode): boolean {
     return withBindings(bound, [], () => this.#search(bound, operands[0]!, false));
   }
 
@@ -167,10 +169,10 @@ export class Interpretation implements TermValues, Evaluator {
       return this.#chosen.get(symbol)!;
     }
     if (!isDefined) return meaning(this, ...given);
-    return this.#once(symbol, keyOf(given), () => {
+    return this.#once(symbol, tupleKey(given), () => {
       if (this.#depth > MAX_DEPTH) throw new TooMuchWork();
       const datum = meaning(this, ...given);
-      entry(this.seen, range, () => []).push(datum);
+      getOrCreate(this.seen, range, () => []).push(datum);
       return datum;
     });
   }
@@ -186,7 +188,7 @@ export class Interpretation implements TermValues, Evaluator {
     const uses = this.#uses;
     const result = compute();
     const { results } = uses === this.#uses ? this.#ofState : this.#ofChoice;
-    entry(results, owner, () => new Map<string, unknown>()).set(key, result);
+    getOrCreate(results, owner, () => new Map<string, unknown>()).set(key, result);
     return result;
   }
 
@@ -194,11 +196,11 @@ export class Interpretation implements TermValues, Evaluator {
    * Gives values to open variables until a formula is `wanted` and `isEnough` answers true. Without that, any one solution is.
    * @throws TooMuchWork if there are infinitely many values to try
    */
-  #search(open: readonly Node[], formula: Node, wanted: boolean, isEnough?: () => boolean): boolean {
+  #search(open: readonly TermNode[], formula: TermNode, wanted: boolean, isEnough?: () => boolean): boolean {
     if (open.length === 0) return this.evaluate(formula) === wanted && (isEnough?.() ?? true);
-    const { variable, range } = narrowest(this, open, formula, wanted);
+    const { variable, range } = narrowestVariable(this, open, formula, wanted);
     const others = open.filter((one) => one !== variable);
-    const count = sizeOf(range);
+    const count = rangeSize(range);
     try {
       if (count === Infinity) {
         // A variable that the formula does not depend on here may have any value.

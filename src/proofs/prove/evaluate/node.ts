@@ -3,17 +3,17 @@
  * slow: hence the loops with indices.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Datum } from "../logic/data.ts";
 import type { FunctionSymbol, Operator, Term } from "../logic/term.ts";
 
-export class Node {
+export class TermNode {
   readonly term: Term;
   readonly operator: Operator;
-  readonly operands: readonly Node[];
-  readonly free: readonly Node[];
+  readonly operands: readonly TermNode[];
+  readonly free: readonly TermNode[];
   /** These four are the term's details, in one shape for all operators. */
-  readonly bound: readonly Node[];
+  readonly bound: readonly TermNode[];
   readonly symbol: FunctionSymbol | undefined;
   readonly factors: readonly number[];
   readonly offset: number;
@@ -27,9 +27,9 @@ export class Node {
     const { bound = [], symbol, factors = [], value } = term.details;
     this.term = term;
     this.operator = term.operator;
-    this.operands = (term.operator === "forall" ? term.operands.slice(0, 1) : term.operands).map(nodeOf);
-    this.free = term.operator === "variable" ? [this] : term.free.map(nodeOf);
-    this.bound = bound.map(nodeOf);
+    this.operands = (term.operator === "forall" ? term.operands.slice(0, 1) : term.operands).map(termNodeOf);
+    this.free = term.operator === "variable" ? [this] : term.free.map(termNodeOf);
+    this.bound = bound.map(termNodeOf);
     this.symbol = symbol;
     this.factors = factors;
     this.offset = term.operator === "sum" ? (value as number) : 0;
@@ -44,12 +44,12 @@ export class Node {
   }
 }
 
-const nodes = new WeakMap<Term, Node>();
+const nodes = new WeakMap<Term, TermNode>();
 
-export const nodeOf = (term: Term): Node => entry(nodes, term, () => new Node(term));
+export const termNodeOf = (term: Term): TermNode => getOrCreate(nodes, term, () => new TermNode(term));
 
 /** Runs `code` while some variables have these values. Those that get none are open. */
-export function withBindings<T>(variables: readonly Node[], data: readonly Datum[], code: () => T): T {
+export function withBindings<T>(variables: readonly TermNode[], data: readonly Datum[], code: () => T): T {
   const old = variables.map(({ datum }) => datum);
   for (let i = 0; i < variables.length; i++) variables[i]!.datum = data[i];
   try {

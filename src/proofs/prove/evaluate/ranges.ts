@@ -2,7 +2,7 @@
 
 import type { Datum } from "../logic/data.ts";
 
-export type Range = readonly Datum[] | Interval;
+export type ValueRange = readonly Datum[] | Interval;
 
 /** Both ends are included. */
 interface Interval {
@@ -10,38 +10,38 @@ interface Interval {
   readonly high: number;
 }
 
-export const ANY: Range = { low: -Infinity, high: Infinity };
-export const NONE: Range = [];
+export const FULL_RANGE: ValueRange = { low: -Infinity, high: Infinity };
+export const EMPTY_RANGE: ValueRange = [];
 
-const isInterval = (range: Range): range is Interval => !Array.isArray(range);
+const isInterval = (range: ValueRange): range is Interval => !Array.isArray(range);
 const keyFor = (datum: Datum): Datum => (typeof datum === "object" ? datum.key : datum);
 
-export const sizeOf = (range: Range): number =>
+export const rangeSize = (range: ValueRange): number =>
   isInterval(range) ? Math.max(0, range.high - range.low + 1) : range.length;
 
 /** The value at a position of a finite range. */
-export const valueAt = (range: Range, position: number): Datum =>
+export const valueAt = (range: ValueRange, position: number): Datum =>
   isInterval(range) ? range.low + position : range[position]!;
 
 /** The different values among some of one sort. */
-export const distinctRange = (data: readonly Datum[]): Range =>
+export const distinctRange = (data: readonly Datum[]): ValueRange =>
   data.length < 2 ? data : [...new Map(data.map((one) => [keyFor(one), one])).values()];
 
-export function intersection(a: Range, b: Range): Range {
-  if (a === ANY || b === ANY) return a === ANY ? b : a;
+export function rangeIntersection(a: ValueRange, b: ValueRange): ValueRange {
+  if (a === FULL_RANGE || b === FULL_RANGE) return a === FULL_RANGE ? b : a;
   if (isInterval(a))
     return isInterval(b)
       ? { low: Math.max(a.low, b.low), high: Math.min(a.high, b.high) }
-      : intersection(b, a);
+      : rangeIntersection(b, a);
   if (isInterval(b)) return a.filter((one) => b.low <= (one as number) && (one as number) <= b.high);
   const keys = new Set(b.map(keyFor));
   return a.filter((one) => keys.has(keyFor(one)));
 }
 
 /** A range that contains both ranges, and perhaps further values. */
-export function union(a: Range, b: Range): Range {
-  if (a === ANY || sizeOf(b) === 0) return a;
-  if (b === ANY || sizeOf(a) === 0) return b;
+export function rangeUnion(a: ValueRange, b: ValueRange): ValueRange {
+  if (a === FULL_RANGE || rangeSize(b) === 0) return a;
+  if (b === FULL_RANGE || rangeSize(a) === 0) return b;
   if (!isInterval(a) && !isInterval(b)) return distinctRange(a.concat(b));
   const ends = [a, b].flatMap((one) => (isInterval(one) ? [one.low, one.high] : (one as number[])));
   return { low: Math.min(...ends), high: Math.max(...ends) };

@@ -4,7 +4,7 @@ export type Literal = boolean | number | string;
 export type Datum = Literal | FiniteSet | Sequence;
 
 /** Equal for equal tuples of the same sorts. */
-export function keyOf(data: readonly Datum[]): string {
+export function tupleKey(data: readonly Datum[]): string {
   let key = "";
   for (let i = 0; i < data.length; i++) {
     const one = data[i]!;
@@ -24,7 +24,7 @@ export class FiniteSet {
 
   constructor(elements: readonly Literal[]) {
     this.elements = [...new Set(elements)].sort((a, b) => (a < b ? -1 : 1));
-    this.key = `{${keyOf(this.elements)}}`;
+    this.key = `{${tupleKey(this.elements)}}`;
   }
 }
 
@@ -35,7 +35,7 @@ export class Sequence {
 
   constructor(items: readonly (readonly Datum[])[]) {
     this.items = items;
-    this.key = `[${items.map((item) => `(${keyOf(item)})`).join()}]`;
+    this.key = `[${items.map((item) => `(${tupleKey(item)})`).join()}]`;
   }
 }
 

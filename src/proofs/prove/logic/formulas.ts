@@ -1,15 +1,15 @@
 /** Connectives and comparisons, which simplify as they build. */
 
-import { entry } from "../../../base/entry.ts";
-import { linear, minus, sum } from "./sums.ts";
-import { compareTerms, FALSE, literal, make, type Term, TRUE } from "./term.ts";
-import { spend } from "./work.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { linearForm, minus, weightedSum } from "./sums.ts";
+import { compareTerms, FALSE, internTerm, literal, type Term, TRUE } from "./term.ts";
+import { spendSteps } from "./work.ts";
 
 export function not(term: Term): Term {
   if (term.operator === "literal") return literal(!term.literal);
   return term.operator === "not"
     ? term.operands[0]!
-    : entry(negations, term, () => make("not", "Bool", [term]));
+    : getOrCreate(negations, term, () => internTerm("not", "Bool", [term]));
 }
 
 const negations = new WeakMap<Term, Term>();
@@ -18,8 +18,8 @@ const negations = new WeakMap<Term, Term>();
 function memoize(code: (a: Term, b: Term) => Term): (a: Term, b: Term) => Term {
   const results = new WeakMap<Term, WeakMap<Term, Term>>();
   return (a, b) =>
-    entry(
-      entry(results, a, () => new WeakMap()),
+    getOrCreate(
+      getOrCreate(results, a, () => new WeakMap()),
       b,
       () => code(a, b),
     );
@@ -43,7 +43,7 @@ function conjunction(terms: readonly Term[]): Term {
       all.add(one);
       if (one.operator === "not") denied.add(one.operands[0]!);
     }
-  spend(all.size);
+  spendSteps(all.size);
   if (all.has(FALSE)) return FALSE;
   const isDenied = (term: Term): boolean =>
     term.operator === "not" ? all.has(term.operands[0]!) : denied.has(term);
@@ -56,7 +56,7 @@ function conjunction(terms: readonly Term[]): Term {
     const old = not(term);
     return and(...[...all].map((one) => (one === old ? not(and(...rest)) : one)));
   }
-  return all.size > 1 ? make("and", "Bool", [...all]) : ([...all][0] ?? TRUE);
+  return all.size > 1 ? internTerm("and", "Bool", [...all]) : ([...all][0] ?? TRUE);
 }
 
 export const or = (...terms: readonly Term[]): Term => not(and(...terms.map(not)));
@@ -64,7 +64,7 @@ export const or = (...terms: readonly Term[]): Term => not(and(...terms.map(not)
 export const implies = (premise: Term, conclusion: Term): Term => not(and(premise, not(conclusion)));
 
 /** A formula that is equivalent to `term` wherever `premise` holds. */
-export const given = memoize((term, premise) => {
+export const simplifyGiven = memoize((term, premise) => {
   if (term === TRUE && premise !== FALSE) return TRUE;
   const whole = and(premise, term);
   if (whole === FALSE) return FALSE;
@@ -82,7 +82,7 @@ export function ite(condition: Term, yes: Term, no: Term): Term {
   if (yes === FALSE) return and(not(condition), no);
   if (no === TRUE) return implies(condition, yes);
   if (no === FALSE) return and(condition, yes);
-  return make("ite", yes.sort, [condition, yes, no]);
+  return internTerm("ite", yes.sort, [condition, yes, no]);
 }
 
 /** The operands must have one sort. */
@@ -98,7 +98,7 @@ export function equals(a: Term, b: Term): Term {
   }
   const [left, right] = a.sort === "Int" ? sides(a, b) : [a, b];
   if (left.operator === "literal" && right.operator === "literal") return literal(left === right);
-  return make("=", "Bool", [left, right].sort(compareTerms));
+  return internTerm("=", "Bool", [left, right].sort(compareTerms));
 }
 
 export const allEqual = (some: readonly Term[], others: readonly Term[]): Term =>
@@ -108,10 +108,10 @@ export function atMost(a: Term, b: Term): Term {
   const [left, right] = sides(a, b);
   if (left.operator === "literal" && right.operator === "literal")
     return literal(left.literal! <= right.literal!);
-  return make("<=", "Bool", [left, right]);
+  return internTerm("<=", "Bool", [left, right]);
 }
 
-export const below = (a: Term, b: Term): Term => not(atMost(b, a));
+export const lessThan = (a: Term, b: Term): Term => not(atMost(b, a));
 
 export const least = (a: Term, b: Term): Term => ite(atMost(a, b), a, b);
 export const greatest = (a: Term, b: Term): Term => ite(atMost(b, a), a, b);
@@ -119,19 +119,19 @@ export const greatest = (a: Term, b: Term): Term => ite(atMost(b, a), a, b);
 /** Whether one tuple of integers is lexicographically less than another. */
 export function precedes(some: readonly Term[], others: readonly Term[]): Term {
   return some.reduceRight(
-    (rest, one, i) => or(below(one, others[i]!), and(equals(one, others[i]!), rest)),
+    (rest, one, i) => or(lessThan(one, others[i]!), and(equals(one, others[i]!), rest)),
     FALSE,
   );
 }
 
 /** Two sums with the same difference, no common part, and only positive factors. */
 function sides(a: Term, b: Term): [Term, Term] {
-  const { parts, offset } = linear(minus(a, b));
+  const { parts, offset } = linearForm(minus(a, b));
   const side = (sign: number): [Term, number][] =>
     [...parts].flatMap(([term, factor]): [Term, number][] =>
       factor * sign > 0 ? [[term, factor * sign]] : [],
     );
   const [left, right] = [side(1), side(-1)];
   const isOnLeft = left.length === 0 || (right.length > 0 && offset > 0);
-  return [sum(left, isOnLeft ? offset : 0), sum(right, isOnLeft ? 0 : -offset)];
+  return [weightedSum(left, isOnLeft ? offset : 0), weightedSum(right, isOnLeft ? 0 : -offset)];
 }

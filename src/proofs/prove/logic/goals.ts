@@ -3,7 +3,7 @@
 import { blankDatum } from "./data.ts";
 import { and, conjunctsOf, implies, not, or } from "./formulas.ts";
 import { instantiateForall, substitution } from "./quantifiers.ts";
-import { constant, type Term, type TermValues } from "./term.ts";
+import { freshConstant, type Term, type TermValues } from "./term.ts";
 
 /** The body of a `forall`, with new constants that stand for a counterexample if it has one. */
 function atWitness(quantifier: Term): Term {
@@ -12,31 +12,31 @@ function atWitness(quantifier: Term): Term {
       world.solutions(quantifier.details.bound!, not(quantifier.operands[0]!), 1),
     )[0];
   const witness = (sort: string, i: number): Term =>
-    constant("some", sort, (world) => find(world)?.[i] ?? blankDatum(sort));
+    freshConstant("some", sort, (world) => find(world)?.[i] ?? blankDatum(sort));
   return instantiateForall(quantifier, witness).body;
 }
 
 /** A formula with constants for its outer existential variables. It is satisfiable if and only if `formula` is. */
-export function skolemized(formula: Term): Term {
-  if (formula.operator === "and") return and(...formula.operands.map(skolemized));
+export function skolemize(formula: Term): Term {
+  if (formula.operator === "and") return and(...formula.operands.map(skolemize));
   const denied = formula.operator === "not" ? formula.operands[0]! : undefined;
-  if (denied?.operator === "forall") return skolemized(not(atWitness(denied)));
-  return denied?.operator === "and" ? or(...denied.operands.map((part) => skolemized(not(part)))) : formula;
+  if (denied?.operator === "forall") return skolemize(not(atWitness(denied)));
+  return denied?.operator === "and" ? or(...denied.operands.map((part) => skolemize(not(part)))) : formula;
 }
 
 /** Simpler goals, which are all valid if and only if `goal` is. */
-export function partsOf(goal: Term): Term[] {
-  if (goal.operator === "and") return goal.operands.flatMap(partsOf);
-  if (goal.operator === "forall") return partsOf(atWitness(goal));
+export function splitGoal(goal: Term): Term[] {
+  if (goal.operator === "and") return goal.operands.flatMap(splitGoal);
+  if (goal.operator === "forall") return splitGoal(atWitness(goal));
   const premises = conjunctsOf(not(goal));
   const last = premises.at(-1);
   if (premises.length < 2 || last!.operator !== "not") return [goal];
-  return partsOf(not(last!)).map((part) => implies(and(...premises.slice(0, -1)), part));
+  return splitGoal(not(last!)).map((part) => implies(and(...premises.slice(0, -1)), part));
 }
 
 /** A formula with new constants for its free variables. */
-export const forSome = (formula: Term): Term =>
+export const freeVariablesToConstants = (formula: Term): Term =>
   substitution(
     formula.free,
-    formula.free.map(({ sort }) => constant("some", sort)),
+    formula.free.map(({ sort }) => freshConstant("some", sort)),
   )(formula);

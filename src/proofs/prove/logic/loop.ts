@@ -1,9 +1,17 @@
 /** A loop over a family of items, as terms. Running it gives their meaning to the symbols that summarize it. */
 
 import { compareNumbers, type Datum } from "./data.ts";
-import type { Subject } from "./definitions.ts";
-import { FALSE, FunctionSymbol, freeIn, literal, type Sort, type Term, type TermValues } from "./term.ts";
-import { TooMuchWork, Unbounded } from "./work.ts";
+import type { DefinitionKey } from "./definitions.ts";
+import {
+  FALSE,
+  FunctionSymbol,
+  freeVariablesIn,
+  literal,
+  type Sort,
+  type Term,
+  type TermValues,
+} from "./term.ts";
+import { TooMuchWork, UnboundedWork } from "./work.ts";
 
 /** One item for each value of the binders that satisfies the guard, in the lexicographic order of some terms. */
 export interface Family {
@@ -19,7 +27,7 @@ const FAR: { readonly [sort: Sort]: readonly Datum[] } = {
 };
 
 /** The values of the binders, in any order.  @throws TooMuchWork, which is Unbounded if they have no end */
-export function membersIn(world: TermValues, binders: readonly Term[], guard: Term): Datum[][] {
+export function binderValuesIn(world: TermValues, binders: readonly Term[], guard: Term): Datum[][] {
   const reaches = (binder: Term, value: Datum): boolean => {
     const others = binders.filter((one) => one !== binder);
     return world.with([binder], [value], () => world.solutions(others, guard, 1).length > 0);
@@ -29,22 +37,22 @@ export function membersIn(world: TermValues, binders: readonly Term[], guard: Te
   try {
     return world.solutions(binders, guard);
   } catch (error) {
-    throw error instanceof TooMuchWork && binders.some(isEndless) ? new Unbounded() : error;
+    throw error instanceof TooMuchWork && binders.some(isEndless) ? new UnboundedWork() : error;
   }
 }
 
 /** The values of the binders, in order. */
-export function itemsIn(world: TermValues, { binders, guard, order }: Family): Datum[][] {
+export function orderedBinderValues(world: TermValues, { binders, guard, order }: Family): Datum[][] {
   const rankOf = (item: Datum[]): number[] =>
     world.with(binders, item, () => order.map((term) => world.value(term) as number));
-  return membersIn(world, binders, guard)
+  return binderValuesIn(world, binders, guard)
     .map((item) => ({ item, rank: rankOf(item) }))
     .sort((a, b) => compareNumbers(a.rank, b.rank))
     .map(({ item }) => item);
 }
 
 /** A term that each iteration hands on to the next. */
-export interface Handed {
+export interface CarriedTerm {
   /** The variable that stands for it before an iteration. */
   readonly before: Term;
   readonly after: Term;
@@ -59,29 +67,29 @@ export interface LoopRun {
   readonly finals: readonly Datum[];
 }
 
-export class Loop {
+export class SymbolicLoop {
   readonly family: Family;
   /** Whether an iteration ends the loop. */
   readonly exit: Term;
-  readonly handed: readonly Handed[];
+  readonly handed: readonly CarriedTerm[];
   /** The binders, and then the variables of the handed terms. */
   readonly variables: readonly Term[];
   /** All that a run depends on. */
   readonly #terms: readonly Term[];
   readonly #parameters: readonly Term[];
 
-  constructor(family: Family, exit = FALSE, handed: readonly Handed[] = []) {
+  constructor(family: Family, exit = FALSE, handed: readonly CarriedTerm[] = []) {
     this.family = family;
     this.exit = exit;
     this.handed = handed;
     this.variables = [...family.binders, ...handed.map(({ before }) => before)];
     const steps = handed.flatMap(({ after, initial }) => [after, initial]);
     this.#terms = [literal(handed.length), family.guard, exit, ...steps, ...family.order];
-    this.#parameters = freeIn(this.#terms).filter((one) => !this.variables.includes(one));
+    this.#parameters = freeVariablesIn(this.#terms).filter((one) => !this.variables.includes(one));
   }
 
   /** For a definition that depends on how the loop runs. */
-  subject(name: string): Subject {
+  subject(name: string): DefinitionKey {
     return { name, terms: this.#terms, own: this.variables };
   }
 
@@ -114,7 +122,7 @@ export class Loop {
     return world.remember(this, this.#parameters, () => {
       const iterations: Datum[][] = [];
       let finals = this.handed.map(({ initial }) => world.value(initial));
-      for (const item of itemsIn(world, this.family)) {
+      for (const item of orderedBinderValues(world, this.family)) {
         iterations.push([...item, ...finals]);
         const next = world.with(this.variables, iterations.at(-1)!, () =>
           world.value(this.exit) ? undefined : this.handed.map(({ after }) => world.value(after)),

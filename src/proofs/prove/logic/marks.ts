@@ -4,7 +4,7 @@
  * the ballots for which other sets are counted. A mark is true of every number, so asserting one changes nothing.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and } from "./formulas.ts";
 import { forall } from "./quantifiers.ts";
 import { anchor, setDefinitions } from "./sizes.ts";
@@ -13,7 +13,7 @@ import { FunctionSymbol, subterms, type Term } from "./term.ts";
 const MARK = new FunctionSymbol("mark", ["Int"], "Bool");
 
 /** Assertions that offer the integer constants in some terms. */
-export const marksFor = (roots: readonly Term[]): Term[] =>
+export const constantMarks = (roots: readonly Term[]): Term[] =>
   subterms(roots).flatMap((term) =>
     term.details.symbol?.domain.length === 0 && term.sort === "Int" ? [MARK.of(term)] : [],
   );
@@ -29,7 +29,9 @@ function columnsOf(variable: Term, term: Term): FunctionSymbol[] {
     const set = setDefinitions.get(symbol);
     if (set !== undefined) return columnsOf(set.parameters[at]!, set.condition);
     if (symbol.meaning !== undefined) return [];
-    return entry(columns, symbol, () => operands.map(() => new FunctionSymbol("mark", ["Int"], "Bool")))[at]!;
+    return getOrCreate(columns, symbol, () =>
+      operands.map(() => new FunctionSymbol("mark", ["Int"], "Bool")),
+    )[at]!;
   });
 }
 
@@ -47,10 +49,10 @@ export const marksOfSets = (symbols: readonly FunctionSymbol[]): Term[] =>
   });
 
 /** What a variable without a trigger gets: the constants of the query, or the arguments of its sets. */
-export type Marks = "constants" | "sets";
+export type TriggerMarks = "constants" | "sets";
 
 /** The trigger of a `forall`; `undefined` if the state has a function of each variable, so that the solver finds one itself. */
-export function markedTrigger(quantifier: Term, marks: Marks): Term[] | undefined {
+export function markedTrigger(quantifier: Term, marks: TriggerMarks): Term[] | undefined {
   const { operands, details, free } = quantifier;
   const isKnown = (term: Term): boolean =>
     term.operator === "literal" || free.includes(term) || details.bound!.includes(term);

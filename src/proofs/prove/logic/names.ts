@@ -37,11 +37,11 @@ export function declareInverses(
 }
 
 /** What follows for the numbers in `made`, if it is a template that equals `name`. */
-export const numbersOf = (made: Term, name: Term): Term[] =>
+export const templateNumberFacts = (made: Term, name: Term): Term[] =>
   (inverses.get(made.details.symbol!) ?? []).map((inverse, i) => equals(made.operands[i]!, inverse.of(name)));
 
 /** Assertions that give the inverses in some terms their values at the constant names in them. */
-export function readingsIn(roots: readonly Term[]): Term[] {
+export function inverseAssertions(roots: readonly Term[]): Term[] {
   const all = subterms(roots);
   const used = new Set(
     all.flatMap(({ details: { symbol } }) => (symbol && readers.has(symbol) ? [symbol] : [])),

@@ -2,7 +2,7 @@
 
 import { subterms, type Term } from "./term.ts";
 
-export interface Numbers {
+export interface NumberEncoding {
   readonly sort: string;
   readonly plus: string;
   readonly times: string;
@@ -14,7 +14,7 @@ export interface Numbers {
   read(text: string): number;
 }
 
-export const INTEGERS: Numbers = {
+export const INTEGERS: NumberEncoding = {
   sort: "Int",
   plus: "+",
   times: "*",
@@ -28,7 +28,7 @@ export const INTEGERS: Numbers = {
 const MAX_BITS = 24;
 
 /** Bit vectors with room for twice the largest number in some terms; integers if those have quantifiers or large numbers. */
-export function bitsFor(roots: readonly Term[]): Numbers {
+export function bitVectorEncoding(roots: readonly Term[]): NumberEncoding {
   const all = subterms(roots);
   const strings = all.filter((term) => typeof term.literal === "string").length;
   const largest = all.reduce(

@@ -1,10 +1,10 @@
 /** Quantifiers and substitution. Bound variables get canonical names, so formulas that differ only in those are equal. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and, atMost, conjunctsOf, equals, ite, not } from "./formulas.ts";
-import { numbersOf } from "./names.ts";
-import { linear, minus, modulo, quotient, sum, times } from "./sums.ts";
-import { FALSE, make, type Sort, subterms, type Term, TRUE, variable } from "./term.ts";
+import { templateNumberFacts } from "./names.ts";
+import { linearForm, minus, modulo, quotient, times, weightedSum } from "./sums.ts";
+import { FALSE, freshVariable, internTerm, type Sort, subterms, type Term, TRUE } from "./term.ts";
 
 export type Substitution = (term: Term) => Term;
 
@@ -20,7 +20,7 @@ export function substitution(variables: readonly Term[], terms: readonly Term[])
   const rebuild = (term: Term): Term => {
     const { bound, triggers } = term.details;
     if (bound === undefined) return withOperands(term, term.operands.map(replace));
-    const fresh = bound.map(({ sort }) => variable(sort));
+    const fresh = bound.map(({ sort }) => freshVariable(sort));
     const inner = substitution([...variables, ...bound], [...terms, ...fresh]);
     const [body, ...rest] = term.operands.map(inner);
     return forall(
@@ -38,7 +38,7 @@ export function simplifierUnder(premise: Term): Substitution {
     conjunctsOf(premise).flatMap((known) => [[known, TRUE] as const, [not(known), FALSE] as const]),
   );
   const simplify = (term: Term): Term =>
-    entry(results, term, () =>
+    getOrCreate(results, term, () =>
       term.operands.length === 0 || term.operator === "forall"
         ? term
         : withOperands(term, term.operands.map(simplify)),
@@ -65,7 +65,7 @@ export function withOperands({ operator, details }: Term, operands: readonly Ter
     case "mod":
       return modulo(first, second.literal as number);
     case "sum":
-      return sum(
+      return weightedSum(
         operands.map((operand, i) => [operand, details.factors![i]!]),
         details.value as number,
       );
@@ -81,9 +81,9 @@ export function forall(
   triggers?: readonly (readonly Term[])[],
 ): Term {
   if (!body.mentions(variables)) return body;
-  if (triggers !== undefined) return bind(variables, body, triggers);
+  if (triggers !== undefined) return rawForall(variables, body, triggers);
   if (body.operator === "and") return and(...body.operands.map((part) => forall(variables, part)));
-  const { left, condition } = solve(variables, not(body));
+  const { left, condition } = eliminateVariables(variables, not(body));
   if (left.length < variables.length) return forall(left, not(condition));
   const parts = conjunctsOf(condition);
   for (const one of variables) {
@@ -96,7 +96,7 @@ export function forall(
     return not(and(...outer, exists(variables, and(...inner))));
   }
   const used = body.free.filter((one) => variables.includes(one));
-  return bind(used, used.reduce(withBareArgument, body));
+  return rawForall(used, used.reduce(withBareArgument, body));
 }
 
 export const exists = (variables: readonly Term[], body: Term): Term => not(forall(variables, not(body)));
@@ -110,14 +110,14 @@ export interface Solution {
 }
 
 /** Eliminates the variables that a conjunct of `condition` equates with some term (the one-point rule). */
-export function solve(variables: readonly Term[], condition: Term): Solution {
+export function eliminateVariables(variables: readonly Term[], condition: Term): Solution {
   for (const part of conjunctsOf(condition)) {
     for (const one of part.free) {
       const value = variables.includes(one) ? valueIn(part, one) : undefined;
       if (value === undefined) continue;
       const first = substitution([one], [value]);
       const others = variables.filter((other) => other !== one);
-      const rest = solve(others, first(condition));
+      const rest = eliminateVariables(others, first(condition));
       return { ...rest, replace: (term) => rest.replace(first(term)) };
     }
   }
@@ -129,20 +129,20 @@ function valueIn(equation: Term, unknown: Term): Term | undefined {
   if (equation.operator === "not" && equation.operands[0] === unknown) return FALSE;
   if (equation.operator !== "=") return undefined;
   const [left, right] = equation.operands as [Term, Term];
-  for (const implied of [...numbersOf(left, right), ...numbersOf(right, left)]) {
+  for (const implied of [...templateNumberFacts(left, right), ...templateNumberFacts(right, left)]) {
     const number = valueIn(implied, unknown);
     if (number !== undefined) return number;
   }
-  return solvedFor(unknown, left, right);
+  return solveFor(unknown, left, right);
 }
 
 /** The value of a variable at which two terms are equal, if that can be written without the variable. */
-export function solvedFor(unknown: Term, left: Term, right: Term): Term | undefined {
+export function solveFor(unknown: Term, left: Term, right: Term): Term | undefined {
   if (left.sort !== unknown.sort) return undefined;
   let value = left === unknown ? right : right === unknown ? left : undefined;
   if (value === undefined && unknown.sort === "Int") {
     const difference = minus(left, right);
-    const factor = linear(difference).parts.get(unknown) ?? 0;
+    const factor = linearForm(difference).parts.get(unknown) ?? 0;
     if (Math.abs(factor) === 1) value = minus(unknown, times(difference, factor));
   }
   return value?.mentions([unknown]) ? undefined : value;
@@ -165,7 +165,7 @@ function withBareArgument(body: Term, one: Term): Term {
   const operands = subterms([body]).flatMap((term) => (term.operator === "apply" ? term.operands : []));
   if (operands.includes(one)) return body;
   for (const operand of operands) {
-    const factor = operand.operator === "sum" ? linear(operand).parts.get(one) : undefined;
+    const factor = operand.operator === "sum" ? linearForm(operand).parts.get(one) : undefined;
     if (factor !== 1 && factor !== -1) continue;
     const offset = minus(operand, times(one, factor));
     if (offset.free.every((other) => other !== one && body.free.includes(other)))
@@ -175,7 +175,11 @@ function withBareArgument(body: Term, one: Term): Term {
 }
 
 /** The quantifier itself, with no simplification. */
-export function bind(variables: readonly Term[], body: Term, triggers?: readonly (readonly Term[])[]): Term {
+export function rawForall(
+  variables: readonly Term[],
+  body: Term,
+  triggers?: readonly (readonly Term[])[],
+): Term {
   const operands = [body, ...(triggers?.flat() ?? [])];
   const heightOf = (terms: readonly Term[]): number => Math.max(...terms.map(({ height }) => height));
   // A variable is named after the height of its quantifier, so no inner quantifier can capture it.
@@ -186,7 +190,7 @@ export function bind(variables: readonly Term[], body: Term, triggers?: readonly
     if (operands.some((one) => one.mentions(taken))) continue;
     const renamed = operands.map(substitution(variables, bound));
     if (heightOf(renamed) > height) continue;
-    return make("forall", "Bool", renamed, {
+    return internTerm("forall", "Bool", renamed, {
       bound,
       ...(triggers && { triggers: triggers.map(({ length }) => length) }),
     });
@@ -194,7 +198,7 @@ export function bind(variables: readonly Term[], body: Term, triggers?: readonly
 }
 
 const canonical = (height: number, position: number, sort: Sort): Term =>
-  make("variable", sort, [], { value: `x${height}_${position}` });
+  internTerm("variable", sort, [], { value: `x${height}_${position}` });
 
 /** The body of a `forall`, with `replacement(sort, position)` for each of its variables. */
 export function instantiateForall(

@@ -1,32 +1,32 @@
 /** Finite sequences as terms, for states and messages that hold them. An item is a tuple of terms. */
 
-import { blankDatum, type Datum, isSameDatum, keyOf, Sequence } from "./data.ts";
-import { define } from "./definitions.ts";
+import { blankDatum, type Datum, isSameDatum, Sequence, tupleKey } from "./data.ts";
+import { defineSymbols } from "./definitions.ts";
 import { allEqual, and, atMost, equals, greatest, implies, ite, least, not, or } from "./formulas.ts";
 import { forall } from "./quantifiers.ts";
 import { isIn } from "./sizes.ts";
-import { shifted } from "./sums.ts";
-import { FunctionSymbol, type Sort, type Term, type TermValues, variable, ZERO } from "./term.ts";
+import { plusConstant } from "./sums.ts";
+import { FunctionSymbol, freshVariable, type Sort, type Term, type TermValues, ZERO } from "./term.ts";
 import { tick } from "./work.ts";
 
-const theories = new Map<Sort, Sequences>();
+const theories = new Map<Sort, SequenceTheory>();
 
 /** The sequences of items with these sorts. */
-export function sequencesOf(sorts: readonly Sort[]): Sequences {
+export function sequenceTheoryFor(sorts: readonly Sort[]): SequenceTheory {
   const sort = `List<${sorts.join(".")}>`;
-  const theory = theories.get(sort) ?? new Sequences(sort, sorts);
+  const theory = theories.get(sort) ?? new SequenceTheory(sort, sorts);
   theories.set(sort, theory);
   return theory;
 }
 
 /** The theory that a term of a sequence belongs to. */
-export const theoryOf = (sequence: Term): Sequences => theoryIfAny(sequence)!;
+export const theoryOf = (sequence: Term): SequenceTheory => theoryIfAny(sequence)!;
 
-export const theoryIfAny = ({ sort }: Term): Sequences | undefined => theories.get(sort);
+export const theoryIfAny = ({ sort }: Term): SequenceTheory | undefined => theories.get(sort);
 
 const itemsIn = (sequence: Datum): Sequence["items"] => (sequence as Sequence).items;
 
-export class Sequences {
+export class SequenceTheory {
   readonly sort: Sort;
   /** The sorts of the terms of one item. */
   readonly sorts: readonly Sort[];
@@ -57,18 +57,23 @@ export class Sequences {
     });
     this.#isSame = new FunctionSymbol("same", [sort, sort], "Bool", (_, a, b) => isSameDatum(a, b));
 
-    const [a, b, i, n] = [variable(sort), variable(sort), variable("Int"), variable("Int")];
-    const item = sorts.map(variable);
+    const [a, b, i, n] = [
+      freshVariable(sort),
+      freshVariable(sort),
+      freshVariable("Int"),
+      freshVariable("Int"),
+    ];
+    const item = sorts.map(freshVariable);
     const length = this.length(a);
     const isEmpty = equals(equals(length, ZERO), equals(a, this.empty));
     empty.state(equals(this.length(this.empty), ZERO));
     this.#length.state(forall([a], and(atMost(ZERO, length), isEmpty), [[length]]));
     const appended = this.#append.of(a, ...item);
     const itemOfAppended = this.at(a, i).map((part, j) => ite(equals(i, length), item[j]!, part));
-    this.#describe(appended, shifted(length, 1), i, itemOfAppended);
+    this.#describe(appended, plusConstant(length, 1), i, itemOfAppended);
     this.#describe(this.#take.of(a, n), least(greatest(n, ZERO), length), i, this.at(a, i));
     const place = new FunctionSymbol("difference", [sort, sort], "Int", (_, one, other) =>
-      itemsIn(one).findIndex((own, at) => keyOf(own) !== keyOf(itemsIn(other)[at] ?? [])),
+      itemsIn(one).findIndex((own, at) => tupleKey(own) !== tupleKey(itemsIn(other)[at] ?? [])),
     ).of(a, b);
     const differs = and(
       isIn(place, { low: ZERO, high: length }),
@@ -122,11 +127,14 @@ export class Sequences {
       }
       return new Sequence(items);
     };
-    const [made] = define({ name: "sequence", terms: [length, ...item], own: [position] }, (declare) => {
-      const own = declare(this.sort, meaning);
-      this.#describe(own.of(), length, position, item);
-      return [own];
-    });
+    const [made] = defineSymbols(
+      { name: "sequence", terms: [length, ...item], own: [position] },
+      (declare) => {
+        const own = declare(this.sort, meaning);
+        this.#describe(own.of(), length, position, item);
+        return [own];
+      },
+    );
     return made!.of();
   }
 

@@ -6,38 +6,39 @@
  * set that a query names outside of quantifiers. Only at the highest level is every set an anchor.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { type Datum, FiniteSet, type Literal } from "./data.ts";
-import { define } from "./definitions.ts";
-import { and, atMost, below, conjunctsOf, equals, greatest, implies, not, or } from "./formulas.ts";
-import { membersIn } from "./loop.ts";
+import { defineSymbols } from "./definitions.ts";
+import { and, atMost, conjunctsOf, equals, greatest, implies, lessThan, not, or } from "./formulas.ts";
+import { binderValuesIn } from "./loop.ts";
 import { exists, forall, instantiateForall } from "./quantifiers.ts";
-import { linear, minus, plus } from "./sums.ts";
+import { linearForm, minus, plus } from "./sums.ts";
 import {
   FunctionSymbol,
+  freshVariable,
   literal,
   ONE,
   subterms,
   type Term,
   type TermValues,
-  variable,
   ZERO,
 } from "./term.ts";
 
 /** The integers from `low` up to but not including `high`. */
-export interface Span {
+export interface IntegerSpan {
   readonly low: Term;
   readonly high: Term;
 }
 
-export const isIn = (term: Term, { low, high }: Span): Term => and(atMost(low, term), below(term, high));
-export function lengthOf({ low, high }: Span): Term {
+export const isIn = (term: Term, { low, high }: IntegerSpan): Term =>
+  and(atMost(low, term), lessThan(term, high));
+export function spanLength({ low, high }: IntegerSpan): Term {
   const length = minus(high, low);
   return length.details.symbol?.isLength ? length : greatest(length, ZERO);
 }
 
 /** The levels of facts: for quorums, for exact counts, for what three sets share, and for all pairs of sets. */
-export const LEVELS = { quorums: 0, counts: 1, overlaps: 2, pairs: 3 } as const;
+export const FACT_LEVELS = { quorums: 0, counts: 1, overlaps: 2, pairs: 3 } as const;
 
 const elementsIn = (set: Datum): readonly Literal[] => (set as FiniteSet).elements;
 
@@ -48,11 +49,11 @@ MEMBER.support = (_, [, set]) => (set === undefined ? undefined : elementsIn(set
 const SIZE = new FunctionSymbol("size", ["Set"], "Int", (_, set) => elementsIn(set).length);
 const ANCHOR = new FunctionSymbol("anchor", ["Set"], "Bool", () => true);
 
-export const member = (element: Term, set: Term): Term => MEMBER.of(element, set);
-export const size = (set: Term): Term => SIZE.of(set);
+export const isSetMember = (element: Term, set: Term): Term => MEMBER.of(element, set);
+export const setSize = (set: Term): Term => SIZE.of(set);
 export const anchor = (set: Term): Term => ANCHOR.of(set);
 
-const [a, b, x] = [variable("Set"), variable("Set"), variable("Int")];
+const [a, b, x] = [freshVariable("Set"), freshVariable("Set"), freshVariable("Int")];
 const TWO = literal(2);
 
 type Test = (element: Term) => Term;
@@ -72,7 +73,7 @@ const witness = (name: string, sets: readonly Term[], passes: Test, rank = 0): T
 const isOnlyIn =
   (first: Term, second: Term): Test =>
   (element) =>
-    and(member(element, first), not(member(element, second)));
+    and(isSetMember(element, first), not(isSetMember(element, second)));
 
 /** What it means that exactly `count` integers pass a test, as far as none, one and more than one are concerned. */
 function countFacts(sets: readonly Term[], count: Term, passes: Test, trigger: Term[]): Term {
@@ -85,17 +86,17 @@ function countFacts(sets: readonly Term[], count: Term, passes: Test, trigger: T
   const noMore = implies(passes(x), and(atMost(ONE, count), or(equals(x, one), atMost(TWO, count))));
   return and(
     forall(sets, enough, [trigger]),
-    forall([...sets, x], noMore, [[...trigger, member(x, sets[0]!)]]),
+    forall([...sets, x], noMore, [[...trigger, isSetMember(x, sets[0]!)]]),
   );
 }
 
-SIZE.state(forall([a], atMost(ZERO, size(a)), [[size(a)]]));
-SIZE.state(forall([a], anchor(a), [[size(a)]]), LEVELS.pairs);
-const OF_FEW = countFacts([a], size(a), (element) => member(element, a), [anchor(a)]);
-SIZE.state(OF_FEW, LEVELS.counts);
+SIZE.state(forall([a], atMost(ZERO, setSize(a)), [[setSize(a)]]));
+SIZE.state(forall([a], anchor(a), [[setSize(a)]]), FACT_LEVELS.pairs);
+const OF_FEW = countFacts([a], setSize(a), (element) => isSetMember(element, a), [anchor(a)]);
+SIZE.state(OF_FEW, FACT_LEVELS.counts);
 
 /** That a set has as many members as its size says, up to two. It is an instance of a fact, for a query of a lower level. */
-export function hasMembers(set: Term): Term {
+export function memberExistenceFact(set: Term): Term {
   const fact = conjunctsOf(OF_FEW).find(({ details }) => details.bound!.length === 1)!;
   return instantiateForall(fact, () => set).body;
 }
@@ -105,27 +106,30 @@ for (const [first, second] of [
   [b, a],
 ] as const) {
   const isExtra = isOnlyIn(first, second);
-  const larger = implies(below(size(second), size(first)), isExtra(witness("extra", [a, b], isExtra)));
-  SIZE.state(forall([a, b], larger, [[anchor(a), size(b)]]));
+  const larger = implies(
+    lessThan(setSize(second), setSize(first)),
+    isExtra(witness("extra", [a, b], isExtra)),
+  );
+  SIZE.state(forall([a, b], larger, [[anchor(a), setSize(b)]]));
 }
 {
   const more = ofPassing("more", [a, b], isOnlyIn(a, b), (all) => all.length);
   const fewer = ofPassing("fewer", [a, b], isOnlyIn(b, a), (all) => all.length);
-  const pair = [anchor(a), size(b)];
+  const pair = [anchor(a), setSize(b)];
   const facts = and(
-    forall([a, b], equals(minus(size(a), size(b)), minus(more, fewer)), [pair]),
+    forall([a, b], equals(minus(setSize(a), setSize(b)), minus(more, fewer)), [pair]),
     countFacts([a, b], more, isOnlyIn(a, b), pair),
     countFacts([b, a], fewer, isOnlyIn(b, a), pair),
   );
-  SIZE.state(facts, LEVELS.counts);
+  SIZE.state(facts, FACT_LEVELS.counts);
 }
 
-/** The span of each symbol of {@link within}. */
-const spans = new WeakMap<FunctionSymbol, Span>();
+/** The span of each symbol of {@link isSubsetOfSpan}. */
+const spans = new WeakMap<FunctionSymbol, IntegerSpan>();
 
 /** Whether a set is a subset of `span`, whose ends have no variables. */
-export function within(set: Term, span: Span): Term {
-  const [isWithin] = define({ name: "within", terms: [span.low, span.high], own: [] }, (declare) => {
+export function isSubsetOfSpan(set: Term, span: IntegerSpan): Term {
+  const [isWithin] = defineSymbols({ name: "within", terms: [span.low, span.high], own: [] }, (declare) => {
     const isInside = (world: TermValues, element: Datum): boolean =>
       world.value(span.low) <= element && element < world.value(span.high);
     const own = declare("Bool", (world, set) => elementsIn(set).every((one) => isInside(world, one)), [
@@ -135,33 +139,33 @@ export function within(set: Term, span: Span): Term {
     const shared = (_: TermValues, one: Datum, other: Datum): FiniteSet =>
       new FiniteSet(elementsIn(one).filter((element) => elementsIn(other).includes(element)));
     const common = declare("Set", shared, ["Set", "Set"]).of(a, b);
-    const length = lengthOf(span);
-    const overlap = minus(plus(size(a), size(b)), length);
-    const isCommon = (element: Term): Term => and(member(element, a), member(element, b));
+    const length = spanLength(span);
+    const overlap = minus(plus(setSize(a), setSize(b)), length);
+    const isCommon = (element: Term): Term => and(isSetMember(element, a), isSetMember(element, b));
     const ofPairs = (fact: Term): Term =>
       forall([a, b], implies(and(of(a), of(b)), fact), [[anchor(a), of(b)]]);
     const ofElements = and(
-      implies(member(x, a), isIn(x, span)),
-      implies(and(isIn(x, span), atMost(length, size(a))), member(x, a)),
+      implies(isSetMember(x, a), isIn(x, span)),
+      implies(and(isIn(x, span), atMost(length, setSize(a))), isSetMember(x, a)),
     );
-    const isGap = (element: Term): Term => and(isIn(element, span), not(member(element, a)));
-    const hasGap = implies(and(of(a), below(size(a), length)), isGap(witness("gap", [a], isGap)));
+    const isGap = (element: Term): Term => and(isIn(element, span), not(isSetMember(element, a)));
+    const hasGap = implies(and(of(a), lessThan(setSize(a), length)), isGap(witness("gap", [a], isGap)));
     symbol.support = (world) => {
       const [low, high] = [world.value(span.low), world.value(span.high)] as [number, number];
-      return entry(subsets, `${low} ${high}`, () => subsetsOf(low, high));
+      return getOrCreate(subsets, `${low} ${high}`, () => subsetsOf(low, high));
     };
     spans.set(symbol, span);
-    symbol.state(forall([a], implies(of(a), atMost(size(a), length)), [[of(a)]]));
-    symbol.state(forall([a, x], implies(of(a), ofElements), [[of(a), member(x, a)]]));
-    symbol.state(ofPairs(implies(below(ZERO, overlap), isCommon(witness("shared", [a, b], isCommon)))));
-    symbol.state(forall([a], hasGap, [[anchor(a), of(a)]]), LEVELS.counts);
+    symbol.state(forall([a], implies(of(a), atMost(setSize(a), length)), [[of(a)]]));
+    symbol.state(forall([a, x], implies(of(a), ofElements), [[of(a), isSetMember(x, a)]]));
+    symbol.state(ofPairs(implies(lessThan(ZERO, overlap), isCommon(witness("shared", [a, b], isCommon)))));
+    symbol.state(forall([a], hasGap, [[anchor(a), of(a)]]), FACT_LEVELS.counts);
     symbol.state(
-      forall([a, b], implies(and(of(a), of(b)), atMost(overlap, size(common))), [[of(a), of(b)]]),
-      LEVELS.overlaps,
+      forall([a, b], implies(and(of(a), of(b)), atMost(overlap, setSize(common))), [[of(a), of(b)]]),
+      FACT_LEVELS.overlaps,
     );
     symbol.state(
-      forall([a, b, x], equals(member(x, common), isCommon(x)), [[member(x, common)]]),
-      LEVELS.overlaps,
+      forall([a, b, x], equals(isSetMember(x, common), isCommon(x)), [[isSetMember(x, common)]]),
+      FACT_LEVELS.overlaps,
     );
     return [own];
   });
@@ -181,7 +185,7 @@ function subsetsOf(low: number, high: number): FiniteSet[][] | undefined {
   ]);
 }
 
-/** What {@link setOf} has made a symbol of: the test of its members, and the variables in it that are the symbol's arguments. */
+/** What {@link setComprehension} has made a symbol of: the test of its members, and the variables in it that are the symbol's arguments. */
 export const setDefinitions = new WeakMap<
   FunctionSymbol,
   { readonly condition: Term; readonly parameters: readonly Term[] }
@@ -191,29 +195,29 @@ export const setDefinitions = new WeakMap<
  * The set of the values of `element` that pass a test. It must be finite.
  * @param span contains them wherever the result is used
  */
-export function setOf(element: Term, test: Term, span: Span | undefined): Term {
+export function setComprehension(element: Term, test: Term, span: IntegerSpan | undefined): Term {
   const [first, set] = test.operands;
   if (test.details.symbol === MEMBER && first === element && !set!.mentions([element])) return set!;
   // The facts must also be true where it is not used: of a set of another range, and after an error.
   const condition = span === undefined ? test : and(isIn(element, span), test);
   const ends = span === undefined ? [] : [span.low, span.high];
-  const [made] = define(
+  const [made] = defineSymbols(
     { name: "set", terms: [condition, ...ends], own: [element] },
     (declare, parameters) => {
       const own = declare("Set", (world) => {
-        return new FiniteSet(membersIn(world, [element], condition).flat() as Literal[]);
+        return new FiniteSet(binderValuesIn(world, [element], condition).flat() as Literal[]);
       });
       setDefinitions.set(own.symbol, { condition, parameters });
-      const has = member(element, own.of());
+      const has = isSetMember(element, own.of());
       const variables = [...parameters, element];
       const reads = subterms([condition]).filter(
         (term) => isPattern(term, variables) && term.operands.includes(element),
       );
-      const triggers = [[has], ...reads.slice(0, MAX_TRIGGERS).map((read) => [size(own.of()), read])];
+      const triggers = [[has], ...reads.slice(0, MAX_TRIGGERS).map((read) => [setSize(own.of()), read])];
       own.symbol.state(forall(variables, equals(has, condition), triggers));
       if (span !== undefined) {
         const isFixed = ends.every(({ free }) => free.length === 0);
-        const limit = isFixed ? within(own.of(), span) : atMost(size(own.of()), lengthOf(span));
+        const limit = isFixed ? isSubsetOfSpan(own.of(), span) : atMost(setSize(own.of()), spanLength(span));
         own.symbol.state(forall(parameters, limit, [[own.of()]]));
       }
       return [own];
@@ -236,22 +240,22 @@ function isPattern({ operator, operands }: Term, variables: readonly Term[]): bo
  * quantifier over sets.  @returns `undefined` if `condition` has another form
  */
 export function existsSubset(set: Term, condition: Term): Term | undefined {
-  const element = variable("Int");
+  const element = freshVariable("Int");
   const [others, tests, leasts, mosts]: Term[][] = [[], [], [ZERO], []];
-  let span: Span | undefined;
+  let span: IntegerSpan | undefined;
   for (const part of conjunctsOf(condition)) {
     const excess = part.operator === "<=" ? minus(part.operands[0]!, part.operands[1]!) : ZERO;
-    const factor = linear(excess).parts.get(size(set));
+    const factor = linearForm(excess).parts.get(setSize(set));
     if (!part.mentions([set])) others!.push(part);
     else if (span === undefined && part.operands[0] === set && spans.has(part.details.symbol!))
       span = spans.get(part.details.symbol!);
-    else if (factor === -1) leasts!.push(plus(excess, size(set)));
-    else if (factor === 1) mosts!.push(minus(size(set), excess));
+    else if (factor === -1) leasts!.push(plus(excess, setSize(set)));
+    else if (factor === 1) mosts!.push(minus(setSize(set), excess));
     else tests!.push(testOfMembers(part, set, element));
   }
   if (span === undefined || [...tests!, ...leasts!, ...mosts!].some((term) => term.mentions([set])))
     return undefined;
-  const passing = size(setOf(element, and(isIn(element, span), ...tests!), span));
+  const passing = setSize(setComprehension(element, and(isIn(element, span), ...tests!), span));
   return and(
     ...others!,
     ...leasts!.flatMap((least) => [passing, ...mosts!].map((most) => atMost(least, most))),
@@ -261,7 +265,7 @@ export function existsSubset(set: Term, condition: Term): Term | undefined {
 /** What a formula demands of an `element` of `set`. The result still mentions `set` unless it only demands such things. */
 function testOfMembers(formula: Term, set: Term, element: Term): Term {
   const { terms, body } =
-    formula.operator === "forall" ? instantiateForall(formula, variable) : { terms: [], body: formula };
+    formula.operator === "forall" ? instantiateForall(formula, freshVariable) : { terms: [], body: formula };
   const parts = conjunctsOf(not(body));
   const has = parts.find(({ details, operands }) => details.symbol === MEMBER && operands[1] === set);
   if (has === undefined) return formula;

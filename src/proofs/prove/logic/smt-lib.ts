@@ -1,13 +1,13 @@
 /** Writes queries in SMT-LIB 2.6, and reads the values in an answer. Equal queries give equal texts in every run. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Literal } from "./data.ts";
 import { not } from "./formulas.ts";
-import { type Marks, markedTrigger, marksFor, marksOfSets } from "./marks.ts";
-import { readingsIn } from "./names.ts";
-import { bitsFor, INTEGERS, type Numbers } from "./numerals.ts";
+import { constantMarks, markedTrigger, marksOfSets, type TriggerMarks } from "./marks.ts";
+import { inverseAssertions } from "./names.ts";
+import { bitVectorEncoding, INTEGERS, type NumberEncoding } from "./numerals.ts";
 import { substitution } from "./quantifiers.ts";
-import { anchor, hasMembers } from "./sizes.ts";
+import { anchor, memberExistenceFact } from "./sizes.ts";
 import { type Fact, type FunctionSymbol, type Sort, subterms, type Term } from "./term.ts";
 
 export interface Query {
@@ -52,7 +52,7 @@ export interface QueryOptions {
   /** How much an instance of the model's quantifiers adds to the depth of instances. One of a definition adds 1. */
   readonly weight?: number;
   /** Gives a trigger to quantifiers without one; see `marks.ts`. With `sets`, each set is also an anchor or has members to start from. */
-  readonly marks?: Marks;
+  readonly marks?: TriggerMarks;
   /** Whether the sets in the definitions of the query's own terms are anchors too, such as the quorum that a loop has met earlier. */
   readonly unfolds?: boolean;
   /** Whether each quantifier is named `q` and its hash. */
@@ -81,14 +81,14 @@ export function writeQuery(
   const all = [
     ...stated,
     ...anchors.map(anchor),
-    ...readingsIn(stated),
-    ...(marks === "constants" ? marksFor(stated) : []),
-    ...(marks === "sets" ? [...marksOfSets(symbols), ...anchors.map(hasMembers)] : []),
+    ...inverseAssertions(stated),
+    ...(marks === "constants" ? constantMarks(stated) : []),
+    ...(marks === "sets" ? [...marksOfSets(symbols), ...anchors.map(memberExistenceFact)] : []),
   ];
   if (all.some(({ free }) => free.length > 0)) throw new Error("a formula has a free variable");
   const writer = new Writer(
     [...all, ...watched],
-    mayUseBits ? bitsFor([...all, ...watched]) : INTEGERS,
+    mayUseBits ? bitVectorEncoding([...all, ...watched]) : INTEGERS,
     options,
   );
   const lines = all.map((term) => `(assert ${writer.text(term)})`);
@@ -141,11 +141,11 @@ class Writer {
   readonly #strings: string[] = [];
 
   readonly #madeUp = new Map<number, string>();
-  readonly #numbers: Numbers;
+  readonly #numbers: NumberEncoding;
 
   readonly #options: QueryOptions;
 
-  constructor(roots: readonly Term[], numbers: Numbers, options: QueryOptions) {
+  constructor(roots: readonly Term[], numbers: NumberEncoding, options: QueryOptions) {
     this.#options = options;
     this.#numbers = numbers;
     for (const { operands } of subterms(roots))
@@ -172,7 +172,7 @@ class Writer {
     const number = this.#numbers.read(text);
     if (sort === "Int") return number;
     if (!this.#options.namesStrings) return this.#strings[number] ?? "";
-    return this.#strings[number] ?? entry(this.#madeUp, number, () => this.#newString());
+    return this.#strings[number] ?? getOrCreate(this.#madeUp, number, () => this.#newString());
   }
 
   #newString(): string {

@@ -1,10 +1,13 @@
 /** Linear integer arithmetic in a normal form, and the values that a term can have. */
 
-import { compareTerms, literal, make, type Term } from "./term.ts";
-import { spend } from "./work.ts";
+import { compareTerms, internTerm, literal, type Term } from "./term.ts";
+import { spendSteps } from "./work.ts";
 
 /** A term as a constant plus multiples of terms that are no sums. */
-export function linear(term: Term): { readonly parts: ReadonlyMap<Term, number>; readonly offset: number } {
+export function linearForm(term: Term): {
+  readonly parts: ReadonlyMap<Term, number>;
+  readonly offset: number;
+} {
   const { operator, operands, details } = term;
   if (operator !== "sum" && operator !== "literal") return { parts: new Map([[term, 1]]), offset: 0 };
   return {
@@ -16,13 +19,13 @@ export function linear(term: Term): { readonly parts: ReadonlyMap<Term, number>;
 /** A number lies beyond 2^53. */
 export class InexactNumber extends Error {
   override readonly name = "InexactNumber";
-  override readonly message = INEXACT;
+  override readonly message = INEXACT_MESSAGE;
 }
 
-export const INEXACT = "a proof cannot follow numbers beyond 2^53, which are not exact";
+export const INEXACT_MESSAGE = "a proof cannot follow numbers beyond 2^53, which are not exact";
 
 /** @throws InexactNumber if JavaScript may have rounded it */
-export function exact(number: number): number {
+export function requireExact(number: number): number {
   if (Math.abs(number) > Number.MAX_SAFE_INTEGER) throw new InexactNumber();
   return number;
 }
@@ -37,50 +40,51 @@ export function ifExact<T>(code: () => T): T | undefined {
   }
 }
 
-export function sum(multiples: readonly (readonly [Term, number])[], constant = 0): Term {
+export function weightedSum(multiples: readonly (readonly [Term, number])[], constant = 0): Term {
   const all = new Map<Term, number>();
   let value = constant;
   for (const [term, times] of multiples) {
-    const { parts, offset } = linear(term);
-    value = exact(value + exact(offset * times));
-    for (const [part, factor] of parts) all.set(part, exact((all.get(part) ?? 0) + exact(factor * times)));
+    const { parts, offset } = linearForm(term);
+    value = requireExact(value + requireExact(offset * times));
+    for (const [part, factor] of parts)
+      all.set(part, requireExact((all.get(part) ?? 0) + requireExact(factor * times)));
   }
   const operands = [...all.keys()].filter((part) => all.get(part) !== 0).sort(compareTerms);
-  spend(operands.length);
+  spendSteps(operands.length);
   const factors = operands.map((part) => all.get(part)!);
   if (operands.length === 0) return literal(value + 0);
   if (operands.length === 1 && factors[0] === 1 && value === 0) return operands[0]!;
-  return make("sum", "Int", operands, { factors, value: value + 0 });
+  return internTerm("sum", "Int", operands, { factors, value: value + 0 });
 }
 
-export const plus = (...terms: readonly Term[]): Term => sum(terms.map((term) => [term, 1]));
-export const times = (term: Term, factor: number): Term => sum([[term, factor]]);
+export const plus = (...terms: readonly Term[]): Term => weightedSum(terms.map((term) => [term, 1]));
+export const times = (term: Term, factor: number): Term => weightedSum([[term, factor]]);
 export const minus = (a: Term, b: Term): Term => plus(a, times(b, -1));
-export const shifted = (term: Term, offset: number): Term => sum([[term, 1]], offset);
+export const plusConstant = (term: Term, offset: number): Term => weightedSum([[term, 1]], offset);
 
 /** Rounds down. The divisor is positive. */
 export function quotient(term: Term, divisor: number): Term {
   if (divisor === 1) return term;
   if (term.operator === "literal") return literal(Math.floor((term.literal as number) / divisor));
-  return make("div", "Int", [term, literal(divisor)]);
+  return internTerm("div", "Int", [term, literal(divisor)]);
 }
 
 /** What {@link quotient} leaves: never negative. */
 export function modulo(term: Term, divisor: number): Term {
   if (term.operator === "literal") return minus(term, times(quotient(term, divisor), divisor));
-  return make("mod", "Int", [term, literal(divisor)]);
+  return internTerm("mod", "Int", [term, literal(divisor)]);
 }
 
-/** The most values that {@link valuesOf} lists. */
-export const MAX_VALUES = 64;
+/** The most values that {@link possibleValues} lists. */
+export const MAX_POSSIBLE_VALUES = 64;
 
 const known = new WeakMap<Term, readonly Term[] | undefined>();
 
 /** Literals among which the value of a term is; `undefined` if they are many or unknown. */
-export function valuesOf(term: Term): readonly Term[] | undefined {
+export function possibleValues(term: Term): readonly Term[] | undefined {
   if (!known.has(term)) {
     const values = [...new Set(listValues(term))];
-    known.set(term, values.length === 0 || values.length > MAX_VALUES ? undefined : values);
+    known.set(term, values.length === 0 || values.length > MAX_POSSIBLE_VALUES ? undefined : values);
   }
   return known.get(term);
 }
@@ -94,11 +98,11 @@ function listValues(term: Term): readonly Term[] | undefined {
     case "apply":
       return details.symbol!.values;
     case "ite": {
-      const [yes, no] = [valuesOf(second!), valuesOf(third!)];
+      const [yes, no] = [possibleValues(second!), possibleValues(third!)];
       return yes && no && [...yes, ...no];
     }
     case "div":
-      return valuesOf(first!)?.map((value) => quotient(value, second!.literal as number));
+      return possibleValues(first!)?.map((value) => quotient(value, second!.literal as number));
     case "mod":
       return literalsFrom(0, (second!.literal as number) - 1);
     case "sum": {
@@ -113,15 +117,15 @@ function listValues(term: Term): readonly Term[] | undefined {
   }
 }
 
-/** The least and the greatest of {@link valuesOf}. */
+/** The least and the greatest of {@link possibleValues}. */
 export function hullOf(term: Term): readonly [number, number] | undefined {
-  const values = valuesOf(term)?.map(({ literal }) => literal as number);
+  const values = possibleValues(term)?.map(({ literal }) => literal as number);
   return values && [Math.min(...values), Math.max(...values)];
 }
 
 /** The integers from `low` to `high`, unless they are many. */
 export function literalsFrom(low: number, high: number): Term[] | undefined {
-  return high - low < MAX_VALUES
+  return high - low < MAX_POSSIBLE_VALUES
     ? Array.from({ length: high - low + 1 }, (_, i) => literal(low + i))
     : undefined;
 }

@@ -1,6 +1,6 @@
 /** Terms of many-sorted first-order logic. Equal terms are one object, so `===` compares them. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hashText } from "../../../base/hash-text.ts";
 import type { Datum, Literal } from "./data.ts";
 import { tick } from "./work.ts";
@@ -35,10 +35,10 @@ export interface TermValues {
 }
 
 /** Computes what a symbol stands for. The solver never sees it; a proof tests its facts and formulas against it. */
-export type Meaning = (world: TermValues, ...given: Datum[]) => Datum;
+export type SymbolMeaning = (world: TermValues, ...given: Datum[]) => Datum;
 
 /** The arguments at which a symbol is neither false nor 0, given those that are known; `undefined` if they are too many. */
-export type Support = (
+export type SymbolSupport = (
   world: TermValues,
   known: readonly (Datum | undefined)[],
 ) => readonly Datum[][] | undefined;
@@ -79,10 +79,10 @@ export class FunctionSymbol {
   readonly domain: readonly Sort[];
   readonly range: Sort;
   /** A bound, a parameter and a part of the state have none. */
-  readonly meaning: Meaning | undefined;
-  support: Support | undefined;
+  readonly meaning: SymbolMeaning | undefined;
+  support: SymbolSupport | undefined;
 
-  constructor(name: string, domain: readonly Sort[], range: Sort, meaning?: Meaning) {
+  constructor(name: string, domain: readonly Sort[], range: Sort, meaning?: SymbolMeaning) {
     this.name = name;
     this.domain = domain;
     this.range = range;
@@ -95,7 +95,7 @@ export class FunctionSymbol {
   }
 
   of(...operands: readonly Term[]): Term {
-    return make("apply", this.range, operands, { symbol: this });
+    return internTerm("apply", this.range, operands, { symbol: this });
   }
 
   state(term: Term, level = 0): void {
@@ -137,7 +137,8 @@ export class Term {
     this.sort = sort;
     this.operands = operands;
     this.details = details;
-    this.free = operator === "variable" ? [this] : freeIn(operands).filter((one) => !bound.includes(one));
+    this.free =
+      operator === "variable" ? [this] : freeVariablesIn(operands).filter((one) => !bound.includes(one));
     this.height = operands.reduce((most, { height }) => Math.max(most, height), 0) + Number(bound.length > 0);
     this.magnitude = magnitudeOf(operator, operands, details);
     const own = hashText(`${operator} ${value} ${symbol?.name} ${factors}`);
@@ -163,7 +164,7 @@ function magnitudeOf(operator: Operator, operands: readonly Term[], { value, fac
   );
 }
 
-export function freeIn(terms: readonly Term[]): Term[] {
+export function freeVariablesIn(terms: readonly Term[]): Term[] {
   const free: Term[] = [];
   for (const term of terms) for (const one of term.free) if (!free.includes(one)) free.push(one);
   return free;
@@ -175,7 +176,12 @@ const collected = new FinalizationRegistry<string>((key) => {
 });
 
 /** The one term with these parts. It does not simplify. */
-export function make(operator: Operator, sort: Sort, operands: readonly Term[], details: Details = {}): Term {
+export function internTerm(
+  operator: Operator,
+  sort: Sort,
+  operands: readonly Term[],
+  details: Details = {},
+): Term {
   tick();
   const { value, symbol, factors, bound, triggers } = details;
   const ids = (some: readonly Term[] = []): string => some.map(({ id }) => id).join();
@@ -190,11 +196,11 @@ export function make(operator: Operator, sort: Sort, operands: readonly Term[], 
 
 const literals = new Map<Literal, Term>();
 
-export const literal = (value: Literal): Term => entry(literals, value, () => makeLiteral(value));
+export const literal = (value: Literal): Term => getOrCreate(literals, value, () => makeLiteral(value));
 
 function makeLiteral(value: Literal): Term {
   const sort = typeof value === "boolean" ? "Bool" : typeof value === "number" ? "Int" : "Name";
-  return make("literal", sort, [], { value });
+  return internTerm("literal", sort, [], { value });
 }
 
 export const TRUE = literal(true);
@@ -203,10 +209,10 @@ export const ZERO = literal(0);
 export const ONE = literal(1);
 
 /** A variable that no other term has. */
-export const variable = (sort: Sort): Term => new Term("variable", sort, [], { value: "" });
+export const freshVariable = (sort: Sort): Term => new Term("variable", sort, [], { value: "" });
 
 /** A constant that no other term has. */
-export const constant = (name: string, sort: Sort, meaning?: Meaning): Term =>
+export const freshConstant = (name: string, sort: Sort, meaning?: SymbolMeaning): Term =>
   new FunctionSymbol(name, [], sort, meaning).of();
 
 export const compareTerms = (a: Term, b: Term): number => a.hash - b.hash || a.id - b.id;

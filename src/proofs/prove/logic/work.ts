@@ -6,7 +6,7 @@ export class TooMuchWork extends Error {
 }
 
 /** No number of steps would do, since a list has no end. */
-export class Unbounded extends TooMuchWork {}
+export class UnboundedWork extends TooMuchWork {}
 
 const STEPS_BETWEEN_POLLS = 4096;
 
@@ -16,7 +16,7 @@ const meter = { steps: 0, limit: Infinity, nextPoll: 0, poll: (): void => {} };
 export const stepsTaken = (): number => meter.steps;
 
 /** Counts some steps.  @throws TooMuchWork, or what the function given to {@link runWithPolling} throws */
-export function spend(steps: number): void {
+export function spendSteps(steps: number): void {
   meter.steps += steps;
   if (meter.steps > meter.limit) throw new TooMuchWork();
   if (meter.steps < meter.nextPoll) return;
@@ -24,7 +24,7 @@ export function spend(steps: number): void {
   meter.poll();
 }
 
-export const tick = (): void => spend(1);
+export const tick = (): void => spendSteps(1);
 
 /** Runs `code`.  @returns `undefined` if it needs more than so many steps */
 export function withinSteps<T>(steps: number, code: () => T): T | undefined {

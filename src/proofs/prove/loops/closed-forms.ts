@@ -1,32 +1,32 @@
 /** The variables of a loop whose values a formula can spell out: counters, the last of some assignments, and growing sequences. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and, conjunctsOf, equals, ite, not, or } from "../logic/formulas.ts";
-import type { Handed } from "../logic/loop.ts";
+import type { CarriedTerm } from "../logic/loop.ts";
 import { simplifierUnder, substitution } from "../logic/quantifiers.ts";
 import { theoryIfAny } from "../logic/sequences.ts";
-import { lengthOf } from "../logic/sizes.ts";
-import { ifExact, linear, minus, plus, shifted, times, valuesOf } from "../logic/sums.ts";
+import { spanLength } from "../logic/sizes.ts";
+import { ifExact, linearForm, minus, plus, plusConstant, possibleValues, times } from "../logic/sums.ts";
 import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
-import { List } from "../values/list.ts";
-import { earlierIn, lastIn } from "../values/portions.ts";
-import { Fields } from "../values/record.ts";
+import { SymbolicArray } from "../values/list.ts";
+import { atLastItem, earlierItems } from "../values/portions.ts";
+import { SymbolicRecord } from "../values/record.ts";
 import {
-  countOf,
   denseSpan,
   dropDeterminedBinders,
   existsFor,
+  itemCount,
   reverseSegment,
   type Segment,
-  single,
+  singleItemSegment,
   substituteInSegment,
   variablesOf,
 } from "../values/segment.ts";
-import { SequenceShape, shapeOf } from "../values/shapes.ts";
+import { commonShapeOf, SequenceShape } from "../values/shapes.ts";
 import { nestSegments } from "./effects.ts";
 
 /** The values of a term that a loop hands on, as long as no iteration exits. */
-export interface Course {
+export interface ClosedForm {
   /** Before the iteration for the item that the binders stand for. */
   readonly during: Term;
   /** After the last item. */
@@ -35,7 +35,7 @@ export interface Course {
   readonly atExit?: Term;
 }
 
-export interface Context {
+export interface LoopContext {
   readonly segment: Segment;
   readonly exit: Term;
   /** The variables of the handed terms whose course is not known yet. */
@@ -43,8 +43,8 @@ export interface Context {
 }
 
 /** @param over gives the value after some items of a family */
-const courseOver = (items: Segment, over: (some: Segment) => Term): Course => ({
-  during: over(earlierIn(items)),
+const courseOver = (items: Segment, over: (some: Segment) => Term): ClosedForm => ({
+  during: over(earlierItems(items)),
   atEnd: over(items),
 });
 
@@ -61,7 +61,7 @@ function goingOn(term: Term, exit: Term): Term {
       return and(others, not(part), not(exit)) === FALSE ? others : kept;
     }, condition);
   const results = new Map<Term, Term>();
-  const pruned = (one: Term): Term => entry(results, one, () => prune(one));
+  const pruned = (one: Term): Term => getOrCreate(results, one, () => prune(one));
   const prune = (one: Term): Term => {
     const [first, yes, no] = one.operands as [Term, Term, Term];
     if (one.operator === "ite") return ite(needed(first), pruned(yes), pruned(no));
@@ -72,36 +72,39 @@ function goingOn(term: Term, exit: Term): Term {
 }
 
 /** A number to which some items add a constant. */
-export const counterOf = (part: Handed, context: Context): Course | undefined =>
+export const counterClosedForm = (part: CarriedTerm, context: LoopContext): ClosedForm | undefined =>
   part.before.sort === "Int"
     ? (ifExact(() => steady(part, context)) ?? counterCourse(part, context))
     : undefined;
 
 /** Guesses that it goes up or down by one with each item of an interval. The guess is right if an iteration keeps it. */
-function steady({ before, after, initial }: Handed, { segment, exit }: Context): Course | undefined {
+function steady(
+  { before, after, initial }: CarriedTerm,
+  { segment, exit }: LoopContext,
+): ClosedForm | undefined {
   const [rising, own] = [denseSpan(segment), variablesOf(segment)[0]!];
   const span = rising ?? denseSpan(reverseSegment(segment));
   if (span === undefined) return undefined;
-  const rank = rising ? minus(own, span.low) : minus(shifted(span.high, -1), own);
+  const rank = rising ? minus(own, span.low) : minus(plusConstant(span.high, -1), own);
   for (const step of [1, -1]) {
     const during = plus(initial, times(rank, step));
     const guess = substitution([before], [during]);
-    if (goingOn(guess(after), guess(exit)) === shifted(during, step))
-      return { during, atEnd: plus(initial, times(lengthOf(span), step)) };
+    if (goingOn(guess(after), guess(exit)) === plusConstant(during, step))
+      return { during, atEnd: plus(initial, times(spanLength(span), step)) };
   }
   return undefined;
 }
 
 /** The closed form of a counter, which ends as the size of a set. */
 function counterCourse(
-  { before, after, initial }: Handed,
-  { segment, exit, open }: Context,
-): Course | undefined {
+  { before, after, initial }: CarriedTerm,
+  { segment, exit, open }: LoopContext,
+): ClosedForm | undefined {
   const change = changeOf(goingOn(after, exit), before);
-  const steps = change.mentions(open) ? undefined : valuesOf(change)?.filter((value) => value !== ZERO);
+  const steps = change.mentions(open) ? undefined : possibleValues(change)?.filter((value) => value !== ZERO);
   if (steps?.length !== 1) return undefined;
   return courseOver(filterSegment(segment, equals(change, steps[0]!)), (some) =>
-    plus(initial, times(countOf(dropDeterminedBinders(some)), steps[0]!.literal as number)),
+    plus(initial, times(itemCount(dropDeterminedBinders(some)), steps[0]!.literal as number)),
   );
 }
 
@@ -110,14 +113,17 @@ function changeOf(after: Term, before: Term): Term {
   const [condition, yes, no] = after.operands;
   if (after.operator === "ite" && after.mentions([before]))
     return ite(condition!, changeOf(yes!, before), changeOf(no!, before));
-  const inner = [...linear(after).parts].find(
+  const inner = [...linearForm(after).parts].find(
     ([part, factor]) => part.operator === "ite" && factor === 1 && part.mentions([before]),
   )?.[0];
   return inner === undefined ? minus(after, before) : plus(minus(after, inner), changeOf(inner, before));
 }
 
 /** A term that iterations overwrite or append to, without looking at any open variable. */
-export function blindOf({ before, after, initial }: Handed, context: Context): Course | undefined {
+export function blindWriteClosedForm(
+  { before, after, initial }: CarriedTerm,
+  context: LoopContext,
+): ClosedForm | undefined {
   const { segment, exit, open } = context;
   const next = goingOn(after, exit);
   if (next === before) return { during: initial, atEnd: initial };
@@ -125,8 +131,9 @@ export function blindOf({ before, after, initial }: Handed, context: Context): C
   if (!when.mentions(open) && !value.mentions(open))
     return courseOver(filterSegment(segment, when), (some) => lastOf(some, value, { segment, initial }));
   const added = appendedSegments(next, before);
-  if (!added?.length || new List(added).terms().some((term) => term.mentions(open))) return undefined;
-  const shape = new SequenceShape(shapeOf([added[0]!.item]), { isStored: false });
+  if (!added?.length || new SymbolicArray(added).terms().some((term) => term.mentions(open)))
+    return undefined;
+  const shape = new SequenceShape(commonShapeOf([added[0]!.item]), { isStored: false });
   return courseOver(segment, (some) => {
     const other = substitution(variablesOf(segment), variablesOf(some));
     const items = dropDeterminedBinders(
@@ -135,7 +142,7 @@ export function blindOf({ before, after, initial }: Handed, context: Context): C
         added.map((one) => substituteInSegment(one, other)),
       ),
     );
-    return shape.flatten(new List([shape.itemsOf(initial), items]))[0]!;
+    return shape.flatten(new SymbolicArray([shape.itemsOf(initial), items]))[0]!;
   });
 }
 
@@ -143,7 +150,7 @@ export function blindOf({ before, after, initial }: Handed, context: Context): C
 function lastOf(some: Segment, value: Term, { segment, initial }: { segment: Segment; initial: Term }): Term {
   if (!value.mentions(variablesOf(segment)))
     return ite(existsFor(variablesOf(some), some.guard), value, initial);
-  const last = lastIn(some);
+  const last = atLastItem(some);
   return ite(last(some.guard), last(substitution(variablesOf(segment), variablesOf(some))(value)), initial);
 }
 
@@ -173,9 +180,10 @@ function appendedSegments(after: Term, before: Term): Segment[] | undefined {
   const [first, ...rest] = after.operands;
   if (after.operator === "ite") {
     const [yes, no] = rest.map((side) => appendedSegments(side, before));
-    const under = (condition: Term) => (one: Segment) => single(one.item, and(condition, one.when));
+    const under = (condition: Term) => (one: Segment) =>
+      singleItemSegment(one.item, and(condition, one.when));
     return yes && no && [...yes.map(under(first!)), ...no.map(under(not(first!)))];
   }
   const start = theoryIfAny(after)?.isAppended(after) ? appendedSegments(first!, before) : undefined;
-  return start && [...start, single(new Fields(rest.map((term, i) => [String(i), term])))];
+  return start && [...start, singleItemSegment(new SymbolicRecord(rest.map((term, i) => [String(i), term])))];
 }

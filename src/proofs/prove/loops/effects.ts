@@ -1,15 +1,21 @@
 /** What all iterations of a loop write and collect, from what one does. */
 
-import { and, equals, given, ite, not, or } from "../logic/formulas.ts";
-import { exists, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
-import { FALSE, literal, type Term, TRUE, variable, ZERO } from "../logic/term.ts";
-import { where } from "../values/execution.ts";
-import type { Holdable, MutableAccess, StateTable, Write } from "../values/journal.ts";
-import { lastIn, upTo } from "../values/portions.ts";
-import { dropDeterminedBinders, renamed, type Segment, single, variablesOf } from "../values/segment.ts";
-import { blank } from "../values/shapes.ts";
-import { firstOf, substituteInValue, termsOf, type Value } from "../values/value.ts";
-import type { Pass } from "./pass.ts";
+import { and, equals, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
+import { eliminateVariables, exists, type Substitution, substitution } from "../logic/quantifiers.ts";
+import { FALSE, freshVariable, literal, type Term, TRUE, ZERO } from "../logic/term.ts";
+import { runWhere } from "../values/execution.ts";
+import type { Holdable, JournalWrite, MutableAccess, StateTable } from "../values/journal.ts";
+import { atLastItem, itemsBefore } from "../values/portions.ts";
+import {
+  dropDeterminedBinders,
+  renamed,
+  type Segment,
+  singleItemSegment,
+  variablesOf,
+} from "../values/segment.ts";
+import { blankTerm } from "../values/shapes.ts";
+import { firstMatchingValue, substituteInValue, termsOfValue, type Value } from "../values/value.ts";
+import type { LoopPass } from "./pass.ts";
 
 /** Whether a loop exits, and at which item. */
 export interface LoopExit {
@@ -23,7 +29,7 @@ export interface LoopExit {
  */
 export function findSharedState(
   segment: Segment,
-  pass: Pass,
+  pass: LoopPass,
   traced: readonly StateTable[],
 ): Holdable | StateTable | undefined {
   const [binders, { reads, writes, pushes, exit }] = [variablesOf(segment), pass];
@@ -33,9 +39,10 @@ export function findSharedState(
   const clashing = writes.filter((write) => {
     const isClash = (other: MutableAccess): boolean =>
       other.target === write.target && !areApart(write, other, binders);
-    const isSame = (other: Write): boolean =>
+    const isSame = (other: JournalWrite): boolean =>
       write.values.every(
-        (value, i) => value === other.values[i] && !termsOf(value).some((term) => term.mentions(binders)),
+        (value, i) =>
+          value === other.values[i] && !termsOfValue(value).some((term) => term.mentions(binders)),
       );
     if (!isRepeated(write) || traced.includes(write.table!)) return false;
     return reads.some(isClash) || writes.some((other) => other !== write && isClash(other) && !isSame(other));
@@ -48,11 +55,11 @@ export function findSharedState(
 }
 
 /** All that an iteration writes to a table, as one write.  @returns `undefined` if it writes nothing there */
-export function joinedWrite({ writes, exit }: Pass, table: StateTable): Write | undefined {
+export function joinedWrite({ writes, exit }: LoopPass, table: StateTable): JournalWrite | undefined {
   const own = writes.filter((write) => write.table === table);
-  const places = own.map(({ when, at }) => and(given(when, not(exit.when)), at));
+  const places = own.map(({ when, at }) => and(simplifyGiven(when, not(exit.when)), at));
   const latest = (i: number): Value =>
-    firstOf(own.map(({ values }, j) => ({ when: places[j]!, value: values[i] })).toReversed());
+    firstMatchingValue(own.map(({ values }, j) => ({ when: places[j]!, value: values[i] })).toReversed());
   return (
     own[0] && { ...own[0], when: TRUE, at: or(...places), values: own[0].values.map((_, i) => latest(i)) }
   );
@@ -60,8 +67,8 @@ export function joinedWrite({ writes, exit }: Pass, table: StateTable): Write | 
 
 /** Whether two accesses meet only if the same iteration makes both. */
 function areApart(one: MutableAccess, other: MutableAccess, binders: readonly Term[]): boolean {
-  const others = binders.map(({ sort }) => variable(sort));
-  const { condition, replace } = solve(
+  const others = binders.map(({ sort }) => freshVariable(sort));
+  const { condition, replace } = eliminateVariables(
     [...one.keys, ...others],
     and(one.at, substitution(binders, others)(other.at)),
   );
@@ -71,7 +78,7 @@ function areApart(one: MutableAccess, other: MutableAccess, binders: readonly Te
 /** Makes the writes and pushes of all iterations that do not exit.  @param pass has no carried variables */
 export function repeatEffects(
   segment: Segment,
-  pass: Pass,
+  pass: LoopPass,
   ending: LoopExit,
   traced: readonly StateTable[],
 ): void {
@@ -79,25 +86,25 @@ export function repeatEffects(
   const goesOn = not(pass.exit.when);
   const variants = [{ when: not(ending.when), items: segment }];
   if (ending.when !== FALSE && pass.writes.length + pass.pushes.size > 0)
-    variants.push({ when: ending.when, items: upTo(segment, binders.map(ending.at)) });
+    variants.push({ when: ending.when, items: itemsBefore(segment, binders.map(ending.at)) });
   const joined = traced.flatMap((table) => joinedWrite(pass, table) ?? []);
   for (const write of [...pass.writes.filter(({ table }) => !traced.includes(table!)), ...joined]) {
     if (and(write.when, goesOn) === FALSE) continue;
     const redo = (items: Segment): void => {
       const { at, values } = lastWriteOf(write, {
         ...items,
-        guard: and(items.guard, given(write.when, goesOn)),
+        guard: and(items.guard, simplifyGiven(write.when, goesOn)),
       });
       write.redo(at, values);
     };
-    for (const { when, items } of variants) where(when, () => redo(items), undefined);
+    for (const { when, items } of variants) runWhere(when, () => redo(items), undefined);
   }
   for (const [end, all] of pass.pushes) {
     const segments = all
-      .map((one) => ({ ...one, when: given(one.when, goesOn) }))
+      .map((one) => ({ ...one, when: simplifyGiven(one.when, goesOn) }))
       .filter(({ when }) => when !== FALSE);
     // This refuses a function or a type that belongs to one iteration.
-    for (const { item } of segments) termsOf(item);
+    for (const { item } of segments) termsOfValue(item);
     if (segments.length > 0)
       end.append(
         variants.map(({ when, items }) => dropDeterminedBinders({ ...nestSegments(items, segments), when })),
@@ -105,11 +112,11 @@ export function repeatEffects(
   }
 }
 
-type Writing = Pick<Write, "at" | "values">;
+type Writing = Pick<JournalWrite, "at" | "values">;
 
 /** What some items write together. Where several write to one place, the last counts. */
 export function lastWriteOf(write: Writing, items: Segment): Writing {
-  const { left, condition, replace } = solve(variablesOf(items), and(items.guard, write.at));
+  const { left, condition, replace } = eliminateVariables(variablesOf(items), and(items.guard, write.at));
   const values = write.values.map((value) => substituteInValue(value, replace));
   const writers: Segment = {
     ...items,
@@ -117,16 +124,16 @@ export function lastWriteOf(write: Writing, items: Segment): Writing {
     guard: condition,
     order: items.order.map(replace).filter((term) => term.mentions(left)),
   };
-  const isOwn = values.flatMap(termsOf).some((term) => term.mentions(left));
+  const isOwn = values.flatMap(termsOfValue).some((term) => term.mentions(left));
   return {
     at: exists(left, condition),
-    values: isOwn ? values.map((value) => substituteInValue(value, lastIn(writers))) : values,
+    values: isOwn ? values.map((value) => substituteInValue(value, atLastItem(writers))) : values,
   };
 }
 
 /** The family of what each item of `outer` appends. */
 export function nestSegments(outer: Segment, segments: readonly Segment[]): Segment {
-  const inner = asOne(segments);
+  const inner = mergeSegments(segments);
   return {
     when: TRUE,
     binders: [...outer.binders, ...inner.binders],
@@ -137,24 +144,24 @@ export function nestSegments(outer: Segment, segments: readonly Segment[]): Segm
 }
 
 /** The items of some segments as one segment. */
-export function asOne(segments: readonly Segment[]): Segment {
+export function mergeSegments(segments: readonly Segment[]): Segment {
   if (segments.length === 1) return renamed(segments[0]!);
   const isOnlyOne = segments.every((one, i) =>
     segments.slice(0, i).every(({ when }) => and(when, one.when) === FALSE),
   );
   if (isOnlyOne && segments.every(({ binders }) => binders.length === 0))
-    return single(
-      firstOf(segments.map(({ when, item }) => ({ when, value: item }))),
+    return singleItemSegment(
+      firstMatchingValue(segments.map(({ when, item }) => ({ when, value: item }))),
       or(...segments.map(({ when }) => when)),
     );
-  const [place, all] = [variable("Int"), segments.map(renamed)];
+  const [place, all] = [freshVariable("Int"), segments.map(renamed)];
   const choices = all.map((one, i) => {
     const unused = all.flatMap((other) => (other === one ? [] : variablesOf(other)));
     const isChosen = and(equals(place, literal(i)), one.when);
     return {
       when: isChosen,
       value: one.item,
-      guard: and(one.guard, ...unused.map((own) => equals(own, blank(own.sort)))),
+      guard: and(one.guard, ...unused.map((own) => equals(own, blankTerm(own.sort)))),
     };
   });
   const span = { low: ZERO, high: literal(segments.length) };
@@ -162,7 +169,7 @@ export function asOne(segments: readonly Segment[]): Segment {
     when: TRUE,
     binders: [{ variable: place, span }, ...all.flatMap(variablesOf).map((own) => ({ variable: own }))],
     guard: or(...choices.map(({ when, guard }) => and(when, guard))),
-    item: firstOf(choices),
+    item: firstMatchingValue(choices),
     order: [place, ...all.flatMap(({ order }, i) => order.map((term) => ite(choices[i]!.when, term, ZERO)))],
   };
 }

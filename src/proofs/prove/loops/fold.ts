@@ -1,15 +1,20 @@
 /** Finds the values of the variables that a loop carries from one iteration to the next, as terms of its item. */
 
-import { Loop } from "../logic/loop.ts";
+import { SymbolicLoop } from "../logic/loop.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { type Term, TRUE } from "../logic/term.ts";
 import { familyOfSegment, type Segment } from "../values/segment.ts";
-import { blindOf, type Context, type Course, counterOf } from "./closed-forms.ts";
-import type { Pass } from "./pass.ts";
-import { type Part, recurrence } from "./recurrence.ts";
+import {
+  blindWriteClosedForm,
+  type ClosedForm,
+  counterClosedForm,
+  type LoopContext,
+} from "./closed-forms.ts";
+import type { LoopPass } from "./pass.ts";
+import { type CarriedPart, defineRecurrence } from "./recurrence.ts";
 
 export interface Fold {
-  readonly loop: Loop;
+  readonly loop: SymbolicLoop;
   /** Replaces the carried variables with their values before the item that the binders stand for, if the loop gets there. */
   readonly during: Substitution;
   /** Replaces them with their values after the last item, if the loop does not exit. */
@@ -20,17 +25,17 @@ export interface Fold {
 
 /** Some parts have their course, and the others no longer mention those. */
 interface Progress {
-  readonly known: ReadonlyMap<Term, Course>;
-  readonly open: readonly Part[];
+  readonly known: ReadonlyMap<Term, ClosedForm>;
+  readonly open: readonly CarriedPart[];
   readonly exit: Term;
 }
 
-export function fold(items: Segment, pass: Pass): Fold {
+export function foldLoop(items: Segment, pass: LoopPass): Fold {
   const segment = { ...items, when: TRUE, item: undefined, whole: undefined };
   const all = pass.carried.flatMap(({ cell, shape, variables }, at) => {
     const [initial, normal] = [shape.flatten(cell.value), shape.flatten(shape.inflate(variables))];
     return variables.map(
-      (before, i): Part => ({
+      (before, i): CarriedPart => ({
         before,
         normal: normal[i]!,
         after: pass.after[at]![i]!,
@@ -40,19 +45,19 @@ export function fold(items: Segment, pass: Pass): Fold {
     );
   });
   const start = { known: new Map(), open: all, exit: pass.exit.when };
-  const counted = solveParts(start, segment, counterOf);
+  const counted = solveParts(start, segment, counterClosedForm);
   const { known, open, exit } = closedForms(counted, segment);
-  const rest = open.length === 0 ? [] : recurrence(segment, open, exit);
+  const rest = open.length === 0 ? [] : defineRecurrence(segment, open, exit);
   const courses = all.map(
     (part) => known.get(part.before) ?? rest[open.findIndex(({ before }) => before === part.before)]!,
   );
-  const by = (pick: (course: Course) => Term): Substitution =>
+  const by = (pick: (course: ClosedForm) => Term): Substitution =>
     substitution(
       all.map(({ before }) => before),
       courses.map(pick),
     );
   return {
-    loop: new Loop(familyOfSegment(segment), pass.exit.when, all),
+    loop: new SymbolicLoop(familyOfSegment(segment), pass.exit.when, all),
     during: by(({ during }) => during),
     atEnd: by(({ atEnd }) => atEnd),
     atExit: by(({ atExit, during }) => atExit ?? during),
@@ -61,7 +66,8 @@ export function fold(items: Segment, pass: Pass): Fold {
 
 /** A variable that a recurrence reads stays a part of it: `found` and `best` absorb only together. */
 function closedForms(start: Progress, segment: Segment): Progress {
-  const anyForm = (part: Part, context: Context) => counterOf(part, context) ?? blindOf(part, context);
+  const anyForm = (part: CarriedPart, context: LoopContext) =>
+    counterClosedForm(part, context) ?? blindWriteClosedForm(part, context);
   const most = solveParts(start, segment, anyForm);
   const tied = new Set(most.open.map(({ owner }) => owner));
   for (const owner of tied) {
@@ -79,7 +85,7 @@ function closedForms(start: Progress, segment: Segment): Progress {
 function solveParts(
   progress: Progress,
   segment: Segment,
-  find: (part: Part, context: Context) => Course | undefined,
+  find: (part: CarriedPart, context: LoopContext) => ClosedForm | undefined,
 ): Progress {
   const { known, open, exit } = progress;
   for (const part of open) {

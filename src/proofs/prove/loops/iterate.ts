@@ -9,33 +9,40 @@
  * - If they write at different keys, the part has a *trace* instead; see `trace.ts`.
  */
 
-import { and, atMost, equals, given, greatest, ite, not, or, precedes } from "../logic/formulas.ts";
-import type { Loop } from "../logic/loop.ts";
-import { exists, type Substitution, solve } from "../logic/quantifiers.ts";
+import { and, atMost, equals, greatest, ite, not, or, precedes, simplifyGiven } from "../logic/formulas.ts";
+import type { SymbolicLoop } from "../logic/loop.ts";
+import { eliminateVariables, exists, type Substitution } from "../logic/quantifiers.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
 import { plus } from "../logic/sums.ts";
-import { FALSE, freeIn, literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
+import { FALSE, freeVariablesIn, literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { tick } from "../logic/work.ts";
-import { execution, type Hazard, noteLoopCounts, refuse, where } from "../values/execution.ts";
+import { execution, type Hazard, noteLoopCounts, refuseToProve, runWhere } from "../values/execution.ts";
 import { Journal, type StateTable } from "../values/journal.ts";
-import type { List } from "../values/list.ts";
+import type { SymbolicArray } from "../values/list.ts";
 import {
+  atFirstItem,
   existsFor,
-  firstIn,
   renamed,
   type Segment,
   substituteInSegment,
   variablesOf,
 } from "../values/segment.ts";
-import { firstOf, NEVER, substituteInValue, termsOf } from "../values/value.ts";
+import { firstMatchingValue, NEVER, substituteInValue, termsOfValue } from "../values/value.ts";
 import { findSharedState, joinedWrite, type LoopExit, repeatEffects } from "./effects.ts";
-import { type Fold, fold } from "./fold.ts";
+import { type Fold, foldLoop } from "./fold.ts";
 import { withSubsetsOf } from "./nested-subsets.ts";
-import { type Body, type Exit, generalPass, NO_EXIT, type Pass, replacedPass } from "./pass.ts";
-import { Trace } from "./trace.ts";
+import {
+  type EarlyExit,
+  generalPass,
+  type LoopBody,
+  type LoopPass,
+  NO_EXIT,
+  substituteInPass,
+} from "./pass.ts";
+import { TableTrace } from "./trace.ts";
 
 /** Runs `body` for the items of `list` in order, until it exits. */
-export function iterate(list: List, body: Body): Exit {
+export function iterate(list: SymbolicArray, body: LoopBody): EarlyExit {
   const { length } = execution.watchpoints;
   const { exit } = loopOver(list, body);
   // The prover also loops while it builds formulas, where variables have no value that a watchpoint could be asked for.
@@ -45,7 +52,7 @@ export function iterate(list: List, body: Body): Exit {
 }
 
 /** {@link iterate} for a loop that the model has written, which the check of the translation wants to see with several lengths. */
-export function iterateAsWritten(list: List, body: Body): Exit {
+export function iterateAsWritten(list: SymbolicArray, body: LoopBody): EarlyExit {
   const { exit, counts } = withSubsetsOf(list, () => loopOver(list, body));
   noteIterations(list, () => plus(...counts.map((count) => count())));
   return exit;
@@ -55,11 +62,14 @@ export function iterateAsWritten(list: List, body: Body): Exit {
  * Notes the branches of a loop with no iteration, one and several. The first two are left out where only the bounds decide the count, as in
  * a loop over all nodes, since the check tries the least bounds and larger ones anyway.
  */
-export function noteIterations(list: List, count: () => Term): void {
+export function noteIterations(list: SymbolicArray, count: () => Term): void {
   const { segments } = list;
   const isOfState = (): boolean => {
     const terms = segments.flatMap(({ when, guard }) => [when, guard]);
-    return freeIn(terms).some((one) => !segments.flatMap(variablesOf).includes(one)) || dependsOnState(terms);
+    return (
+      freeVariablesIn(terms).some((one) => !segments.flatMap(variablesOf).includes(one)) ||
+      dependsOnState(terms)
+    );
   };
   noteLoopCounts({
     none: () => (isOfState() ? equals(count(), ZERO) : FALSE),
@@ -68,8 +78,11 @@ export function noteIterations(list: List, count: () => Term): void {
   });
 }
 
-function loopOver(list: List, body: Body): { readonly exit: Exit; readonly counts: (() => Term)[] } {
-  const [exits, counts] = [[] as Exit[], [] as (() => Term)[]];
+function loopOver(
+  list: SymbolicArray,
+  body: LoopBody,
+): { readonly exit: EarlyExit; readonly counts: (() => Term)[] } {
+  const [exits, counts] = [[] as EarlyExit[], [] as (() => Term)[]];
   const [{ place }, version] = [execution, list.version];
   for (const segment of list.segments) {
     // A loop over constants makes no term, and a limit must stop it all the same.
@@ -77,25 +90,25 @@ function loopOver(list: List, body: Body): { readonly exit: Exit; readonly count
     const isReached = and(...exits.map(({ when }) => not(when)), segment.when);
     const run = (): Summary =>
       segment.binders.length === 0 ? { exit: body(segment.item) } : summarize(renamed(segment), body);
-    const { exit, loop } = where(isReached, run, { exit: NO_EXIT });
+    const { exit, loop } = runWhere(isReached, run, { exit: NO_EXIT });
     if (exit.when !== FALSE) exits.push({ when: and(segment.when, exit.when), value: exit.value });
     counts.push(() => ite(isReached, loop === undefined ? ONE : iterationsOf(loop), ZERO));
     execution.place = place;
   }
   if (list.hasChangedSince(version))
-    refuse("this loop changes what it goes through: go through a copy, such as values()");
-  return { exit: { when: or(...exits.map(({ when }) => when)), value: firstOf(exits) }, counts };
+    refuseToProve("this loop changes what it goes through: go through a copy, such as values()");
+  return { exit: { when: or(...exits.map(({ when }) => when)), value: firstMatchingValue(exits) }, counts };
 }
 
 /** The number of iterations of a summarized loop. The solver only knows whether there are any. */
-function iterationsOf(loop: Loop): Term {
+function iterationsOf(loop: SymbolicLoop): Term {
   const count = loop.unknown("iterations", "Int", ({ iterations }) => iterations.length);
   return ite(exists(loop.family.binders, loop.family.guard), greatest(count, ONE), ZERO);
 }
 
 interface Summary {
-  readonly exit: Exit;
-  readonly loop?: Loop;
+  readonly exit: EarlyExit;
+  readonly loop?: SymbolicLoop;
 }
 
 const MAX_ATTEMPTS = 24;
@@ -110,15 +123,15 @@ interface Findings {
 
 function summarize(
   segment: Segment,
-  body: Body,
+  body: LoopBody,
   found: Findings = { attempts: 0, tables: [], parameters: [] },
 ): Summary {
   const [{ place }, { attempts, tables, parameters }] = [execution, found];
   const again = (more: Partial<Findings> = {}): Summary =>
     attempts < MAX_ATTEMPTS
       ? summarize(segment, body, { ...found, ...more, attempts: attempts + 1 })
-      : refuse("the iterations of this loop share too many parts of the state: split it");
-  const traces = tables.map((table) => new Trace(table, segment, parameters));
+      : refuseToProve("the iterations of this loop share too many parts of the state: split it");
+  const traces = tables.map((table) => new TableTrace(table, segment, parameters));
   const general = traces.reduce(
     (code, { table, terms }) =>
       () =>
@@ -127,8 +140,8 @@ function summarize(
   )();
   execution.place = place;
   if ("hold" in general) return general.hold(again);
-  const folded = fold(segment, general);
-  const pass = general.carried.length === 0 ? general : replacedPass(general, folded.during);
+  const folded = foldLoop(segment, general);
+  const pass = general.carried.length === 0 ? general : substituteInPass(general, folded.during);
   const shared = findSharedState(segment, pass, tables);
   if (shared !== undefined)
     return "hold" in shared ? shared.hold(again) : again({ tables: [...tables, shared] });
@@ -152,9 +165,9 @@ function summarize(
   const atExit: Substitution = (term) => ending.at(folded.atExit(term));
   const final = (one: Term): Term => ite(ending.when, atExit(one), folded.atEnd(one));
   for (const { cell, shape, variables } of pass.carried) cell.assign(shape.inflate(variables.map(final)));
-  where(ending.when, () => leave(pass, atExit), undefined);
+  runWhere(ending.when, () => leave(pass, atExit), undefined);
   for (const write of pass.writes) write.finish?.();
-  const value = where(ending.when, () => substituteInValue(pass.exit.value, atExit), NEVER);
+  const value = runWhere(ending.when, () => substituteInValue(pass.exit.value, atExit), NEVER);
   return { exit: { when: ending.when, value }, loop: folded.loop };
 }
 
@@ -172,15 +185,15 @@ function repeatHazard(hazard: Hazard, segment: Segment, { loop, during }: Fold, 
 }
 
 /** Whether some item exits, and the first that does. */
-function search(segment: Segment, pass: Pass): LoopExit {
+function search(segment: Segment, pass: LoopPass): LoopExit {
   const binders = variablesOf(segment);
-  const { left, condition, replace } = solve(binders, and(segment.guard, pass.exit.when));
+  const { left, condition, replace } = eliminateVariables(binders, and(segment.guard, pass.exit.when));
   const isItemUsed =
     pass.carried.length + pass.cells.size + pass.writes.length + pass.pushes.size > 0 ||
-    termsOf(pass.exit.value).some((term) => replace(term).mentions(left));
+    termsOfValue(pass.exit.value).some((term) => replace(term).mentions(left));
   if (!isItemUsed || condition === FALSE) return { when: existsFor(left, condition), at: replace };
   const order = segment.order.map(replace).filter((term) => term.mentions(left));
-  const first = firstIn({
+  const first = atFirstItem({
     ...segment,
     binders: left.map((variable) => ({ variable })),
     guard: condition,
@@ -190,8 +203,8 @@ function search(segment: Segment, pass: Pass): LoopExit {
 }
 
 /** Applies the assignments, writes and pushes of the iteration that exits the loop. */
-function leave({ exit, cells, writes, pushes }: Pass, at: Substitution): void {
-  const onExit = (when: Term): Term => at(given(when, exit.when));
+function leave({ exit, cells, writes, pushes }: LoopPass, at: Substitution): void {
+  const onExit = (when: Term): Term => at(simplifyGiven(when, exit.when));
   for (const [cell, { value }] of cells) cell.assign(substituteInValue(value, at));
   for (const write of writes) {
     const redo = (): void =>
@@ -199,7 +212,7 @@ function leave({ exit, cells, writes, pushes }: Pass, at: Substitution): void {
         at(write.at),
         write.values.map((value) => substituteInValue(value, at)),
       );
-    where(onExit(write.when), redo, undefined);
+    runWhere(onExit(write.when), redo, undefined);
   }
   for (const [end, segments] of pushes) {
     const kept = segments.filter(({ when }) => onExit(when) !== FALSE);

@@ -3,7 +3,7 @@
 import { computedProduct } from "../logic/computed.ts";
 import type { Term } from "../logic/term.ts";
 import { noteExtent } from "../values/execution.ts";
-import type { List } from "../values/list.ts";
+import type { SymbolicArray } from "../values/list.ts";
 
 /** The triples of the majorities of seven nodes are a few less. */
 const MAX_TUPLES = 300_000;
@@ -12,7 +12,7 @@ const MAX_TUPLES = 300_000;
 let around: readonly Term[] = [];
 
 /** Runs a loop. If it and one around it go through subsets, the check of the translation leaves out the sizes with too many. */
-export function withSubsetsOf<T>({ segments }: List, loop: () => T): T {
+export function withSubsetsOf<T>({ segments }: SymbolicArray, loop: () => T): T {
   const own = segments
     .map(({ binders }) => binders.flatMap(({ subsets }) => subsets ?? []))
     .find((counts) => counts.length > 0);

@@ -1,51 +1,58 @@
 /** One pass through the body of a loop, for an arbitrary item. The pass is undone, and what it did is returned. */
 
-import { and, given, ite, not, or } from "../logic/formulas.ts";
+import { and, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
 import type { Substitution } from "../logic/quantifiers.ts";
-import { FALSE, type Term, variable } from "../logic/term.ts";
-import type { End } from "../values/changing-items.ts";
-import { captureNotes, execution, type Hazard, refuse, type Watchpoint, where } from "../values/execution.ts";
+import { FALSE, freshVariable, type Term } from "../logic/term.ts";
+import type { ArrayEnd } from "../values/changing-items.ts";
 import {
-  type Cell,
+  captureNotes,
+  execution,
+  type Hazard,
+  refuseToProve,
+  runWhere,
+  type Watchpoint,
+} from "../values/execution.ts";
+import {
   type Holdable,
   Journal,
+  type JournalWrite,
   type MutableAccess,
+  type MutableCell,
   Shared,
-  type Write,
 } from "../values/journal.ts";
 import { type Segment, substituteInSegment } from "../values/segment.ts";
-import { type Shape, shapeOf } from "../values/shapes.ts";
+import { commonShapeOf, type Shape } from "../values/shapes.ts";
 import { NEVER, substituteInValue, type Value } from "../values/value.ts";
 
 /** The condition under which a loop ends early, and the value with which it does. */
-export interface Exit {
+export interface EarlyExit {
   readonly when: Term;
   readonly value: Value;
 }
 
-export const NO_EXIT: Exit = { when: FALSE, value: NEVER };
+export const NO_EXIT: EarlyExit = { when: FALSE, value: NEVER };
 
-export type Body = (item: Value) => Exit;
+export type LoopBody = (item: Value) => EarlyExit;
 
 /** A variable that one iteration can leave changed for the next. */
-export interface Carried {
-  readonly cell: Cell;
+export interface CarriedVariable {
+  readonly cell: MutableCell;
   readonly shape: Shape;
   /** Stand for its value before the pass. */
   readonly variables: readonly Term[];
 }
 
 /** Its conditions hold given the path at the loop and the guard of the item; those of hazards and watchpoints stand alone. */
-export interface Pass {
-  readonly exit: Exit;
-  readonly carried: readonly Carried[];
+export interface LoopPass {
+  readonly exit: EarlyExit;
+  readonly carried: readonly CarriedVariable[];
   /** For each of those, its terms after the pass. */
   readonly after: readonly (readonly Term[])[];
   /** The variables that were assigned, with their values after the pass. */
-  readonly cells: ReadonlyMap<Cell, { readonly when: Term; readonly value: Value }>;
+  readonly cells: ReadonlyMap<MutableCell, { readonly when: Term; readonly value: Value }>;
   readonly reads: readonly MutableAccess[];
-  readonly writes: readonly Write[];
-  readonly pushes: ReadonlyMap<End, readonly Segment[]>;
+  readonly writes: readonly JournalWrite[];
+  readonly pushes: ReadonlyMap<ArrayEnd, readonly Segment[]>;
   readonly hazards: readonly Hazard[];
   readonly watchpoints: readonly Watchpoint[];
 }
@@ -53,9 +60,9 @@ export interface Pass {
 const MAX_PASSES = 8;
 
 /** Repeats the pass until it has a variable for everything that iterations hand on.  @returns the pass, or what must be held for it */
-export function generalPass(segment: Segment, body: Body): Pass | Holdable {
-  const samples = new Map<Cell, Value[]>();
-  let carried: Carried[] = [];
+export function generalPass(segment: Segment, body: LoopBody): LoopPass | Holdable {
+  const samples = new Map<MutableCell, Value[]>();
+  let carried: CarriedVariable[] = [];
   for (let i = 0; i < MAX_PASSES; i++) {
     const pass = onePass(segment, body, carried);
     if ("hold" in pass) return pass;
@@ -65,30 +72,39 @@ export function generalPass(segment: Segment, body: Body): Pass | Holdable {
     const wider = [...samples].map(([cell, values]) => {
       // The variable gets copies of these values, so none of them may change later.
       for (const value of values) substituteInValue(value, (term) => term);
-      const shape = shapeOf(values);
-      return { cell, shape, variables: shape.sorts.map(variable) };
+      const shape = commonShapeOf(values);
+      return { cell, shape, variables: shape.sorts.map(freshVariable) };
     });
     if (wider.every(({ shape }, j) => shape.key === carried[j]?.shape.key)) return pass;
     carried = wider;
   }
-  return refuse("a variable of this loop takes ever new forms: collect its items with push, map or filter");
+  return refuseToProve(
+    "a variable of this loop takes ever new forms: collect its items with push, map or filter",
+  );
 }
 
-function onePass({ guard, item }: Segment, body: Body, carried: readonly Carried[]): Pass | Holdable {
+function onePass(
+  { guard, item }: Segment,
+  body: LoopBody,
+  carried: readonly CarriedVariable[],
+): LoopPass | Holdable {
   const start = and(execution.path, guard);
   const before = carried.map(({ cell }) => cell.value);
   for (const { cell, shape, variables } of carried) cell.value = shape.inflate(variables);
   const journal = new Journal(start);
-  const run = (): Exit => where(guard, () => body(item), NO_EXIT);
-  const inLoop = <T extends { readonly when: Term }>(one: T): T => ({ ...one, when: given(one.when, start) });
-  const termsAfter = ({ cell, shape, variables }: Carried): readonly Term[] =>
+  const run = (): EarlyExit => runWhere(guard, () => body(item), NO_EXIT);
+  const inLoop = <T extends { readonly when: Term }>(one: T): T => ({
+    ...one,
+    when: simplifyGiven(one.when, start),
+  });
+  const termsAfter = ({ cell, shape, variables }: CarriedVariable): readonly Term[] =>
     (journal.cells.get(cell)?.assignments ?? [])
       .map(inLoop)
       .reduce(
         (old, { when, value }) => shape.flatten(value).map((term, i) => ite(when, term, old[i]!)),
         variables,
       );
-  const whenOf = (assignments: readonly Exit[]): Term => or(...assignments.map(({ when }) => when));
+  const whenOf = (assignments: readonly EarlyExit[]): Term => or(...assignments.map(({ when }) => when));
   try {
     const { result: exit, hazards, watchpoints } = captureNotes(() => journal.record(run));
     return {
@@ -104,7 +120,7 @@ function onePass({ guard, item }: Segment, body: Body, carried: readonly Carried
       reads: journal.reads,
       writes: journal.writes.map(inLoop),
       pushes: new Map(
-        [...journal.pushes].map(([end, segments]) => [end as End, (segments as Segment[]).map(inLoop)]),
+        [...journal.pushes].map(([end, segments]) => [end as ArrayEnd, (segments as Segment[]).map(inLoop)]),
       ),
       hazards,
       watchpoints,
@@ -120,7 +136,7 @@ function onePass({ guard, item }: Segment, body: Body, carried: readonly Carried
 }
 
 /** The pass with other terms in the condition of its exit, and in its reads, writes and pushes. */
-export function replacedPass(pass: Pass, replace: Substitution): Pass {
+export function substituteInPass(pass: LoopPass, replace: Substitution): LoopPass {
   const { exit, reads, writes, pushes } = pass;
   return {
     ...pass,

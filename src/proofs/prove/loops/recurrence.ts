@@ -5,30 +5,30 @@
  * proves that, it learns that no item changes the result. Otherwise it learns how the last item makes the result.
  */
 
-import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
-import { type Declare, type Defined, define } from "../logic/definitions.ts";
+import { blankDatum, type Datum, tupleKey } from "../logic/data.ts";
+import { type DeclareSymbol, type DefinedSymbol, defineSymbols } from "../logic/definitions.ts";
 import { allEqual, and, atMost, equals, implies, ite, not, or, precedes } from "../logic/formulas.ts";
-import { type Handed, Loop, type LoopRun } from "../logic/loop.ts";
-import { forall, solve, substitution } from "../logic/quantifiers.ts";
+import { type CarriedTerm, type LoopRun, SymbolicLoop } from "../logic/loop.ts";
+import { eliminateVariables, forall, substitution } from "../logic/quantifiers.ts";
 import { theoryIfAny } from "../logic/sequences.ts";
 import { isIn } from "../logic/sizes.ts";
 import {
+  freshVariable,
   type Lemma,
   type Sort,
   subterms,
   type Term,
   type TermValues,
   TRUE,
-  variable,
   ZERO,
 } from "../logic/term.ts";
 import { noteDifficulty } from "../values/execution.ts";
-import { lastIn, upTo } from "../values/portions.ts";
-import { familyOfSegment, firstIn, type Segment, variablesOf } from "../values/segment.ts";
-import type { Course } from "./closed-forms.ts";
+import { atLastItem, itemsBefore } from "../values/portions.ts";
+import { atFirstItem, familyOfSegment, type Segment, variablesOf } from "../values/segment.ts";
+import type { ClosedForm } from "./closed-forms.ts";
 
 /** One term of a carried variable. */
-export interface Part extends Handed {
+export interface CarriedPart extends CarriedTerm {
   /** Equals `before` wherever that is a term of a value: the terms that a value does not use are blank. */
   readonly normal: Term;
   /** Parts of one variable have the same owner. */
@@ -36,10 +36,10 @@ export interface Part extends Handed {
 }
 
 /** The course of each part. Neither they nor `exit` have other carried variables. */
-export function recurrence(segment: Segment, parts: readonly Part[], exit: Term): Course[] {
-  const subject = new Loop(familyOfSegment(segment), exit, parts).subject("fold");
+export function defineRecurrence(segment: Segment, parts: readonly CarriedPart[], exit: Term): ClosedForm[] {
+  const subject = new SymbolicLoop(familyOfSegment(segment), exit, parts).subject("fold");
   const terms = [...subject.terms, ...parts.map(({ normal }) => normal)];
-  const symbols = define({ ...subject, terms }, (declare, parameters) =>
+  const symbols = defineSymbols({ ...subject, terms }, (declare, parameters) =>
     new Recurrence({ segment, parts, exit }, declare, parameters).introduce(),
   );
   noteDifficulty("loop", symbols[0]!.of());
@@ -52,7 +52,7 @@ export function recurrence(segment: Segment, parts: readonly Part[], exit: Term)
 
 interface Given {
   readonly segment: Segment;
-  readonly parts: readonly Part[];
+  readonly parts: readonly CarriedPart[];
   readonly exit: Term;
 }
 
@@ -61,8 +61,8 @@ interface Stage {
   /** The variables that stand for that item. */
   readonly place: readonly Term[];
   readonly items: Segment;
-  readonly loop: Loop;
-  readonly symbols: readonly Defined[];
+  readonly loop: SymbolicLoop;
+  readonly symbols: readonly DefinedSymbol[];
   readonly values: readonly Term[];
 }
 
@@ -72,7 +72,7 @@ const gaugeOf = (term: Term): Term | undefined =>
 
 class Recurrence {
   readonly #given: Given;
-  readonly #declare: Declare;
+  readonly #declare: DeclareSymbol;
   readonly #parameters: readonly Term[];
   readonly #binders: readonly Term[];
   readonly #before: readonly Term[];
@@ -80,7 +80,7 @@ class Recurrence {
   readonly #initial: readonly Term[];
   readonly #goesOn: Term;
 
-  constructor(given: Given, declare: Declare, parameters: readonly Term[]) {
+  constructor(given: Given, declare: DeclareSymbol, parameters: readonly Term[]) {
     const { segment, parts, exit } = given;
     this.#given = given;
     this.#declare = declare;
@@ -92,12 +92,12 @@ class Recurrence {
     this.#goesOn = and(segment.guard, not(exit));
   }
 
-  introduce(): Defined[] {
-    const place = this.#binders.map(({ sort }) => variable(sort));
+  introduce(): DefinedSymbol[] {
+    const place = this.#binders.map(({ sort }) => freshVariable(sort));
     const [whole, partial, inner] = [this.#stage([]), this.#stage(place), this.#stage(place)];
     const { segment, exit } = this.#given;
     const exits = and(segment.guard, this.#with(partial, exit));
-    const first = firstIn({ ...segment, guard: exits });
+    const first = atFirstItem({ ...segment, guard: exits });
     const isAtExit = allEqual(
       whole.values,
       partial.values.map(substitution(place, this.#binders.map(first))),
@@ -129,7 +129,7 @@ class Recurrence {
     const { segment, parts, exit } = this.#given;
     const isEarlier = () => precedes(segment.order, segment.order.map(substitution(this.#binders, place)));
     const items = place.length === 0 ? segment : { ...segment, guard: and(segment.guard, isEarlier()) };
-    const loop = new Loop(familyOfSegment(items), exit, parts);
+    const loop = new SymbolicLoop(familyOfSegment(items), exit, parts);
     const symbols = this.#before.map(({ sort }, i) =>
       this.#symbol({ place, loop }, sort, (run) => run.finals[i]!),
     );
@@ -141,7 +141,7 @@ class Recurrence {
     { place, loop }: Pick<Stage, "place" | "loop">,
     sort: Sort,
     meaning: (run: LoopRun, world: TermValues) => Datum,
-  ): Defined {
+  ): DefinedSymbol {
     return this.#declare(
       sort,
       (world, ...given) => world.with(place, given, () => meaning(loop.run(world), world)),
@@ -175,7 +175,7 @@ class Recurrence {
   /** Where each item of a sequence comes from. */
   #ofItems(stage: Stage): Term[] {
     return stage.values.flatMap((sequence, i) => {
-      const [theory, position] = [theoryIfAny(sequence), variable("Int")];
+      const [theory, position] = [theoryIfAny(sequence), freshVariable("Int")];
       if (theory === undefined || theory.sorts.length === 0) return [];
       const isThere = (whole: Term): Term => isIn(position, { low: ZERO, high: theory.length(whole) });
       const place = [...stage.place, position];
@@ -192,7 +192,7 @@ class Recurrence {
   #origin(stage: Stage, pick: (terms: readonly Term[]) => Term[]): Term {
     const [own, before, after] = [stage.loop.variables, pick(this.#before), pick(this.#after)];
     const lastChange = ({ iterations, hasExited }: LoopRun, world: TermValues) => {
-      const keyFor = (terms: readonly Term[]): string => keyOf(terms.map((term) => world.value(term)));
+      const keyFor = (terms: readonly Term[]): string => tupleKey(terms.map((term) => world.value(term)));
       return (hasExited ? iterations.slice(0, -1) : iterations).findLast((data) =>
         world.with(own, data, () => keyFor(before) !== keyFor(after)),
       );
@@ -232,14 +232,14 @@ class Recurrence {
           term.mentions(this.#before) &&
           term.free.every((one) => known.includes(one)),
       )
-      .map((equation) => solve(this.#binders, equation))
+      .map((equation) => eliminateVariables(this.#binders, equation))
       .flatMap(({ left, replace }) => (left.length === 0 ? [replace(isSettled)] : []));
     return substitution(this.#before, values)(and(forall(this.#binders, isSettled), ...picked));
   }
 
   #absorbs(): Term {
     const { guard, order } = this.#given.segment;
-    const others = this.#binders.map(({ sort }) => variable(sort));
+    const others = this.#binders.map(({ sort }) => freshVariable(sort));
     const [other, next] = [substitution(this.#binders, others), substitution(this.#before, this.#after)];
     const stays = other(this.#isStable);
     const isPassed = and(other(guard), precedes(order.map(other), order), stays);
@@ -252,8 +252,8 @@ class Recurrence {
   /** The values, by those of `earlier` before the last item. The solver does not unfold these, or it would go on for ever. */
   #unfolded({ place, values }: Stage, earlier: Stage): Term {
     const { segment } = this.#given;
-    const some = place.length === 0 ? segment : upTo(segment, place);
-    const last = lastIn(some);
+    const some = place.length === 0 ? segment : itemsBefore(segment, place);
+    const last = atLastItem(some);
     const made = this.#after.map((term, i) =>
       ite(last(some.guard), last(this.#with(earlier, term)), this.#initial[i]!),
     );

@@ -1,15 +1,15 @@
 /** `reduce` over a sequence, as a function that is defined by recursion: replaying a log is the usual case. */
 
 import type { Datum, Sequence } from "../logic/data.ts";
-import { define } from "../logic/definitions.ts";
+import { defineSymbols } from "../logic/definitions.ts";
 import { allEqual, and, not } from "../logic/formulas.ts";
-import { Loop } from "../logic/loop.ts";
+import { SymbolicLoop } from "../logic/loop.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
 import { theoryOf } from "../logic/sequences.ts";
-import { FALSE, type Term, type TermValues, TRUE, variable } from "../logic/term.ts";
+import { FALSE, freshVariable, type Term, type TermValues, TRUE } from "../logic/term.ts";
 import { execution } from "../values/execution.ts";
-import { Cell, Journal } from "../values/journal.ts";
-import type { List } from "../values/list.ts";
+import { Journal, MutableCell } from "../values/journal.ts";
+import type { SymbolicArray } from "../values/list.ts";
 import { existsFor, renamed, variablesOf } from "../values/segment.ts";
 import { substituteInValue, type Value } from "../values/value.ts";
 import { noteIterations } from "./iterate.ts";
@@ -17,7 +17,7 @@ import { generalPass, NO_EXIT } from "./pass.ts";
 
 /** @returns `undefined` unless `list` is a whole sequence and `step` a function of its arguments alone */
 export function reduceSequence(
-  list: List,
+  list: SymbolicArray,
   step: (total: Value, item: Value) => Value,
   initial: Value,
 ): { readonly value: Value } | undefined {
@@ -28,9 +28,9 @@ export function reduceSequence(
   const [theory, binders] = [theoryOf(whole), variablesOf(segment)];
   // The function is stated for all items, and not just for those of this sequence.
   const parts = theory.at(whole, binders[0]!);
-  const items = parts.map(({ sort }) => variable(sort));
+  const items = parts.map(({ sort }) => freshVariable(sort));
   const item = substituteInValue(segment.item, (term) => generalizeOverItem(term, parts, items));
-  const [total, { place }] = [new Cell(initial), execution];
+  const [total, { place }] = [new MutableCell(initial), execution];
   const pass = generalPass({ ...segment, guard: TRUE, item }, (one) => {
     total.assign(step(total.value, one));
     return NO_EXIT;
@@ -48,7 +48,7 @@ export function reduceSequence(
   const { shape, variables } = carried;
   const [start, next] = [shape.flatten(initial), shape.flatten(pass.cells.get(total)!.value)];
   if (next.some((term) => term.mentions(binders))) return undefined;
-  const loop = new Loop(
+  const loop = new SymbolicLoop(
     {
       binders: [...binders, ...items],
       guard: and(segment.guard, allEqual(items, parts)),
@@ -77,13 +77,13 @@ export function reduceSequence(
     return data;
   };
   Journal.current?.reads.push(...pass.reads);
-  const symbols = define(
+  const symbols = defineSymbols(
     { name: `reduce ${theory.sort}`, terms: [...start, ...next], own: [...variables, ...items] },
     (declare, parameters) => {
       const made = shape.sorts.map((sort, i) =>
         declare(sort, (world, given) => replay(world, given)[i]!, [theory.sort]),
       );
-      const sequence = variable(theory.sort);
+      const sequence = freshVariable(theory.sort);
       const of = (argument: Term): Term[] => made.map((one) => one.of(argument));
       const [ofNone, ofLonger] = [of(theory.empty), of(theory.append(sequence, items))];
       const facts = and(

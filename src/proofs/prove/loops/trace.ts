@@ -3,29 +3,29 @@
  * They are defined by recursion: at each key, the last earlier item that writes there decides.
  */
 
-import { type Datum, keyOf } from "../logic/data.ts";
+import { type Datum, tupleKey } from "../logic/data.ts";
 import { allEqual, and, atMost, implies, ite, not, precedes } from "../logic/formulas.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
-import { LEVELS } from "../logic/sizes.ts";
+import { FACT_LEVELS } from "../logic/sizes.ts";
 import {
   FunctionSymbol,
-  freeIn,
+  freeVariablesIn,
+  freshVariable,
   type Lemma,
-  type Meaning,
+  type SymbolMeaning,
   subterms,
   type Term,
   type TermValues,
-  variable,
 } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
-import type { StateTable, Write } from "../values/journal.ts";
-import { earlierIn } from "../values/portions.ts";
+import type { JournalWrite, StateTable } from "../values/journal.ts";
+import { earlierItems } from "../values/portions.ts";
 import { type Segment, variablesOf } from "../values/segment.ts";
 import { lastWriteOf } from "./effects.ts";
 
 const MAX_STEPS_OF_LISTING = 100_000;
 
-export class Trace {
+export class TableTrace {
   readonly table: StateTable;
   /** In which the keys of the table and the binders of the loop are free. */
   readonly terms: readonly Term[];
@@ -44,7 +44,7 @@ export class Trace {
     this.#initial = table.terms();
     this.#variables = variables;
     this.terms = this.#initial.map(({ sort }, i) => {
-      const meaning: Meaning = (world, ...given) =>
+      const meaning: SymbolMeaning = (world, ...given) =>
         world.with(variables, given, () => world.value(this.#definition[i]!));
       const symbol = new FunctionSymbol(
         "trace",
@@ -62,7 +62,7 @@ export class Trace {
    * @param write all that an iteration writes to the table, unless it exits
    * @returns the parameters that the symbols lack. If there are any, the symbols are of no use
    */
-  define(write: Pick<Write, "at" | "values">): Term[] {
+  define(write: Pick<JournalWrite, "at" | "values">): Term[] {
     const values = write.values as readonly Term[];
     this.#definition = this.#afterEarlier(write.at, values);
     // Writes that change nothing may as well be left out. That tells where a maximum comes from.
@@ -73,11 +73,11 @@ export class Trace {
     const lemmas = this.terms.map((_, i) => this.#bounds(i, write.at, values[i]!));
     for (const [i, { details }] of this.terms.entries()) {
       details.symbol!.state(always(this.#definition));
-      details.symbol!.state(always(byChanges), LEVELS.counts);
+      details.symbol!.state(always(byChanges), FACT_LEVELS.counts);
       details.symbol!.lemmas.push(...lemmas[i]!);
     }
     const used = [...this.#definition, ...byChanges, ...lemmas.flat().map(({ goal }) => goal)];
-    return freeIn(used).filter((one) => !this.#variables.includes(one));
+    return freeVariablesIn(used).filter((one) => !this.#variables.includes(one));
   }
 
   /** The arguments at which a trace of a set is true, once the item is known. A loop over that set needs them. */
@@ -85,7 +85,7 @@ export class Trace {
     const [variables, { keys }] = [this.#variables, this.table];
     const others = variables.filter((one) => !keys.includes(one));
     const data = others.map((one) => known[variables.indexOf(one)]);
-    const item = `${i} ${data.map((one) => one !== undefined && keyOf([one]))}`;
+    const item = `${i} ${data.map((one) => one !== undefined && tupleKey([one]))}`;
     if (data.includes(undefined) || this.#listing.has(item)) return undefined;
     const list = (): Datum[][] =>
       world
@@ -103,7 +103,7 @@ export class Trace {
 
   /** The terms of the table after the earlier items have written `values` at some keys. */
   #afterEarlier(at: Term, values: readonly Term[]): Term[] {
-    const earlier = earlierIn(this.#segment);
+    const earlier = earlierItems(this.#segment);
     const other = substitution(variablesOf(this.#segment), variablesOf(earlier));
     const last = lastWriteOf({ at: other(at), values: values.map(other) }, earlier);
     return this.#initial.map((term, i) => ite(last.at, last.values[i] as Term, term));
@@ -113,7 +113,7 @@ export class Trace {
   #bounds(i: number, at: Term, value: Term): Lemma[] {
     const [own, { guard, order }, binders] = [this.terms[i]!, this.#segment, variablesOf(this.#segment)];
     if (own.sort !== "Int") return [];
-    const others = binders.map(({ sort }) => variable(sort));
+    const others = binders.map(({ sort }) => freshVariable(sort));
     const other = substitution(binders, others);
     const hasWritten = and(guard, other(and(guard, at)), precedes(order.map(other), order));
     // The solver knows the earlier item by what the code has read of it, and not by this trace.

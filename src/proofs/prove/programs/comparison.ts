@@ -1,27 +1,27 @@
 /** Checks the translation of a program: its formulas must say of each sampled step what the interpreter has done. */
 import { scalarsIn, Viewpoint } from "../../../systems/language/abstraction/conjuncts.ts";
 import { stateLines, stepText } from "../../../systems/language/abstraction/describe.ts";
-import type { ConcreteMove, Outcome } from "../../../systems/language/abstraction/machine.ts";
-import type { State } from "../../../systems/language/abstraction/state.ts";
-import { keyOf } from "../../../systems/language/abstraction/steps.ts";
+import type { ConcreteMove, MoveOutcome } from "../../../systems/language/abstraction/machine.ts";
+import type { AbstractState } from "../../../systems/language/abstraction/state.ts";
+import { stepKeyOf } from "../../../systems/language/abstraction/steps.ts";
 import * as tables from "../../../systems/language/abstraction/tables.ts";
 import { isKind, printValue, sameValue, type Value } from "../../../systems/language/compile/values.ts";
 import { bareFailure, type Failure } from "../../../verdicts/judge/run.ts";
 import { literal } from "../logic/term.ts";
 import { ConcreteValues } from "./concrete-values.ts";
-import { formOf, partsOf } from "./formulas/shape.ts";
+import { componentsOfValue, formNameOf } from "./formulas/shape.ts";
 import { mapIn } from "./formulas/symbolic.ts";
 import type { SymbolicState } from "./formulas/symbolic-state.ts";
-import type { Transition } from "./formulas/transition.ts";
-import type { Translation } from "./formulas/translation.ts";
-import type { Situation } from "./formulas/vocabulary.ts";
+import type { SymbolicTransition } from "./formulas/transition.ts";
+import type { ProgramTranslation } from "./formulas/translation.ts";
+import type { ConcreteSituation } from "./formulas/vocabulary.ts";
 
 /** The formulas say something else than the interpreter. That is a defect of Muchado, and nothing is proved. */
 export class Misreading extends Error {
   override readonly name = "Misreading";
   readonly failure: Failure;
 
-  constructor(what: string, { state, move }: Situation) {
+  constructor(what: string, { state, move }: ConcreteSituation) {
     super(`the proof has misread the program: ${what}`);
     this.failure = {
       ...bareFailure(`${this.message}\nThis is a defect of Muchado. Please report it.`),
@@ -31,20 +31,20 @@ export class Misreading extends Error {
   }
 }
 
-export class Comparison {
+export class InterpreterComparison {
   /** How often each step has been compared. */
-  readonly counts = new Map<Transition, number>();
-  readonly #translation: Translation;
+  readonly counts = new Map<SymbolicTransition, number>();
+  readonly #translation: ProgramTranslation;
   /** By the keys of their steps. */
-  readonly #transitions: ReadonlyMap<string, Transition>;
+  readonly #transitions: ReadonlyMap<string, SymbolicTransition>;
 
-  constructor(translation: Translation) {
+  constructor(translation: ProgramTranslation) {
     this.#translation = translation;
-    this.#transitions = new Map(translation.transitions.map((one) => [keyOf(one.step), one]));
+    this.#transitions = new Map(translation.transitions.map((one) => [stepKeyOf(one.step), one]));
   }
 
   /** @throws Misreading */
-  compareFirst(state: State): void {
+  compareFirst(state: AbstractState): void {
     const values = this.#valuesIn({ state }, state);
     if (!values.holds(this.#translation.premiseOf(undefined)))
       throw new Misreading("its sizes are excluded", { state });
@@ -52,13 +52,13 @@ export class Comparison {
   }
 
   /** @param outcome `undefined` if the state does not allow the move.  @throws Misreading */
-  compareStep(state: State, move: ConcreteMove, outcome: Outcome | undefined): void {
+  compareStep(state: AbstractState, move: ConcreteMove, outcome: MoveOutcome | undefined): void {
     const situation = { state, move };
     const require = (isRight: boolean, what: string): void => {
       if (!isRight) throw new Misreading(what, situation);
     };
     const values = this.#valuesIn(situation, outcome?.state ?? state);
-    const transition = this.#transitions.get(keyOf(move.step));
+    const transition = this.#transitions.get(stepKeyOf(move.step));
     const isEnabled = transition !== undefined && values.holds(this.#translation.premiseOf(transition));
     require(isEnabled === (outcome !== undefined), `the step is ${isEnabled ? "not " : ""}enabled`);
     this.#compareClaim(values, situation);
@@ -76,7 +76,7 @@ export class Comparison {
   }
 
   /** The formula of a claim may be false where a quantifier has an error that the interpreter does not reach. */
-  #compareClaim(values: ConcreteValues, situation: Situation): void {
+  #compareClaim(values: ConcreteValues, situation: ConcreteSituation): void {
     const [{ claim }, own] = [this.#translation.setting.program, situation.state.program.claim];
     if (
       claim &&
@@ -86,7 +86,7 @@ export class Comparison {
       throw new Misreading("the claim is false", situation);
   }
 
-  #valuesIn(situation: Situation, after: State): ConcreteValues {
+  #valuesIn(situation: ConcreteSituation, after: AbstractState): ConcreteValues {
     const { vocabulary } = this.#translation.setting;
     const states = [situation.state, after];
     const all = [
@@ -99,7 +99,7 @@ export class Comparison {
       apply: (symbol, given) => vocabulary.senseOf(symbol)?.meaning(situation, given) ?? -1,
       valuesOf: (sort) =>
         new Set(states.flatMap((state) => [...scalarsIn(state)[sort === "Int" ? "int" : "string"]])),
-      keysOf: (shape) => keys.filter((key) => shape.has(formOf(key))),
+      keysOf: (shape) => keys.filter((key) => shape.has(formNameOf(key))),
     });
   }
 }
@@ -107,13 +107,13 @@ export class Comparison {
 const keysWithin = (value: Value): Value[] =>
   isKind(value, "map")
     ? value.entries.flatMap(([key, one]) => [key, ...keysWithin(one)])
-    : partsOf(value).flatMap(keysWithin);
+    : componentsOfValue(value).flatMap(keysWithin);
 
 function compareStates(
   values: ConcreteValues,
   symbolic: SymbolicState,
-  state: State,
-  situation: Situation,
+  state: AbstractState,
+  situation: ConcreteSituation,
 ): void {
   const sent = Array.from({ length: (state.get(tables.SENT, 0) as number) + 2 }, (_, i) => i);
   const gone = sent

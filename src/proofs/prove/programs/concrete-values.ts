@@ -1,31 +1,31 @@
 /** Computes the concrete values that terms and symbolic values stand for, once their symbols have meanings. */
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import {
   emptyMap,
   type MapValue,
-  unset,
+  unsetValue,
   type Value,
   withEntry,
 } from "../../../systems/language/compile/values.ts";
 import type { Literal } from "../logic/data.ts";
 import type { FunctionSymbol, Sort, Term } from "../logic/term.ts";
-import { type Shape, withParts } from "./formulas/shape.ts";
-import { constant, type Symbolic } from "./formulas/symbolic.ts";
+import { type ValueShape, withParts } from "./formulas/shape.ts";
+import { type SymbolicValue, symbolicConstant } from "./formulas/symbolic.ts";
 
 /** What terms mean. Finitely many values stand in for all. */
-export interface World {
+export interface FiniteWorld {
   apply(symbol: FunctionSymbol, given: readonly Literal[]): Literal;
   valuesOf(sort: Sort): Iterable<Literal>;
   /** Among these are all keys of the maps whose keys have this shape. */
-  keysOf(shape: Shape): readonly Value[];
+  keysOf(shape: ValueShape): readonly Value[];
 }
 
 export class ConcreteValues {
-  readonly #world: World;
+  readonly #world: FiniteWorld;
   readonly #closed = new Map<Term, Literal>();
   readonly #variables = new Map<Term, Literal>();
 
-  constructor(world: World) {
+  constructor(world: FiniteWorld) {
     this.#world = world;
   }
 
@@ -39,14 +39,14 @@ export class ConcreteValues {
 
   literal(term: Term): Literal {
     return term.free.length === 0
-      ? entry(this.#closed, term, () => this.#compute(term))
+      ? getOrCreate(this.#closed, term, () => this.#compute(term))
       : this.#compute(term);
   }
 
   /** `unset` if no case applies. */
-  value(symbolic: Symbolic): Value {
+  value(symbolic: SymbolicValue): Value {
     const one = [...symbolic.values()].find(({ when }) => this.holds(when));
-    if (one === undefined) return unset;
+    if (one === undefined) return unsetValue;
     const { example, parts, scalar, map } = one;
     if (scalar) return this.literal(scalar);
     if (!map)
@@ -55,7 +55,7 @@ export class ConcreteValues {
         parts.map((part) => this.value(part)),
       );
     return this.#world.keysOf(map.keys).reduce((whole, key) => {
-      const own = constant(key);
+      const own = symbolicConstant(key);
       return this.holds(map.has(own)) ? withEntry(whole as MapValue, key, this.value(map.get(own))) : whole;
     }, emptyMap);
   }

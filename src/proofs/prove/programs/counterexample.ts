@@ -1,11 +1,11 @@
 /** Turns the solver's model for an obligation that fails into a state and a step, in the program's own terms. */
 
-import { entry } from "../../../base/entry.ts";
-import type { Holder } from "../../../systems/language/abstraction/abstract-program.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import type { WaiterKind } from "../../../systems/language/abstraction/abstract-program.ts";
 import { mismatchText, moveText, stateLines } from "../../../systems/language/abstraction/describe.ts";
 import { programAt } from "../../../systems/language/abstraction/sizes.ts";
-import { State } from "../../../systems/language/abstraction/state.ts";
-import { keyOf, stepsOf } from "../../../systems/language/abstraction/steps.ts";
+import { AbstractState } from "../../../systems/language/abstraction/state.ts";
+import { abstractStepsOf, stepKeyOf } from "../../../systems/language/abstraction/steps.ts";
 import * as tables from "../../../systems/language/abstraction/tables.ts";
 import type { Value } from "../../../systems/language/compile/values.ts";
 import { blankDatum, type Literal } from "../logic/data.ts";
@@ -13,10 +13,10 @@ import { atMost } from "../logic/formulas.ts";
 import { type FunctionSymbol, literal, subterms, type Term } from "../logic/term.ts";
 import type { Queries } from "../solver/queries.ts";
 import { ConcreteValues } from "./concrete-values.ts";
-import { isWithin } from "./formulas/expression.ts";
-import { type Shape, withParts } from "./formulas/shape.ts";
-import type { Translation } from "./formulas/translation.ts";
-import { GROUND, type Obligation } from "./induction.ts";
+import { isInRange } from "./formulas/expression.ts";
+import { type ValueShape, withParts } from "./formulas/shape.ts";
+import type { ProgramTranslation } from "./formulas/translation.ts";
+import { GROUND_EFFORT, type ProgramObligation } from "./induction.ts";
 
 export interface Illustration {
   /** The state before the step, as far as the solver has chosen it. */
@@ -40,9 +40,9 @@ const LIMITS = [
 const MAX_KEYS = 5_000;
 
 /** `undefined` if the solver finds only large counterexamples. */
-export async function illustrate(
-  translation: Translation,
-  obligation: Obligation,
+export async function illustrateFailure(
+  translation: ProgramTranslation,
+  obligation: ProgramObligation,
   refutation: readonly Term[],
   queries: Queries,
 ): Promise<Illustration | undefined> {
@@ -61,11 +61,15 @@ export async function illustrate(
     const formulas = [
       ...refutation,
       ...sizes.map((size) => atMost(size, literal(limit.size))),
-      ...numbers.map((number) => isWithin(number, literal(-limit.number), literal(limit.number + 1))),
+      ...numbers.map((number) => isInRange(number, literal(-limit.number), literal(limit.number + 1))),
     ];
     const applications = subterms(formulas).filter(({ operator }) => operator === "apply");
     const watched = [...new Set(applications.flatMap((one) => [one, ...one.operands]))];
-    const { outcome, values } = await queries.ask(formulas, { ...GROUND, namesStrings: true }, watched);
+    const { outcome, values } = await queries.ask(
+      formulas,
+      { ...GROUND_EFFORT, namesStrings: true },
+      watched,
+    );
     if (outcome === "sat")
       return new Model(translation, new Map(watched.map((term, i) => [term, values[i]!]))).illustrate(
         obligation,
@@ -76,19 +80,19 @@ export async function illustrate(
 
 /** The values of the applications that a query has. */
 class Model {
-  readonly #translation: Translation;
+  readonly #translation: ProgramTranslation;
   readonly #applications = new Map<
     FunctionSymbol,
     Map<string, { given: readonly Literal[]; value: Literal }>
   >();
   readonly #values: ConcreteValues;
 
-  constructor(translation: Translation, values: ReadonlyMap<Term, Literal>) {
+  constructor(translation: ProgramTranslation, values: ReadonlyMap<Term, Literal>) {
     this.#translation = translation;
     for (const [{ details, operands }, value] of values) {
       const given = operands.map((operand) => values.get(operand)!);
       if (details.symbol)
-        entry(this.#applications, details.symbol, () => new Map()).set(JSON.stringify(given), {
+        getOrCreate(this.#applications, details.symbol, () => new Map()).set(JSON.stringify(given), {
           given,
           value,
         });
@@ -109,7 +113,7 @@ class Model {
     });
   }
 
-  illustrate({ stage, index, conjunct }: Obligation): Illustration {
+  illustrate({ stage, index, conjunct }: ProgramObligation): Illustration {
     const values = this.#values;
     const { setting } = this.#translation;
     const state = this.#state(stage === undefined);
@@ -117,7 +121,7 @@ class Model {
     const client = conjunct?.holder === "client" ? values.number(index!) : undefined;
     if (stage === undefined) return { state: lines, step: undefined, client, mismatch: undefined };
     const { given, answer, ending, hazards } = stage;
-    const step = stepsOf(state.program).find((one) => keyOf(one) === keyOf(stage.step))!;
+    const step = abstractStepsOf(state.program).find((one) => stepKeyOf(one) === stepKeyOf(stage.step))!;
     const move = {
       step,
       me: values.number(setting.me),
@@ -140,11 +144,11 @@ class Model {
   }
 
   /** It has only the clients, the members of families and the invocations that the query speaks of. */
-  #state(isFirst: boolean): State {
+  #state(isFirst: boolean): AbstractState {
     const { setting, first, before } = this.#translation;
     const [values, symbolic] = [this.#values, isFirst ? first : before];
     const sizes = new Map([...setting.open].map(([name, size]) => [name, values.number(size)]));
-    const state = new State(programAt(setting.program, sizes));
+    const state = new AbstractState(programAt(setting.program, sizes));
     const { program } = state;
     const copy = (some: readonly (tables.Table | undefined)[], index: number): void =>
       state.setAll(
@@ -153,7 +157,7 @@ class Model {
         symbolic.getAll(some, literal(index)).map((value) => values.value(value)),
       );
     const named = (role: string) => this.#argumentsWhere((one) => one === role) as number[];
-    const copyCall = (holder: Holder, index: number): void => {
+    const copyCall = (holder: WaiterKind, index: number): void => {
       copy([tables.placeTable(holder), tables.callsTable(holder)], index);
       const place = state.waiting(holder, index)?.place;
       if (place) copy([...tables.frameTables(holder, place), tables.answerTable(holder, place)], index);
@@ -197,7 +201,7 @@ class Model {
 }
 
 /** The values of a shape without maps whose numbers and strings are among some. */
-function valuesWithin(shape: Shape, scalars: readonly Literal[]): Value[] {
+function valuesWithin(shape: ValueShape, scalars: readonly Literal[]): Value[] {
   return [...shape].flatMap(([form, { example, parts }]) => {
     if (form === "number" || form === "string") return scalars.filter((one) => typeof one === form);
     const combinations = parts.reduce<Value[][]>(

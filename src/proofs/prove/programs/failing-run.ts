@@ -1,27 +1,31 @@
 /** Shortens a random run that has gone wrong, and words it. */
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { moveText, stateLines } from "../../../systems/language/abstraction/describe.ts";
-import { type ConcreteMove, type Taken, take } from "../../../systems/language/abstraction/machine.ts";
+import {
+  type ConcreteMove,
+  type TakenMove,
+  takeMove,
+} from "../../../systems/language/abstraction/machine.ts";
 import {
   type Mistake,
   mistakeInState,
   mistakeInStep,
 } from "../../../systems/language/abstraction/mistakes.ts";
 import { constantsGivenBy } from "../../../systems/language/abstraction/sizes.ts";
-import { requestOf, State } from "../../../systems/language/abstraction/state.ts";
+import { AbstractState, requestOf } from "../../../systems/language/abstraction/state.ts";
 import * as tables from "../../../systems/language/abstraction/tables.ts";
 import { printValue } from "../../../systems/language/compile/values.ts";
 import { callText } from "../../../systems/language/steps/client.ts";
 import { MAX_TIMES } from "../../../systems/language/syntax/ast.ts";
 
 export interface FailingRun {
-  readonly first: State;
-  readonly steps: readonly Taken[];
+  readonly first: AbstractState;
+  readonly steps: readonly TakenMove[];
   readonly mistake: Mistake;
 }
 
 /** The run up to its first mistake; `undefined` if it has none. */
-export function upToMistake(first: State, steps: readonly Taken[]): FailingRun | undefined {
+export function runUpToMistake(first: AbstractState, steps: readonly TakenMove[]): FailingRun | undefined {
   let mistake = mistakeInState(first);
   let length = 0;
   while (mistake === undefined && length < steps.length) mistake = mistakeInStep(steps[length++]!);
@@ -29,11 +33,11 @@ export function upToMistake(first: State, steps: readonly Taken[]): FailingRun |
 }
 
 /** Leaves out clients, calls and single steps, as long as the run still goes wrong. */
-export function shortened(run: FailingRun): FailingRun {
+export function shrinkFailingRun(run: FailingRun): FailingRun {
   const { steps } = run;
-  const calls = new Map<number, Taken[][]>();
+  const calls = new Map<number, TakenMove[][]>();
   for (const step of steps) {
-    const own = entry(calls, step.move.me, () => [[]]);
+    const own = getOrCreate(calls, step.move.me, () => [[]]);
     if (step.move.step.kind === "begin") own.push([]);
     own.at(-1)!.push(step);
   }
@@ -47,19 +51,19 @@ export function shortened(run: FailingRun): FailingRun {
       run.first,
       steps.filter((step) => !part.includes(step)),
     );
-    if (shorter !== undefined) return shortened(shorter);
+    if (shorter !== undefined) return shrinkFailingRun(shorter);
   }
   return replayed(run.first, steps) ?? run;
 }
 
 /** Takes those of some moves that are still allowed. Clients are numbered anew, so that those who do nothing are gone. */
-function replayed(old: State, earlier: readonly Taken[]): FailingRun | undefined {
+function replayed(old: AbstractState, earlier: readonly TakenMove[]): FailingRun | undefined {
   const clients = [...new Set(earlier.map(({ move }) => move.me))].filter((me) => me > 0);
-  const first = State.first(old.program, Math.max(1, clients.length), (_, object) =>
+  const first = AbstractState.first(old.program, Math.max(1, clients.length), (_, object) =>
     old.getAll(tables.fieldTables(old.groupOf(object)), object),
   );
   const invocations = new Map<unknown, number>();
-  const steps: Taken[] = [];
+  const steps: TakenMove[] = [];
   for (const { before: formerly, move: oldMove, outcome: oldOutcome } of earlier) {
     const before = steps.at(-1)?.outcome.state ?? first;
     const move: ConcreteMove = {
@@ -67,18 +71,22 @@ function replayed(old: State, earlier: readonly Taken[]): FailingRun | undefined
       me: clients.indexOf(oldMove.me) + 1,
       invocation: invocations.get(oldMove.invocation) ?? 0,
     };
-    const outcome = take(before, move);
+    const outcome = takeMove(before, move);
     if (outcome === undefined) continue;
     steps.push({ before, move, outcome });
     if (countIn(oldOutcome.state) > countIn(formerly))
       invocations.set(countIn(oldOutcome.state), countIn(outcome.state));
   }
-  return upToMistake(first, steps);
+  return runUpToMistake(first, steps);
 }
 
-const countIn = (state: State): number => state.get(tables.SENT, 0) as number;
+const countIn = (state: AbstractState): number => state.get(tables.SENT, 0) as number;
 
-export function runText({ first, steps }: FailingRun): { steps: string[]; state: string[]; given: string } {
+export function failingRunText({ first, steps }: FailingRun): {
+  steps: string[];
+  state: string[];
+  given: string;
+} {
   return {
     steps: steps.map(({ before, move, outcome }) => moveText(before, move, outcome)),
     state: stateLines(steps.at(-1)?.outcome.state ?? first),
@@ -87,7 +95,7 @@ export function runText({ first, steps }: FailingRun): { steps: string[]; state:
 }
 
 /** A `given` under which a search has the calls and the faults of the run. */
-function workloadOf({ program, clients }: State, steps: readonly Taken[]): string {
+function workloadOf({ program, clients }: AbstractState, steps: readonly TakenMove[]): string {
   const moves = steps.map(({ move }) => move);
   const calls = clients.flatMap((client) => {
     const own = moves.flatMap(({ step, me, arguments: given }) =>
@@ -114,11 +122,11 @@ function workloadOf({ program, clients }: State, steps: readonly Taken[]): strin
   ].join(", ");
 }
 
-const isLateArrival = ({ before, move }: Taken): boolean =>
+const isLateArrival = ({ before, move }: TakenMove): boolean =>
   move.step.kind === "commit" && before.isLate(move.invocation);
 
 /** Each step of a call on an object may take a pull, and each late request takes one. */
-function timesFor(steps: readonly Taken[]): number {
+function timesFor(steps: readonly TakenMove[]): number {
   const objects = steps.flatMap((taken) => {
     const { before, move } = taken;
     if (isLateArrival(taken)) return before.requestOf(move.invocation).object;

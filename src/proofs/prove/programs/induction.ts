@@ -2,61 +2,61 @@
  * Proves conjuncts of a program by induction over its steps. The *required* ones are the claim and the user's invariants. Guesses help
  * them: those that some step may break are dropped, until the rest are inductive (the Houdini algorithm of Flanagan and Leino).
  */
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Conjunct } from "../../../systems/language/abstraction/abstract-program.ts";
 import { and, equals, implies, not } from "../logic/formulas.ts";
 import { type Substitution, simplifierUnder } from "../logic/quantifiers.ts";
-import { constant, FALSE, subterms, type Term, TRUE } from "../logic/term.ts";
-import type { Effort, Queries, Reply } from "../solver/queries.ts";
+import { FALSE, freshConstant, subterms, type Term, TRUE } from "../logic/term.ts";
+import type { Queries, SolverEffort, SolverReply } from "../solver/queries.ts";
 import type { Pace } from "../stages/pace.ts";
-import { type Hazard, noneOf } from "./formulas/expression.ts";
-import type { Transition } from "./formulas/transition.ts";
-import type { Translation } from "./formulas/translation.ts";
+import { noHazardHappens, type ProgramHazard } from "./formulas/expression.ts";
+import type { SymbolicTransition } from "./formulas/transition.ts";
+import type { ProgramTranslation } from "./formulas/translation.ts";
 import { Instantiator } from "./instances.ts";
 
 /** A step, or `undefined` for the first states. */
-export type Stage = Transition | undefined;
+export type InductionStage = SymbolicTransition | undefined;
 
 /** What one stage must show. Without a conjunct and a hazard, it is that a call ends as the specification says. */
-export interface Obligation {
-  readonly stage: Stage;
+export interface ProgramObligation {
+  readonly stage: InductionStage;
   readonly goal: Term;
   readonly conjunct?: Conjunct;
   /** The client or the invocation that the conjunct is about. */
   readonly index?: Term;
-  readonly hazard?: Hazard;
+  readonly hazard?: ProgramHazard;
 }
 
 /** An obligation that is not proved. */
-export interface Shortfall {
-  readonly obligation: Obligation;
+export interface UnprovedObligation {
+  readonly obligation: ProgramObligation;
   /** Formulas without quantifiers whose model is a counterexample; `undefined` if the solver has given up. */
   readonly refutation: readonly Term[] | undefined;
 }
 
-export const GROUND: Effort = { steps: 10_000_000, options: { "smt.relevancy": 0 } };
+export const GROUND_EFFORT: SolverEffort = { steps: 10_000_000, options: { "smt.relevancy": 0 } };
 
 /** For the solver's own treatment of quantifiers, which finds some instances that the roles do not suggest. */
-const QUANTIFIED: Effort = { steps: 1_000_000, options: { "smt.mbqi": true } };
+const QUANTIFIED: SolverEffort = { steps: 1_000_000, options: { "smt.mbqi": true } };
 
 /** The rounds of instances for guesses, and those with which an obligation is tried in turn. */
 const ROUNDS = { guesses: 2, obligations: [2, 4] };
 
 export class Induction {
-  readonly stages: readonly Stage[];
+  readonly stages: readonly InductionStage[];
   /** The queries that have proved each stage, or failed to. */
-  readonly replies = new Map<Stage, Reply[]>();
-  readonly #translation: Translation;
+  readonly replies = new Map<InductionStage, SolverReply[]>();
+  readonly #translation: ProgramTranslation;
   readonly #required: readonly Conjunct[];
   readonly #queries: Queries;
   readonly #pace: Pace;
   readonly #instantiator: Instantiator;
-  readonly #simplifiers = new Map<Stage, Substitution>();
+  readonly #simplifiers = new Map<InductionStage, Substitution>();
   /** The queries that show that each stage keeps the guesses. */
-  readonly #keeping = new Map<Stage, Reply[]>();
+  readonly #keeping = new Map<InductionStage, SolverReply[]>();
 
   constructor(
-    translation: Translation,
+    translation: ProgramTranslation,
     required: readonly Conjunct[],
     { queries, pace }: { queries: Queries; pace: Pace },
   ) {
@@ -86,7 +86,7 @@ export class Induction {
     return left;
   }
 
-  async #keptBy(stage: Stage, guesses: readonly Conjunct[]): Promise<Conjunct[]> {
+  async #keptBy(stage: InductionStage, guesses: readonly Conjunct[]): Promise<Conjunct[]> {
     let left = [...guesses];
     for (;;) {
       const goals = await this.#pace.run(() => this.#ofConjuncts(stage, left));
@@ -99,7 +99,10 @@ export class Induction {
   }
 
   /** Tries the obligations of a stage, with guesses that {@link keepInductive} has kept.  @returns the first that fails */
-  async discharge(stage: Stage, guesses: readonly Conjunct[]): Promise<Shortfall | undefined> {
+  async discharge(
+    stage: InductionStage,
+    guesses: readonly Conjunct[],
+  ): Promise<UnprovedObligation | undefined> {
     const replies = guesses.length > 0 ? [...this.#keeping.get(stage)!] : [];
     this.replies.set(stage, replies);
     let open = await this.#pace.run(() => this.obligationsOf(stage));
@@ -114,20 +117,20 @@ export class Induction {
   }
 
   /** After a hazard nothing else has a meaning, so each obligation may assume that no earlier one has happened. */
-  obligationsOf(stage: Stage): Obligation[] {
+  obligationsOf(stage: InductionStage): ProgramObligation[] {
     const hazards = (stage?.hazards ?? []).map((hazard, i, all) => ({
       stage,
       hazard,
-      goal: implies(noneOf(all.slice(0, i)), not(hazard.when)),
+      goal: implies(noHazardHappens(all.slice(0, i)), not(hazard.when)),
     }));
-    const isWrong = and(noneOf(stage?.hazards), stage?.ending?.isWrong ?? FALSE);
+    const isWrong = and(noHazardHappens(stage?.hazards), stage?.ending?.isWrong ?? FALSE);
     return [...hazards, { stage, goal: not(isWrong) }, ...this.#ofConjuncts(stage, this.#required)].filter(
       ({ goal }) => goal !== TRUE,
     );
   }
 
-  #ofConjuncts(stage: Stage, conjuncts: readonly Conjunct[]): Obligation[] {
-    const isSafe = noneOf(stage?.hazards);
+  #ofConjuncts(stage: InductionStage, conjuncts: readonly Conjunct[]): ProgramObligation[] {
+    const isSafe = noHazardHappens(stage?.hazards);
     return conjuncts.flatMap((conjunct) =>
       this.#translation
         .goals(stage, conjunct)
@@ -137,17 +140,17 @@ export class Induction {
 
   /** Some of the obligations of a stage that fail; none if all are proved. The queries that prove them are added to `replies`. */
   async #failing(
-    open: readonly Obligation[],
+    open: readonly ProgramObligation[],
     guesses: readonly Conjunct[],
     rounds: number,
-    replies: Reply[],
-  ): Promise<Shortfall[]> {
+    replies: SolverReply[],
+  ): Promise<UnprovedObligation[]> {
     if (open.length === 0) return [];
-    const flags = open.map(() => constant("holds", "Bool"));
+    const flags = open.map(() => freshConstant("holds", "Bool"));
     const formulas = await this.#pace.run(() =>
       this.#ground(open, flags, this.#hypotheses(open[0]!.stage, guesses), rounds),
     );
-    const reply = await this.#queries.ask(formulas, GROUND, flags);
+    const reply = await this.#queries.ask(formulas, GROUND_EFFORT, flags);
     if (reply.outcome === "unsat") {
       replies.push(reply);
       return [];
@@ -162,7 +165,7 @@ export class Induction {
     return early.length > 0 ? early : this.#failing(open.slice(half), guesses, rounds, replies);
   }
 
-  #hypotheses(stage: Stage, guesses: readonly Conjunct[]): Term[] {
+  #hypotheses(stage: InductionStage, guesses: readonly Conjunct[]): Term[] {
     return stage === undefined
       ? []
       : [...this.#required, ...guesses].map((one) => this.#translation.hypothesis(one));
@@ -170,14 +173,14 @@ export class Induction {
 
   /** The formulas that say that some obligation fails. The flag of each is then false. */
   #ground(
-    open: readonly Obligation[],
+    open: readonly ProgramObligation[],
     flags: readonly Term[],
     hypotheses: readonly Term[],
     rounds: number,
   ): Term[] {
     const { stage } = open[0]!;
     const premise = this.#translation.premiseOf(stage);
-    const simplify = entry(this.#simplifiers, stage, () => simplifierUnder(premise));
+    const simplify = getOrCreate(this.#simplifiers, stage, () => simplifierUnder(premise));
     const goals = open.map(({ goal }, i) => equals(flags[i]!, this.#instantiator.withSharedWitnesses(goal)));
     return this.#instantiator.ground(
       [premise, not(and(...flags)), ...goals, ...hypotheses],
@@ -187,9 +190,9 @@ export class Induction {
   }
 
   async #isProvedWithQuantifiers(
-    { obligation }: Shortfall,
+    { obligation }: UnprovedObligation,
     guesses: readonly Conjunct[],
-    replies: Reply[],
+    replies: SolverReply[],
   ): Promise<boolean> {
     const { stage, goal } = obligation;
     const formulas = [this.#translation.premiseOf(stage), ...this.#hypotheses(stage, guesses), not(goal)];
@@ -204,7 +207,7 @@ export class Induction {
   /** Those guesses of a finished proof that it needs, as far as the solver's cores tell. */
   async neededOf(guesses: readonly Conjunct[]): Promise<Conjunct[]> {
     const needed = new Set<Conjunct>();
-    const addCore = async (open: readonly Obligation[]): Promise<void> => {
+    const addCore = async (open: readonly ProgramObligation[]): Promise<void> => {
       if (open.length === 0) return;
       const others = guesses.filter((guess) => !needed.has(guess));
       for (const guess of (await this.#coreOf(open, [...needed], others)) ?? others) needed.add(guess);
@@ -219,11 +222,11 @@ export class Induction {
   }
 
   async #coreOf(
-    open: readonly Obligation[],
+    open: readonly ProgramObligation[],
     given: readonly Conjunct[],
     others: readonly Conjunct[],
   ): Promise<Conjunct[] | undefined> {
-    const [flags, switches] = [open, others].map((some) => some.map(() => constant("flag", "Bool"))) as [
+    const [flags, switches] = [open, others].map((some) => some.map(() => freshConstant("flag", "Bool"))) as [
       Term[],
       Term[],
     ];
@@ -232,7 +235,7 @@ export class Induction {
       const formulas = await this.#pace.run(() =>
         this.#ground(open, flags, [...this.#hypotheses(open[0]!.stage, given), ...switched], rounds),
       );
-      const core = await this.#queries.core(formulas, switches, GROUND);
+      const core = await this.#queries.core(formulas, switches, GROUND_EFFORT);
       if (core !== undefined) return others.filter((_, i) => core.includes(switches[i]!));
     }
     return undefined;

@@ -6,19 +6,19 @@
  * read some map. Instances bring new terms, so this goes on for some rounds.
  */
 
-import { entry } from "../../../base/entry.ts";
-import { product } from "../../../base/product.ts";
+import { cartesianProduct } from "../../../base/cartesian-product.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and, conjunctsOf, implies, not, or } from "../logic/formulas.ts";
 import {
   instantiateForall,
   type Substitution,
-  solvedFor,
+  solveFor,
   substitution,
   withOperands,
 } from "../logic/quantifiers.ts";
-import { minus, shifted } from "../logic/sums.ts";
-import { constant, FALSE, type Sort, subterms, type Term, TRUE } from "../logic/term.ts";
-import type { Vocabulary } from "./formulas/vocabulary.ts";
+import { minus, plusConstant } from "../logic/sums.ts";
+import { FALSE, freshConstant, type Sort, subterms, type Term, TRUE } from "../logic/term.ts";
+import type { SymbolTable } from "./formulas/vocabulary.ts";
 
 /** No query has more instances. */
 const MAX_INSTANCES = 40_000;
@@ -32,7 +32,7 @@ interface Sources {
 
 /** Keeps what several queries share. */
 export class Instantiator {
-  readonly vocabulary: Vocabulary;
+  readonly vocabulary: SymbolTable;
   /** A Boolean constant stands for each quantifier. */
   readonly #quantifiers = new Map<Term, Term>();
   readonly #abstracted = new Map<Term, Term>();
@@ -40,7 +40,7 @@ export class Instantiator {
   readonly #instances = new Map<string, Term>();
   readonly #witnesses = new Map<string, Term>();
 
-  constructor(vocabulary: Vocabulary) {
+  constructor(vocabulary: SymbolTable) {
     this.vocabulary = vocabulary;
   }
 
@@ -60,13 +60,13 @@ export class Instantiator {
   /** The formula with a constant in place of each outermost quantifier. */
   abstracted(formula: Term): Term {
     if (formula.height === 0) return formula;
-    return entry(this.#abstracted, formula, () => {
+    return getOrCreate(this.#abstracted, formula, () => {
       if (formula.operator !== "forall")
         return withOperands(
           formula,
           formula.operands.map((one) => this.abstracted(one)),
         );
-      const standIn = constant("all", "Bool");
+      const standIn = freshConstant("all", "Bool");
       this.#quantifiers.set(standIn, formula);
       return standIn;
     });
@@ -77,7 +77,7 @@ export class Instantiator {
   }
 
   instance(quantifier: Term, values: readonly Term[]): Term {
-    return entry(this.#instances, [quantifier, ...values].map(({ id }) => id).join(), () =>
+    return getOrCreate(this.#instances, [quantifier, ...values].map(({ id }) => id).join(), () =>
       this.abstracted(substitution(quantifier.details.bound!, values)(quantifier.operands[0]!)),
     );
   }
@@ -121,11 +121,11 @@ export class Instantiator {
   }
 
   #witness(name: string, sort: Sort): Term {
-    return entry(this.#witnesses, `${name} ${sort}`, () => constant("some", sort));
+    return getOrCreate(this.#witnesses, `${name} ${sort}`, () => freshConstant("some", sort));
   }
 
   sourcesOf(quantifier: Term): Sources[] {
-    return entry(this.#sources, quantifier, () => {
+    return getOrCreate(this.#sources, quantifier, () => {
       const parts = subterms([quantifier.operands[0]!]);
       return quantifier.details.bound!.map((unknown) =>
         this.#sourcesIn(
@@ -159,7 +159,9 @@ export class Instantiator {
     const comparedBy = (operator: string): Term[] =>
       parts.flatMap((part) => (part.operator === operator && valueAtEquality(part, unknown)) || []);
     const limits =
-      roles.length > 0 ? [] : comparedBy("<=").flatMap((limit) => [-1, 0, 1].map((by) => shifted(limit, by)));
+      roles.length > 0
+        ? []
+        : comparedBy("<=").flatMap((limit) => [-1, 0, 1].map((by) => plusConstant(limit, by)));
     const distinct = new Map(
       [...roles, ...results.map((one) => [resultRole(one), undefined] as const)].map((one) => [
         `${one[0]} ${one[1]?.id}`,
@@ -175,7 +177,7 @@ const resultRole = ({ details }: Term): string => `result of ${details.symbol!.n
 /** The value of a variable at which the sides of a comparison are equal, if that value has no variable. */
 function valueAtEquality({ operands }: Term, unknown: Term): Term | undefined {
   const [left, right] = operands as [Term, Term];
-  const value = solvedFor(unknown, left, right);
+  const value = solveFor(unknown, left, right);
   return value?.free.length === 0 ? value : undefined;
 }
 
@@ -214,7 +216,8 @@ class Grounding {
       });
       if (this.formulas.size + choices.reduce((count, { length }) => count * length, 1) > MAX_INSTANCES)
         continue;
-      for (const values of product(choices)) this.add(this.#instantiator.instance(quantifier, values), guard);
+      for (const values of cartesianProduct(choices))
+        this.add(this.#instantiator.instance(quantifier, values), guard);
     }
   }
 
@@ -232,8 +235,9 @@ class Grounding {
     } else if (!this.#seen[`${!isWanted}`].has(term)) {
       const { vocabulary } = this.#instantiator;
       const roles = (details.symbol && vocabulary.senseOf(details.symbol)?.roles) ?? [];
-      for (const [i, role] of roles.entries()) entry(this.#terms, role, () => new Set()).add(operands[i]!);
-      if (roles.length > 0) entry(this.#terms, resultRole(term), () => new Set()).add(term);
+      for (const [i, role] of roles.entries())
+        getOrCreate(this.#terms, role, () => new Set()).add(operands[i]!);
+      if (roles.length > 0) getOrCreate(this.#terms, resultRole(term), () => new Set()).add(term);
       for (const operand of operands) for (const wanted of [true, false]) this.#visit(operand, wanted);
       this.add(vocabulary.factAbout(term));
     }

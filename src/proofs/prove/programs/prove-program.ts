@@ -8,17 +8,21 @@
  * The verdict is "proved" only if the solver has proved every obligation that is not evident, and the check has found no difference.
  */
 
-import { assume } from "../../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../../base/explanations/assumptions.ts";
 import {
   type AbstractProgram,
   abstractProgram,
-  type Callable,
+  type CallableProcedure,
   type Conjunct,
   mayBeLate,
 } from "../../../systems/language/abstraction/abstract-program.ts";
 import { stepText } from "../../../systems/language/abstraction/describe.ts";
-import { falseConjunct, type Mistake, requiredOf } from "../../../systems/language/abstraction/mistakes.ts";
-import { provedText, sizesOf } from "../../../systems/language/abstraction/sizes.ts";
+import {
+  falseConjunct,
+  type Mistake,
+  requiredConjuncts,
+} from "../../../systems/language/abstraction/mistakes.ts";
+import { programSizesOf, provedText } from "../../../systems/language/abstraction/sizes.ts";
 import { spanOf } from "../../../systems/language/abstraction/steps.ts";
 import type { CompiledTheorem } from "../../../systems/language/compile/compile-theorem.ts";
 import { repeatedFreshArguments } from "../../../systems/language/compile/fresh-arguments.ts";
@@ -35,13 +39,18 @@ import { FALSE, TRUE } from "../logic/term.ts";
 import type { Queries } from "../solver/queries.ts";
 import type { Pace } from "../stages/pace.ts";
 import { Misreading } from "./comparison.ts";
-import { type Illustration, illustrate } from "./counterexample.ts";
-import { runText, shortened } from "./failing-run.ts";
+import { type Illustration, illustrateFailure } from "./counterexample.ts";
+import { failingRunText, shrinkFailingRun } from "./failing-run.ts";
 import { Refusal } from "./formulas/expression.ts";
 import { lacksForm } from "./formulas/symbolic.ts";
-import { Translation } from "./formulas/translation.ts";
-import { Induction, type Obligation, type Shortfall, type Stage } from "./induction.ts";
-import { Sampling } from "./sampling.ts";
+import { ProgramTranslation } from "./formulas/translation.ts";
+import {
+  Induction,
+  type InductionStage,
+  type ProgramObligation,
+  type UnprovedObligation,
+} from "./induction.ts";
+import { ProgramSampler } from "./sampling.ts";
 
 export interface ProgramTask {
   readonly theorem: CompiledTheorem;
@@ -83,7 +92,10 @@ export class ProgramProver {
   get assumptions(): string[] {
     const { hasLateRequests, places } = this.#program;
     const omitsLateRequests = !hasLateRequests && places.some(mayBeLate);
-    return [assume("exact-arithmetic"), ...(omitsLateRequests ? [assume("no-late-requests")] : [])];
+    return [
+      assumptionText("exact-arithmetic"),
+      ...(omitsLateRequests ? [assumptionText("no-late-requests")] : []),
+    ];
   }
 
   /** The queries of each obligation. */
@@ -144,17 +156,17 @@ export class ProgramProver {
     const program = this.#program;
     if (this.#repeatedFreshArgument)
       return { verdict: "refused", refusal: formatError(this.#repeatedFreshArgument) };
-    const sizes = sizesOf(program, scope.free, theorem.bounds.clients);
-    const translation = await pace.run(() => new Translation(program, sizes));
-    await pace.run(() => requiredOf(program).map((conjunct) => translation.hypothesis(conjunct)));
+    const sizes = programSizesOf(program, scope.free, theorem.bounds.clients);
+    const translation = await pace.run(() => new ProgramTranslation(program, sizes));
+    await pace.run(() => requiredConjuncts(program).map((conjunct) => translation.hypothesis(conjunct)));
     this.vacuous.push(
       ...neverSucceeding(translation).map(({ code }) => `no call of ${code.name} can succeed`),
     );
     this.progress = "running the program at random";
-    const sampling = new Sampling(translation, sizes, seed);
+    const sampling = new ProgramSampler(translation, sizes, seed);
     const failing = await sampling.run(pace, !ignoresFailingRuns);
     if (failing !== undefined) {
-      const run = await pace.run(() => shortened(failing));
+      const run = await pace.run(() => shrinkFailingRun(failing));
       const why = this.#excerpt(run.mistake.span, run.mistake.message);
       return {
         verdict: "not inductive",
@@ -163,12 +175,12 @@ export class ProgramProver {
             obligation: this.#aimText(run.mistake),
             why,
             advice: adviceAfterRun(run.mistake),
-            ...runText(run),
+            ...failingRunText(run),
           },
         },
       };
     }
-    const induction = new Induction(translation, requiredOf(program), this.#task);
+    const induction = new Induction(translation, requiredConjuncts(program), this.#task);
     this.#induction = induction;
     let shortfall = await this.#firstShortfall(induction);
     if (shortfall !== undefined) {
@@ -200,7 +212,7 @@ export class ProgramProver {
     };
   }
 
-  async #firstShortfall(induction: Induction): Promise<Shortfall | undefined> {
+  async #firstShortfall(induction: Induction): Promise<UnprovedObligation | undefined> {
     const { stages } = induction;
     for (let at = 0; at < stages.length; at += 2) {
       this.progress = `${at} of ${stages.length} obligations proved`;
@@ -213,10 +225,14 @@ export class ProgramProver {
     return undefined;
   }
 
-  async #explain(translation: Translation, { obligation, refutation }: Shortfall): Promise<Ending> {
+  async #explain(
+    translation: ProgramTranslation,
+    { obligation, refutation }: UnprovedObligation,
+  ): Promise<Ending> {
     const { stage, hazard } = obligation;
     if (hazard?.remedy !== undefined) throw new Refusal(hazard.span, hazard.message, hazard.remedy);
-    const shown = refutation && (await illustrate(translation, obligation, refutation, this.#task.queries));
+    const shown =
+      refutation && (await illustrateFailure(translation, obligation, refutation, this.#task.queries));
     const mistake = mistakeOf(obligation, shown);
     const why = this.#excerpt(mistake.span, mistake.message);
     const name = `${this.#aimText(mistake)} ${stage === undefined ? "at the start" : `when ${this.#stageText(stage)}`}`;
@@ -241,7 +257,7 @@ export class ProgramProver {
       : "there is no run-time error";
   }
 
-  #stageText(stage: Stage): string {
+  #stageText(stage: InductionStage): string {
     return stage === undefined ? "the first states" : stepText(this.#program, stage.step);
   }
 
@@ -259,7 +275,7 @@ function adviceAfterRun({ isWrongAnswer }: Mistake): string {
 }
 
 /** The procedures that are compared with the specification, but plainly never end except with FAIL. */
-function neverSucceeding({ setting, transitions }: Translation): Callable[] {
+function neverSucceeding({ setting, transitions }: ProgramTranslation): CallableProcedure[] {
   const succeeding = transitions.flatMap(({ step, ending }) => {
     if (ending === undefined || lacksForm(ending.value, "FAIL", "aborted") === FALSE) return [];
     return step.kind === "begin" ? step.procedure : "place" in step ? step.place.procedure : [];
@@ -267,7 +283,7 @@ function neverSucceeding({ setting, transitions }: Translation): Callable[] {
   return setting.program.procedures.filter((one) => one.method !== undefined && !succeeding.includes(one));
 }
 
-function mistakeOf({ stage, conjunct, hazard }: Obligation, shown: Illustration | undefined): Mistake {
+function mistakeOf({ stage, conjunct, hazard }: ProgramObligation, shown: Illustration | undefined): Mistake {
   if (conjunct !== undefined) return falseConjunct(conjunct, shown?.client);
   return (
     hazard ?? {
@@ -279,7 +295,7 @@ function mistakeOf({ stage, conjunct, hazard }: Obligation, shown: Illustration 
 }
 
 /** Leaves out the guesses that are evident, that say the same as an earlier one, or that a proof cannot follow. */
-function usableOf(guesses: readonly Conjunct[], translation: Translation): Conjunct[] {
+function usableOf(guesses: readonly Conjunct[], translation: ProgramTranslation): Conjunct[] {
   const known = new Set([TRUE]);
   return guesses.filter((guess) => {
     try {

@@ -1,21 +1,24 @@
 /** Random runs of an abstract program. They suggest guesses, test the translation, and find most false claims before the solver is asked. */
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Random } from "../../../base/random.ts";
-import type { AbstractProgram, Callable } from "../../../systems/language/abstraction/abstract-program.ts";
+import type {
+  AbstractProgram,
+  CallableProcedure,
+} from "../../../systems/language/abstraction/abstract-program.ts";
 import {
   type ConcreteMove,
   movesIn,
-  type Taken,
-  take,
+  type TakenMove,
+  takeMove,
 } from "../../../systems/language/abstraction/machine.ts";
-import { State } from "../../../systems/language/abstraction/state.ts";
-import { type Step, stepsOf } from "../../../systems/language/abstraction/steps.ts";
-import { termsOf, termsWithin } from "../../../systems/language/compile/code.ts";
+import { AbstractState } from "../../../systems/language/abstraction/state.ts";
+import { type AbstractStep, abstractStepsOf } from "../../../systems/language/abstraction/steps.ts";
+import { termsOf, termsWithin } from "../../../systems/language/compile/control-flow-graph.ts";
 import { listOf, type Value } from "../../../systems/language/compile/values.ts";
-import { formOf, type Shape, shapesOfParameters, withParts } from "./formulas/shape.ts";
+import { formNameOf, shapesOfParameters, type ValueShape, withParts } from "./formulas/shape.ts";
 
 /** How likely each kind of step is, in a run that has faults of that kind. Calls must get to their ends. */
-const WEIGHTS: { readonly [K in Step["kind"]]: number } = {
+const WEIGHTS: { readonly [K in AbstractStep["kind"]]: number } = {
   begin: 4,
   answer: 8,
   push: 12,
@@ -30,25 +33,25 @@ const WEIGHTS: { readonly [K in Step["kind"]]: number } = {
   crash: 0.1,
 };
 
-export interface RandomRun {
-  readonly first: State;
-  readonly steps: readonly Taken[];
+export interface RandomProgramRun {
+  readonly first: AbstractState;
+  readonly steps: readonly TakenMove[];
   /** Some moves that the states did not allow. */
-  readonly refused: readonly { readonly before: State; readonly move: ConcreteMove }[];
+  readonly refused: readonly { readonly before: AbstractState; readonly move: ConcreteMove }[];
 }
 
 export class RandomRuns {
   readonly #program: AbstractProgram;
   readonly #random: Random;
-  readonly #steps: readonly Step[];
-  readonly #shapes = new Map<Callable, Shape[]>();
+  readonly #steps: readonly AbstractStep[];
+  readonly #shapes = new Map<CallableProcedure, ValueShape[]>();
   /** The numbers and strings that the code and the claim name. */
   readonly #named: readonly Value[];
 
   constructor(program: AbstractProgram, random: Random) {
     this.#program = program;
     this.#random = random;
-    this.#steps = stepsOf(program);
+    this.#steps = abstractStepsOf(program);
     const codes = [
       ...program.procedures.map(({ code }) => code),
       ...program.groups.flatMap(({ type }) => [...type.methods.values()]),
@@ -61,7 +64,7 @@ export class RandomRuns {
   }
 
   /** It ends early at a run-time error. Each run has a few values of its own, so that calls meet, and its own share of faults. */
-  run(clients: number, length: number): RandomRun {
+  run(clients: number, length: number): RandomProgramRun {
     const random = this.#random;
     const values = {
       number: this.#some("number", [-1, 0, 1, 1, 2, 2, 3, 5, 8]),
@@ -71,16 +74,16 @@ export class RandomRuns {
     const eagerness = Array.from({ length: clients + 1 }, () => random.pick([0.2, 1, 1, 3]));
     const weightOf = ({ step, me }: ConcreteMove): number =>
       WEIGHTS[step.kind] * eagerness[me]! * (WEIGHTS[step.kind] < WEIGHTS.begin ? faults + 0.001 : 1);
-    const first = State.first(this.#program, clients, (states) => random.pick(states));
-    const [steps, refused]: [Taken[], RandomRun["refused"][number][]] = [[], []];
+    const first = AbstractState.first(this.#program, clients, (states) => random.pick(states));
+    const [steps, refused]: [TakenMove[], RandomProgramRun["refused"][number][]] = [[], []];
     for (let before = first; steps.length < length && !steps.at(-1)?.outcome.fault; ) {
       const fresh = {
         number: [...values.number, 10 + steps.length],
         string: [...values.string, `s${steps.length}`],
       };
-      const argumentsFor = (procedure: Callable): Value[][] => [
-        entry(this.#shapes, procedure, () => shapesOfParameters(this.#program, procedure)).map((shape, i) =>
-          this.#value(shape, procedure.parameters[i]!.isFresh ? fresh : values),
+      const argumentsFor = (procedure: CallableProcedure): Value[][] => [
+        getOrCreate(this.#shapes, procedure, () => shapesOfParameters(this.#program, procedure)).map(
+          (shape, i) => this.#value(shape, procedure.parameters[i]!.isFresh ? fresh : values),
         ),
       ];
       // Late requests pile up, so they share the weight of one step.
@@ -88,7 +91,7 @@ export class RandomRuns {
       const shareOf = (one: ConcreteMove): number =>
         weightOf(one) / (late.includes(one.invocation) ? late.length : 1);
       const move = random.order(movesIn(before, this.#steps, argumentsFor), shareOf).find((one) => {
-        const outcome = take(before, one);
+        const outcome = takeMove(before, one);
         if (outcome === undefined) refused.push({ before, move: one });
         else steps.push({ before, move: one, outcome });
         return outcome !== undefined;
@@ -100,12 +103,12 @@ export class RandomRuns {
   }
 
   #some(form: string, usual: readonly Value[]): Value[] {
-    const named = this.#named.filter((value) => formOf(value) === form);
+    const named = this.#named.filter((value) => formNameOf(value) === form);
     const pick = (): Value => this.#random.pick(named.length > 0 && this.#random.oneIn(3) ? named : usual);
     return Array.from({ length: 2 + this.#random.below(3) }, pick);
   }
 
-  #value(shape: Shape, values: { readonly [form: string]: readonly Value[] }): Value {
+  #value(shape: ValueShape, values: { readonly [form: string]: readonly Value[] }): Value {
     const [form, { example, parts }] = this.#random.pick([...shape]);
     if (form in values) return this.#random.pick(values[form]!);
     if (form !== "map")

@@ -1,15 +1,15 @@
 /** The stage of a program's proof that runs it at random: at the size of its search, and at others. */
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { Random } from "../../../base/random.ts";
-import { programAt, type Sizes } from "../../../systems/language/abstraction/sizes.ts";
-import { keyOf } from "../../../systems/language/abstraction/steps.ts";
+import { type ProgramSizes, programAt } from "../../../systems/language/abstraction/sizes.ts";
+import { stepKeyOf } from "../../../systems/language/abstraction/steps.ts";
 import { tick } from "../logic/work.ts";
 import type { Pace } from "../stages/pace.ts";
-import { Comparison } from "./comparison.ts";
-import { type FailingRun, upToMistake } from "./failing-run.ts";
-import type { Translation } from "./formulas/translation.ts";
+import { InterpreterComparison } from "./comparison.ts";
+import { type FailingRun, runUpToMistake } from "./failing-run.ts";
+import type { ProgramTranslation } from "./formulas/translation.ts";
 import { Guesser } from "./guesses/guesses.ts";
-import { type RandomRun, RandomRuns } from "./random-runs.ts";
+import { type RandomProgramRun, RandomRuns } from "./random-runs.ts";
 
 const RUNS = 120;
 
@@ -22,23 +22,23 @@ const CLIENTS = [2, 1, 3, 2, 6, 2, 4];
 /** How often each step is compared with its formulas at each size, both where a state allows it and where not. */
 const COMPARISONS = 4;
 
-export class Sampling {
+export class ProgramSampler {
   readonly guesser: Guesser;
-  readonly comparison: Comparison;
-  readonly #translation: Translation;
-  readonly #sizes: Sizes;
+  readonly comparison: InterpreterComparison;
+  readonly #translation: ProgramTranslation;
+  readonly #sizes: ProgramSizes;
   readonly #random: Random;
   readonly #runs = new Map<string, RandomRuns>();
   readonly #compared = new Map<string, number>();
   /** The sizes that have been tried. */
   readonly tried = new Set<string>();
 
-  constructor(translation: Translation, sizes: Sizes, seed: number) {
+  constructor(translation: ProgramTranslation, sizes: ProgramSizes, seed: number) {
     this.#translation = translation;
     this.#sizes = sizes;
     this.#random = new Random(seed);
     this.guesser = new Guesser(translation.setting.program, this.#random);
-    this.comparison = new Comparison(translation);
+    this.comparison = new InterpreterComparison(translation);
   }
 
   /** @returns a run that goes wrong, if it meets one and `mayFail`.  @throws Misreading */
@@ -57,13 +57,13 @@ export class Sampling {
     const clients = least.has("clients") ? CLIENTS[number % CLIENTS.length]! : this.#sizes.clients;
     const others = number % 4 === 3 ? [...least].filter(([name]) => name !== "clients") : [];
     const constants = new Map(others.map(([name, value]) => [name, value + this.#random.below(3)]));
-    const runs = entry(
+    const runs = getOrCreate(
       this.#runs,
       [...constants].join(),
       () => new RandomRuns(constants.size === 0 ? program : programAt(program, constants), this.#random),
     );
     const run = runs.run(clients, LENGTH.client * clients + LENGTH.place * program.places.length);
-    const failing = upToMistake(run.first, run.steps);
+    const failing = runUpToMistake(run.first, run.steps);
     this.#compare(
       failing ? { ...run, steps: failing.steps, refused: [] } : run,
       `${clients} ${[...constants]}`,
@@ -74,7 +74,7 @@ export class Sampling {
     return failing;
   }
 
-  #compare({ first, steps, refused }: RandomRun, size: string): void {
+  #compare({ first, steps, refused }: RandomProgramRun, size: string): void {
     if (!this.tried.has(size)) this.comparison.compareFirst(first);
     this.tried.add(size);
     // Late states have most in them.
@@ -82,7 +82,7 @@ export class Sampling {
       ...refused.map((one) => ({ ...one, outcome: undefined })),
       ...steps,
     ].reverse()) {
-      const key = `${size} ${keyOf(move.step)} ${outcome === undefined} ${outcome?.ended === undefined}`;
+      const key = `${size} ${stepKeyOf(move.step)} ${outcome === undefined} ${outcome?.ended === undefined}`;
       this.#compared.set(key, (this.#compared.get(key) ?? 0) + 1);
       if (this.#compared.get(key)! <= COMPARISONS) this.comparison.compareStep(before, move, outcome);
       tick();

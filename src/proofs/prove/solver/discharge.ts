@@ -1,17 +1,17 @@
 /** Discharges obligations: tries strategies until one proves the goal. */
 
 import { not } from "../logic/formulas.ts";
-import { partsOf, skolemized } from "../logic/goals.ts";
+import { skolemize, splitGoal } from "../logic/goals.ts";
 import { theoryFor } from "../logic/smt-lib.ts";
 import type { Lemma, Term } from "../logic/term.ts";
 import type { Hypothesis, Obligation } from "../system/obligations.ts";
-import type { Queries, Reply } from "./queries.ts";
-import { FIRST, PLAIN, type Strategy } from "./strategies.ts";
+import type { Queries, SolverReply } from "./queries.ts";
+import { FIRST_STRATEGIES, PLAIN_STRATEGY, type Strategy } from "./strategies.ts";
 
 export interface ProofAttempt {
   readonly isProved: boolean;
   /** If it is proved, the queries that prove it; otherwise the last that failed. */
-  readonly replies: readonly Reply[];
+  readonly replies: readonly SolverReply[];
 }
 
 type Goal = Pick<Obligation, "name" | "claim" | "goal" | "premise" | "hypotheses">;
@@ -22,10 +22,10 @@ export async function discharge(
   strategies: readonly Strategy[],
   queries: Queries,
 ): Promise<ProofAttempt> {
-  const goals = partsOf(obligation.goal);
-  const whole = await tryEach(obligation, goals.length > 1 ? FIRST : strategies, queries);
+  const goals = splitGoal(obligation.goal);
+  const whole = await tryEach(obligation, goals.length > 1 ? FIRST_STRATEGIES : strategies, queries);
   if (whole.isProved || goals.length <= 1) return whole;
-  const replies: Reply[] = [];
+  const replies: SolverReply[] = [];
   for (const [i, goal] of goals.entries()) {
     const attempt = await tryEach(
       { ...obligation, name: `${obligation.name} ${i}`, goal },
@@ -46,7 +46,7 @@ async function tryEach(
 ): Promise<ProofAttempt> {
   const key = `strategy for ${obligation.name}`;
   const winner = strategies.filter(({ name }) => name === queries.memory.get(key));
-  let replies: Reply[] = [];
+  let replies: SolverReply[] = [];
   for (const strategy of new Set([...winner, ...strategies])) {
     const { adds } = strategy;
     if (adds !== undefined && !obligation.hypotheses.some((one) => one[adds] && isOffered(one, strategy)))
@@ -69,13 +69,13 @@ export function assertionsFor({ claim, goal, premise, hypotheses }: Goal, strate
   const used = hypotheses
     .filter(({ about }) => about === undefined || symbols.includes(about))
     .filter((one) => isOffered(one, strategy) && (strategy.uses?.(one, claim) ?? !one.isMinor));
-  return [premise, ...used.map(({ term }) => term), not(goal)].map(skolemized);
+  return [premise, ...used.map(({ term }) => term), not(goal)].map(skolemize);
 }
 
 /** Proves the lemmas that the symbols of some formulas rest on. */
 export class Lemmas {
   /** The queries that proved them. */
-  readonly replies: Reply[] = [];
+  readonly replies: SolverReply[] = [];
   readonly #queries: Queries;
   readonly #tried = new Set<Lemma>();
 
@@ -93,7 +93,7 @@ export class Lemmas {
         .toSorted((a, b) => a.id - b.id);
       if (symbol === undefined) return;
       const replies = await Promise.all(
-        symbol.lemmas.map(({ goal }) => this.#queries.ask([skolemized(not(goal))], PLAIN)),
+        symbol.lemmas.map(({ goal }) => this.#queries.ask([skolemize(not(goal))], PLAIN_STRATEGY)),
       );
       for (const [i, lemma] of symbol.lemmas.entries()) {
         this.#tried.add(lemma);

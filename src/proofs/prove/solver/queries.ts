@@ -13,14 +13,14 @@ export interface AnswerCache {
   set(key: string, value: string): void;
 }
 
-export interface Effort extends QueryOptions {
+export interface SolverEffort extends QueryOptions {
   /** The solver's steps; a million take about a second. */
   readonly steps: number;
   /** Options of Z3. */
   readonly options?: { readonly [name: string]: number | boolean };
 }
 
-export interface Reply {
+export interface SolverReply {
   readonly outcome: "sat" | "unsat" | "unknown";
   /** The values of the watched terms, if the outcome is `sat`. */
   readonly values: readonly Literal[];
@@ -30,7 +30,7 @@ export interface Reply {
 }
 
 /** What the solver has done with a query. */
-export interface Profile {
+export interface SolverProfile {
   /** How often the solver has instantiated each quantifier, by the quantifier's hash. */
   readonly instances: ReadonlyMap<number, number>;
   /** Whether it has used all its steps. */
@@ -63,12 +63,16 @@ export class Queries {
   }
 
   /** @throws Error if the solver breaks or rejects the script */
-  ask(assertions: readonly Term[], effort: Effort, watched: readonly Term[] = []): Promise<Reply> {
+  ask(
+    assertions: readonly Term[],
+    effort: SolverEffort,
+    watched: readonly Term[] = [],
+  ): Promise<SolverReply> {
     return this.#whenThreadIsFree(() => this.#ask(assertions, effort, watched));
   }
 
   /** Runs a query to count the instances of its quantifiers. No verdict rests on this.  @throws Error if the solver breaks */
-  profile(assertions: readonly Term[], effort: Effort): Promise<Profile> {
+  profile(assertions: readonly Term[], effort: SolverEffort): Promise<SolverProfile> {
     return this.#whenThreadIsFree(async () => {
       const { text } = writeQuery(assertions, { ...effort, hasNames: true });
       const script = scriptOf(text, { ...effort, options: { ...effort.options, "smt.qi.profile": true } });
@@ -87,7 +91,11 @@ export class Queries {
    * Some of the Boolean constants `switches` that cannot all be true beside the assertions; `undefined` if the solver finds none. No verdict
    * rests on this.  @throws Error if the solver breaks
    */
-  core(assertions: readonly Term[], switches: readonly Term[], effort: Effort): Promise<Term[] | undefined> {
+  core(
+    assertions: readonly Term[],
+    switches: readonly Term[],
+    effort: SolverEffort,
+  ): Promise<Term[] | undefined> {
     return this.#whenThreadIsFree(async () => {
       const { text, names } = writeQuery(assertions, effort, switches);
       const options = { ...effort.options, "produce-unsat-cores": true, "smt.core.minimize": true };
@@ -115,7 +123,11 @@ export class Queries {
     }
   }
 
-  async #ask(assertions: readonly Term[], effort: Effort, watched: readonly Term[]): Promise<Reply> {
+  async #ask(
+    assertions: readonly Term[],
+    effort: SolverEffort,
+    watched: readonly Term[],
+  ): Promise<SolverReply> {
     const query = writeQuery(assertions, effort, watched);
     const script = scriptOf(query.text, effort);
     const key = createHash("sha256").update(this.#solver.name).update(script).digest("base64url");
@@ -136,7 +148,7 @@ export class Queries {
   }
 }
 
-function scriptOf(query: string, { steps, options }: Effort, command = "(check-sat)"): string {
+function scriptOf(query: string, { steps, options }: SolverEffort, command = "(check-sat)"): string {
   const settings = Object.entries({ ...STANDARD, ...options, rlimit: steps });
   return `${settings.map(([name, value]) => `(set-option :${name} ${value})\n`).join("")}${query}${command}\n`;
 }
@@ -155,7 +167,7 @@ const UNUSED_TRIGGER = /^WARNING: .* cannot be used in patterns/;
 const NO_VALUES = /model is not available/;
 
 interface Answer {
-  readonly outcome: Reply["outcome"];
+  readonly outcome: SolverReply["outcome"];
   /** Whether it depends on the script alone, and not on the machine or the moment. */
   readonly isRepeatable: boolean;
   readonly lacksMemory: boolean;

@@ -1,7 +1,7 @@
 /** Runs scripts on the package `z3-solver` in worker threads. Z3 takes longer to start than a small proof takes, so proofs pass them on. */
 
 import type { Piscina } from "piscina";
-import { isConfined } from "../../../base/address-space.ts";
+import { isAddressSpaceLimited } from "../../../base/address-space.ts";
 import { workerPool } from "../../../search/explore/threads/worker-pool.ts";
 
 /** How long idle threads wait for another proof. They hold their memory meanwhile, but do not keep the process alive. */
@@ -51,7 +51,7 @@ export class Z3Threads {
     const pool = await this.#pool;
     this.#pool = undefined;
     if (pool === undefined) return;
-    if (this.#unanswered > 0 || isConfined() || spares.has(this.#key)) await pool.destroy();
+    if (this.#unanswered > 0 || isAddressSpaceLimited() || spares.has(this.#key)) await pool.destroy();
     else keepSpare(this.#key, pool);
   }
 }

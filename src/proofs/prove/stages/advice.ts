@@ -1,16 +1,16 @@
 /** Says why an obligation is open, as far as the solver shows it, and what to try. */
 
-import { skolemized } from "../logic/goals.ts";
+import { skolemize } from "../logic/goals.ts";
 import { subterms } from "../logic/term.ts";
 import { assertionsFor } from "../solver/discharge.ts";
-import type { Profile, Queries } from "../solver/queries.ts";
-import { PLAIN } from "../solver/strategies.ts";
+import type { Queries, SolverProfile } from "../solver/queries.ts";
+import { PLAIN_STRATEGY } from "../solver/strategies.ts";
 import type { Hypothesis, Obligation } from "../system/obligations.ts";
 
 const STUCK =
   "the solver stops early, since it uses a conjunct only at nodes and indices that some formula mentions: go through your argument for this step, and state each case of a conjunct that it uses as a conjunct of its own";
 
-export const notImplied = (corollary: string): string =>
+export const notImpliedMessage = (corollary: string): string =>
   `cannot show that ${corollary} follows from what restsOn names, so each step must keep it: name more conjuncts with a prime, or put a corollary between them`;
 
 /** @param lacking the claims that `restsOn` hides from it, and that exclude a counterexample at a small size */
@@ -21,7 +21,7 @@ export async function adviceFor(
 ): Promise<string[]> {
   const { claim, hazards, hypotheses } = obligation;
   if (lacking.length > 0) return [`it needs more than restsOn gives it: add ${lacking.join(" or ")}`];
-  const profile = await queries.profile(assertionsFor(obligation, PLAIN), PLAIN);
+  const profile = await queries.profile(assertionsFor(obligation, PLAIN_STRATEGY), PLAIN_STRATEGY);
   const stuck = hypotheses.length > 0 ? [STUCK] : [];
   return [
     ...(profile.isExhausted ? [aboutBusiest(obligation, profile)] : stuck),
@@ -31,7 +31,7 @@ export async function adviceFor(
   ];
 }
 
-function aboutBusiest({ claim, hypotheses }: Obligation, { instances }: Profile): string {
+function aboutBusiest({ claim, hypotheses }: Obligation, { instances }: SolverProfile): string {
   const counts = new Map<string, number>();
   for (const one of hypotheses.filter(({ isMinor, isAhead, isAside }) => !isMinor && !isAhead && !isAside))
     if (one.claim !== undefined)
@@ -46,9 +46,9 @@ function aboutBusiest({ claim, hypotheses }: Obligation, { instances }: Profile)
     : `${found}: hide what is not needed with restsOn: { ${JSON.stringify(claim)}: […] }, or state a step of the argument as a conjunct`;
 }
 
-function countOf({ term }: Hypothesis, instances: Profile["instances"]): number {
+function countOf({ term }: Hypothesis, instances: SolverProfile["instances"]): number {
   const hashes = new Set(
-    subterms([skolemized(term)]).flatMap(({ operator, hash }) => (operator === "forall" ? [hash] : [])),
+    subterms([skolemize(term)]).flatMap(({ operator, hash }) => (operator === "forall" ? [hash] : [])),
   );
   return [...hashes].reduce((sum, hash) => sum + (instances.get(hash) ?? 0), 0);
 }

@@ -1,20 +1,20 @@
 /** Induction at all sizes: the obligations of a proof, and how far the solver has come with each. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
-import type { Translation } from "../check/translation.ts";
+import type { ModelTranslation } from "../check/translation.ts";
 import { and, not, or } from "../logic/formulas.ts";
 import { FALSE, type Term, ZERO } from "../logic/term.ts";
 import { termText } from "../logic/term-text.ts";
 import { assertionsFor, discharge, Lemmas, type ProofAttempt } from "../solver/discharge.ts";
 import type { Queries } from "../solver/queries.ts";
-import { PLAIN, QUICK, type Strategy } from "../solver/strategies.ts";
+import { PLAIN_STRATEGY, QUICK_STRATEGIES, type Strategy } from "../solver/strategies.ts";
 import type { StatePart } from "../state/layout.ts";
 import { claimsOf, type StateClaim } from "../system/claims.ts";
 import { type Obligation, Obligations } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
-import { type Hazard, isDefined, messageAt, NOWHERE, Unprovable } from "../values/execution.ts";
+import { type Hazard, messageAt, NOWHERE, noHazardGoal, Unprovable } from "../values/execution.ts";
 import type { Pace } from "./pace.ts";
 import { requireReadable } from "./refusals.ts";
 
@@ -29,7 +29,7 @@ export interface ProofRequest {
 }
 
 /** What the stages of a proof share. */
-export interface Setting extends ProofRequest {
+export interface ProofContext extends ProofRequest {
   readonly queries: Queries;
   readonly pace: Pace;
 }
@@ -38,7 +38,7 @@ export interface Setting extends ProofRequest {
 export function translate(
   model: Model,
   { scope, overridden }: ProofRequest,
-): Pick<AllSizes, "system" | "obligations" | "actions"> {
+): Pick<AllSizesTranslation, "system" | "obligations" | "actions"> {
   const system = new SymbolicSystem(model, { fixed: scope.fixed });
   for (const fault of system.names("faults"))
     if (![...scope.faults, ...overridden].includes(fault) && system.budgetOf(fault) !== ZERO)
@@ -53,7 +53,7 @@ export function translate(
   return { system, obligations, actions };
 }
 
-export class AllSizes implements Translation {
+export class AllSizesTranslation implements ModelTranslation {
   readonly system: SymbolicSystem;
   readonly obligations: Obligations;
   readonly scope: ProofScope;
@@ -72,7 +72,7 @@ export class AllSizes implements Translation {
   readonly #pace: Pace;
 
   /** Translates the model.  @throws Unprovable, as its methods do */
-  constructor(model: Model, { scope, overridden, queries, pace }: Setting) {
+  constructor(model: Model, { scope, overridden, queries, pace }: ProofContext) {
     const { system, obligations, actions } = translate(model, { scope, overridden });
     this.system = system;
     this.obligations = obligations;
@@ -102,7 +102,7 @@ export class AllSizes implements Translation {
       (claim) => [claim, obligations.ofImplication(claim)] as const,
     );
     await this.#add(implications.flatMap(([, own]) => own));
-    await this.tryOpen(QUICK);
+    await this.tryOpen(QUICK_STRATEGIES);
     for (const [claim, own] of implications) {
       if (own.every((one) => one.isEvident || this.attempts.get(one)!.isProved)) this.implied.push(claim);
       else {
@@ -142,7 +142,7 @@ export class AllSizes implements Translation {
   /** Whether the solver finds that an action is never enabled. If it is in some plain state, the translation is wrong. */
   async isContradictory(action: string): Promise<boolean> {
     const { term, hazards } = this.obligations.step(action);
-    const premise = and(this.system.setup.term, term, isDefined(hazards));
+    const premise = and(this.system.setup.term, term, noHazardGoal(hazards));
     const obligation = {
       name: "",
       claim: "",
@@ -150,7 +150,7 @@ export class AllSizes implements Translation {
       premise,
       hypotheses: this.obligations.hypotheses([]),
     };
-    const strategy = { ...PLAIN, steps: CONTRADICTION_STEPS };
+    const strategy = { ...PLAIN_STRATEGY, steps: CONTRADICTION_STEPS };
     return (await this.#queries.ask(assertionsFor(obligation, strategy), strategy)).outcome === "unsat";
   }
 
@@ -160,7 +160,9 @@ export class AllSizes implements Translation {
     const found: Hazard[] = [];
     const isNew = async (when: Term): Promise<boolean> => {
       const condition = and(limits, when, ...found.map((one) => not(one.when)));
-      return condition !== FALSE && (await this.#queries.ask([condition], PLAIN)).outcome !== "unsat";
+      return (
+        condition !== FALSE && (await this.#queries.ask([condition], PLAIN_STRATEGY)).outcome !== "unsat"
+      );
     };
     const some = or(...refusals.map(({ when }) => when));
     for (const one of refusals) {
@@ -173,10 +175,15 @@ export class AllSizes implements Translation {
   /** The lines at which an open obligation may fail. */
   async errorsOf(obligation: Obligation): Promise<string[]> {
     const byMessage = new Map<string, Hazard[]>();
-    for (const hazard of obligation.hazards) entry(byMessage, hazard.message, () => []).push(hazard);
+    for (const hazard of obligation.hazards) getOrCreate(byMessage, hazard.message, () => []).push(hazard);
     const isOpen = async (hazards: readonly Hazard[]): Promise<boolean> =>
-      !(await discharge({ ...obligation, name: "", goal: isDefined(hazards) }, QUICK, this.#queries))
-        .isProved;
+      !(
+        await discharge(
+          { ...obligation, name: "", goal: noHazardGoal(hazards) },
+          QUICK_STRATEGIES,
+          this.#queries,
+        )
+      ).isProved;
     const errors = new Set<string>();
     for (const [message, hazards] of byMessage) {
       if (!(await isOpen(hazards))) continue;

@@ -1,12 +1,12 @@
 /** Names the expression that is likely too hard for the solver in an open obligation. It is a guess from the kind of expression. */
 
-import type { Translation } from "../check/translation.ts";
+import type { ModelTranslation } from "../check/translation.ts";
 import { theoryFor } from "../logic/smt-lib.ts";
 import type { FunctionSymbol } from "../logic/term.ts";
 import type { Obligation } from "../system/obligations.ts";
-import { type Difficulty, messageAt } from "../values/execution.ts";
+import { messageAt, type SolverDifficulty } from "../values/execution.ts";
 
-const REASONS: { readonly [kind in Difficulty["kind"]]: string } = {
+const REASONS: { readonly [kind in SolverDifficulty["kind"]]: string } = {
   product: "the solver knows little about a product of two unknowns, so fix one with --bound",
   remainder: "the solver knows little about % by an unknown, so compare instead, or fix it with --bound",
   loop: "the solver knows only how the last iteration makes the result, so keep that in the state, or count with filter",
@@ -22,8 +22,8 @@ const isOnlyUnfolded = ({ lemmas, facts }: FunctionSymbol): boolean =>
   lemmas.some(({ otherwise }) => facts.some(({ term }) => term === otherwise));
 
 /** At most one line. The claim comes before the step and the hypotheses, and counts come last, since most are no trouble. */
-export function aboutDifficulty(
-  { system, obligations }: Pick<Translation, "system" | "obligations">,
+export function difficultyAdvice(
+  { system, obligations }: Pick<ModelTranslation, "system" | "obligations">,
   { action, formula, goal, premise, hypotheses }: Obligation,
 ): string[] {
   const used = hypotheses.filter(({ isAside }) => !isAside);

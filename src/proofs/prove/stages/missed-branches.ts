@@ -1,22 +1,22 @@
 /** Has the solver find sizes and states for the branches that random states have missed, and compares the translation there. */
 
-import { assume, assumeOf } from "../../../base/explanations/assumptions.ts";
+import { assumptionsAbout, assumptionText } from "../../../base/explanations/assumptions.ts";
 import { type Assignments, assignmentsText } from "../../../modelling/model/assignments.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { distinct, isSame } from "../../../modelling/schema/plain/same.ts";
-import { type InState, isMissed, type Way } from "../check/coverage.ts";
-import { attempt, isOfType } from "../check/plain-steps.ts";
+import { distinctByJson, isSame } from "../../../modelling/schema/plain/same.ts";
+import { type CoveredBranch, isMissedBranch, type StateCodeOrigin } from "../check/coverage.ts";
+import { isChosenFromType, tryModelCode } from "../check/plain-steps.ts";
 import { MAX_NOTABLE_LENGTH } from "../check/random-values.ts";
 import type { TranslationCheck } from "../check/translation-check.ts";
-import type { Sample, Trial } from "../check/trial.ts";
+import type { SizeTrial, StepSample } from "../check/trial.ts";
 import { and, atMost, or } from "../logic/formulas.ts";
-import { forSome, skolemized } from "../logic/goals.ts";
-import { LEVELS } from "../logic/sizes.ts";
+import { freeVariablesToConstants, skolemize } from "../logic/goals.ts";
+import { FACT_LEVELS } from "../logic/sizes.ts";
 import { literal, type Term } from "../logic/term.ts";
-import { describes } from "../values/concrete.ts";
+import { describesRealValue } from "../values/concrete.ts";
 import { messageAt } from "../values/execution.ts";
-import type { AllSizes, Setting } from "./all-sizes.ts";
-import type { Found, SmallSize } from "./small-size.ts";
+import type { AllSizesTranslation, ProofContext } from "./all-sizes.ts";
+import type { BranchExample, SmallSize } from "./small-size.ts";
 
 /** The solver's steps to find a size, and a state there. */
 const STEPS = { size: 150_000, state: 1_000_000 };
@@ -34,11 +34,11 @@ export type AtSmallSize = <T>(
 
 export class MissedBranches {
   readonly #check: TranslationCheck;
-  readonly #all: AllSizes;
-  readonly #setting: Setting;
+  readonly #all: AllSizesTranslation;
+  readonly #setting: ProofContext;
   readonly #at: AtSmallSize;
 
-  constructor(check: TranslationCheck, all: AllSizes, setting: Setting, at: AtSmallSize) {
+  constructor(check: TranslationCheck, all: AllSizesTranslation, setting: ProofContext, at: AtSmallSize) {
     this.#check = check;
     this.#all = all;
     this.#setting = setting;
@@ -78,7 +78,10 @@ export class MissedBranches {
   }
 
   /** @param sizes those that the solver has found for some of the ways */
-  async #assumptions(ways: readonly Way[], sizes: ReadonlyMap<Way, Assignments>): Promise<string[]> {
+  async #assumptions(
+    ways: readonly CoveredBranch[],
+    sizes: ReadonlyMap<CoveredBranch, Assignments>,
+  ): Promise<string[]> {
     const branches: string[] = [];
     const thresholds = new Set<string>();
     for (const way of ways.filter(isSought)) {
@@ -89,16 +92,19 @@ export class MissedBranches {
       if (way.of === "threshold") thresholds.add(way.place.locate() ?? "a function without a file");
       else
         branches.push(
-          assume("large-branch", { sizes: assignmentsText(size!), place: messageAt(way.place, way.outcome) }),
+          assumptionText("large-branch", {
+            sizes: assignmentsText(size!),
+            place: messageAt(way.place, way.outcome),
+          }),
         );
     }
-    return [...branches, ...assumeOf("large-number", [...thresholds])];
+    return [...branches, ...assumptionsAbout("large-number", [...thresholds])];
   }
 
   /**
    * Whether the check has tried sizes and lists beyond all numbers in a way's conditions. If so, large numbers are not why it is missed.
    */
-  #hasTriedAbove({ visits }: Way): boolean {
+  #hasTriedAbove({ visits }: CoveredBranch): boolean {
     const most = Math.max(...visits.map(({ when }) => when.magnitude));
     const isAbove = (size: Assignments): boolean =>
       this.#setting.scope.free.every((name) => size[name]! > most);
@@ -106,7 +112,7 @@ export class MissedBranches {
   }
 
   /** Whether the check has not tried `size`, and the code cannot go this way at or below any size that it has tried. */
-  async #needsTooLarge(way: Way, size: Assignments): Promise<boolean> {
+  async #needsTooLarge(way: CoveredBranch, size: Assignments): Promise<boolean> {
     const [check, { system }, { scope }] = [this.#check, this.#all, this.#setting];
     if (check.tried.some((one) => isSame(one, size))) return false;
     const isUpTo = (most: Assignments): Term =>
@@ -115,18 +121,22 @@ export class MissedBranches {
   }
 
   /** Asks for bounds at which the code goes one of some ways. */
-  #ask(ways: readonly Way[], ...conditions: readonly Term[]) {
+  #ask(ways: readonly CoveredBranch[], ...conditions: readonly Term[]) {
     const visits = ways.flatMap((way) => way.visits);
     const [{ system }, { scope, queries }] = [this.#all, this.#setting];
     return queries.ask(
-      [system.setup.term, skolemized(or(...visits.map(({ when }) => forSome(when)))), ...conditions],
-      { steps: STEPS.size, level: LEVELS.counts, options: { "smt.mbqi": true } },
+      [
+        system.setup.term,
+        skolemize(or(...visits.map(({ when }) => freeVariablesToConstants(when)))),
+        ...conditions,
+      ],
+      { steps: STEPS.size, level: FACT_LEVELS.counts, options: { "smt.mbqi": true } },
       scope.free.map((name) => system.bounds.get(name)!),
     );
   }
 
   /** Bounds at which the code may go one of some ways. If the solver cannot tell, they are somewhat larger ones. */
-  async #sizeFor(ways: readonly Way[], bounds: Assignments): Promise<Assignments> {
+  async #sizeFor(ways: readonly CoveredBranch[], bounds: Assignments): Promise<Assignments> {
     if (!ways.some(isSought)) return bounds;
     const { scope } = this.#setting;
     const { outcome, values } = await this.#ask(ways);
@@ -135,13 +145,13 @@ export class MissedBranches {
     return { ...bounds, ...Object.fromEntries(free) };
   }
 
-  async #seekAt(bounds: Assignments, ways: readonly Way[]): Promise<void> {
+  async #seekAt(bounds: Assignments, ways: readonly CoveredBranch[]): Promise<void> {
     const { pace } = this.#setting;
-    const origins = distinct(ways.filter(isSought).flatMap(originsOf));
+    const origins = distinctByJson(ways.filter(isSought).flatMap(originsOf));
     const trial = origins.length === 0 ? undefined : await pace.run(() => this.#check.trialAt(bounds));
     if (trial === undefined) return;
-    const seekIn = async (size: SmallSize, origin: InState, mayFail: boolean): Promise<void> => {
-      const isOpen = (way: Way): boolean =>
+    const seekIn = async (size: SmallSize, origin: StateCodeOrigin, mayFail: boolean): Promise<void> => {
+      const isOpen = (way: CoveredBranch): boolean =>
         isSought(way) &&
         (mayFail ? !way.isTakenInError : way.of !== "error") &&
         originsOf(way).some((one) => isSame(one, origin));
@@ -162,27 +172,32 @@ export class MissedBranches {
   }
 }
 
-const isSought = (way: Way): boolean => isMissed(way) && !way.isImpossible;
+const isSought = (way: CoveredBranch): boolean => isMissedBranch(way) && !way.isImpossible;
 
-const isUnpassed = (way: Way): boolean => way.of === "threshold" && isSought(way) && !way.isTakenInError;
+const isUnpassed = (way: CoveredBranch): boolean =>
+  way.of === "threshold" && isSought(way) && !way.isTakenInError;
 
 /** The code in which a state for a branch is sought. Claims about a state also run after each action, but seeking there adds nothing. */
-function originsOf({ visits }: Way): InState[] {
-  const all = distinct(visits.flatMap(({ origin }) => (origin === "system" ? [] : [origin])));
+function originsOf({ visits }: CoveredBranch): StateCodeOrigin[] {
+  const all = distinctByJson(visits.flatMap(({ origin }) => (origin === "system" ? [] : [origin])));
   return all.includes("state") ? ["state"] : all.slice(0, MAX.origins);
 }
 
-function sampleOf({ instance, comparison: { plain } }: Trial, origin: InState, found: Found): Sample {
+function sampleOf(
+  { instance, comparison: { plain } }: SizeTrial,
+  origin: StateCodeOrigin,
+  found: BranchExample,
+): StepSample {
   if (origin === "state") return { state: found.state };
   const state = origin.action === undefined ? instance.root.initial : found.state;
   const picks = plain.transition(origin.action).parameters.map(([, domain], i) => {
-    const value = attempt(() => domain.type!.taken(found.parameters[i], ""));
-    if (isOfType(domain)) return "value" in value ? value.value : domain.type!.initial;
+    const value = tryModelCode(() => domain.type!.taken(found.parameters[i], ""));
+    if (isChosenFromType(domain)) return "value" in value ? value.value : domain.type!.initial;
     const offered = plain.offered(state, domain, undefined);
     const values = "value" in offered ? offered.value : [];
     return Math.max(
       0,
-      values.findIndex((real) => describes(found.parameters[i], real)),
+      values.findIndex((real) => describesRealValue(found.parameters[i], real)),
     );
   });
   return { state, step: { action: origin.action, picks } };

@@ -2,7 +2,7 @@
 
 import { assignmentsText } from "../../../modelling/model/assignments.ts";
 import { type Instance, propertiesNamed, type Transition } from "../../../modelling/model/instance.ts";
-import { ActionError, attempts, draftOf, type PlainStep } from "../../../modelling/model/plain.ts";
+import { ActionError, type PlainStep, plainDraftOf, tryChoices } from "../../../modelling/model/plain.ts";
 import { type StepProperty, viewIn } from "../../../modelling/model/property.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import { violationAt } from "../../../modelling/model/violation.ts";
@@ -12,13 +12,13 @@ import { explainViolation } from "../../../specifications/refine/explain-violati
 import { adoOptionsOf } from "../../../specifications/refine/refines-ado.ts";
 import type { InductionCounterexample, ProofScope } from "../../../verdicts/judge/proof.ts";
 import { describePath } from "../../../verdicts/trace/describe-path.ts";
-import { ANY_STATE } from "../../../verdicts/trace/document-trace.ts";
+import { TRIVIAL_PROPERTY } from "../../../verdicts/trace/document-trace.ts";
 import { watchedDraft } from "../../../verdicts/trace/watched-draft.ts";
 import { answersAreTrue, isSafe, isTree, isWellFormed } from "../ado/rules.ts";
 import { PlainSteps } from "../check/plain-steps.ts";
 import { tick, withinSteps } from "../logic/work.ts";
 import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
-import { shrink } from "./shrink.ts";
+import { shrinkState } from "./shrink.ts";
 
 type Test = readonly [name: string, property: StepProperty<unknown>];
 
@@ -63,7 +63,7 @@ export class PlainInduction {
   /** Whether a state satisfies the hypotheses, and enables an action. */
   enables(state: object, action: string): boolean {
     if (!this.#isAssumed(state)) return false;
-    for (const { after } of attempts(this.#instance, state, this.#transition(action), this.#isLeftOut))
+    for (const { after } of tryChoices(this.#instance, state, this.#transition(action), this.#isLeftOut))
       if (after !== undefined) return true;
     return false;
   }
@@ -76,7 +76,7 @@ export class PlainInduction {
   #badStart(): InductionCounterexample | undefined {
     const { init, root, bounds } = this.#instance;
     try {
-      for (const { after } of attempts(this.#instance, root.initial, init, this.#isLeftOut)) {
+      for (const { after } of tryChoices(this.#instance, root.initial, init, this.#isLeftOut)) {
         tick();
         const breach = after && this.#breachAt(undefined, after, this.#tests);
         if (breach !== undefined)
@@ -99,7 +99,7 @@ export class PlainInduction {
       const breach = this.#breachBy(action, other, found.step ? [found.test] : []);
       return breach?.test === found.test ? breach : undefined;
     };
-    const least = shrink(
+    const least = shrinkState(
       this.#instance.root,
       state,
       (other) => !isKept && this.#isAssumed(other) && again(other) !== undefined,
@@ -129,7 +129,7 @@ export class PlainInduction {
   #breachBy(action: string, before: object, tests: readonly Test[]): Breach | undefined {
     const transition = this.#transition(action);
     try {
-      const all = Array.from(attempts(this.#instance, before, transition, this.#isLeftOut), (one) => {
+      const all = Array.from(tryChoices(this.#instance, before, transition, this.#isLeftOut), (one) => {
         tick();
         return one;
       });
@@ -144,7 +144,7 @@ export class PlainInduction {
     } catch (error) {
       if (!(error instanceof ActionError)) throw error;
       return {
-        test: ANY_STATE as Test,
+        test: TRIVIAL_PROPERTY as Test,
         why: error.message,
         isOverflow: isOverflow(this.#instance.root, error.cause),
       };
@@ -168,7 +168,7 @@ export class PlainInduction {
   #beyondSearch(property: Test[1], state: object): string | undefined {
     const options = property.kind === "refines" ? adoOptionsOf(property.specification) : undefined;
     if (property.kind !== "refines" || options === undefined) return undefined;
-    const view: AdoView = viewIn(property, draftOf(this.#instance, { state }));
+    const view: AdoView = viewIn(property, plainDraftOf(this.#instance, { state }));
     if (![isWellFormed, isTree, isSafe].every((rule) => rule(view.rounds)))
       return "the rounds are no safe tree";
     return answersAreTrue(view, options)

@@ -4,27 +4,27 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import { Interpretation } from "../evaluate/interpretation.ts";
 import type { Literal } from "../logic/data.ts";
 import { literal, type Term } from "../logic/term.ts";
-import { plainOf } from "../values/concrete.ts";
-import { execute, refuse } from "../values/execution.ts";
-import { substituteInValue, termsOf, type Value } from "../values/value.ts";
+import { plainDataOf } from "../values/concrete.ts";
+import { execute, refuseToProve } from "../values/execution.ts";
+import { substituteInValue, termsOfValue, type Value } from "../values/value.ts";
 
-export interface Reader {
+export interface ValueReader {
   /** The terms whose values make up the data. */
   readonly watched: readonly Term[];
   read(literals: readonly Literal[]): unknown[];
 }
 
 /** @param values of a small size, and without drafts.  @throws Unprovable if one is too large to be written out */
-export function readerOf(values: readonly Value[]): Reader {
-  const watched = [...new Set(values.flatMap(termsOf))].filter((term) => term.literal === undefined);
+export function readerOf(values: readonly Value[]): ValueReader {
+  const watched = [...new Set(values.flatMap(termsOfValue))].filter((term) => term.literal === undefined);
   if (watched.some(({ free, sort }) => free.length > 0 || !["Bool", "Int", "Name"].includes(sort)))
-    refuse("this size is too large to be written out");
+    refuseToProve("this size is too large to be written out");
   return {
     watched,
     read(literals) {
       const known = new Map(watched.map((term, i) => [term, literal(literals[i]!)]));
       const read = (value: Value): unknown =>
-        plainOf(
+        plainDataOf(
           new Interpretation(),
           substituteInValue(value, (term) => known.get(term) ?? term),
         );

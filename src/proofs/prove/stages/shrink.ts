@@ -7,7 +7,7 @@ import { RecordPlace } from "../../../modelling/schema/types/record.ts";
 import { asState } from "./plain-state.ts";
 
 /** A state that passes `test`, as `state` does, and in which no single part can be simpler. */
-export function shrink(
+export function shrinkState(
   root: RecordPlace<object, unknown>,
   state: object,
   test: (state: object) => boolean,

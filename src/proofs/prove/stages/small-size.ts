@@ -1,14 +1,14 @@
 /** Induction at one small size, where every array is written out. Formulas have no quantifiers here, so the solver can find states. */
 
 import { setImmediate } from "node:timers/promises";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { type Instance, instantiateUnpacked } from "../../../modelling/model/instance.ts";
-import { distinct, isSame } from "../../../modelling/schema/plain/same.ts";
+import { distinctByJson, isSame } from "../../../modelling/schema/plain/same.ts";
 import type { InductionCounterexample } from "../../../verdicts/judge/proof.ts";
-import { type InState, keyOfWay } from "../check/coverage.ts";
+import { branchKey, type StateCodeOrigin } from "../check/coverage.ts";
 import { and, not, or } from "../logic/formulas.ts";
-import { forSome } from "../logic/goals.ts";
+import { freeVariablesToConstants } from "../logic/goals.ts";
 import { FALSE, subterms, type Term, TRUE } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
 import { assertionsFor } from "../solver/discharge.ts";
@@ -16,15 +16,15 @@ import { claimsOf } from "../system/claims.ts";
 import { type Obligation, Obligations } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
 import {
-  type Branch,
+  type BranchWatchpoint,
   execute,
   type Hazard,
-  isDefined,
+  noHazardGoal,
   Unprovable,
   type Watchpoint,
 } from "../values/execution.ts";
 import type { Value } from "../values/value.ts";
-import type { Setting } from "./all-sizes.ts";
+import type { ProofContext } from "./all-sizes.ts";
 import { PlainInduction } from "./plain-induction.ts";
 import { asState, readerOf } from "./plain-state.ts";
 
@@ -38,7 +38,7 @@ const MAX_VISITS = 200;
 
 const EFFORT = { mayUseBits: true, options: { auto_config: true } };
 
-export interface SmallSetting extends Setting {
+export interface SmallSizeContext extends ProofContext {
   /** The parts of the state whose lack of room is only a limit of this size, and no error. */
   readonly unlimited: readonly string[];
   /** The most steps for writing out the claims, or those about one action. */
@@ -46,7 +46,7 @@ export interface SmallSetting extends Setting {
 }
 
 /** A state and parameters with which the code takes the branches that have these keys. */
-export interface Found {
+export interface BranchExample {
   readonly state: object;
   readonly parameters: readonly unknown[];
   readonly keys: readonly string[];
@@ -67,14 +67,14 @@ export class TooLarge extends Error {
 export class SmallSize {
   readonly #plain: PlainInduction;
   readonly #root: Instance["root"];
-  readonly #setting: SmallSetting;
+  readonly #setting: SmallSizeContext;
   readonly #system: SymbolicSystem;
   readonly #obligations: Obligations;
   readonly #contents: Value;
   readonly #steps = new Map<string | undefined, readonly Obligation[]>();
 
   /** @throws TooLarge, as its methods do */
-  constructor(instance: Instance, setting: SmallSetting) {
+  constructor(instance: Instance, setting: SmallSizeContext) {
     const [{ model, bounds }, { scope }] = [instance, setting];
     const slots = Math.max(MIN_SLOTS, ...scope.free.map((name) => Math.min(bounds[name]!, 9) + 1));
     this.#setting = setting;
@@ -111,12 +111,12 @@ export class SmallSize {
   }
 
   #ofStep(action: string | undefined): readonly Obligation[] {
-    return entry(this.#steps, action, () => this.#writeOut(() => this.#obligations.ofStep(action, [])));
+    return getOrCreate(this.#steps, action, () => this.#writeOut(() => this.#obligations.ofStep(action, [])));
   }
 
   /** A counterexample to induction with a step of one of `actions`, if the solver finds one within `steps` for each. */
   refuteActions(actions: readonly string[], steps: number): Promise<InductionCounterexample | undefined> {
-    return firstFound(distinct(actions), (action) => this.#refute(action, steps));
+    return firstFound(distinctByJson(actions), (action) => this.#refute(action, steps));
   }
 
   /** Like {@link refuteActions}, for some obligations, which may also be about the first states. */
@@ -126,7 +126,7 @@ export class SmallSize {
   ): Promise<InductionCounterexample | undefined> {
     const names = some.map(({ name }) => name);
     const atStart = () => this.#plain.atStart();
-    return firstFound(distinct(some.map(({ action }) => action)), (action) =>
+    return firstFound(distinctByJson(some.map(({ action }) => action)), (action) =>
       action === undefined ? this.#setting.pace.run(atStart) : this.#refute(action, steps, names),
     );
   }
@@ -149,7 +149,7 @@ export class SmallSize {
       ...chosen.flatMap(({ hazards }) => hazards),
     ].filter(isLimit);
     const fails = or(...chosen.map(({ premise, goal }) => and(premise, not(goal))));
-    return this.#find(and(fails, isDefined(limits)), steps, (state) => this.#plain.from(state, action));
+    return this.#find(and(fails, noHazardGoal(limits)), steps, (state) => this.#plain.from(state, action));
   }
 
   /**
@@ -179,7 +179,7 @@ export class SmallSize {
       this.#writeOut(() => this.#obligations.step(action)),
     );
     const confirm = (state: object) => this.#plain.enables(state, action) || undefined;
-    return (await this.#find(and(term, isDefined(hazards)), steps, confirm)) ?? false;
+    return (await this.#find(and(term, noHazardGoal(hazards)), steps, confirm)) ?? false;
   }
 
   /** Finds a state that satisfies the hypotheses and `condition`. The minor hypotheses are added only if `confirm` rejects it. */
@@ -204,7 +204,7 @@ export class SmallSize {
   }
 
   /** Finds any state of the model's types in which the code takes one of some branches. */
-  async seek(origin: InState, sought: Sought): Promise<Found | undefined> {
+  async seek(origin: StateCodeOrigin, sought: Sought): Promise<BranchExample | undefined> {
     const { queries, pace } = this.#setting;
     const taken = await pace.run(() => this.#writeOut(() => this.#branchConditions(origin, sought)));
     const parameters = origin === "state" ? [] : this.#obligations.step(origin.action).parameters;
@@ -229,13 +229,14 @@ export class SmallSize {
   }
 
   /** For each key, the condition that the code takes that branch. */
-  #branchConditions(origin: InState, { keys, mayFail }: Sought): Term[] {
+  #branchConditions(origin: StateCodeOrigin, { keys, mayFail }: Sought): Term[] {
     const visits = new Map(keys.map((key) => [key, [] as Term[]]));
     const look = (premise: Term, watchpoints: readonly Watchpoint[], hazards: readonly Hazard[]): void => {
       for (const branch of branchesIn(watchpoints)) {
-        const own = visits.get(keyOfWay(branch));
-        const when = own !== undefined && own.length < MAX_VISITS ? forSome(branch.when()) : FALSE;
-        if (when !== FALSE) own!.push(and(premise, when, mayFail ? TRUE : isDefined(hazards)));
+        const own = visits.get(branchKey(branch));
+        const when =
+          own !== undefined && own.length < MAX_VISITS ? freeVariablesToConstants(branch.when()) : FALSE;
+        if (when !== FALSE) own!.push(and(premise, when, mayFail ? TRUE : noHazardGoal(hazards)));
       }
     };
     if (origin === "state") {
@@ -275,7 +276,7 @@ async function firstFound<I, T>(
   return undefined;
 }
 
-const branchesIn = (watchpoints: readonly Watchpoint[]): Branch[] =>
+const branchesIn = (watchpoints: readonly Watchpoint[]): BranchWatchpoint[] =>
   watchpoints.flatMap((watchpoint) =>
     watchpoint.kind === "loop"
       ? branchesIn(watchpoint.watchpoints)
@@ -299,8 +300,8 @@ export function* smallSizes(
   const all =
     reach === "near"
       ? [bounds, ...each(1), ...each(-1), ...each(-Infinity)]
-      : [...(free.length > 1 ? [moved(free, 1)] : []), ...FAR.flatMap(each)];
-  for (const other of distinct(all)) {
+      : [...(free.length > 1 ? [moved(free, 1)] : []), ...FAR_SIZE_OFFSETS.flatMap(each)];
+  for (const other of distinctByJson(all)) {
     try {
       yield isSame(other, bounds) ? instance : instantiateUnpacked(model, other, budgets);
     } catch {
@@ -310,4 +311,4 @@ export function* smallSizes(
 }
 
 /** By how much each bound is raised for the far sizes of {@link smallSizes}. */
-export const FAR = [2, 3, 4, 5, 6];
+export const FAR_SIZE_OFFSETS = [2, 3, 4, 5, 6];

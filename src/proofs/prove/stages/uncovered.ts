@@ -2,11 +2,11 @@
 
 import type { Model } from "../../../modelling/model/model.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
-import { field } from "../code/members.ts";
+import { readNamedMember } from "../code/members.ts";
 import { withinSteps } from "../logic/work.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
 import { call } from "../values/callable.ts";
-import { CHANGES_OUTSIDE, execute, Unprovable } from "../values/execution.ts";
+import { execute, OUTSIDE_CHANGE_MESSAGE, Unprovable } from "../values/execution.ts";
 import { fixedText } from "../values/value.ts";
 
 const MAX_STEPS = 300_000;
@@ -25,8 +25,8 @@ function isRead(system: SymbolicSystem, name: string, test: string): boolean {
   const run = (): void => {
     const property = system.find(name, "properties", "extraProperties");
     // At another size it must not be of a kind with other functions.
-    fixedText(field(property, "kind"));
-    const code = field(property, test);
+    fixedText(readNamedMember(property, "kind"));
+    const code = readNamedMember(property, test);
     if (code !== undefined) call(code, system.draftOfModel(system.arbitrary.copy()));
   };
   try {
@@ -34,7 +34,7 @@ function isRead(system: SymbolicSystem, name: string, test: string): boolean {
     // Beyond a limit of the translation, the real code may go a way that was not followed.
     return hazards?.every(({ kind }) => kind !== "limit") ?? false;
   } catch (error) {
-    if (error instanceof Unprovable && !error.message.endsWith(CHANGES_OUTSIDE)) return false;
+    if (error instanceof Unprovable && !error.message.endsWith(OUTSIDE_CHANGE_MESSAGE)) return false;
     throw error;
   }
 }

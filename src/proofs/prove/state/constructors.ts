@@ -17,16 +17,16 @@ import {
   Volatile,
 } from "../../../modelling/schema/types/values.ts";
 import { WideType } from "../../../modelling/schema/types/wide.ts";
-import { field } from "../code/members.ts";
+import { readNamedMember } from "../code/members.ts";
 import { greatest, not } from "../logic/formulas.ts";
-import { minus, quotient, shifted } from "../logic/sums.ts";
+import { minus, plusConstant, quotient } from "../logic/sums.ts";
 import { literal, Term, ZERO } from "../logic/term.ts";
-import { declarations, type Entries } from "../values/built-in.ts";
-import { hazard, noteExtent, refuse } from "../values/execution.ts";
-import { List } from "../values/list.ts";
+import { type BuiltInEntries, builtInDeclarations } from "../values/built-in.ts";
+import { noteExtent, noteHazard, refuseToProve } from "../values/execution.ts";
+import { SymbolicArray } from "../values/list.ts";
 import { INFINITY, isAtMost, minimum, numberValue } from "../values/numbers.ts";
-import { Fields } from "../values/record.ts";
-import { distribute, expecting, integer, requireFixed, typeOf, type Value } from "../values/value.ts";
+import { SymbolicRecord } from "../values/record.ts";
+import { expectCases, integerTermOf, mapCases, requireFixed, typeOf, type Value } from "../values/value.ts";
 import {
   allValues,
   choiceScalar,
@@ -34,28 +34,40 @@ import {
   namesScalar,
   nullScalar,
   recordScalar,
-  type Scalar,
+  type SymbolicScalar,
   sequenceScalar,
 } from "./scalars.ts";
 import { subsetScalar } from "./subsets.ts";
-import { asType, type Index, MISPLACED_HISTORY, rangeType, recordType, Type, valueType } from "./types.ts";
+import {
+  asType,
+  type IndexRange,
+  MISPLACED_HISTORY,
+  rangeType,
+  recordType,
+  SymbolicType,
+  valueType,
+} from "./types.ts";
 
 export const entriesIn = (value: Value): [string, Value][] =>
-  value === undefined ? [] : requireFixed(value, "an object", (one) => one instanceof Fields).entries();
+  value === undefined
+    ? []
+    : requireFixed(value, "an object", (one) => one instanceof SymbolicRecord).entries();
 
 /** An option, or what stands for it wherever it is not given. */
 export const optionIn = (options: Value, name: string, otherwise?: Value): Value =>
-  distribute(options === undefined ? undefined : field(options, name), (one) =>
+  mapCases(options === undefined ? undefined : readNamedMember(options, name), (one) =>
     one === undefined ? otherwise : one,
   );
 
 /** Real arrays and subsets over more elements take too long to build. */
 const MAX_INDICES = 2000;
 
-function indexOf(value: Value): Index {
-  const { form } = value instanceof Term ? rangeType(ZERO, shifted(integer(value), -1)) : asType(value);
+function indexOf(value: Value): IndexRange {
+  const { form } =
+    value instanceof Term ? rangeType(ZERO, plusConstant(integerTermOf(value), -1)) : asType(value);
   const index =
-    (form.kind === "value" && form.index) || refuse("an index is a number of elements, nodes or a range");
+    (form.kind === "value" && form.index) ||
+    refuseToProve("an index is a number of elements, nodes or a range");
   noteExtent(index.span.high);
   noteExtent(minus(index.span.high, index.span.low), MAX_INDICES);
   return index;
@@ -63,29 +75,29 @@ function indexOf(value: Value): Index {
 
 /** The real type would convert a string, or call the `valueOf` of an object, which a proof does not read. */
 const asCapacity = (value: Value): Value =>
-  expecting(value, "a number as the capacity", (one) => ["number", "undefined"].includes(typeOf(one)));
+  expectCases(value, "a number as the capacity", (one) => ["number", "undefined"].includes(typeOf(one)));
 
-const array = (index: Value, element: Value): Type =>
-  new Type({ kind: "array", index: indexOf(index), element: asType(element) });
-const list = (item: Scalar, most: Value): Type =>
-  new Type({ kind: "list", scalar: sequenceScalar(item, asCapacity(most)) });
-const option = (some: Value): Type => valueType(choiceScalar([nullScalar, asType(some).scalar]));
+const array = (index: Value, element: Value): SymbolicType =>
+  new SymbolicType({ kind: "array", index: indexOf(index), element: asType(element) });
+const list = (item: SymbolicScalar, most: Value): SymbolicType =>
+  new SymbolicType({ kind: "list", scalar: sequenceScalar(item, asCapacity(most)) });
+const option = (some: Value): SymbolicType => valueType(choiceScalar([nullScalar, asType(some).scalar]));
 
-function sequence(item: Value, most: Value): Type {
+function sequence(item: Value, most: Value): SymbolicType {
   if (most instanceof Term) noteExtent(most);
   return valueType(sequenceScalar(asType(item).scalar, asCapacity(most)));
 }
 
-function subset(of: Value, least: Value, most: Value): Type {
+function subset(of: Value, least: Value, most: Value): SymbolicType {
   const { form, scalar } = asType(of);
-  const size = form.kind === "value" ? integer(field(of, "size")) : allValues(scalar).length;
+  const size = form.kind === "value" ? integerTermOf(readNamedMember(of, "size")) : allValues(scalar).length;
   noteExtent(size, MAX_INDICES);
-  hazard(
+  noteHazard(
     "throws",
-    not(isAtMost(greatest(integer(least), ZERO), minimum(most, size))),
+    not(isAtMost(greatest(integerTermOf(least), ZERO), minimum(most, size))),
     "this subset has no value",
   );
-  return valueType(subsetScalar(scalar, integer(least), most));
+  return valueType(subsetScalar(scalar, integerTermOf(least), most));
 }
 
 /** The set or bag of the messages of one type. */
@@ -93,9 +105,9 @@ function mailbox(
   tag: string,
   declared: Value,
   { isBag, capacity }: { isBag: boolean; capacity: Value },
-): Type {
+): SymbolicType {
   const fields = recordType(entriesIn(declared)).fieldScalars!;
-  return new Type({
+  return new SymbolicType({
     kind: "set",
     scalar: recordScalar(fields, { tag, isVolatile: false }),
     fields,
@@ -104,24 +116,24 @@ function mailbox(
   });
 }
 
-function channels(from: Value, to: Value, types: Value, capacity: Value): Type {
+function channels(from: Value, to: Value, types: Value, capacity: Value): SymbolicType {
   const variants = entriesIn(types).map(([tag, fields]) =>
     recordScalar(recordType(entriesIn(fields)).fieldScalars!, { tag, isVolatile: false }),
   );
-  if (variants.length === 0) refuse("these channels can carry nothing: give them a type of message");
+  if (variants.length === 0) refuseToProve("these channels can carry nothing: give them a type of message");
   return array(from, array(to, list(choiceScalar(variants), capacity)));
 }
 
 const INTERNED = "a proof cannot follow interned values: declare them with record, option and sequence";
 
-const oneOf = (names: List): Type => valueType(namesScalar(names));
+const oneOf = (names: SymbolicArray): SymbolicType => valueType(namesScalar(names));
 
-const mailboxes = (types: Value, options: (tag: string) => Parameters<typeof mailbox>[2]): Type =>
+const mailboxes = (types: Value, options: (tag: string) => Parameters<typeof mailbox>[2]): SymbolicType =>
   recordType(entriesIn(types).map(([tag, fields]) => [tag, mailbox(tag, fields, options(tag))]));
 
-const TYPES: Entries = {
-  range: ["number number ...ignored", (low, high) => rangeType(integer(low), integer(high))],
-  node: ["number ...ignored", (count) => rangeType(ZERO, shifted(integer(count), -1), true)],
+const TYPES: BuiltInEntries = {
+  range: ["number number ...ignored", (low, high) => rangeType(integerTermOf(low), integerTermOf(high))],
+  node: ["number ...ignored", (count) => rangeType(ZERO, plusConstant(integerTermOf(count), -1), true)],
   oneOf: ["...text", oneOf],
   interchangeable: ["...text", oneOf],
   flag: ["...ignored", () => valueType(flagScalar)],
@@ -134,19 +146,19 @@ const TYPES: Entries = {
   majority: [
     "type ...ignored",
     (nodes) => {
-      const quorum = shifted(quotient(integer(field(nodes, "size")), 2), 1);
+      const quorum = plusConstant(quotient(integerTermOf(readNamedMember(nodes, "size")), 2), 1);
       return subset(nodes, quorum, quorum);
     },
   ],
   record: ["types ...ignored", (fields) => recordType(entriesIn(fields))],
-  volatile: ["type ...ignored", (type) => new Type({ kind: "volatile", type: asType(type) })],
-  interned: ["...ignored", () => refuse(INTERNED)],
+  volatile: ["type ...ignored", (type) => new SymbolicType({ kind: "volatile", type: asType(type) })],
+  interned: ["...ignored", () => refuseToProve(INTERNED)],
   array: ["type type ...ignored", array],
   set: [
     "type options?",
     (item, options) => {
       const { scalar, fieldScalars: fields } = asType(item);
-      return new Type({
+      return new SymbolicType({
         kind: "set",
         scalar,
         fields,
@@ -164,7 +176,7 @@ const TYPES: Entries = {
   channels: ["type type messages number", channels],
 };
 
-export const CONSTRUCTORS = declarations("the types", TYPES, ["range", "node", "flag", "majority"]);
+export const CONSTRUCTORS = builtInDeclarations("the types", TYPES, ["range", "node", "flag", "majority"]);
 
 /** The symbolic form of a real type; `undefined` for any other object.  @param inner converts the types within it */
 export function declaredType(real: object, inner: (real: unknown) => Value): Value {
@@ -172,27 +184,30 @@ export function declaredType(real: object, inner: (real: unknown) => Value): Val
   const isReplaced = (name: string): boolean =>
     name !== "print" && name in Object.getPrototypeOf(real) && typeof Reflect.get(real, name) === "function";
   const replaced = type && Object.keys(real).find(isReplaced);
-  return replaced ? refuse(`a proof cannot follow a type whose method ${replaced} was replaced`) : type;
+  return replaced
+    ? refuseToProve(`a proof cannot follow a type whose method ${replaced} was replaced`)
+    : type;
 }
 
 function typeOfClass(real: object, inner: (real: unknown) => Value): Value {
-  const scalarOf = (type: unknown): Scalar => asType(inner(type)).scalar;
+  const scalarOf = (type: unknown): SymbolicScalar => asType(inner(type)).scalar;
   const scalarsOf = ({ fields }: RecordValueType<object>) =>
     new Map(fields.map(([name, type]) => [name, scalarOf(type)]));
   if (real instanceof RangeType)
     return rangeType(literal(real.low), literal(real.high), real instanceof NodeType);
-  if (real instanceof EnumerationType) return valueType(namesScalar(List.of(real.names.map(inner))));
+  if (real instanceof EnumerationType) return valueType(namesScalar(SymbolicArray.of(real.names.map(inner))));
   if (real instanceof FlagType) return valueType(flagScalar);
   if (real instanceof OptionType) return option(inner(real.some));
   if (real instanceof SequenceType) return sequence(inner(real.item), literal(Math.floor(real.max)));
   if (real instanceof SubsetType) return subset(inner(real.of), literal(real.atLeast), literal(real.atMost));
   if (real instanceof WideType) return inner(real.of);
-  if (real instanceof InternedType) return refuse(INTERNED);
+  if (real instanceof InternedType) return refuseToProve(INTERNED);
   if (real instanceof RecordValueType) return valueType(recordScalar(scalarsOf(real), real));
   if (real instanceof VariantType)
     return valueType(choiceScalar([...real.variants.values()].map(({ record }) => scalarOf(record))));
-  if (real instanceof Volatile) return new Type({ kind: "volatile", type: asType(inner(real.type)) });
-  if (real instanceof RecordPlace && real.keys.length < real.names.length) return refuse(MISPLACED_HISTORY);
+  if (real instanceof Volatile) return new SymbolicType({ kind: "volatile", type: asType(inner(real.type)) });
+  if (real instanceof RecordPlace && real.keys.length < real.names.length)
+    return refuseToProve(MISPLACED_HISTORY);
   if (real instanceof RecordPlace)
     return recordType(
       real.fields.map(([name, type]) => [
@@ -207,5 +222,5 @@ function typeOfClass(real: object, inner: (real: unknown) => Value): Value {
   const item = real.item instanceof WideType ? real.item.of : real.item;
   const capacity = real.isBag || real.capacity < item.size ? numberValue(real.capacity) : undefined;
   const fields = item instanceof RecordValueType ? scalarsOf(item) : undefined;
-  return new Type({ kind: "set", scalar: scalarOf(item), fields, isBag: real.isBag, capacity });
+  return new SymbolicType({ kind: "set", scalar: scalarOf(item), fields, isBag: real.isBag, capacity });
 }

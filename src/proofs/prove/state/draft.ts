@@ -1,27 +1,27 @@
 /** What the drafts of a symbolic state have in common. A draft is a position in the state, so it sees later writes. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { allEqual, ite, not } from "../logic/formulas.ts";
 import type { Substitution } from "../logic/quantifiers.ts";
 import { literal, type Term } from "../logic/term.ts";
-import { hazard, refuse } from "../values/execution.ts";
-import { Thing, type Value } from "../values/value.ts";
+import { noteHazard, refuseToProve } from "../values/execution.ts";
+import { SymbolicObject, type Value } from "../values/value.ts";
 import type { StatePart } from "./layout.ts";
-import type { Tuple } from "./scalars.ts";
+import type { TermTuple } from "./scalars.ts";
 import type { Store } from "./store.ts";
 
 export interface StateLocation {
   readonly part: StatePart;
   readonly store: Store;
   /** The indices of the arrays around the part. */
-  readonly keys: Tuple;
+  readonly keys: TermTuple;
   /** The parts on the way here, with the generations that they had. */
   readonly owners: readonly { readonly part: StatePart; readonly generation: Term }[];
 }
 
 const kinds = new WeakMap<Store, Map<StatePart, object>>();
 
-export abstract class Draft extends Thing {
+export abstract class SymbolicDraft extends SymbolicObject {
   readonly noun: string;
   override readonly isDraft = true;
   readonly position: StateLocation;
@@ -41,25 +41,28 @@ export abstract class Draft extends Thing {
 
   override get kind(): object {
     const { store, part } = this.position;
-    return entry(
-      entry(kinds, store, () => new Map<StatePart, object>()),
+    return getOrCreate(
+      getOrCreate(kinds, store, () => new Map<StatePart, object>()),
       part,
       () => ({}),
     );
   }
 
-  override merged(condition: Term, { position: other }: this): Draft {
+  override merged(condition: Term, { position: other }: this): SymbolicDraft {
     const theirs = [...other.keys, ...other.owners.map(({ generation }) => generation)];
     return this.replaced((term) => ite(condition, term, theirs.shift()!));
   }
 
-  override replaced(replace: Substitution): Draft {
+  override replaced(replace: Substitution): SymbolicDraft {
     const { keys, owners } = this.position;
     const moved = {
       keys: keys.map(replace),
       owners: owners.map(({ part, generation }) => ({ part, generation: replace(generation) })),
     };
-    return new (this.constructor as new (position: StateLocation) => Draft)({ ...this.position, ...moved });
+    return new (this.constructor as new (position: StateLocation) => SymbolicDraft)({
+      ...this.position,
+      ...moved,
+    });
   }
 
   /** Its position. It is a hazard if the part was replaced since the draft was made, because a real draft keeps the old value. */
@@ -67,7 +70,7 @@ export abstract class Draft extends Thing {
     const { store, keys, owners } = this.position;
     const now = owners.map(({ part }) => store.read(part.generation, keys.slice(0, part.keys.length))[0]!);
     const message = `a proof cannot use ${this.noun} through a variable after it was replaced: copy its fields first`;
-    hazard(
+    noteHazard(
       "limit",
       not(
         allEqual(
@@ -80,13 +83,13 @@ export abstract class Draft extends Thing {
     return this.position;
   }
 
-  protected child(name: string, ...index: Tuple): StateLocation {
+  protected child(name: string, ...index: TermTuple): StateLocation {
     const { current } = this;
     return { ...current, part: current.part.children.get(name)!, keys: [...current.keys, ...index] };
   }
 
   /** The terms of its own leaf. */
-  protected leafTerms(element: Tuple = []): Tuple {
+  protected leafTerms(element: TermTuple = []): TermTuple {
     const { part, store, keys } = this.current;
     return store.read(part.leaf, [...keys, ...element]);
   }
@@ -97,7 +100,7 @@ export abstract class Draft extends Thing {
     const reset = (inner: StatePart, isLost: boolean): boolean => {
       const { form } = inner.type;
       if (!isLost && "scalar" in form && form.scalar.isVolatile)
-        refuse(`a proof cannot forget a field within a value of ${inner.path}: assign the value`);
+        refuseToProve(`a proof cannot forget a field within a value of ${inner.path}: assign the value`);
       if (isLost && "scalar" in form) store.write(inner.leaf, keys, inner.leaf.initial());
       const resets = [...inner.children].map(([name, child]) =>
         reset(child, isLost || (form.kind === "record" && form.volatile.has(name))),
@@ -105,6 +108,6 @@ export abstract class Draft extends Thing {
       return isLost || resets.includes(true);
     };
     const hasVolatile = part.type.form.kind === "record" && reset(part, false);
-    hazard("throws", literal(!hasVolatile), "forget() takes a record of the state with volatile fields");
+    noteHazard("throws", literal(!hasVolatile), "forget() takes a record of the state with volatile fields");
   }
 }

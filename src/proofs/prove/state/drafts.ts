@@ -1,31 +1,39 @@
 /** The parts of a symbolic state as bodies and properties see them: records, arrays and lists. `set-draft.ts` has the sets. */
 
 import { arrayMethod } from "../code/array-methods.ts";
-import { itemsOf, mapped, slice, withItem } from "../code/lists.ts";
+import { itemsOf, mapList, sliceList, withItem } from "../code/lists.ts";
 import { noteThresholds } from "../code/thresholds.ts";
-import { below, equals, greatest, ite, not } from "../logic/formulas.ts";
+import { equals, greatest, ite, lessThan, not } from "../logic/formulas.ts";
 import { isIn } from "../logic/sizes.ts";
-import { minus, plus, shifted } from "../logic/sums.ts";
+import { minus, plus, plusConstant } from "../logic/sums.ts";
 import { literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { iterate } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
-import { instanceOf, lookUp, methods } from "../values/built-in.ts";
+import { builtInMethods, lookUpBuiltIn, receiverOfClass } from "../values/built-in.ts";
 import { Collection } from "../values/collection.ts";
-import { execution, hazard, refuse } from "../values/execution.ts";
-import { List } from "../values/list.ts";
-import { Fields } from "../values/record.ts";
-import { interval, type Segment, single } from "../values/segment.ts";
+import { execution, noteHazard, refuseToProve } from "../values/execution.ts";
+import { SymbolicArray } from "../values/list.ts";
+import { SymbolicRecord } from "../values/record.ts";
+import { interval, type Segment, singleItemSegment } from "../values/segment.ts";
 import { refuseAsRecord } from "../values/shapes.ts";
-import { branch, contentsOf, distribute, integer, is, NEVER, type Value } from "../values/value.ts";
-import { Draft, type StateLocation } from "./draft.ts";
+import {
+  integerTermOf,
+  isExactly,
+  mapCases,
+  NEVER,
+  runBothBranches,
+  type Value,
+  withDraftContents,
+} from "../values/value.ts";
+import { type StateLocation, SymbolicDraft } from "./draft.ts";
 import type { StatePart } from "./layout.ts";
-import { checkedTerms, type Scalar } from "./scalars.ts";
-import { SetDraft } from "./set-draft.ts";
+import { checkedTerms, type SymbolicScalar } from "./scalars.ts";
+import { SymbolicSetDraft } from "./set-draft.ts";
 import type { Store } from "./store.ts";
-import type { Form } from "./types.ts";
+import type { TypeStructure } from "./types.ts";
 
 /** What a body gets for the whole state. */
-export const draftOf = (root: StatePart, store: Store): Draft =>
+export const symbolicDraftOf = (root: StatePart, store: Store): SymbolicDraft =>
   new RecordDraft({ part: root, store, keys: [], owners: [] });
 
 /** A draft, or the value of an immutable part. */
@@ -35,9 +43,9 @@ function partAt(position: StateLocation): Value {
   if (form.kind === "value") return form.scalar.shape.inflate(store.read(part.leaf, keys));
   const [generation] = store.read(part.generation, keys);
   const own = { ...position, owners: [...position.owners, { part, generation: generation! }] };
-  return new { record: RecordDraft, array: ArrayDraft, list: ListDraft, set: SetDraft }[form.kind as "set"](
-    own,
-  );
+  return new { record: RecordDraft, array: ArrayDraft, list: ListDraft, set: SymbolicSetDraft }[
+    form.kind as "set"
+  ](own);
 }
 
 /** Assigns contents, which have no drafts in them, to a part. */
@@ -45,20 +53,20 @@ function fill(position: StateLocation, contents: Value): void {
   const { part, store, keys } = position;
   const { form } = part.type;
   if (form.kind === "value") store.write(part.leaf, keys, checkedTerms(form.scalar, contents, part.path));
-  else (partAt(position) as Draft).fill(contents);
+  else (partAt(position) as SymbolicDraft).fill(contents);
 }
 
 function replace(position: StateLocation, value: Value): void {
   const { part, store, keys } = position;
-  const contents = contentsOf(value);
+  const contents = withDraftContents(value);
   fill(position, contents);
   if (part.type.form.kind === "value") return;
   const [generation] = store.read(part.generation, keys);
   execution.doubts.add("replacement");
-  store.write(part.generation, keys, [shifted(generation!, 1)]);
+  store.write(part.generation, keys, [plusConstant(generation!, 1)]);
 }
 
-class RecordDraft extends Draft {
+class RecordDraft extends SymbolicDraft {
   override get isWholeState(): boolean {
     return this.position.part.path === "";
   }
@@ -77,24 +85,25 @@ class RecordDraft extends Draft {
 
   #atField(key: Term, use: (position: StateLocation) => Value): Value {
     const { children, path } = this.position.part;
-    if (key.sort === "Bool") refuse("a proof cannot take a boolean as the name of a field: choose with ? :");
+    if (key.sort === "Bool")
+      refuseToProve("a proof cannot take a boolean as the name of a field: choose with ? :");
     if (key.literal === "spent" && path === "" && !children.has("spent"))
-      refuse(
+      refuseToProve(
         "a proof allows any number of faults, and so cannot read spent: count them in a field of the state",
       );
     if (key.literal !== undefined && !children.has(String(key.literal)))
-      refuse(
+      refuseToProve(
         `${key.literal} is not a field of ${path || "the state"}; it has ${[...children.keys()].join(", ")}`,
       );
     const choose = ([name, ...others]: readonly string[]): Value => {
       if (name !== undefined)
-        return branch(
-          is(key, literal(name)),
+        return runBothBranches(
+          isExactly(key, literal(name)),
           () => use(this.child(name)),
           () => choose(others),
         );
       // A search throws here, and the plain implementation reads `undefined`.
-      hazard("limit", TRUE, `this is not a field of ${path || "the state"}`, { isOfValues: true });
+      noteHazard("limit", TRUE, `this is not a field of ${path || "the state"}`, { isOfValues: true });
       return NEVER;
     };
     return choose(key.literal === undefined ? [...children.keys()] : [String(key.literal)]);
@@ -106,39 +115,42 @@ class RecordDraft extends Draft {
     return names.map((name) => [name, partAt(this.child(name))]);
   }
 
-  override contents(): Fields {
-    return new Fields(this.entries().map(([name, value]) => [name, contentsOf(value)]));
+  override contents(): SymbolicRecord {
+    return new SymbolicRecord(this.entries().map(([name, value]) => [name, withDraftContents(value)]));
   }
 
   fill(contents: Value): void {
     const { children, path } = this.position.part;
-    distribute(contents, (one) => {
+    mapCases(contents, (one) => {
       refuseAsRecord(one);
-      if (!(one instanceof Fields) || one.names.some((name) => name !== "type" && !children.has(name)))
-        return void hazard("throws", TRUE, `${path} gets a value that is no record with its fields`);
+      if (
+        !(one instanceof SymbolicRecord) ||
+        one.names.some((name) => name !== "type" && !children.has(name))
+      )
+        return void noteHazard("throws", TRUE, `${path} gets a value that is no record with its fields`);
       for (const name of children.keys()) fill(this.child(name), one.get(name));
       return undefined;
     });
   }
 }
 
-class ArrayDraft extends Draft {
-  get #form(): Form & { kind: "array" } {
-    return this.position.part.type.form as Form & { kind: "array" };
+class ArrayDraft extends SymbolicDraft {
+  get #form(): TypeStructure & { kind: "array" } {
+    return this.position.part.type.form as TypeStructure & { kind: "array" };
   }
 
   /** A real array has no negative indices. */
   get isArray(): boolean {
-    const hasNegative = below(this.#form.index.span.low, ZERO);
+    const hasNegative = lessThan(this.#form.index.span.low, ZERO);
     if (hasNegative !== TRUE)
-      hazard("limit", hasNegative, `${this.noun} may have negative indices: write get(index)`);
+      noteHazard("limit", hasNegative, `${this.noun} may have negative indices: write get(index)`);
     return hasNegative !== TRUE;
   }
 
   /** The position of an element. It is a hazard if there is none. */
   element(given: Value): StateLocation {
-    const index = integer(given);
-    hazard(
+    const index = integerTermOf(given);
+    noteHazard(
       "throws",
       not(isIn(index, this.#form.index.span)),
       `the index is outside ${this.position.part.path}`,
@@ -150,9 +162,9 @@ class ArrayDraft extends Draft {
     const { index, element } = this.#form;
     const own = element.form.kind === "value" ? OF_CELLS.get(key.literal as string) : undefined;
     if (own !== undefined) return own;
-    if (!this.isArray) refuse("write get(index) or values() on an array with negative indices");
+    if (!this.isArray) refuseToProve("write get(index) or values() on an array with negative indices");
     if (key.sort !== "Int") return key.literal === "length" ? index.span.high : arrayMethod(key.literal);
-    return branch(
+    return runBothBranches(
       isIn(key, index.span),
       () => partAt(this.child("*", key)),
       () => undefined,
@@ -163,19 +175,19 @@ class ArrayDraft extends Draft {
     replace(this.element(key), value);
   }
 
-  #indices(): List {
+  #indices(): SymbolicArray {
     const { span, isNode } = this.#form.index;
-    return new List(interval(span, isNode));
+    return new SymbolicArray(interval(span, isNode));
   }
 
-  elements(): List {
-    return mapped(this.#indices(), (index) => partAt(this.child("*", index as Term)));
+  elements(): SymbolicArray {
+    return mapList(this.#indices(), (index) => partAt(this.child("*", index as Term)));
   }
 
-  items(): List {
+  items(): SymbolicArray {
     const { part, store } = this.position;
     const { leaf, generation } = part.children.get("*")!;
-    hazard(
+    noteHazard(
       "limit",
       not(equals(this.#form.index.span.low, ZERO)),
       `${part.path} does not begin at 0: go through the values() of its index`,
@@ -191,16 +203,16 @@ class ArrayDraft extends Draft {
     const [{ low }, elements] = [this.#form.index.span, this.elements().contents()];
     if (!this.isArray) return new Collection("list", elements);
     if (low.literal === undefined)
-      refuse(`a proof cannot use ${this.noun} whole, since its first index is not constant`);
+      refuseToProve(`a proof cannot use ${this.noun} whole, since its first index is not constant`);
     const before = interval({ low: ZERO, high: low }).map((segment) => ({ ...segment, item: undefined }));
-    return before.length === 0 ? elements : new List([...before, ...elements.segments]);
+    return before.length === 0 ? elements : new SymbolicArray([...before, ...elements.segments]);
   }
 
   fill(contents: Value): void {
     const [items, { low, high }] = [itemsOf(contents), this.#form.index.span];
     const size = minus(high, low);
     const skipped = ite(equals(items.length, size), ZERO, greatest(low, ZERO));
-    hazard(
+    noteHazard(
       "throws",
       not(equals(items.length, plus(size, skipped))),
       `${this.noun} needs one element for each index`,
@@ -212,26 +224,26 @@ class ArrayDraft extends Draft {
   }
 }
 
-const OF_CELLS = methods("an array of values", instanceOf(ArrayDraft), {
+const OF_CELLS = builtInMethods("an array of values", receiverOfClass(ArrayDraft), {
   get: ["number", (cells, at) => partAt(cells.element(at))],
   set: ["number element", (cells, at, value) => replace(cells.element(at), value)],
   values: ["", (cells) => cells.elements()],
 });
 
-class ListDraft extends Draft {
-  get #scalar(): Scalar {
-    return (this.position.part.type.form as Form & { kind: "list" }).scalar;
+class ListDraft extends SymbolicDraft {
+  get #scalar(): SymbolicScalar {
+    return (this.position.part.type.form as TypeStructure & { kind: "list" }).scalar;
   }
 
-  values(): List {
-    return new List((this.#scalar.shape.inflate(this.leafTerms()) as List).segments);
+  values(): SymbolicArray {
+    return new SymbolicArray((this.#scalar.shape.inflate(this.leafTerms()) as SymbolicArray).segments);
   }
 
   override contents(): Collection {
     return new Collection("list", this.values());
   }
 
-  items(): List {
+  items(): SymbolicArray {
     const items = this.values();
     items.source = () => [this.position.store.terms(this.position.part.leaf)];
     return items;
@@ -244,7 +256,7 @@ class ListDraft extends Draft {
 
   /** It is a hazard if the list has no such position. */
   inside(position: Term): Term {
-    hazard(
+    noteHazard(
       "throws",
       not(isIn(position, { low: ZERO, high: this.values().length })),
       `the position is outside ${this.position.part.path}`,
@@ -254,49 +266,50 @@ class ListDraft extends Draft {
 
   at(position: Term): Value {
     const items = this.values();
-    return distribute(items.at(this.inside(items.fromEnd(position))), (item) =>
+    return mapCases(items.at(this.inside(items.fromEnd(position))), (item) =>
       item === undefined ? NEVER : item,
     );
   }
 
   append(segments: readonly Segment[]): void {
-    this.fill(new List([...this.values().segments, ...segments]));
+    this.fill(new SymbolicArray([...this.values().segments, ...segments]));
   }
 
   override read(key: Term): Value {
-    return key.literal === "length" ? this.values().length : lookUp(OF_LISTS, key.literal);
+    return key.literal === "length" ? this.values().length : lookUpBuiltIn(OF_LISTS, key.literal);
   }
 }
 
-const OF_LISTS = methods("a list", instanceOf(ListDraft), {
+const OF_LISTS = builtInMethods("a list", receiverOfClass(ListDraft), {
   values: ["", (list) => list.values()],
-  at: ["number", (list, position) => list.at(integer(position))],
+  at: ["number", (list, position) => list.at(integerTermOf(position))],
   set: [
     "number element",
-    (list, position, value) => list.fill(withItem(list.values(), list.inside(integer(position)), value)),
+    (list, position, value) =>
+      list.fill(withItem(list.values(), list.inside(integerTermOf(position)), value)),
   ],
   push: [
     "...element",
-    (list, given: List) => {
+    (list, given: SymbolicArray) => {
       list.append(given.segments);
       return list.values().length;
     },
   ],
-  send: ["element", (list, message) => list.append([single(message)])],
+  send: ["element", (list, message) => list.append([singleItemSegment(message)])],
   shift: [
     "",
     (list) => {
       const first = list.at(ZERO);
-      list.fill(slice(list.values(), ONE));
+      list.fill(sliceList(list.values(), ONE));
       return first;
     },
   ],
   truncate: [
     "number",
     (list, given) => {
-      const length = integer(given);
-      hazard("throws", below(length, ZERO), "a length cannot be negative");
-      noteThresholds(below(length, list.values().length));
+      const length = integerTermOf(given);
+      noteHazard("throws", lessThan(length, ZERO), "a length cannot be negative");
+      noteThresholds(lessThan(length, list.values().length));
       list.fill(list.values().within({ low: ZERO, high: length }));
     },
   ],

@@ -3,39 +3,39 @@
 import { allEqual, and, atMost, implies, ite, or, precedes } from "../logic/formulas.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
 import { plus } from "../logic/sums.ts";
-import { FALSE, FunctionSymbol, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { FALSE, FunctionSymbol, freshVariable, ONE, Term, TRUE, ZERO } from "../logic/term.ts";
 import { execution } from "../values/execution.ts";
 import { interval } from "../values/segment.ts";
-import { symbolsFor, type Tuple } from "./scalars.ts";
-import type { Leaf } from "./store.ts";
-import type { Form, Index, Type } from "./types.ts";
+import { symbolsFor, type TermTuple } from "./scalars.ts";
+import type { StateLeaf } from "./store.ts";
+import type { IndexRange, SymbolicType, TypeStructure } from "./types.ts";
 
 /** A field or an element of the state. */
 export interface StatePart {
-  readonly type: Type;
+  readonly type: SymbolicType;
   /** `nodes[*].promised` */
   readonly path: string;
   /** The indices of the arrays around this part; `keys` has a variable for each. */
-  readonly indices: readonly Index[];
-  readonly keys: Tuple;
+  readonly indices: readonly IndexRange[];
+  readonly keys: TermTuple;
   /** Its fields, or its element as `*`. */
   readonly children: ReadonlyMap<string, StatePart>;
   /** Fields that can be read, but are not among the keys of its draft. */
   readonly unlisted?: readonly string[];
   /** Its contents, unless it has children. */
-  readonly leaf: Leaf;
+  readonly leaf: StateLeaf;
   /** Counts how often it is replaced whole, which retires its drafts. */
-  readonly generation: Leaf;
+  readonly generation: StateLeaf;
   /** For a set at a small size: terms for all elements that an arbitrary state has, in which `keys` are free. */
-  readonly slots: readonly Tuple[] | undefined;
+  readonly slots: readonly TermTuple[] | undefined;
   /** For a set that has a flag for each possible element: those elements. */
-  readonly listed?: readonly Tuple[] | undefined;
+  readonly listed?: readonly TermTuple[] | undefined;
 }
 
 /** The terms of each leaf in an arbitrary state. */
-const arbitrary = new WeakMap<Leaf, Tuple>();
+const arbitrary = new WeakMap<StateLeaf, TermTuple>();
 
-export const arbitraryTerms = (leaf: Leaf): Tuple => arbitrary.get(leaf) ?? leaf.initial();
+export const arbitraryTerms = (leaf: StateLeaf): TermTuple => arbitrary.get(leaf) ?? leaf.initial();
 
 /** How sets are written out at a small size; see `Size`. */
 interface SetRoom {
@@ -43,15 +43,20 @@ interface SetRoom {
   readonly hasFlags: boolean;
 }
 
-export function layOut(type: Type, room: SetRoom, path = "", indices: readonly Index[] = []): StatePart {
+export function layOutState(
+  type: SymbolicType,
+  room: SetRoom,
+  path = "",
+  indices: readonly IndexRange[] = [],
+): StatePart {
   const { form } = type;
-  const keys = indices.map(() => variable("Int"));
+  const keys = indices.map(() => freshVariable("Int"));
   const children = new Map<string, StatePart>();
   if (form.kind === "record")
     for (const [name, field] of form.fields)
-      children.set(name, layOut(field, room, path ? `${path}.${name}` : name, indices));
+      children.set(name, layOutState(field, room, path ? `${path}.${name}` : name, indices));
   if (form.kind === "array")
-    children.set("*", layOut(form.element, room, `${path}[*]`, [...indices, form.index]));
+    children.set("*", layOutState(form.element, room, `${path}[*]`, [...indices, form.index]));
   const part = {
     type,
     path,
@@ -73,11 +78,11 @@ export function layOut(type: Type, room: SetRoom, path = "", indices: readonly I
 type Site = Pick<StatePart, "path" | "indices" | "keys">;
 
 const nameOf = (path: string): string => path.replaceAll("[*]", "");
-const applySymbols = (symbols: readonly FunctionSymbol[], keys: Tuple): Tuple =>
+const applySymbols = (symbols: readonly FunctionSymbol[], keys: TermTuple): TermTuple =>
   symbols.map((symbol) => symbol.of(...keys));
 
 /** States a fact about `terms` at all indices. Outside the indices, the symbols may as well have the initial values. */
-function stateEverywhere({ indices, keys }: Site, terms: Tuple, fact: Term, more: Tuple = []): void {
+function stateEverywhere({ indices, keys }: Site, terms: TermTuple, fact: Term, more: TermTuple = []): void {
   let all = fact;
   if (execution.isFinite && indices.every(({ span }) => interval(span)[0]?.binders.length === 0)) {
     for (const [i, { span }] of indices.entries())
@@ -97,9 +102,9 @@ const MAX_LISTED = { finite: 32, otherwise: 12 };
 
 /** The possible elements of a set, if they are few. */
 function listedElements(
-  { scalar: { few }, isBag, capacity }: Form & { kind: "set" },
+  { scalar: { few }, isBag, capacity }: TypeStructure & { kind: "set" },
   { hasFlags }: SetRoom,
-): readonly Tuple[] | undefined {
+): readonly TermTuple[] | undefined {
   const most = MAX_LISTED[execution.isFinite ? "finite" : "otherwise"];
   const areFew = capacity === undefined && few !== undefined && few.length <= most;
   return !isBag && (areFew || hasFlags) ? few : undefined;
@@ -107,11 +112,11 @@ function listedElements(
 
 function layOutSet(
   site: Site,
-  form: Form & { kind: "set" },
+  form: TypeStructure & { kind: "set" },
   room: SetRoom,
 ): Pick<StatePart, "leaf" | "slots" | "listed"> {
   const { scalar, isBag, capacity } = form;
-  const element = scalar.shape.sorts.map(variable);
+  const element = scalar.shape.sorts.map(freshVariable);
   const leaf = { keys: [...site.keys, ...element], isSet: true, initial: () => [isBag ? ZERO : FALSE] };
   const listed = listedElements(form, room);
   if (execution.isFinite && listed === undefined) {
@@ -135,7 +140,11 @@ function layOutSet(
 }
 
 /** For each slot, whether it is used, and the terms of its element. Used slots come first, in the order of their elements. */
-function slotsFor(site: Site, { scalar, isBag }: Form & { kind: "set" }, count: number): Tuple[] {
+function slotsFor(
+  site: Site,
+  { scalar, isBag }: TypeStructure & { kind: "set" },
+  count: number,
+): TermTuple[] {
   const name = nameOf(site.path);
   const slots = Array.from({ length: count }, () => {
     const isUsed = new FunctionSymbol(

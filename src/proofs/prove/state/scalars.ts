@@ -1,54 +1,70 @@
 /** The immutable types of a model, with sizes that may be symbolic. Each says which tuples of terms are its values. */
 
-import { includes } from "../code/lists.ts";
+import { listIncludes } from "../code/lists.ts";
 import { computedProduct, computedTerm } from "../logic/computed.ts";
 import { blankDatum, type Datum, Sequence } from "../logic/data.ts";
 import { allEqual, and, atMost, equals, implies, ite, not, or } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
-import { isIn, lengthOf, type Span } from "../logic/sizes.ts";
+import { type IntegerSpan, isIn, spanLength } from "../logic/sizes.ts";
 import { literalsFrom, plus } from "../logic/sums.ts";
-import { FALSE, FunctionSymbol, freeIn, literal, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
-import { plainOf } from "../values/concrete.ts";
-import { execution, hazard, refuse } from "../values/execution.ts";
-import { List } from "../values/list.ts";
-import { positions, STRAY_RANK, strayRank } from "../values/positions.ts";
-import { type Binder, interval, type Segment, single, variablesOf } from "../values/segment.ts";
 import {
-  blank,
+  FALSE,
+  FunctionSymbol,
+  freeVariablesIn,
+  freshVariable,
+  literal,
+  ONE,
+  Term,
+  TRUE,
+  ZERO,
+} from "../logic/term.ts";
+import { plainDataOf } from "../values/concrete.ts";
+import { execution, noteHazard, refuseToProve } from "../values/execution.ts";
+import { SymbolicArray } from "../values/list.ts";
+import { positionFunction, STRAY_RANK, strayRank } from "../values/positions.ts";
+import {
+  interval,
+  type Segment,
+  type SegmentBinder,
+  singleItemSegment,
+  variablesOf,
+} from "../values/segment.ts";
+import {
+  blankTerm,
   ChoiceShape,
   KindShape,
   RecordShape,
   SequenceShape,
   type Shape,
-  ShortShape,
-  split,
+  ShortArrayShape,
+  splitByShapes,
   TermShape,
 } from "../values/shapes.ts";
-import { contentsOf, firstOf, integer, type Value } from "../values/value.ts";
+import { firstMatchingValue, integerTermOf, type Value, withDraftContents } from "../values/value.ts";
 
-export type Tuple = readonly Term[];
+export type TermTuple = readonly Term[];
 
 /** What is known of one term of every value. */
-export interface Column extends Omit<Binder, "variable"> {
+export interface Column extends Omit<SegmentBinder, "variable"> {
   readonly values?: readonly Term[] | undefined;
 }
 
-export interface Scalar {
+export interface SymbolicScalar {
   readonly shape: Shape;
   readonly columns: readonly Column[];
-  initial(): Tuple;
+  initial(): TermTuple;
   /** Whether a tuple is a value, and in the one form that `shape` gives it. */
-  allows(terms: Tuple): Term;
+  allows(terms: TermTuple): Term;
   /** Whether a tuple has more items than a sequence in it has room for. */
-  isFull(terms: Tuple): Term;
+  isFull(terms: TermTuple): Term;
   /** Whether the room of a sequence in it grows with the bounds. A proof does not limit those. */
   readonly isUnlimited: boolean;
   /** How many values it has at most, for the check of the translation. */
   count(): Term;
   /** Its values in order, if they are few. */
-  readonly few: readonly Tuple[] | undefined;
+  readonly few: readonly TermTuple[] | undefined;
   /** Values come in the lexicographic order of these keys, which differ for any two, also outside the type. */
-  keys(terms: Tuple): Tuple;
+  keys(terms: TermTuple): TermTuple;
   /** What the terms of a real value are. `undefined` for a message of another type. */
   encode(value: unknown): readonly Datum[] | undefined;
   /** Its values, if it has a better way than to bind all terms. */
@@ -62,13 +78,13 @@ export interface Scalar {
 const MAX_FEW = 128;
 const SIMPLE = { isFull: () => FALSE, isUnlimited: false, encode: (value: unknown) => [value as Datum] };
 
-export function rangeScalar(span: Span, isNode: boolean): Scalar {
+export function rangeScalar(span: IntegerSpan, isNode: boolean): SymbolicScalar {
   const [low, high] = [span.low.literal, span.high.literal] as (number | undefined)[];
   const values = low === undefined || high === undefined ? undefined : literalsFrom(low, high - 1);
   return {
     ...SIMPLE,
     shape: new TermShape("Int", { isDeclared: true }),
-    count: () => lengthOf(span),
+    count: () => spanLength(span),
     columns: [{ span, isNode, values }],
     initial: () => [span.low],
     allows: ([term]) => isIn(term!, span),
@@ -78,7 +94,7 @@ export function rangeScalar(span: Span, isNode: boolean): Scalar {
   };
 }
 
-export const flagScalar: Scalar = {
+export const flagScalar: SymbolicScalar = {
   ...SIMPLE,
   shape: new TermShape("Bool"),
   count: () => literal(2),
@@ -89,21 +105,21 @@ export const flagScalar: Scalar = {
   keys: ([term]) => [ite(term!, ONE, ZERO)],
 };
 
-export function namesScalar(given: List): Scalar {
+export function namesScalar(given: SymbolicArray): SymbolicScalar {
   const { segments } = given;
-  const names = new List(segments);
+  const names = new SymbolicArray(segments);
   const shape = new TermShape("Name", { isDeclared: true });
   if (segments.some(({ item }) => shape.fits(item) !== TRUE))
-    refuse("a proof needs strings as the names of oneOf");
+    refuseToProve("a proof needs strings as the names of oneOf");
   const isFixed = segments.every(
     ({ when, binders, item }) =>
       when === TRUE && binders.length === 0 && (item as Term).literal !== undefined,
   );
   const values = isFixed ? segments.map(({ item }) => item as Term) : undefined;
   const own = segments.flatMap(variablesOf);
-  const isOfLoop = freeIn(names.terms()).some((one) => !own.includes(one));
-  const positionOf = positions("Name", (world, name) => {
-    const at = (plainOf(world, names) as Datum[]).indexOf(name);
+  const isOfLoop = freeVariablesIn(names.terms()).some((one) => !own.includes(one));
+  const positionOf = positionFunction("Name", (world, name) => {
+    const at = (plainDataOf(world, names) as Datum[]).indexOf(name);
     return [at < 0 ? strayRank(name) : at];
   });
   return {
@@ -113,10 +129,10 @@ export function namesScalar(given: List): Scalar {
     isEmpty: () => atMost(names.length, ZERO),
     columns: [{ values }],
     initial: () => shape.flatten(names.at(ZERO)),
-    allows: ([term]) => includes(names, term),
+    allows: ([term]) => listIncludes(names, term),
     few: values?.map((value) => [value]),
     keys([term]) {
-      if (isOfLoop) refuse("a proof cannot order the names of a type that changes in a loop");
+      if (isOfLoop) refuseToProve("a proof cannot order the names of a type that changes in a loop");
       return [values ? rankAmong(values, term!) : positionOf(term!)];
     },
     items: () => [...segments],
@@ -127,22 +143,22 @@ function rankAmong(names: readonly Term[], name: Term): Term {
   const ranks = names.map((one, i) => ({ when: equals(name, one), value: literal(i) }));
   // A small size has no facts that rest on the order.
   const stray = execution.isFinite ? [] : [{ when: TRUE, value: STRAY_RANK.of(name) }];
-  return integer(firstOf([...ranks, ...stray]));
+  return integerTermOf(firstMatchingValue([...ranks, ...stray]));
 }
 
 /** The columns of a part that a value may lack. */
-const optional = ({ shape, columns }: Scalar): Column[] =>
-  columns.map(({ values }, i) => ({ values: values && [...values, blank(shape.sorts[i]!)] }));
+const optional = ({ shape, columns }: SymbolicScalar): Column[] =>
+  columns.map(({ values }, i) => ({ values: values && [...values, blankTerm(shape.sorts[i]!)] }));
 
-const allowsOrLacks = (part: Scalar, { when, terms }: { when: Term; terms: Tuple }): Term =>
-  ite(when, part.allows(terms), allEqual(terms, part.shape.sorts.map(blank)));
+const allowsOrLacks = (part: SymbolicScalar, { when, terms }: { when: Term; terms: TermTuple }): Term =>
+  ite(when, part.allows(terms), allEqual(terms, part.shape.sorts.map(blankTerm)));
 
 /** A value of any one of some types. */
-export function choiceScalar(options: readonly Scalar[]): Scalar {
+export function choiceScalar(options: readonly SymbolicScalar[]): SymbolicScalar {
   const shape = new ChoiceShape(options.map((one) => one.shape));
-  const chosen = (i: number, terms: Tuple): Tuple => [
+  const chosen = (i: number, terms: TermTuple): TermTuple => [
     ...options.slice(1).map((_, j) => literal(i === j + 1)),
-    ...options.flatMap((one, j) => (i === j ? terms : one.shape.sorts.map(blank))),
+    ...options.flatMap((one, j) => (i === j ? terms : one.shape.sorts.map(blankTerm))),
   ];
   return {
     shape,
@@ -164,8 +180,8 @@ export function choiceScalar(options: readonly Scalar[]): Scalar {
       : undefined,
     keys(terms) {
       const parts = shape.parts(terms);
-      const position = integer(
-        firstOf(parts.map(({ flag }, i) => ({ when: flag, value: literal(i) })).toReversed()),
+      const position = integerTermOf(
+        firstMatchingValue(parts.map(({ flag }, i) => ({ when: flag, value: literal(i) })).toReversed()),
       );
       return [position, ...parts.flatMap((part, i) => options[i]!.keys(part.terms))];
     },
@@ -180,7 +196,7 @@ export function choiceScalar(options: readonly Scalar[]): Scalar {
   };
 }
 
-export const nullScalar: Scalar = {
+export const nullScalar: SymbolicScalar = {
   ...SIMPLE,
   shape: new KindShape(null),
   count: () => ONE,
@@ -193,14 +209,14 @@ export const nullScalar: Scalar = {
 };
 
 export function recordScalar(
-  fields: ReadonlyMap<string, Scalar>,
+  fields: ReadonlyMap<string, SymbolicScalar>,
   { tag, isVolatile }: { tag?: string | undefined; isVolatile: boolean },
-): Scalar {
+): SymbolicScalar {
   // Printing any part of the state that holds such a value would throw.
-  if (fields.has("toString")) refuse("a proof cannot take toString as the name of a field: rename it");
+  if (fields.has("toString")) refuseToProve("a proof cannot take toString as the name of a field: rename it");
   const all = [...fields.values()];
-  const each = <T>(terms: Tuple, code: (field: Scalar, own: Tuple) => T): T[] =>
-    split(
+  const each = <T>(terms: TermTuple, code: (field: SymbolicScalar, own: TermTuple) => T): T[] =>
+    splitByShapes(
       terms,
       all.map(({ shape }) => shape),
     ).map((own, i) => code(all[i]!, own));
@@ -221,7 +237,7 @@ export function recordScalar(
     few:
       count > MAX_FEW
         ? undefined
-        : all.reduce<Tuple[]>(
+        : all.reduce<TermTuple[]>(
             (starts, { few }) => starts.flatMap((start) => few!.map((own) => [...start, ...own])),
             [[]],
           ),
@@ -238,7 +254,7 @@ export function recordScalar(
 /** At a small size, no sequence is longer than this. */
 const MAX_ITEMS = 8;
 
-export function sequenceScalar(item: Scalar, most: Value): Scalar {
+export function sequenceScalar(item: SymbolicScalar, most: Value): SymbolicScalar {
   const room = most instanceof Term ? (most.literal as number | undefined) : undefined;
   const common = {
     few: undefined,
@@ -249,12 +265,12 @@ export function sequenceScalar(item: Scalar, most: Value): Scalar {
   };
   if (execution.isFinite) {
     const length = Math.min(room ?? Infinity, MAX_ITEMS);
-    const shape = new ShortShape(item.shape, length);
+    const shape = new ShortArrayShape(item.shape, length);
     return {
       ...common,
       shape,
       columns: [{ values: literalsFrom(0, length) }, ...Array.from({ length }, () => optional(item)).flat()],
-      initial: () => shape.sorts.map(blank),
+      initial: () => shape.sorts.map(blankTerm),
       allows: (terms) =>
         and(
           isIn(terms[0]!, { low: ZERO, high: literal(length + 1) }),
@@ -272,16 +288,16 @@ export function sequenceScalar(item: Scalar, most: Value): Scalar {
   const { theory } = shape;
   const fits = (sequence: Term): Term =>
     room === undefined ? TRUE : atMost(theory.length(sequence), literal(room));
-  const allItems = (sequence: Term, test: (terms: Tuple) => Term): Term => {
-    const i = variable("Int");
+  const allItems = (sequence: Term, test: (terms: TermTuple) => Term): Term => {
+    const i = freshVariable("Int");
     return forall(
       [i],
       implies(isIn(i, { low: ZERO, high: theory.length(sequence) }), test(theory.at(sequence, i))),
     );
   };
-  const parts = item.shape.sorts.map(variable);
+  const parts = item.shape.sorts.map(freshVariable);
   const itemKeys = item.keys(parts);
-  const positionOf = positions(theory.sort, (world, sequence) => {
+  const positionOf = positionFunction(theory.sort, (world, sequence) => {
     const { items } = sequence as Sequence;
     const keysOf = (data: readonly Datum[]) =>
       world.with(parts, data, () => itemKeys.map((key) => world.value(key)));
@@ -305,21 +321,26 @@ export function sequenceScalar(item: Scalar, most: Value): Scalar {
 }
 
 /** The terms of a value that goes into the state, or is only sought there. It is a hazard if the type does not have it. */
-export function checkedTerms(scalar: Scalar, given: Value, path: string, { isSought = false } = {}): Tuple {
-  const value = contentsOf(given);
+export function checkedTerms(
+  scalar: SymbolicScalar,
+  given: Value,
+  path: string,
+  { isSought = false } = {},
+): TermTuple {
+  const value = withDraftContents(given);
   const terms = scalar.shape.flatten(value);
   const isFull = scalar.isFull(terms);
-  hazard("room", isFull, `${path} has no room for another item`);
+  noteHazard("room", isFull, `${path} has no room for another item`);
   const [fits, message] = [scalar.shape.fits(value), `${path} gets a value outside its type`];
-  hazard("throws", not(fits), message);
+  noteHazard("throws", not(fits), message);
   const overflows = isSought ? undefined : path;
-  hazard("throws", and(fits, not(or(isFull, scalar.allows(terms)))), message, { overflows });
+  noteHazard("throws", and(fits, not(or(isFull, scalar.allows(terms)))), message, { overflows });
   return terms;
 }
 
 /** The family of the values of a type whose terms pass a test. The test must allow only values of the type. */
-export function familyOf(scalar: Scalar, test: (terms: Tuple) => Term): Segment {
-  const terms = scalar.shape.sorts.map(variable);
+export function familyOf(scalar: SymbolicScalar, test: (terms: TermTuple) => Term): Segment {
+  const terms = scalar.shape.sorts.map(freshVariable);
   return {
     when: TRUE,
     binders: terms.map((own, i) => ({
@@ -334,17 +355,17 @@ export function familyOf(scalar: Scalar, test: (terms: Tuple) => Term): Segment 
 }
 
 /** `type.values()` */
-export function allValues(scalar: Scalar): List {
+export function allValues(scalar: SymbolicScalar): SymbolicArray {
   if (scalar.isUnlimited)
-    refuse("a proof cannot list all sequences of a type: go through those in the state");
-  return new List(
+    refuseToProve("a proof cannot list all sequences of a type: go through those in the state");
+  return new SymbolicArray(
     scalar.items?.() ??
-      scalar.few?.map((terms) => single(scalar.shape.inflate(terms))) ?? [wholeFamily(scalar)],
+      scalar.few?.map((terms) => singleItemSegment(scalar.shape.inflate(terms))) ?? [wholeFamily(scalar)],
   );
 }
 
 /** If the values have subsets in them, the first such binder carries their number. */
-function wholeFamily(scalar: Scalar): Segment {
+function wholeFamily(scalar: SymbolicScalar): Segment {
   const all = familyOf(scalar, scalar.allows);
   const at = scalar.shape.sorts.indexOf("Set");
   const subsets = at < 0 ? undefined : scalar.count();
@@ -353,7 +374,7 @@ function wholeFamily(scalar: Scalar): Segment {
 }
 
 /** Symbols for the terms of any value of a type, each a function of `domain` many integers. */
-export function symbolsFor(scalar: Scalar, name: string, domain: number): FunctionSymbol[] {
+export function symbolsFor(scalar: SymbolicScalar, name: string, domain: number): FunctionSymbol[] {
   return scalar.shape.sorts.map((sort, i) => {
     const symbol = new FunctionSymbol(name, Array<string>(domain).fill("Int"), sort);
     symbol.values = scalar.columns[i]!.values;

@@ -1,33 +1,33 @@
 /** Sets, sets of messages and bags in a symbolic state. A set is a relation, and a bag a function that counts copies. */
 
-import { every, filter, find, some } from "../code/array-methods.ts";
+import { everyInArray, filterArray, findInArray, someInArray } from "../code/array-methods.ts";
 import { itemsOf } from "../code/lists.ts";
-import { allEqual, and, atMost, below, equals, ite, not } from "../logic/formulas.ts";
+import { allEqual, and, atMost, equals, ite, lessThan, not } from "../logic/formulas.ts";
 import { substitution } from "../logic/quantifiers.ts";
 import { isIn } from "../logic/sizes.ts";
-import { plus, shifted } from "../logic/sums.ts";
-import { FALSE, literal, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { plus, plusConstant } from "../logic/sums.ts";
+import { FALSE, freshVariable, literal, ONE, Term, TRUE, ZERO } from "../logic/term.ts";
 import { iterate } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
-import { type Entries, instanceOf, lookUp, methods } from "../values/built-in.ts";
-import { call, maySourceBe, native } from "../values/callable.ts";
+import { type BuiltInEntries, builtInMethods, lookUpBuiltIn, receiverOfClass } from "../values/built-in.ts";
+import { call, mayHaveSource, nativeFunction } from "../values/callable.ts";
 import { Collection } from "../values/collection.ts";
-import { hazard, refuse } from "../values/execution.ts";
+import { noteHazard, refuseToProve } from "../values/execution.ts";
 import { Journal } from "../values/journal.ts";
-import { List } from "../values/list.ts";
-import { Fields } from "../values/record.ts";
-import { dropDeterminedBinders, type Segment, single } from "../values/segment.ts";
-import { casesOf, contentsOf, distribute, is, merge, type Value } from "../values/value.ts";
-import { Draft } from "./draft.ts";
-import { checkedTerms, familyOf, type Tuple } from "./scalars.ts";
-import type { Form } from "./types.ts";
+import { SymbolicArray } from "../values/list.ts";
+import { SymbolicRecord } from "../values/record.ts";
+import { dropDeterminedBinders, type Segment, singleItemSegment } from "../values/segment.ts";
+import { casesOf, isExactly, mapCases, mergeValues, type Value, withDraftContents } from "../values/value.ts";
+import { SymbolicDraft } from "./draft.ts";
+import { checkedTerms, familyOf, type TermTuple } from "./scalars.ts";
+import type { TypeStructure } from "./types.ts";
 
-export class SetDraft extends Draft {
-  get #form(): Form & { kind: "set" } {
-    return this.position.part.type.form as Form & { kind: "set" };
+export class SymbolicSetDraft extends SymbolicDraft {
+  get #form(): TypeStructure & { kind: "set" } {
+    return this.position.part.type.form as TypeStructure & { kind: "set" };
   }
 
-  #has(element: Tuple): Term {
+  #has(element: TermTuple): Term {
     const [held] = this.leafTerms(element);
     return this.#form.isBag ? atMost(ONE, held!) : held!;
   }
@@ -36,32 +36,32 @@ export class SetDraft extends Draft {
     return this.#has(this.#sought(value));
   }
 
-  #sought(value: Value): Tuple {
+  #sought(value: Value): TermTuple {
     return checkedTerms(this.#form.scalar, value, this.noun, { isSought: true });
   }
 
   /** The elements whose terms pass a test. */
-  elements(test: (element: Tuple) => Term = () => TRUE): List {
+  elements(test: (element: TermTuple) => Term = () => TRUE): SymbolicArray {
     const { scalar, isBag } = this.#form;
     const { part, store, keys } = this.position;
     const slots = part.slots?.map((slot) => slot.map(substitution(part.keys, keys)));
     const candidates = slots ? [...slots, ...(store.added.get(part.leaf) ?? [])] : part.listed;
     if (candidates === undefined) {
       const all = familyOf(scalar, (element) => and(this.#has(element), test(element)));
-      return new List([dropDeterminedBinders(isBag ? this.#withCopies(all) : all)]);
+      return new SymbolicArray([dropDeterminedBinders(isBag ? this.#withCopies(all) : all)]);
     }
     const segments = candidates.map((element, i) => {
       const repeats = slots ? candidates.slice(0, i).map((other) => allEqual(other, element)) : [];
       const isThere = isBag
-        ? below(plus(...repeats.map((one) => ite(one, ONE, ZERO))), this.leafTerms(element)[0]!)
+        ? lessThan(plus(...repeats.map((one) => ite(one, ONE, ZERO))), this.leafTerms(element)[0]!)
         : and(this.#has(element), ...repeats.map(not));
-      return single(scalar.shape.inflate(element), and(isThere, test(element)));
+      return singleItemSegment(scalar.shape.inflate(element), and(isThere, test(element)));
     });
-    return new List(segments);
+    return new SymbolicArray(segments);
   }
 
   #withCopies(all: Segment): Segment {
-    const copy = variable("Int");
+    const copy = freshVariable("Int");
     const [copies] = this.leafTerms(all.binders.map((binder) => binder.variable));
     const span = { low: ZERO, high: copies! };
     const guard = and(all.guard, isIn(copy, span));
@@ -77,7 +77,7 @@ export class SetDraft extends Draft {
     return new Collection(this.#form.isBag ? "bag" : "set", this.elements());
   }
 
-  items(): List {
+  items(): SymbolicArray {
     const items = this.elements();
     items.source = () => [this.position.store.terms(this.position.part.leaf)];
     return items;
@@ -91,7 +91,7 @@ export class SetDraft extends Draft {
     });
   }
 
-  #write(element: Tuple, value: Term): void {
+  #write(element: TermTuple, value: Term): void {
     const { part, store, keys } = this.current;
     store.write(part.leaf, [...keys, ...element], [value]);
   }
@@ -103,14 +103,15 @@ export class SetDraft extends Draft {
   add(value: Value): this {
     const [{ scalar, isBag, capacity }, { part, store }] = [this.#form, this.position];
     const element = checkedTerms(scalar, value, this.noun);
-    this.#write(element, isBag ? shifted(this.leafTerms(element)[0]!, 1) : TRUE);
+    this.#write(element, isBag ? plusConstant(this.leafTerms(element)[0]!, 1) : TRUE);
     if (part.slots === undefined) return this;
-    if (Journal.current !== undefined) refuse("this loop is too long to be written out at a small size");
+    if (Journal.current !== undefined)
+      refuseToProve("this loop is too long to be written out at a small size");
     store.added.set(part.leaf, [...(store.added.get(part.leaf) ?? []), element]);
     if (capacity instanceof Term)
-      hazard(
+      noteHazard(
         "limit",
-        below(capacity, this.elements().length),
+        lessThan(capacity, this.elements().length),
         `${this.noun} has no room for another element`,
       );
     return this;
@@ -118,8 +119,8 @@ export class SetDraft extends Draft {
 
   take(value: Value): void {
     const element = this.#sought(value);
-    hazard("throws", not(this.#has(element)), `${this.noun} has no copy of this message`);
-    this.#write(element, shifted(this.leafTerms(element)[0]!, -1));
+    noteHazard("throws", not(this.#has(element)), `${this.noun} has no copy of this message`);
+    this.#write(element, plusConstant(this.leafTerms(element)[0]!, -1));
   }
 
   delete(value: Value): Term {
@@ -131,72 +132,82 @@ export class SetDraft extends Draft {
 
   match(pattern: Value): Value {
     const { fields, scalar } = this.#form;
-    if (!(pattern instanceof Fields) || fields === undefined)
-      refuse("match takes some fields of a record or a message");
+    if (!(pattern instanceof SymbolicRecord) || fields === undefined)
+      refuseToProve("match takes some fields of a record or a message");
     const stray = pattern.names.find((name) => name !== "type" && !fields.has(name));
-    hazard("throws", literal(stray !== undefined), `${stray} is not a field of the elements of ${this.noun}`);
+    noteHazard(
+      "throws",
+      literal(stray !== undefined),
+      `${stray} is not a field of the elements of ${this.noun}`,
+    );
     const sought = [...fields].flatMap(([name, field]): readonly (Term | undefined)[] =>
       pattern.names.includes(name)
         ? checkedTerms(field, pattern.get(name), `${this.noun}.${name}`, { isSought: true })
         : field.columns.map(() => undefined),
     );
     if (pattern.names.includes("type") && !fields.has("type")) {
-      const sample = scalar.shape.inflate(scalar.shape.sorts.map(variable)) as Fields;
+      const sample = scalar.shape.inflate(scalar.shape.sorts.map(freshVariable)) as SymbolicRecord;
       const tag = sample.get("type");
       if (tag instanceof Term)
-        hazard("throws", not(is(pattern.get("type"), tag)), `${this.noun} has no messages of this type`);
+        noteHazard(
+          "throws",
+          not(isExactly(pattern.get("type"), tag)),
+          `${this.noun} has no messages of this type`,
+        );
     }
     const fitting = this.elements((element) =>
       and(...sought.flatMap((term, i) => (term ? [equals(element[i]!, term)] : []))),
     );
     const first = iterate(fitting, (item) => ({ when: TRUE, value: item }));
-    return merge(first.when, first.value, undefined);
+    return mergeValues(first.when, first.value, undefined);
   }
 
   override read(key: Term): Value {
     if (key.literal === "size") return this.elements().length;
-    return lookUp(this.#form.isBag ? OF_BAGS : OF_SETS, key.literal);
+    return lookUpBuiltIn(this.#form.isBag ? OF_BAGS : OF_SETS, key.literal);
   }
 }
 
 /** The callbacks of a set get only the element. */
 const asking =
-  (query: (list: List, test: Value) => Value) =>
-  (set: SetDraft, test: Value): Value => {
-    if (maySourceBe(test, ({ length }) => length > 1))
-      refuse(`the test for ${set.noun} gets only the element: for an index, query ${set.noun}.values()`);
+  (query: (list: SymbolicArray, test: Value) => Value) =>
+  (set: SymbolicSetDraft, test: Value): Value => {
+    if (mayHaveSource(test, ({ length }) => length > 1))
+      refuseToProve(
+        `the test for ${set.noun} gets only the element: for an index, query ${set.noun}.values()`,
+      );
     return query(
       set.items(),
-      native((element) => call(test, element)),
+      nativeFunction((element) => call(test, element)),
     );
   };
 
-const COMMON: Entries<[SetDraft]> = {
+const COMMON: BuiltInEntries<[SymbolicSetDraft]> = {
   values: ["", (set) => set.elements()],
   has: ["element", (set, value) => set.has(value)],
-  some: ["callback", asking(some)],
-  every: ["callback", asking(every)],
-  find: ["callback", asking(find)],
-  count: ["callback", asking((list, test) => filter(list, test).length)],
-  match: ["object", (set, pattern) => distribute(patternOf(pattern), (one) => set.match(one))],
+  some: ["callback", asking(someInArray)],
+  every: ["callback", asking(everyInArray)],
+  find: ["callback", asking(findInArray)],
+  count: ["callback", asking((list, test) => filterArray(list, test).length)],
+  match: ["object", (set, pattern) => mapCases(patternOf(pattern), (one) => set.match(one))],
   clear: ["", (set) => set.clear()],
   send: ["element", (set, value) => void set.add(value)],
 };
 
-const OF_SETS = methods("a set", instanceOf(SetDraft), {
+const OF_SETS = builtInMethods("a set", receiverOfClass(SymbolicSetDraft), {
   ...COMMON,
   add: ["element", (set, value) => set.add(value)],
   delete: ["element", (set, value) => set.delete(value)],
 });
 
-const OF_BAGS = methods("a bag", instanceOf(SetDraft), {
+const OF_BAGS = builtInMethods("a bag", receiverOfClass(SymbolicSetDraft), {
   ...COMMON,
   take: ["element", (bag, value) => bag.take(value)],
 });
 
 /** The real `match` also reads the fields that a state does not list, such as `spent`. */
 function patternOf(given: Value): Value {
-  if (casesOf(given).some(({ value }) => value instanceof Draft && value.isWholeState))
-    refuse("a proof cannot take the whole state as a pattern: write match({ ...s })");
-  return contentsOf(given);
+  if (casesOf(given).some(({ value }) => value instanceof SymbolicDraft && value.isWholeState))
+    refuseToProve("a proof cannot take the whole state as a pattern: write match({ ...s })");
+  return withDraftContents(given);
 }

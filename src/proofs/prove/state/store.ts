@@ -1,45 +1,45 @@
 /** A symbolic state. Each *leaf* of the state's type is a function from indices to terms, and a write changes it at some of them. */
 
-import { entry } from "../../../base/entry.ts";
-import { allEqual, and, given, ite, or } from "../logic/formulas.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { allEqual, and, ite, or, simplifyGiven } from "../logic/formulas.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
-import { along, type CodeLocation, execution, refuse, where } from "../values/execution.ts";
-import { Cell, type Holdable, Journal, type StateTable } from "../values/journal.ts";
-import type { Tuple } from "./scalars.ts";
+import { along, type CodeLocation, execution, refuseToProve, runWhere } from "../values/execution.ts";
+import { type Holdable, Journal, MutableCell, type StateTable } from "../values/journal.ts";
+import type { TermTuple } from "./scalars.ts";
 
-export interface Leaf {
+export interface StateLeaf {
   /** Variables for the indices of the arrays around it, and for a set also for the terms of an element. */
-  readonly keys: Tuple;
+  readonly keys: TermTuple;
   /** Whether it is a set or a bag, and so false or 0 at all but a few keys. */
   readonly isSet?: boolean;
   /** Whether it only counts how often a part was replaced, which no real state shows. */
   readonly isGeneration?: boolean;
   /** Its terms in a fresh state. */
-  initial(): Tuple;
+  initial(): TermTuple;
 }
 
 /** The variables that have the terms of a leaf at some keys during a loop. */
 interface Held {
-  readonly leaf: Leaf;
-  readonly keys: Tuple;
-  readonly cells: readonly Cell[];
+  readonly leaf: StateLeaf;
+  readonly keys: TermTuple;
+  readonly cells: readonly MutableCell[];
 }
 
 export class Store {
   isWritable = false;
-  readonly #start: (leaf: Leaf) => Tuple;
-  readonly #changed: Map<Leaf, Tuple>;
-  readonly #used = new Set<Leaf>();
-  readonly #tables = new Map<Leaf, StateTable>();
+  readonly #start: (leaf: StateLeaf) => TermTuple;
+  readonly #changed: Map<StateLeaf, TermTuple>;
+  readonly #used = new Set<StateLeaf>();
+  readonly #tables = new Map<StateLeaf, StateTable>();
   #held: readonly Held[] = [];
   /** What was added to each set, anywhere. */
-  readonly added: Map<Leaf, readonly Tuple[]>;
+  readonly added: Map<StateLeaf, readonly TermTuple[]>;
   /** For each leaf that this copy has written: on which paths, and the last code that does. */
-  readonly written = new Map<Leaf, { readonly when: Term; readonly place: CodeLocation }>();
+  readonly written = new Map<StateLeaf, { readonly when: Term; readonly place: CodeLocation }>();
 
   /** @param start gives the terms of a leaf that was not written */
-  constructor(start: (leaf: Leaf) => Tuple, from?: Store) {
+  constructor(start: (leaf: StateLeaf) => TermTuple, from?: Store) {
     this.#start = start;
     this.#changed = new Map(from ? from.#changed : []);
     this.added = new Map(from?.added);
@@ -50,7 +50,7 @@ export class Store {
   }
 
   /** The terms of a leaf, in which its keys are free. The array stays the same until the leaf is written. */
-  terms(leaf: Leaf): Tuple {
+  terms(leaf: StateLeaf): TermTuple {
     this.#used.add(leaf);
     // The terms are kept, so they must be right on every path, and not only on the one that asks first.
     if (!this.#changed.has(leaf))
@@ -73,24 +73,24 @@ export class Store {
     for (const [leaf, terms] of this.#changed) this.#changed.set(leaf, terms.map(rewrite));
   }
 
-  read(leaf: Leaf, keys: Tuple): Tuple {
+  read(leaf: StateLeaf, keys: TermTuple): TermTuple {
     const held = this.#held.filter((one) => one.leaf === leaf);
     if (!held.some((one) => allEqual(one.keys, keys) === TRUE))
       Journal.current?.reads.push({ target: leaf, keys: leaf.keys, at: allEqual(keys, leaf.keys) });
     return held.reduce(
       (terms, one) =>
         terms.map((term, i) =>
-          ite(given(allEqual(one.keys, keys), execution.path), one.cells[i]!.value as Term, term),
+          ite(simplifyGiven(allEqual(one.keys, keys), execution.path), one.cells[i]!.value as Term, term),
         ),
       this.terms(leaf).map(substitution(leaf.keys, keys)),
     );
   }
 
   /** Writes wherever the keys begin with `keys`. */
-  write(leaf: Leaf, keys: Tuple, values: Tuple): void {
+  write(leaf: StateLeaf, keys: TermTuple, values: TermTuple): void {
     const held = this.#held.filter((one) => one.leaf === leaf);
     for (const one of held)
-      where(
+      runWhere(
         allEqual(keys, one.keys),
         () => one.cells.forEach((cell, i) => void cell.assign(values[i])),
         undefined,
@@ -105,8 +105,8 @@ export class Store {
     }
   }
 
-  #hold<T>(leaf: Leaf, keys: Tuple, code: () => T): T {
-    const [outer, cells] = [this.#held, this.read(leaf, keys).map((term) => new Cell(term))];
+  #hold<T>(leaf: StateLeaf, keys: TermTuple, code: () => T): T {
+    const [outer, cells] = [this.#held, this.read(leaf, keys).map((term) => new MutableCell(term))];
     this.#held = [...outer, { leaf, keys, cells }];
     let result: T;
     try {
@@ -122,8 +122,8 @@ export class Store {
     return result;
   }
 
-  #tableOf(leaf: Leaf): StateTable {
-    return entry(this.#tables, leaf, () => ({
+  #tableOf(leaf: StateLeaf): StateTable {
+    return getOrCreate(this.#tables, leaf, () => ({
       keys: leaf.keys,
       terms: () => this.terms(leaf),
       showing: (terms, code) => {
@@ -138,8 +138,8 @@ export class Store {
     }));
   }
 
-  #writeAt(leaf: Leaf, at: Term, values: Tuple, holdable: Holdable | undefined): void {
-    if (!this.isWritable) refuse("only the body of an action may change the state");
+  #writeAt(leaf: StateLeaf, at: Term, values: TermTuple, holdable: Holdable | undefined): void {
+    if (!this.isWritable) refuseToProve("only the body of an action may change the state");
     const [old, earlier, { path: when, place }] = [this.terms(leaf), this.written.get(leaf), execution];
     this.written.set(leaf, { when: or(earlier?.when ?? FALSE, when), place });
     this.#changed.set(
@@ -158,7 +158,7 @@ export class Store {
         this.#changed.set(leaf, old);
         this.written.set(leaf, earlier ?? { when: FALSE, place });
       },
-      redo: (elsewhere, others) => this.#writeAt(leaf, elsewhere, others as Tuple, holdable),
+      redo: (elsewhere, others) => this.#writeAt(leaf, elsewhere, others as TermTuple, holdable),
     });
   }
 }

@@ -1,56 +1,77 @@
 /** `subset` and `majority`: a flag for each element if those are few, and otherwise a set whose size is known. */
 
-import { slice } from "../code/lists.ts";
+import { sliceList } from "../code/lists.ts";
 import { computedTerm } from "../logic/computed.ts";
-import { FiniteSet, keyOf, type Literal } from "../logic/data.ts";
+import { FiniteSet, type Literal, tupleKey } from "../logic/data.ts";
 import { allEqual, and, atMost, greatest, ite, not } from "../logic/formulas.ts";
-import { lengthOf, member, type Span, setOf, size, within } from "../logic/sizes.ts";
+import {
+  type IntegerSpan,
+  isSetMember,
+  isSubsetOfSpan,
+  setComprehension,
+  setSize,
+  spanLength,
+} from "../logic/sizes.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
 import { plus } from "../logic/sums.ts";
-import { FALSE, freeIn, literal, ONE, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
-import { refuse } from "../values/execution.ts";
-import { List } from "../values/list.ts";
+import {
+  FALSE,
+  freeVariablesIn,
+  freshVariable,
+  literal,
+  ONE,
+  type Sort,
+  Term,
+  TRUE,
+  ZERO,
+} from "../logic/term.ts";
+import { refuseToProve } from "../values/execution.ts";
+import { SymbolicArray } from "../values/list.ts";
 import { isAtMost } from "../values/numbers.ts";
-import { positions } from "../values/positions.ts";
-import { family, single } from "../values/segment.ts";
+import { positionFunction } from "../values/positions.ts";
+import { familyOverSpan, singleItemSegment } from "../values/segment.ts";
 import { allItems, Shape } from "../values/shapes.ts";
-import type { Single, Value } from "../values/value.ts";
-import { allValues, flagScalar, type Scalar, type Tuple } from "./scalars.ts";
+import type { SingleValue, Value } from "../values/value.ts";
+import { allValues, flagScalar, type SymbolicScalar, type TermTuple } from "./scalars.ts";
 
 /** With more elements, the subsets are not listed. */
 const MAX_LISTED = 7;
 /** With more elements, subsets come in the order of their sizes first. */
 const MAX_FLAGS = 16;
 
-export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
+export function subsetScalar(of: SymbolicScalar, least: Term, most: Value): SymbolicScalar {
   const span = of.shape.key === "Int" ? of.columns[0]!.span : undefined;
   const flags =
     of.few !== undefined && (of.few.length <= MAX_FLAGS || span === undefined) ? of.few : undefined;
   if (flags === undefined && span === undefined)
-    refuse("a proof needs nodes, a range or a small type in a subset");
-  if (span !== undefined && freeIn([span.low, span.high]).length > 0)
-    refuse("a proof cannot follow the subsets of a type that changes in a loop: count with filter");
+    refuseToProve("a proof needs nodes, a range or a small type in a subset");
+  if (span !== undefined && freeVariablesIn([span.low, span.high]).length > 0)
+    refuseToProve("a proof cannot follow the subsets of a type that changes in a loop: count with filter");
   const shape = flags ? new FlagsShape(of, flags) : new SetShape(of, span!);
-  const count = (terms: Tuple): Term =>
-    flags ? plus(...terms.map((flag) => ite(flag, ONE, ZERO))) : size(terms[0]!);
-  const allows = (terms: Tuple): Term =>
-    and(flags ? TRUE : within(terms[0]!, span!), atMost(least, count(terms)), isAtMost(count(terms), most));
+  const count = (terms: TermTuple): Term =>
+    flags ? plus(...terms.map((flag) => ite(flag, ONE, ZERO))) : setSize(terms[0]!);
+  const allows = (terms: TermTuple): Term =>
+    and(
+      flags ? TRUE : isSubsetOfSpan(terms[0]!, span!),
+      atMost(least, count(terms)),
+      isAtMost(count(terms), most),
+    );
   const masks =
     flags && flags.length <= MAX_LISTED
       ? Array.from({ length: 2 ** flags.length }, (_, mask) =>
           flags.map((_, i) => literal((mask >> i) % 2 === 1)),
         )
       : undefined;
-  const positionOf = positions("Set", (world, set) => {
+  const positionOf = positionFunction("Set", (world, set) => {
     const elements = (set as FiniteSet).elements.toReversed() as number[];
-    return (world.value(lengthOf(span!)) as number) > MAX_FLAGS ? [elements.length, ...elements] : elements;
+    return (world.value(spanLength(span!)) as number) > MAX_FLAGS ? [elements.length, ...elements] : elements;
   });
   return {
     shape,
     count: () =>
       computedTerm([of.count(), ifOfBounds(least) ?? ZERO, ifOfBounds(most) ?? of.count()], subsetsOf),
     columns: flags?.flatMap(() => flagScalar.columns) ?? [{}],
-    initial: () => shape.flatten(slice(allValues(of), ZERO, greatest(least, ZERO))),
+    initial: () => shape.flatten(sliceList(allValues(of), ZERO, greatest(least, ZERO))),
     allows,
     isFull: () => FALSE,
     isUnlimited: false,
@@ -64,8 +85,8 @@ export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
     },
     encode(value) {
       if (flags === undefined) return [new FiniteSet(value as Literal[])];
-      const chosen = (value as unknown[]).map((element) => keyOf(of.encode(element)!));
-      return flags.map((terms) => chosen.includes(keyOf(terms.map((term) => term.literal!))));
+      const chosen = (value as unknown[]).map((element) => tupleKey(of.encode(element)!));
+      return flags.map((terms) => chosen.includes(tupleKey(terms.map((term) => term.literal!))));
     },
     isVolatile: of.isVolatile === true,
   };
@@ -87,70 +108,72 @@ function subsetsOf([elements, least, most]: number[]): number {
 
 abstract class SubsetShape extends Shape {
   readonly key: string;
-  protected readonly of: Scalar;
+  protected readonly of: SymbolicScalar;
 
   /** @param domain terms that say which elements there are */
-  constructor(of: Scalar, domain: Tuple) {
+  constructor(of: SymbolicScalar, domain: TermTuple) {
     super();
     this.key = `${this.constructor.name} ${of.shape.key} ${domain.map(({ id }) => id)}`;
     this.of = of;
   }
 
-  protected fitsSingle(value: Single): Term {
+  protected fitsSingle(value: SingleValue): Term {
     const { shape, allows } = this.of;
-    if (!(value instanceof List)) return FALSE;
+    if (!(value instanceof SymbolicArray)) return FALSE;
     return allItems(value, (item) => and(shape.fits(item), allows(shape.flatten(item))));
   }
 
   /** Compares terms, since a type takes a value in several forms: a subset in any order, a message for a record. */
-  protected has(items: Single, element: Tuple): Term {
-    return not(allItems(items as List, (item) => not(allEqual(this.of.shape.flatten(item), element))));
+  protected has(items: SingleValue, element: TermTuple): Term {
+    return not(
+      allItems(items as SymbolicArray, (item) => not(allEqual(this.of.shape.flatten(item), element))),
+    );
   }
 }
 
 class FlagsShape extends SubsetShape {
   readonly sorts: readonly Sort[];
-  readonly #elements: readonly Tuple[];
+  readonly #elements: readonly TermTuple[];
   readonly #values: readonly Value[];
 
-  constructor(of: Scalar, elements: readonly Tuple[]) {
+  constructor(of: SymbolicScalar, elements: readonly TermTuple[]) {
     super(of, elements.flat());
     this.sorts = elements.map(() => "Bool");
     this.#elements = elements;
     this.#values = elements.map((terms) => of.shape.inflate(terms));
   }
 
-  inflate(flags: Tuple): List {
-    return new List(
-      this.#values.map((value, i) => single(value, flags[i])),
+  inflate(flags: TermTuple): SymbolicArray {
+    return new SymbolicArray(
+      this.#values.map((value, i) => singleItemSegment(value, flags[i])),
       true,
     );
   }
 
-  protected flattenSingle(value: Single): Term[] {
+  protected flattenSingle(value: SingleValue): Term[] {
     return this.#elements.map((element) => this.has(value, element));
   }
 }
 
 class SetShape extends SubsetShape {
   readonly sorts = ["Set"];
-  readonly #span: Span;
+  readonly #span: IntegerSpan;
 
-  constructor(of: Scalar, span: Span) {
+  constructor(of: SymbolicScalar, span: IntegerSpan) {
     super(of, [span.low, span.high]);
     this.#span = span;
   }
 
-  inflate([whole]: Tuple): List {
-    const all = family(this.#span, (element) => element, this.of.columns[0]!.isNode);
-    return new List([{ ...all, guard: member(all.item as Term, whole!), whole }], true);
+  inflate([whole]: TermTuple): SymbolicArray {
+    const all = familyOverSpan(this.#span, (element) => element, this.of.columns[0]!.isNode);
+    return new SymbolicArray([{ ...all, guard: isSetMember(all.item as Term, whole!), whole }], true);
   }
 
-  protected flattenSingle(value: Single): Term[] {
-    const element = variable("Int");
+  protected flattenSingle(value: SingleValue): Term[] {
+    const element = freshVariable("Int");
     const isThere = this.has(value, [element]);
-    const [first] = (value as List).segments;
-    const isWhole = first?.whole?.sort === "Set" && isThere === member(element, first.whole);
-    return [isWhole ? first.whole! : setOf(element, isThere, this.#span)];
+    const [first] = (value as SymbolicArray).segments;
+    const isWhole = first?.whole?.sort === "Set" && isThere === isSetMember(element, first.whole);
+    return [isWhole ? first.whole! : setComprehension(element, isThere, this.#span)];
   }
 }

@@ -1,66 +1,66 @@
-import { below, not } from "../logic/formulas.ts";
-import type { Span } from "../logic/sizes.ts";
-import { minus, shifted } from "../logic/sums.ts";
+import { lessThan, not } from "../logic/formulas.ts";
+import type { IntegerSpan } from "../logic/sizes.ts";
+import { minus, plusConstant } from "../logic/sums.ts";
 import type { Term } from "../logic/term.ts";
-import { instanceOf, lookUp, methods } from "../values/built-in.ts";
-import { execution, hazard, noteExtent, refuse } from "../values/execution.ts";
-import { Unique } from "../values/journal.ts";
-import { Fields } from "../values/record.ts";
+import { builtInMethods, lookUpBuiltIn, receiverOfClass } from "../values/built-in.ts";
+import { execution, noteExtent, noteHazard, refuseToProve } from "../values/execution.ts";
+import { UniqueObject } from "../values/journal.ts";
+import { SymbolicRecord } from "../values/record.ts";
 import { SOME_TEXT } from "../values/texts.ts";
-import { contentsOf, requireFixed, type Value } from "../values/value.ts";
-import { allValues, rangeScalar, recordScalar, type Scalar } from "./scalars.ts";
+import { requireFixed, type Value, withDraftContents } from "../values/value.ts";
+import { allValues, rangeScalar, recordScalar, type SymbolicScalar } from "./scalars.ts";
 
 /** The indices of an array. */
-export interface Index {
-  readonly span: Span;
+export interface IndexRange {
+  readonly span: IntegerSpan;
   readonly isNode: boolean;
 }
 
-export type Form =
-  | { readonly kind: "value"; readonly scalar: Scalar; readonly index?: Index }
+export type TypeStructure =
+  | { readonly kind: "value"; readonly scalar: SymbolicScalar; readonly index?: IndexRange }
   | {
       readonly kind: "record";
-      readonly fields: ReadonlyMap<string, Type>;
+      readonly fields: ReadonlyMap<string, SymbolicType>;
       readonly volatile: ReadonlySet<string>;
     }
-  | { readonly kind: "array"; readonly index: Index; readonly element: Type }
+  | { readonly kind: "array"; readonly index: IndexRange; readonly element: SymbolicType }
   | {
       readonly kind: "set";
-      readonly scalar: Scalar;
+      readonly scalar: SymbolicScalar;
       readonly isBag: boolean;
       readonly capacity: Value;
-      readonly fields?: ReadonlyMap<string, Scalar> | undefined;
+      readonly fields?: ReadonlyMap<string, SymbolicScalar> | undefined;
     }
   /** Its scalar is a sequence. */
-  | { readonly kind: "list"; readonly scalar: Scalar }
-  | { readonly kind: "volatile"; readonly type: Type };
+  | { readonly kind: "list"; readonly scalar: SymbolicScalar }
+  | { readonly kind: "volatile"; readonly type: SymbolicType };
 
-export class Type extends Unique {
+export class SymbolicType extends UniqueObject {
   readonly noun = "a type";
-  readonly form: Form;
+  readonly form: TypeStructure;
   /** The fields that `withHistory` has added, if this is the type of a whole state. */
   readonly history: readonly string[];
-  #scalar: Scalar | undefined;
+  #scalar: SymbolicScalar | undefined;
 
-  constructor(form: Form, history: readonly string[] = []) {
+  constructor(form: TypeStructure, history: readonly string[] = []) {
     super();
     this.form = form;
     this.history = history;
   }
 
   /** The type as that of an immutable value. */
-  get scalar(): Scalar {
+  get scalar(): SymbolicScalar {
     const { form } = this;
     if (form.kind === "value") return form.scalar;
     if (form.kind !== "record")
-      return refuse(
+      return refuseToProve(
         `${form.kind === "array" ? "an array" : `a ${form.kind}`} cannot be a value inside another type`,
       );
     this.#scalar ??= recordScalar(this.fieldScalars!, { isVolatile: form.volatile.size > 0 });
     return this.#scalar;
   }
 
-  get fieldScalars(): ReadonlyMap<string, Scalar> | undefined {
+  get fieldScalars(): ReadonlyMap<string, SymbolicScalar> | undefined {
     return this.form.kind === "record"
       ? new Map([...this.form.fields].map(([name, { scalar }]) => [name, scalar]))
       : undefined;
@@ -68,7 +68,7 @@ export class Type extends Unique {
 
   override read(key: Term): Value {
     if (key.literal === "initial") return frozenCopy(this.scalar.shape.inflate(this.scalar.initial()));
-    if (key.literal === "print" && this.form.kind !== "volatile") return lookUp(METHODS, "print");
+    if (key.literal === "print" && this.form.kind !== "volatile") return lookUpBuiltIn(METHODS, "print");
     if (this.form.kind !== "value") return super.read(key);
     const span = this.form.index?.span;
     switch (key.literal) {
@@ -77,20 +77,20 @@ export class Type extends Unique {
       case "low":
         return span?.low ?? super.read(key);
       case "high":
-        return span ? shifted(span.high, -1) : super.read(key);
+        return span ? plusConstant(span.high, -1) : super.read(key);
       default:
-        return lookUp(METHODS, key.literal);
+        return lookUpBuiltIn(METHODS, key.literal);
     }
   }
 }
 
 /** The initial value of a record is a constant of its own, and not the object that the state has for it. */
 const frozenCopy = (value: Value): Value =>
-  value instanceof Fields
-    ? new Fields(value.entries().map(([name, field]) => [name, frozenCopy(field)])).frozen()
+  value instanceof SymbolicRecord
+    ? new SymbolicRecord(value.entries().map(([name, field]) => [name, frozenCopy(field)])).frozen()
     : value;
 
-const METHODS = methods("a type", instanceOf(Type), {
+const METHODS = builtInMethods("a type", receiverOfClass(SymbolicType), {
   values: [
     "",
     ({ scalar }) => {
@@ -101,7 +101,11 @@ const METHODS = methods("a type", instanceOf(Type), {
   print: [
     "value ...ignored",
     ({ scalar }, value) => {
-      hazard("limit", not(scalar.shape.fits(contentsOf(value))), "this type cannot print that value");
+      noteHazard(
+        "limit",
+        not(scalar.shape.fits(withDraftContents(value))),
+        "this type cannot print that value",
+      );
       execution.doubts.add("print");
       return SOME_TEXT;
     },
@@ -111,26 +115,27 @@ const METHODS = methods("a type", instanceOf(Type), {
 export const MISPLACED_HISTORY =
   "a proof cannot follow history within another state, or in a system that was built before: apply withHistory last, and prove the model that it returns";
 
-export const asStateType = (value: Value): Type =>
-  requireFixed(value, "a type", (one) => one instanceof Type);
+export const asStateType = (value: Value): SymbolicType =>
+  requireFixed(value, "a type", (one) => one instanceof SymbolicType);
 
-export function asType(value: Value): Type {
+export function asType(value: Value): SymbolicType {
   const type = asStateType(value);
-  return type.history.length > 0 ? refuse(MISPLACED_HISTORY) : type;
+  return type.history.length > 0 ? refuseToProve(MISPLACED_HISTORY) : type;
 }
 
-export const valueType = (scalar: Scalar): Type => new Type({ kind: "value", scalar });
+export const valueType = (scalar: SymbolicScalar): SymbolicType =>
+  new SymbolicType({ kind: "value", scalar });
 
 /** The integers from `low` to `high`, both included. */
-export function rangeType(low: Term, high: Term, isNode = false): Type {
-  hazard("throws", below(high, low), "a range needs two integers, the lower first");
-  const index = { span: { low, high: shifted(high, 1) }, isNode };
-  return new Type({ kind: "value", scalar: rangeScalar(index.span, isNode), index });
+export function rangeType(low: Term, high: Term, isNode = false): SymbolicType {
+  noteHazard("throws", lessThan(high, low), "a range needs two integers, the lower first");
+  const index = { span: { low, high: plusConstant(high, 1) }, isNode };
+  return new SymbolicType({ kind: "value", scalar: rangeScalar(index.span, isNode), index });
 }
 
-export function recordType(entries: readonly (readonly [string, Value])[]): Type {
+export function recordType(entries: readonly (readonly [string, Value])[]): SymbolicType {
   const marked = entries.map(([name, value]) => [name, asType(value)] as const);
-  return new Type({
+  return new SymbolicType({
     kind: "record",
     fields: new Map(
       marked.map(([name, type]) => [name, type.form.kind === "volatile" ? type.form.type : type]),

@@ -1,6 +1,6 @@
 /** What a proof has to show of states and of steps: the conjuncts, the properties, and the rules of refinement. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import {
   answersAreTrue,
   isOrdered,
@@ -11,8 +11,8 @@ import {
   pullsAreAllowed,
   pushesAreAllowed,
 } from "../ado/rules.ts";
-import { itemsOf, passesSome } from "../code/lists.ts";
-import { field } from "../code/members.ts";
+import { itemsOf, someItemPasses } from "../code/lists.ts";
+import { readNamedMember } from "../code/members.ts";
 import { and, atMost, not, or, precedes } from "../logic/formulas.ts";
 import { exists } from "../logic/quantifiers.ts";
 import { FALSE, type FunctionSymbol, literal, type Term, TRUE, ZERO } from "../logic/term.ts";
@@ -20,23 +20,23 @@ import type { Store } from "../state/store.ts";
 import { call, callWith } from "../values/callable.ts";
 import { dataOf } from "../values/data.ts";
 import { sameViews } from "../values/equality.ts";
-import { type ExecutionNotes, execute, hazard, refuse, where } from "../values/execution.ts";
-import { List } from "../values/list.ts";
-import { Fields } from "../values/record.ts";
+import { type ExecutionNotes, execute, noteHazard, refuseToProve, runWhere } from "../values/execution.ts";
+import { SymbolicArray } from "../values/list.ts";
+import { SymbolicRecord } from "../values/record.ts";
 import { interval, renamed, variablesOf } from "../values/segment.ts";
 import { requirePrintable } from "../values/texts.ts";
 import {
   fixedText,
-  holdsOf,
-  integer,
-  is,
+  holdsForCase,
+  integerTermOf,
+  isExactly,
   isNullish,
+  isTruthy,
   Opaque,
-  truth,
   typeOf,
   type Value,
 } from "../values/value.ts";
-import type { Formula, SymbolicSystem } from "./symbolic-system.ts";
+import type { CodeFormula, SymbolicSystem } from "./symbolic-system.ts";
 import { AdoSpecification } from "./vocabulary.ts";
 
 export interface Claim {
@@ -52,14 +52,14 @@ export interface StateClaim extends Claim {
   readonly kind: "conjunct" | "property" | "theorem";
   /** Whether each instance of it leads the solver to further ones. */
   readonly isCostly?: boolean;
-  of(state: Store): Formula;
+  of(state: Store): CodeFormula;
 }
 
 /** A claim about every step, or about every first state if there is none `before`. */
 export interface StepClaim extends Claim {
   /** If it only speaks of the state after a step, and the next step relies on that: its formula for any state. */
-  readonly ofState?: (state: Store) => Formula;
-  of(before: Store | undefined, after: Store): Formula | undefined;
+  readonly ofState?: (state: Store) => CodeFormula;
+  of(before: Store | undefined, after: Store): CodeFormula | undefined;
 }
 
 export interface Claims {
@@ -80,7 +80,7 @@ export function claimsOf(system: SymbolicSystem, properties: readonly string[]):
       owner: name,
       name,
       kind: "conjunct",
-      of: (state) => system.formula(() => is(call(test, system.draftWithHistory(state)), TRUE)),
+      of: (state) => system.formula(() => isExactly(call(test, system.draftWithHistory(state)), TRUE)),
     };
   });
   const all = properties.map((name) => claimsOfProperty(system, name));
@@ -88,21 +88,24 @@ export function claimsOf(system: SymbolicSystem, properties: readonly string[]):
   const steps = all.flatMap((one) => one.steps ?? []);
   const names = [...states, ...steps].map(({ name }) => name);
   const twice = names.find((name, i) => names.indexOf(name) < i);
-  if (twice !== undefined) refuse(`${twice} is also the name of a part of a refinement: rename it`);
+  if (twice !== undefined) refuseToProve(`${twice} is also the name of a part of a refinement: rename it`);
   return { states, steps, consequences: all.flatMap(({ consequences = [] }) => consequences) };
 }
 
 function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims> {
   const property = system.find(name, "properties", "extraProperties");
   const passes = (...given: readonly Value[]): Term =>
-    is(callWith(field(property, "test"), property, List.of(given)), TRUE);
+    isExactly(callWith(readNamedMember(property, "test"), property, SymbolicArray.of(given)), TRUE);
   const own = { owner: name, name };
-  switch (fixedText(field(property, "kind"))) {
+  switch (fixedText(readNamedMember(property, "kind"))) {
     case "always": {
       const holds = (state: Store): Term =>
         not(
-          passesSome(new List(interval({ low: ZERO, high: integer(field(property, "parts")) })), (part) =>
-            not(passes(system.draftOfModel(state), part)),
+          someItemPasses(
+            new SymbolicArray(
+              interval({ low: ZERO, high: integerTermOf(readNamedMember(property, "parts")) }),
+            ),
+            (part) => not(passes(system.draftOfModel(state), part)),
           ),
         );
       return { states: [{ ...own, kind: "property", of: (state) => system.formula(() => holds(state)) }] };
@@ -118,12 +121,12 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
         ],
       };
     default: {
-      const specification = field(property, "specification");
+      const specification = readNamedMember(property, "specification");
       const views = new Map<Store, { readonly result: Value } & ExecutionNotes>();
       const view = (state: Store) =>
-        entry(views, state, () =>
+        getOrCreate(views, state, () =>
           execute(system.isFinite, () =>
-            dataOf(call(field(property, "view"), system.draftOfModel(state)), {
+            dataOf(call(readNamedMember(property, "view"), system.draftOfModel(state)), {
               keepsStored: specification instanceof AdoSpecification,
             }),
           ),
@@ -144,7 +147,7 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
         specification instanceof AdoSpecification
           ? adoClaims(refinement, specification.options)
           : specifiedClaims(refinement, specification);
-      const ofState = (state: Store): Formula => ({ ...view(state), term: TRUE });
+      const ofState = (state: Store): CodeFormula => ({ ...view(state), term: TRUE });
       const hasView: StepClaim = {
         owner: name,
         name: `${name}/view`,
@@ -161,28 +164,28 @@ interface Refinement {
   readonly name: string;
   view(state: Store): Value;
   /** A formula that reads the views of these states. */
-  formula(states: readonly (Store | undefined)[], code: () => Term): Formula;
+  formula(states: readonly (Store | undefined)[], code: () => Term): CodeFormula;
 }
 
 function adoClaims({ system, name: owner, view, formula }: Refinement, options: Value): Claims {
-  const rounds = (state: Store): Value => field(view(state), "rounds");
+  const rounds = (state: Store): Value => readNamedMember(view(state), "rounds");
   const theorem = (name: string, rule: unknown): StateClaim => ({
     owner,
     name: `${owner}/${name}`,
     kind: "theorem",
-    of: (state) => formula([state], () => truth(system.run(rule, rounds(state)))),
+    of: (state) => formula([state], () => isTruthy(system.run(rule, rounds(state)))),
   });
   const rule = (name: string, test: unknown): StepClaim => ({
     owner,
     name: `${owner}/${name}`,
     of: (before, after) =>
       before &&
-      formula([before, after], () => truth(system.run(test, rounds(before), rounds(after), options))),
+      formula([before, after], () => isTruthy(system.run(test, rounds(before), rounds(after), options))),
   });
   const isValid = (before: Store | undefined, after: Store): Term =>
     before === undefined
-      ? not(passesSome(itemsOf(rounds(after)), () => TRUE))
-      : and(isAscending(itemsOf(rounds(after))), truth(system.run(isWellFormed, rounds(after))));
+      ? not(someItemPasses(itemsOf(rounds(after)), () => TRUE))
+      : and(isAscending(itemsOf(rounds(after))), isTruthy(system.run(isWellFormed, rounds(after))));
   return {
     states: [
       theorem("form", isWellFormed),
@@ -193,7 +196,7 @@ function adoClaims({ system, name: owner, view, formula }: Refinement, options: 
         owner,
         name: `${owner}/answers`,
         kind: "property",
-        of: (state) => formula([state], () => truth(system.run(answersAreTrue, view(state), options))),
+        of: (state) => formula([state], () => isTruthy(system.run(answersAreTrue, view(state), options))),
       },
     ],
     steps: [
@@ -212,8 +215,8 @@ function adoClaims({ system, name: owner, view, formula }: Refinement, options: 
   };
 }
 
-function isAscending(rounds: List): Term {
-  const { segments } = rounds.changed((item) => integer(field(item, "round")));
+function isAscending(rounds: SymbolicArray): Term {
+  const { segments } = rounds.changed((item) => integerTermOf(readNamedMember(item, "round")));
   const inversions = segments.flatMap((first, i) =>
     segments.slice(i).map((second, distance) => {
       const [a, b] = [renamed(first), renamed(second)];
@@ -232,32 +235,32 @@ function isAscending(rounds: List): Term {
 /** The claims of a specification of the user's own. */
 function specifiedClaims({ name: owner, view, formula }: Refinement, specification: Value): Claims {
   const ask = (method: string, ...states: readonly Store[]): Value =>
-    callWith(field(specification, method), specification, List.of(states.map(view)));
-  const accepts = (answer: Value): Term => or(isNullish(answer), is(answer, TRUE));
+    callWith(readNamedMember(specification, method), specification, SymbolicArray.of(states.map(view)));
+  const accepts = (answer: Value): Term => or(isNullish(answer), isExactly(answer, TRUE));
   const explains = (before: Store, after: Store): Term => {
     const isStutter = sameViews(view(before), view(after));
     const isExplained = (explanation: Value): Term => {
-      const [events, why] = [field(explanation, "events"), field(explanation, "why")];
-      const isText = (value: Value): Term => holdsOf(value, (one) => literal(typeOf(one) === "string"));
+      const [events, why] = [readNamedMember(explanation, "events"), readNamedMember(explanation, "why")];
+      const isText = (value: Value): Term => holdsForCase(value, (one) => literal(typeOf(one) === "string"));
       requirePrintable(events);
-      const hasEvents = holdsOf(events, (one) => literal(one instanceof List));
-      const hasStrayText = holdsOf(explanation, (one) => {
-        if (one instanceof Opaque) refuse(`explain answers ${one.noun}: a proof needs a plain object`);
-        const entries = one instanceof Fields ? one.entries() : [];
+      const hasEvents = holdsForCase(events, (one) => literal(one instanceof SymbolicArray));
+      const hasStrayText = holdsForCase(explanation, (one) => {
+        if (one instanceof Opaque) refuseToProve(`explain answers ${one.noun}: a proof needs a plain object`);
+        const entries = one instanceof SymbolicRecord ? one.entries() : [];
         return or(...entries.flatMap(([name, part]) => (name === "why" ? [] : isText(part))));
       });
-      hazard("limit", hasStrayText, "explain answers a text under another name than why");
+      noteHazard("limit", hasStrayText, "explain answers a text under another name than why");
       return and(
         hasEvents,
-        holdsOf(why, (one) => (typeOf(one) === "string" ? not(truth(one)) : TRUE)),
+        holdsForCase(why, (one) => (typeOf(one) === "string" ? not(isTruthy(one)) : TRUE)),
       );
     };
     return or(
       isStutter,
-      where(not(isStutter), () => isExplained(ask("explain", before, after)), FALSE),
+      runWhere(not(isStutter), () => isExplained(ask("explain", before, after)), FALSE),
     );
   };
-  const hasInvariant = field(specification, "invariant") !== undefined;
+  const hasInvariant = readNamedMember(specification, "invariant") !== undefined;
   const invariant: StateClaim = {
     owner,
     name: `${owner}/invariant`,

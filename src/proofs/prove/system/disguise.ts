@@ -8,12 +8,12 @@ import { equals, not } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
 import { FunctionSymbol, type Term } from "../logic/term.ts";
 import { arbitraryTerms } from "../state/layout.ts";
-import { type Leaf, Store } from "../state/store.ts";
+import { type StateLeaf, Store } from "../state/store.ts";
 import type { Hazard } from "../values/execution.ts";
-import { blank } from "../values/shapes.ts";
+import { blankTerm } from "../values/shapes.ts";
 
 /** Whether another translation of the same code may lack it. */
-export const isOfReading = ({ kind, isOfValues }: Hazard): boolean => kind === "limit" && !isOfValues;
+export const isTranslationLimit = ({ kind, isOfValues }: Hazard): boolean => kind === "limit" && !isOfValues;
 
 /** The same state with a symbol for each term, so that code is translated for it as for an arbitrary one. */
 export const disguiseState = (state: Store): Store =>
@@ -27,7 +27,7 @@ export const disguiseState = (state: Store): Store =>
 
 function symbolForTerm(
   term: Term,
-  { keys, isSet }: Leaf,
+  { keys, isSet }: StateLeaf,
   { name, domain, range, values }: FunctionSymbol,
 ): Term {
   const symbol = new FunctionSymbol(name, domain, range, (world, ...given) =>
@@ -36,6 +36,6 @@ function symbolForTerm(
   const own = symbol.of(...keys);
   symbol.values = values;
   symbol.state(forall(keys, equals(own, term), [[own]]));
-  if (isSet) symbol.support = (world) => world.solutions(keys, not(equals(term, blank(range))));
+  if (isSet) symbol.support = (world) => world.solutions(keys, not(equals(term, blankTerm(range))));
   return own;
 }

@@ -3,25 +3,32 @@
  * write no other. So the runs of the model are those with history, less these fields.
  */
 
-import { field } from "../code/members.ts";
+import { readNamedMember } from "../code/members.ts";
 import { or } from "../logic/formulas.ts";
 import { FALSE, type Term } from "../logic/term.ts";
 import { entriesIn } from "../state/constructors.ts";
 import type { StatePart } from "../state/layout.ts";
-import type { Leaf, Store } from "../state/store.ts";
-import { asType, type Form, recordType, Type } from "../state/types.ts";
-import { Callable, call, native } from "../values/callable.ts";
-import { captureNotes, execution, hazard, refuse, runSealed, Unprovable } from "../values/execution.ts";
-import { Fields } from "../values/record.ts";
+import type { StateLeaf, Store } from "../state/store.ts";
+import { asType, recordType, SymbolicType, type TypeStructure } from "../state/types.ts";
+import { call, nativeFunction, SymbolicFunction } from "../values/callable.ts";
+import {
+  captureNotes,
+  execution,
+  noteHazard,
+  refuseToProve,
+  runSealed,
+  Unprovable,
+} from "../values/execution.ts";
+import { SymbolicRecord } from "../values/record.ts";
 import type { Value } from "../values/value.ts";
 
-type RecordForm = Form & { kind: "record" };
+type RecordForm = TypeStructure & { kind: "record" };
 
-const joinedState = (own: RecordForm, added: RecordForm): Type =>
-  new Type({ ...own, fields: new Map([...own.fields, ...added.fields]) }, [...added.fields.keys()]);
+const joinedState = (own: RecordForm, added: RecordForm): SymbolicType =>
+  new SymbolicType({ ...own, fields: new Map([...own.fields, ...added.fields]) }, [...added.fields.keys()]);
 
 /** A body and then its update of the history. They get different parts of the state, so only a step can run them. */
-class Followed extends Callable {
+class Followed extends SymbolicFunction {
   readonly arity = 2;
   readonly body: Value;
   readonly update: Value;
@@ -33,36 +40,45 @@ class Followed extends Callable {
   }
 
   call(): never {
-    return refuse("a proof cannot call a body that updates history: apply withHistory last");
+    return refuseToProve("a proof cannot call a body that updates history: apply withHistory last");
   }
 }
 
 /** The model's own body of an action, and its update of the history, if it has one. */
 export function codeOfAction(action: Value): { readonly body: Value; readonly update?: Value } {
-  const body = field(action, "body");
+  const body = readNamedMember(action, "body");
   return body instanceof Followed ? body : { body };
 }
 
 /** `systemWithHistory` */
 export function addHistory(system: Value, history: Value): Value {
   const parts = runSealed(() => call(history));
-  const updates = new Map(entriesIn(field(parts, "after")));
+  const updates = new Map(entriesIn(readNamedMember(parts, "after")));
   const updating = (name: string, action: Value): Value =>
     updates.has(name)
-      ? new Fields([...entriesIn(action), ["body", new Followed(field(action, "body"), updates.get(name))]])
+      ? new SymbolicRecord([
+          ...entriesIn(action),
+          ["body", new Followed(readNamedMember(action, "body"), updates.get(name))],
+        ])
       : action;
   const allUpdating = (part: string): Value =>
-    new Fields(entriesIn(field(system, part)).map(([name, action]) => [name, updating(name, action)]));
+    new SymbolicRecord(
+      entriesIn(readNamedMember(system, part)).map(([name, action]) => [name, updating(name, action)]),
+    );
   const joined = (part: string): Value =>
-    new Fields([system, parts].flatMap((one) => entriesIn(field(one, part))));
-  const [own, added] = [asType(field(system, "state")), recordType(entriesIn(field(parts, "fields")))];
+    new SymbolicRecord([system, parts].flatMap((one) => entriesIn(readNamedMember(one, part))));
+  const [own, added] = [
+    asType(readNamedMember(system, "state")),
+    recordType(entriesIn(readNamedMember(parts, "fields"))),
+  ];
   if (hasVolatile(added))
-    refuse("history cannot be volatile, since forget would change it: reset it under after");
+    refuseToProve("history cannot be volatile, since forget would change it: reset it under after");
   // The model has runs at such a size, and a proof would find no state there.
-  hazard("throws", isEmpty(added), "a field of the history has a type without a value");
+  noteHazard("throws", isEmpty(added), "a field of the history has a type without a value");
   const init =
-    field(system, "init") ?? Fields.of({ parameters: Fields.of({}), body: native(() => undefined) });
-  return Fields.of({
+    readNamedMember(system, "init") ??
+    SymbolicRecord.of({ parameters: SymbolicRecord.of({}), body: nativeFunction(() => undefined) });
+  return SymbolicRecord.of({
     ...Object.fromEntries(entriesIn(system)),
     state: joinedState(own.form as RecordForm, added.form as RecordForm),
     init: updating("init", init),
@@ -73,13 +89,13 @@ export function addHistory(system: Value, history: Value): Value {
   });
 }
 
-function isEmpty({ form }: Type): Term {
+function isEmpty({ form }: SymbolicType): Term {
   if (form.kind === "record") return or(...[...form.fields.values()].map(isEmpty));
   if (form.kind === "array") return isEmpty(form.element);
   return (form.kind === "value" && form.scalar.isEmpty?.()) || FALSE;
 }
 
-function hasVolatile({ form }: Type): boolean {
+function hasVolatile({ form }: SymbolicType): boolean {
   if (form.kind === "record") return form.volatile.size > 0 || [...form.fields.values()].some(hasVolatile);
   return form.kind === "array"
     ? hasVolatile(form.element)
@@ -93,13 +109,13 @@ export const withoutHistory = (root: StatePart): StatePart => ({
 });
 
 /** Runs the update of the history.  @param own the state without it.  @throws Unprovable if it may write there */
-export function updateApart(own: StatePart, store: Store, update: () => void): void {
+export function runHistoryUpdate(own: StatePart, store: Store, update: () => void): void {
   const earlier = new Map(store.written);
   const { hazards, watchpoints } = captureNotes(update);
   // To assume that history never overflows would leave out runs of the model.
   execution.hazards.push(...hazards.map((one) => ({ ...one, overflows: undefined })));
   execution.watchpoints.push(...watchpoints);
-  const wroteTo = (leaf: Leaf): boolean => store.written.get(leaf) !== earlier.get(leaf);
+  const wroteTo = (leaf: StateLeaf): boolean => store.written.get(leaf) !== earlier.get(leaf);
   const requireKept = ({ leaf, generation, path, children }: StatePart): void => {
     const stray = [leaf, generation].find(wroteTo);
     if (stray !== undefined)

@@ -7,9 +7,9 @@ import type { Claim, StateClaim } from "./claims.ts";
 export const nameAfterStep = (name: string): string => `${name}'`;
 
 /** The name of an obligation. */
-export const keeps = (action: string, claim: string): string => `${action} keeps ${claim}`;
+export const obligationName = (action: string, claim: string): string => `${action} keeps ${claim}`;
 
-export class Layers {
+export class ClaimLayers {
   readonly #restsOn: ReadonlyMap<string, readonly string[]>;
 
   /** @param claims all that the proof has.  @throws Unprovable for a part of a property that does not exist */
@@ -24,7 +24,7 @@ export class Layers {
 
   /** In any step, or in one of `action`. `undefined` if it may rest on anything. */
   of({ name, owner }: Claim, action?: string): readonly string[] | undefined {
-    const ofAction = action === undefined ? undefined : this.#restsOn.get(keeps(action, name));
+    const ofAction = action === undefined ? undefined : this.#restsOn.get(obligationName(action, name));
     return ofAction ?? this.#restsOn.get(name) ?? this.#restsOn.get(owner);
   }
 

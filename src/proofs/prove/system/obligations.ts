@@ -4,23 +4,23 @@
  * the rules assume come before them.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
-import { positionOf } from "../ado/branches.ts";
+import { symbolicPosition } from "../ado/branches.ts";
 import { THEOREMS } from "../ado/theorems.ts";
 import { and } from "../logic/formulas.ts";
-import { constant, FALSE, FunctionSymbol, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
+import { FALSE, FunctionSymbol, freshConstant, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import type { Store } from "../state/store.ts";
-import { type Hazard, isDefined, noHazardHypothesis } from "../values/execution.ts";
-import { List } from "../values/list.ts";
-import { Fields } from "../values/record.ts";
-import { family } from "../values/segment.ts";
-import { truth } from "../values/value.ts";
+import { type Hazard, noHazardGoal, noHazardHypothesis } from "../values/execution.ts";
+import { SymbolicArray } from "../values/list.ts";
+import { SymbolicRecord } from "../values/record.ts";
+import { familyOverSpan } from "../values/segment.ts";
+import { isTruthy } from "../values/value.ts";
 import type { Claim, Claims, StateClaim, StepClaim } from "./claims.ts";
-import { disguiseState, isOfReading } from "./disguise.ts";
-import { keeps, Layers, nameAfterStep } from "./layers.ts";
+import { disguiseState, isTranslationLimit } from "./disguise.ts";
+import { ClaimLayers, nameAfterStep, obligationName } from "./layers.ts";
 import { withoutOverflows } from "./overflows.ts";
-import type { Formula, Step, SymbolicSystem } from "./symbolic-system.ts";
+import type { CodeFormula, SymbolicStep, SymbolicSystem } from "./symbolic-system.ts";
 
 export interface Hypothesis {
   readonly name: string;
@@ -56,7 +56,7 @@ export interface Obligation {
   /** The hazards that it excludes, if that is its goal. */
   readonly hazards: readonly Hazard[];
   /** The formula that it is about. Each formula has two obligations: that it is defined, and that it is true. */
-  readonly formula: Formula;
+  readonly formula: CodeFormula;
   /** Whether the solver is not needed, since the goal is true by itself or a hypothesis. */
   readonly isEvident: boolean;
 }
@@ -64,9 +64,9 @@ export interface Obligation {
 type Setting = Pick<Obligation, "action" | "premise" | "hypotheses">;
 
 /** The obligations for a formula to be defined and true. */
-function obligationsFor(name: string, claim: string, formula: Formula, setting: Setting): Obligation[] {
+function obligationsFor(name: string, claim: string, formula: CodeFormula, setting: Setting): Obligation[] {
   const { term, hazards } = formula;
-  const defined = isDefined(hazards);
+  const defined = noHazardGoal(hazards);
   const hypotheses = [...setting.hypotheses, { name: claim, term: defined, isMinor: true }];
   return [
     { ...setting, name: `${name} without an error`, goal: defined, hazards },
@@ -77,7 +77,7 @@ function obligationsFor(name: string, claim: string, formula: Formula, setting: 
   });
 }
 
-const hypothesesOf = (claim: StateClaim, { term, hazards }: Formula, name = claim.name): Hypothesis[] => [
+const hypothesesOf = (claim: StateClaim, { term, hazards }: CodeFormula, name = claim.name): Hypothesis[] => [
   { name, claim, term, isCostly: claim.isCostly === true },
   { name, claim, term: noHazardHypothesis(hazards), isMinor: true },
 ];
@@ -86,22 +86,22 @@ const isNamed = ({ claim }: Hypothesis, names: readonly string[] = []): boolean 
   names.some((name) => name === claim?.name || name === claim?.owner);
 
 /** Translates a claim about a state. A theorem's hazards are only presumed: they come from its view, which has its own obligation. */
-function formulaOf(claim: StateClaim, state: Store): Formula {
+function formulaOf(claim: StateClaim, state: Store): CodeFormula {
   const formula = claim.of(state);
   if (claim.kind !== "theorem") return formula;
   return { ...formula, hazards: [], presumed: [...(formula.presumed ?? []), ...formula.hazards] };
 }
 
 /** The formula of each claim about the state before a step, with the copy of that state that the claim has read. */
-type Before = ReadonlyMap<StateClaim, { readonly state: Store; readonly formula: Formula }>;
+type Before = ReadonlyMap<StateClaim, { readonly state: Store; readonly formula: CodeFormula }>;
 
 export class Obligations {
   readonly #system: SymbolicSystem;
   readonly #claims: Claims;
-  readonly #layers: Layers;
+  readonly #layers: ClaimLayers;
   readonly #assumesInRange: boolean;
   #formulas: Before | undefined;
-  readonly #steps = new Map<string | undefined, Step>();
+  readonly #steps = new Map<string | undefined, SymbolicStep>();
 
   constructor(
     system: SymbolicSystem,
@@ -111,7 +111,7 @@ export class Obligations {
     this.#assumesInRange = assumeInRange;
     this.#system = system;
     this.#claims = claims;
-    this.#layers = new Layers(system.restsOn, [...claims.states, ...claims.steps]);
+    this.#layers = new ClaimLayers(system.restsOn, [...claims.states, ...claims.steps]);
   }
 
   get #before(): Before {
@@ -143,12 +143,12 @@ export class Obligations {
   }
 
   /** The formula of each claim about the state before a step. */
-  get before(): [StateClaim, Formula][] {
+  get before(): [StateClaim, CodeFormula][] {
     return [...this.#before].map(([claim, { formula }]) => [claim, formula]);
   }
 
   /** By the names of their claims, the formulas that are taken to have no hazard in the state before a step. */
-  get assumed(): (readonly [string, Formula])[] {
+  get assumed(): (readonly [string, CodeFormula])[] {
     const views = this.#claims.steps.flatMap(({ name, ofState }) =>
       ofState ? [[name, ofState(this.#system.arbitrary)] as const] : [],
     );
@@ -162,8 +162,8 @@ export class Obligations {
     );
   }
 
-  step(action: string | undefined): Step {
-    return entry(this.#steps, action, () => this.#system.step(action));
+  step(action: string | undefined): SymbolicStep {
+    return getOrCreate(this.#steps, action, () => this.#system.step(action));
   }
 
   /** The obligations that the system is defined at all its bounds. */
@@ -208,14 +208,14 @@ export class Obligations {
     const body = { action, premise: setup.term, hypotheses: ofBody };
     const all = obligationsFor(`${action ?? "init"} runs`, "", { ...step, hazards, term: TRUE }, body);
     if (isEnabled === FALSE) return all;
-    hypotheses.push({ name: "", term: isDefined(hazards), isMinor: true });
+    hypotheses.push({ name: "", term: noHazardGoal(hazards), isMinor: true });
     const spare = before
       ? this.hypotheses([]).filter(({ claim }) => claim?.kind === "property" && implied.includes(claim))
       : [];
-    const demand = (claim: Claim, formula: Formula): void => {
+    const demand = (claim: Claim, formula: CodeFormula): void => {
       const named = spare.filter((one) => isNamed(one, this.#layers.of(claim, action)));
       const name =
-        action === undefined ? `the first states satisfy ${claim.name}` : keeps(action, claim.name);
+        action === undefined ? `the first states satisfy ${claim.name}` : obligationName(action, claim.name);
       const own = obligationsFor(name, claim.name, formula, {
         action,
         premise: and(setup.term, isEnabled, assumed),
@@ -225,7 +225,7 @@ export class Obligations {
       const isUntouched = before !== undefined && this.before.some(([, old]) => old === formula);
       all.push(...own.map((one) => (isUntouched ? { ...one, isEvident: true } : one)));
     };
-    const assume = (claim: StateClaim, formula: Formula, more: Partial<Hypothesis> = {}): void =>
+    const assume = (claim: StateClaim, formula: CodeFormula, more: Partial<Hypothesis> = {}): void =>
       void hypotheses.push(
         ...hypothesesOf(claim, formula, nameAfterStep(claim.name)).map((one) => ({ ...one, ...more })),
       );
@@ -246,7 +246,7 @@ export class Obligations {
       if (!follows) demand(claim, formula);
       // The proof of the implication has excluded the limits of the translation only for an arbitrary state. So a claim with such limits is
       // assumed in the form that it has there; see `disguise.ts`.
-      const isOwnReading = follows && formula.hazards.some(isOfReading);
+      const isOwnReading = follows && formula.hazards.some(isTranslationLimit);
       assume(claim, isOwnReading ? claim.of(disguiseState(after)) : formula, follows ? { premises } : {});
     };
 
@@ -285,7 +285,7 @@ export class Obligations {
   }
 
   /** The formula of a claim after a step. If the step has changed nothing that the claim reads, it is the same object as before. */
-  #formulaAfter(claim: StateClaim, after: Store): Formula {
+  #formulaAfter(claim: StateClaim, after: Store): CodeFormula {
     const { state, formula } = this.#before.get(claim)!;
     return state.agreesWith(after)
       ? formula
@@ -296,25 +296,30 @@ export class Obligations {
    * Translates a claim for the state after a step. The next step assumes the claim as `assumed`, its translation for an arbitrary state,
    * which may have other limits. So the result must exclude those limits too; see `disguise.ts`.
    */
-  #translateAfterStep(translate: (state: Store) => Formula, assumed: Formula, after: Store): Formula {
+  #translateAfterStep(
+    translate: (state: Store) => CodeFormula,
+    assumed: CodeFormula,
+    after: Store,
+  ): CodeFormula {
     const formula = translate(after);
-    if (this.#system.isFinite || !assumed.hazards.some(isOfReading)) return formula;
-    const limits = translate(disguiseState(after)).hazards.filter(isOfReading);
+    if (this.#system.isFinite || !assumed.hazards.some(isTranslationLimit)) return formula;
+    const limits = translate(disguiseState(after)).hazards.filter(isTranslationLimit);
     return { ...formula, hazards: [...formula.hazards, ...limits] };
   }
 
   /** The theorems of the ADO, if a property is a refinement of it. */
   ofAdo(): Obligation[] {
     if (this.#ofKind("theorem").length === 0) return [];
-    const position = (name: string): Fields => positionOf([constant(name, "Int"), constant(name, "Int")]);
-    const any = Fields.of({
+    const position = (name: string): SymbolicRecord =>
+      symbolicPosition([freshConstant(name, "Int"), freshConstant(name, "Int")]);
+    const any = SymbolicRecord.of({
       before: anyRounds(),
       after: anyRounds(),
       at: position("at"),
       commit: position("commit"),
     });
     return Object.entries(THEOREMS).flatMap(([name, theorem]) => {
-      const formula = this.#system.formula(() => truth(this.#system.run(theorem, any)));
+      const formula = this.#system.formula(() => isTruthy(this.#system.run(theorem, any)));
       return obligationsFor(`in the ADO, ${name}`, "", formula, {
         action: undefined,
         premise: TRUE,
@@ -324,25 +329,27 @@ export class Obligations {
   }
 }
 
-function anyRounds(): List {
+function anyRounds(): SymbolicArray {
   const of = (name: string, sort: string, ...keys: readonly Term[]): Term =>
     new FunctionSymbol(
       name,
       keys.map(() => "Int"),
       sort,
     ).of(...keys);
-  const rounds = family({ low: ONE, high: constant("rounds", "Int") }, (round) =>
-    Fields.of({
+  const rounds = familyOverSpan({ low: ONE, high: freshConstant("rounds", "Int") }, (round) =>
+    SymbolicRecord.of({
       round,
       owner: of("owner", "Int", round),
-      parent: positionOf([of("parent.round", "Int", round), of("parent.index", "Int", round)]),
-      methods: new List([
-        family({ low: ZERO, high: of("invoked", "Int", round) }, (i) => of("method", "Name", round, i)),
+      parent: symbolicPosition([of("parent.round", "Int", round), of("parent.index", "Int", round)]),
+      methods: new SymbolicArray([
+        familyOverSpan({ low: ZERO, high: of("invoked", "Int", round) }, (i) =>
+          of("method", "Name", round, i),
+        ),
       ]),
       committed: of("committed", "Int", round),
     }),
   );
-  return new List([
+  return new SymbolicArray([
     { ...rounds, guard: and(rounds.guard, of("isOwned", "Bool", rounds.binders[0]!.variable)) },
   ]);
 }

@@ -1,6 +1,6 @@
 /** The assumption that no step overflows: gives a part of the state a value of the right kind that lies outside its type. */
 
-import { NoRoom, OutOfRange } from "../../../modelling/schema/drafts/errors.ts";
+import { CapacityExceeded, OutOfRange } from "../../../modelling/schema/drafts/errors.ts";
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
 import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
@@ -21,7 +21,7 @@ export function withoutOverflows(all: readonly Hazard[]): { assumed: Term; hazar
 
 /** Whether a plain step has failed for a value, and not for an index, a position or the history. */
 export function isOverflow(root: RecordPlace<object, unknown>, error: unknown): boolean {
-  if (!(error instanceof OutOfRange) || error instanceof NoRoom || error.path.endsWith(" position"))
+  if (!(error instanceof OutOfRange) || error instanceof CapacityExceeded || error.path.endsWith(" position"))
     return false;
   const parts = error.path.match(/\[[^\]]*\]|\w+/g) ?? [""];
   if (error.value === null || error.value === undefined || !root.keys.includes(parts[0])) return false;
@@ -36,6 +36,6 @@ export function isOverflow(root: RecordPlace<object, unknown>, error: unknown): 
 
 /** Whether a plain step has failed because a list or a set is full that lies in one of these parts of the state. */
 export function exceedsCapacity(parts: readonly string[], error: unknown): boolean {
-  const path = error instanceof NoRoom ? error.path.replaceAll(/\[[^\]]*\]/g, "[*]") : undefined;
+  const path = error instanceof CapacityExceeded ? error.path.replaceAll(/\[[^\]]*\]/g, "[*]") : undefined;
   return parts.some((part) => path?.startsWith(part) && !/^\w/.test(path.slice(part.length)));
 }

@@ -3,20 +3,20 @@
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import type { Branches } from "../ado/branches.ts";
+import type { SymbolicBranches } from "../ado/branches.ts";
 import { itemsOf } from "../code/lists.ts";
-import { field } from "../code/members.ts";
-import type { Program } from "../code/program.ts";
+import { readNamedMember } from "../code/members.ts";
+import type { JavaScriptProgram } from "../code/program.ts";
 import { allEqual, and, atMost, not } from "../logic/formulas.ts";
 import { exists, simplifierUnder } from "../logic/quantifiers.ts";
-import { constant, FALSE, literal, subterms, type Term, TRUE } from "../logic/term.ts";
+import { FALSE, freshConstant, literal, subterms, type Term, TRUE } from "../logic/term.ts";
 import { entriesIn } from "../state/constructors.ts";
-import type { Draft } from "../state/draft.ts";
-import { draftOf } from "../state/drafts.ts";
-import { arbitraryTerms, layOut, type StatePart } from "../state/layout.ts";
+import type { SymbolicDraft } from "../state/draft.ts";
+import { symbolicDraftOf } from "../state/drafts.ts";
+import { arbitraryTerms, layOutState, type StatePart } from "../state/layout.ts";
 import { Store } from "../state/store.ts";
 import { asStateType } from "../state/types.ts";
-import { Callable, call, callWith } from "../values/callable.ts";
+import { call, callWith, SymbolicFunction } from "../values/callable.ts";
 import {
   captureNotes,
   type ExecutionNotes,
@@ -24,30 +24,30 @@ import {
   executeSafely,
   execution,
   type Hazard,
-  hazard,
   mapHazard,
-  refuse,
+  noteHazard,
+  refuseToProve,
+  runWhere,
   seal,
-  where,
 } from "../values/execution.ts";
-import { List } from "../values/list.ts";
-import { Fields } from "../values/record.ts";
+import { SymbolicArray } from "../values/list.ts";
+import { SymbolicRecord } from "../values/record.ts";
 import {
   casesOf,
-  contentsOf,
   fixedText,
-  holdsOf,
-  is,
+  holdsForCase,
+  isExactly,
   NEVER,
   Opaque,
   substituteInValue,
   type Value,
+  withDraftContents,
 } from "../values/value.ts";
-import { choose, type GuardedValue } from "./domains.ts";
-import { codeOfAction, updateApart, withoutHistory } from "./history.ts";
+import { chooseParameter, type GuardedValue } from "./domains.ts";
+import { codeOfAction, runHistoryUpdate, withoutHistory } from "./history.ts";
 import { openProgram } from "./vocabulary.ts";
 
-export interface Size {
+export interface SystemSize {
   /** The bounds that have one value. Any other stands for all numbers from its least. */
   readonly fixed: Assignments;
   /** Set this if all bounds are fixed and small: the most elements of a set with a large domain. Formulas then have no quantifiers. */
@@ -57,22 +57,22 @@ export interface Size {
 }
 
 /** A formula, and what its code may do while it runs. */
-export interface Formula extends ExecutionNotes {
+export interface CodeFormula extends ExecutionNotes {
   readonly term: Term;
   /** Further hazards after which it means nothing, and that another obligation excludes. */
   readonly presumed?: readonly Hazard[];
 }
 
 /** A parameter of a step. Its hazards and watchpoints come from choosing it, and in its value each draft is replaced by its contents. */
-export interface Parameter extends GuardedValue, Pick<ExecutionNotes, "hazards" | "watchpoints"> {
+export interface SymbolicParameter extends GuardedValue, Pick<ExecutionNotes, "hazards" | "watchpoints"> {
   readonly name: string;
 }
 
 /** An arbitrary step of an action. Its term says that the action is enabled, and `after` is right only where that term holds. */
-export interface Step extends Formula {
+export interface SymbolicStep extends CodeFormula {
   readonly after: Store;
   /** The parameters that some state gets as far as choosing: nothing is chosen after a parameter without a value. */
-  readonly parameters: readonly Parameter[];
+  readonly parameters: readonly SymbolicParameter[];
 }
 
 /** The parts of a system that have named members. */
@@ -87,7 +87,7 @@ export class SymbolicSystem {
   /** The condition that each bound is at least its `min`. */
   readonly limits: Term;
   /** Its term says that the model is defined at these bounds. Its hazards must not happen within the {@link limits}. */
-  readonly setup: Formula;
+  readonly setup: CodeFormula;
   /** The conditions on the bounds under which `system` throws. A model says nothing about such bounds. */
   readonly refusals: Hazard[] = [];
   readonly root: StatePart;
@@ -95,21 +95,23 @@ export class SymbolicSystem {
   readonly arbitrary = new Store(arbitraryTerms);
   /** The state before `init`. */
   readonly fresh = new Store((leaf) => leaf.initial());
-  readonly branches: Branches;
-  readonly #program: Program;
-  readonly #parts: Fields;
+  readonly branches: SymbolicBranches;
+  readonly #program: JavaScriptProgram;
+  readonly #parts: SymbolicRecord;
   readonly #rootOfModel: StatePart;
 
   /** @throws Unprovable, as all its methods do */
-  constructor(model: Model, { fixed, slots, hasFlags = false }: Size) {
+  constructor(model: Model, { fixed, slots, hasFlags = false }: SystemSize) {
     if (model.composes === "program" || model.prepare !== undefined)
-      refuse(
+      refuseToProve(
         "a proof needs a model in TypeScript: it cannot follow .ado programs, compiled code or libraries",
       );
     const declared = Object.entries(model.bounds);
     for (const [name, { min, default: usual }] of declared)
       if (!Number.isSafeInteger(min) || (fixed[name] ?? usual) < min)
-        refuse(`a proof needs a min for the bound ${name}: a whole number that is at most its default`);
+        refuseToProve(
+          `a proof needs a min for the bound ${name}: a whole number that is at most its default`,
+        );
     this.isFinite = slots !== undefined;
     this.bounds = new Map(
       declared.map(([name]) => [name, Object.hasOwn(fixed, name) ? literal(fixed[name]!) : anyBound(name)]),
@@ -117,14 +119,14 @@ export class SymbolicSystem {
     this.limits = and(...declared.map(([name, { min }]) => atMost(literal(min), this.bounds.get(name)!)));
     ({ program: this.#program, branches: this.branches } = openProgram());
     const { result, ...notes } = execute(this.isFinite, () => {
-      const given = List.of([
-        new Fields(this.bounds),
+      const given = SymbolicArray.of([
+        new SymbolicRecord(this.bounds),
         new Opaque("the budgets of faults, which it does not limit"),
       ]);
       const parts = callWith(this.valueOf(model.system), this.valueOf(model), given);
-      if (!(parts instanceof Fields)) refuse(dependsOnBound("parts"));
+      if (!(parts instanceof SymbolicRecord)) refuseToProve(dependsOnBound("parts"));
       for (const name of [...PARTS, "init"]) requirePlain(name, parts.get(name));
-      return { parts, root: layOut(asStateType(parts.get("state")), { slots: slots ?? 0, hasFlags }) };
+      return { parts, root: layOutState(asStateType(parts.get("state")), { slots: slots ?? 0, hasFlags }) };
     });
     [this.#parts, this.root] = [result.parts, result.root];
     this.#rootOfModel = withoutHistory(this.root);
@@ -161,7 +163,7 @@ export class SymbolicSystem {
       .flatMap((part) => entriesIn(this.#parts.get(part)))
       .findLast(([other]) => other === name);
     return found === undefined
-      ? refuse(`the model has ${name} only at some bounds: fix them with --bound`)
+      ? refuseToProve(`the model has ${name} only at some bounds: fix them with --bound`)
       : found[1];
   }
 
@@ -172,7 +174,7 @@ export class SymbolicSystem {
 
   /** The budget that a fault declares. */
   budgetOf(fault: string): Value {
-    return executeSafely(this.isFinite, () => field(this.find(fault, "faults"), "budget"));
+    return executeSafely(this.isFinite, () => readNamedMember(this.find(fault, "faults"), "budget"));
   }
 
   /** The functions that only searches and reports call, as far as the model has them at some size. */
@@ -182,7 +184,7 @@ export class SymbolicSystem {
       // An action that is an instance of a class may inherit `tells`, so each action that is no plain object counts as having it.
       const tells = [this.#parts.get("init"), ...steps]
         .flatMap(casesOf)
-        .some(({ value }) => (value instanceof Fields ? value.get("tells") : value));
+        .some(({ value }) => (value instanceof SymbolicRecord ? value.get("tells") : value));
       return [...(tells ? ["tells"] : []), ...HOOKS.filter((name) => this.#parts.get(name))];
     });
   }
@@ -197,34 +199,37 @@ export class SymbolicSystem {
   }
 
   /** The whole state. */
-  draft(store: Store): Draft {
-    return draftOf(this.root, store);
+  draft(store: Store): SymbolicDraft {
+    return symbolicDraftOf(this.root, store);
   }
 
   /** The state as conjuncts and the updates of history get it. */
-  draftWithHistory(store: Store): Draft {
-    return draftOf({ ...this.root, unlisted: this.root.type.history }, store);
+  draftWithHistory(store: Store): SymbolicDraft {
+    return symbolicDraftOf({ ...this.root, unlisted: this.root.type.history }, store);
   }
 
   /** The state without its history, as actions and properties get it. */
-  draftOfModel(store: Store): Draft {
-    return draftOf(this.#rootOfModel, store);
+  draftOfModel(store: Store): SymbolicDraft {
+    return symbolicDraftOf(this.#rootOfModel, store);
   }
 
-  formula(code: () => Term): Formula {
+  formula(code: () => Term): CodeFormula {
     const { result, ...notes } = execute(this.isFinite, code);
     return { term: result, ...notes };
   }
 
   /** Any step of an action or fault from {@link arbitrary}; for `undefined`, any first state. */
-  step(name: string | undefined): Step {
+  step(name: string | undefined): SymbolicStep {
     const before = name === undefined ? this.fresh : this.arbitrary;
-    const [after, parameters] = [before.copy(), [] as Parameter[]];
+    const [after, parameters] = [before.copy(), [] as SymbolicParameter[]];
     const action = name === undefined ? this.#parts.get("init") : this.find(name, "actions", "faults");
     const formula = this.formula(() => {
       if (action === undefined) return TRUE;
       const values: [string, Value][] = [];
-      const [domains, { body, update }] = [entriesIn(field(action, "parameters")), codeOfAction(action)];
+      const [domains, { body, update }] = [
+        entriesIn(readNamedMember(action, "parameters")),
+        codeOfAction(action),
+      ];
       // A search reads an action's parameters and code only once. What a getter has made for them outlives the step, so it must not change.
       seal();
       for (const [parameter, domain] of domains) {
@@ -233,10 +238,10 @@ export class SymbolicSystem {
           result: choice,
           hazards,
           watchpoints,
-        } = captureNotes(() => choose(domain, parameter, this.draftOfModel(after)));
+        } = captureNotes(() => chooseParameter(domain, parameter, this.draftOfModel(after)));
         execution.hazards.push(...hazards);
         execution.path = and(execution.path, choice.when);
-        const value = captureNotes(() => where(TRUE, () => contentsOf(choice.value), NEVER)).result;
+        const value = captureNotes(() => runWhere(TRUE, () => withDraftContents(choice.value), NEVER)).result;
         parameters.push({ ...choice, name: parameter, value, hazards, watchpoints });
         // The next choice may share what `chosen` has made, so the body gets a copy that it cannot change.
         values.push([parameter, substituteInValue(choice.value, (term) => term)]);
@@ -247,14 +252,18 @@ export class SymbolicSystem {
       // A search passes the same object of parameters for all choices, so the body must not change it.
       const given = chosenValues(values, (other) => this.#isParameterOf(body, other)).frozen();
       after.isWritable = true;
-      const answer = where(TRUE, () => call(body, this.draftOfModel(after), given), NEVER);
+      const answer = runWhere(TRUE, () => call(body, this.draftOfModel(after), given), NEVER);
       requireContract(answer, before, after);
       if (update !== undefined)
-        updateApart(this.#rootOfModel, after, () =>
-          where(not(is(answer, FALSE)), () => call(update, this.draftWithHistory(after), given), NEVER),
+        runHistoryUpdate(this.#rootOfModel, after, () =>
+          runWhere(
+            not(isExactly(answer, FALSE)),
+            () => call(update, this.draftWithHistory(after), given),
+            NEVER,
+          ),
         );
       after.isWritable = false;
-      return and(execution.path, not(is(answer, FALSE)));
+      return and(execution.path, not(isExactly(answer, FALSE)));
     });
     after.simplify(simplifierUnder(formula.term));
     return { ...formula, after, parameters };
@@ -262,19 +271,19 @@ export class SymbolicSystem {
 
   /** Whether some action with this body has the parameter `name`. Actions that share a body may differ in their parameters. */
   #isParameterOf(body: Value, name: string): boolean {
-    const keyOf = (code: Value): unknown => (code instanceof Callable && code.source?.key) || code;
+    const keyOf = (code: Value): unknown => (code instanceof SymbolicFunction && code.source?.key) || code;
     return this.names("actions", "faults")
       .map((other) => this.find(other, "actions", "faults"))
       .some(
         (other) =>
           keyOf(codeOfAction(other).body) === keyOf(body) &&
-          entriesIn(field(other, "parameters")).some(([own]) => own === name),
+          entriesIn(readNamedMember(other, "parameters")).some(([own]) => own === name),
       );
   }
 }
 
 function anyBound(name: string): Term {
-  const term = constant(name, "Int");
+  const term = freshConstant(name, "Int");
   term.details.symbol!.isBound = true;
   return term;
 }
@@ -284,8 +293,8 @@ const dependsOnBound = (what: string): string =>
 
 function requirePlain(name: string, part: Value): void {
   if (part instanceof Opaque)
-    refuse(`${name} is ${part.noun}: a proof needs a plain object that names each member`);
-  if (part !== undefined && !(part instanceof Fields)) refuse(dependsOnBound(name));
+    refuseToProve(`${name} is ${part.noun}: a proof needs a plain object that names each member`);
+  if (part !== undefined && !(part instanceof SymbolicRecord)) refuseToProve(dependsOnBound(name));
 }
 
 /** Whether a hazard of `system` is the model's way to reject some bounds. Only an exact condition on the bounds may exclude any. */
@@ -297,42 +306,45 @@ const isRefusal = ({ kind, when, surely }: Hazard): boolean =>
   );
 
 /** What a body gets as its second argument. */
-function chosenValues(values: readonly [string, Value][], isOptional: (name: string) => boolean): Fields {
+function chosenValues(
+  values: readonly [string, Value][],
+  isOptional: (name: string) => boolean,
+): SymbolicRecord {
   const names = values.map(([name]) => name).join(", ") || "none";
-  return new Fields(values, false, (name) => {
+  return new SymbolicRecord(values, false, (name) => {
     const message = `${name ?? "this computed name"} is not a parameter of this action; it has ${names}`;
-    if (name === undefined) hazard("limit", TRUE, message);
-    else if (!isOptional(name)) refuse(message);
+    if (name === undefined) noteHazard("limit", TRUE, message);
+    else if (!isOptional(name)) refuseToProve(message);
   });
 }
 
 const hasFunction = (value: Value): boolean =>
   casesOf(value).some(({ value: one }) => {
-    if (one instanceof List) return one.segments.some(({ item }) => hasFunction(item));
-    return one instanceof Fields
+    if (one instanceof SymbolicArray) return one.segments.some(({ item }) => hasFunction(item));
+    return one instanceof SymbolicRecord
       ? one.names.some((name) => hasFunction(one.get(name)))
-      : one instanceof Callable;
+      : one instanceof SymbolicFunction;
   });
 
 /** Whether a value is or lists an object of the model's own. */
 const hasOwnRecord = (value: Value): boolean =>
   casesOf(value).some(({ value: one }) =>
-    one instanceof List
+    one instanceof SymbolicArray
       ? one.segments.some(({ item }) => hasOwnRecord(item))
-      : one instanceof Opaque || (one instanceof Fields && !one.isStored),
+      : one instanceof Opaque || (one instanceof SymbolicRecord && !one.isStored),
   );
 
 /** Notes the hazards of a body that a search would fail on: it changes the state and then returns `false`, or returns a function. */
 function requireContract(answer: Value, before: Store, after: Store): void {
-  const isFunction = holdsOf(answer, (one) => literal(one instanceof Callable));
-  hazard("limit", isFunction, "the body returns a function, which nobody calls");
+  const isFunction = holdsForCase(answer, (one) => literal(one instanceof SymbolicFunction));
+  noteHazard("limit", isFunction, "the body returns a function, which nobody calls");
   if (hasOwnRecord(answer)) execution.doubts.add("next state");
-  const isDisabled = is(answer, FALSE);
+  const isDisabled = isExactly(answer, FALSE);
   for (const [leaf, { when, place }] of after.written) {
     if (leaf.isGeneration || and(when, isDisabled) === FALSE) continue;
     const differs = exists(leaf.keys, not(allEqual(before.terms(leaf), after.terms(leaf))));
     execution.place = place;
-    hazard(
+    noteHazard(
       "throws",
       and(when, isDisabled, differs),
       "this writes to the state, and then the body returns false",

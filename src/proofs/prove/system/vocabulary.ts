@@ -11,28 +11,35 @@ import { forget } from "../../../modelling/schema/types/record.ts";
 import { branch } from "../../../specifications/ado/ado-r.ts";
 import { adoOptionsOf, adoSpecification, matchesBranch } from "../../../specifications/refine/refines-ado.ts";
 import { systemWithHistory } from "../../../specifications/refine/with-history.ts";
-import { Branches } from "../ado/branches.ts";
-import { Program } from "../code/program.ts";
+import { SymbolicBranches } from "../ado/branches.ts";
+import { JavaScriptProgram } from "../code/program.ts";
 import { FALSE, literal, ONE, Term } from "../logic/term.ts";
 import { CONSTRUCTORS, declaredType, entriesIn, optionIn } from "../state/constructors.ts";
-import { Draft } from "../state/draft.ts";
+import { SymbolicDraft } from "../state/draft.ts";
 import { asType, recordType } from "../state/types.ts";
-import { declarations, functions } from "../values/built-in.ts";
-import { call, native } from "../values/callable.ts";
-import { equal, sameData } from "../values/equality.ts";
-import { refuse } from "../values/execution.ts";
-import { Unique } from "../values/journal.ts";
-import { isListed } from "../values/list.ts";
-import { Fields } from "../values/record.ts";
-import { distribute, branch as either, expecting, fixedText, truth, type Value } from "../values/value.ts";
-import { chosenDomain, elementDomain, where } from "./domains.ts";
+import { builtInDeclarations, builtInFunctions } from "../values/built-in.ts";
+import { call, nativeFunction } from "../values/callable.ts";
+import { sameData, structurallyEqual } from "../values/equality.ts";
+import { refuseToProve } from "../values/execution.ts";
+import { UniqueObject } from "../values/journal.ts";
+import { isIterableObject } from "../values/list.ts";
+import { SymbolicRecord } from "../values/record.ts";
+import {
+  runBothBranches as either,
+  expectCases,
+  fixedText,
+  isTruthy,
+  mapCases,
+  type Value,
+} from "../values/value.ts";
+import { chosenDomain, elementDomain, filterDomain } from "./domains.ts";
 import { addHistory } from "./history.ts";
 
-export class AdoSpecification extends Unique {
+export class AdoSpecification extends UniqueObject {
   readonly noun = "the specification of the ADO";
   readonly options: Value;
 
-  constructor(options: Value = Fields.of({})) {
+  constructor(options: Value = SymbolicRecord.of({})) {
     super();
     this.options = options;
   }
@@ -41,40 +48,41 @@ export class AdoSpecification extends Unique {
 /** An object with a field for an option, if that is set. */
 function withOption(object: Value, options: Value, name: string): Value {
   const value = optionIn(options, name);
-  const extended = () => distribute(object, (one) => new Fields([...entriesIn(one), [name, value]]));
-  return either(truth(value), extended, () => object);
+  const extended = () => mapCases(object, (one) => new SymbolicRecord([...entriesIn(one), [name, value]]));
+  return either(isTruthy(value), extended, () => object);
 }
 
-const property = (kind: string, fields: { readonly [name: string]: Value }): Fields =>
-  Fields.of({ kind: literal(kind), ...fields });
+const property = (kind: string, fields: { readonly [name: string]: Value }): SymbolicRecord =>
+  SymbolicRecord.of({ kind: literal(kind), ...fields });
 
-const always = (parts: Value, test: Value, options?: Value): Fields =>
+const always = (parts: Value, test: Value, options?: Value): SymbolicRecord =>
   property("always", { parts, isStable: optionIn(options, "isStable", FALSE), test });
 
 /** Symbolic versions of the functions that declare a system. They make what the real ones do, as far as a proof reads it. */
-const WORDS = declarations("system", {
+const WORDS = builtInDeclarations("system", {
   action: [
     "parameters callback options?",
     (parameters, body, options) =>
-      withOption(withOption(Fields.of({ parameters, body }), options, "fair"), options, "per"),
+      withOption(withOption(SymbolicRecord.of({ parameters, body }), options, "fair"), options, "per"),
   ],
   fault: [
     "parameters callback options?",
-    (parameters, body, options) => Fields.of({ parameters, body, budget: optionIn(options, "budget", ONE) }),
+    (parameters, body, options) =>
+      SymbolicRecord.of({ parameters, body, budget: optionIn(options, "budget", ONE) }),
   ],
   always: [
     "callback options?",
     (test, options) =>
       always(
         ONE,
-        native((state) => call(test, state)),
+        nativeFunction((state) => call(test, state)),
         options,
       ),
   ],
   alwaysEach: ["number callback options?", always],
   refines: ["specification callback", (specification, view) => property("refines", { specification, view })],
   leadsTo: ["callback callback", (from, test) => property("leadsTo", { from, test })],
-  where: ["type callback", where],
+  where: ["type callback", filterDomain],
   chosen: ["callback ...ignored", chosenDomain],
   ...Object.fromEntries(
     ["step", "atEnd", "sometimes", "eventually", "infinitelyOften", "stable"].map((kind) => [
@@ -88,20 +96,21 @@ function messageDomain(network: Value, type?: Value): Value {
   const { form } = asType(network);
   if (type === undefined || form.kind !== "record") return elementDomain(asType(network));
   return elementDomain(
-    form.fields.get(fixedText(type)) ?? refuse(`the network has no messages of type ${fixedText(type)}`),
+    form.fields.get(fixedText(type)) ??
+      refuseToProve(`the network has no messages of type ${fixedText(type)}`),
   );
 }
 
-const DECLARING = declarations("muchado", {
+const DECLARING = builtInDeclarations("muchado", {
   system: [
     "types callback",
     (fields, parts) => {
       const made = call(
         parts,
-        new Fields(Object.keys(vocabulary).map((name) => [name, WORDS.get(name)!])).frozen(),
+        new SymbolicRecord(Object.keys(vocabulary).map((name) => [name, WORDS.get(name)!])).frozen(),
       );
       const state = recordType(entriesIn(fields));
-      return distribute(made, (one) => new Fields([["state", state], ...entriesIn(one)]));
+      return mapCases(made, (one) => new SymbolicRecord([["state", state], ...entriesIn(one)]));
     },
   ],
   received: ["type text?", messageDomain],
@@ -109,20 +118,20 @@ const DECLARING = declarations("muchado", {
   adoSpecification: ["options?", (options) => new AdoSpecification(options)],
 });
 
-const EXPORTS = functions("muchado", {
+const EXPORTS = builtInFunctions("muchado", {
   forget: [
     "part number? items?",
     (part, ...more) => {
       const [index, items] = more;
       const isIndex = index === part || (index instanceof Term && index.sort === "Int");
       // `forEach` passes three arguments.
-      if (more.length > 0 && !(isIndex && isListed(items)))
-        refuse("forget takes one record: call it once for each");
-      const drafts = expecting(part, "a record of the state", (one) => one instanceof Draft);
-      return distribute(drafts, (one) => void (one as Draft).forget());
+      if (more.length > 0 && !(isIndex && isIterableObject(items)))
+        refuseToProve("forget takes one record: call it once for each");
+      const drafts = expectCases(part, "a record of the state", (one) => one instanceof SymbolicDraft);
+      return mapCases(drafts, (one) => void (one as SymbolicDraft).forget());
     },
   ],
-  equal: ["value value", equal],
+  equal: ["value value", structurallyEqual],
   isBoundless: ["", () => FALSE],
 });
 
@@ -138,7 +147,7 @@ const REAL: { readonly [name: string]: unknown } = {
 };
 
 /** A program in which the engine's functions have their symbolic forms. */
-export function openProgram(): { readonly program: Program; readonly branches: Branches } {
+export function openProgram(): { readonly program: JavaScriptProgram; readonly branches: SymbolicBranches } {
   const known = (real: object): Value => {
     const options = adoOptionsOf(real);
     if (options !== undefined) return new AdoSpecification(program.valueOf(options));
@@ -146,14 +155,14 @@ export function openProgram(): { readonly program: Program; readonly branches: B
     if (within !== undefined && !isComputed) return elementDomain(asType(program.valueOf(within)));
     return byReal.get(real) ?? declaredType(real, (inner) => program.valueOf(inner));
   };
-  const program = new Program(known);
-  const branches = new Branches(program);
+  const program = new JavaScriptProgram(known);
+  const branches = new SymbolicBranches(program);
   const byReal = new Map<unknown, Value>([
     ...[...CONSTRUCTORS, ...DECLARING, ...EXPORTS].map(([name, value]) => [REAL[name], value] as const),
-    [systemWithHistory, native(addHistory)],
-    [isSameData, native(sameData)],
-    [branch, native((rounds, at) => branches.at(rounds, at))],
-    [matchesBranch, native((rounds, held, replay) => branches.matches(rounds, held, replay))],
+    [systemWithHistory, nativeFunction(addHistory)],
+    [isSameData, nativeFunction(sameData)],
+    [branch, nativeFunction((rounds, at) => branches.at(rounds, at))],
+    [matchesBranch, nativeFunction((rounds, held, replay) => branches.matches(rounds, held, replay))],
   ]);
   return { program, branches };
 }

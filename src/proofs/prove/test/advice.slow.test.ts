@@ -5,7 +5,7 @@ import { proofLines } from "../../../reports/runs/proof-text.ts";
 import { painter } from "../../../reports/text/paint.ts";
 import { isLong } from "../../../test/fixtures/tiers.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { PLAIN } from "../solver/strategies.ts";
+import { PLAIN_STRATEGY } from "../solver/strategies.ts";
 import { adviceFor } from "../stages/advice.ts";
 import { translate } from "../stages/all-sizes.ts";
 import { SmallSize } from "../stages/small-size.ts";
@@ -74,7 +74,7 @@ describe("an open obligation", () => {
     );
     const lacking = await withQueries((queries) => {
       const setting = { ...settingOf(instance, queries), unlimited: [], maxSteps: Infinity };
-      return new SmallSize(instance, setting).missingHypotheses(obligation, PLAIN.steps);
+      return new SmallSize(instance, setting).missingHypotheses(obligation, PLAIN_STRATEGY.steps);
     });
     expect(lacking).toEqual(["b"]);
   });

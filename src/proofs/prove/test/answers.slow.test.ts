@@ -2,7 +2,7 @@ import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { folder } from "../../../app/cli/test/fixtures/command.ts";
-import { constant } from "../logic/term.ts";
+import { freshConstant } from "../logic/term.ts";
 import { Queries } from "../solver/queries.ts";
 import { findSolver, type Solver } from "../solver/solver.ts";
 
@@ -17,7 +17,7 @@ const printing = (text: string): Solver => ({ name: "z3 0", run: async () => tex
 
 async function ask(solver: Solver, memory = new Map<string, string>()) {
   const queries = new Queries(solver, { threads: 1, memory, signal: new AbortController().signal });
-  const unknown = constant("unknown", "Bool");
+  const unknown = freshConstant("unknown", "Bool");
   const { outcome, values } = await queries.ask([unknown], { steps: STEPS }, [unknown]);
   return { outcome, values, remembered: [...memory.values()], hasLackedMemory: queries.hasLackedMemory };
 }

@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { TranslationCheck } from "../check/translation-check.ts";
-import { QUICK } from "../solver/strategies.ts";
-import { AllSizes } from "../stages/all-sizes.ts";
+import { QUICK_STRATEGIES } from "../solver/strategies.ts";
+import { AllSizesTranslation } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -13,12 +13,12 @@ import { withQueries } from "./fixtures/solver.ts";
 const openIn = (parts: Parameters<typeof sourceOf>[0]): Promise<string[]> =>
   withQueries(async (queries) => {
     const instance = instantiate(modelFrom(sourceOf(parts)));
-    const all = new AllSizes(instance.model, settingOf(instance, queries));
+    const all = new AllSizesTranslation(instance.model, settingOf(instance, queries));
     await all.stateObligations();
     const check = new TranslationCheck(all, instance, 0.1);
     check.sampleAt(instance.bounds);
     expect(check.uncompared).toEqual([]);
-    await all.tryOpen(QUICK);
+    await all.tryOpen(QUICK_STRATEGIES);
     return all.open.map(({ name }) => name);
   });
 

@@ -3,16 +3,16 @@
 import { expect, test } from "vitest";
 import { Random } from "../../../base/random.ts";
 import { instantiate, instantiateUnpacked } from "../../../modelling/model/instance.ts";
-import { cellsOf, load } from "../check/cells.ts";
+import { loadCells, stateCellsOf } from "../check/cells.ts";
 import { RandomValues } from "../check/random-values.ts";
-import { worldAt } from "../check/translation.ts";
+import { interpretationAt } from "../check/translation.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
-import { type Datum, FiniteSet, keyOf, Sequence } from "../logic/data.ts";
+import { type Datum, FiniteSet, Sequence, tupleKey } from "../logic/data.ts";
 import { conjunctsOf } from "../logic/formulas.ts";
 import { theoryOf } from "../logic/sequences.ts";
 import { theoryFor } from "../logic/smt-lib.ts";
-import { type Sort, type Term, variable } from "../logic/term.ts";
-import { AllSizes } from "../stages/all-sizes.ts";
+import { freshVariable, type Sort, type Term } from "../logic/term.ts";
+import { AllSizesTranslation } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
 import { withQueries } from "./fixtures/solver.ts";
@@ -69,7 +69,7 @@ function universe(sort: Sort): Datum[] {
   const masks = Array.from({ length: 16 }, (_, mask) => mask);
   if (sort === "Set")
     return masks.map((mask) => new FiniteSet([0, 1, 2, 3].filter((i) => (mask >> i) % 2 === 1)));
-  const items = tuples(theoryOf(variable(sort)).sorts.map(universe));
+  const items = tuples(theoryOf(freshVariable(sort)).sorts.map(universe));
   return [0, 1, 2, 3]
     .flatMap((length) => tuples(Array(length).fill(items) as Datum[][][]))
     .map((one) => new Sequence(one));
@@ -82,14 +82,14 @@ function counterexample(world: Interpretation, fact: Term): string | undefined {
   const variables = fact.details.bound!;
   for (const data of tuples(variables.map(({ sort }) => universe(sort)))) {
     const rest = world.with(variables, data, () => counterexample(world, fact.operands[0]!));
-    if (rest !== undefined) return `${keyOf(data)} ${rest}`;
+    if (rest !== undefined) return `${tupleKey(data)} ${rest}`;
   }
   return undefined;
 }
 
 test("every kind of axiom is true on small universes, whichever range is longer", () =>
   withQueries(async (queries) => {
-    const all = new AllSizes(model, settingOf(instantiate(model), queries));
+    const all = new AllSizesTranslation(model, settingOf(instantiate(model), queries));
     await all.stateObligations();
     const formulas = all.open.flatMap(({ goal, hypotheses }) => [
       goal,
@@ -109,10 +109,10 @@ test("every kind of axiom is true on small universes, whichever range is longer"
       [1, 2, 4],
     ]).entries()) {
       const { root, bounds } = instantiateUnpacked(model, { nodes: nodes!, clients: clients! }, {});
-      const [world, values] = [worldAt(all, bounds), new RandomValues(new Random(seed), [0, 1])];
+      const [world, values] = [interpretationAt(all, bounds), new RandomValues(new Random(seed), [0, 1])];
       for (let i = 0; i < 6; i++) {
         const state = root.from(values.of(root), "");
-        load(world, cellsOf(world, all.system.root, state));
+        loadCells(world, stateCellsOf(world, all.system.root, state));
         for (const [fact, name] of facts)
           expect(
             counterexample(world, fact),

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { execute, Unprovable } from "../values/execution.ts";
-import { floor, multiplyNumbers, negated, numberValue, round } from "../values/numbers.ts";
+import { floor, multiplyNumbers, negateNumber, numberValue, roundNumber } from "../values/numbers.ts";
 import { checked } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -11,7 +11,7 @@ import { modelFrom } from "./fixtures/random-program.ts";
 function rounded(n: number, factor: number): unknown[] {
   const { result } = execute(false, () => {
     const product = multiplyNumbers(literal(n), numberValue(factor));
-    return [floor(product), negated(floor(negated(product))), round(product)];
+    return [floor(product), negateNumber(floor(negateNumber(product))), roundNumber(product)];
   });
   return result.map((one) => (one as Term).literal);
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { prove } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { AllSizes } from "../stages/all-sizes.ts";
-import { aboutDifficulty } from "../stages/difficulty.ts";
+import { AllSizesTranslation } from "../stages/all-sizes.ts";
+import { difficultyAdvice } from "../stages/difficulty.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -21,9 +21,9 @@ const modelWith = (test: string, guard = "true") =>
 const blamed = (test: string, guard?: string) =>
   withQueries(async (queries) => {
     const instance = instantiate(modelWith(test, guard));
-    const all = new AllSizes(instance.model, settingOf(instance, queries));
+    const all = new AllSizesTranslation(instance.model, settingOf(instance, queries));
     await all.stateObligations();
-    const [line] = aboutDifficulty(all, all.open.find(({ name }) => name === "act keeps fine")!);
+    const [line] = difficultyAdvice(all, all.open.find(({ name }) => name === "act keeps fine")!);
     return line?.split("`")[1];
   });
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { withInvariant } from "../../../../models/proofs/with-invariant.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { Model, System } from "../../../modelling/model/model.ts";
-import { circleIn } from "../check/circles.ts";
+import { findCircularReasoning } from "../check/circles.ts";
 import { translate } from "../stages/all-sizes.ts";
 import type { Obligation } from "../system/obligations.ts";
 import { settingOf } from "./fixtures/checked.ts";
@@ -64,11 +64,11 @@ describe("the chain of obligations", () => {
     expect(hypothesesOf(chain, "voted").always.filter((name) => name.endsWith("'"))).toEqual([]);
     expect(hypothesesOf(chain, "refines-ado/push").always).toContain("voted'");
     const rules = ["refines-ado/push"];
-    expect(circleIn(chain, rules)).toBeUndefined();
+    expect(findCircularReasoning(chain, rules)).toBeUndefined();
     const isPush = ({ claim }: Obligation): number => Number(claim === rules[0]);
-    expect(circleIn(chain.toSorted((a, b) => isPush(a) - isPush(b)).concat(chain.at(-1)!), rules)).toContain(
-      "assumes refines-ado/push before it is shown",
-    );
+    expect(
+      findCircularReasoning(chain.toSorted((a, b) => isPush(a) - isPush(b)).concat(chain.at(-1)!), rules),
+    ).toContain("assumes refines-ado/push before it is shown");
   });
 
   test("lets one obligation rest on other conjuncts than its claim does", () => {
@@ -84,9 +84,9 @@ describe("the chain of obligations", () => {
     const chain = chainOf(counters, "move", { a: ["c'"], b: ["a'", "c"] }, ["a", "b"]);
     expect(orderOf(chain)).toEqual(["c", "b", "shifts"]);
     expect(hypothesesOf(chain, "b").always).toEqual(["b", "c", "a'"]);
-    expect(circleIn(chain, [])).toBeUndefined();
+    expect(findCircularReasoning(chain, [])).toBeUndefined();
     expect(
-      circleIn(
+      findCircularReasoning(
         chain.filter(({ claim }) => claim === "b"),
         [],
       ),
@@ -104,7 +104,7 @@ describe("the chain of obligations", () => {
   });
 
   test("is found to be circular if its order is reversed", () => {
-    expect(circleIn(chainOf(counters, "move", {}).toReversed(), [])).toContain(
+    expect(findCircularReasoning(chainOf(counters, "move", {}).toReversed(), [])).toContain(
       "assumes a before it is shown",
     );
   });

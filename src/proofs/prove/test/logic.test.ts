@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Literal } from "../logic/data.ts";
-import { and, atMost, equals, given, ite, not, or } from "../logic/formulas.ts";
+import { and, atMost, equals, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
 import { exists, forall, simplifierUnder, substitution } from "../logic/quantifiers.ts";
 import { isIn } from "../logic/sizes.ts";
 import { writeQuery } from "../logic/smt-lib.ts";
 import { modulo, plus, quotient, times } from "../logic/sums.ts";
-import { constant, literal, type Term, variable } from "../logic/term.ts";
+import { freshConstant, freshVariable, literal, type Term } from "../logic/term.ts";
 
-const VARIABLES = [variable("Int"), variable("Int"), variable("Int")];
+const VARIABLES = [freshVariable("Int"), freshVariable("Int"), freshVariable("Int")];
 
 /** A term, and its meaning without any simplification. */
 interface Pair<T> {
@@ -115,7 +115,7 @@ test("simplifying by a premise keeps the meaning of a formula wherever the premi
     fc.property(formula, formula, values, (premise, one, numbers) => {
       fc.pre(premise.value(numbers));
       const both = ite(premise.term, one.term, not(one.term));
-      for (const term of [given(one.term, premise.term), simplifierUnder(premise.term)(both)])
+      for (const term of [simplifyGiven(one.term, premise.term), simplifierUnder(premise.term)(both)])
         expect(at(term, numbers)).toBe(one.value(numbers));
     }),
     { numRuns: 1000 },
@@ -126,14 +126,14 @@ test.for([
   [false, "(((f 1) (- 3))\n (x true) (y 0))"],
   [true, "((a #b11101)\n (x true) (y #x0))"],
 ] as const)("a solver's values are read, with bit vectors or without: %s", ([mayUseBits, answer]) => {
-  const watched = [constant("a", "Int"), constant("x", "Bool"), constant("y", "Name")];
+  const watched = [freshConstant("a", "Int"), freshConstant("x", "Bool"), freshConstant("y", "Name")];
   const query = writeQuery([equals(watched[2]!, literal("a) name"))], { mayUseBits }, watched);
   expect(query.read(answer)).toEqual([-3, true, "a) name"]);
   expect(query.text).not.toContain("a) name");
 });
 
 test("a quantifier does not capture a field that is named like its variable", () => {
-  const [name, field] = [variable("Name"), constant("x0_0_Name", "Name")];
+  const [name, field] = [freshVariable("Name"), freshConstant("x0_0_Name", "Name")];
   const { text } = writeQuery([forall([name], equals(name, field))], {});
   expect(text).toContain("(forall ((x0_0_Name$1 ");
   expect(text).not.toContain("(declare-fun x0_0_Name$1 ");

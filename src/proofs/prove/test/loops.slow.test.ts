@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";
 import { TranslationCheck } from "../check/translation-check.ts";
-import { QUICK } from "../solver/strategies.ts";
-import { AllSizes } from "../stages/all-sizes.ts";
+import { QUICK_STRATEGIES } from "../solver/strategies.ts";
+import { AllSizesTranslation } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -184,11 +184,11 @@ test.for(sampleOf(Object.entries(LOOPS), 4))("the solver proves the loop: %s", (
     const instance = instantiate(
       modelFrom(sourceOf({ before: "const log = sequence(id, nodes + 2);", state: STATE, parts })),
     );
-    const all = new AllSizes(instance.model, settingOf(instance, queries));
+    const all = new AllSizesTranslation(instance.model, settingOf(instance, queries));
     await all.stateObligations();
     const check = new TranslationCheck(all, instance, 0.1);
     for (const bounds of check.sizes.slice(0, 3)) check.sampleAt(bounds);
-    await all.tryOpen(QUICK);
+    await all.tryOpen(QUICK_STRATEGIES);
     expect(check.summary.steps).toBeGreaterThan(0);
     expect(all.open.map(({ name }) => name)).toEqual([]);
   }),

@@ -1,22 +1,22 @@
 import { expect, test } from "vitest";
 import { allEqual, and, equals, not } from "../logic/formulas.ts";
 import { exists } from "../logic/quantifiers.ts";
-import { constant, literal, type Term, variable } from "../logic/term.ts";
-import { PLAIN } from "../solver/strategies.ts";
+import { freshConstant, freshVariable, literal, type Term } from "../logic/term.ts";
+import { PLAIN_STRATEGY } from "../solver/strategies.ts";
 import { execute } from "../values/execution.ts";
-import { concatenated } from "../values/texts.ts";
+import { concatenate } from "../values/texts.ts";
 import { withQueries } from "./fixtures/solver.ts";
 
-const [ours, theirs] = ["a", "b"].map((name) => [constant(name, "Int"), constant(name, "Int")]) as [
+const [ours, theirs] = ["a", "b"].map((name) => [freshConstant(name, "Int"), freshConstant(name, "Int")]) as [
   Term[],
   Term[],
 ];
 
 const nameOf = ([first, second]: readonly Term[], between: string): Term =>
-  execute(false, () => concatenated([literal("u("), first, literal(between), second])).result as Term;
+  execute(false, () => concatenate([literal("u("), first, literal(between), second])).result as Term;
 
 const isImpossible = (condition: Term): Promise<boolean> =>
-  withQueries(async (queries) => (await queries.ask([condition], PLAIN)).outcome === "unsat");
+  withQueries(async (queries) => (await queries.ask([condition], PLAIN_STRATEGY)).outcome === "unsat");
 
 test.for([
   [".", true],
@@ -41,6 +41,6 @@ test("the numbers in a constant name are known", async () => {
 });
 
 test("a search for a name among all names needs no quantifier", () => {
-  const any = [variable("Int"), variable("Int")];
-  expect(exists(any, equals(nameOf(any, "."), constant("sought", "Name"))).height).toBe(0);
+  const any = [freshVariable("Int"), freshVariable("Int")];
+  expect(exists(any, equals(nameOf(any, "."), freshConstant("sought", "Name"))).height).toBe(0);
 });

@@ -1,24 +1,24 @@
 import { expect, test } from "vitest";
-import { atMost, below } from "../logic/formulas.ts";
+import { atMost, lessThan } from "../logic/formulas.ts";
 import { plus } from "../logic/sums.ts";
-import { constant, type Term, ZERO } from "../logic/term.ts";
-import { PLAIN } from "../solver/strategies.ts";
+import { freshConstant, type Term, ZERO } from "../logic/term.ts";
+import { PLAIN_STRATEGY } from "../solver/strategies.ts";
 import { execute } from "../values/execution.ts";
 import { multiply } from "../values/numbers.ts";
 import { withQueries } from "./fixtures/solver.ts";
 
 test("the solver knows that a product grows with either factor, unless the other is negative", () =>
   withQueries(async (queries) => {
-    const [less, more, factor] = ["less", "more", "factor"].map((name) => constant(name, "Int")) as [
+    const [less, more, factor] = ["less", "more", "factor"].map((name) => freshConstant(name, "Int")) as [
       Term,
       Term,
       Term,
     ];
     for (const of of [(one: Term) => multiply(one, factor), (one: Term) => multiply(factor, one)]) {
-      const { result: fallsShort } = execute(false, () => below(of(more), plus(of(less), factor)));
+      const { result: fallsShort } = execute(false, () => lessThan(of(more), plus(of(less), factor)));
       const outcomeWith = async (sign: Term) =>
-        (await queries.ask([below(less, more), sign, fallsShort], PLAIN)).outcome;
+        (await queries.ask([lessThan(less, more), sign, fallsShort], PLAIN_STRATEGY)).outcome;
       expect(await outcomeWith(atMost(ZERO, factor))).toBe("unsat");
-      expect(await outcomeWith(below(factor, ZERO))).not.toBe("unsat");
+      expect(await outcomeWith(lessThan(factor, ZERO))).not.toBe("unsat");
     }
   }));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { discharge } from "../solver/discharge.ts";
-import { QUICK } from "../solver/strategies.ts";
+import { QUICK_STRATEGIES } from "../solver/strategies.ts";
 import { translate } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
@@ -15,7 +15,7 @@ async function isAgreed(state: string, conjuncts: string): Promise<boolean> {
   const instance = instantiate(modelFrom(sourceOf({ state: `decided: set(id), ${state}`, parts })));
   const { obligations } = translate(instance.model, settingOf(instance));
   const implication = obligations.ofImplication(obligations.properties[0]!).at(-1)!;
-  return withQueries(async (queries) => (await discharge(implication, QUICK, queries)).isProved);
+  return withQueries(async (queries) => (await discharge(implication, QUICK_STRATEGIES, queries)).isProved);
 }
 
 test.for([

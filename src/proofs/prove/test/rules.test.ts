@@ -1,6 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type AdoR, apply, branch, exists, type Round, refusal } from "../../../specifications/ado/ado-r.ts";
+import {
+  type AdoR,
+  apply,
+  branch,
+  positionExists,
+  type Round,
+  refusal,
+} from "../../../specifications/ado/ado-r.ts";
 import { adoSpecification } from "../../../specifications/refine/refines-ado.ts";
 import {
   answersAreTrue,
@@ -15,9 +22,9 @@ import { THEOREMS } from "../ado/theorems.ts";
 import { literal } from "../logic/term.ts";
 import { openProgram } from "../system/vocabulary.ts";
 import { call } from "../values/callable.ts";
-import { equal } from "../values/equality.ts";
+import { structurallyEqual } from "../values/equality.ts";
 import { execute } from "../values/execution.ts";
-import { truth } from "../values/value.ts";
+import { isTruthy } from "../values/value.ts";
 
 const small = (min: number, max: number) => fc.integer({ min, max });
 const position = fc.record({ round: small(0, 3), index: small(0, 2) }, { noNullPrototype: true });
@@ -87,7 +94,7 @@ test("a search accepts every answer that a proof accepts", () => {
   const given = { result: (methods: readonly unknown[]) => methods.length };
   fc.assert(
     fc.property(reachable, position, small(0, 1), (rounds, at, error) => {
-      const result = (exists(rounds, at) ? branch(rounds, at).length : 0) + error;
+      const result = (positionExists(rounds, at) ? branch(rounds, at).length : 0) + error;
       const view = { rounds, answers: [{ at, result }] };
       if (!answersAreTrue(view, given)) return;
       accepted++;
@@ -116,13 +123,13 @@ test("the interpreter gives the rules and the branches the values that JavaScrip
   fc.assert(
     fc.property(step, options, position, ({ before, after }, given, at) => {
       const { hazards } = execute(true, () => {
-        expect(truth(interpreted(isAllowed, before, after, given))).toBe(
+        expect(isTruthy(interpreted(isAllowed, before, after, given))).toBe(
           literal(isAllowed(before, after, given)),
         );
-        if (exists(before, at))
-          expect(equal(interpreted(branch, before, at), program.valueOf(branch(before, at)))).toBe(
-            literal(true),
-          );
+        if (positionExists(before, at))
+          expect(
+            structurallyEqual(interpreted(branch, before, at), program.valueOf(branch(before, at))),
+          ).toBe(literal(true));
       });
       expect(hazards).toEqual([]);
     }),

@@ -7,8 +7,8 @@ import { type Instance, instantiate } from "../../../modelling/model/instance.ts
 import { isLong, randomSeeds } from "../../../test/fixtures/tiers.ts";
 import { discharge } from "../solver/discharge.ts";
 import type { Queries } from "../solver/queries.ts";
-import { QUICK } from "../solver/strategies.ts";
-import { AllSizes } from "../stages/all-sizes.ts";
+import { QUICK_STRATEGIES } from "../solver/strategies.ts";
+import { AllSizesTranslation } from "../stages/all-sizes.ts";
 import { Unprovable } from "../values/execution.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { outcomeOf } from "./fixtures/fuzz.ts";
@@ -55,10 +55,10 @@ test("no random program is misread, and no false one is proved", { timeout: 0 },
 
 async function isProved(instance: Instance, queries: Queries): Promise<boolean> {
   try {
-    const all = new AllSizes(instance.model, settingOf(instance, queries));
+    const all = new AllSizesTranslation(instance.model, settingOf(instance, queries));
     await all.stateObligations();
     for (const obligation of all.open)
-      if (!(await discharge(obligation, QUICK, queries)).isProved) return false;
+      if (!(await discharge(obligation, QUICK_STRATEGIES, queries)).isProved) return false;
     return true;
   } catch (error) {
     if (error instanceof Unprovable) return false;

@@ -4,26 +4,26 @@
  */
 
 import { TRUE } from "../logic/term.ts";
-import { Callable } from "./callable.ts";
-import { execution, hazard, refuse } from "./execution.ts";
-import { List } from "./list.ts";
-import { distribute, NEVER, type Single, Thing, Union, type Value } from "./value.ts";
+import { SymbolicFunction } from "./callable.ts";
+import { execution, noteHazard, refuseToProve } from "./execution.ts";
+import { SymbolicArray } from "./list.ts";
+import { mapCases, NEVER, type SingleValue, SymbolicObject, Union, type Value } from "./value.ts";
 
 /**
  * Its parameters by their kinds, as in `"number value?"`. One with `?` is optional. A last one with `...` takes the further
- * arguments as one `List`, but those of `...ignored` are dropped. Any other number of arguments is refused.
+ * arguments as one `SymbolicArray`, but those of `...ignored` are dropped. Any other number of arguments is refused.
  */
 type Signature = string;
 
-// biome-ignore lint/suspicious/noExplicitAny: each function declares the `List` that its signature gives it
+// biome-ignore lint/suspicious/noExplicitAny: each function declares the `SymbolicArray` that its signature gives it
 type Arguments = any[];
-export type Entries<Before extends unknown[] = []> = {
+export type BuiltInEntries<Before extends unknown[] = []> = {
   readonly [name: string]: readonly [Signature, (...given: [...Before, ...Arguments]) => Value | void];
 };
 
-export const BUILT_INS: BuiltIn[] = [];
+export const BUILT_INS: BuiltInFunction[] = [];
 
-export class BuiltIn extends Callable {
+export class BuiltInFunction extends SymbolicFunction {
   /** What has it: `Math`, `an array`. */
   readonly owner: string;
   readonly name: string;
@@ -46,7 +46,7 @@ export class BuiltIn extends Callable {
     BUILT_INS.push(this);
   }
 
-  call(self: Value, given: List): Value {
+  call(self: Value, given: SymbolicArray): Value {
     const { parameters, name } = this;
     const rest = parameters.at(-1)?.startsWith("...") ? parameters.at(-1) : undefined;
     const named = rest === undefined ? parameters : parameters.slice(0, -1);
@@ -55,9 +55,12 @@ export class BuiltIn extends Callable {
     const all = given.fixedItems();
     const least = named.filter((kind) => !kind.endsWith("?")).length;
     if (all.length < least || (all.length > named.length && rest === undefined))
-      refuse(`a proof cannot follow ${name} with ${all.length} argument${all.length === 1 ? "" : "s"}`);
+      refuseToProve(
+        `a proof cannot follow ${name} with ${all.length} argument${all.length === 1 ? "" : "s"}`,
+      );
     for (const [i, kind] of named.entries()) if (kind === "callback") requireFunction(name, all[i]);
-    const more = rest === undefined || rest === "...ignored" ? [] : [List.of(all.slice(named.length))];
+    const more =
+      rest === undefined || rest === "...ignored" ? [] : [SymbolicArray.of(all.slice(named.length))];
     return this.#run(self, [...all.slice(0, named.length), ...more]);
   }
 
@@ -67,7 +70,7 @@ export class BuiltIn extends Callable {
       (kind, i) => kind.endsWith("?") && kind !== "value?" && isSometimesUndefined(given[i]),
     );
     if (at < 0) return this.#code(self, given);
-    return distribute(given[at], (one) => this.#run(self, given.with(at, one)));
+    return mapCases(given[at], (one) => this.#run(self, given.with(at, one)));
   }
 }
 
@@ -76,18 +79,22 @@ const isSometimesUndefined = (value: Value): boolean =>
 
 /** A callback that is no function is an error, even if there is no item to call it for. */
 function requireFunction(name: string, callback: Value): void {
-  distribute(callback, (one) => {
-    if (!(one instanceof Thing && one.type === "function"))
-      hazard("throws", TRUE, `${name} needs a function`);
+  mapCases(callback, (one) => {
+    if (!(one instanceof SymbolicObject && one.type === "function"))
+      noteHazard("throws", TRUE, `${name} needs a function`);
     return NEVER;
   });
 }
 
-export type BuiltInTable = ReadonlyMap<string, BuiltIn>;
+export type BuiltInTable = ReadonlyMap<string, BuiltInFunction>;
 
-const tableOf = (all: readonly BuiltIn[]): BuiltInTable => new Map(all.map((one) => [one.name, one]));
+const tableOf = (all: readonly BuiltInFunction[]): BuiltInTable => new Map(all.map((one) => [one.name, one]));
 
-export const functions = (owner: string, entries: Entries, Kind = BuiltIn): BuiltInTable =>
+export const builtInFunctions = (
+  owner: string,
+  entries: BuiltInEntries,
+  Kind = BuiltInFunction,
+): BuiltInTable =>
   tableOf(
     Object.entries(entries).map(
       ([name, [signature, code]]) => new Kind({ owner, name, signature }, (_, given) => code(...given)),
@@ -99,31 +106,35 @@ export const functions = (owner: string, entries: Entries, Kind = BuiltIn): Buil
  * to say anything about. Elsewhere, a proof has to assume that they do not.
  * @param exact those that reject the same, except for further arguments
  */
-export function declarations(owner: string, entries: Entries, exact: readonly string[] = []): BuiltInTable {
-  class Declaration extends BuiltIn {
-    override call(self: Value, given: List): Value {
+export function builtInDeclarations(
+  owner: string,
+  entries: BuiltInEntries,
+  exact: readonly string[] = [],
+): BuiltInTable {
+  class Declaration extends BuiltInFunction {
+    override call(self: Value, given: SymbolicArray): Value {
       if (!exact.includes(this.name) || given.segments.length > this.arity)
         execution.doubts.add("declaration");
       return super.call(self, given);
     }
   }
-  return functions(owner, entries, Declaration);
+  return builtInFunctions(owner, entries, Declaration);
 }
 
 /** @param receive gives what the methods take as their first argument, or `undefined` for a value that does not have them */
-export function methods<Self>(
+export function builtInMethods<Self>(
   owner: string,
-  receive: (self: Single) => Self | undefined,
-  entries: Entries<[Self]>,
+  receive: (self: SingleValue) => Self | undefined,
+  entries: BuiltInEntries<[Self]>,
 ): BuiltInTable {
   const made = Object.entries(entries).map(([name, [signature, code]]) => {
     const message = `a proof can only follow ${name} where it is called on ${owner}: write (x) => it.${name}(x)`;
-    return new BuiltIn({ owner, name, signature }, (self, given) =>
-      distribute(self, (one) => {
+    return new BuiltInFunction({ owner, name, signature }, (self, given) =>
+      mapCases(self, (one) => {
         const receiver = receive(one);
         if (receiver !== undefined) return code(receiver, ...given) as Value;
-        if (one === self) refuse(message);
-        hazard("limit", TRUE, message, { isOfValues: true });
+        if (one === self) refuseToProve(message);
+        noteHazard("limit", TRUE, message, { isOfValues: true });
         return NEVER;
       }),
     );
@@ -131,18 +142,18 @@ export function methods<Self>(
   return tableOf(made);
 }
 
-/** For {@link methods} of a class. */
-export const instanceOf =
+/** For {@link builtInMethods} of a class. */
+export const receiverOfClass =
   <Self>(kind: abstract new (...given: never[]) => Self) =>
-  (self: Single): Self | undefined =>
+  (self: SingleValue): Self | undefined =>
     self instanceof kind ? self : undefined;
 
 /** The function of that name.  @throws Unprovable naming those that there are */
-export function lookUp(table: BuiltInTable, name: unknown): BuiltIn {
+export function lookUpBuiltIn(table: BuiltInTable, name: unknown): BuiltInFunction {
   const { owner } = table.values().next().value!;
   return (
     table.get(name as string) ??
-    refuse(
+    refuseToProve(
       `a proof cannot follow ${name ?? "a computed name"} of ${owner}; it knows ${[...table.keys()].join(", ")}`,
     )
   );

@@ -1,13 +1,13 @@
 /** Functions as symbolic values. */
 
 import { TRUE } from "../logic/term.ts";
-import { execution, hazard, noteBranch, refuse } from "./execution.ts";
-import { Unique } from "./journal.ts";
-import { List } from "./list.ts";
-import { casesOf, distribute, NEVER, nounOf, Thing, Union, type Value } from "./value.ts";
+import { execution, noteBranch, noteHazard, refuseToProve } from "./execution.ts";
+import { UniqueObject } from "./journal.ts";
+import { SymbolicArray } from "./list.ts";
+import { casesOf, mapCases, NEVER, nounOf, SymbolicObject, Union, type Value } from "./value.ts";
 
 /** What is known of a function that the model has written. */
-export interface Source {
+export interface FunctionSource {
   /** The key of the function's place in the code. */
   readonly key: string;
   readonly hasStatements: boolean;
@@ -15,22 +15,22 @@ export interface Source {
   readonly length: number;
 }
 
-export abstract class Callable extends Unique {
+export abstract class SymbolicFunction extends UniqueObject {
   readonly noun = "a function";
   override readonly type = "function";
   /** How many arguments it looks at. */
   abstract readonly arity: number;
 
-  get source(): Source | undefined {
+  get source(): FunctionSource | undefined {
     return undefined;
   }
 
   /** A spread can make the number of arguments depend on the state. */
-  abstract call(self: Value, given: List): Value;
+  abstract call(self: Value, given: SymbolicArray): Value;
 }
 
 /** A function that the prover passes to its own loops. */
-class Native extends Callable {
+class Native extends SymbolicFunction {
   readonly arity = 1;
   readonly #code: (...given: Value[]) => Value;
 
@@ -39,24 +39,24 @@ class Native extends Callable {
     this.#code = code;
   }
 
-  call(_self: Value, given: List): Value {
+  call(_self: Value, given: SymbolicArray): Value {
     const all = given.fixedItems();
-    if (all.length < this.#code.length) refuse(`this function needs ${this.#code.length} arguments`);
+    if (all.length < this.#code.length) refuseToProve(`this function needs ${this.#code.length} arguments`);
     return this.#code(...all);
   }
 }
 
-export const native = (code: (...given: Value[]) => Value): Callable => new Native(code);
+export const nativeFunction = (code: (...given: Value[]) => Value): SymbolicFunction => new Native(code);
 
-export function callWith(callee: Value, self: Value, given: List): Value {
+export function callWith(callee: Value, self: Value, given: SymbolicArray): Value {
   const { place } = execution;
   if (callee instanceof Union) noteChoiceOf(callee);
-  return distribute(callee, (one) => {
+  return mapCases(callee, (one) => {
     execution.place = place;
-    if (one instanceof Thing && !(one instanceof Callable) && one.type === "function")
-      refuse(`a proof cannot call ${one.noun}`);
-    if (!(one instanceof Callable)) {
-      hazard("throws", TRUE, `${nounOf(one)} is not a function`);
+    if (one instanceof SymbolicObject && !(one instanceof SymbolicFunction) && one.type === "function")
+      refuseToProve(`a proof cannot call ${one.noun}`);
+    if (!(one instanceof SymbolicFunction)) {
+      noteHazard("throws", TRUE, `${nounOf(one)} is not a function`);
       return NEVER;
     }
     const result = one.call(self, given);
@@ -67,17 +67,18 @@ export function callWith(callee: Value, self: Value, given: List): Value {
 
 /** An index can choose a function as a condition chooses a branch. */
 function noteChoiceOf(callee: Union): void {
-  const functions = casesOf(callee).filter(({ value }) => value instanceof Callable);
+  const functions = casesOf(callee).filter(({ value }) => value instanceof SymbolicFunction);
   if (functions.length < 2) return;
   for (const [i, { when }] of functions.entries())
     noteBranch(`function ${i + 1} of ${functions.length} is called`, () => when);
 }
 
 export const call = (callee: Value, ...given: readonly Value[]): Value =>
-  callWith(callee, undefined, List.of(given));
+  callWith(callee, undefined, SymbolicArray.of(given));
 
 /** Whether a value may be a function of the model whose source passes a test. */
-export const maySourceBe = (value: Value, test: (source: Source) => boolean): boolean =>
+export const mayHaveSource = (value: Value, test: (source: FunctionSource) => boolean): boolean =>
   casesOf(value).some(
-    (one) => one.value instanceof Callable && one.value.source !== undefined && test(one.value.source),
+    (one) =>
+      one.value instanceof SymbolicFunction && one.value.source !== undefined && test(one.value.source),
   );

@@ -1,25 +1,25 @@
 /** The items of a symbolic array as something that changes, and what the loops around a line must know of that. */
 
-import { and, given, not } from "../logic/formulas.ts";
-import { FALSE, type Term, TRUE, variable } from "../logic/term.ts";
+import { and, not, simplifyGiven } from "../logic/formulas.ts";
+import { FALSE, freshVariable, type Term, TRUE } from "../logic/term.ts";
 import { Compound } from "./compound.ts";
-import { along, birth, execution, pathSince } from "./execution.ts";
-import { Cell, type Holdable, Journal, Shared } from "./journal.ts";
+import { along, currentBirth, execution, pathSince } from "./execution.ts";
+import { type Holdable, Journal, MutableCell, Shared } from "./journal.ts";
 import { renamed, reverseSegment, type Segment, variablesOf } from "./segment.ts";
 import type { Value } from "./value.ts";
 
 /** Stands for a position in the reads and writes of an array. */
-export const POSITION = variable("Int");
+export const POSITION = freshVariable("Int");
 
 /** What a loop has collected binds the loop's own variables, which must not capture those of the condition. */
-export const guarded = (segments: readonly Segment[], condition: Term): Segment[] =>
+export const guardSegments = (segments: readonly Segment[], condition: Term): Segment[] =>
   segments.map((segment) => ({
     ...(condition.mentions(variablesOf(segment)) ? renamed(segment) : segment),
     when: and(condition, segment.when),
   }));
 
 /** The start or the end of an array, where a loop can collect items without reading it. */
-export interface End {
+export interface ArrayEnd {
   readonly list: Holdable;
   /** Adds the items one after another, so at the start the last comes first. */
   append(segments: readonly Segment[]): void;
@@ -37,8 +37,8 @@ export abstract class ChangingItems extends Compound implements Holdable {
   protected readonly known = new Map<Term, Value>();
   #own: readonly Segment[];
   /** The variable that has its items during a loop. */
-  #holder: Cell | undefined;
-  #ends: { readonly first: End; readonly last: End } | undefined;
+  #holder: MutableCell | undefined;
+  #ends: { readonly first: ArrayEnd; readonly last: ArrayEnd } | undefined;
 
   constructor(segments: readonly Segment[], isStored = false) {
     super(isStored);
@@ -72,7 +72,7 @@ export abstract class ChangingItems extends Compound implements Holdable {
   protected readAt(test: Term): readonly Segment[] {
     this.journal?.noteRead(this, test);
     return this.all
-      .map((segment) => ({ ...segment, when: given(segment.when, execution.path) }))
+      .map((segment) => ({ ...segment, when: simplifyGiven(segment.when, execution.path) }))
       .filter(({ when }) => when !== FALSE);
   }
 
@@ -103,12 +103,18 @@ export abstract class ChangingItems extends Compound implements Holdable {
       side === "last" ? [...this.all, ...added] : [...backwards(added), ...this.all];
     this.known.clear();
     if (this.#holder !== undefined) this.#holder.assign(this.copyWith(extended(segments)));
-    else if (journal === undefined) this.#own = extended(guarded(segments, path));
+    else if (journal === undefined) this.#own = extended(guardSegments(segments, path));
     else {
-      const endAt = (one: typeof side): End => ({ list: this, append: (added) => this.#add(one, added) });
+      const endAt = (one: typeof side): ArrayEnd => ({
+        list: this,
+        append: (added) => this.#add(one, added),
+      });
       this.#ends ??= { first: endAt("first"), last: endAt("last") };
       const end = this.#ends[side];
-      journal.pushes.set(end, [...(journal.pushes.get(end) ?? []), ...guarded(segments, execution.path)]);
+      journal.pushes.set(end, [
+        ...(journal.pushes.get(end) ?? []),
+        ...guardSegments(segments, execution.path),
+      ]);
     }
   }
 
@@ -122,7 +128,7 @@ export abstract class ChangingItems extends Compound implements Holdable {
     if (journal !== undefined) throw new Shared(journal, this);
     this.known.clear();
     if (this.#holder !== undefined) this.#holder.assign(this.copyWith(segments));
-    else this.#own = [...guarded(segments, path), ...guarded(this.#own, not(path))];
+    else this.#own = [...guardSegments(segments, path), ...guardSegments(this.#own, not(path))];
   }
 
   /**
@@ -144,7 +150,7 @@ export abstract class ChangingItems extends Compound implements Holdable {
   }
 
   hold<T>(code: () => T): T {
-    const holder = new Cell(this.copyWith(this.segments), birth(), () => void this.mayChange());
+    const holder = new MutableCell(this.copyWith(this.segments), currentBirth(), () => void this.mayChange());
     this.#holder = holder;
     let result: T;
     try {

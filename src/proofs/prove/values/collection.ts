@@ -2,15 +2,15 @@
 
 import type { Substitution } from "../logic/quantifiers.ts";
 import type { Term } from "../logic/term.ts";
-import type { List, Listed } from "./list.ts";
-import { Thing } from "./value.ts";
+import type { IterableObject, SymbolicArray } from "./list.ts";
+import { SymbolicObject } from "./value.ts";
 
-export class Collection extends Thing implements Listed {
+export class Collection extends SymbolicObject implements IterableObject {
   readonly noun: string;
   readonly form: "set" | "bag" | "list";
-  readonly #items: List;
+  readonly #items: SymbolicArray;
 
-  constructor(form: Collection["form"], items: List) {
+  constructor(form: Collection["form"], items: SymbolicArray) {
     super();
     this.noun = `a ${form}`;
     this.form = form;
@@ -21,7 +21,7 @@ export class Collection extends Thing implements Listed {
     return this.noun;
   }
 
-  items(): List {
+  items(): SymbolicArray {
     return this.#items;
   }
 

@@ -1,15 +1,15 @@
 /** What objects and arrays have in common: a merge copies them, although the real one is the same object under another name. */
 
 import { TRUE } from "../logic/term.ts";
-import { type Birth, birth, execution, hazard, refuse } from "./execution.ts";
+import { type Birth, currentBirth, execution, noteHazard, refuseToProve } from "./execution.ts";
 import { Journal } from "./journal.ts";
-import { Thing } from "./value.ts";
+import { SymbolicObject } from "./value.ts";
 
 /** Of those that may be the same real object, one may change, and from then on the others cannot be used. */
-export abstract class Compound extends Thing {
+export abstract class Compound extends SymbolicObject {
   /** Whether it comes from the state, where equal values are one object. */
   readonly isStored: boolean;
-  protected readonly birth: Birth = birth();
+  protected readonly birth: Birth = currentBirth();
   /** The values that may be the same object as this one, which is among them. They all share this array. */
   #aliases: Compound[] | undefined;
   #isFrozen = false;
@@ -39,7 +39,7 @@ export abstract class Compound extends Thing {
     this.noteUse();
     const isOlderThanLoop = (one: Compound): boolean => Journal.around(one.birth) !== undefined;
     if (!this.#isFrozen && !this.isStored && (this.#aliases ?? [this]).some(isOlderThanLoop))
-      refuse(`a proof cannot freeze ${this.noun} within a loop unless that has made it`);
+      refuseToProve(`a proof cannot freeze ${this.noun} within a loop unless that has made it`);
     return this.frozen();
   }
 
@@ -73,7 +73,7 @@ export abstract class Compound extends Thing {
   /** It is a hazard to change a value from the state.  @throws Unprovable if a copy would miss the change */
   protected mayChange(): boolean {
     if (this.isStored) {
-      hazard("throws", TRUE, "a value from the state cannot be changed in place");
+      noteHazard("throws", TRUE, "a value from the state cannot be changed in place");
       return false;
     }
     if (this.#isFrozen || this.#isStale) this.#refuseChange();
@@ -87,7 +87,7 @@ export abstract class Compound extends Thing {
   }
 
   #refuseChange(): never {
-    return refuse(
+    return refuseToProve(
       `a proof cannot change ${this.noun} in place if it is a constant, is handed on by a loop or by reduce, or was chosen by a condition or an index from others that are still in use: make a changed copy`,
     );
   }

@@ -3,9 +3,9 @@
  * in which states the current line runs, and a value need only be right where the path holds.
  */
 
-import { and, given, ite, not, or } from "../logic/formulas.ts";
-import type { Loop } from "../logic/loop.ts";
-import { INEXACT, InexactNumber } from "../logic/sums.ts";
+import { and, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
+import type { SymbolicLoop } from "../logic/loop.ts";
+import { INEXACT_MESSAGE, InexactNumber } from "../logic/sums.ts";
 import { FALSE, type FunctionSymbol, type Term, type TermValues, TRUE, ZERO } from "../logic/term.ts";
 
 /** A piece of code. */
@@ -75,7 +75,7 @@ export const mapHazard = (one: Hazard, change: (condition: Term) => Term): Hazar
 });
 
 /** That no hazard happens, as a goal. */
-export const isDefined = (hazards: readonly Hazard[]): Term => not(or(...hazards.map(({ when }) => when)));
+export const noHazardGoal = (hazards: readonly Hazard[]): Term => not(or(...hazards.map(({ when }) => when)));
 
 /** What follows if no hazard happens, as a hypothesis. */
 export const noHazardHypothesis = (hazards: readonly Hazard[]): Term =>
@@ -85,10 +85,15 @@ export const noHazardHypothesis = (hazards: readonly Hazard[]): Term =>
  * A note that tells the check of the translation which way the code goes in a state, and with which values. No obligation depends on a
  * watchpoint.
  */
-export type Watchpoint = Branch | Operands | Unwatched | InLoop | Extent;
+export type Watchpoint =
+  | BranchWatchpoint
+  | OperandsWatchpoint
+  | UnwatchedOperations
+  | LoopWatchpoints
+  | WorkExtent;
 
 /** One side of a condition, a threshold or a truth value that is used as data, one number of iterations, or an error. */
-export interface Branch {
+export interface BranchWatchpoint {
   readonly kind: "branch";
   readonly place: CodeLocation;
   /** What happens there, to end a sentence: "the condition is false". */
@@ -98,7 +103,7 @@ export interface Branch {
 }
 
 /** Both sides of an operator, the arguments of a call, the items of an array, or what a branch tests. */
-export interface Operands {
+export interface OperandsWatchpoint {
   readonly kind: "operands";
   readonly place: CodeLocation;
   readonly when: Term;
@@ -109,21 +114,21 @@ export interface Operands {
 }
 
 /** Operations that the formulas follow without telling their operands. */
-export interface Unwatched {
+export interface UnwatchedOperations {
   readonly kind: "unwatched";
   readonly places: readonly CodeLocation[];
 }
 
 /** The watchpoints of a loop's body, which have the variables of the loop. */
-export interface InLoop {
+export interface LoopWatchpoints {
   readonly kind: "loop";
   readonly when: Term;
-  readonly loop: Loop;
+  readonly loop: SymbolicLoop;
   readonly watchpoints: readonly Watchpoint[];
 }
 
 /** A number that measures how long the real code takes for a type or an array. The check leaves out states in which it exceeds `most`. */
-export interface Extent {
+export interface WorkExtent {
   readonly kind: "extent";
   readonly amount: Term;
   readonly most: number;
@@ -140,7 +145,7 @@ export interface Birth {
 }
 
 /** A sign of a mistake that a search would report, and that the formulas do not exclude; see `check/mistakes.ts`. */
-export type Doubt =
+export type SuspectedMistake =
   | "identity"
   | "same row"
   | "replacement"
@@ -153,7 +158,7 @@ export type Doubt =
   | "print";
 
 /** A read of a field that an object lacks. */
-export interface Absence {
+export interface AbsentFieldRead {
   /** `undefined` if it is computed, and so may be there. */
   readonly name: string | undefined;
   /** Whether the object surely comes from the state. */
@@ -163,7 +168,7 @@ export interface Absence {
 }
 
 /** An expression of which the solver knows only part. It serves the advice for an open obligation. */
-export interface Difficulty {
+export interface SolverDifficulty {
   readonly kind: "product" | "remainder" | "loop" | "sort" | "count";
   /** What stands for it in the formulas, if one symbol does. */
   readonly symbol: FunctionSymbol | undefined;
@@ -180,9 +185,9 @@ export interface ExecutionNotes {
   readonly entered: readonly CodeLocation[];
   /** The places where the code depends on the order of an object's fields. */
   readonly listings: readonly CodeLocation[];
-  readonly doubts: ReadonlySet<Doubt>;
-  readonly absences: readonly Absence[];
-  readonly difficulties: readonly Difficulty[];
+  readonly doubts: ReadonlySet<SuspectedMistake>;
+  readonly absences: readonly AbsentFieldRead[];
+  readonly difficulties: readonly SolverDifficulty[];
 }
 
 const noNotes = () => ({
@@ -191,9 +196,9 @@ const noNotes = () => ({
   constants: new Set<number | readonly number[]>(),
   entered: [] as CodeLocation[],
   listings: [] as CodeLocation[],
-  doubts: new Set<Doubt>(),
-  absences: [] as Absence[],
-  difficulties: [] as Difficulty[],
+  doubts: new Set<SuspectedMistake>(),
+  absences: [] as AbsentFieldRead[],
+  difficulties: [] as SolverDifficulty[],
   /** The terms in which thresholds have been sought. */
   scanned: new Set<Term>(),
 });
@@ -208,7 +213,7 @@ export const execution = {
   ...noNotes(),
 };
 
-export const birth = (): Birth => ({ time: ++clock, path: execution.path });
+export const currentBirth = (): Birth => ({ time: ++clock, path: execution.path });
 
 /** Runs a body, a property or another entry into the code of a model. */
 export function execute<T>(isSmall: boolean, code: () => T): { readonly result: T } & ExecutionNotes {
@@ -219,9 +224,9 @@ export function execute<T>(isSmall: boolean, code: () => T): { readonly result: 
     const { hazards, watchpoints, constants, entered, listings, doubts, absences, difficulties } = execution;
     return { result, hazards, watchpoints, constants, entered, listings, doubts, absences, difficulties };
   } catch (error) {
-    if (error instanceof InexactNumber) refuse(INEXACT);
+    if (error instanceof InexactNumber) refuseToProve(INEXACT_MESSAGE);
     if (error instanceof RangeError && error.message.includes("call stack"))
-      refuse("a proof cannot follow an object that contains itself, or code that nests this deeply");
+      refuseToProve("a proof cannot follow an object that contains itself, or code that nests this deeply");
     throw error;
   } finally {
     Object.assign(execution, before);
@@ -268,11 +273,11 @@ export function captureNotes<T>(
   }
 }
 
-export function refuse(message: string): never {
+export function refuseToProve(message: string): never {
   throw new Unprovable(execution.place, message);
 }
 
-export function hazard(
+export function noteHazard(
   kind: Hazard["kind"],
   condition: Term,
   message: string,
@@ -281,7 +286,7 @@ export function hazard(
   const when = and(execution.path, condition);
   if (when === FALSE) return;
   // Outside an execution, no obligation would exclude it.
-  if (execution.start === 0) refuse(message);
+  if (execution.start === 0) refuseToProve(message);
   const { place } = execution;
   execution.hazards.push({ kind, happens: when, when, surely: when, message, place, ...more });
   if (kind === "throws") noteBranch(message, () => condition, place, "error");
@@ -292,7 +297,7 @@ export function noteBranch(
   outcome: string,
   condition: () => Term,
   place = execution.place,
-  of: Branch["of"] = "condition",
+  of: BranchWatchpoint["of"] = "condition",
 ): void {
   const { path } = execution;
   execution.watchpoints.push({ kind: "branch", place, outcome, of, when: () => and(path, condition()) });
@@ -325,7 +330,7 @@ export function noteLimit(amount: Term, most: number, message: string): void {
 }
 
 /** @param term stands for the current expression */
-export function noteDifficulty(kind: Difficulty["kind"], term?: Term): void {
+export function noteDifficulty(kind: SolverDifficulty["kind"], term?: Term): void {
   const { start, isFinite: isSmall, place, difficulties } = execution;
   if (start > 0 && !isSmall && place.isOfModel())
     difficulties.push({ kind, symbol: term?.details.symbol, place });
@@ -345,7 +350,7 @@ export function noteTruthValue(value: Term, place: CodeLocation): void {
 }
 
 /** Runs `code` where `condition` holds too.  @returns `otherwise` if that is nowhere */
-export function where<T>(condition: Term, code: () => T, otherwise: T): T {
+export function runWhere<T>(condition: Term, code: () => T, otherwise: T): T {
   const path = and(execution.path, condition);
   return path === FALSE ? otherwise : along(path, code);
 }
@@ -361,7 +366,7 @@ export function along<T>(path: Term, code: () => T): T {
   }
 }
 
-export const CHANGES_OUTSIDE =
+export const OUTSIDE_CHANGE_MESSAGE =
   "this changes a variable or an object outside the state: keep what changes in the state";
 
 /**
@@ -369,6 +374,6 @@ export const CHANGES_OUTSIDE =
  * @throws Unprovable if the object lies outside the state, and so must not change
  */
 export function pathSince({ time, path }: Birth): Term {
-  if (time < execution.start) refuse(CHANGES_OUTSIDE);
-  return given(execution.path, path);
+  if (time < execution.start) refuseToProve(OUTSIDE_CHANGE_MESSAGE);
+  return simplifyGiven(execution.path, path);
 }

@@ -2,8 +2,8 @@
 
 import { and } from "../logic/formulas.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
-import { along, type Birth, birth, execution, pathSince, refuse } from "./execution.ts";
-import { merge, Thing, type Value } from "./value.ts";
+import { along, type Birth, currentBirth, execution, pathSince, refuseToProve } from "./execution.ts";
+import { mergeValues, SymbolicObject, type Value } from "./value.ts";
 
 /** A read or a write of something mutable other than a variable. */
 export interface MutableAccess {
@@ -43,7 +43,7 @@ export class Shared extends Error {
 }
 
 /** A write to the state, or to an item of an array. */
-export interface Write extends MutableAccess {
+export interface JournalWrite extends MutableAccess {
   /** The path at the write. */
   readonly when: Term;
   readonly values: readonly Value[];
@@ -70,15 +70,18 @@ export class Journal {
   /** Its path is that at the start of the pass. */
   readonly birth: Birth;
   /** The variables from outside the loop that were assigned: their former values, and the assignments. */
-  readonly cells = new Map<Cell, { readonly old: Value; readonly assignments: readonly Assignment[] }>();
+  readonly cells = new Map<
+    MutableCell,
+    { readonly old: Value; readonly assignments: readonly Assignment[] }
+  >();
   readonly reads: MutableAccess[] = [];
-  readonly writes: Write[] = [];
+  readonly writes: JournalWrite[] = [];
   /** What is to be added at the ends of arrays from outside the loop. The arrays have not changed yet. */
   readonly pushes = new Map<{ readonly list: Holdable }, readonly { readonly when: Term }[]>();
   #outer: Journal | undefined;
 
   constructor(path: Term) {
-    this.birth = { ...birth(), path };
+    this.birth = { ...currentBirth(), path };
   }
 
   /** The current journal, if something was made before its loop. */
@@ -120,11 +123,13 @@ export class Journal {
 }
 
 /** A thing that cannot be copied. If a summarized loop makes it, it stands for one of each iteration, so it must stay in there. */
-export abstract class Unique extends Thing {
+export abstract class UniqueObject extends SymbolicObject {
   readonly #isOfIteration = Journal.current !== undefined;
 
   override replaced(): this {
-    return this.#isOfIteration ? refuse(`a proof cannot keep ${this.noun} that was made in a loop`) : this;
+    return this.#isOfIteration
+      ? refuseToProve(`a proof cannot keep ${this.noun} that was made in a loop`)
+      : this;
   }
 }
 
@@ -133,23 +138,23 @@ export function withoutEffects<T>(code: () => T, refusal: string): T {
   const journal = new Journal(execution.path);
   try {
     const result = journal.record(code);
-    if (journal.cells.size + journal.writes.length + journal.pushes.size > 0) refuse(refusal);
+    if (journal.cells.size + journal.writes.length + journal.pushes.size > 0) refuseToProve(refusal);
     Journal.current?.reads.push(...journal.reads);
     return result;
   } catch (error) {
-    if (error instanceof Shared && error.journal === journal) refuse(refusal);
+    if (error instanceof Shared && error.journal === journal) refuseToProve(refusal);
     throw error;
   }
 }
 
 /** A variable, or a field of an object of the model's own. */
-export class Cell {
+export class MutableCell {
   value: Value;
   readonly #birth: Birth;
   readonly #guard: (() => void) | undefined;
 
   /** @param guard runs before each assignment, and may refuse it */
-  constructor(value: Value, made = birth(), guard?: () => void) {
+  constructor(value: Value, made = currentBirth(), guard?: () => void) {
     this.value = value;
     this.#birth = made;
     this.#guard = guard;
@@ -164,9 +169,9 @@ export class Cell {
     const since = journal === undefined ? this.#birth : { ...this.#birth, path: journal.birth.path };
     const isAssigned = pathSince(since);
     // The old value must stay right outside the current path.
-    this.value = along(since.path, () => merge(isAssigned, value, this.value));
+    this.value = along(since.path, () => mergeValues(isAssigned, value, this.value));
   }
 }
 
 /** The birth of what the program had before the proof began. */
-export const ANCIENT: Birth = { time: -1, path: FALSE };
+export const BEFORE_PROOF: Birth = { time: -1, path: FALSE };

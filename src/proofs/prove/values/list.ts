@@ -1,71 +1,81 @@
 /** Symbolic arrays, whose length may depend on the state and on the bounds. */
 
-import { and, atMost, below, equals, given, greatest, ite, least, not } from "../logic/formulas.ts";
+import {
+  and,
+  atMost,
+  equals,
+  greatest,
+  ite,
+  least,
+  lessThan,
+  not,
+  simplifyGiven,
+} from "../logic/formulas.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { theoryOf } from "../logic/sequences.ts";
-import { isIn, type Span } from "../logic/sizes.ts";
+import { type IntegerSpan, isIn } from "../logic/sizes.ts";
 import { minus, plus } from "../logic/sums.ts";
 import { FALSE, literal, Term, TRUE, ZERO } from "../logic/term.ts";
-import { ChangingItems, guarded, POSITION } from "./changing-items.ts";
-import { captureNotes, execution, mapHazard, refuse, where } from "./execution.ts";
+import { ChangingItems, guardSegments, POSITION } from "./changing-items.ts";
+import { captureNotes, execution, mapHazard, refuseToProve, runWhere } from "./execution.ts";
 import {
-  countOf,
+  atFirstItem,
   denseSpan,
   dropDeterminedBinders,
   existsFor,
-  firstIn,
+  itemCount,
   rankIn,
   renamed,
   reverseSegment,
   type Segment,
-  single,
+  singleItemSegment,
   substituteInSegment,
   variablesOf,
 } from "./segment.ts";
 import {
-  contentsOf,
-  firstOf,
-  holdsOf,
-  merge,
+  firstMatchingValue,
+  holdsForCase,
+  mergeValues,
   NEVER,
   Opaque,
-  type Single,
+  type SingleValue,
+  SymbolicObject,
   substituteInValue,
-  Thing,
-  termsOf,
+  termsOfValue,
   type Value,
-  without,
+  withDraftContents,
+  withoutCase,
 } from "./value.ts";
 
 /** A thing that `for … of` and spreading can go through. */
-export interface Listed {
+export interface IterableObject {
   /** Whether `Array.isArray` is true of it. */
   readonly isArray?: boolean;
-  items(): List;
+  items(): SymbolicArray;
 }
 
-export const isListed = (value: Single): value is Thing & Listed =>
-  value instanceof Thing && "items" in value;
+export const isIterableObject = (value: SingleValue): value is SymbolicObject & IterableObject =>
+  value instanceof SymbolicObject && "items" in value;
 
 /** An item that a loop has not assigned yet. */
 export const HOLE = new Opaque("a hole in an array");
 
 /** The item with `undefined` for a hole. */
-export function asRead(item: Value): Value {
-  const isHole = holdsOf(item, (one) => literal(one === HOLE));
-  return isHole === FALSE ? item : merge(isHole, undefined, without(item, HOLE));
+export function holeToUndefined(item: Value): Value {
+  const isHole = holdsForCase(item, (one) => literal(one === HOLE));
+  return isHole === FALSE ? item : mergeValues(isHole, undefined, withoutCase(item, HOLE));
 }
 
-export class List extends ChangingItems implements Listed {
+export class SymbolicArray extends ChangingItems implements IterableObject {
   readonly noun = "an array";
   readonly isArray = true;
   /** If it shows an array of the state: the draft of that. */
-  draft: (Thing & Listed) | undefined;
+  draft: (SymbolicObject & IterableObject) | undefined;
   /** Whether it was made with holes. Any other array has them only during a loop. */
   isSparse = false;
 
-  static of(items: readonly Value[]): List {
-    return new List(items.map((item) => single(item)));
+  static of(items: readonly Value[]): SymbolicArray {
+    return new SymbolicArray(items.map((item) => singleItemSegment(item)));
   }
 
   /** Tells the check of the translation of an array of constants, since the state may have to equal it.  @returns the array */
@@ -80,16 +90,16 @@ export class List extends ChangingItems implements Listed {
     return "array";
   }
 
-  protected copyWith(segments: readonly Segment[]): List {
-    return new List(segments);
+  protected copyWith(segments: readonly Segment[]): SymbolicArray {
+    return new SymbolicArray(segments);
   }
 
   /** A copy, for code whose result does not depend on what other iterations of a loop assign to this array. */
-  peek(): List {
-    return new List(this.readAt(FALSE));
+  peek(): SymbolicArray {
+    return new SymbolicArray(this.readAt(FALSE));
   }
 
-  items(): List {
+  items(): SymbolicArray {
     return this;
   }
 
@@ -97,25 +107,25 @@ export class List extends ChangingItems implements Listed {
   fixedItems(): Value[] {
     const { segments } = this;
     if (segments.some(({ when, binders }) => when !== TRUE || binders.length > 0))
-      refuse("a proof needs an array here whose length depends on neither state nor bounds");
+      refuseToProve("a proof needs an array here whose length depends on neither state nor bounds");
     return segments.map(({ item }) => item);
   }
 
-  override merged(condition: Term, other: this): List {
+  override merged(condition: Term, other: this): SymbolicArray {
     const isStored = this.isStored && other.isStored;
     const [ours, theirs] = [this.segments, other.segments];
     const segments = (isStored && zipSegments(condition, ours, theirs)) || [
-      ...guarded(ours, condition),
-      ...guarded(theirs, not(condition)),
+      ...guardSegments(ours, condition),
+      ...guardSegments(theirs, not(condition)),
     ];
-    return new List(segments, isStored).chosenFrom(this, other);
+    return new SymbolicArray(segments, isStored).chosenFrom(this, other);
   }
 
-  override replaced(replace: Substitution): List {
+  override replaced(replace: Substitution): SymbolicArray {
     this.journal?.noteRead(this, TRUE);
     // What a loop has collected binds the loop's own variables, which `replace` must not reach.
     const segments = this.all.map((segment) => substituteInSegment(renamed(segment), replace));
-    return new List(segments, this.isStored).frozen(this);
+    return new SymbolicArray(segments, this.isStored).frozen(this);
   }
 
   override terms(): Term[] {
@@ -123,51 +133,51 @@ export class List extends ChangingItems implements Listed {
       when,
       ...binders.flatMap(({ span }) => (span ? [span.low, span.high] : [])),
       guard,
-      ...termsOf(item),
+      ...termsOfValue(item),
       ...order,
     ]);
   }
 
-  override contents(): List {
+  override contents(): SymbolicArray {
     this.noteCopy();
-    return this.isStored ? this : this.changed(contentsOf);
+    return this.isStored ? this : this.changed(withDraftContents);
   }
 
   /** A copy with `change(item)` for each item, which must stand for the same data. */
-  changed(change: (item: Value) => Value): List {
+  changed(change: (item: Value) => Value): SymbolicArray {
     // Two arrays that one loop has filled have the same binders, and one may be an item of the other.
     const segments = this.segments.map(renamed).map((segment) => {
       const { result, hazards } = captureNotes(() =>
-        where(and(segment.when, segment.guard), () => change(segment.item), NEVER),
+        runWhere(and(segment.when, segment.guard), () => change(segment.item), NEVER),
       );
       const forSome = (term: Term): Term => existsFor(variablesOf(segment), term);
       execution.hazards.push(...hazards.map((one) => mapHazard(one, forSome)));
-      return result === NEVER ? single(NEVER, FALSE) : { ...segment, item: result };
+      return result === NEVER ? singleItemSegment(NEVER, FALSE) : { ...segment, item: result };
     });
-    return new List(segments);
+    return new SymbolicArray(segments);
   }
 
   /** The items that pass a test, which only builds a formula. */
-  only(test: (item: Value) => Term): List {
+  only(test: (item: Value) => Term): SymbolicArray {
     const segments = this.segments
       .map(renamed)
       .map(({ when, binders, guard, item, order }) =>
         binders.length === 0
-          ? single(item, and(when, test(item)))
+          ? singleItemSegment(item, and(when, test(item)))
           : dropDeterminedBinders({ when, binders, guard: and(guard, test(item)), item, order }),
       );
-    return new List(segments);
+    return new SymbolicArray(segments);
   }
 
   /** Makes a loop over it notice when one of the arrays changes that it was made from. */
-  showing(...others: readonly List[]): this {
+  showing(...others: readonly SymbolicArray[]): this {
     this.source = () => others.flatMap(({ version }) => version);
     return this;
   }
 
   get length(): Term {
     this.journal?.reads.push({ target: this.extent, keys: [], at: TRUE });
-    return plus(...this.readAt(FALSE).map(countOf));
+    return plus(...this.readAt(FALSE).map(itemCount));
   }
 
   /** Each segment with fresh binders, and the position of its item. */
@@ -177,7 +187,7 @@ export class List extends ChangingItems implements Listed {
     let end = ZERO;
     return segments.map((segment) => {
       const start = end;
-      end = plus(start, countOf(segment));
+      end = plus(start, itemCount(segment));
       return {
         segment: renamed(segment),
         start: execution.isFinite ? start : sumWhere(start, segment.when),
@@ -187,8 +197,8 @@ export class List extends ChangingItems implements Listed {
   }
 
   /** An array with `make(item, position)` for each item. `make` only builds a value. */
-  positioned(make: (item: Value, position: Term) => Value): List {
-    return new List(
+  positioned(make: (item: Value, position: Term) => Value): SymbolicArray {
+    return new SymbolicArray(
       this.#placed().map(({ segment, start }) => ({
         ...segment,
         item: make(segment.item, plus(start, rankIn(segment))),
@@ -209,7 +219,7 @@ export class List extends ChangingItems implements Listed {
 
   /** `undefined` outside the array. */
   at(position: Term): Value {
-    return asRead(this.itemOrHoleAt(position));
+    return holeToUndefined(this.itemOrHoleAt(position));
   }
 
   itemOrHoleAt(position: Term): Value {
@@ -228,17 +238,17 @@ export class List extends ChangingItems implements Listed {
       }
       const sought =
         offset === ZERO ? segment : { ...segment, guard: and(guard, equals(rankIn(segment), offset)) };
-      const first = firstIn(sought);
+      const first = atFirstItem(sought);
       return {
         when: and(when, offset === ZERO ? first(guard) : isIn(position, { low: start, high: end })),
         value: substituteInValue(item, first),
       };
     });
-    return firstOf([...choices, { when: TRUE, value: undefined }]);
+    return firstMatchingValue([...choices, { when: TRUE, value: undefined }]);
   }
 
   /** The items at the positions of a span, which begins at 0 or later. */
-  within({ low, high }: Span): List {
+  within({ low, high }: IntegerSpan): SymbolicArray {
     const segments = this.#placed().map(({ segment, start }): Segment => {
       const [binder] = segment.binders;
       const dense = denseSpan(segment);
@@ -252,18 +262,18 @@ export class List extends ChangingItems implements Listed {
         segment.whole && skipped === ZERO ? theoryOf(segment.whole).take(segment.whole, kept) : undefined;
       return { ...segment, binders: [{ ...binder, span }], guard: isIn(binder.variable, span), whole };
     });
-    return new List(segments);
+    return new SymbolicArray(segments);
   }
 
   /** The position that `slice` and `at` mean: a negative one counts from the end. */
   fromEnd(position: Term): Term {
     return atMost(ZERO, position) === TRUE
       ? position
-      : ite(below(position, ZERO), plus(this.length, position), position);
+      : ite(lessThan(position, ZERO), plus(this.length, position), position);
   }
 
-  reversed(): List {
-    return new List(this.segments.toReversed().map(reverseSegment));
+  reversed(): SymbolicArray {
+    return new SymbolicArray(this.segments.toReversed().map(reverseSegment));
   }
 }
 
@@ -276,7 +286,7 @@ function sumWhere(total: Term, condition: Term): Term {
     );
   if (total.operator !== "ite") return total;
   const [test, yes, no] = total.operands as [Term, Term, Term];
-  const known = given(test, condition);
+  const known = simplifyGiven(test, condition);
   return known === TRUE ? yes : known === FALSE ? no : total;
 }
 
@@ -294,7 +304,10 @@ function zipSegments(
     return [one.shape.itemsOf(ite(condition, one.whole!, other.whole!))];
   if ([...ours, ...theirs].some(({ binders }) => binders.length > 0)) return undefined;
   return Array.from({ length: Math.max(ours.length, theirs.length) }, (_, i) => {
-    const [yes, no] = [ours, theirs].map((segments) => segments[i] ?? single(NEVER, FALSE));
-    return single(merge(condition, yes!.item, no!.item), ite(condition, yes!.when, no!.when));
+    const [yes, no] = [ours, theirs].map((segments) => segments[i] ?? singleItemSegment(NEVER, FALSE));
+    return singleItemSegment(
+      mergeValues(condition, yes!.item, no!.item),
+      ite(condition, yes!.when, no!.when),
+    );
   });
 }

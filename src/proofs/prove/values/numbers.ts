@@ -1,41 +1,41 @@
 /** The arithmetic of JavaScript on whole numbers, and on the few others that models need. */
 
-import { define } from "../logic/definitions.ts";
-import { and, atMost, below, equals, implies, ite, not } from "../logic/formulas.ts";
+import { defineSymbols } from "../logic/definitions.ts";
+import { and, atMost, equals, implies, ite, lessThan, not } from "../logic/formulas.ts";
 import { forall, type Substitution } from "../logic/quantifiers.ts";
-import { LEVELS } from "../logic/sizes.ts";
+import { FACT_LEVELS } from "../logic/sizes.ts";
 import {
-  exact,
-  INEXACT,
-  linear,
+  INEXACT_MESSAGE,
+  linearForm,
   literalsFrom,
   minus,
   modulo,
   plus,
+  plusConstant,
+  possibleValues,
   quotient,
-  shifted,
+  requireExact,
   times,
-  valuesOf,
 } from "../logic/sums.ts";
-import { literal, ONE, Term, variable, ZERO } from "../logic/term.ts";
+import { freshVariable, literal, ONE, Term, ZERO } from "../logic/term.ts";
 import { operandText } from "../logic/term-text.ts";
-import { execution, hazard, noteDifficulty, noteLimit, refuse } from "./execution.ts";
+import { execution, noteDifficulty, noteHazard, noteLimit, refuseToProve } from "./execution.ts";
 import {
   casesOf,
-  distribute,
-  expecting,
-  firstOf,
-  integer,
-  kindOf,
-  merge,
-  type Single,
-  Thing,
+  expectCases,
+  firstMatchingValue,
+  integerTermOf,
+  mapCases,
+  mergeValues,
+  type SingleValue,
+  SymbolicObject,
   typeOf,
   type Value,
+  valueKindOf,
 } from "./value.ts";
 
 /** A whole number divided by a constant, as in `votes > nodes / 2`. */
-class Fraction extends Thing {
+class Fraction extends SymbolicObject {
   readonly noun = "a fraction";
   override readonly type = "number";
   readonly top: Term;
@@ -61,7 +61,7 @@ class Fraction extends Thing {
   override truth = (): Term => not(equals(this.top, ZERO));
 }
 
-class Infinite extends Thing {
+class Infinite extends SymbolicObject {
   readonly noun = "an infinite number";
   override readonly type = "number";
   override readonly isExact = true;
@@ -69,12 +69,12 @@ class Infinite extends Thing {
 
 export const [INFINITY, MINUS_INFINITY] = [new Infinite(), new Infinite()];
 
-export function numberValue(number: number): Single {
+export function numberValue(number: number): SingleValue {
   if (Math.abs(number) === Infinity) return number > 0 ? INFINITY : MINUS_INFINITY;
   if (!Number.isSafeInteger(number))
     return (
       simpleFraction(number) ??
-      refuse(
+      refuseToProve(
         `a proof computes with whole numbers and simple fractions, and ${number} is neither: multiply both sides`,
       )
     );
@@ -97,17 +97,17 @@ function simpleFraction(number: number): Fraction | undefined {
 }
 
 const numeric = (value: Value): Value =>
-  expecting(
+  expectCases(
     value,
     "a number",
-    (one) => kindOf(one) === "Int" || one instanceof Fraction || one instanceof Infinite,
+    (one) => valueKindOf(one) === "Int" || one instanceof Fraction || one instanceof Infinite,
   );
 
-const both = (a: Value, b: Value, code: (a: Single, b: Single) => Value): Value =>
-  distribute(numeric(a), (one) => distribute(numeric(b), (other) => code(one, other)));
+const both = (a: Value, b: Value, code: (a: SingleValue, b: SingleValue) => Value): Value =>
+  mapCases(numeric(a), (one) => mapCases(numeric(b), (other) => code(one, other)));
 
-const fractionOf = (value: Single): Fraction =>
-  value instanceof Fraction ? value : new Fraction(integer(value), 1);
+const fractionOf = (value: SingleValue): Fraction =>
+  value instanceof Fraction ? value : new Fraction(integerTermOf(value), 1);
 
 /** With a larger one, JavaScript rounds a fraction away beside numbers that models have, such as milliseconds since 1970. */
 const MAX_BOTTOM = 1024;
@@ -118,7 +118,7 @@ const ROUNDED_TOGETHER =
 function requireApart(a: Fraction, b: Fraction): void {
   const [coarse, fine] = a.bottom < b.bottom ? [a, b] : [b, a];
   const factor = fine.bottom % coarse.bottom === 0 ? 1 : coarse.bottom;
-  if (a.isBlurred || b.isBlurred || factor > MAX_BOTTOM) refuse(ROUNDED_TOGETHER);
+  if (a.isBlurred || b.isBlurred || factor > MAX_BOTTOM) refuseToProve(ROUNDED_TOGETHER);
   for (const top of [fine.top, times(fine.top, -1)]) noteLimit(top, 2 ** 52 / factor, ROUNDED_TOGETHER);
 }
 
@@ -134,11 +134,11 @@ export function isAtMost(a: Value, b: Value): Term {
   return result instanceof Term ? result : literal(false);
 }
 
-export const minimum = (a: Value, b: Value): Value => merge(isAtMost(a, b), numeric(a), numeric(b));
-export const maximum = (a: Value, b: Value): Value => merge(isAtMost(b, a), numeric(a), numeric(b));
+export const minimum = (a: Value, b: Value): Value => mergeValues(isAtMost(a, b), numeric(a), numeric(b));
+export const maximum = (a: Value, b: Value): Value => mergeValues(isAtMost(b, a), numeric(a), numeric(b));
 
-export function negated(value: Value): Value {
-  return distribute(numeric(value), (one) => {
+export function negateNumber(value: Value): Value {
+  return mapCases(numeric(value), (one) => {
     if (one instanceof Infinite) return one === INFINITY ? MINUS_INFINITY : INFINITY;
     return one instanceof Fraction
       ? new Fraction(times(one.top, -1), one.bottom, one.isBlurred)
@@ -152,52 +152,56 @@ const isPowerOfTwo = (number: number): boolean => Number.isInteger(Math.log2(num
 const ROUNDED_AWAY =
   "a proof cannot add so fine a fraction, which JavaScript may round away: multiply both sides";
 
-export function add(a: Value, b: Value): Value {
+export function addNumbers(a: Value, b: Value): Value {
   return both(a, b, (one, other) => {
     // `Math.max(...items)` is infinite where there are none.
     if (one instanceof Infinite || other instanceof Infinite) {
       const isUndefined = one instanceof Infinite && other instanceof Infinite && one !== other;
-      hazard("limit", literal(isUndefined), "a proof cannot take one infinite number from another");
+      noteHazard("limit", literal(isUndefined), "a proof cannot take one infinite number from another");
       return one instanceof Infinite ? one : other;
     }
     if (one instanceof Fraction) {
-      if (one.bottom > MAX_BOTTOM) refuse(ROUNDED_AWAY);
-      const top = plus(one.top, times(integer(other), one.bottom));
+      if (one.bottom > MAX_BOTTOM) refuseToProve(ROUNDED_AWAY);
+      const top = plus(one.top, times(integerTermOf(other), one.bottom));
       for (const amount of [top, times(top, -1)]) noteLimit(amount, 2 ** 52, ROUNDED_AWAY);
       return new Fraction(top, one.bottom, !isPowerOfTwo(one.bottom));
     }
-    return other instanceof Fraction ? add(other, one) : plus(integer(one), integer(other));
+    return other instanceof Fraction
+      ? addNumbers(other, one)
+      : plus(integerTermOf(one), integerTermOf(other));
   });
 }
 
 export const floor = (value: Value): Value =>
-  distribute(numeric(value), (one) => (one instanceof Fraction ? quotient(one.top, one.bottom) : one));
+  mapCases(numeric(value), (one) => (one instanceof Fraction ? quotient(one.top, one.bottom) : one));
 
 /** Halves go up. */
-export const round = (value: Value): Value =>
-  distribute(numeric(value), (one) =>
-    one instanceof Fraction ? quotient(shifted(times(one.top, 2), one.bottom), 2 * one.bottom) : one,
+export const roundNumber = (value: Value): Value =>
+  mapCases(numeric(value), (one) =>
+    one instanceof Fraction ? quotient(plusConstant(times(one.top, 2), one.bottom), 2 * one.bottom) : one,
   );
 
 /** `Number.isInteger(value)` */
 export const isWhole = (value: Value): Value =>
-  distribute(value, (one) => {
+  mapCases(value, (one) => {
     if (one instanceof Fraction) return equals(modulo(one.top, one.bottom), ZERO);
     return literal(typeOf(one) === "number" && !(numeric(one) instanceof Infinite));
   });
 
 export function divide(a: Value, b: Value): Value {
-  const divisor = integer(b).literal as number | undefined;
+  const divisor = integerTermOf(b).literal as number | undefined;
   if (divisor === undefined || divisor <= 0)
-    refuse("a proof can only divide by a positive constant: multiply the other side instead");
-  const top = integer(a);
+    refuseToProve("a proof can only divide by a positive constant: multiply the other side instead");
+  const top = integerTermOf(a);
   return modulo(top, divisor) === ZERO ? quotient(top, divisor) : new Fraction(top, divisor);
 }
 
 /** `make(value)` for the value that a term has; `undefined` unless it has few. */
-export function byValue(term: Term, make: (value: Term) => Value): Value | undefined {
-  const values = valuesOf(term);
-  return values && firstOf(values.map((value) => ({ when: equals(term, value), value: make(value) })));
+export function splitByValue(term: Term, make: (value: Term) => Value): Value | undefined {
+  const values = possibleValues(term);
+  return (
+    values && firstMatchingValue(values.map((value) => ({ when: equals(term, value), value: make(value) })))
+  );
 }
 
 /** A function of two integers, of which only some facts are known. */
@@ -206,9 +210,9 @@ function partlyKnown(
   compute: (a: number, b: number) => number,
   facts: (a: Term, b: Term, result: Term) => Term,
 ): (a: Term, b: Term) => Term {
-  const [operation] = define({ name, terms: [], own: [] }, (declare) => {
+  const [operation] = defineSymbols({ name, terms: [], own: [] }, (declare) => {
     const own = declare("Int", (_, a, b) => compute(a as number, b as number) || 0, ["Int", "Int"]);
-    const [a, b] = [variable("Int"), variable("Int")];
+    const [a, b] = [freshVariable("Int"), freshVariable("Int")];
     own.symbol.print = (operands) => `(${operands.map(operandText).join(` ${sign} `)})`;
     own.symbol.state(forall([a, b], facts(a, b, own.of(a, b)), [[own.of(a, b)]]));
     return [own];
@@ -218,10 +222,10 @@ function partlyKnown(
 
 const product = partlyKnown(
   { name: "product", sign: "*" },
-  (a, b) => exact(a * b),
+  (a, b) => requireExact(a * b),
   (a, b, result) =>
     and(
-      implies(and(atMost(ONE, a), atMost(ONE, b)), atMost(shifted(plus(a, b), -1), result)),
+      implies(and(atMost(ONE, a), atMost(ONE, b)), atMost(plusConstant(plus(a, b), -1), result)),
       ...[
         [a, b],
         [b, a],
@@ -233,10 +237,10 @@ const product = partlyKnown(
 
 // A product grows with one factor, by the other or more.
 {
-  const [less, more, factor] = [variable("Int"), variable("Int"), variable("Int")];
+  const [less, more, factor] = [freshVariable("Int"), freshVariable("Int"), freshVariable("Int")];
   for (const of of [(one: Term) => product(one, factor), (one: Term) => product(factor, one)]) {
     const grows = implies(
-      and(below(less, more), atMost(ZERO, factor)),
+      and(lessThan(less, more), atMost(ZERO, factor)),
       atMost(plus(of(less), factor), of(more)),
     );
     of(less).details.symbol!.state(forall([less, more, factor], grows, [[of(less), of(more)]]));
@@ -244,22 +248,25 @@ const product = partlyKnown(
 }
 
 export function multiply(a: Term, b: Term): Term {
-  const scaled = (one: Term, other: Term) => byValue(one, (factor) => times(other, factor.literal as number));
+  const scaled = (one: Term, other: Term) =>
+    splitByValue(one, (factor) => times(other, factor.literal as number));
   const known = b.literal === undefined ? (scaled(a, b) ?? scaled(b, a)) : scaled(b, a);
   const result = (known as Term | undefined) ?? product(a, b);
   if (known === undefined) noteDifficulty("product", result);
   // The formulas may lose it, as in `x * 1e9 + 1 > x * 1e9`.
-  noteLimit(result, Number.MAX_SAFE_INTEGER, INEXACT);
+  noteLimit(result, Number.MAX_SAFE_INTEGER, INEXACT_MESSAGE);
   return result;
 }
 
 /** `a * b`, of which one may be a fraction. */
 export function multiplyNumbers(a: Value, b: Value): Value {
   const hasFraction = (value: Value): boolean => casesOf(value).some((one) => one.value instanceof Fraction);
-  if (!hasFraction(a) && !hasFraction(b)) return multiply(integer(a), integer(b));
+  if (!hasFraction(a) && !hasFraction(b)) return multiply(integerTermOf(a), integerTermOf(b));
   const [fraction, whole] = hasFraction(a) ? [a, b] : [b, a];
-  return distribute(fraction, (one) =>
-    one instanceof Fraction ? multipleOf(one, integer(whole)) : multiply(integer(one), integer(whole)),
+  return mapCases(fraction, (one) =>
+    one instanceof Fraction
+      ? multipleOf(one, integerTermOf(whole))
+      : multiply(integerTermOf(one), integerTermOf(whole)),
   );
 }
 
@@ -267,12 +274,12 @@ function multipleOf(fraction: Fraction, factor: Term): Value {
   const { bottom } = fraction;
   if (bottom > SIMPLE.bottom || !(isPowerOfTwo(bottom) || hasExactMultiples(fraction))) {
     const example = fraction.top.literal === undefined ? "(a * b)" : `(n * ${fraction.top.literal})`;
-    refuse(
+    refuseToProve(
       `a proof cannot multiply by this fraction, since JavaScript may round a whole result off, as in 90 * 0.7 < 63: divide last, as in ${example} / ${bottom}`,
     );
   }
   const top = multiply(fraction.top, factor);
-  for (const amount of [top, times(top, -1)]) noteLimit(amount, 2 ** 50, INEXACT);
+  for (const amount of [top, times(top, -1)]) noteLimit(amount, 2 ** 50, INEXACT_MESSAGE);
   return modulo(top, bottom) === ZERO
     ? quotient(top, bottom)
     : new Fraction(top, bottom, !isPowerOfTwo(bottom));
@@ -295,11 +302,11 @@ function hasExactMultiples({ top, bottom, isBlurred }: Fraction): boolean {
 /** What is simple to say of `a % b`. */
 const remainderFacts = (a: Term, b: Term, result: Term): Term =>
   implies(
-    and(atMost(ZERO, a), below(ZERO, b)),
+    and(atMost(ZERO, a), lessThan(ZERO, b)),
     and(
       atMost(ZERO, result),
-      below(result, b),
-      implies(below(a, times(b, 2)), equals(result, ite(below(a, b), a, minus(a, b)))),
+      lessThan(result, b),
+      implies(lessThan(a, times(b, 2)), equals(result, ite(lessThan(a, b), a, minus(a, b)))),
     ),
   );
 
@@ -310,34 +317,36 @@ const exactRemainder = (a: Term, divisor: number): Term =>
 
 /** A remainder as a function of `a` without its constant part. The solver can match such a term, and often needs no more. */
 function namedRemainder(a: Term, divisor: number): Term {
-  const { offset } = linear(a);
-  const [named] = define(
+  const { offset } = linearForm(a);
+  const [named] = defineSymbols(
     { name: "remainder", terms: [literal(divisor), literal(offset)], own: [] },
     (declare) => {
-      const own = declare("Int", (_, given) => exact((given as number) + offset) % divisor || 0, ["Int"]);
-      const base = variable("Int");
-      const [whole, result] = [shifted(base, offset), own.of(base)];
-      const isSmall = and(below(literal(-divisor), result), below(result, literal(divisor)));
-      own.symbol.print = ([given]) => `(${operandText(shifted(given!, offset))} % ${divisor})`;
+      const own = declare("Int", (_, given) => requireExact((given as number) + offset) % divisor || 0, [
+        "Int",
+      ]);
+      const base = freshVariable("Int");
+      const [whole, result] = [plusConstant(base, offset), own.of(base)];
+      const isSmall = and(lessThan(literal(-divisor), result), lessThan(result, literal(divisor)));
+      own.symbol.print = ([given]) => `(${operandText(plusConstant(given!, offset))} % ${divisor})`;
       own.symbol.values = literalsFrom(1 - divisor, divisor - 1);
       own.symbol.state(
         forall([base], and(isSmall, remainderFacts(whole, literal(divisor), result)), [[result]]),
       );
       own.symbol.state(
         forall([base], equals(result, exactRemainder(whole, divisor)), [[result]]),
-        LEVELS.counts,
+        FACT_LEVELS.counts,
       );
       return [own];
     },
   );
-  return named!.of(shifted(a, -offset));
+  return named!.of(plusConstant(a, -offset));
 }
 
 /** `a % b`, which has the sign of `a`. */
 export function remainder(a: Term, b: Term): Term {
-  hazard("limit", atMost(b, ZERO), "a proof needs a positive number after %", { isOfValues: true });
+  noteHazard("limit", atMost(b, ZERO), "a proof needs a positive number after %", { isOfValues: true });
   const byConstant = execution.isFinite || a.literal !== undefined ? exactRemainder : namedRemainder;
-  const known = byValue(b, (divisor) => byConstant(a, Math.max(1, divisor.literal as number)));
+  const known = splitByValue(b, (divisor) => byConstant(a, Math.max(1, divisor.literal as number)));
   if (known !== undefined) return known as Term;
   const result = unknownRemainder(a, b);
   noteDifficulty("remainder", result);

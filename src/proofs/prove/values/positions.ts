@@ -1,6 +1,6 @@
 /** The order of values that no term can compare, such as sequences. The solver only knows that each has some position. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { compareNumbers, type Datum } from "../logic/data.ts";
 import { FunctionSymbol, type Sort, type Term, type TermValues } from "../logic/term.ts";
 import { TooMuchWork } from "../logic/work.ts";
@@ -11,12 +11,12 @@ const GAP = 2 ** 36;
 const strays = new Map<Datum, number>();
 
 /** A negative number of its own for each name. After an error a set may have a name outside its type, and no two elements may tie. */
-export const strayRank = (name: Datum): number => entry(strays, name, () => -1 - strays.size);
+export const strayRank = (name: Datum): number => getOrCreate(strays, name, () => -1 - strays.size);
 
 export const STRAY_RANK = new FunctionSymbol("stray", ["Name"], "Int", (_, name) => strayRank(name));
 
 /** @param rankOf gives numbers whose lexicographic order is that of the values */
-export function positions(
+export function positionFunction(
   sort: Sort,
   rankOf: (world: TermValues, value: Datum) => readonly number[],
 ): (value: Term) => Term {

@@ -2,12 +2,19 @@
 
 import { and, equals, not, or } from "../logic/formulas.ts";
 import { type Substitution, simplifierUnder } from "../logic/quantifiers.ts";
-import { valuesOf } from "../logic/sums.ts";
+import { possibleValues } from "../logic/sums.ts";
 import { literal, Term, TRUE } from "../logic/term.ts";
 import { Compound } from "./compound.ts";
-import { execution, hazard, pathSince, refuse, where } from "./execution.ts";
-import { Cell, Journal } from "./journal.ts";
-import { contentsOf, firstOf, merge, substituteInValue, termsOf, type Value } from "./value.ts";
+import { execution, noteHazard, pathSince, refuseToProve, runWhere } from "./execution.ts";
+import { Journal, MutableCell } from "./journal.ts";
+import {
+  firstMatchingValue,
+  mergeValues,
+  substituteInValue,
+  termsOfValue,
+  type Value,
+  withDraftContents,
+} from "./value.ts";
 
 /** The names that every object has from its prototype. */
 const INHERITED = Object.getOwnPropertyNames(Object.prototype);
@@ -19,9 +26,9 @@ const NO_TABLE = "a proof cannot add a field to an object here: declare all its 
 /** Runs where a body reads a parameter that it lacks.  @param name `undefined` if it is computed */
 export type OnAbsence = (name?: string) => void;
 
-export class Fields extends Compound {
+export class SymbolicRecord extends Compound {
   readonly noun = "an object";
-  #own: Map<string, Cell>;
+  #own: Map<string, MutableCell>;
   /** Set if it may be the object with the parameters of a body. */
   readonly onAbsence: OnAbsence | undefined;
 
@@ -31,17 +38,17 @@ export class Fields extends Compound {
     this.#own = inOrder([...entries].map(([name, value]) => [name, this.#cellFor(value)]));
   }
 
-  get #cells(): ReadonlyMap<string, Cell> {
+  get #cells(): ReadonlyMap<string, MutableCell> {
     this.noteUse();
     return this.#own;
   }
 
-  #cellFor(value: Value): Cell {
-    return new Cell(value, this.birth, () => void this.mayChange());
+  #cellFor(value: Value): MutableCell {
+    return new MutableCell(value, this.birth, () => void this.mayChange());
   }
 
-  static of(fields: { readonly [name: string]: Value }): Fields {
-    return new Fields(Object.entries(fields));
+  static of(fields: { readonly [name: string]: Value }): SymbolicRecord {
+    return new SymbolicRecord(Object.entries(fields));
   }
 
   get names(): string[] {
@@ -58,38 +65,38 @@ export class Fields extends Compound {
 
   /** `name in this` */
   has(name: string): boolean {
-    if (!this.#cells.has(name) && INHERITED.includes(name)) refuse(INHERITED_REFUSAL);
+    if (!this.#cells.has(name) && INHERITED.includes(name)) refuseToProve(INHERITED_REFUSAL);
     return this.#cells.has(name);
   }
 
   override terms(): Term[] {
-    return this.entries().flatMap(([, value]) => termsOf(value));
+    return this.entries().flatMap(([, value]) => termsOfValue(value));
   }
 
   override entries(): [string, Value][] {
     return [...this.#cells].map(([name, { value }]) => [name, value]);
   }
 
-  override merged(condition: Term, other: this): Fields {
+  override merged(condition: Term, other: this): SymbolicRecord {
     const entries = this.entries().map(
-      ([name, value]) => [name, merge(condition, value, other.get(name))] as const,
+      ([name, value]) => [name, mergeValues(condition, value, other.get(name))] as const,
     );
     const onAbsence = this.onAbsence ?? other.onAbsence;
-    return new Fields(entries, this.isStored && other.isStored, onAbsence).chosenFrom(this, other);
+    return new SymbolicRecord(entries, this.isStored && other.isStored, onAbsence).chosenFrom(this, other);
   }
 
-  override replaced(replace: Substitution): Fields {
+  override replaced(replace: Substitution): SymbolicRecord {
     return this.#mapped((value) => substituteInValue(value, replace)).frozen(this);
   }
 
-  override contents(): Fields {
+  override contents(): SymbolicRecord {
     this.noteCopy();
-    return this.isStored ? this : this.#mapped(contentsOf);
+    return this.isStored ? this : this.#mapped(withDraftContents);
   }
 
-  #mapped(change: (value: Value) => Value): Fields {
+  #mapped(change: (value: Value) => Value): SymbolicRecord {
     const entries = this.entries().map(([name, value]) => [name, change(value)] as const);
-    return new Fields(entries, this.isStored, this.onAbsence);
+    return new SymbolicRecord(entries, this.isStored, this.onAbsence);
   }
 
   override read(key: Term): Value {
@@ -100,29 +107,29 @@ export class Fields extends Compound {
     }
     if (key.sort === "Bool") return super.read(key);
     const inherited = key.sort === "Int" ? [] : INHERITED.filter((name) => !this.#cells.has(name));
-    const mayBe = (name: string): boolean => valuesOf(key)?.includes(literal(name)) ?? true;
-    hazard(
+    const mayBe = (name: string): boolean => possibleValues(key)?.includes(literal(name)) ?? true;
+    noteHazard(
       "limit",
       or(...inherited.filter(mayBe).map((name) => equals(key, literal(name)))),
       INHERITED_REFUSAL,
     );
     const isField = (name: Term): boolean => this.#cells.has(String(name.literal));
     const choices = this.#named(key).map(({ when, cell }) => ({ when, value: cell.value }));
-    if (!valuesOf(key)?.every(isField))
-      where(not(or(...choices.map(({ when }) => when))), () => this.#noteAbsence(), undefined);
-    return firstOf([...choices, { when: TRUE, value: undefined }]);
+    if (!possibleValues(key)?.every(isField))
+      runWhere(not(or(...choices.map(({ when }) => when))), () => this.#noteAbsence(), undefined);
+    return firstMatchingValue([...choices, { when: TRUE, value: undefined }]);
   }
 
   #noteAbsence(name?: string): void {
     const { isStored, names: fields } = this;
     this.onAbsence?.(name);
     if (isStored && name !== undefined && ![name, ...fields].includes("type"))
-      hazard("limit", TRUE, `${name} is not a field of the record; it has ${fields.join(", ")}`);
+      noteHazard("limit", TRUE, `${name} is not a field of the record; it has ${fields.join(", ")}`);
     else execution.absences.push({ name, isStored, fields, place: execution.place });
   }
 
   /** The fields that a computed key may name. */
-  #named(key: Term): { readonly when: Term; readonly cell: Cell }[] {
+  #named(key: Term): { readonly when: Term; readonly cell: MutableCell }[] {
     return [...this.#cells].flatMap(([name, cell]) => {
       const isWhole = Number.isSafeInteger(Number(name)) && String(Number(name)) === name;
       const own = literal(key.sort === "Int" && isWhole ? Number(name) : name);
@@ -132,12 +139,12 @@ export class Fields extends Compound {
 
   #writeNamed(key: Term, value: Value): void {
     const choices = this.#named(key);
-    if (choices.length === 0) refuse(NO_TABLE);
-    hazard("limit", not(or(...choices.map(({ when }) => when))), NO_TABLE);
+    if (choices.length === 0) refuseToProve(NO_TABLE);
+    noteHazard("limit", not(or(...choices.map(({ when }) => when))), NO_TABLE);
     for (const { when, cell } of choices) {
       // In `tally[key]++`, each field then depends only on itself.
       const isOnly = and(...choices.map((other) => (other.cell === cell ? when : not(other.when))));
-      where(
+      runWhere(
         when,
         () => cell.assign(value instanceof Term ? simplifierUnder(isOnly)(value) : value),
         undefined,
@@ -154,12 +161,12 @@ export class Fields extends Compound {
     const name = String(key.literal);
     const isCertain = (): boolean =>
       pathSince(this.birth) === TRUE && Journal.around(this.birth) === undefined;
-    if (!this.has(name) && !isCertain()) refuse(NO_TABLE);
+    if (!this.has(name) && !isCertain()) refuseToProve(NO_TABLE);
     if (!this.has(name)) this.#own = inOrder([...this.#cells, [name, this.#cellFor(undefined)]]);
     this.#cells.get(name)!.assign(value);
   }
 }
 
 /** An object orders its keys in its own way. */
-const inOrder = (cells: readonly (readonly [string, Cell])[]): Map<string, Cell> =>
+const inOrder = (cells: readonly (readonly [string, MutableCell])[]): Map<string, MutableCell> =>
   new Map(Object.entries(Object.fromEntries(cells)));

@@ -1,32 +1,50 @@
 /** The pieces of a symbolic array: single items that may be absent, and families of any number of items. */
 
-import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
-import { define } from "../logic/definitions.ts";
+import { blankDatum, type Datum, tupleKey } from "../logic/data.ts";
+import { defineSymbols } from "../logic/definitions.ts";
 import {
   allEqual,
   and,
   atMost,
-  below,
   conjunctsOf,
   equals,
   implies,
   ite,
+  lessThan,
   not,
   or,
   precedes,
 } from "../logic/formulas.ts";
-import { type Family, itemsIn, membersIn } from "../logic/loop.ts";
-import { exists, forall, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
-import { existsSubset, isIn, lengthOf, member, type Span, setOf, size } from "../logic/sizes.ts";
-import { hullOf, minus, shifted, times } from "../logic/sums.ts";
-import { FALSE, freeIn, literal, ONE, Term, type TermValues, TRUE, variable, ZERO } from "../logic/term.ts";
+import { binderValuesIn, type Family, orderedBinderValues } from "../logic/loop.ts";
+import { eliminateVariables, exists, forall, type Substitution, substitution } from "../logic/quantifiers.ts";
+import {
+  existsSubset,
+  type IntegerSpan,
+  isIn,
+  isSetMember,
+  setComprehension,
+  setSize,
+  spanLength,
+} from "../logic/sizes.ts";
+import { hullOf, minus, plusConstant, times } from "../logic/sums.ts";
+import {
+  FALSE,
+  freeVariablesIn,
+  freshVariable,
+  literal,
+  ONE,
+  Term,
+  type TermValues,
+  TRUE,
+  ZERO,
+} from "../logic/term.ts";
 import { execution, noteDifficulty } from "./execution.ts";
 import { substituteInValue, type Value } from "./value.ts";
 
-export interface Binder {
+export interface SegmentBinder {
   readonly variable: Term;
   /** Contains all its values. */
-  readonly span?: Span | undefined;
+  readonly span?: IntegerSpan | undefined;
   readonly isNode?: boolean | undefined;
   /** If it goes through subsets: how many there are at most. */
   readonly subsets?: Term | undefined;
@@ -36,7 +54,7 @@ export interface Binder {
 export interface Segment {
   readonly when: Term;
   /** A single item has none, and its guard is true. */
-  readonly binders: readonly Binder[];
+  readonly binders: readonly SegmentBinder[];
   readonly guard: Term;
   readonly item: Value;
   /** Items come in the lexicographic order of these terms, which differ for any two. */
@@ -47,7 +65,7 @@ export interface Segment {
   readonly shape?: { readonly key: string; itemsOf(whole: Term): Segment } | undefined;
 }
 
-export const single = (item: Value, when = TRUE): Segment => ({
+export const singleItemSegment = (item: Value, when = TRUE): Segment => ({
   when,
   binders: [],
   guard: TRUE,
@@ -64,8 +82,12 @@ export const familyOfSegment = (segment: Segment): Family => ({
 });
 
 /** The family of `itemAt(i)` for each i in a span. */
-export function family(span: Span, itemAt: (position: Term) => Value, isNode = false): Segment {
-  const own = variable("Int");
+export function familyOverSpan(
+  span: IntegerSpan,
+  itemAt: (position: Term) => Value,
+  isNode = false,
+): Segment {
+  const own = freshVariable("Int");
   return {
     when: TRUE,
     binders: [{ variable: own, span, isNode }],
@@ -79,11 +101,13 @@ export function family(span: Span, itemAt: (position: Term) => Value, isNode = f
 const MAX_WRITTEN_OUT = { finite: 64, otherwise: 12 };
 
 /** The integers of a span, in ascending order. */
-export function interval(span: Span, isNode = false): Segment[] {
+export function interval(span: IntegerSpan, isNode = false): Segment[] {
   const [low, high] = [hullOf(span.low)?.[0] ?? -Infinity, hullOf(span.high)?.[1] ?? Infinity];
   if (high - low > MAX_WRITTEN_OUT[execution.isFinite ? "finite" : "otherwise"])
-    return [family(span, (i) => i, isNode)];
-  return Array.from({ length: high - low }, (_, i) => single(literal(low + i), isIn(literal(low + i), span)));
+    return [familyOverSpan(span, (i) => i, isNode)];
+  return Array.from({ length: high - low }, (_, i) =>
+    singleItemSegment(literal(low + i), isIn(literal(low + i), span)),
+  );
 }
 
 export function substituteInSegment(segment: Segment, replace: Substitution): Segment {
@@ -105,7 +129,7 @@ export function substituteInSegment(segment: Segment, replace: Substitution): Se
 /** The same family with fresh binders, which no enclosing loop over it has. */
 export function renamed(segment: Segment): Segment {
   if (segment.binders.length === 0) return segment;
-  const fresh = segment.binders.map((binder) => variable(binder.variable.sort));
+  const fresh = segment.binders.map((binder) => freshVariable(binder.variable.sort));
   const copy = substituteInSegment(segment, substitution(variablesOf(segment), fresh));
   return { ...copy, binders: copy.binders.map((binder, i) => ({ ...binder, variable: fresh[i]! })) };
 }
@@ -120,10 +144,10 @@ export const reverseSegment = (segment: Segment): Segment => ({
 /** The same items, without the binders that the guard determines. */
 export function dropDeterminedBinders(given: Segment): Segment {
   const segment = alignBinderWithItem(hoistGuard(given));
-  const { left, replace } = solve(variablesOf(segment), segment.guard);
+  const { left, replace } = eliminateVariables(variablesOf(segment), segment.guard);
   if (left.length > 0 && left.length === segment.binders.length && segment.guard !== FALSE) return segment;
   const { when, binders, guard, item, order } = substituteInSegment(segment, replace);
-  if (left.length === 0 || guard === FALSE) return single(item, and(when, guard));
+  if (left.length === 0 || guard === FALSE) return singleItemSegment(item, and(when, guard));
   // Once an outer binder is solved for, a span may mention its own binder or a later one, and is then no interval.
   const kept = binders
     .filter(({ variable }) => left.includes(variable))
@@ -158,9 +182,9 @@ function alignBinderWithItem(segment: Segment): Segment {
     minus(item, binder.variable).literal;
   if (!offset || segment.order[0] !== binder.variable) return segment;
   const own = binder.variable;
-  const moved = substituteInSegment(segment, substitution([own], [shifted(own, -offset)]));
+  const moved = substituteInSegment(segment, substitution([own], [plusConstant(own, -offset)]));
   const { span } = binder;
-  const [low, high] = [span!.low, span!.high].map((end) => shifted(end, offset as number));
+  const [low, high] = [span!.low, span!.high].map((end) => plusConstant(end, offset as number));
   return {
     ...moved,
     binders: [{ ...binder, span: { low: low!, high: high! } }],
@@ -179,19 +203,19 @@ export function existsFor(variables: readonly Term[], condition: Term): Term {
 }
 
 /** The span of a family that has one item for each integer in it, in ascending order. */
-export function denseSpan({ binders: [binder, ...more], guard, order }: Segment): Span | undefined {
+export function denseSpan({ binders: [binder, ...more], guard, order }: Segment): IntegerSpan | undefined {
   const isDense = binder?.span !== undefined && more.length === 0 && order[0] === binder.variable;
   return isDense && guard === isIn(binder.variable, binder.span!) ? binder.span : undefined;
 }
 
 /** Replaces the binders with the values of the first item. If there is no item, those values fail the guard. */
-export function firstIn(segment: Segment): Substitution {
+export function atFirstItem(segment: Segment): Substitution {
   const { guard, order } = segment;
   const own = variablesOf(segment);
   if (own.length === 0) return (term) => term;
-  const symbols = define({ name: "first", terms: [guard, ...order], own }, (declare, parameters) => {
+  const symbols = defineSymbols({ name: "first", terms: [guard, ...order], own }, (declare, parameters) => {
     const items = (world: TermValues): Datum[][] =>
-      world.remember(segment, parameters, () => itemsIn(world, familyOfSegment(segment)));
+      world.remember(segment, parameters, () => orderedBinderValues(world, familyOfSegment(segment)));
     const made = own.map(({ sort }, i) => declare(sort, (world) => items(world)[0]?.[i] ?? blankDatum(sort)));
     const first = substitution(
       own,
@@ -204,7 +228,7 @@ export function firstIn(segment: Segment): Substitution {
         ? [1, -1].find((sign) => order[0] === times(own[0]!, sign))
         : undefined;
     const hint = step
-      ? not(and(first(guard), substitution(own, [shifted(made[0]!.of(), -step)])(guard)))
+      ? not(and(first(guard), substitution(own, [plusConstant(made[0]!.of(), -step)])(guard)))
       : TRUE;
     const triggers = made.map((one) => [one.of()]);
     for (const one of made) one.symbol.state(and(forall(parameters, fact, triggers), hint));
@@ -217,47 +241,52 @@ export function firstIn(segment: Segment): Substitution {
 }
 
 /** The number of its items. */
-export function countOf(segment: Segment): Term {
+export function itemCount(segment: Segment): Term {
   const { when, binders, guard } = segment;
   const span = denseSpan({ ...segment, order: variablesOf(segment) });
-  if (span !== undefined || binders.length === 0) return ite(when, span ? lengthOf(span) : ONE, ZERO);
+  if (span !== undefined || binders.length === 0) return ite(when, span ? spanLength(span) : ONE, ZERO);
   const own = variablesOf(segment);
   // Quorums are sets of nodes, so nodes are what is counted.
   const main = binders.find(({ isNode }) => isNode) ?? binders.find(({ span }) => span !== undefined);
-  const element = main?.variable ?? variable("Int");
+  const element = main?.variable ?? freshVariable("Int");
   const rest = own.filter((one) => one !== element);
-  const isOwn = freeIn(main?.span ? [main.span.low, main.span.high] : []).some((one) => own.includes(one));
+  const isOwn = freeVariablesIn(main?.span ? [main.span.low, main.span.high] : []).some((one) =>
+    own.includes(one),
+  );
   const within = isOwn ? undefined : main?.span;
   const hasItem = main === undefined ? and(equals(element, ZERO), exists(rest, guard)) : exists(rest, guard);
-  const set = setOf(element, hasItem, within);
+  const set = setComprehension(element, hasItem, within);
   noteDifficulty("count", set);
-  const distinct = size(set);
+  const distinct = setSize(set);
   if (rest.length === 0) return ite(when, distinct, ZERO);
   // A set that was there before is counted whole, also beyond the span.
-  const isWhole = within === undefined || hasItem === member(element, set);
+  const isWhole = within === undefined || hasItem === isSetMember(element, set);
   const counted = isWhole ? guard : and(isIn(element, within), guard);
   return ite(when, withRepeats(distinct, counted, own, rest), ZERO);
 }
 
 /** The number of items, given how many different values the main binder has: it is more only if two differ in the `rest` alone. */
 function withRepeats(distinct: Term, guard: Term, own: readonly Term[], rest: readonly Term[]): Term {
-  const [count] = define({ name: "count", terms: [guard, distinct, ...rest], own }, (declare, parameters) => {
-    const all = (world: TermValues): Datum[][] =>
-      world.remember(made, parameters, () => membersIn(world, own, guard));
-    const made = declare("Int", (world) => all(world).length);
-    const witness = (side: number, i: number): Term => {
-      const { sort } = own[i]!;
-      const keys = (item: Datum[]): string => keyOf(item.filter((_, j) => !rest.includes(own[j]!)));
-      return declare(sort, (world) => twoAlike(all(world), keys)?.[side]?.[i] ?? blankDatum(sort)).of();
-    };
-    const one = own.map((_, i) => witness(0, i));
-    const other = own.map((binder, i) => (rest.includes(binder) ? witness(1, i) : one[i]!));
-    const [first, second] = [one, other].map((values) => substitution(own, values)(guard));
-    const hasRepeat = and(first!, second!, not(allEqual(one, other)), below(ZERO, distinct));
-    const fact = and(atMost(distinct, made.of()), or(equals(distinct, made.of()), hasRepeat));
-    made.symbol.state(forall(parameters, fact, [[made.of()]]));
-    return [made];
-  });
+  const [count] = defineSymbols(
+    { name: "count", terms: [guard, distinct, ...rest], own },
+    (declare, parameters) => {
+      const all = (world: TermValues): Datum[][] =>
+        world.remember(made, parameters, () => binderValuesIn(world, own, guard));
+      const made = declare("Int", (world) => all(world).length);
+      const witness = (side: number, i: number): Term => {
+        const { sort } = own[i]!;
+        const keys = (item: Datum[]): string => tupleKey(item.filter((_, j) => !rest.includes(own[j]!)));
+        return declare(sort, (world) => twoAlike(all(world), keys)?.[side]?.[i] ?? blankDatum(sort)).of();
+      };
+      const one = own.map((_, i) => witness(0, i));
+      const other = own.map((binder, i) => (rest.includes(binder) ? witness(1, i) : one[i]!));
+      const [first, second] = [one, other].map((values) => substitution(own, values)(guard));
+      const hasRepeat = and(first!, second!, not(allEqual(one, other)), lessThan(ZERO, distinct));
+      const fact = and(atMost(distinct, made.of()), or(equals(distinct, made.of()), hasRepeat));
+      made.symbol.state(forall(parameters, fact, [[made.of()]]));
+      return [made];
+    },
+  );
   return count!.of();
 }
 
@@ -278,5 +307,5 @@ export function rankIn(segment: Segment): Term {
   const span = denseSpan(segment);
   if (span !== undefined || own.length === 0) return span ? minus(own[0]!, span.low) : ZERO;
   const other = renamed(segment);
-  return countOf({ ...other, when: TRUE, guard: and(other.guard, precedes(other.order, segment.order)) });
+  return itemCount({ ...other, when: TRUE, guard: and(other.guard, precedes(other.order, segment.order)) });
 }

@@ -1,25 +1,32 @@
 /** Shapes, which write a value as a tuple of terms and read it back. The state and the variables of loops are such tuples. */
 
-import { and, below, given, ite, not, or } from "../logic/formulas.ts";
-import { type Sequences, sequencesOf, theoryOf } from "../logic/sequences.ts";
-import { setOf } from "../logic/sizes.ts";
-import { FALSE, literal, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
-import { refuse } from "./execution.ts";
-import { List } from "./list.ts";
-import { Fields, type OnAbsence } from "./record.ts";
-import { existsFor, family, renamed, type Segment, single, variablesOf } from "./segment.ts";
+import { and, ite, lessThan, not, or, simplifyGiven } from "../logic/formulas.ts";
+import { type SequenceTheory, sequenceTheoryFor, theoryOf } from "../logic/sequences.ts";
+import { setComprehension } from "../logic/sizes.ts";
+import { FALSE, freshVariable, literal, type Sort, Term, TRUE, ZERO } from "../logic/term.ts";
+import { refuseToProve } from "./execution.ts";
+import { SymbolicArray } from "./list.ts";
+import { type OnAbsence, SymbolicRecord } from "./record.ts";
+import {
+  existsFor,
+  familyOverSpan,
+  renamed,
+  type Segment,
+  singleItemSegment,
+  variablesOf,
+} from "./segment.ts";
 import {
   casesOf,
-  firstOf,
-  holdsOf,
-  is,
-  kindOf,
+  firstMatchingValue,
+  holdsForCase,
+  isExactly,
   Opaque,
-  type Single,
-  Thing,
-  termsOf,
+  type SingleValue,
+  SymbolicObject,
+  termsOfValue,
   typeOf,
   type Value,
+  valueKindOf,
 } from "./value.ts";
 
 export abstract class Shape {
@@ -31,7 +38,7 @@ export abstract class Shape {
 
   /** Whether a value has this shape. */
   fits(value: Value): Term {
-    return holdsOf(value, (one) => this.fitsSingle(one));
+    return holdsForCase(value, (one) => this.fitsSingle(one));
   }
 
   /** The terms of a value that fits. */
@@ -40,24 +47,24 @@ export abstract class Shape {
     const tuples = fitting.map((one) => this.flattenSingle(one.value));
     return this.sorts.map((sort, i) =>
       tuples.length === 0
-        ? blank(sort)
-        : (firstOf(fitting.map(({ when }, j) => ({ when, value: tuples[j]![i] }))) as Term),
+        ? blankTerm(sort)
+        : (firstMatchingValue(fitting.map(({ when }, j) => ({ when, value: tuples[j]![i] }))) as Term),
     );
   }
 
   abstract inflate(terms: readonly Term[]): Value;
-  protected abstract fitsSingle(value: Single): Term;
-  protected abstract flattenSingle(value: Single): readonly Term[];
+  protected abstract fitsSingle(value: SingleValue): Term;
+  protected abstract flattenSingle(value: SingleValue): readonly Term[];
 }
 
 /** What stands in the terms that a value does not use, so that equal values have equal terms. */
-export function blank(sort: Sort): Term {
-  if (sort === "Set") return setOf(variable("Int"), FALSE, undefined);
-  return { Bool: FALSE, Int: ZERO, Name: literal("") }[sort] ?? theoryOf(variable(sort)).empty;
+export function blankTerm(sort: Sort): Term {
+  if (sort === "Set") return setComprehension(freshVariable("Int"), FALSE, undefined);
+  return { Bool: FALSE, Int: ZERO, Name: literal("") }[sort] ?? theoryOf(freshVariable(sort)).empty;
 }
 
 /** Cuts a tuple into one for each shape. */
-export function split(terms: readonly Term[], shapes: readonly Shape[]): Term[][] {
+export function splitByShapes(terms: readonly Term[], shapes: readonly Shape[]): Term[][] {
   const rest = [...terms];
   return shapes.map(({ sorts }) => rest.splice(0, sorts.length));
 }
@@ -76,17 +83,17 @@ export class TermShape extends Shape {
   }
 
   inflate = ([term]: readonly Term[]): Value => term;
-  protected flattenSingle = (value: Single): Term[] => [value as Term];
+  protected flattenSingle = (value: SingleValue): Term[] => [value as Term];
 
-  protected fitsSingle(value: Single): Term {
+  protected fitsSingle(value: SingleValue): Term {
     if (
       this.#isDeclared &&
-      value instanceof Thing &&
+      value instanceof SymbolicObject &&
       !value.isExact &&
-      typeOf(value) === typeOf(blank(this.key))
+      typeOf(value) === typeOf(blankTerm(this.key))
     )
-      refuse(`a proof cannot tell whether ${value.noun} is a value of this type`);
-    return literal(kindOf(value) === this.key);
+      refuseToProve(`a proof cannot tell whether ${value.noun} is a value of this type`);
+    return literal(valueKindOf(value) === this.key);
   }
 }
 
@@ -95,31 +102,32 @@ export class KindShape extends Shape {
   readonly sorts: readonly Sort[];
   readonly key: string;
   override readonly isCanonical: boolean;
-  readonly #sample: Single;
+  readonly #sample: SingleValue;
 
-  constructor(sample: Single) {
+  constructor(sample: SingleValue) {
     super();
     this.isCanonical = sample === null;
-    this.sorts = termsOf(sample).map(({ sort }) => sort);
-    this.key = sample instanceof Thing ? sample.noun : String(sample);
+    this.sorts = termsOfValue(sample).map(({ sort }) => sort);
+    this.key = sample instanceof SymbolicObject ? sample.noun : String(sample);
     this.#sample = sample;
   }
 
   inflate(terms: readonly Term[]): Value {
     const rest = [...terms];
-    return this.#sample instanceof Thing ? this.#sample.replaced(() => rest.shift()!) : this.#sample;
+    return this.#sample instanceof SymbolicObject ? this.#sample.replaced(() => rest.shift()!) : this.#sample;
   }
 
-  protected fitsSingle = (value: Single): Term => literal(kindOf(value) === kindOf(this.#sample));
-  protected flattenSingle = termsOf;
+  protected fitsSingle = (value: SingleValue): Term =>
+    literal(valueKindOf(value) === valueKindOf(this.#sample));
+  protected flattenSingle = termsOfValue;
 }
 
 /** How a value was made, which it keeps. */
-export interface Origin {
+export interface ValueOrigin {
   readonly isStored: boolean;
 }
 
-interface RecordOrigin extends Origin {
+interface RecordOrigin extends ValueOrigin {
   /** Whether it is a declared type, where a whole message may stand for a record. */
   readonly isDeclared?: boolean;
   /** The name of a message, which its values have as their `type`. */
@@ -128,9 +136,9 @@ interface RecordOrigin extends Origin {
 }
 
 /** A search takes any object with the right fields for a record.  @throws Unprovable if the proof does not know the fields */
-export function refuseAsRecord(value: Single): void {
+export function refuseAsRecord(value: SingleValue): void {
   if (value instanceof Opaque && value.type === "object")
-    refuse(`a proof cannot store ${value.noun} as a record: copy its fields into a plain object`);
+    refuseToProve(`a proof cannot store ${value.noun} as a record: copy its fields into a plain object`);
 }
 
 export class RecordShape extends Shape {
@@ -156,32 +164,32 @@ export class RecordShape extends Shape {
     return this.#origin.tag !== undefined;
   }
 
-  inflate(terms: readonly Term[]): Fields {
+  inflate(terms: readonly Term[]): SymbolicRecord {
     const { tag, isStored, onAbsence } = this.#origin;
-    const parts = split(terms, [...this.#fields.values()]);
+    const parts = splitByShapes(terms, [...this.#fields.values()]);
     const entries = [...this.#fields].map(([name, shape], i) => [name, shape.inflate(parts[i]!)] as const);
-    return new Fields(
+    return new SymbolicRecord(
       tag === undefined ? entries : [["type", literal(tag)], ...entries],
       isStored,
       onAbsence,
     ).frozen();
   }
 
-  protected fitsSingle(value: Single): Term {
+  protected fitsSingle(value: SingleValue): Term {
     const { tag, isDeclared } = this.#origin;
     if (isDeclared) refuseAsRecord(value);
-    if (!(value instanceof Fields)) return FALSE;
+    if (!(value instanceof SymbolicRecord)) return FALSE;
     // A shape that is not declared keeps the order of the fields.
     if (!isDeclared && value.kind !== JSON.stringify([...this.#fields.keys()])) return FALSE;
     const names = value.names.filter((name) => !(isDeclared && name === "type" && !this.#fields.has(name)));
     if (names.length !== this.#fields.size || names.some((name) => !this.#fields.has(name))) return FALSE;
     const hasTag =
-      tag === undefined || !value.names.includes("type") ? TRUE : is(value.get("type"), literal(tag));
+      tag === undefined || !value.names.includes("type") ? TRUE : isExactly(value.get("type"), literal(tag));
     return and(hasTag, ...[...this.#fields].map(([name, shape]) => shape.fits(value.get(name))));
   }
 
-  protected flattenSingle(value: Single): Term[] {
-    return [...this.#fields].flatMap(([name, shape]) => shape.flatten((value as Fields).get(name)));
+  protected flattenSingle(value: SingleValue): Term[] {
+    return [...this.#fields].flatMap(([name, shape]) => shape.flatten((value as SymbolicRecord).get(name)));
   }
 }
 
@@ -205,7 +213,7 @@ export class ChoiceShape extends Shape {
   /** For each shape, whether it is the one, and its terms. Where several flags are set, the last counts. */
   parts(terms: readonly Term[]): { readonly when: Term; readonly flag: Term; readonly terms: Term[] }[] {
     const flags = [TRUE, ...terms.slice(0, Math.max(0, this.#shapes.length - 1))];
-    return split(terms.slice(flags.length - 1), this.#shapes).map((terms, i) => ({
+    return splitByShapes(terms.slice(flags.length - 1), this.#shapes).map((terms, i) => ({
       when: and(flags[i]!, ...flags.slice(i + 1).map(not)),
       flag: flags[i]!,
       terms,
@@ -217,30 +225,30 @@ export class ChoiceShape extends Shape {
       when: flag,
       value: this.#shapes[i]!.inflate(terms),
     }));
-    return firstOf(choices.toReversed());
+    return firstMatchingValue(choices.toReversed());
   }
 
   override flatten(value: Value): Term[] {
     const fitting = this.#shapes.map((shape) => shape.fits(value));
     const flags = fitting.map((fits, i) => and(fits, ...fitting.slice(i + 1).map(not)));
     const parts = this.#shapes.flatMap((shape, i) =>
-      shape.flatten(value).map((term) => ite(flags[i]!, term, blank(term.sort))),
+      shape.flatten(value).map((term) => ite(flags[i]!, term, blankTerm(term.sort))),
     );
     return [...flags.slice(1), ...parts];
   }
 
-  protected fitsSingle(value: Single): Term {
+  protected fitsSingle(value: SingleValue): Term {
     const isOfMessages = this.#shapes.some((shape) => shape instanceof RecordShape && shape.isMessage);
-    if (isOfMessages && value instanceof Fields && !value.has("type"))
-      refuse("a message in a channel needs its type: write send({ type: …, … })");
+    if (isOfMessages && value instanceof SymbolicRecord && !value.has("type"))
+      refuseToProve("a message in a channel needs its type: write send({ type: …, … })");
     return or(...this.#shapes.map((shape) => shape.fits(value)));
   }
 
-  protected flattenSingle = (value: Single): Term[] => this.flatten(value);
+  protected flattenSingle = (value: SingleValue): Term[] => this.flatten(value);
 }
 
 /** Whether all items of an array pass a test that only builds a formula. */
-export function allItems(list: List, test: (item: Value) => Term): Term {
+export function allItems(list: SymbolicArray, test: (item: Value) => Term): Term {
   return and(
     ...list.segments
       .map(renamed)
@@ -260,8 +268,8 @@ abstract class ArrayShape extends Shape {
     this.item = item;
   }
 
-  protected fitsSingle(value: Single): Term {
-    return value instanceof List ? allItems(value, (item) => this.item.fits(item)) : FALSE;
+  protected fitsSingle(value: SingleValue): Term {
+    return value instanceof SymbolicArray ? allItems(value, (item) => this.item.fits(item)) : FALSE;
   }
 }
 
@@ -269,43 +277,43 @@ abstract class ArrayShape extends Shape {
 export class SequenceShape extends ArrayShape {
   readonly sorts: readonly Sort[];
   readonly key: string;
-  readonly theory: Sequences;
+  readonly theory: SequenceTheory;
   readonly #isStored: boolean;
 
-  constructor(item: Shape, { isStored }: Origin) {
+  constructor(item: Shape, { isStored }: ValueOrigin) {
     super(item);
-    this.theory = sequencesOf(item.sorts);
+    this.theory = sequenceTheoryFor(item.sorts);
     this.sorts = [this.theory.sort];
     this.key = `${isStored}[${item.key}]`;
     this.#isStored = isStored;
   }
 
-  inflate([whole]: readonly Term[]): List {
-    return new List([this.itemsOf(whole!)], this.#isStored).frozen();
+  inflate([whole]: readonly Term[]): SymbolicArray {
+    return new SymbolicArray([this.itemsOf(whole!)], this.#isStored).frozen();
   }
 
   itemsOf(whole: Term): Segment {
     const { theory } = this;
-    const all = family({ low: ZERO, high: theory.length(whole) }, (i) =>
+    const all = familyOverSpan({ low: ZERO, high: theory.length(whole) }, (i) =>
       this.item.inflate(theory.at(whole, i)),
     );
     return { ...all, whole, shape: this };
   }
 
-  protected flattenSingle(value: Single): Term[] {
-    const [list, { theory }] = [value as List, this];
+  protected flattenSingle(value: SingleValue): Term[] {
+    const [list, { theory }] = [value as SymbolicArray, this];
     let [sequence, hasItems] = [theory.empty, FALSE];
     for (const segment of list.segments) {
       const { when, binders, item, whole } = segment;
       const start =
-        sequence.operator === "ite" && given(sequence.operands[0]!, when) === TRUE
+        sequence.operator === "ite" && simplifyGiven(sequence.operands[0]!, when) === TRUE
           ? sequence.operands[1]!
           : sequence;
       if (binders.length === 0) sequence = ite(when, theory.append(start, this.item.flatten(item)), sequence);
       else if (and(hasItems, when) === FALSE && this.#isWhole(segment))
         sequence = ite(when, whole!, sequence);
       else {
-        const position = variable("Int");
+        const position = freshVariable("Int");
         return [theory.tabulate(list.length, position, this.item.flatten(list.itemOrHoleAt(position)))];
       }
       hasItems = or(hasItems, when);
@@ -327,7 +335,7 @@ export class SequenceShape extends ArrayShape {
 }
 
 /** Arrays of at most `most` items, as their length and the terms of that many items. */
-export class ShortShape extends ArrayShape {
+export class ShortArrayShape extends ArrayShape {
   readonly sorts: readonly Sort[];
   readonly key: string;
   readonly #items: readonly Shape[];
@@ -341,47 +349,50 @@ export class ShortShape extends ArrayShape {
 
   /** For each position, whether it has an item, and the item's terms. */
   parts([length, ...terms]: readonly Term[]): { readonly when: Term; readonly terms: Term[] }[] {
-    return split(terms, this.#items).map((terms, i) => ({ when: below(literal(i), length!), terms }));
+    return splitByShapes(terms, this.#items).map((terms, i) => ({
+      when: lessThan(literal(i), length!),
+      terms,
+    }));
   }
 
-  inflate(terms: readonly Term[]): List {
-    return new List(
-      this.parts(terms).map(({ when, terms }) => single(this.item.inflate(terms), when)),
+  inflate(terms: readonly Term[]): SymbolicArray {
+    return new SymbolicArray(
+      this.parts(terms).map(({ when, terms }) => singleItemSegment(this.item.inflate(terms), when)),
       true,
     );
   }
 
-  protected flattenSingle(value: Single): Term[] {
-    const list = value as List;
+  protected flattenSingle(value: SingleValue): Term[] {
+    const list = value as SymbolicArray;
     const { length } = list;
     const items = this.#items.flatMap((shape, i) =>
       shape
         .flatten(list.at(literal(i)))
-        .map((term) => ite(below(literal(i), length), term, blank(term.sort))),
+        .map((term) => ite(lessThan(literal(i), length), term, blankTerm(term.sort))),
     );
     return [length, ...items];
   }
 }
 
 /** The least shape that all of `values` fit. */
-export function shapeOf(values: readonly Value[]): Shape {
-  const kinds = new Map<unknown, Single[]>();
+export function commonShapeOf(values: readonly Value[]): Shape {
+  const kinds = new Map<unknown, SingleValue[]>();
   for (const { value } of values.flatMap(casesOf))
-    kinds.set(kindOf(value), [...(kinds.get(kindOf(value)) ?? []), value]);
+    kinds.set(valueKindOf(value), [...(kinds.get(valueKindOf(value)) ?? []), value]);
   const shapes = [...kinds.values()].map((alike): Shape => {
     const [first] = alike;
     if (first instanceof Term) return new TermShape(first.sort);
-    const isStored = alike.every((one) => (one as Fields | List | undefined)?.isStored);
-    if (first instanceof List)
+    const isStored = alike.every((one) => (one as SymbolicRecord | SymbolicArray | undefined)?.isStored);
+    if (first instanceof SymbolicArray)
       return new SequenceShape(
-        shapeOf((alike as List[]).flatMap(({ segments }) => segments.map(({ item }) => item))),
+        commonShapeOf((alike as SymbolicArray[]).flatMap(({ segments }) => segments.map(({ item }) => item))),
         { isStored },
       );
-    if (!(first instanceof Fields)) return new KindShape(first?.sample ?? first);
+    if (!(first instanceof SymbolicRecord)) return new KindShape(first?.sample ?? first);
     const fields = first.names.map(
-      (name) => [name, shapeOf((alike as Fields[]).map((one) => one.get(name)))] as const,
+      (name) => [name, commonShapeOf((alike as SymbolicRecord[]).map((one) => one.get(name)))] as const,
     );
-    const { onAbsence } = (alike as Fields[]).find((one) => one.onAbsence) ?? first;
+    const { onAbsence } = (alike as SymbolicRecord[]).find((one) => one.onAbsence) ?? first;
     return new RecordShape(new Map(fields), { isStored, onAbsence });
   });
   return shapes.length === 1 ? shapes[0]! : new ChoiceShape(shapes);

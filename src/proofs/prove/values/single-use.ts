@@ -1,12 +1,12 @@
 /** Objects that change when they are used, in a way that the formulas do not follow. */
 
-import { type Birth, birth, pathSince, refuse } from "./execution.ts";
+import { type Birth, currentBirth, pathSince, refuseToProve } from "./execution.ts";
 import { Journal } from "./journal.ts";
 
 /** Allows one use. A loop's body and an entry into the model are translated once and run often, so there the object must be new. */
 export class SingleUse {
   readonly #refusal: string;
-  readonly #birth: Birth = birth();
+  readonly #birth: Birth = currentBirth();
   #isUsed = false;
 
   constructor(refusal: string) {
@@ -21,6 +21,6 @@ export class SingleUse {
   }
 
   refuse(): never {
-    return refuse(this.#refusal);
+    return refuseToProve(this.#refusal);
   }
 }

@@ -1,20 +1,20 @@
 /** Strings that are put together from parts. */
 
-import { define } from "../logic/definitions.ts";
+import { defineSymbols } from "../logic/definitions.ts";
 import { equals, not } from "../logic/formulas.ts";
 import { declareInverses } from "../logic/names.ts";
 import { forall } from "../logic/quantifiers.ts";
-import { MAX_VALUES, valuesOf } from "../logic/sums.ts";
-import { literal, type Meaning, Term, TRUE, variable } from "../logic/term.ts";
-import { Callable } from "./callable.ts";
-import { refuse } from "./execution.ts";
-import { isListed } from "./list.ts";
-import { byValue } from "./numbers.ts";
-import { Fields } from "./record.ts";
-import { casesOf, Opaque, Thing, type Value } from "./value.ts";
+import { MAX_POSSIBLE_VALUES, possibleValues } from "../logic/sums.ts";
+import { freshVariable, literal, type SymbolMeaning, Term, TRUE } from "../logic/term.ts";
+import { SymbolicFunction } from "./callable.ts";
+import { refuseToProve } from "./execution.ts";
+import { isIterableObject } from "./list.ts";
+import { splitByValue } from "./numbers.ts";
+import { SymbolicRecord } from "./record.ts";
+import { casesOf, Opaque, SymbolicObject, type Value } from "./value.ts";
 
 /** A string of which nothing is known, except perhaps that it is not empty. That suffices for a message. */
-export class Message extends Thing {
+export class OpaqueText extends SymbolicObject {
   readonly noun = "a string that is made of objects or arrays";
   override readonly type = "string";
   readonly isFilled: boolean;
@@ -25,42 +25,51 @@ export class Message extends Thing {
   }
 
   override truth(): Term {
-    return this.isFilled ? TRUE : refuse(`a proof cannot tell whether ${this.noun} is empty`);
+    return this.isFilled ? TRUE : refuseToProve(`a proof cannot tell whether ${this.noun} is empty`);
   }
 }
 
-export const FILLED = new Message(true);
-export const SOME_TEXT = new Message(false);
+export const NON_EMPTY_TEXT = new OpaqueText(true);
+export const SOME_TEXT = new OpaqueText(false);
 
 /** @throws Unprovable if turning a value into a string may run code of its own, or throw */
 export function requirePrintable(value: Value): void {
   for (const { value: one } of casesOf(value)) {
-    const isOwn = one instanceof Fields && one.names.some((name) => /^(toString|toJSON|valueOf)$/.test(name));
-    if (isOwn || one instanceof Callable || (one instanceof Opaque && one.type !== "number"))
-      refuse(`a proof cannot turn ${isOwn ? "an object with toString or toJSON" : one.noun} into a string`);
-    if (one instanceof Fields) for (const [, field] of one.entries()) requirePrintable(field);
-    if (isListed(one) && !one.isDraft) for (const { item } of one.items().segments) requirePrintable(item);
+    const isOwn =
+      one instanceof SymbolicRecord && one.names.some((name) => /^(toString|toJSON|valueOf)$/.test(name));
+    if (isOwn || one instanceof SymbolicFunction || (one instanceof Opaque && one.type !== "number"))
+      refuseToProve(
+        `a proof cannot turn ${isOwn ? "an object with toString or toJSON" : one.noun} into a string`,
+      );
+    if (one instanceof SymbolicRecord) for (const [, field] of one.entries()) requirePrintable(field);
+    if (isIterableObject(one) && !one.isDraft)
+      for (const { item } of one.items().segments) requirePrintable(item);
   }
 }
 
 /** The parts as one string. */
-export function concatenated(parts: readonly Value[]): Value {
+export function concatenate(parts: readonly Value[]): Value {
   for (const part of parts) requirePrintable(part);
   const isFilled = parts.some(
     (part) =>
-      (part instanceof Message && part.isFilled) || (part instanceof Term && (part.literal ?? "") !== ""),
+      (part instanceof OpaqueText && part.isFilled) || (part instanceof Term && (part.literal ?? "") !== ""),
   );
-  if (!parts.every((part) => part instanceof Term)) return isFilled ? FILLED : SOME_TEXT;
+  if (!parts.every((part) => part instanceof Term)) return isFilled ? NON_EMPTY_TEXT : SOME_TEXT;
   const open = parts.filter((part) => part.literal === undefined);
   if (open.length === 0) return literal(parts.map((part) => part.literal).join(""));
-  if (open.reduce((count, part) => count * (valuesOf(part)?.length ?? Infinity), 1) <= MAX_VALUES)
-    return byValue(open[0]!, (value) => concatenated(parts.map((part) => (part === open[0] ? value : part))));
+  if (
+    open.reduce((count, part) => count * (possibleValues(part)?.length ?? Infinity), 1) <= MAX_POSSIBLE_VALUES
+  )
+    return splitByValue(open[0]!, (value) =>
+      concatenate(parts.map((part) => (part === open[0] ? value : part))),
+    );
   const pattern = literal(JSON.stringify(parts.map((part) => part.literal ?? [part.sort])));
-  const [text] = define({ name: "text", terms: [pattern], own: [] }, (declare) => {
-    const meaning: Meaning = (_, ...given) => parts.map((part) => part.literal ?? given.shift()).join("");
+  const [text] = defineSymbols({ name: "text", terms: [pattern], own: [] }, (declare) => {
+    const meaning: SymbolMeaning = (_, ...given) =>
+      parts.map((part) => part.literal ?? given.shift()).join("");
     const sorts = open.map(({ sort }) => sort);
     const own = declare("Name", meaning, sorts);
-    const variables = sorts.map(variable);
+    const variables = sorts.map(freshVariable);
     const made = own.of(...variables);
     if (isFilled) own.symbol.state(forall(variables, not(equals(made, literal(""))), [[made]]));
     const inverses = sorts.every((sort) => sort === "Int") ? declareInverses(own.symbol, textsIn(parts)) : [];

@@ -1,12 +1,12 @@
 /** Draws the lanes, steps and messages of the visible rows as SVG. */
 
-import type { Arrow, Point, Row } from "../../../verdicts/trace/space-time.ts";
+import type { Arrow, DiagramPoint, SpaceTimeRow } from "../../../verdicts/trace/space-time.ts";
 import { truncate } from "../../text/wrap.ts";
 import { type DiagramLayout, MIN_LABELLED_LANE_WIDTH } from "./diagram-layout.ts";
 import { classes, svg } from "./dom.ts";
 import type { DisplayedPath } from "./story.ts";
 
-export interface View {
+export interface DiagramView {
   readonly story: DisplayedPath;
   readonly layout: DiagramLayout;
   /** The rows to draw, both included. */
@@ -28,7 +28,7 @@ const FROM_END = 60;
 const NAME = 13;
 const LETTER = 6.6;
 
-export function drawRows(view: View): SVGElement[] {
+export function drawRows(view: DiagramView): SVGElement[] {
   const { layout, rows, at } = view;
   const inView = layout.arrows.filter(
     ({ sentAt, endsAt }) => sentAt <= rows.last && endsAt + 1 >= rows.first,
@@ -50,7 +50,7 @@ function touches({ sentAt, endsAt }: Arrow, at: number): boolean {
   return sentAt === at || endsAt === at;
 }
 
-function drawLanes({ layout, rows }: View): SVGElement[] {
+function drawLanes({ layout, rows }: DiagramView): SVGElement[] {
   const top = layout.rows[Math.max(0, rows.first - 1)]!.y;
   const bottom = layout.rows[Math.min(layout.rows.length - 1, rows.last + 1)]!.y;
   return layout.lanes.map(({ node, x }) =>
@@ -58,7 +58,7 @@ function drawLanes({ layout, rows }: View): SVGElement[] {
   );
 }
 
-function drawSteps({ story, layout, rows, at }: View): SVGElement[] {
+function drawSteps({ story, layout, rows, at }: DiagramView): SVGElement[] {
   return layout.rows.slice(rows.first, rows.last + 1).flatMap((row) => {
     const { step, y } = row;
     if (story.rowOf(step) !== step) return [];
@@ -81,7 +81,7 @@ function drawSteps({ story, layout, rows, at }: View): SVGElement[] {
 }
 
 /** A line between the nodes that take a step together. */
-function together({ points, y }: Row): SVGElement[] {
+function together({ points, y }: SpaceTimeRow): SVGElement[] {
   if (points.length < 2) return [];
   const xs = points.map(({ x }) => x);
   return [svg("line", { class: "together", x1: Math.min(...xs), x2: Math.max(...xs), y1: y, y2: y })];
@@ -89,7 +89,7 @@ function together({ points, y }: Row): SVGElement[] {
 
 const WORDS = { received: "", lost: "lost: ", waiting: "not received: " } as const;
 
-function drawMessage(arrow: Arrow, { layout, at }: View): SVGElement {
+function drawMessage(arrow: Arrow, { layout, at }: DiagramView): SVGElement {
   const { kind, message, isCopy, from, to, sentAt, endsAt } = arrow;
   const bulge = bulgeOf(arrow, layout);
   const isLoop = bulge > 0;
@@ -114,7 +114,7 @@ function drawMessage(arrow: Arrow, { layout, at }: View): SVGElement {
 }
 
 /** A straight arrow for the legend. */
-export function drawSample(arrow: Pick<Arrow, "kind" | "isCopy" | "from" | "to">): SVGElement {
+export function drawLegendArrow(arrow: Pick<Arrow, "kind" | "isCopy" | "from" | "to">): SVGElement {
   const { kind, isCopy, from, to } = arrow;
   return svg(
     "g",
@@ -126,7 +126,7 @@ export function drawSample(arrow: Pick<Arrow, "kind" | "isCopy" | "from" | "to">
 }
 
 /** @param before the point from which the line approaches its end */
-function endMark({ kind, to }: Pick<Arrow, "kind" | "to">, before: Point): SVGElement {
+function endMark({ kind, to }: Pick<Arrow, "kind" | "to">, before: DiagramPoint): SVGElement {
   switch (kind) {
     case "received":
       return svg("path", { class: "tip", d: tip(before, to) });
@@ -138,14 +138,14 @@ function endMark({ kind, to }: Pick<Arrow, "kind" | "to">, before: Point): SVGEl
 }
 
 /** Two rings where a message was copied, beside the step that copied it. */
-function copyMark({ x, y }: Point): SVGElement[] {
+function copyMark({ x, y }: DiagramPoint): SVGElement[] {
   return [DOT + COPY, DOT + 2 * COPY].map((away) =>
     svg("circle", { class: "copy", cx: x + away, cy: y, r: COPY }),
   );
 }
 
 /** An arrowhead whose tip just touches the dot of the step. */
-function tip(before: Point, end: Point): string {
+function tip(before: DiagramPoint, end: DiagramPoint): string {
   const angle = Math.atan2(end.y - before.y, end.x - before.x);
   const point = { x: end.x - (DOT + 1) * Math.cos(angle), y: end.y - (DOT + 1) * Math.sin(angle) };
   const corner = (side: number): string => {
@@ -155,7 +155,7 @@ function tip(before: Point, end: Point): string {
   return `M${round(point.x)},${round(point.y)} L${corner(1)} L${corner(-1)} Z`;
 }
 
-function cross({ x, y }: Point, size: number): string {
+function cross({ x, y }: DiagramPoint, size: number): string {
   return `M${x - size},${y - size} L${x + size},${y + size} M${x - size},${y + size} L${x + size},${y - size}`;
 }
 
@@ -164,7 +164,7 @@ function bulgeOf({ kind, from, to }: Arrow, { laneWidth }: DiagramLayout): numbe
   return kind !== "waiting" && from.x === to.x ? Math.min(BULGE, laneWidth * 0.36) : 0;
 }
 
-interface Name extends Point {
+interface Name extends DiagramPoint {
   readonly text: string;
   readonly anchor: "start" | "middle" | "end";
 }

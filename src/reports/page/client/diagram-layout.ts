@@ -4,7 +4,7 @@ import { layOut, type SpaceTime } from "../../../verdicts/trace/space-time.ts";
 import type { DisplayedPath } from "./story.ts";
 
 /** Height of a row of two lines, in pixels. */
-export const ROW = 46;
+export const ROW_HEIGHT = 46;
 const MIN_LANE = 16;
 const MAX_LANE = 104;
 /** The width at which a lane has room for the names of messages. Long labels shrink the lanes down to this. */
@@ -20,19 +20,19 @@ const AROUND_NUMBER = 20;
 export const MODEL_LANE = "model";
 
 /** The widths of the step numbers, of one lane, and of all lanes. */
-export interface Columns {
+export interface ColumnWidths {
   readonly gutter: number;
   readonly laneWidth: number;
   readonly width: number;
 }
 
-export interface DiagramLayout extends SpaceTime, Columns {
+export interface DiagramLayout extends SpaceTime, ColumnWidths {
   /** Where each row begins, and where the last one ends. */
   readonly tops: readonly number[];
 }
 
 /** @param width the width of the whole diagram */
-export function columnsOf(story: DisplayedPath, width: number): Columns {
+export function columnWidthsOf(story: DisplayedPath, width: number): ColumnWidths {
   const { nodes, first, steps } = story;
   const { lanes } = layOut({ nodes, trace: { first, steps } }, { lane: 1, row: 1 });
   const digits = String(steps.length).length;
@@ -48,19 +48,19 @@ export function columnsOf(story: DisplayedPath, width: number): Columns {
 /** @param heights the height of each row */
 export function diagramLayout(
   { nodes, first, steps }: DisplayedPath,
-  columns: Columns,
+  columns: ColumnWidths,
   heights: readonly number[],
 ): DiagramLayout {
   const tops = [0];
   for (const height of heights) tops.push(tops.at(-1)! + height);
   const { lanes, rows, arrows } = layOut(
     { nodes, trace: { first, steps } },
-    { lane: columns.laneWidth, row: ROW },
+    { lane: columns.laneWidth, row: ROW_HEIGHT },
   );
   /** Moves a point from the layout with uniform rows into the actual row of its step. */
   const moved = <T extends { readonly y: number }>(one: T, step: number): T => ({
     ...one,
-    y: one.y - (step + 0.5) * ROW + tops[step]! + heights[step]! / 2,
+    y: one.y - (step + 0.5) * ROW_HEIGHT + tops[step]! + heights[step]! / 2,
   });
   return {
     ...columns,

@@ -1,7 +1,14 @@
 /** The space-time diagram, with the text of each step beside it. It is a virtual list: only visible rows are rendered. */
 
 import { drawRows } from "./diagram-drawing.ts";
-import { columnsOf, type DiagramLayout, diagramLayout, MODEL_LANE, ROW, stepAt } from "./diagram-layout.ts";
+import {
+  columnWidthsOf,
+  type DiagramLayout,
+  diagramLayout,
+  MODEL_LANE,
+  ROW_HEIGHT,
+  stepAt,
+} from "./diagram-layout.ts";
 import { diagramRow, isLostWork, rowId } from "./diagram-row.ts";
 import { classes, h, svg } from "./dom.ts";
 import { legendItems } from "./legend.ts";
@@ -83,15 +90,16 @@ export class Diagram {
     const { scrollTop, clientHeight } = this.#scroller;
     const [top = 0, bottom = 0] = this.#layout?.tops.slice(step, step + 2) ?? [];
     // One more row stays visible on each side, so the user sees where the next key press leads.
-    if (top - ROW < scrollTop) this.#scroller.scrollTop = Math.max(0, top - ROW);
-    else if (bottom + ROW > scrollTop + clientHeight) this.#scroller.scrollTop = bottom + ROW - clientHeight;
+    if (top - ROW_HEIGHT < scrollTop) this.#scroller.scrollTop = Math.max(0, top - ROW_HEIGHT);
+    else if (bottom + ROW_HEIGHT > scrollTop + clientHeight)
+      this.#scroller.scrollTop = bottom + ROW_HEIGHT - clientHeight;
     this.#draw();
   }
 
   #measure(): void {
     const story = this.#story;
     if (story === undefined) return;
-    const columns = columnsOf(story, this.#content.clientWidth);
+    const columns = columnWidthsOf(story, this.#content.clientWidth);
     this.element.style.setProperty("--gutter", `${columns.gutter}px`);
     this.element.style.setProperty("--lanes", `${columns.width}px`);
     this.#layout = diagramLayout(story, columns, this.#heights(story));
@@ -124,7 +132,7 @@ export class Diagram {
       [...wordiest, story.length].map((step) => [step, diagramRow(story, step, this.#at)]),
     );
     this.#content.replaceChildren(...rows.values());
-    const heights = new Map([...rows].map(([step, row]) => [step, Math.max(ROW, row.offsetHeight)]));
+    const heights = new Map([...rows].map(([step, row]) => [step, Math.max(ROW_HEIGHT, row.offsetHeight)]));
     const highest = Math.max(...wordiest.map((step) => heights.get(step)!));
     return letters.map((_, step) => (story.rowOf(step) === step ? (heights.get(step) ?? highest) : 0));
   }

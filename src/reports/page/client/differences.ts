@@ -1,10 +1,10 @@
 /** What a step changed, field by field. */
 
-import { without } from "../../../base/without.ts";
+import { multisetDifference } from "../../../base/without.ts";
 import type { PrintedField } from "../../../modelling/schema/fields.ts";
 import type { DisplayedPath } from "./story.ts";
 
-export type Difference =
+export type StateDifference =
   | ({ readonly kind: "value"; readonly path: string } & ChangedPart)
   | {
       readonly kind: "elements";
@@ -14,7 +14,7 @@ export type Difference =
     };
 
 /** The changes of the step that leads to state `at`; none for the first state. */
-export function differences(story: DisplayedPath, at: number): Difference[] {
+export function differences(story: DisplayedPath, at: number): StateDifference[] {
   const step = story.stepAt(at);
   if (step === undefined) return [];
   const before = story.fieldsAt(at - 1);
@@ -24,13 +24,13 @@ export function differences(story: DisplayedPath, at: number): Difference[] {
   });
 }
 
-function difference(before: PrintedField, after: PrintedField): Difference {
+function difference(before: PrintedField, after: PrintedField): StateDifference {
   const { path } = after;
   if ("text" in before && "text" in after) {
     return { kind: "value", path, ...changedPart(before.text, after.text) };
   }
   const [was, is] = [elementsOf(before), elementsOf(after)];
-  return { kind: "elements", path, gone: without(was, is), come: without(is, was) };
+  return { kind: "elements", path, gone: multisetDifference(was, is), come: multisetDifference(is, was) };
 }
 
 /** The part in which two texts differ, with their common prefix and suffix. */

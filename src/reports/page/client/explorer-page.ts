@@ -6,7 +6,7 @@
 import { type ChoicePath, DATA_ID, DEFAULT_PROPERTIES, type ExplorerPage } from "../page-data.ts";
 import { h } from "./dom.ts";
 import { MovesPanel } from "./moves-panel.ts";
-import { askMoves, askStory, askTrace, Refused } from "./questions.ts";
+import { fetchMoves, fetchStory, fetchTracePath, Refused } from "./questions.ts";
 import { debounce } from "./settled.ts";
 import { DisplayedPath } from "./story.ts";
 import { themeButton } from "./theme.ts";
@@ -131,7 +131,7 @@ async function arrive(next: Position): Promise<void> {
   lastQuestion++;
   const question = lastQuestion;
   try {
-    const story = await askStory(next.way, next.watched);
+    const story = await fetchStory(next.way, next.watched);
     if (question !== lastQuestion) return;
     position = next;
     say(undefined);
@@ -169,7 +169,7 @@ function askWhatIsEnabled({ way, at, watched }: Position): void {
   lastQuestion++;
   const question = lastQuestion;
   const here = way.slice(0, at + 1);
-  askMoves(here, watched).then((enabled) => {
+  fetchMoves(here, watched).then((enabled) => {
     if (question !== lastQuestion) return;
     enabledAt = here;
     moves.show(enabled.moves, way[at + 1]);
@@ -179,7 +179,7 @@ function askWhatIsEnabled({ way, at, watched }: Position): void {
 
 async function openTrace(trace: File): Promise<void> {
   try {
-    const { way, remark } = await askTrace(trace);
+    const { way, remark } = await fetchTracePath(trace);
     await go({ ...position, way, at: way.length - 1 });
     if (remark !== null) say(remark);
   } catch (error) {

@@ -1,7 +1,7 @@
 /** The legend of the space-time diagram. It lists the kinds of line that the trace has, once any of them is dashed. */
 
 import type { SpaceTime } from "../../../verdicts/trace/space-time.ts";
-import { drawSample } from "./diagram-drawing.ts";
+import { drawLegendArrow } from "./diagram-drawing.ts";
 import { h, svg } from "./dom.ts";
 
 /** The size of a sample, in pixels. */
@@ -26,7 +26,7 @@ export function legendItems({ arrows, rows }: SpaceTime): HTMLElement[] {
   if (!hasJointSteps && shown.every((one) => one === MESSAGES[0])) return [];
   const joint = svg("line", { class: "sample-together", x1: FROM.x, y1: FROM.y, x2: TO.x, y2: TO.y });
   return [
-    ...shown.map(({ text, ...arrow }) => item(drawSample({ ...arrow, from: FROM, to: TO }), text)),
+    ...shown.map(({ text, ...arrow }) => item(drawLegendArrow({ ...arrow, from: FROM, to: TO }), text)),
     ...(hasJointSteps ? [item(joint, "one step of several nodes")] : []),
   ];
 }

@@ -1,19 +1,19 @@
 /** The panel for a library's nodes: each log as a row of cells below the others, what the nodes have stored, and the requests. */
 
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
-import { methodOf } from "../../../specifications/refine/observed.ts";
+import { methodOfEntry } from "../../../specifications/refine/observed.ts";
 import { printJson } from "../../../systems/nodes/calls/print-json.ts";
-import type { Local } from "../../../systems/nodes/calls/values.ts";
+import type { LocalState } from "../../../systems/nodes/calls/values.ts";
 import type { Json } from "../../../systems/nodes/hosts/host.ts";
 import {
-  type Cell,
   type ClusterState,
-  cellsOf,
+  entryText,
   hasFailed,
   isContested,
   isUp,
+  type LogCell,
+  logCellsOf,
   membersText,
-  textOf,
 } from "../shown-nodes.ts";
 import { type Child, classes, h } from "./dom.ts";
 import type { DisplayedPath } from "./story.ts";
@@ -51,13 +51,13 @@ export class NodesPanel {
 }
 
 function logsTable(state: ClusterState, before: ClusterState): HTMLElement {
-  const logs = state.nodes.map((_, node) => cellsOf(state, node));
+  const logs = state.nodes.map((_, node) => logCellsOf(state, node));
   const isDisputed = disputeAmong(state, logs);
   const indices = [
     ...Array(Math.max(state.ado.committed.length, ...logs.map(({ length }) => length))).keys(),
   ];
   const rows = state.nodes.map((local, node) => {
-    const was = cellsOf(before, node);
+    const was = logCellsOf(before, node);
     return h(
       "tr",
       {},
@@ -73,7 +73,7 @@ function logsTable(state: ClusterState, before: ClusterState): HTMLElement {
         const cell = logs[node]![i];
         if (cell === undefined) return h("td", {});
         const isChanged =
-          textOf(was[i]?.entry) !== textOf(cell.entry) || was[i]?.isCommitted !== cell.isCommitted;
+          entryText(was[i]?.entry) !== entryText(cell.entry) || was[i]?.isCommitted !== cell.isCommitted;
         return h("td", {}, cellBox(cell, { isChanged, isWrong: isDisputed(cell, i) }));
       }),
     );
@@ -92,15 +92,15 @@ function logsTable(state: ClusterState, before: ClusterState): HTMLElement {
 }
 
 /** Whether a cell is one of two different entries that are committed at its index. */
-type Dispute = (cell: Cell, index: number) => boolean;
+type Dispute = (cell: LogCell, index: number) => boolean;
 
-function disputeAmong(state: ClusterState, logs: readonly (readonly Cell[])[]): Dispute {
+function disputeAmong(state: ClusterState, logs: readonly (readonly LogCell[])[]): Dispute {
   return ({ isCommitted }, index) =>
     isCommitted && logs.some((cells) => cells[index]?.isCommitted && isContested(state, cells[index], index));
 }
 
 function cellBox(
-  { entry, isCommitted, isCompacted }: Cell,
+  { entry, isCommitted, isCompacted }: LogCell,
   { isChanged, isWrong }: { isChanged: boolean; isWrong: boolean },
 ): HTMLElement {
   const standing = isCompacted ? "compacted" : isCommitted ? "committed" : undefined;
@@ -117,13 +117,13 @@ function cellBox(
     },
     (entry?.term ?? 1) < 1 ? null : h("small", {}, `term ${entry?.term ?? "?"}`),
     " ",
-    h("b", {}, entry === undefined || entry.term < 0 ? textOf(entry) : printJson(methodOf(entry))),
+    h("b", {}, entry === undefined || entry.term < 0 ? entryText(entry) : printJson(methodOfEntry(entry))),
     " ",
     standing === undefined ? null : h("small", {}, standing),
   );
 }
 
-function statusTags(local: Local): Child[] {
+function statusTags(local: LocalState): Child[] {
   if (!isUp(local)) return [h("span", { class: "tag bad" }, hasFailed(local) ? "failed" : "down")];
   return [
     local.term === undefined ? null : h("span", { class: "term" }, `term ${local.term} `),
@@ -132,7 +132,7 @@ function statusTags(local: Local): Child[] {
 }
 
 /** The observed fields that the cells do not show. */
-function facts(local: Local, cells: number): string {
+function facts(local: LocalState, cells: number): string {
   const { _host, term: _term, leads: _leads, log: _log, ...fields } = local;
   const isDrawn = (name: string, value: unknown): boolean =>
     ["compacted", "committed"].includes(name) && Number(value) <= cells;
@@ -145,10 +145,10 @@ function facts(local: Local, cells: number): string {
 }
 
 /** A row for the committed log of the whole run, if no node shows all of it as committed any more. */
-function earlierCommits(state: ClusterState, logs: readonly (readonly Cell[])[]): HTMLElement | null {
+function earlierCommits(state: ClusterState, logs: readonly (readonly LogCell[])[]): HTMLElement | null {
   const { committed } = state.ado;
-  const shows = (cells: readonly Cell[]): boolean =>
-    committed.every((entry, i) => cells[i]?.isCommitted && textOf(cells[i].entry) === textOf(entry));
+  const shows = (cells: readonly LogCell[]): boolean =>
+    committed.every((entry, i) => cells[i]?.isCommitted && entryText(cells[i].entry) === entryText(entry));
   if (logs.some(shows)) return null;
   const isDisputed = disputeAmong(state, logs);
   const cells = committed.map((entry, i) => {
@@ -176,7 +176,7 @@ function requestList({ requests }: ClusterState): HTMLElement[] {
   return items.length === 0 ? [] : [h("ul", { class: "changes", "aria-label": "Requests" }, ...items)];
 }
 
-function storedLines({ _host: { node, stored } }: Local, before: Local): HTMLElement[] {
+function storedLines({ _host: { node, stored } }: LocalState, before: LocalState): HTMLElement[] {
   return Object.entries(stored).map(([key, value]) => {
     const isChanged = JSON.stringify(before._host.stored[key]) !== JSON.stringify(value);
     const path = h("span", { class: "path" }, `${showOwner(node)} ${key}`);

@@ -1,19 +1,20 @@
 /** The requests that the explorer's page sends to its server. */
 
-import type { ChoicePath, Enabled, PathStory, TracePath } from "../page-data.ts";
+import type { ChoicePath, EnabledMoves, PathStory, TracePath } from "../page-data.ts";
 
 /** A request failed. The message is the server's, if it answered. */
 export class Refused extends Error {
   override readonly name = "Refused";
 }
 
-export const askStory = (way: ChoicePath, watched: string): Promise<PathStory> =>
+export const fetchStory = (way: ChoicePath, watched: string): Promise<PathStory> =>
   ask(`story?${query(way, watched)}`);
 
-export const askMoves = (way: ChoicePath, watched: string): Promise<Enabled> =>
+export const fetchMoves = (way: ChoicePath, watched: string): Promise<EnabledMoves> =>
   ask(`moves?${query(way, watched)}`);
 
-export const askTrace = (file: Blob): Promise<TracePath> => ask("trace", { method: "POST", body: file });
+export const fetchTracePath = (file: Blob): Promise<TracePath> =>
+  ask("trace", { method: "POST", body: file });
 
 function query(way: ChoicePath, watched: string): string {
   return String(new URLSearchParams({ way: way.join("."), watched }));

@@ -1,8 +1,8 @@
 /** Shows the whole concrete state as tables, and highlights what the step changed. */
 
 import type { PrintedField } from "../../../modelling/schema/fields.ts";
-import { type FieldTable, fieldTables } from "../field-tables.ts";
-import { type Difference, differences } from "./differences.ts";
+import { arrangeFields, type FieldTable } from "../field-tables.ts";
+import { differences, type StateDifference } from "./differences.ts";
 import { type Child, classes, h } from "./dom.ts";
 import { valueChange } from "./step-panel.ts";
 import type { DisplayedPath } from "./story.ts";
@@ -33,7 +33,7 @@ export class StatePanel {
       if (!this.#whole.open) return;
       const fields = story.fieldsAt(at);
       const changes = new Map(differences(story, at).map((change) => [change.path, change]));
-      const { arrays, single } = fieldTables([...fields.keys()]);
+      const { arrays, single } = arrangeFields([...fields.keys()]);
       this.#content.replaceChildren(
         ...arrays.map((table) => arrayTable(table, fields, changes)),
         ...(single.length > 0 ? [singleTable(single, fields, changes)] : []),
@@ -47,7 +47,7 @@ export class StatePanel {
 const NODES_PERCENT = 72;
 
 type Fields = ReadonlyMap<string, PrintedField>;
-type Changes = ReadonlyMap<string, Difference>;
+type Changes = ReadonlyMap<string, StateDifference>;
 
 function arrayTable({ columns, rows }: FieldTable, fields: Fields, changes: Changes): HTMLElement {
   const head = h("tr", {}, h("td", {}), ...columns.map((column) => h("th", { scope: "col" }, column)));
@@ -93,11 +93,11 @@ function wide(table: HTMLElement, name: string): HTMLElement {
   return h("div", { class: "wide", tabindex: 0, role: "group", "aria-label": `State: ${name}` }, table);
 }
 
-function cell(field: PrintedField, change: Difference | undefined): HTMLElement {
+function cell(field: PrintedField, change: StateDifference | undefined): HTMLElement {
   return h("td", { class: classes(change && "changed") }, ...content(field, change));
 }
 
-function content(field: PrintedField, change: Difference | undefined): Child[] {
+function content(field: PrintedField, change: StateDifference | undefined): Child[] {
   if ("text" in field) {
     if (change?.kind !== "value") return [field.text];
     return valueChange(change);

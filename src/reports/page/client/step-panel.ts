@@ -2,7 +2,7 @@
 
 import { guardInWords } from "../../../specifications/ado/guards.ts";
 import type { TraceStep } from "../../../verdicts/trace/trace.ts";
-import { type ChangedPart, type Difference, differences } from "./differences.ts";
+import { type ChangedPart, differences, type StateDifference } from "./differences.ts";
 import { type Child, classes, h } from "./dom.ts";
 import { debounce } from "./settled.ts";
 import type { DisplayedPath } from "./story.ts";
@@ -62,8 +62,8 @@ export class StepPanel {
         mark !== null && mark.tone !== "bad" ? h("span", { class: `tag ${mark.tone}` }, mark.text) : null,
       ),
       ...(step?.source === undefined ? [] : [sourceLine(step.source)]),
-      ...(mark?.tone === "bad" ? [complaint(mark.text, mark.explanation)] : []),
-      ...(suspicion === undefined ? [] : [complaint(suspicion.text)]),
+      ...(mark?.tone === "bad" ? [violationElement(mark.text, mark.explanation)] : []),
+      ...(suspicion === undefined ? [] : [violationElement(suspicion.text)]),
       changes.length > 0
         ? h(
             "ul",
@@ -96,7 +96,7 @@ function beginningOf({ first: { isAssumed, chosen = [] } }: DisplayedPath): stri
 }
 
 /** Shows a violation. Traces of released versions have no explanation, so they get the broken guard in plain English. */
-export function complaint(why: string, explanation?: readonly string[]): HTMLElement {
+export function violationElement(why: string, explanation?: readonly string[]): HTMLElement {
   if (explanation !== undefined) {
     const lines = explanation.map((line, i) => h("p", { class: i === 0 ? "why" : "rule" }, line));
     return h("div", { class: "complaint" }, ...lines);
@@ -148,7 +148,7 @@ export function valueChange({ start, before, after, end }: ChangedPart): Child[]
   ];
 }
 
-function changeText(change: Difference): Child[] {
+function changeText(change: StateDifference): Child[] {
   const path = h("span", { class: "path" }, change.path);
   switch (change.kind) {
     case "value":

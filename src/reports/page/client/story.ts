@@ -10,7 +10,7 @@ import {
   firstLabel,
 } from "../../../verdicts/trace/trace.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
-import { type Mark, violationMark } from "../page-data.ts";
+import { type PropertyMark, violationMark } from "../page-data.ts";
 import { type ClusterState, contradictedStep, milestones } from "../shown-nodes.ts";
 
 /** A step before the last that a reader should look at: a short tag for its row, and a sentence. */
@@ -27,7 +27,7 @@ export class DisplayedPath {
   readonly steps: readonly DocumentedStep[];
   /** The names of the nodes. */
   readonly nodes: readonly string[];
-  readonly #marks: readonly (Mark | null)[];
+  readonly #marks: readonly (PropertyMark | null)[];
   readonly #clusters: readonly ClusterState[];
   readonly #milestones: readonly string[][];
   readonly #suspicions = new Map<number, Suspicion>();
@@ -39,7 +39,7 @@ export class DisplayedPath {
   constructor(
     { first, steps }: { first: DocumentedState; steps: readonly DocumentedStep[] },
     nodes: readonly string[],
-    marks: readonly (Mark | null)[],
+    marks: readonly (PropertyMark | null)[],
   ) {
     this.first = first;
     this.steps = steps;
@@ -75,13 +75,13 @@ export class DisplayedPath {
 
   /** The story of a trace. It marks the last state with the violation or witness, and the start of a loop. */
   static of({ trace, nodes, property }: TraceDocument): DisplayedPath {
-    const last: Mark = {
+    const last: PropertyMark = {
       ...(property.verdict === "holds"
         ? { tone: "good", text: property.why ?? `${property.name} is witnessed` }
         : violationMark(property.name, property.why ?? "", property.explanation)),
       ...(trace.first.isAssumed && { verdict: "not inductive" }),
     };
-    const marks = trace.steps.map((_, number): Mark | null => {
+    const marks = trace.steps.map((_, number): PropertyMark | null => {
       const [text] = loopMarkerLines(trace, number);
       return text === undefined ? null : { tone: "loop", text };
     });
@@ -115,7 +115,7 @@ export class DisplayedPath {
     return this.stepAt(at) ?? this.first;
   }
 
-  markAt(at: number): Mark | null {
+  markAt(at: number): PropertyMark | null {
     return this.#marks[at] ?? null;
   }
 

@@ -1,12 +1,12 @@
 /** The page that shows traces. It opens at the last step, where the violation is. */
 
-import { ASSUMPTION, unprovedStepText } from "../../../verdicts/trace/assumed-state.ts";
+import { ASSUMED_STATE_NOTE, unprovedStepText } from "../../../verdicts/trace/assumed-state.ts";
 import { fairnessLines } from "../../../verdicts/trace/describe-loop.ts";
 import { fromStoredTrace, type StoredTrace } from "../../../verdicts/trace/stored-trace.ts";
 import { DATA_ID, type TracePage } from "../page-data.ts";
 import { h } from "./dom.ts";
 import { debounce } from "./settled.ts";
-import { complaint } from "./step-panel.ts";
+import { violationElement } from "./step-panel.ts";
 import { DisplayedPath } from "./story.ts";
 import { themeButton } from "./theme.ts";
 import { Viewer } from "./viewer.ts";
@@ -61,7 +61,7 @@ function show(trace: StoredTrace, step: number | undefined): void {
       h("p", { class: "property" }, property.name),
       property.why === null
         ? h("p", {}, "A way to what should be seen sometimes.")
-        : complaint(property.why.split("\n")[0]!, property.explanation),
+        : violationElement(property.why.split("\n")[0]!, property.explanation),
       ...firstWrong(story),
       trace.trace.first.isAssumed ? assumption(story, property.name) : null,
       ...[...fairnessLines(trace.trace), ...undecided].map((line) => h("p", { class: "remark" }, line)),
@@ -97,7 +97,7 @@ function firstWrong({ steps }: DisplayedPath): HTMLElement[] {
 function assumption(story: DisplayedPath, property: string): HTMLElement {
   const sentences = [
     unprovedStepText(story, property),
-    ASSUMPTION,
+    ASSUMED_STATE_NOTE,
     "if none does, add a conjunct that excludes it",
   ];
   const text = sentences.map((sentence) => `${sentence[0]!.toUpperCase()}${sentence.slice(1)}.`).join(" ");

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { fieldTables } from "../field-tables.ts";
+import { arrangeFields } from "../field-tables.ts";
 
 describe("fields in tables", () => {
   test("stand side by side where they are of one array", () => {
@@ -10,7 +10,7 @@ describe("fields in tables", () => {
       "nodes[n2].log",
       "sent.prepare",
     ];
-    expect(fieldTables(paths)).toEqual({
+    expect(arrangeFields(paths)).toEqual({
       arrays: [
         {
           columns: ["n1", "n2"],
@@ -25,7 +25,7 @@ describe("fields in tables", () => {
   });
 
   test("share a table where their arrays have the same indices", () => {
-    const { arrays } = fieldTables(["votes[n1]", "votes[n2]", "up[n1]", "up[n2]", "rounds[1]"]);
+    const { arrays } = arrangeFields(["votes[n1]", "votes[n2]", "up[n1]", "up[n2]", "rounds[1]"]);
     expect(arrays.map(({ columns, rows }) => [columns, rows.map(({ group }) => group)])).toEqual([
       [
         ["n1", "n2"],
@@ -36,7 +36,7 @@ describe("fields in tables", () => {
   });
 
   test("of arrays in arrays are rows of the outer one", () => {
-    const { arrays } = fieldTables(["links[1][n1]", "links[1][n2]", "links[2][n1]", "links[2][n2]"]);
+    const { arrays } = arrangeFields(["links[1][n1]", "links[1][n2]", "links[2][n1]", "links[2][n2]"]);
     expect(arrays).toEqual([
       {
         columns: ["1", "2"],

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import type { Entry, Observation } from "../../../specifications/refine/observation.ts";
 import { NOTHING_OBSERVED } from "../../../specifications/refine/observed.ts";
-import type { Local } from "../../../systems/nodes/calls/values.ts";
+import type { LocalState } from "../../../systems/nodes/calls/values.ts";
 import {
   type ClusterState,
-  cellsOf,
   committedPositions,
   contradictedStep,
+  logCellsOf,
   milestones,
 } from "../shown-nodes.ts";
 
@@ -18,17 +18,17 @@ const [a, b] = [
 /** A node without an observation is down. */
 function cluster(committed: Entry[], ...seen: (Observation | undefined)[]): ClusterState {
   const nodes = seen.map(
-    (one, node): Local => ({ ...one, _host: { node, stored: {}, ...(one && { identity: "" }) } }),
+    (one, node): LocalState => ({ ...one, _host: { node, stored: {}, ...(one && { identity: "" }) } }),
   );
   return { nodes, requests: [], ado: { ...NOTHING_OBSERVED, committed } };
 }
 
 test("a row of cells begins with the compacted entries, unless they are absurdly many", () => {
-  expect(cellsOf(cluster([a], { compacted: 1, log: [b] }), 0)).toEqual([
+  expect(logCellsOf(cluster([a], { compacted: 1, log: [b] }), 0)).toEqual([
     { entry: a, isCommitted: true, isCompacted: true },
     { entry: b, isCommitted: false, isCompacted: false },
   ]);
-  expect(cellsOf(cluster([a], { compacted: 2 ** 40, log: [b] }), 0)).toEqual([]);
+  expect(logCellsOf(cluster([a], { compacted: 2 ** 40, log: [b] }), 0)).toEqual([]);
 });
 
 test("both of two values that are committed at one index count as committed", () => {

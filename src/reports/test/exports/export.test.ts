@@ -5,8 +5,8 @@ import type { Shape } from "../../../modelling/schema/shape.ts";
 import { scaled } from "../../../test/fixtures/tiers.ts";
 import { documentsOf, motley, pinging, unreliable } from "../../../verdicts/trace/test/fixtures/documents.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
-import { expression, itfText, nestedItfText } from "../../exports/export-itf.ts";
-import { escaped, mermaidText } from "../../exports/export-mermaid.ts";
+import { itfExpression, itfText, nestedItfText } from "../../exports/export-itf.ts";
+import { escapeMermaid, mermaidText } from "../../exports/export-mermaid.ts";
 import { svgText } from "../../exports/export-svg.ts";
 import { itfSchema, mermaidProblem, xmlProblem } from "../fixtures/exports.ts";
 
@@ -88,7 +88,7 @@ describe("a trace in the Informal Trace Format", () => {
   test("tells sets, maps, bags, nodes, messages and what is missing apart", () => {
     const node: Shape = { kind: "node", prefix: "n" };
     const ping: Shape = { kind: "record", tag: "ping", fields: { to: node } };
-    const some = (shape: Shape, value: unknown) => expression(shape, value);
+    const some = (shape: Shape, value: unknown) => itfExpression(shape, value);
     expect(some({ kind: "set", of: node }, [0, 1])).toEqual({ "#set": ["n1", "n2"] });
     expect(some({ kind: "sequence", of: { kind: "integer" } }, [-1])).toEqual([{ "#bigint": "-1" }]);
     expect(some({ kind: "array", indices: ["n1", "n2"], of: { kind: "flag" } }, [true, false])).toEqual({
@@ -146,8 +146,8 @@ describe("a trace as a Mermaid diagram", () => {
   });
 
   test("escapes special characters as entity codes", () => {
-    expect(escaped("a;b #1 <c>")).toBe("a#59;b #35;1 #60;c#62;");
-    expect(escaped("wrap: x")).toBe("wrap#58; x");
+    expect(escapeMermaid("a;b #1 <c>")).toBe("a#59;b #35;1 #60;c#62;");
+    expect(escapeMermaid("wrap: x")).toBe("wrap#58; x");
   });
 });
 

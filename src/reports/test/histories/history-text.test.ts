@@ -3,7 +3,7 @@ import {
   type HistoryFileOptions,
   parseHistory,
 } from "../../../specifications/history/formats/history-file.ts";
-import type { SearchLimits } from "../../../specifications/history/linearizability/search.ts";
+import type { LinearizeLimits } from "../../../specifications/history/linearizability/search.ts";
 import { builtInSpecifications } from "../../../specifications/history/objects/specifications.ts";
 import { judgeHistory } from "../../../verdicts/judge/judge-history.ts";
 import { documentText } from "../../histories/histories.ts";
@@ -15,7 +15,7 @@ import { schemaErrors } from "../fixtures/schemas.ts";
 const specification = builtInSpecifications.find(({ name }) => name === "register")!;
 
 /** The answer about a register whose events are written `process type f value`. */
-function answerTo(events: readonly string[], limits: Partial<SearchLimits> = {}): HistoryAnswer {
+function answerTo(events: readonly string[], limits: Partial<LinearizeLimits> = {}): HistoryAnswer {
   const lines = events.map((event) => {
     const [process, type, f, value = "null"] = event.split(" ");
     return `{"process": ${JSON.stringify(process)}, "type": "${type}", "f": "${f}", "value": ${value}}`;

@@ -1,5 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { type AssumptionId, assume, assumeOf } from "../../../base/explanations/assumptions.ts";
+import {
+  type AssumptionId,
+  assumptionsAbout,
+  assumptionText,
+} from "../../../base/explanations/assumptions.ts";
 import { remarkOn } from "../../../base/explanations/remarks.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { bareRun } from "../../../verdicts/judge/test/fixtures/run.ts";
@@ -8,7 +12,7 @@ import { runText } from "../../runs/run-text.ts";
 import { painter } from "../../text/paint.ts";
 import type { TextOptions } from "../../text/text-options.ts";
 
-const all = (...ids: AssumptionId[]): string[] => ids.map((id) => assume(id));
+const all = (...ids: AssumptionId[]): string[] => ids.map((id) => assumptionText(id));
 const library: Run = {
   ...bareRun,
   target: "kv.ts",
@@ -35,8 +39,8 @@ const text = (run: Partial<Run>, options: Partial<TextOptions> = {}): string =>
 const crowded: Partial<Run> = {
   assumptions: [
     ...library.assumptions!,
-    ...assumeOf("lost-in-json", ["a", "b", "c", "d", "e"]),
-    ...assumeOf("entry-fields", ["type"]),
+    ...assumptionsAbout("lost-in-json", ["a", "b", "c", "d", "e"]),
+    ...assumptionsAbout("entry-fields", ["type"]),
     "disks never lie",
   ],
   remarks: [remarkOn("inputs", { most: 3 }), remarkOn("prepared", { script: "election at n1" })],

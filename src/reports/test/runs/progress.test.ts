@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { Pace } from "../../runs/pace.ts";
 import { progressLine, progressSentence } from "../../runs/progress-line.ts";
+import { ProgressRate } from "../../runs/progress-rate.ts";
 
 const progress = { states: 1_234_567, transitions: 0, depth: 23, frontier: 4321, bytes: 50 * 2 ** 20 };
 
 /** The pace of a search at ten thousand states a second that is half through the last level but one of these widths. */
-function paceOf(widths: readonly number[]): Pace {
-  const pace = new Pace();
+function paceOf(widths: readonly number[]): ProgressRate {
+  const pace = new ProgressRate();
   let known = 1;
   let taken = 0;
   widths.slice(0, -1).forEach((width, depth) => {
@@ -35,7 +35,7 @@ describe("the pace of a search", () => {
   });
 
   test("is the rate of new states of the last few seconds", () => {
-    const pace = new Pace();
+    const pace = new ProgressRate();
     for (let second = 0; second <= 10; second++) {
       pace.add({ ...progress, states: second <= 5 ? 0 : (second - 5) * 1000 }, second);
     }
@@ -45,29 +45,31 @@ describe("the pace of a search", () => {
 
 describe("the line of progress", () => {
   test.for([20, 40, 60, 80, 200])("fits %d columns", (width) => {
-    const line = progressLine("multi-paxos", progress, new Pace(), width);
+    const line = progressLine("multi-paxos", progress, new ProgressRate(), width);
     expect(line.length).toBeLessThanOrEqual(width);
     expect(line).toContain("1.23 M states");
   });
 
   test("leaves out what matters least", () => {
-    expect(progressLine("multi-paxos", progress, new Pace(), 40)).toBe(
+    expect(progressLine("multi-paxos", progress, new ProgressRate(), 40)).toBe(
       "1.23 M states  0/s  level 23  50.0 MiB",
     );
-    expect(progressLine("multi-paxos", progress, new Pace(), 99)).toBe(
+    expect(progressLine("multi-paxos", progress, new ProgressRate(), 99)).toBe(
       "multi-paxos  1.23 M states  0/s  level 23  4.32 k to go in it  50.0 MiB",
     );
   });
 
   test("names the field that seems to grow without end", () => {
     const growing = { ...progress, growing: "clock" };
-    expect(progressLine("a", growing, new Pace(), 99)).toMatch(/50\.0 MiB {2}clock is still growing$/);
-    expect(progressLine("a", growing, new Pace(), 70)).not.toContain("clock");
-    expect(progressSentence("a", growing, new Pace())).toMatch(/, clock is still growing$/);
+    expect(progressLine("a", growing, new ProgressRate(), 99)).toMatch(
+      /50\.0 MiB {2}clock is still growing$/,
+    );
+    expect(progressLine("a", growing, new ProgressRate(), 70)).not.toContain("clock");
+    expect(progressSentence("a", growing, new ProgressRate())).toMatch(/, clock is still growing$/);
   });
 
   test("is a sentence in a log", () => {
-    expect(progressSentence("paxos", progress, new Pace())).toBe(
+    expect(progressSentence("paxos", progress, new ProgressRate())).toBe(
       "paxos: 1,234,567 states, 0/s, level 23, 4,321 to go in it, 50.0 MiB",
     );
   });

@@ -3,7 +3,7 @@ import type { Run } from "../../../verdicts/judge/run.ts";
 import { bareRun } from "../../../verdicts/judge/test/fixtures/run.ts";
 import type { Trace } from "../../../verdicts/trace/trace.ts";
 import { runText } from "../../runs/run-text.ts";
-import { bytes, count, duration, roughly, roundedFigure } from "../../text/figures.ts";
+import { bytesText, count, durationText, roughDurationText, roundedFigure } from "../../text/figures.ts";
 import { painter } from "../../text/paint.ts";
 import { printable } from "../../text/printable.ts";
 import { wrap } from "../../text/wrap.ts";
@@ -208,11 +208,11 @@ test("figures are short and keep their units", () => {
   expect([7, 999, 1000, 12_345, 999_600, 3_210_000_000, 1e15].map(roundedFigure)).toEqual([
     ...["7", "999", "1.00 k", "12.3 k", "1.00 M", "3.21 G", "1000 T"],
   ]);
-  expect([512, 2 ** 20, 1.5 * 2 ** 30, 2 ** 50].map(bytes)).toEqual([
+  expect([512, 2 ** 20, 1.5 * 2 ** 30, 2 ** 50].map(bytesText)).toEqual([
     ...["1 KiB", "1.00 MiB", "1.50 GiB", "1.00 PiB"],
   ]);
-  expect([0.004, 12.34, 125, 3780].map(duration)).toEqual(["0.00 s", "12.3 s", "2 min 5 s", "1 h 3 min"]);
-  expect([0.3, 12.3, 300, 10 ** 6, 10 ** 10].map(roughly)).toEqual([
+  expect([0.004, 12.34, 125, 3780].map(durationText)).toEqual(["0.00 s", "12.3 s", "2 min 5 s", "1 h 3 min"]);
+  expect([0.3, 12.3, 300, 10 ** 6, 10 ** 10].map(roughDurationText)).toEqual([
     ...["less than a second", "about 12 s", "about 5 min", "about 12 days", "years"],
   ]);
 });

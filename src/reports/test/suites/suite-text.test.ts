@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { outcomeText } from "../../pipeline/ci-text.ts";
-import { isToldByRow } from "../../suites/suite-table.ts";
+import { needsOnlyTableRow } from "../../suites/suite-table.ts";
 import { type EndedSuite, suiteText } from "../../suites/suite-text.ts";
 import { painter } from "../../text/paint.ts";
 import { fairReport, ILL, run } from "../fixtures/pipeline-reports.ts";
@@ -108,7 +108,7 @@ describe("a run's row in the table of a suite", () => {
     { vacuous: ["nothing happens"] },
     { warnings: ["too few"] },
   ])("needs a fuller report if the run has %o", (differences) => {
-    expect([isToldByRow(run()), isToldByRow(run(differences))]).toEqual([true, false]);
+    expect([needsOnlyTableRow(run()), needsOnlyTableRow(run(differences))]).toEqual([true, false]);
   });
 });
 

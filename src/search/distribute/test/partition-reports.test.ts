@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import type { Report } from "../messages.ts";
+import type { PartitionReport } from "../messages.ts";
 import { PartitionReports } from "../partition-reports.ts";
 
 test("a roll call names a partition that falls silent, once", async () => {
-  const progress: Report = {
+  const progress: PartitionReport = {
     kind: "progress",
     progress: { states: 0, transitions: 0, depth: 0, frontier: 0, bytes: 0 },
   };

@@ -1,33 +1,33 @@
 /** The barrier at which the workers of a search meet and decide how to continue. */
 
 import { growShare } from "../kernel/grow-table.ts";
+import type { PartitionRouter } from "../kernel/partition-router.ts";
 import {
   bytesUsed,
-  Control,
+  ControlIndex,
   canGrow,
   isCrowded,
   isTableCrowded,
   MAX_DEPTH,
-  type Memory,
-  Stop,
+  type SearchMemory,
+  StopReason,
   setNextSize,
-  stop,
-} from "../kernel/memory.ts";
-import type { PartitionRouter } from "../kernel/partition-router.ts";
+  stopSearch,
+} from "../kernel/search-memory.ts";
 import { Spill } from "../kernel/spill.ts";
-import { areCrowded, growPlaces } from "../kernel/tuples.ts";
-import type { Activity } from "../steps/activity.ts";
-import { LINE } from "../steps/words.ts";
+import { areTuplesCrowded, growTupleSlots } from "../kernel/tuple-dictionary.ts";
+import { CACHE_LINE_WORDS } from "../steps/words.ts";
+import type { WorkerActivity } from "../steps/worker-activity.ts";
 import type { Limits } from "./limits.ts";
 
 export interface BarrierOptions {
-  readonly memory: Memory;
+  readonly memory: SearchMemory;
   /** The index of this worker. */
   readonly worker: number;
   readonly limits: Limits;
-  /** Waiting successors are dropped once the reason to stop is at least this `Stop`. */
+  /** Waiting successors are dropped once the reason to stop is at least this `StopReason`. */
   readonly dropsFrom: number;
-  readonly activity: Activity;
+  readonly activity: WorkerActivity;
   /** Set in a distributed search, where the coordinator says when a level and the search are over. */
   readonly router?: PartitionRouter | undefined;
 }
@@ -38,9 +38,9 @@ const ROOM_MILLISECONDS = 0.1;
 const PATIENCE_MILLISECONDS = 1000;
 
 /** Makes the workers of a search sleep after their current batch, or lets them go on. */
-export function hold({ control }: Memory, isHeld: boolean): void {
-  Atomics.store(control, Control.held, Number(isHeld));
-  if (!isHeld) Atomics.notify(control, Control.held);
+export function setWorkersPaused({ control }: SearchMemory, isHeld: boolean): void {
+  Atomics.store(control, ControlIndex.held, Number(isHeld));
+  if (!isHeld) Atomics.notify(control, ControlIndex.held);
 }
 
 /** One worker's side of the barrier. */
@@ -70,25 +70,25 @@ export class Barrier {
   wait(isBusy: boolean): boolean {
     const { memory } = this.#options;
     const { control } = memory;
-    if (control[Control.finished] === 1) return false;
-    if (isBusy) Atomics.store(control, Control.busy, 1);
+    if (control[ControlIndex.finished] === 1) return false;
+    if (isBusy) Atomics.store(control, ControlIndex.busy, 1);
     this.#meet(() => this.#decide());
     if (this.#spill?.isUnderWay) {
       this.#takePartIn(this.#spill);
       return false;
     }
-    if (control[Control.growing] === 0) return control[Control.settled] === 1;
+    if (control[ControlIndex.growing] === 0) return control[ControlIndex.settled] === 1;
     for (const share of this.#sharesServed()) growShare(memory, share);
     this.#meet(() => {
       setNextSize(memory);
-      control[Control.growing] = 0;
+      control[ControlIndex.growing] = 0;
     });
     return false;
   }
 
   #takePartIn(spill: Spill): void {
     const { memory, worker, dropsFrom, activity } = this.#options;
-    const isGivenUp = (): boolean => Atomics.load(memory.control, Control.stop) >= dropsFrom;
+    const isGivenUp = (): boolean => Atomics.load(memory.control, ControlIndex.stop) >= dropsFrom;
     // A long pass over the file must not look like a step that never ends.
     activity.suspend();
     spill.markDuplicates(worker, isGivenUp);
@@ -106,42 +106,45 @@ export class Barrier {
   makeRoom(): boolean {
     const { memory, dropsFrom } = this.#options;
     this.wait(true);
-    return Atomics.load(memory.control, Control.stop) < dropsFrom;
+    return Atomics.load(memory.control, ControlIndex.stop) < dropsFrom;
   }
 
   /** Waits until this worker is admitted to the search. */
   join(): void {
     const { memory, worker } = this.#options;
     const { control } = memory;
-    while (worker >= Atomics.load(control, Control.awake))
-      Atomics.wait(control, Control.awake, 1, PATIENCE_MILLISECONDS);
+    while (worker >= Atomics.load(control, ControlIndex.awake))
+      Atomics.wait(control, ControlIndex.awake, 1, PATIENCE_MILLISECONDS);
   }
 
   /** Admits the other workers, once they have all loaded the model. */
   admitOthers(): void {
     const { control, workers } = this.#options.memory;
-    if (control[Control.awake] === workers || control[Control.loaded]! < workers) return;
+    if (control[ControlIndex.awake] === workers || control[ControlIndex.loaded]! < workers) return;
     // They would look up a batch before they notice that there is no room for it.
     if (this.isDue) return;
-    Atomics.store(control, Control.awake, workers);
-    Atomics.notify(control, Control.awake);
+    Atomics.store(control, ControlIndex.awake, workers);
+    Atomics.notify(control, ControlIndex.awake);
   }
 
   /** The shares of the table that this worker serves: its own, and those of workers that are not admitted yet. */
   #sharesServed(): number[] {
     const { memory, worker } = this.#options;
     const all = Array.from({ length: memory.workers }, (_, share) => share);
-    return all.filter((share) => share === worker || share >= memory.control[Control.awake]!);
+    return all.filter((share) => share === worker || share >= memory.control[ControlIndex.awake]!);
   }
 
   /** Sleeps while the search is held. */
   waitWhileHeld(): void {
     const { memory, activity } = this.#options;
     const { control } = memory;
-    if (control[Control.held] === 0) return;
+    if (control[ControlIndex.held] === 0) return;
     activity.suspend();
-    while (Atomics.load(control, Control.held) === 1 && Atomics.load(control, Control.stop) === Stop.none)
-      Atomics.wait(control, Control.held, 1, PATIENCE_MILLISECONDS);
+    while (
+      Atomics.load(control, ControlIndex.held) === 1 &&
+      Atomics.load(control, ControlIndex.stop) === StopReason.none
+    )
+      Atomics.wait(control, ControlIndex.held, 1, PATIENCE_MILLISECONDS);
     activity.resume();
   }
 
@@ -150,12 +153,12 @@ export class Barrier {
     const { memory, activity } = this.#options;
     this.waitWhileHeld();
     // A worker at the barrier processes no parcels until all have arrived.
-    if (Atomics.load(memory.control, Control.arrived) > 0) {
+    if (Atomics.load(memory.control, ControlIndex.arrived) > 0) {
       this.wait(true);
       return;
     }
     activity.suspend();
-    Atomics.wait(memory.control, Control.arrived, 0, ROOM_MILLISECONDS);
+    Atomics.wait(memory.control, ControlIndex.arrived, 0, ROOM_MILLISECONDS);
     activity.resume();
   }
 
@@ -163,9 +166,9 @@ export class Barrier {
   pause(): void {
     const { control } = this.#options.memory;
     this.#meet(() => {
-      while (Atomics.load(control, Control.pause) === 1)
-        Atomics.wait(control, Control.pause, 1, PATIENCE_MILLISECONDS);
-      control[Control.paused] = 0;
+      while (Atomics.load(control, ControlIndex.pause) === 1)
+        Atomics.wait(control, ControlIndex.pause, 1, PATIENCE_MILLISECONDS);
+      control[ControlIndex.paused] = 0;
     });
   }
 
@@ -173,17 +176,17 @@ export class Barrier {
   #meet(alone: () => void): void {
     const { memory, activity } = this.#options;
     const { control } = memory;
-    const generation = Atomics.load(control, Control.generation);
+    const generation = Atomics.load(control, ControlIndex.generation);
     activity.suspend();
-    if (Atomics.add(control, Control.arrived, 1) + 1 < control[Control.awake]!) {
-      while (Atomics.load(control, Control.generation) === generation) {
-        Atomics.wait(control, Control.generation, generation, PATIENCE_MILLISECONDS);
+    if (Atomics.add(control, ControlIndex.arrived, 1) + 1 < control[ControlIndex.awake]!) {
+      while (Atomics.load(control, ControlIndex.generation) === generation) {
+        Atomics.wait(control, ControlIndex.generation, generation, PATIENCE_MILLISECONDS);
       }
     } else {
       alone();
-      Atomics.store(control, Control.arrived, 0);
-      Atomics.add(control, Control.generation, 1);
-      Atomics.notify(control, Control.generation);
+      Atomics.store(control, ControlIndex.arrived, 0);
+      Atomics.add(control, ControlIndex.generation, 1);
+      Atomics.notify(control, ControlIndex.generation);
     }
     activity.resume();
   }
@@ -192,10 +195,10 @@ export class Barrier {
   #decide(): void {
     const { memory, dropsFrom, limits } = this.#options;
     const { control } = memory;
-    const isBusy = Atomics.exchange(control, Control.busy, 0) === 1;
-    control[Control.settled] = 0;
-    if (control[Control.stop]! < dropsFrom) this.#growDictionaries();
-    const drops = control[Control.stop]! >= dropsFrom;
+    const isBusy = Atomics.exchange(control, ControlIndex.busy, 0) === 1;
+    control[ControlIndex.settled] = 0;
+    if (control[ControlIndex.stop]! < dropsFrom) this.#growDictionaries();
+    const drops = control[ControlIndex.stop]! >= dropsFrom;
     const isQuiet = !isBusy && !this.#isMailLeft();
     const spill = this.#spill;
     if (spill) {
@@ -205,57 +208,57 @@ export class Barrier {
     }
     if (!drops && isTableCrowded(memory)) {
       if (canGrow(memory, limits.maxBytes)) {
-        control[Control.growing] = 1;
+        control[ControlIndex.growing] = 1;
         return;
       }
-      stop(memory, Stop.memory);
+      stopSearch(memory, StopReason.memory);
     } else if (!drops) {
       if (!isQuiet) return;
       this.#settle();
     }
-    if (control[Control.stop] !== Stop.none) Atomics.store(control, Control.finished, 1);
+    if (control[ControlIndex.stop] !== StopReason.none) Atomics.store(control, ControlIndex.finished, 1);
   }
 
   #growDictionaries(): void {
     const { memory, limits } = this.#options;
     for (const store of memory.tuples)
-      if (areCrowded(store) && !growPlaces(store, limits.maxBytes - bytesUsed(memory)))
-        stop(memory, Stop.memory);
+      if (areTuplesCrowded(store) && !growTupleSlots(store, limits.maxBytes - bytesUsed(memory)))
+        stopSearch(memory, StopReason.memory);
   }
 
   /** Call this when no successor waits to be looked up. The workers then pause, or begin the next level. */
   #settle(): void {
     const { memory, router } = this.#options;
     const { control } = memory;
-    control[Control.settled] = 1;
-    if (control[Control.stop] !== Stop.none) return;
-    if (control[Control.pause] === 1) control[Control.paused] = 1;
+    control[ControlIndex.settled] = 1;
+    if (control[ControlIndex.stop] !== StopReason.none) return;
+    if (control[ControlIndex.pause] === 1) control[ControlIndex.paused] = 1;
     else if (router?.mayAdvance() ?? true) this.#nextLevel();
   }
 
   #isMailLeft(): boolean {
     const { posted } = this.#options.memory;
-    for (let at = 0; at < posted.length; at += LINE) if (posted[at] !== 0) return true;
+    for (let at = 0; at < posted.length; at += CACHE_LINE_WORDS) if (posted[at] !== 0) return true;
     return false;
   }
 
   #nextLevel(): void {
     const { memory, limits, router } = this.#options;
     const { control, levels } = memory;
-    const start = control[Control.levelEnd]!;
-    const end = control[Control.blocks]!;
-    control[Control.taken] = 0;
-    if (control[Control.refuted] === 1) {
-      stop(memory, Stop.restart);
+    const start = control[ControlIndex.levelEnd]!;
+    const end = control[ControlIndex.blocks]!;
+    control[ControlIndex.taken] = 0;
+    if (control[ControlIndex.refuted] === 1) {
+      stopSearch(memory, StopReason.restart);
       return;
     }
-    const isDecided = control[Control.violated] === 1 && !limits.pastViolations;
+    const isDecided = control[ControlIndex.violated] === 1 && !limits.pastViolations;
     if (router === undefined && (isDecided || end === start)) {
-      stop(memory, isDecided ? Stop.violation : Stop.complete);
+      stopSearch(memory, isDecided ? StopReason.violation : StopReason.complete);
       return;
     }
-    const depth = ++control[Control.depth]!;
-    levels[depth + 1] = control[Control.levelEnd] = end;
-    if (depth >= Math.min(limits.maxDepth, MAX_DEPTH)) stop(memory, Stop.depth);
+    const depth = ++control[ControlIndex.depth]!;
+    levels[depth + 1] = control[ControlIndex.levelEnd] = end;
+    if (depth >= Math.min(limits.maxDepth, MAX_DEPTH)) stopSearch(memory, StopReason.depth);
   }
 }

@@ -1,16 +1,16 @@
 /** Tells a worker that its search has been cut off by the time limit or an interrupt. */
 
 import { now } from "../../../modelling/model/audit/audit.ts";
-import { Control, type Memory, Stop, stop } from "../kernel/memory.ts";
+import { ControlIndex, type SearchMemory, StopReason, stopSearch } from "../kernel/search-memory.ts";
 import type { SearchOptions } from "./search-options.ts";
 
-export function isOutOfTime({ control }: Memory): boolean {
-  const reason = control[Control.stop];
-  return reason === Stop.time || reason === Stop.interrupted;
+export function isOutOfTime({ control }: SearchMemory): boolean {
+  const reason = control[ControlIndex.stop];
+  return reason === StopReason.time || reason === StopReason.interrupted;
 }
 
 /** Returns the test of whether a search has had its time or its slice. The test gets the steps so far, where they are known. */
-export function overdueOf({ until = Infinity, isSpent }: SearchOptions): (steps?: number) => boolean {
+export function overdueTest({ until = Infinity, isSpent }: SearchOptions): (steps?: number) => boolean {
   return (steps) => (until < Infinity && now() > until) || isSpent?.(steps) === true;
 }
 
@@ -18,11 +18,11 @@ export function overdueOf({ until = Infinity, isSpent }: SearchOptions): (steps?
  * Returns the test of whether calls of properties are to be broken off. A resumable search has none: it must check each state that it has
  * stored, since the search that resumes it does not.
  */
-export function abandonmentOf(options: SearchOptions): (() => boolean) | undefined {
+export function abandonmentTest(options: SearchOptions): (() => boolean) | undefined {
   if (options.onPause !== undefined) return undefined;
-  const [{ memory }, isOverdue] = [options, overdueOf(options)];
+  const [{ memory }, isOverdue] = [options, overdueTest(options)];
   return () => {
-    if (isOverdue()) stop(memory, Stop.time);
+    if (isOverdue()) stopSearch(memory, StopReason.time);
     return isOutOfTime(memory);
   };
 }

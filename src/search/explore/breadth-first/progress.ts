@@ -1,7 +1,13 @@
 /** Reads the progress of a running search from its shared memory. */
 
 import { type Instance, internedTypes } from "../../../modelling/model/instance.ts";
-import { BLOCK, bytesUsed, Control, currentLevel, type Memory } from "../kernel/memory.ts";
+import {
+  BLOCK_STATES,
+  bytesUsed,
+  ControlIndex,
+  currentLevel,
+  type SearchMemory,
+} from "../kernel/search-memory.ts";
 import type { SearchReport } from "./report.ts";
 
 /** How far a search has come. */
@@ -21,17 +27,17 @@ export interface Progress {
 /** The progress of the search in `memory`, including what was found `earlier`. */
 export function progressOf(
   instance: Instance,
-  memory: Memory,
+  memory: SearchMemory,
   earlier: SearchReport | undefined,
   growing: string | undefined,
 ): Progress {
   const { control, transitions } = memory;
   const [start, end] = currentLevel(memory);
   return {
-    states: control[Control.states]!,
+    states: control[ControlIndex.states]!,
     transitions: [...transitions, ...(earlier?.fired ?? [])].reduce((sum, count) => sum + count, 0),
-    depth: Math.max(0, control[Control.depth]!),
-    frontier: Math.max(0, end - start - control[Control.taken]!) * BLOCK,
+    depth: Math.max(0, control[ControlIndex.depth]!),
+    frontier: Math.max(0, end - start - control[ControlIndex.taken]!) * BLOCK_STATES,
     bytes: bytesUsed(memory, internedTypes(instance)),
     ...(growing !== undefined && { growing }),
   };

@@ -1,6 +1,9 @@
 /** Decides whether a search begins again with a kernel that is compiled for how bodies use their drafts. */
 
-import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced.ts";
+import { endRowWatch } from "../../../modelling/model/audit/row-watch.ts";
+import { packedStepsOf } from "../../../modelling/model/generated-parts.ts";
+import type { Instance } from "../../../modelling/model/instance.ts";
+import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
 
 /**
  * A restart for speed pays only in between: a smaller search may end before the kernel is recompiled, a larger one
@@ -13,7 +16,7 @@ const [FEW_STATES, MANY_STATES] = [4096, 65_536];
  * few `states` would be searched again.
  * @param tracksReads whether a reduction needs to know which elements properties read
  */
-export function shouldRecompile(
+function shouldRecompile(
   { seen, provided }: { readonly seen: AccessPatterns; readonly provided: AccessPatterns },
   states: number,
   tracksReads: boolean,
@@ -23,4 +26,15 @@ export function shouldRecompile(
     (seen.indexesArrays && !provided.indexesArrays) ||
     (seen.readsElements && !provided.readsElements && !tracksReads);
   return isFaster && states > FEW_STATES && states < MANY_STATES;
+}
+
+/** Whether the search should begin again with a new kernel, after so many states.  @param provided what its kernel was compiled for */
+export function isKernelOutdated(
+  instance: Instance,
+  provided: AccessPatterns,
+  { states, tracksReads }: { readonly states: number; readonly tracksReads: boolean },
+): boolean {
+  const runsBodies = packedStepsOf(instance) === undefined;
+  if (runsBodies && endRowWatch(instance, states)) return true;
+  return shouldRecompile({ seen: instance.accessPatterns, provided }, states, tracksReads);
 }

@@ -2,11 +2,17 @@
 
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { eventName } from "../../../modelling/model/property.ts";
-import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced.ts";
+import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import type { Refutation } from "../dead/rules.ts";
-import { COMPARED, endsOf, type Findings, leastFindings, toldAs } from "../properties/finding.ts";
+import {
+  detailCountKey,
+  type Findings,
+  leastFindings,
+  terminalCountKey,
+  VIEW_COMPARED_KEY,
+} from "../properties/finding.ts";
 import { type Independence, uniteIndependence } from "../reduce/stubborn.ts";
-import type { Fault } from "../steps/fault.ts";
+import type { ModelError } from "../steps/model-error.ts";
 
 type Events = Findings["events"];
 
@@ -15,7 +21,7 @@ export interface SearchReport {
   /** Steps by transition, in the order of the instance's. */
   readonly fired: readonly number[];
   readonly findings: Findings;
-  readonly fault: Fault | undefined;
+  readonly fault: ModelError | undefined;
   /** Under partial-order reduction, the dependence observed so far. */
   readonly order: Independence | undefined;
   /** Under dead-value reduction, where rules have failed. */
@@ -32,7 +38,7 @@ export interface SearchReport {
 }
 
 /** Merges the reports of the workers, and keeps the least finding of each property. */
-export function unite(instance: Instance, reports: readonly SearchReport[]): SearchReport {
+export function mergeReports(instance: Instance, reports: readonly SearchReport[]): SearchReport {
   const faults = reports.flatMap(({ fault }) => fault ?? []);
   const all = (kind: "violations" | "witnesses") =>
     leastFindings(
@@ -52,7 +58,7 @@ export function unite(instance: Instance, reports: readonly SearchReport[]): Sea
     fault: faults.sort((a, b) => a.depth - b.depth)[0],
     order: uniteIndependence(reports.flatMap(({ order }) => order ?? [])),
     refutations: reports.flatMap(({ refutations = [] }) => refutations),
-    accessPatterns: uniteAccessPatterns(reports),
+    accessPatterns: mergeAccessPatterns(reports),
     settled: {
       fired: addCounts(
         instance,
@@ -65,7 +71,7 @@ export function unite(instance: Instance, reports: readonly SearchReport[]): Sea
 }
 
 /** The union of the access patterns in some reports. */
-export function uniteAccessPatterns(
+export function mergeAccessPatterns(
   reports: readonly { readonly accessPatterns: AccessPatterns }[],
 ): AccessPatterns {
   return {
@@ -86,7 +92,7 @@ export function addCounts({ transitions }: Instance, counts: readonly (readonly 
  * Splits the raw counts into four: events, including the outcomes of actions; the terminal states of each `atEnd`
  * property; the details that steps have told; and whether anything was compared with a view.
  */
-export function withOutcomes(
+export function splitEventCounts(
   instance: Instance,
   asked: readonly string[],
   { fired, events }: Pick<SearchReport, "fired"> & { readonly events: Events },
@@ -99,18 +105,21 @@ export function withOutcomes(
     });
   });
   const ends = propertiesNamed(instance, asked).flatMap(([name, { kind }]) =>
-    kind === "atEnd" ? [[name, events[endsOf(name)] ?? 0] as const] : [],
+    kind === "atEnd" ? [[name, events[terminalCountKey(name)] ?? 0] as const] : [],
   );
-  const isTold = ([event]: readonly [string, number]): boolean => event.startsWith(toldAs(""));
+  const isTold = ([event]: readonly [string, number]): boolean => event.startsWith(detailCountKey(""));
   // A snapshot also has counts for `atEnd` properties that are not being checked.
-  const otherKeys = new Set([COMPARED, ...instance.properties.map(([name]) => endsOf(name))]);
+  const otherKeys = new Set([
+    VIEW_COMPARED_KEY,
+    ...instance.properties.map(([name]) => terminalCountKey(name)),
+  ]);
   const counted = Object.entries(events).filter((entry) => !isTold(entry) && !otherKeys.has(entry[0]));
   const told = Object.entries(events).filter(isTold);
   return {
     events: addEvents([Object.fromEntries(counted), ...outcomes]),
     ends: Object.fromEntries(ends),
-    told: Object.fromEntries(told.map(([event, count]) => [event.slice(toldAs("").length), count])),
-    hasCompared: (events[COMPARED] ?? 0) > 0,
+    told: Object.fromEntries(told.map(([event, count]) => [event.slice(detailCountKey("").length), count])),
+    hasCompared: (events[VIEW_COMPARED_KEY] ?? 0) > 0,
   };
 }
 

@@ -1,17 +1,22 @@
 /** Audits one worker's part of a search: passes its states to `Audit`, and compares packed steps with plain ones. */
 
-import { Audit, type Reached, type Wanted, WHOLE_WORK } from "../../../modelling/model/audit/audit.ts";
-import { actionBreach, BROKEN, type Breach } from "../../../modelling/model/audit/breach.ts";
 import {
-  changeOfAnswers,
-  changeOfSteps,
+  AUDIT_WORK,
+  Audit,
+  type RequestedState,
+  type StateAtDepth,
+} from "../../../modelling/model/audit/audit.ts";
+import { actionBreach, BREACH_MESSAGES, type Breach } from "../../../modelling/model/audit/breach.ts";
+import {
   DeterminismCheck,
+  findAnswerDivergence,
+  findStepDivergence,
 } from "../../../modelling/model/audit/nondeterminism.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { muted } from "../../../modelling/schema/drafts/alarm.ts";
-import { Control, countStates, type Memory, Stop } from "../kernel/memory.ts";
+import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { ControlIndex, countStates, type SearchMemory, StopReason } from "../kernel/search-memory.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
-import { stepsOf } from "../steps/sample.ts";
+import { successorsUnlessThrown } from "../steps/sample.ts";
 import { isOutOfTime } from "./out-of-time.ts";
 import { visitedStates } from "./visited-states.ts";
 
@@ -20,7 +25,7 @@ const SAMPLE_SHARE = 0.01;
 const MIN_MILLISECONDS = 5;
 
 interface Options {
-  readonly memory: Memory;
+  readonly memory: SearchMemory;
   readonly properties: readonly string[];
   readonly worker: number;
   readonly order: object | undefined;
@@ -32,14 +37,14 @@ export class SearchAudit extends Audit {
   readonly determinism: DeterminismCheck | undefined;
   readonly #instance: Instance;
   readonly #options: Options;
-  readonly #onState: (reached: Reached) => void;
+  readonly #onState: (reached: StateAtDepth) => void;
   #steps: EnabledSteps | undefined;
 
   constructor(
     instance: Instance,
     options: Options,
     fired: Float64Array,
-    onState: (reached: Reached) => void,
+    onState: (reached: StateAtDepth) => void,
   ) {
     super(instance, options.properties, fired, onState);
     this.#instance = instance;
@@ -56,9 +61,9 @@ export class SearchAudit extends Audit {
 
   /** Call this when the search has ended, with the time that it took.  @throws for a mistake */
   finish(milliseconds: number): void {
-    const { memory, worker, auditWork = WHOLE_WORK } = this.#options;
-    const isComplete = memory.control[Control.stop] === Stop.complete;
-    const isViolated = memory.control[Control.violated] === 1;
+    const { memory, worker, auditWork = AUDIT_WORK } = this.#options;
+    const isComplete = memory.control[ControlIndex.stop] === StopReason.complete;
+    const isViolated = memory.control[ControlIndex.violated] === 1;
     const change = isComplete ? this.determinism?.findChange(isViolated) : undefined;
     if (change !== undefined) {
       this.#onState({ state: change.words, depth: change.depth });
@@ -82,23 +87,23 @@ export class SearchAudit extends Audit {
    * @param holds whether the state is known to violate no invariant
    * @throws Breach
    */
-  #requireSameAgain(wanted: Wanted, holds: boolean): void {
+  #requireSameAgain(wanted: RequestedState, holds: boolean): void {
     const properties = holds ? this.#options.properties : [];
-    const change = muted(
-      () => this.#changeOfSteps(wanted) ?? changeOfAnswers(this.#instance, wanted.state, properties),
+    const change = runMuted(
+      () => this.#changeOfSteps(wanted) ?? findAnswerDivergence(this.#instance, wanted.state, properties),
     );
     if (change !== undefined) throw change;
   }
 
-  #changeOfSteps({ state, hasSteps, fired }: Wanted): Breach | undefined {
+  #changeOfSteps({ state, hasSteps, fired }: RequestedState): Breach | undefined {
     if (!hasSteps) return undefined;
     this.#steps ??= new EnabledSteps(this.#instance);
-    const taken = stepsOf(this.#steps, state);
+    const taken = successorsUnlessThrown(this.#steps, state);
     if (taken === undefined) return undefined;
     // Partial-order reduction leaves steps out, so its counts cannot be compared.
     const counts = this.determinism && fired ? [...fired] : [];
     const other = counts.findIndex((count, i) => count !== taken.filter(({ action }) => action === i).length);
-    if (other >= 0) return actionBreach(this.#instance.transitions[other]!.name, BROKEN.differs);
-    return changeOfSteps(this.#instance, state, taken);
+    if (other >= 0) return actionBreach(this.#instance.transitions[other]!.name, BREACH_MESSAGES.differs);
+    return findStepDivergence(this.#instance, state, taken);
   }
 }

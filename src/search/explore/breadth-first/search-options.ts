@@ -1,14 +1,14 @@
 /** What one worker's search is given. */
 
-import type { Memory } from "../kernel/memory.ts";
-import type { Merging } from "../kernel/merging.ts";
+import type { MergeOptions } from "../kernel/merge-options.ts";
 import type { PartitionRouter } from "../kernel/partition-router.ts";
+import type { SearchMemory } from "../kernel/search-memory.ts";
 import type { Independence } from "../reduce/stubborn.ts";
 import type { Limits } from "./limits.ts";
 import type { SearchReport } from "./report.ts";
 
-export interface SearchOptions extends Merging {
-  readonly memory: Memory;
+export interface SearchOptions extends MergeOptions {
+  readonly memory: SearchMemory;
   readonly limits: Limits;
   /** Names of the properties to check. */
   readonly properties: readonly string[];

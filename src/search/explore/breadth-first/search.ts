@@ -1,56 +1,57 @@
-/** One worker's loop of the breadth-first search, level by level. All workers share a {@link Memory}. */
+/** One worker's loop of the breadth-first search, level by level. All workers share a {@link SearchMemory}. */
 
 import { Abandoned } from "../../../modelling/model/abandoned.ts";
 import { guarded, now, watching } from "../../../modelling/model/audit/audit.ts";
-import { endRowWatch } from "../../../modelling/model/audit/row-watch.ts";
-import { packedStepsOf } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { initialStates, steps } from "../../../modelling/model/plain.ts";
-import { type AccessPatterns, areProvidedFor } from "../../../modelling/schema/drafts/replaced.ts";
+import { enabledSteps, initialStates } from "../../../modelling/model/plain.ts";
+import {
+  type AccessPatterns,
+  supportsAccessPatterns,
+} from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { evictIfFull } from "../../../modelling/schema/plain/hash-consing.ts";
 import type { InternedType } from "../../../modelling/schema/types/interned.ts";
-import { DeadProof } from "../dead/proof.ts";
+import { DeadValueProof } from "../dead/proof.ts";
 import { BlockQueue } from "../kernel/block-queue.ts";
-import { compileKernel, edgesFor, type Kernel, type Listener } from "../kernel/kernel.ts";
+import { compileKernel, edgesFor, type Kernel, type KernelListener } from "../kernel/kernel.ts";
+import type { PartitionRouter } from "../kernel/partition-router.ts";
 import {
-  BLOCK,
+  BLOCK_STATES,
   bytesUsed,
-  Control,
-  countOf,
+  ControlIndex,
   countStates,
   isLevelWide,
-  type Memory,
-  Stop,
-  stop,
+  type SearchMemory,
+  StopReason,
+  stopSearch,
   takeBlock,
-} from "../kernel/memory.ts";
-import type { PartitionRouter } from "../kernel/partition-router.ts";
-import { finish, type Interruptible } from "../paths/interruptible.ts";
-import { Checks } from "../properties/checks.ts";
+  transitionCountIndex,
+} from "../kernel/search-memory.ts";
+import { type Interruptible, runToCompletion } from "../paths/interruptible.ts";
+import { PropertyChecks } from "../properties/property-checks.ts";
 import { StubbornSteps } from "../reduce/stubborn.ts";
 import { SymmetryWatch } from "../reduce/symmetry-watch.ts";
-import { Activity } from "../steps/activity.ts";
 import { breach } from "../steps/contract.ts";
-import { type Fault, faultOf } from "../steps/fault.ts";
+import { type ModelError, modelErrorOf } from "../steps/model-error.ts";
+import { WorkerActivity } from "../steps/worker-activity.ts";
 import { Barrier } from "./barrier.ts";
 import { HeapWatch } from "./heap.ts";
 import type { Limits } from "./limits.ts";
-import { abandonmentOf, overdueOf } from "./out-of-time.ts";
+import { abandonmentTest, overdueTest } from "./out-of-time.ts";
 import { reasonToStop } from "./reason-to-stop.ts";
-import { shouldRecompile } from "./recompile.ts";
+import { isKernelOutdated } from "./recompile.ts";
 import type { SearchReport } from "./report.ts";
 import { ResumePoint } from "./resume-point.ts";
 import { SearchAudit } from "./search-audit.ts";
 import type { SearchOptions } from "./search-options.ts";
-import { Slices } from "./slices.ts";
+import { TimeSlices } from "./time-slices.ts";
 
 /** How many early states, over all workers, have their steps run twice to check that bodies are deterministic. */
 const AUDITED_STATES = 4096;
 
-/** One worker's part of a search. The generated kernel expands the states, and calls back the methods of {@link Listener}. */
-export class Search implements Listener {
+/** One worker's part of a search. The generated kernel expands the states, and calls back the methods of {@link KernelListener}. */
+export class Search implements KernelListener {
   readonly #instance: Instance;
-  readonly #memory: Memory;
+  readonly #memory: SearchMemory;
   readonly #limits: Limits;
   readonly #isOverdue: (steps: number) => boolean;
   readonly #worker: number;
@@ -58,22 +59,22 @@ export class Search implements Listener {
   readonly #barrier: Barrier;
   readonly #router: PartitionRouter | undefined;
   readonly #kernel: Kernel;
-  readonly #checks: Checks;
+  readonly #checks: PropertyChecks;
   readonly #audit: SearchAudit;
-  readonly #activity: Activity;
+  readonly #activity: WorkerActivity;
   readonly #interned: readonly InternedType<unknown>[];
   readonly #heap: HeapWatch;
   readonly #onPause: SearchOptions["onPause"];
   readonly #resumePoint: ResumePoint;
   readonly #symmetry: SymmetryWatch | undefined;
   readonly #stubborn: StubbornSteps | undefined;
-  readonly #proof: DeadProof | undefined;
+  readonly #proof: DeadValueProof | undefined;
   /** Bits that properties have read, except for stable invariants. */
   readonly #visible: Int32Array;
   /** The access patterns that the kernel was compiled for. */
   readonly #accessPatterns: AccessPatterns;
-  readonly #slices = new Slices();
-  #fault: Fault | undefined;
+  readonly #slices = new TimeSlices();
+  #fault: ModelError | undefined;
   /** How many more states this worker expands twice. */
   #statesToAudit: number;
   /** The depth of the successors that are being found, which is one more than that of the states being expanded. */
@@ -82,24 +83,26 @@ export class Search implements Listener {
   constructor(instance: Instance, options: SearchOptions) {
     const { memory, limits, properties, worker, groups, dead, order, onPause, router } = options;
     this.#instance = instance;
-    const activity = new Activity(memory.activity, worker, instance.words);
+    const activity = new WorkerActivity(memory.activity, worker, instance.words);
     this.#activity = activity;
     activity.watchForeignCalls();
-    const proof = dead?.rules.length ? new DeadProof(instance, { ...options, dead }, activity) : undefined;
+    const proof = dead?.rules.length
+      ? new DeadValueProof(instance, { ...options, dead }, activity)
+      : undefined;
     this.#proof = proof;
     // All elements of an open array count as read, which would weaken these reductions.
     if (order ?? proof) instance.accessPatterns.readsElements = false;
     this.#accessPatterns = { ...instance.accessPatterns };
     this.#memory = memory;
     this.#limits = limits;
-    this.#isOverdue = overdueOf(options);
+    this.#isOverdue = overdueTest(options);
     this.#statesToAudit = options.isTrusting ? 0 : AUDITED_STATES / memory.workers;
     this.#worker = worker;
     this.#router = router;
     this.#stubborn = order && new StubbornSteps(instance, order);
     this.#visible = new Int32Array(instance.words);
     // After a stop, the successors that are not yet in the visited table are dropped, unless the search can be resumed.
-    const dropsFrom = onPause === undefined ? Stop.complete : Stop.memory;
+    const dropsFrom = onPause === undefined ? StopReason.complete : StopReason.memory;
     this.#kernel = compileKernel(instance, {
       memory,
       listener: this,
@@ -122,12 +125,12 @@ export class Search implements Listener {
       this.#symmetry = new SymmetryWatch(instance, options, this.#kernel);
     this.#queue = new BlockQueue(memory, worker);
     this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity: this.#activity, router });
-    this.#checks = new Checks(
+    this.#checks = new PropertyChecks(
       instance,
       properties,
       { ...this.#kernel, visible: this.#visible, onRead: proof && ((view) => proof.afterProperty(view)) },
       this.#activity,
-      abandonmentOf(options),
+      abandonmentTest(options),
     );
     this.#interned = internedTypes(instance);
     this.#heap = new HeapWatch(() => {
@@ -149,7 +152,7 @@ export class Search implements Listener {
 
   /** Takes part in the search until it ends for all workers. */
   run(): SearchReport {
-    return guarded(() => finish(this.#run()));
+    return guarded(() => runToCompletion(this.#run()));
   }
 
   /** @throws TimedOut if expanding a few states takes more than `patience` milliseconds */
@@ -162,9 +165,9 @@ export class Search implements Listener {
     const { control } = this.#memory;
     const { root, address } = this.#instance;
     const begun = now();
-    const onPlain = (): unknown => [...steps(this.#instance, root.load(this.#kernel.before, address))];
+    const onPlain = (): unknown => [...enabledSteps(this.#instance, root.load(this.#kernel.before, address))];
     this.#barrier.join();
-    if (this.#worker === 0 && control[Control.depth]! < 0) {
+    if (this.#worker === 0 && control[ControlIndex.depth]! < 0) {
       this.#activity.makeFirstStates();
       this.#guard(
         () => this.#kernel.start(),
@@ -179,9 +182,9 @@ export class Search implements Listener {
         this.#guard(() => this.#continueLevel(), onPlain);
       }
       this.#shareStateMask();
-      if (this.#proof?.isRefuted) control[Control.refuted] = 1;
+      if (this.#proof?.isRefuted) control[ControlIndex.refuted] = 1;
       if (this.#barrier.wait(false)) this.#resumePoint.settle();
-      if (control[Control.paused] === 1) {
+      if (control[ControlIndex.paused] === 1) {
         this.#guard(() => this.#kernel.audit(), onPlain);
         // The audit of the states so far cannot wait, since a search that resumes from the snapshot does not visit them again.
         const depth = this.#newDepth;
@@ -190,20 +193,23 @@ export class Search implements Listener {
         this.#onPause!(this.#report());
         this.#barrier.pause();
       }
-    } while (Atomics.load(control, Control.finished) === 0);
+    } while (Atomics.load(control, ControlIndex.finished) === 0);
     // The final audit may take long, so it must not be broken off as an endless loop.
     this.#slices.patience = Infinity;
     yield;
     this.#guard(() => this.#kernel.audit(), onPlain);
     if (
-      !areProvidedFor(this.#instance.accessPatterns, this.#accessPatterns) ||
-      control[Control.refuted] === 1
+      !supportsAccessPatterns(this.#instance.accessPatterns, this.#accessPatterns) ||
+      control[ControlIndex.refuted] === 1
     ) {
-      Atomics.store(control, Control.stop, Stop.restart);
-    } else if (control[Control.stop] !== Stop.fault && control[Control.stop] !== Stop.restart) {
+      Atomics.store(control, ControlIndex.stop, StopReason.restart);
+    } else if (
+      control[ControlIndex.stop] !== StopReason.fault &&
+      control[ControlIndex.stop] !== StopReason.restart
+    ) {
       this.#guard(() => this.#audit.finish(now() - begun), onPlain);
       // The workers have left the loop, so it is safe to overwrite the reason for which the search stopped.
-      if (this.#fault !== undefined) Atomics.store(control, Control.stop, Stop.fault);
+      if (this.#fault !== undefined) Atomics.store(control, ControlIndex.stop, StopReason.fault);
     }
     return this.#report();
   }
@@ -236,12 +242,12 @@ export class Search implements Listener {
   }
 
   #noteViolation(): void {
-    if (this.#checks.hasViolation) this.#memory.control[Control.violated] = 1;
+    if (this.#checks.hasViolation) this.#memory.control[ControlIndex.violated] = 1;
   }
 
   nextBlock(): number {
     const block = takeBlock(this.#memory, this.#limits.maxBytes, this.#interned);
-    if (block < 0) this.#stop(Stop.memory);
+    if (block < 0) this.#stop(StopReason.memory);
     return block;
   }
 
@@ -249,20 +255,16 @@ export class Search implements Listener {
     const { disk, transitions } = this.#memory;
     let steps = 0;
     for (const count of this.#kernel.fired) steps += count;
-    transitions[countOf(this.#worker)] = steps;
-    const patterns = { seen: this.#instance.accessPatterns, provided: this.#accessPatterns };
+    transitions[transitionCountIndex(this.#worker)] = steps;
     const tracksReads = (this.#stubborn ?? this.#proof) !== undefined;
-    const states = this.#memory.control[Control.states]!;
-    const runsBodies = packedStepsOf(this.#instance) === undefined;
-    if (countStates(this.#memory) > this.#limits.maxStates) this.#stop(Stop.states);
-    else if (
-      (runsBodies && endRowWatch(this.#instance, states)) ||
-      shouldRecompile(patterns, states, tracksReads)
-    )
-      this.#stop(Stop.restart);
-    if (this.#isOverdue(steps)) this.#stop(Stop.time);
+    const states = this.#memory.control[ControlIndex.states]!;
+    if (countStates(this.#memory) > this.#limits.maxStates) this.#stop(StopReason.states);
+    else if (isKernelOutdated(this.#instance, this.#accessPatterns, { states, tracksReads }))
+      this.#stop(StopReason.restart);
+    if (this.#isOverdue(steps)) this.#stop(StopReason.time);
     // A search in memory checks this limit when it allocates a block.
-    if (disk && bytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes) this.#stop(Stop.memory);
+    if (disk && bytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes)
+      this.#stop(StopReason.memory);
     if (this.#barrier.isDue) this.#barrier.wait(true);
     this.#barrier.admitOthers();
     this.#barrier.waitWhileHeld();
@@ -290,7 +292,7 @@ export class Search implements Listener {
 
   /** Works on the current level until this worker has nothing left to do for now. */
   #beginLevel(): void {
-    const depth = this.#memory.control[Control.depth]! + 1;
+    const depth = this.#memory.control[ControlIndex.depth]! + 1;
     if (depth > this.#newDepth) this.#kernel.endLevel(isLevelWide(this.#memory));
     this.#newDepth = depth;
     this.#shareStateMask();
@@ -308,7 +310,7 @@ export class Search implements Listener {
 
   #takeBlocks(): void {
     const { control } = this.#memory;
-    while (control[Control.stop] === Stop.none && control[Control.pause] === 0) {
+    while (control[ControlIndex.stop] === StopReason.none && control[ControlIndex.pause] === 0) {
       if (this.#router?.takeIn(this.#kernel.accept) === false) {
         // The network is behind, and other workers may need this one meanwhile.
         this.#activity.idle();
@@ -322,7 +324,7 @@ export class Search implements Listener {
       this.#resumePoint.begin(block);
       // Shared values may be evicted only here, between blocks, where no code holds a value of a state.
       evictIfFull();
-      if (!this.#heap.hasRoom(this.#activity.propertyCalls)) this.#stop(Stop.memory);
+      if (!this.#heap.hasRoom(this.#activity.propertyCalls)) this.#stop(StopReason.memory);
       if (!this.#expandBlock(block)) return;
       this.#restartIfOutdated();
       this.#resumePoint.end();
@@ -333,8 +335,8 @@ export class Search implements Listener {
   #expandBlock(block: number): boolean {
     const { control, fill } = this.#memory;
     const asks = this.#checks.asksAboutSteps;
-    for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) {
-      if (control[Control.stop] !== Stop.none) return false;
+    for (let index = block * BLOCK_STATES, end = index + fill[block]!; index < end; index++) {
+      if (control[ControlIndex.stop] !== StopReason.none) return false;
       this.#activity.takeSteps(index);
       this.#kernel.load(index);
       if (asks) this.#checks.source(this.#kernel.before);
@@ -363,11 +365,11 @@ export class Search implements Listener {
   /** Restarts the search if partial-order reduction has relied on observations that are now outdated. */
   #restartIfOutdated(): void {
     this.#stubborn?.addVisible(this.#visible);
-    if (this.#stubborn?.isOutdated) this.#stop(Stop.restart);
+    if (this.#stubborn?.isOutdated) this.#stop(StopReason.restart);
   }
 
   #stop(reason: number): void {
-    stop(this.#memory, reason);
+    stopSearch(this.#memory, reason);
   }
 
   /**
@@ -387,8 +389,8 @@ export class Search implements Listener {
       const call = this.#checks.openCall;
       const state = this.#kernel.before;
       const depth = Math.max(0, this.#newDepth - 1);
-      this.#fault ??= faultOf(error, this.#instance, { call, state, depth, isFirst, onPlain });
-      this.#stop(Stop.fault);
+      this.#fault ??= modelErrorOf(error, this.#instance, { call, state, depth, isFirst, onPlain });
+      this.#stop(StopReason.fault);
     } finally {
       this.#activity.idle();
     }

@@ -2,7 +2,7 @@
 
 import { type Debugger, type Runtime, Session } from "node:inspector";
 import { runInThisContext } from "node:vm";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { MappedScript } from "./source-position.ts";
 
 /** The remote objects of this group are released after each question. */
@@ -11,15 +11,15 @@ export const objectGroup = "muchado";
 const slot: { value?: unknown } = {};
 let connection: { readonly session: Session; readonly slotId: string } | undefined;
 
-/** Calls `use` with the inspector's name for `value`. Only `use` may call {@link post} and {@link valuesOf}. */
-export function inspecting<T>(value: object, use: (objectId: string) => T): T {
+/** Calls `use` with the inspector's name for `value`. Only `use` may call {@link postToInspector} and {@link remoteValuesOf}. */
+export function withRemoteObject<T>(value: object, use: (objectId: string) => T): T {
   connection ??= connect();
   slot.value = value;
   try {
     return use(callOnSlot("function () { return this.value; }", []).objectId!);
   } finally {
     slot.value = undefined;
-    post("Runtime.releaseObjectGroup", { objectGroup });
+    postToInspector("Runtime.releaseObjectGroup", { objectGroup });
   }
 }
 
@@ -29,13 +29,17 @@ function connect(): NonNullable<typeof connection> {
   // The inspector sees the global object of the main context, which a test runner may hide.
   const scope: object = runInThisContext("globalThis");
   Reflect.set(scope, "$slot", slot);
-  const { result } = post<Runtime.EvaluateReturnType>("Runtime.evaluate", { expression: "$slot" }, session);
+  const { result } = postToInspector<Runtime.EvaluateReturnType>(
+    "Runtime.evaluate",
+    { expression: "$slot" },
+    session,
+  );
   Reflect.deleteProperty(scope, "$slot");
   return { session, slotId: result.objectId! };
 }
 
 /** The values that remote objects stand for. */
-export function valuesOf(remote: readonly Runtime.RemoteObject[]): unknown[] {
+export function remoteValuesOf(remote: readonly Runtime.RemoteObject[]): unknown[] {
   const given = remote.map(({ objectId, value, unserializableValue }) => ({
     objectId,
     value,
@@ -47,11 +51,15 @@ export function valuesOf(remote: readonly Runtime.RemoteObject[]): unknown[] {
 
 function callOnSlot(functionDeclaration: string, given: readonly object[]): Runtime.RemoteObject {
   const call = { objectId: connection!.slotId, functionDeclaration, arguments: given, objectGroup };
-  return post<Runtime.CallFunctionOnReturnType>("Runtime.callFunctionOn", call).result;
+  return postToInspector<Runtime.CallFunctionOnReturnType>("Runtime.callFunctionOn", call).result;
 }
 
 /** A session on its own thread answers at once. */
-export function post<Answer>(method: string, params: object = {}, session = connection!.session): Answer {
+export function postToInspector<Answer>(
+  method: string,
+  params: object = {},
+  session = connection!.session,
+): Answer {
   let [failure, answer]: [Error | null, unknown] = [null, undefined];
   session.post(method, params, (...given) => {
     [failure, answer] = given;
@@ -70,15 +78,18 @@ export interface FunctionFacts {
   readonly isInWith: boolean;
 }
 
-export function factsOf(code: object): FunctionFacts {
+export function functionFactsOf(code: object): FunctionFacts {
   type Scope = { readonly description: string; readonly object: FunctionFacts["scopes"][number] };
-  return inspecting(code, (objectId) => {
+  return withRemoteObject(code, (objectId) => {
     const asked = { objectId, ownProperties: true };
-    const { internalProperties = [] } = post<Runtime.GetPropertiesReturnType>("Runtime.getProperties", asked);
+    const { internalProperties = [] } = postToInspector<Runtime.GetPropertiesReturnType>(
+      "Runtime.getProperties",
+      asked,
+    );
     const [list, location] = ["[[Scopes]]", "[[FunctionLocation]]"].map(
       (name) => internalProperties.find((one) => one.name === name)?.value,
     );
-    const scopes = list ? Array.from(valuesOf([list])[0] as ArrayLike<Scope>) : [];
+    const scopes = list ? Array.from(remoteValuesOf([list])[0] as ArrayLike<Scope>) : [];
     return {
       start: location?.value,
       scopes: scopes.filter(({ description }) => description !== "Global").map(({ object }) => object),
@@ -96,14 +107,14 @@ export function scriptAt(start: FunctionFacts["start"]): MappedScript | undefine
     const { session } = connection!;
     session.on("Debugger.scriptParsed", ({ params: { scriptId, url, sourceMapURL = "" } }) => {
       const isNamed = url !== "" && URL.canParse(url, "file:///");
-      entry(scripts, scriptId, () =>
+      getOrCreate(scripts, scriptId, () =>
         isNamed ? new MappedScript(new URL(url, "file:///"), sourceMapURL) : null,
       );
     });
     // A watching debugger may pause this thread here. V8 resumes it only once no debugger accepts the pause.
-    post("Debugger.setSkipAllPauses", { skip: true });
-    post("Debugger.enable");
-    post("Debugger.disable");
+    postToInspector("Debugger.setSkipAllPauses", { skip: true });
+    postToInspector("Debugger.enable");
+    postToInspector("Debugger.disable");
     session.removeAllListeners();
   }
   return scripts.get(start.scriptId) ?? undefined;

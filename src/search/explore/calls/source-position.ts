@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 
 /** A position in a file. Lines and columns count from 0. */
 export interface FilePosition {
@@ -49,7 +49,7 @@ const scripts = new Map<string, MappedScript>();
 
 /** {@link MappedScript.sourceOf} for a position in a script on disk. */
 export function sourcePosition({ file, line, column }: FilePosition): FilePosition | undefined {
-  return entry(scripts, file, () => new MappedScript(pathToFileURL(file))).sourceOf(line, column);
+  return getOrCreate(scripts, file, () => new MappedScript(pathToFileURL(file))).sourceOf(line, column);
 }
 
 const fileAt = (url: URL): string => (url.protocol === "file:" ? fileURLToPath(url) : url.href);

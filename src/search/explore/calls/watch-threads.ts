@@ -56,7 +56,7 @@ async function watchThread(
   for (;;) {
     const call = (await hasLabel(inspector, label)) ? await followCall(inspector, options) : undefined;
     if (call !== undefined) return call;
-    await rest(options);
+    await waitForNextInspection(options);
   }
 }
 
@@ -78,7 +78,7 @@ export async function interruptThread(label: string, expression: string): Promis
 }
 
 /** Waits until the next inspection is due.  @throws on abort */
-export async function rest({ seconds, signal }: FollowOptions): Promise<void> {
+export async function waitForNextInspection({ seconds, signal }: FollowOptions): Promise<void> {
   const hasGrown = watchMemory();
   for (let waited = 0; waited < 1000 * quietSeconds(seconds()) && !hasGrown(); waited += REST_MILLISECONDS)
     await wait(REST_MILLISECONDS, undefined, { signal });

@@ -4,19 +4,25 @@
  */
 
 import { type Instance, internedTypes } from "../../../modelling/model/instance.ts";
-import { type AccessPatterns, noAccessPatterns } from "../../../modelling/schema/drafts/replaced.ts";
+import { type AccessPatterns, noAccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { internedTypesIn, typesIn } from "../../../modelling/schema/parts.ts";
 import type { Dictionary } from "../../../modelling/schema/types/interned.ts";
 import type { SearchReport } from "../breadth-first/report.ts";
 import type { DeadValues } from "../dead/rules.ts";
-import { DiskControl } from "../kernel/disk.ts";
 import { indexStates } from "../kernel/index-states.ts";
-import { BLOCK, bytesUsed, Control, currentLevel, type Memory } from "../kernel/memory.ts";
 import { Representatives } from "../kernel/representatives.ts";
+import {
+  BLOCK_STATES,
+  bytesUsed,
+  ControlIndex,
+  currentLevel,
+  type SearchMemory,
+} from "../kernel/search-memory.ts";
+import { DiskControl } from "../kernel/spill-file.ts";
 import { WordsInFile } from "../kernel/state-file.ts";
-import { countTuples, growPlaces, refillTuples, wordsOfTuples } from "../kernel/tuples.ts";
-import { COMPARED, endsOf, type Finding, toldAs } from "../properties/finding.ts";
+import { countTuples, growTupleSlots, refillTuples, wordsOfTuples } from "../kernel/tuple-dictionary.ts";
+import { detailCountKey, type Finding, terminalCountKey, VIEW_COMPARED_KEY } from "../properties/finding.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 
 /** The small data of a snapshot. It is plain enough to be written as JSON. */
@@ -69,11 +75,11 @@ export interface SnapshotOptions {
 }
 
 /** A snapshot that does not fit into the memory or the file that a search may use. */
-export class NoRoom extends Error {
+export class SnapshotTooLarge extends Error {
   /** The size of the snapshot's states. */
   readonly bytes: number;
   readonly place: "memory" | "disk";
-  constructor(bytes: number, place: NoRoom["place"] = "memory") {
+  constructor(bytes: number, place: SnapshotTooLarge["place"] = "memory") {
     super(`its states take ${Math.ceil(bytes / 2 ** 20)} MiB`);
     this.bytes = bytes;
     this.place = place;
@@ -86,23 +92,23 @@ export class NoRoom extends Error {
  */
 export function takeSnapshot(
   instance: Instance,
-  { memory, dead }: { readonly memory: Memory; readonly dead?: DeadValues | undefined },
+  { memory, dead }: { readonly memory: SearchMemory; readonly dead?: DeadValues | undefined },
   report: SearchReport,
 ): Snapshot {
   const { control, fill, words } = memory;
   const { findings, settled } = report;
-  const blocks = control[Control.blocks]!;
+  const blocks = control[ControlIndex.blocks]!;
   const dictionaries = dictionariesOf(instance);
   const header: SnapshotHeader = {
     words,
     blocks,
     states: fill.subarray(0, blocks).reduce((sum, states) => sum + states, 0),
-    depth: control[Control.depth]!,
-    levelEnd: control[Control.levelEnd]!,
+    depth: control[ControlIndex.depth]!,
+    levelEnd: control[ControlIndex.levelEnd]!,
     unsettled: settled.unsettled,
     fired: settled.fired,
     // The states that unsettled blocks have added are not checked again, so their comparisons count now.
-    events: { ...settled.events, [COMPARED]: findings.events[COMPARED] ?? 0 },
+    events: { ...settled.events, [VIEW_COMPARED_KEY]: findings.events[VIEW_COMPARED_KEY] ?? 0 },
     violations: findings.violations.map(toSavedFinding),
     witnesses: findings.witnesses.map(toSavedFinding),
     tuples: memory.tuples.map(countTuples),
@@ -118,38 +124,38 @@ export function takeSnapshot(
 export type PartToFill = Pick<Part, "BYTES_PER_ELEMENT" | "byteLength" | "set">;
 
 /** Stands between a file that stores its states in another layout, and the part for the states. */
-export type ConvertStates = (memory: Memory, states: Part, makeRoom: () => boolean) => PartToFill;
+export type ConvertStates = (memory: SearchMemory, states: Part, makeRoom: () => boolean) => PartToFill;
 
 /**
- * The arrays of an empty memory that receive the parts of a snapshot. Fill them, then call {@link restore}.
+ * The arrays of an empty memory that receive the parts of a snapshot. Fill them, then call {@link restoreSnapshot}.
  * @throws NoRoom
  */
 export function partsToFill(
   header: SnapshotHeader,
   instance: Instance,
-  memory: Memory,
+  memory: SearchMemory,
   maxBytes: number,
   convertStates: ConvertStates = (_, states) => states,
 ): PartToFill[] {
   const { control, fill, arena, tuples, disk } = memory;
   const { blocks } = header;
-  const words = blocks * BLOCK * memory.kept;
-  if (disk && 4 * words > disk.maxBytes) throw new NoRoom(4 * words, "disk");
-  control[Control.blocks] = blocks;
+  const words = blocks * BLOCK_STATES * memory.kept;
+  if (disk && 4 * words > disk.maxBytes) throw new SnapshotTooLarge(4 * words, "disk");
+  control[ControlIndex.blocks] = blocks;
   const hasTuples = tuples.every(
     ({ entries, width }, i) => ((header.tuples?.[i] ?? 0) + 1) * width <= entries.length,
   );
   const hasRoom = hasTuples && blocks <= fill.length && (disk || words <= arena.length);
-  if (!hasRoom || bytesUsed(memory) > maxBytes) throw new NoRoom(bytesUsed(memory));
+  if (!hasRoom || bytesUsed(memory) > maxBytes) throw new SnapshotTooLarge(bytesUsed(memory));
   const [small, [states, ...others]] = partsOf(header, memory, dictionariesOf(instance));
   return [...small, convertStates(memory, states!, roomMaker(memory, maxBytes)), ...others];
 }
 
 /** Returns a function that grows the dictionaries of folding, or throws NoRoom. */
-function roomMaker(memory: Memory, maxBytes: number): () => boolean {
+function roomMaker(memory: SearchMemory, maxBytes: number): () => boolean {
   return () => {
     for (const store of memory.tuples)
-      if (!growPlaces(store, maxBytes - bytesUsed(memory))) throw new NoRoom(bytesUsed(memory));
+      if (!growTupleSlots(store, maxBytes - bytesUsed(memory))) throw new SnapshotTooLarge(bytesUsed(memory));
     return true;
   };
 }
@@ -160,10 +166,10 @@ function roomMaker(memory: Memory, maxBytes: number): () => boolean {
  * @returns what was found before the snapshot.
  * @throws NoRoom
  */
-export function restore(
+export function restoreSnapshot(
   header: SnapshotHeader,
   instance: Instance,
-  memory: Memory,
+  memory: SearchMemory,
   maxBytes: number,
   groups: readonly IdGroup[] = [],
 ): SearchReport {
@@ -174,12 +180,12 @@ export function restore(
     if (type instanceof Scalar && internedTypesIn(type).length > 0) type.forget();
   // Discovering an access pattern again would restart the search. In the first release, bodies could replace records.
   Object.assign(instance.accessPatterns, header.habits ?? { replacesRecords: true });
-  control[Control.states] = header.states;
-  control[Control.depth] = header.depth;
-  control[Control.levelEnd] = header.levelEnd;
+  control[ControlIndex.states] = header.states;
+  control[ControlIndex.depth] = header.depth;
+  control[ControlIndex.levelEnd] = header.levelEnd;
   const level = memory.origin.subarray(...currentLevel(memory));
-  control[Control.taken] = level.filter((origin) => origin === 0).length;
-  control[Control.violated] = header.violations.length > 0 ? 1 : 0;
+  control[ControlIndex.taken] = level.filter((origin) => origin === 0).length;
+  control[ControlIndex.violated] = header.violations.length > 0 ? 1 : 0;
   const hasTuples = memory.tuples.every((store, i) =>
     refillTuples(store, header.tuples?.[i] ?? countTuples(store), maxBytes - bytesUsed(memory)),
   );
@@ -187,21 +193,21 @@ export function restore(
     disk.control[DiskControl.stored] = header.states;
     disk.control[DiskControl.forgotten] = header.blocks;
   }
-  if (!hasTuples) throw new NoRoom(bytesUsed(memory));
+  if (!hasTuples) throw new SnapshotTooLarge(bytesUsed(memory));
   // No earlier version has reset dead values.
   const representatives =
     groups.length > 0 && header.dead === undefined ? new Representatives(instance, groups) : undefined;
   representatives?.replaceStates(memory, statesOf(memory, header.blocks), roomMaker(memory, maxBytes));
-  if (!(disk || indexStates(memory, maxBytes))) throw new NoRoom(bytesUsed(memory));
+  if (!(disk || indexStates(memory, maxBytes))) throw new SnapshotTooLarge(bytesUsed(memory));
   const { fired, unsettled } = header;
   // Older snapshots count no terminal states, told details or comparisons, so assume that there were some.
   const ends = instance.properties.flatMap(([name, { kind }]) =>
-    kind === "atEnd" ? [[endsOf(name), 1]] : [],
+    kind === "atEnd" ? [[terminalCountKey(name), 1]] : [],
   );
   const events = {
     ...Object.fromEntries(ends),
-    ...(instance.account && { [toldAs("")]: 1 }),
-    [COMPARED]: 1,
+    ...(instance.account && { [detailCountKey("")]: 1 }),
+    [VIEW_COMPARED_KEY]: 1,
     ...header.events,
   };
   const current = (finding: Finding): Finding => representatives?.of(finding) ?? finding;
@@ -223,7 +229,7 @@ export function restore(
 /** The parts of a snapshot in memory: first those that change while the search goes on, then those that only grow. */
 function partsOf(
   { blocks, depth, tuples: counts = [], dictionaries: written }: SnapshotHeader,
-  memory: Memory,
+  memory: SearchMemory,
   dictionaries: readonly Dictionary[],
 ): [small: Int32Array[], large: Part[]] {
   const { fill, origin, levels, stateMask } = memory;
@@ -237,8 +243,8 @@ function partsOf(
   ];
 }
 
-function statesOf({ arena, kept, disk }: Memory, blocks: number): Int32Array | WordsInFile {
-  const words = blocks * BLOCK * kept;
+function statesOf({ arena, kept, disk }: SearchMemory, blocks: number): Int32Array | WordsInFile {
+  const words = blocks * BLOCK_STATES * kept;
   return disk ? new WordsInFile(disk, words) : arena.subarray(0, words);
 }
 

@@ -4,11 +4,11 @@
  */
 
 import type { WordMasks } from "../../../modelling/schema/drafts/bits.ts";
-import { type Image, type MovedIds, renamedCode } from "../../../modelling/schema/moved-ids.ts";
+import { type MovedIds, type Permutation, renamedCode } from "../../../modelling/schema/moved-ids.ts";
 import { transposition } from "../../../modelling/schema/renaming.ts";
-import { type IdGroup, idsOf } from "../reduce/symmetry.ts";
+import { type IdGroup, movedIdsOf } from "../reduce/symmetry.ts";
 import { type Cell, codesOf, countValuations, valuationOf } from "./cells.ts";
-import { type FieldValues, type ResetPart, type Rule, reviveValuations } from "./rules.ts";
+import { type DeadValueRule, type FieldValues, type ResetPart, reviveValuations } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 
 export interface AppliedRule {
@@ -27,7 +27,7 @@ type Placed = Pick<AppliedRule, "part" | "guards" | "origins">;
 
 export function appliedRules(
   map: StateMap,
-  rules: readonly Rule[],
+  rules: readonly DeadValueRule[],
   groups: readonly IdGroup[],
 ): AppliedRule[] {
   const imagesOf = imageLister(map, groups);
@@ -44,9 +44,13 @@ export function appliedRules(
 }
 
 /** Merges the rules that are images of each other. The part is dead only where all of them say so. */
-export function withoutImages(map: StateMap, rules: readonly Rule[], groups: readonly IdGroup[]): Rule[] {
+export function mergeSymmetricRules(
+  map: StateMap,
+  rules: readonly DeadValueRule[],
+  groups: readonly IdGroup[],
+): DeadValueRule[] {
   const imagesOf = imageLister(map, groups);
-  const kept: Rule[] = [];
+  const kept: DeadValueRule[] = [];
   const known = new Map<string, { readonly at: number; readonly origins: readonly number[] }>();
   for (const rule of rules) {
     const images = imagesOf(rule);
@@ -79,9 +83,9 @@ export function withoutImages(map: StateMap, rules: readonly Rule[], groups: rea
 }
 
 /** Returns a function that lists a rule's images, the rule itself first. Their guards are in the order of the cells. */
-function imageLister(map: StateMap, groups: readonly IdGroup[]): (rule: Rule) => Placed[] {
+function imageLister(map: StateMap, groups: readonly IdGroup[]): (rule: DeadValueRule) => Placed[] {
   const exchanges = groups.flatMap((group) => {
-    const ids = idsOf(map.instance, group);
+    const ids = movedIdsOf(map.instance, group);
     return Array.from({ length: group.size - 1 }, (_, i) => ({
       ids,
       image: transposition(ids.sort, group.first + i, group.first + i + 1),
@@ -102,7 +106,7 @@ function imageLister(map: StateMap, groups: readonly IdGroup[]): (rule: Rule) =>
   };
 }
 
-function imageOf(map: StateMap, placed: Placed, ids: MovedIds, image: Image): Placed {
+function imageOf(map: StateMap, placed: Placed, ids: MovedIds, image: Permutation): Placed {
   const guards = placed.guards.map(({ leaf, element }) => {
     const [target, values] = [ids.targetOf(leaf, image), ids.valuesOf(leaf)];
     const moved = values && element !== undefined ? renamedCode(values, element, image) : element;
@@ -136,7 +140,7 @@ function withGuards(
   return { part: placed.part, guards: sorted, origins };
 }
 
-function partImage(map: StateMap, part: ResetPart, ids: MovedIds, image: Image): ResetPart {
+function partImage(map: StateMap, part: ResetPart, ids: MovedIds, image: Permutation): ResetPart {
   const from = map.leaves[part.leaf]!;
   const [leaf, values] = [map.leaves.indexOf(ids.targetOf(from, image)), ids.valuesOf(from)];
   if (part.kind !== "messages" || values === undefined) return { ...part, leaf };
@@ -151,7 +155,7 @@ function partImage(map: StateMap, part: ResetPart, ids: MovedIds, image: Image):
   };
 }
 
-function tableOf({ dead }: Rule, { origins }: Placed): Uint8Array {
+function tableOf({ dead }: DeadValueRule, { origins }: Placed): Uint8Array {
   const isDead = new Set(dead);
   return Uint8Array.from(origins, (origin) => (isDead.has(origin) ? 1 : 0));
 }

@@ -1,37 +1,37 @@
 /** Watches one call of a body for accesses to the parts that are dead in its state. */
 
-import { entry } from "../../../base/entry.ts";
-import { muted, rethrowSwallowed } from "../../../modelling/schema/drafts/alarm.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import type { AccessWatcher, SetWatcher } from "../../../modelling/schema/drafts/access-watcher.ts";
+import { rethrowSwallowed, runMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import {
   addBits,
+  areBitsWithin,
+  bitsIntersect,
   bitsOf,
-  differ,
-  isWithin,
-  meets,
+  differInBits,
   type WordMasks,
 } from "../../../modelling/schema/drafts/bits.ts";
 import type { Scalar } from "../../../modelling/schema/drafts/type.ts";
-import type { SetWatcher, Watcher } from "../../../modelling/schema/drafts/watcher.ts";
 import { codeMap } from "../../../modelling/schema/exchange.ts";
-import { valuesIn } from "../../../modelling/schema/leaves.ts";
-import type { Activity } from "../steps/activity.ts";
+import { leafValueType } from "../../../modelling/schema/leaves.ts";
 import { offHeap } from "../steps/words.ts";
+import type { WorkerActivity } from "../steps/worker-activity.ts";
 import type { AppliedRule } from "./applied-rules.ts";
-import { type Codes, codeIn } from "./cells.ts";
+import { type CodeField, codeIn } from "./cells.ts";
 import type { FieldValues } from "./rules.ts";
-import { overlap, type StateMap } from "./state-map.ts";
-import { isHarmless, MAX_LOOKS, MAX_TESTED } from "./watched-call.ts";
+import { canMatchBoth, type StateMap } from "./state-map.ts";
+import { isSideEffectFree, MAX_BODY_READS, MAX_ENUMERATED_MESSAGES } from "./watched-call.ts";
 
 /** A dead field that a call has read, and whose other values the proof will try. */
-export interface Guess {
+export interface DeadFieldRead {
   readonly rule: AppliedRule;
-  readonly codes: Codes;
+  readonly codes: CodeField;
   /** Its code in the state, and the latest that was tried in its place. */
   readonly stored: number;
   tried: number;
 }
 
-export class DeadAccesses implements Watcher {
+export class DeadAccesses implements AccessWatcher {
   readonly reads: Int32Array;
   readonly writes: Int32Array;
   /** The rules whose parts are dead in the state. */
@@ -41,7 +41,7 @@ export class DeadAccesses implements Watcher {
   /** The dead bits that it has overwritten. */
   readonly overwritten: Int32Array;
   /** The fields that it has read, in order, and their bits. */
-  readonly guesses: Guess[] = [];
+  readonly guesses: DeadFieldRead[] = [];
   readonly guessed: Int32Array;
   /** A rule whose part it has read in a way that trying values cannot excuse. */
   broken: AppliedRule | undefined;
@@ -52,12 +52,12 @@ export class DeadAccesses implements Watcher {
   readonly counts: Int32Array;
   countReads = 0;
   readonly #map: StateMap;
-  readonly #activity: Pick<Activity, "suspect">;
+  readonly #activity: Pick<WorkerActivity, "suspect">;
   readonly #before: Int32Array;
   readonly #after: Int32Array;
   /** The bits of the dead fields. */
   readonly #unknown: Int32Array;
-  readonly #codes: readonly (Codes | undefined)[];
+  readonly #codes: readonly (CodeField | undefined)[];
   readonly #sets = new Map<string, SetWatcher>();
   readonly #messages = new Map<AppliedRule, readonly FieldValues[]>();
   readonly #rules: readonly AppliedRule[];
@@ -73,7 +73,7 @@ export class DeadAccesses implements Watcher {
     map: StateMap,
     rules: readonly AppliedRule[],
     [before, after]: readonly [Int32Array, Int32Array],
-    activity: Pick<Activity, "suspect">,
+    activity: Pick<WorkerActivity, "suspect">,
   ) {
     this.#activity = activity;
     const masks = (): Int32Array => offHeap(before.length);
@@ -147,7 +147,7 @@ export class DeadAccesses implements Watcher {
   look(word: number, mask: number): void {
     this.touched[word]! |= mask;
     if ((mask & this.counts[word]!) !== 0) this.countReads++;
-    if (this.#countsLooks && ++this.#looks > MAX_LOOKS) {
+    if (this.#countsLooks && ++this.#looks > MAX_BODY_READS) {
       // The body may catch the error.
       this.broken ??= this.guesses.at(-1)?.rule ?? this.dead[0];
       throw new RangeError("a body does not end");
@@ -193,18 +193,18 @@ export class DeadAccesses implements Watcher {
   }
 
   setAt(path: string): SetWatcher {
-    return entry(this.#sets, path, () =>
+    return getOrCreate(this.#sets, path, () =>
       this.#watcherOf(this.#map.leaves.findIndex((leaf) => leaf.path === path)),
     );
   }
 
   #watcherOf(leaf: number): SetWatcher {
     const { type, address } = this.#map.leaves[leaf]!;
-    const item = valuesIn(this.#map.leaves[leaf]!) as Scalar<FieldValues>;
+    const item = leafValueType(this.#map.leaves[leaf]!) as Scalar<FieldValues>;
     const bitsFor = (fields: FieldValues): number =>
       this.#rules.reduce(
         (bits, { part }, i) =>
-          part.leaf === leaf && part.kind === "messages" && overlap(part.fields, fields)
+          part.leaf === leaf && part.kind === "messages" && canMatchBoth(part.fields, fields)
             ? bits | bitOf(i)
             : bits,
         0,
@@ -213,7 +213,7 @@ export class DeadAccesses implements Watcher {
     const owners = codeMap(item, (code) => bitsFor(item.decode(code)));
     const match = (fields: object): void => {
       if ((all & this.#summary) !== 0)
-        this.#ask(leaf, (_, own) => Object(fields) !== fields || overlap(own, fields as FieldValues));
+        this.#ask(leaf, (_, own) => Object(fields) !== fields || canMatchBoth(own, fields as FieldValues));
     };
     return {
       match,
@@ -245,10 +245,14 @@ export class DeadAccesses implements Watcher {
 
   #mayPass(rule: AppliedRule, test: (element: never) => unknown, sought: boolean): boolean {
     const { part } = rule;
-    if (part.kind !== "messages" || !this.#map.messagesOf(part.leaf, MAX_TESTED) || !isHarmless(test))
+    if (
+      part.kind !== "messages" ||
+      !this.#map.messagesOf(part.leaf, MAX_ENUMERATED_MESSAGES) ||
+      !isSideEffectFree(test)
+    )
       return true;
-    const messages = entry(this.#messages, rule, () => this.#map.messagesIn(part));
-    return muted(() => {
+    const messages = getOrCreate(this.#messages, rule, () => this.#map.messagesIn(part));
+    return runMuted(() => {
       try {
         return rethrowSwallowed(() => messages.some((message) => Boolean(test(message as never)) === sought));
       } catch {
@@ -259,12 +263,12 @@ export class DeadAccesses implements Watcher {
 
   /** Whether the call has given a rule's part a value that does not depend on the old one. */
   isOverwritten({ bits }: AppliedRule): boolean {
-    return isWithin(bits, this.overwritten);
+    return areBitsWithin(bits, this.overwritten);
   }
 
   /** Whether the call has written to a rule's part. */
   isWritten({ bits }: AppliedRule): boolean {
-    return meets(bits, this.overwritten) || differ(bits, this.#before, this.#after);
+    return bitsIntersect(bits, this.overwritten) || differInBits(bits, this.#before, this.#after);
   }
 }
 

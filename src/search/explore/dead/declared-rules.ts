@@ -1,15 +1,15 @@
 /** Turns a model's declarations of dead values into rules, by asking each about all values of the fields that it reads. */
 
 import { didYouMean } from "../../../base/suggestion.ts";
-import { pack } from "../../../modelling/model/instance.ts";
+import { packState } from "../../../modelling/model/instance.ts";
 import type { IsDead } from "../../../modelling/model/model.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { muted } from "../../../modelling/schema/drafts/alarm.ts";
-import { meets } from "../../../modelling/schema/drafts/bits.ts";
-import { View } from "../steps/view.ts";
+import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
+import { PackedView } from "../steps/packed-view.ts";
 import { type Cell, codesOf, countValuations, setCode } from "./cells.ts";
 import { resetsGuard } from "./guess-rules.ts";
-import type { FieldValues, ResetPart, Rule } from "./rules.ts";
+import type { DeadValueRule, FieldValues, ResetPart } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 
 /** A declaration cannot be made a rule: the message says why. */
@@ -19,8 +19,8 @@ export class WrongDeclaration extends Error {}
 const MAX_VALUATIONS = 2 ** 14;
 
 /** @throws WrongDeclaration */
-export function declaredRules(map: StateMap): Rule[] {
-  const view = new View(map.instance);
+export function declaredRules(map: StateMap): DeadValueRule[] {
+  const view = new PackedView(map.instance);
   const rules = Object.entries(map.instance.dead ?? {}).flatMap(([path, isDead]) => {
     if (typeof isDead !== "function") refuse(path, "it must be a function of the state: write (s) => …");
     return leavesNamed(map, path).flatMap((leaf) =>
@@ -62,7 +62,7 @@ function refuse(path: string, why: string): never {
 
 class Declaration {
   readonly #map: StateMap;
-  readonly #view: View;
+  readonly #view: PackedView;
   readonly #path: string;
   readonly #leaf: number;
   readonly #isDead: IsDead<unknown>;
@@ -73,7 +73,7 @@ class Declaration {
 
   constructor(
     map: StateMap,
-    view: View,
+    view: PackedView,
     { path, leaf, isDead }: { path: string; leaf: number; isDead: IsDead<unknown> },
   ) {
     this.#map = map;
@@ -84,14 +84,14 @@ class Declaration {
   }
 
   /** @throws WrongDeclaration */
-  rules(): Rule[] {
+  rules(): DeadValueRule[] {
     const rules = this.#allRules();
     if (!this.#hasAnswered) refuse(this.#path, `it threw ${thrownText(this.#error)}`);
     return rules;
   }
 
   /** One rule for a field. A set has one for each value of the fields that the declaration asks its messages for. */
-  #allRules(): Rule[] {
+  #allRules(): DeadValueRule[] {
     const [map, leaf] = [this.#map, this.#leaf];
     const record = map.recordsIn(leaf);
     if (record === undefined) return this.#ruleFor({ kind: "value", leaf });
@@ -112,7 +112,7 @@ class Declaration {
   }
 
   /** Begins without guards, and begins again whenever the declaration reads another cell. */
-  #ruleFor(part: ResetPart, guards: readonly Cell[] = []): Rule[] {
+  #ruleFor(part: ResetPart, guards: readonly Cell[] = []): DeadValueRule[] {
     const { instance, cells, leaves, bits } = this.#map;
     const count = countValuations(guards);
     if (count > MAX_VALUATIONS)
@@ -120,7 +120,7 @@ class Declaration {
         this.#path,
         `the fields that it reads have more than ${MAX_VALUATIONS} values together: ask fewer`,
       );
-    const state = pack(instance, instance.root.initial);
+    const state = packState(instance, instance.root.initial);
     const dead: number[] = [];
     for (let valuation = 0; valuation < count; valuation++) {
       for (const [i, code] of codesOf(valuation, guards).entries()) setCode(state, guards[i]!, code);
@@ -128,9 +128,9 @@ class Declaration {
       const unknown = this.#view.touched;
       for (const { word, mask } of guards) unknown[word]! &= ~mask;
       if (unknown.every((word) => word === 0)) continue;
-      const read = cells.filter((cell) => meets([cell], unknown));
+      const read = cells.filter((cell) => bitsIntersect([cell], unknown));
       if (read.length > 0) return this.#ruleFor(part, [...guards, ...read]);
-      const large = leaves.find((_, leaf) => meets(bits[leaf]!, unknown));
+      const large = leaves.find((_, leaf) => bitsIntersect(bits[leaf]!, unknown));
       if (large)
         refuse(
           this.#path,
@@ -152,7 +152,7 @@ class Declaration {
     this.#view.show(state);
     let answer: unknown;
     try {
-      answer = muted(() => this.#isDead(this.#view.draft, ...place));
+      answer = runMuted(() => this.#isDead(this.#view.draft, ...place));
     } catch (error) {
       this.#error ??= error;
       return false;

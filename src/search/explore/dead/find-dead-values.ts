@@ -6,10 +6,10 @@
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
 import { isProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { isOfRuns } from "../../../modelling/model/property.ts";
+import { isLivenessProperty } from "../../../modelling/model/property.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import { TimedOut } from "../steps/within-time.ts";
-import { withoutImages } from "./applied-rules.ts";
+import { mergeSymmetricRules } from "./applied-rules.ts";
 import { declaredRules, WrongDeclaration } from "./declared-rules.ts";
 import { guessRules } from "./guess-rules.ts";
 import type { DeadValues } from "./rules.ts";
@@ -43,7 +43,7 @@ export function findDeadValues(
   sampledStates?: number,
 ): DeadValues {
   const { name } = instance.model;
-  const obstacle = obstacleIn(instance, properties);
+  const obstacle = whyNoDeadValues(instance, properties);
   if (obstacle !== undefined) throw new NoDeadValues(`${name}: --reduce dead is not possible${obstacle}`);
   const map = stateMapOf(instance);
   for (let patience = PATIENCE_MILLISECONDS; ; ) {
@@ -52,7 +52,7 @@ export function findDeadValues(
       const evidence = gatherEvidence(map, properties, sampledStates, patience);
       const guessed = guessRules(map, evidence, declared).slice(declared.length);
       const receivers = map.draws.flatMap(({ action }) => (evidence.hasFired[action] ? action : []));
-      return { rules: [...declared, ...withoutImages(map, guessed, groups)], receivers, restarts: 0 };
+      return { rules: [...declared, ...mergeSymmetricRules(map, guessed, groups)], receivers, restarts: 0 };
     } catch (error) {
       if (!(error instanceof TimedOut))
         throw error instanceof WrongDeclaration ? new NoDeadValues(`${name}: ${error.message}`, true) : error;
@@ -63,8 +63,8 @@ export function findDeadValues(
 }
 
 /** The reason why the reduction cannot be used, as the end of a sentence. */
-export function obstacleIn(instance: Instance, properties: readonly string[]): string | undefined {
-  const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
+export function whyNoDeadValues(instance: Instance, properties: readonly string[]): string | undefined {
+  const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isLivenessProperty(property));
   if (ofRuns !== undefined)
     return ` with ${ofRuns[0]}, a liveness property; choose other properties with --property`;
   if (hasBlackBoxes(instance)) return ": black-box nodes drop their ignored messages in every search";

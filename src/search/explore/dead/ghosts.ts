@@ -3,13 +3,13 @@
  * each of them is put back as a *ghost*, and no action may do anything with it.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { ParameterValues } from "../../../modelling/model/choice.ts";
 import { partAt } from "../../../modelling/schema/received.ts";
 import type { SetPlace } from "../../../modelling/schema/types/set.ts";
 import type { Sent } from "../../../modelling/schema/types/set-drafts.ts";
-import { bodyCall, type PlainReruns } from "../steps/body-call.ts";
-import { choiceLoops } from "../steps/choice-loops.ts";
+import { bodyCallSource, type PlainReruns } from "../steps/body-call.ts";
+import { choiceLoopsSource } from "../steps/choice-loops.ts";
 import type { AppliedRule } from "./applied-rules.ts";
 import type { DeadAccesses } from "./dead-accesses.ts";
 import { ProvedStates } from "./proved-states.ts";
@@ -68,9 +68,9 @@ export class Ghosts {
       const transition = instance.transitions[action]!;
       const receive = (choice: string): string => `if (${choice}.${parameter} === ${accesses}.ghost) {
         let given;
-        ${self}.received(${action}, ${choice}, ${bodyCall(runs, transition, choice, before)});
+        ${self}.received(${action}, ${choice}, ${bodyCallSource(runs, transition, choice, before)});
       }`;
-      return `() => { ${choiceLoops(unit, instance, transition, before, receive)} }`;
+      return `() => { ${choiceLoopsSource(unit, instance, transition, before, receive)} }`;
     });
     return `${self}.attach(draft, [${receivers.join(",\n")}]);`;
   }
@@ -103,7 +103,7 @@ export class Ghosts {
     const { map, before, guards } = this.#options;
     const { part } = rule;
     if (part.kind !== "messages" || !this.#isReceived[part.leaf]) return true;
-    const { ghosts, states } = entry(this.#known, rule, () => ({
+    const { ghosts, states } = getOrCreate(this.#known, rule, () => ({
       ghosts: map.messagesIn(part),
       states: new ProvedStates(guards),
     }));

@@ -3,16 +3,22 @@
  * part. The part is dead in each valuation from which no observed steps lead to a need for it, unless they overwrite it.
  */
 
-import { entry } from "../../../base/entry.ts";
-import { addBits, bitsOf, differ, isWithin, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import {
+  addBits,
+  areBitsWithin,
+  bitsOf,
+  differInBits,
+  type WordMasks,
+} from "../../../modelling/schema/drafts/bits.ts";
 import { type Cell, codesOf, countValuations, setCode, valuationIn } from "./cells.ts";
-import { concerns, type Needs, needsOf } from "./needs.ts";
-import { type ResetPart, type Rule, reviveValuations } from "./rules.ts";
+import { type Needs, needsOf, needsOverlap } from "./needs.ts";
+import { type DeadValueRule, type ResetPart, reviveValuations } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
-import type { Evidence } from "./walks.ts";
+import type { WalkEvidence } from "./walks.ts";
 
-export interface Guessed {
-  readonly rule: Rule;
+export interface GuessedRule {
+  readonly rule: DeadValueRule;
   /** How many values it resets in the sample. */
   readonly gain: number;
 }
@@ -20,7 +26,7 @@ export interface Guessed {
 /** A rule has at most so many guards and valuations. */
 const [MAX_GUARDS, MAX_VALUATIONS] = [3, 256];
 /** A finer rule must gain this much more than a coarser one, since it more easily fits the sample by chance. */
-export const BETTER = 1.1;
+export const FINER_RULE_MIN_GAIN = 1.1;
 const FAR_BETTER = 3;
 /** The guards of a rule are tested on at least so many made-up states. */
 const TRIALS = 16;
@@ -44,7 +50,7 @@ interface Projection {
   readonly held: readonly { readonly at: number; readonly values: number }[];
 }
 
-interface Candidate extends Guessed {
+interface Candidate extends GuessedRule {
   readonly guards: readonly Cell[];
   /** The dead valuations in which the sample has values to reset. */
   readonly gainful: ReadonlySet<number>;
@@ -55,11 +61,11 @@ interface Candidate extends Guessed {
  */
 export function guessRule(
   map: StateMap,
-  evidence: Evidence,
+  evidence: WalkEvidence,
   part: ResetPart,
   held: readonly number[],
   { given, mortal }: GuessOptions = {},
-): Guessed | undefined {
+): GuessedRule | undefined {
   const needs = needsOf(map, evidence, part);
   const [needed, cells] = [needs.needed, given ?? needs.cells];
   if (held.every((count, state) => count === 0 || needed.has(state))) return undefined;
@@ -78,8 +84,11 @@ export function guessRule(
     },
   );
   const worth = ({ guards, gain }: Candidate): number =>
-    guards.reduce((rest, { leaf }) => rest / (mortal?.has(leaf.pattern) ? FAR_BETTER : BETTER), gain);
-  const best = (): Guessed | undefined => {
+    guards.reduce(
+      (rest, { leaf }) => rest / (mortal?.has(leaf.pattern) ? FAR_BETTER : FINER_RULE_MIN_GAIN),
+      gain,
+    );
+  const best = (): GuessedRule | undefined => {
     for (const candidate of candidates.sort((a, b) => worth(b) - worth(a))) {
       const rule = testCandidate(
         map,
@@ -101,10 +110,10 @@ export function guessRule(
  */
 function testCandidate(
   map: StateMap,
-  { states, neededIn }: Evidence,
+  { states, neededIn }: WalkEvidence,
   { rule, guards, gainful }: Candidate,
   { inSteps }: Needs,
-): Rule | undefined {
+): DeadValueRule | undefined {
   const repeated = gainful.size > 0 ? [...gainful] : rule.dead;
   const times = gainful.size > 0 ? Math.ceil(TRIALS / gainful.size) : TRIALS_OF_EACH;
   const valuations = [
@@ -121,7 +130,7 @@ function testCandidate(
     // The same fields of other nodes may be guards too, which their first values show best.
     if (trial % 3 === 0) for (const cell of relatives) setCode(state, cell, 0);
     for (const [i, code] of codesOf(valuation, guards).entries()) setCode(state, guards[i]!, code);
-    if (!neededIn(state, rule.part.leaf).some((part) => concerns(part, rule.part))) continue;
+    if (!neededIn(state, rule.part.leaf).some((part) => needsOverlap(part, rule.part))) continue;
     if (gainful.has(valuation)) return undefined;
     live.push(valuation);
   }
@@ -130,7 +139,7 @@ function testCandidate(
 }
 
 function project(
-  { states, steps }: Evidence,
+  { states, steps }: WalkEvidence,
   cells: readonly Cell[],
   part: { readonly needed: ReadonlySet<number>; readonly held: readonly number[]; readonly bits: WordMasks },
 ): Projection {
@@ -139,7 +148,7 @@ function project(
   const next = new Map<number, Set<number>>();
   const numbers = new Map<number, number>();
   const numberOf = (state: Int32Array): number =>
-    entry(numbers, valuationIn(state, cells), () => numbers.size);
+    getOrCreate(numbers, valuationIn(state, cells), () => numbers.size);
   const masks = new Int32Array(states[0]!.length);
   addBits(masks, cells);
   const bits = bitsOf(masks);
@@ -150,8 +159,8 @@ function project(
     if (live.has(from)) continue;
     if (part.held[i]! > 0) held.set(from, (held.get(from) ?? 0) + part.held[i]!);
     for (const { after, overwritten } of steps[i]!)
-      if (differ(bits, state, after) && !isWithin(part.bits, overwritten))
-        entry(next, from, () => new Set()).add(numberOf(after));
+      if (differInBits(bits, state, after) && !areBitsWithin(part.bits, overwritten))
+        getOrCreate(next, from, () => new Set()).add(numberOf(after));
   }
   // What is live here is live under fewer cells too, so neither its steps nor its values matter.
   return {
@@ -170,7 +179,7 @@ function deadUnder(
   { live, edges, held }: Projection,
   coarse: readonly number[],
   count: number,
-): (Pick<Rule, "dead" | "edges"> & Pick<Candidate, "gain" | "gainful">) | undefined {
+): (Pick<DeadValueRule, "dead" | "edges"> & Pick<Candidate, "gain" | "gainful">) | undefined {
   const isNeeded = new Array<boolean>(count).fill(false);
   for (const at of live) isNeeded[coarse[at]!] = true;
   if (held.every(({ at }) => isNeeded[coarse[at]!])) return undefined;

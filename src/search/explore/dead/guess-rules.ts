@@ -1,14 +1,14 @@
 /** Guesses which parts of a model's states are dead, and when. */
 
-import { entry } from "../../../base/entry.ts";
-import { meets } from "../../../modelling/schema/drafts/bits.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
 import { sortOf } from "../../../modelling/schema/renaming.ts";
 import { type Cell, codeIn, valuationIn } from "./cells.ts";
-import { BETTER, type Guessed, guessRule, subsets } from "./guess-guards.ts";
+import { FINER_RULE_MIN_GAIN, type GuessedRule, guessRule, subsets } from "./guess-guards.ts";
 import { needsOf } from "./needs.ts";
-import type { FieldValues, Rule } from "./rules.ts";
+import type { DeadValueRule, FieldValues } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
-import type { Evidence } from "./walks.ts";
+import type { WalkEvidence } from "./walks.ts";
 
 /** The messages of a set are told apart by at most so many of its first so many simple fields. */
 const [MAX_KEYS, FIRST_KEYS] = [2, 5];
@@ -16,7 +16,11 @@ const [MAX_KEYS, FIRST_KEYS] = [2, 5];
 const MIN_GAIN = 0.02;
 
 /** The `declared` rules and the guessed ones that fit in with them. No rule resets what another has as a guard. */
-export function guessRules(map: StateMap, evidence: Evidence, declared: readonly Rule[]): Rule[] {
+export function guessRules(
+  map: StateMap,
+  evidence: WalkEvidence,
+  declared: readonly DeadValueRule[],
+): DeadValueRule[] {
   const leaves = [...map.leaves.keys()].filter((leaf) => map.canBeDead(leaf));
   const ofFields = leaves.flatMap((leaf) => (map.recordsIn(leaf) ? [] : ofField(map, evidence, leaf)));
   const mortal = new Set(
@@ -25,10 +29,11 @@ export function guessRules(map: StateMap, evidence: Evidence, declared: readonly
   const ofSets = leaves.flatMap((leaf) =>
     map.recordsIn(leaf) ? ofMessages(map, evidence, leaf, mortal) : [],
   );
-  const families = new Map<string, Guessed[]>();
-  for (const one of [...ofFields, ...ofSets]) entry(families, map.nameOf(one.rule.part), () => []).push(one);
+  const families = new Map<string, GuessedRule[]>();
+  for (const one of [...ofFields, ...ofSets])
+    getOrCreate(families, map.nameOf(one.rule.part), () => []).push(one);
   const rules = [...declared];
-  const patternOf = ({ part }: Rule): string => map.leaves[part.leaf]!.pattern;
+  const patternOf = ({ part }: DeadValueRule): string => map.leaves[part.leaf]!.pattern;
   const worthwhile = [...families.values()].filter((family) => isWorthwhile(family, evidence));
   for (const { rule } of worthwhile.sort((a, b) => gainOf(b) - gainOf(a)).flat()) {
     const isTaken = declared.some((other) => patternOf(other) === patternOf(rule));
@@ -39,25 +44,25 @@ export function guessRules(map: StateMap, evidence: Evidence, declared: readonly
 }
 
 /** Whether a rule or one of its relatives resets a guard of `other`. The content of an option is no part of its own guard. */
-export function resetsGuard(map: StateMap, { part }: Rule, other: Rule): boolean {
+export function resetsGuard(map: StateMap, { part }: DeadValueRule, other: DeadValueRule): boolean {
   if (part.kind === "content" && other.part.kind === "content") return false;
   return other.guards.some((cell) => map.cells[cell]!.leaf.pattern === map.leaves[part.leaf]!.pattern);
 }
 
-const gainOf = (guessed: readonly Guessed[]): number => guessed.reduce((sum, { gain }) => sum + gain, 0);
+const gainOf = (guessed: readonly GuessedRule[]): number => guessed.reduce((sum, { gain }) => sum + gain, 0);
 
-const isWorthwhile = (related: readonly Guessed[], { isComplete, states }: Evidence): boolean =>
+const isWorthwhile = (related: readonly GuessedRule[], { isComplete, states }: WalkEvidence): boolean =>
   isComplete || gainOf(related) >= MIN_GAIN * states.length;
 
-function ofField(map: StateMap, evidence: Evidence, leaf: number): Guessed[] {
-  const held = evidence.states.map((state) => (meets(map.bits[leaf]!, state) ? 1 : 0));
+function ofField(map: StateMap, evidence: WalkEvidence, leaf: number): GuessedRule[] {
+  const held = evidence.states.map((state) => (bitsIntersect(map.bits[leaf]!, state) ? 1 : 0));
   return [guessRule(map, evidence, { kind: "value", leaf }, held), ofContent(map, evidence, leaf)].filter(
     (one) => one !== undefined,
   );
 }
 
 /** The rule for an option of which steps only ask whether it holds a value. */
-function ofContent(map: StateMap, evidence: Evidence, leaf: number): Guessed | undefined {
+function ofContent(map: StateMap, evidence: WalkEvidence, leaf: number): GuessedRule | undefined {
   const part = { kind: "content", leaf } as const;
   if (!map.hasContent(leaf) || needsOf(map, evidence, part).needed.size > 0) return undefined;
   const guard = map.cells.findIndex((cell) => cell.leaf === map.leaves[leaf]);
@@ -68,20 +73,25 @@ function ofContent(map: StateMap, evidence: Evidence, leaf: number): Guessed | u
 }
 
 /** Tries ways to sort a set's messages into classes, such as by ballot, with one rule for each class. */
-function ofMessages(map: StateMap, evidence: Evidence, leaf: number, mortal: ReadonlySet<string>): Guessed[] {
+function ofMessages(
+  map: StateMap,
+  evidence: WalkEvidence,
+  leaf: number,
+  mortal: ReadonlySet<string>,
+): GuessedRule[] {
   const { type, address } = map.leaves[leaf]!;
   const statesOf = new Map<FieldValues, number[]>();
   for (const [i, state] of evidence.states.entries())
     for (const message of type.load(state, address) as FieldValues[])
-      entry(statesOf, message, () => []).push(i);
-  let [best, bestKeys]: [Guessed[], readonly string[]] = [[], []];
+      getOrCreate(statesOf, message, () => []).push(i);
+  let [best, bestKeys]: [GuessedRule[], readonly string[]] = [[], []];
   for (const keys of subsets(map.keysOf(leaf).slice(0, FIRST_KEYS), MAX_KEYS)) {
     // Once a field has paid, further fields only refine its classes.
     if (keys.length > bestKeys.length && !bestKeys.every((name) => keys.includes(name))) continue;
     const classes = new Map<string, { readonly fields: FieldValues; readonly held: number[] }>();
     for (const [message, states] of statesOf) {
       const fields = Object.fromEntries(keys.map((name) => [name, message[name]]));
-      const { held } = entry(classes, JSON.stringify(fields), () => ({
+      const { held } = getOrCreate(classes, JSON.stringify(fields), () => ({
         fields,
         held: evidence.states.map(() => 0),
       }));
@@ -91,7 +101,7 @@ function ofMessages(map: StateMap, evidence: Evidence, leaf: number, mortal: Rea
       ({ fields, held }) =>
         guessRule(map, evidence, { kind: "messages", leaf, fields }, held, { mortal }) ?? [],
     );
-    if (gainOf(guessed) > gainOf(best) * (keys.length > bestKeys.length ? BETTER : 1))
+    if (gainOf(guessed) > gainOf(best) * (keys.length > bestKeys.length ? FINER_RULE_MIN_GAIN : 1))
       [best, bestKeys] = [guessed, keys];
   }
   // A second rule's gain is a guess, and must not count.
@@ -103,7 +113,11 @@ function ofMessages(map: StateMap, evidence: Evidence, leaf: number, mortal: Rea
  * A class can die in a second way: a vote is dead once its proposal is committed, and also once no node can accept it.
  * Walks seldom show that, so the guards are given: one field of every node, which steps of several nodes have read with it.
  */
-function secondRule(map: StateMap, evidence: Evidence, { part, guards, dead }: Rule): Guessed | undefined {
+function secondRule(
+  map: StateMap,
+  evidence: WalkEvidence,
+  { part, guards, dead }: DeadValueRule,
+): GuessedRule | undefined {
   const [first, isDead] = [guards.map((cell) => map.cells[cell]!), new Set(dead)];
   const { cells } = needsOf(map, evidence, part);
   const patternOf = ({ leaf }: Cell): string => leaf.pattern;

@@ -4,10 +4,10 @@
  */
 
 import type { ImageProof } from "../reduce/subjects.ts";
-import type { DeadProof } from "./proof.ts";
+import type { DeadValueProof } from "./proof.ts";
 
 /** @param trials for each action, a function that runs it in the proof's state */
-export function imageProofOf(proof: DeadProof, trials: readonly (() => void)[]): ImageProof {
+export function imageProofOf(proof: DeadValueProof, trials: readonly (() => void)[]): ImageProof {
   const { before, after, guards } = proof;
   const loaded = before.slice();
   return {

@@ -1,6 +1,6 @@
 /** Records in which sampled states a step needs each part, and what else that step has read. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hasField } from "../../../modelling/schema/types/record-values.ts";
 import type { FieldValues, ResetPart } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
@@ -40,7 +40,7 @@ export class NeedLog {
   }
 
   #needOf(key: string, part: () => ResetPart): Need {
-    return entry(this.#needs, key, () => ({ part: part(), states: [], beside: new Map() }));
+    return getOrCreate(this.#needs, key, () => ({ part: part(), states: [], beside: new Map() }));
   }
 
   ask(need: Need): void {
@@ -55,7 +55,7 @@ export class NeedLog {
 
   /** Notes a need for the messages of a set that have the `given` fields. */
   askForMessages(leaf: number, given: FieldValues): void {
-    const keys = entry(this.#keys, leaf, () => this.#map.keysOf(leaf));
+    const keys = getOrCreate(this.#keys, leaf, () => this.#map.keysOf(leaf));
     const fields = (): FieldValues =>
       Object.fromEntries(keys.flatMap((name) => (hasField(given, name) ? [[name, given[name]]] : [])));
     this.ask(

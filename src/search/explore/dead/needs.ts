@@ -1,10 +1,10 @@
 /** Collects the evidence about one part: where it is needed, and which cells may be its guards. */
 
-import { meets } from "../../../modelling/schema/drafts/bits.ts";
+import { bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
 import type { Cell } from "./cells.ts";
 import type { ResetPart } from "./rules.ts";
-import { overlap, type StateMap } from "./state-map.ts";
-import type { Evidence } from "./walks.ts";
+import { canMatchBoth, type StateMap } from "./state-map.ts";
+import type { WalkEvidence } from "./walks.ts";
 
 export interface Needs {
   /** The numbers of the sampled states in which a step or a property needs the part. */
@@ -19,17 +19,17 @@ export interface Needs {
 const [MAX_CELLS, MAX_CODES] = [7, 128];
 const MAX_LOOKS_WEIGHED = 64;
 
-export function needsOf(map: StateMap, { needs, looks }: Evidence, part: ResetPart): Needs {
+export function needsOf(map: StateMap, { needs, looks }: WalkEvidence, part: ResetPart): Needs {
   const needed = new Set<number>();
   const weights = new Map<number, number>();
   const weigh = (cell: number, weight: number): void =>
     void weights.set(cell, (weights.get(cell) ?? 0) + weight);
-  for (const { states, beside } of needs.filter((need) => concerns(need.part, part))) {
+  for (const { states, beside } of needs.filter((need) => needsOverlap(need.part, part))) {
     for (const state of states) needed.add(state);
     for (const [cell, times] of beside) weigh(cell, times);
   }
   const [inSteps, bits] = [[...needed], map.bitsOf(part)];
-  const read = looks.filter(({ touched }) => meets(bits, touched));
+  const read = looks.filter(({ touched }) => bitsIntersect(bits, touched));
   for (const { states } of read) for (const state of states) needed.add(state);
   for (const { touched, states } of read.slice(0, MAX_LOOKS_WEIGHED)) {
     const cells = [...map.cells.keys()].filter(
@@ -47,7 +47,7 @@ export function needsOf(map: StateMap, { needs, looks }: Evidence, part: ResetPa
 }
 
 /** Whether a need for one part is a need for some of the other. */
-export function concerns(one: ResetPart, other: ResetPart): boolean {
+export function needsOverlap(one: ResetPart, other: ResetPart): boolean {
   if (one.leaf !== other.leaf || one.kind !== other.kind) return false;
-  return one.kind !== "messages" || other.kind !== "messages" || overlap(one.fields, other.fields);
+  return one.kind !== "messages" || other.kind !== "messages" || canMatchBoth(one.fields, other.fields);
 }

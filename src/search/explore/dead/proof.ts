@@ -12,32 +12,32 @@
 
 import { Abandoned } from "../../../modelling/model/abandoned.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { labelOf } from "../../../modelling/model/plain.ts";
+import { stepLabelOf } from "../../../modelling/model/plain.ts";
 import { takeError } from "../../../modelling/schema/drafts/alarm.ts";
 import {
   addBits,
+  areBitsWithin,
+  bitsIntersect,
   bitsOf,
-  differ,
-  isWithin,
-  meets,
+  differInBits,
   type WordMasks,
 } from "../../../modelling/schema/drafts/bits.ts";
-import { Unforeseen } from "../../../modelling/schema/drafts/replaced.ts";
+import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
-import type { Activity } from "../steps/activity.ts";
-import { WrongClaim } from "../steps/fault.ts";
-import type { View } from "../steps/view.ts";
-import { copy, offHeap } from "../steps/words.ts";
+import { RefutedDeclaration } from "../steps/model-error.ts";
+import type { PackedView } from "../steps/packed-view.ts";
+import { copyWords, offHeap } from "../steps/words.ts";
+import type { WorkerActivity } from "../steps/worker-activity.ts";
 import { type AppliedRule, appliedRules } from "./applied-rules.ts";
 import { setCode, valuationIn } from "./cells.ts";
-import { DeadAccesses, type Guess } from "./dead-accesses.ts";
+import { DeadAccesses, type DeadFieldRead } from "./dead-accesses.ts";
 import { type GhostOptions, Ghosts } from "./ghosts.ts";
-import { compileReset, type Reset } from "./reset.ts";
+import { compileReset, type DeadValueReset } from "./reset.ts";
 import type { DeadValues, Refutation } from "./rules.ts";
 import { type StateMap, stateMapOf } from "./state-map.ts";
 import type { BodyCall, CallWatcher } from "./watched-call.ts";
 
-type Step = Pick<BodyCall, "action" | "choice">;
+type ActionChoice = Pick<BodyCall, "action" | "choice">;
 
 /** A call is repeated with at most so many combinations of dead values. */
 const MAX_TRIALS = 256;
@@ -45,7 +45,7 @@ const MAX_TRIALS = 256;
 /** Ends the expansion of a state in which the proof has failed. */
 const REFUTED = new Error("a value is not dead");
 
-export class DeadProof implements CallWatcher {
+export class DeadValueProof implements CallWatcher {
   /** The words of the state whose steps are taken, and of the state that bodies change. */
   readonly before: Int32Array;
   readonly after: Int32Array;
@@ -56,7 +56,7 @@ export class DeadProof implements CallWatcher {
   readonly #map: StateMap;
   readonly #dead: DeadValues;
   readonly #rules: readonly AppliedRule[];
-  readonly #reset: Reset;
+  readonly #reset: DeadValueReset;
   readonly #refutations = new Map<string, Refutation>();
   readonly #guards: WordMasks;
   /** For each rule, whether its part is dead before the step, and in some other state. */
@@ -79,7 +79,7 @@ export class DeadProof implements CallWatcher {
       groups,
       properties,
     }: { dead: DeadValues; groups: readonly IdGroup[]; properties: readonly string[] },
-    activity: Activity,
+    activity: WorkerActivity,
   ) {
     const masks = (): Int32Array => offHeap(instance.words);
     const map = stateMapOf(instance);
@@ -99,7 +99,9 @@ export class DeadProof implements CallWatcher {
     this.#seesStutters = this.#seesEnds || kinds.includes("step");
     const accesses = new DeadAccesses(map, this.#rules, [before, after], activity);
     this.accesses = accesses;
-    this.#isCounted = instance.transitions.map((_, action) => meets(map.countOf(action), accesses.counts));
+    this.#isCounted = instance.transitions.map((_, action) =>
+      bitsIntersect(map.countOf(action), accesses.counts),
+    );
     this.ghosts = new Ghosts({ map, accesses, before, after, guards, judge: this.#judgeGhost });
   }
 
@@ -143,7 +145,7 @@ export class DeadProof implements CallWatcher {
     accesses.countReads = 0;
     accesses.endCall();
     if (error instanceof Abandoned) throw error;
-    if (error instanceof Unforeseen || error instanceof WrongClaim || (error !== REFUTED && !suspect))
+    if (error instanceof Unforeseen || error instanceof RefutedDeclaration || (error !== REFUTED && !suspect))
       throw error;
     takeError();
     if (error !== REFUTED) this.#note(suspect!, this.before, `a step depends on ${this.#nameOf(suspect!)}`);
@@ -157,7 +159,7 @@ export class DeadProof implements CallWatcher {
   }
 
   /** The budget of a fault reads its count before the body, and again to raise it. Any further read is the model's. */
-  #requireCountsUnread(step: Step | undefined, answer: unknown): void {
+  #requireCountsUnread(step: ActionChoice | undefined, answer: unknown): void {
     const { accesses } = this;
     const byBudget = step !== undefined && this.#isCounted[step.action] ? (answer === false ? 1 : 2) : 0;
     const isRead = accesses.countReads > byBudget;
@@ -184,25 +186,25 @@ export class DeadProof implements CallWatcher {
   }
 
   /** Checks the obligations for one run of a body, whose result is in `after`. */
-  #judge(step: Step, answer: unknown): void {
+  #judge(step: ActionChoice, answer: unknown): void {
     const { accesses, before, after } = this;
     if (accesses.broken !== undefined) this.#refute(accesses.broken, step, "reads %");
     this.#requireCountsUnread(step, answer);
     if (answer === false) return;
     if (this.#seesEnds) this.#requireSameEnd(step);
-    if (!differ(this.#guards, before, after)) return;
+    if (!differInBits(this.#guards, before, after)) return;
     this.#reset.classify(after, this.#isDead);
     for (let i = 0; i < this.#rules.length; i++) {
       if (this.#wasDead[i] === 0 || this.#isDead[i] === 1) continue;
       const rule = this.#rules[i]!;
       // A guessed value is known in this run, and the results of all runs are compared.
-      if (!accesses.isOverwritten(rule) && !isWithin(rule.bits, accesses.guessed))
+      if (!accesses.isOverwritten(rule) && !areBitsWithin(rule.bits, accesses.guessed))
         this.#refute(rule, step, "makes % live without overwriting it");
     }
   }
 
   /** A step that writes only to dead parts changes some counterparts and not others, so only some would be terminal. */
-  #requireSameEnd(step: Step): void {
+  #requireSameEnd(step: ActionChoice): void {
     const { accesses, before } = this;
     const rule = accesses.dead.find((dead) => accesses.isWritten(dead));
     if (rule === undefined || this.#map.instance.transitions[step.action]!.budget !== undefined) return;
@@ -213,24 +215,24 @@ export class DeadProof implements CallWatcher {
   #isCounterpartOf(other: Int32Array): boolean {
     const { after } = this;
     const [own, reset] = this.#scratch;
-    copy(after, own);
+    copyWords(after, own);
     this.#reset.reset();
-    copy(after, reset);
-    copy(other, after);
+    copyWords(after, reset);
+    copyWords(other, after);
     this.#reset.reset();
     const isCounterpart = after.every((word, i) => word === reset[i]);
-    copy(own, after);
+    copyWords(own, after);
     return isCounterpart;
   }
 
   /** Runs the body again for each combination of the dead values that it reads. */
   #tryOtherValues(call: BodyCall, answer: unknown, draft: unknown): void {
     const { accesses, before, after } = this;
-    copy(after, this.#result);
+    copyWords(after, this.#result);
     if (answer !== false) this.#reset.reset();
-    copy(after, this.#expected);
+    copyWords(after, this.#expected);
     for (let trials = 0, guess = this.#nextGuess(); guess !== undefined; guess = this.#nextGuess()) {
-      copy(before, after);
+      copyWords(before, after);
       accesses.beginTrial();
       const other = call.again(draft);
       this.#judge(call, other);
@@ -241,11 +243,11 @@ export class DeadProof implements CallWatcher {
       }
       if (differs) this.#refute(guess.rule, call, "reads %");
     }
-    copy(this.#result, after);
+    copyWords(this.#result, after);
   }
 
   /** Puts the next combination of values into `before`, like an odometer. After the last, `before` is as it was. */
-  #nextGuess(): Guess | undefined {
+  #nextGuess(): DeadFieldRead | undefined {
     const { guesses, guessed } = this.accesses;
     for (let guess = guesses.at(-1); guess !== undefined; guess = guesses.at(-1)) {
       const { codes, stored } = guess;
@@ -281,9 +283,9 @@ export class DeadProof implements CallWatcher {
    * the property is asked again when they change.
    * @throws WrongClaim
    */
-  afterProperty({ words, touched }: View): void {
+  afterProperty({ words, touched }: PackedView): void {
     if (touched.some((bits, i) => (bits & this.accesses.counts[i]!) !== 0)) this.#noteReadOfCounts("");
-    for (const rule of this.#rules.filter(({ bits }) => meets(bits, touched))) {
+    for (const rule of this.#rules.filter(({ bits }) => bitsIntersect(bits, touched))) {
       addBits(touched, rule.guards);
       if (rule.table[valuationIn(words, rule.guards)] === 1)
         this.#note(rule, words, `reads ${this.#nameOf(rule)}`);
@@ -291,14 +293,14 @@ export class DeadProof implements CallWatcher {
   }
 
   /** @param deed what the step does, with `%` for the part */
-  #refute(rule: AppliedRule, step: Step | undefined, deed: string): never {
+  #refute(rule: AppliedRule, step: ActionChoice | undefined, deed: string): never {
     this.#note(rule, this.before, `${this.#subjectOf(step)} ${deed.replace("%", () => this.#nameOf(rule))}`);
     throw REFUTED;
   }
 
-  #subjectOf(step: Step | undefined): string {
+  #subjectOf(step: ActionChoice | undefined): string {
     if (step === undefined) return "a function that chooses parameters";
-    return labelOf(this.#map.instance.transitions[step.action]!, step.choice).text;
+    return stepLabelOf(this.#map.instance.transitions[step.action]!, step.choice).text;
   }
 
   #note(applied: AppliedRule, state: Int32Array, what: string): void {
@@ -309,7 +311,7 @@ export class DeadProof implements CallWatcher {
   #noteIn({ rule, part, isDeclared }: AppliedRule, valuation: number, what: string): void {
     if (isDeclared) {
       const { pattern } = this.#map.leaves[part.leaf]!;
-      throw new WrongClaim(`${what}, so it is not dead here: correct the declaration for ${pattern}`);
+      throw new RefutedDeclaration(`${what}, so it is not dead here: correct the declaration for ${pattern}`);
     }
     const refutation = [rule, valuation] as const;
     this.#refutations.set(refutation.join(), refutation);

@@ -1,15 +1,15 @@
 /** Generates the code that finds the dead parts of a state, and resets them. */
 
-import { entry } from "../../../base/entry.ts";
-import { Unit } from "../../../modelling/schema/drafts/unit.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { codeMap, mapSource } from "../../../modelling/schema/exchange.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import type { Elements } from "../../../modelling/schema/types/set-drafts.ts";
 import type { AppliedRule } from "./applied-rules.ts";
 import type { FieldValues } from "./rules.ts";
-import { overlap, type StateMap } from "./state-map.ts";
+import { canMatchBoth, type StateMap } from "./state-map.ts";
 
-export interface Reset {
+export interface DeadValueReset {
   /** Sets each rule's entry of `isDead` to 1 if its part is dead in `state`, and else to 0. */
   classify(state: Int32Array, isDead: Int32Array): void;
   /** Resets the dead parts of the state in the words. No guard is reset, so the same parts are dead afterwards. */
@@ -19,8 +19,12 @@ export interface Reset {
 /** The rules of one set are the bits of a number, so many at a time. */
 const TOGETHER = 30;
 
-export function compileReset(map: StateMap, rules: readonly AppliedRule[], words: Int32Array): Reset {
-  const unit = new Unit(words);
+export function compileReset(
+  map: StateMap,
+  rules: readonly AppliedRule[],
+  words: Int32Array,
+): DeadValueReset {
+  const unit = new CodeUnit(words);
   const testIn = (state: string, { guards, table }: AppliedRule): string => {
     const valuation = guards.reduce(
       (sum, { word, shift, mask, size }) =>
@@ -33,7 +37,7 @@ export function compileReset(map: StateMap, rules: readonly AppliedRule[], words
   const resets = rules.flatMap((rule) => {
     const { part, bits } = rule;
     if (part.kind === "messages" && !hasOwnBits(map, part.leaf)) {
-      entry(bySet, part.leaf, () => []).push(rule);
+      getOrCreate(bySet, part.leaf, () => []).push(rule);
       return [];
     }
     const code = part.kind === "content" ? 1 << map.fewCodesOf(part.leaf)!.shift : 0;
@@ -60,13 +64,13 @@ function hasOwnBits(map: StateMap, leaf: number): boolean {
 }
 
 /** Generates code that drops from a set the messages of those `rules` whose bits are set in `dead`. */
-function dropSource(unit: Unit, map: StateMap, leaf: number, rules: readonly AppliedRule[]): string {
+function dropSource(unit: CodeUnit, map: StateMap, leaf: number, rules: readonly AppliedRule[]): string {
   const { type, address } = map.leaves[leaf]!;
   const set = type as SetPlace<FieldValues, Elements<FieldValues>>;
   const rulesOf = (message: FieldValues): number =>
     rules.reduce(
       (bits, { part }, i) =>
-        part.kind === "messages" && overlap(part.fields, message) ? bits | (1 << i) : bits,
+        part.kind === "messages" && canMatchBoth(part.fields, message) ? bits | (1 << i) : bits,
       0,
     );
   if (set.sparse !== undefined) {

@@ -3,8 +3,8 @@
  * dead while a few other fields, its *guards*, have certain values. Rules are guesses: `proof.ts` checks them.
  */
 
-import { withAncestors } from "../../../base/ancestors.ts";
-import { entry } from "../../../base/entry.ts";
+import { addAncestors } from "../../../base/ancestors.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 
 /** What a rule resets, in the leaf with this number. */
 export type ResetPart =
@@ -17,7 +17,7 @@ export type ResetPart =
 
 export type FieldValues = { readonly [name: string]: unknown };
 
-export interface Rule {
+export interface DeadValueRule {
   readonly part: ResetPart;
   /** The numbers of cells. Their codes are the digits of a *valuation*, the first one leading. */
   readonly guards: readonly number[];
@@ -31,7 +31,7 @@ export interface Rule {
 
 /** The rules that say when a part of the state is dead, for the dead-value reduction. */
 export interface DeadValues {
-  readonly rules: readonly Rule[];
+  readonly rules: readonly DeadValueRule[];
   /** Actions that receive messages, and are known to occur. Only they may take steps for a dead message. */
   readonly receivers: readonly number[];
   /** How often the proof has failed, and what that has cost for each family of rules. */
@@ -55,7 +55,7 @@ export function reviseRules(
   { rules, receivers, restarts, failures: earlier }: DeadValues,
   refutations: readonly Refutation[],
   states: number,
-  familyOf: (rule: Rule) => string,
+  familyOf: (rule: DeadValueRule) => string,
 ): DeadValues {
   const failures = { ...earlier };
   for (const family of new Set(refutations.map(([rule]) => familyOf(rules[rule]!))))
@@ -73,13 +73,13 @@ export function reviseRules(
 }
 
 /** A rule whose part is live in these valuations too, and in all that lead there. */
-export function reviveValuations<R extends Pick<Rule, "dead" | "edges">>(
+export function reviveValuations<R extends Pick<DeadValueRule, "dead" | "edges">>(
   rule: R,
   valuations: Iterable<number>,
 ): R {
   const before = new Map<number, number[]>();
-  for (const [from, to] of rule.edges) entry(before, to, () => []).push(from);
-  const live = withAncestors(new Set(valuations), before);
+  for (const [from, to] of rule.edges) getOrCreate(before, to, () => []).push(from);
+  const live = addAncestors(new Set(valuations), before);
   return {
     ...rule,
     dead: rule.dead.filter((valuation) => !live.has(valuation)),

@@ -1,6 +1,6 @@
 /** A map of an instance's states for dead-value reduction: its leaves and cells, their bits, and who draws from them. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { type Instance, SPENT } from "../../../modelling/model/instance.ts";
 import { bitsOf, maskOf, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
@@ -12,11 +12,11 @@ import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { OptionType } from "../../../modelling/schema/types/values.ts";
 import { unwrapWide } from "../../../modelling/schema/types/wide.ts";
 import { leavesIn } from "../reduce/symmetry.ts";
-import { type Cell, type Codes, cellsOf, codesAt } from "./cells.ts";
-import type { FieldValues, ResetPart, Rule } from "./rules.ts";
+import { type Cell, type CodeField, cellsOf, codeFieldAt } from "./cells.ts";
+import type { DeadValueRule, FieldValues, ResetPart } from "./rules.ts";
 
 /** A parameter of an action that is drawn from a set of messages. */
-export interface Draw {
+export interface MessageParameter {
   readonly action: number;
   readonly parameter: string;
   readonly leaf: number;
@@ -30,7 +30,7 @@ const MAX_RECEIVED = 2 ** 14;
 const maps = new WeakMap<Instance, StateMap>();
 
 export const stateMapOf = (instance: Instance): StateMap =>
-  entry(maps, instance, () => new StateMap(instance));
+  getOrCreate(maps, instance, () => new StateMap(instance));
 
 export class StateMap {
   readonly instance: Instance;
@@ -38,7 +38,7 @@ export class StateMap {
   readonly cells: readonly Cell[];
   /** The bits of each leaf. */
   readonly bits: readonly WordMasks[];
-  readonly draws: readonly Draw[];
+  readonly draws: readonly MessageParameter[];
   /** The bits that count faults. */
   readonly spent: Int32Array;
   /** For each bit of a state, the number of its leaf and of its cell; −1 without one. */
@@ -66,7 +66,7 @@ export class StateMap {
     this.draws = instance.transitions.flatMap((_, action) => this.#drawsOf(action));
   }
 
-  #drawsOf(action: number): Draw[] {
+  #drawsOf(action: number): MessageParameter[] {
     const draws = this.instance.transitions[action]!.parameters.flatMap(([parameter, { within }]) => {
       const types = within === undefined ? [] : typesIn(within);
       return this.leaves.flatMap(({ type }, leaf) =>
@@ -119,12 +119,12 @@ export class StateMap {
   }
 
   /** Where a leaf has its code, if it has so few values that each can be tried. */
-  fewCodesOf(leaf: number): Codes | undefined {
+  fewCodesOf(leaf: number): CodeField | undefined {
     const { type, address } = this.leaves[leaf]!;
     const isDense = type instanceof SetPlace && type.sparse === undefined && !this.recordsIn(leaf);
     const size = type instanceof Scalar ? type.size : isDense ? 2 ** type.item.size : Infinity;
     return size <= MAX_VALUES && internedTypesIn(type).length === 0
-      ? codesAt(address as BitPosition, size)
+      ? codeFieldAt(address as BitPosition, size)
       : undefined;
   }
 
@@ -153,11 +153,11 @@ export class StateMap {
   messagesIn({ leaf, fields }: { readonly leaf: number; readonly fields: FieldValues }): FieldValues[] {
     return this.messagesOf(leaf, Infinity)!
       .values()
-      .filter((message) => overlap(fields, message));
+      .filter((message) => canMatchBoth(fields, message));
   }
 
   /** A key that related rules share: those for the same field of other nodes, or for other messages of a set. */
-  familyOf({ part, guards }: Rule): string {
+  familyOf({ part, guards }: DeadValueRule): string {
     return [
       this.nameOf(part),
       ...new Set(guards.map((cell) => this.cells[cell]!.leaf.pattern).sort()),
@@ -172,7 +172,7 @@ export class StateMap {
 }
 
 /** Whether a message can have both these fields and those. */
-export function overlap(these: FieldValues, those: FieldValues): boolean {
+export function canMatchBoth(these: FieldValues, those: FieldValues): boolean {
   for (const name in these) if (hasField(those, name) && these[name] !== those[name]) return false;
   return true;
 }

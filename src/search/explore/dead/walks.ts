@@ -1,22 +1,22 @@
 /** Gathers the evidence for dead values on random walks through the model as written. The walks are the same each time. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { propertiesNamed } from "../../../modelling/model/instance.ts";
 import type { Property } from "../../../modelling/model/property.ts";
-import { muted } from "../../../modelling/schema/drafts/alarm.ts";
-import { Unforeseen } from "../../../modelling/schema/drafts/replaced.ts";
+import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { Interner } from "../steps/interner.ts";
+import { PackedView } from "../steps/packed-view.ts";
 import { firstStates, randomBelow } from "../steps/sample.ts";
-import { View } from "../steps/view.ts";
 import { withinTime } from "../steps/within-time.ts";
 import { codeIn } from "./cells.ts";
 import type { Need } from "./need-log.ts";
-import { type ObservedStep, Observer } from "./observer.ts";
 import type { ResetPart } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
+import { type ObservedStep, StepAccessObserver } from "./step-access-observer.ts";
 import { PATIENCE_MILLISECONDS } from "./watched-call.ts";
 
-export interface Evidence {
+export interface WalkEvidence {
   readonly states: readonly Int32Array[];
   /** The steps of each state. */
   readonly steps: readonly (readonly ObservedStep[])[];
@@ -46,7 +46,7 @@ export function gatherEvidence(
   properties: readonly string[],
   maxStates = MAX_STATES,
   patience = PATIENCE_MILLISECONDS,
-): Evidence {
+): WalkEvidence {
   try {
     return new Walks(map, properties, patience).take(maxStates);
   } catch (error) {
@@ -58,9 +58,9 @@ export function gatherEvidence(
 
 class Walks {
   readonly #map: StateMap;
-  readonly #observer: Observer;
+  readonly #observer: StepAccessObserver;
   readonly #properties: readonly Property<unknown>[];
-  readonly #views: readonly [View, View];
+  readonly #views: readonly [PackedView, PackedView];
   readonly #numbers: Interner;
   readonly #states: Int32Array[] = [];
   readonly #steps: ObservedStep[][] = [];
@@ -76,14 +76,14 @@ class Walks {
     this.#patience = patience;
     const { instance } = map;
     this.#map = map;
-    this.#observer = new Observer(map, patience > 0);
+    this.#observer = new StepAccessObserver(map, patience > 0);
     this.#properties = propertiesNamed(instance, properties).map(([, property]) => property);
-    this.#views = [new View(instance), new View(instance)];
+    this.#views = [new PackedView(instance), new PackedView(instance)];
     this.#numbers = new Interner(instance.words);
     this.#lookNumbers = new Interner(instance.words);
   }
 
-  take(maxStates: number): Evidence {
+  take(maxStates: number): WalkEvidence {
     const [observer, states] = [this.#observer, this.#states];
     const first = firstStates(this.#map.instance, MAX_FIRST_STATES);
     const goesOn = (): boolean => states.length < maxStates && observer.looks < MAX_READS;
@@ -127,7 +127,7 @@ class Walks {
     if (number < this.#states.length) return number;
     this.#states.push(state);
     this.#steps.push(this.#observer.stepsOf(state, number));
-    const known = (cell: number): Set<number> => entry(this.#seen, cell, () => new Set());
+    const known = (cell: number): Set<number> => getOrCreate(this.#seen, cell, () => new Set());
     const fresh = this.#map.cells.filter((cell, i) => known(i).size < known(i).add(codeIn(state, cell)).size);
     if (fresh.length > 0) this.#novel.push(state);
     for (const property of this.#properties) this.#ask(property, number, from ?? number);
@@ -144,7 +144,7 @@ class Walks {
       view.show(this.#states[number]!);
       if (property.kind === "step") earlier.show(this.#states[from]!);
       try {
-        muted(() => {
+        runMuted(() => {
           if (property.kind === "always") property.test(view.draft, part);
           else if (property.kind === "refines") property.view(view.draft);
           else if (property.kind === "step") property.test(earlier.draft, view.draft);
@@ -158,7 +158,7 @@ class Walks {
     }
   }
 
-  #noteLook({ touched }: View, state: number): void {
+  #noteLook({ touched }: PackedView, state: number): void {
     const number = this.#lookNumbers.intern(touched);
     this.#looks[number] ??= { touched: touched.slice(), states: [] };
     this.#looks[number].states.push(state);

@@ -2,7 +2,7 @@
 
 import { sourceOf } from "../../../modelling/model/audit/sensors.ts";
 import type { ParameterValues } from "../../../modelling/model/choice.ts";
-import { bodyCall, type PlainReruns } from "../steps/body-call.ts";
+import { bodyCallSource, type PlainReruns } from "../steps/body-call.ts";
 
 /** A call of a body with one choice. */
 export interface BodyCall {
@@ -21,14 +21,14 @@ export interface CallWatcher {
   afterBody(call: BodyCall, answer: unknown, draft: unknown): unknown;
 }
 
-/** Like `bodyCall`, for the transition with the index `action`. */
-export function watchedCall(
+/** Like `bodyCallSource`, for the transition with the index `action`. */
+export function watchedCallSource(
   runs: PlainReruns,
   watcher: CallWatcher,
   { action, choice, before }: { readonly action: number; readonly choice: string; readonly before: string },
 ): string {
   const { unit, instance } = runs;
-  const source = bodyCall(runs, instance.transitions[action]!, choice, before);
+  const source = bodyCallSource(runs, instance.transitions[action]!, choice, before);
   const call = unit.define(
     `again ${choice}`,
     "call",
@@ -41,20 +41,20 @@ export function watchedCall(
 }
 
 /** A body that runs on values which no reachable state has may loop for ever. It is stopped after so many reads. */
-export const MAX_LOOKS = 100_000;
+export const MAX_BODY_READS = 100_000;
 
 /** How long code may run on a value that no real state need have. */
 export const PATIENCE_MILLISECONDS = 4000;
 
 /** The test of a query is tried on each message of a type that has at most so many. */
-export const MAX_TESTED = 1024;
+export const MAX_ENUMERATED_MESSAGES = 1024;
 
 const HARMLESS = /=>|[=!<>]==?|\.(includes|has|get|at)\(|\b(if|return)\s*\(|^(function\b)?[\w$\s]*\(/g;
 const MAY_CHANGE = /=|\+\+|--|`|\bdelete\b|\[native|[\w$\]).]\s*\(/;
 const knownTests = new Map<string, boolean>();
 
 /** Whether the source of a test shows that it changes nothing, so that calling it for further elements does no harm. */
-export function isHarmless(test: (element: never) => unknown): boolean {
+export function isSideEffectFree(test: (element: never) => unknown): boolean {
   const text = Function.prototype.toString.call(test);
   let is = knownTests.get(text);
   if (is === undefined) {

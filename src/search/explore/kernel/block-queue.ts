@@ -6,17 +6,17 @@
  * blocks of others from the end of the level, since they work from the beginning.
  */
 
-import { Control, currentLevel, type Memory } from "./memory.ts";
+import { ControlIndex, currentLevel, type SearchMemory } from "./search-memory.ts";
 
 export class BlockQueue {
-  readonly #memory: Memory;
+  readonly #memory: SearchMemory;
   readonly #worker: number;
   #depth = -1;
   /** The next candidate for a block of its own, going up, and for a block to steal, going down. */
   #own = 0;
   #other = -1;
 
-  constructor(memory: Memory, worker: number) {
+  constructor(memory: SearchMemory, worker: number) {
     this.#memory = memory;
     this.#worker = worker;
   }
@@ -24,7 +24,7 @@ export class BlockQueue {
   /** Claims a block of the current level for this worker; −1 if none is left. */
   take(): number {
     const { control, origin } = this.#memory;
-    const depth = control[Control.depth]!;
+    const depth = control[ControlIndex.depth]!;
     const [start, end] = currentLevel(this.#memory);
     if (depth !== this.#depth) {
       this.#depth = depth;
@@ -45,7 +45,7 @@ export class BlockQueue {
   #claim(block: number): boolean {
     const { control, origin } = this.#memory;
     if (Atomics.exchange(origin, block, 0) === 0) return false;
-    Atomics.add(control, Control.taken, 1);
+    Atomics.add(control, ControlIndex.taken, 1);
     return true;
   }
 }

@@ -6,8 +6,15 @@
  * if their numbers are. A step changes few words, and the unchanged parts keep their numbers without a look-up.
  */
 
-import type { Unit } from "../../../modelling/schema/drafts/unit.ts";
-import { hashSource, maskSource, numberTuple, placeSource, reserveTuples, type Tuples } from "./tuples.ts";
+import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import {
+  hashSource,
+  internTuple,
+  maskSource,
+  reserveTuples,
+  type TupleDictionary,
+  tupleSlotSource,
+} from "./tuple-dictionary.ts";
 
 /** The most words of a sheet, and of a state that has only two sheets. */
 const MAX_WORDS = 8;
@@ -19,12 +26,12 @@ interface Folded {
   readonly parts: readonly Part[];
   /** Its dictionary: 0 for sheets, 1 for pairs. */
   readonly kind: 0 | 1;
-  /** Its index in {@link Plan.all}, where children precede their parent. */
+  /** Its index in {@link FoldingTree.all}, where children precede their parent. */
   readonly at: number;
 }
 
 /** The tree for states of one length: the two children of the root, and all tuples. */
-interface Plan {
+interface FoldingTree {
   readonly halves: readonly Folded[];
   readonly all: readonly Folded[];
 }
@@ -33,7 +40,7 @@ function sheetsOf(words: number): number {
   return words <= MAX_WORDS ? 2 : 2 ** Math.max(2, Math.ceil(Math.log2(words / MAX_WORDS)));
 }
 
-function planOf(words: number): Plan {
+function planOf(words: number): FoldingTree {
   const known = plans.get(words);
   if (known !== undefined) return known;
   const all: Folded[] = [];
@@ -58,17 +65,17 @@ function planOf(words: number): Plan {
   return plan;
 }
 
-const plans = new Map<number, Plan>();
+const plans = new Map<number, FoldingTree>();
 
 /** Reserves the dictionaries of sheets and of pairs for states of `words` words, each in at most `bytes`. */
-export function reserveFolding(words: number, bytes: number): readonly Tuples[] {
+export function reserveFolding(words: number, bytes: number): readonly TupleDictionary[] {
   const hasPairs = sheetsOf(words) > 2;
   return [reserveTuples(Math.ceil(words / sheetsOf(words)), bytes), reserveTuples(2, hasPairs ? bytes : 0)];
 }
 
 /** The two numbers of a state; `undefined` if a dictionary is full and `makeRoom` fails. */
 export function fold(
-  tuples: readonly Tuples[],
+  tuples: readonly TupleDictionary[],
   state: Int32Array,
   makeRoom: () => boolean,
 ): readonly [number, number] | undefined {
@@ -77,7 +84,7 @@ export function fold(
   const worth = (part: Part): number =>
     part === "nothing" ? 0 : "word" in part ? state[part.word]! : numbers[part.at]!;
   for (const { parts, kind } of all) {
-    const number = numberTuple(tuples[kind]!, Int32Array.from(parts, worth), makeRoom);
+    const number = internTuple(tuples[kind]!, Int32Array.from(parts, worth), makeRoom);
     if (number === 0) return undefined;
     numbers.push(number);
   }
@@ -86,7 +93,7 @@ export function fold(
 
 /** Writes the state with these two numbers into `state`. */
 export function unfold(
-  tuples: readonly Tuples[],
+  tuples: readonly TupleDictionary[],
   numbers: readonly [number, number],
   state: Int32Array,
 ): void {
@@ -107,11 +114,11 @@ export function unfold(
 
 /** The input of {@link foldingSource}. */
 export interface FoldingOptions {
-  readonly tuples: readonly Tuples[];
+  readonly tuples: readonly TupleDictionary[];
   readonly words: number;
   /** The name of the state that steps are taken from. */
   readonly before: string;
-  /** Grows a full dictionary; see {@link numberTuple}. */
+  /** Grows a full dictionary; see {@link internTuple}. */
   readonly makeRoom: () => boolean;
   /** The size of the cache of recently folded states, which are skipped: a power of 2, or 0 for no cache. */
   readonly recent: number;
@@ -125,7 +132,7 @@ export interface FoldingOptions {
  * `fold` look up only the parts that differ from it. `unfold(x, y)` unfolds a state into `w` alone.
  */
 export function foldingSource(
-  unit: Unit,
+  unit: CodeUnit,
   { tuples, words, before, makeRoom, recent }: FoldingOptions,
 ): string {
   const { halves, all } = planOf(words);
@@ -139,15 +146,15 @@ export function foldingSource(
     counts: unit.bind(counts, "counts"),
     numberOf: ["sheetOf", "pairOf"][kind]!,
   }));
-  const numberOf = (store: Tuples, kind: number): string => {
+  const numberOf = (store: TupleDictionary, kind: number): string => {
     const { entries, places, counts, numberOf } = names[kind]!;
     const { width } = store;
     const fresh = new Int32Array(width);
-    const add = (): number => numberTuple(store, fresh, makeRoom);
+    const add = (): number => internTuple(store, fresh, makeRoom);
     const tuple = Array.from({ length: width }, (_, i) => `word${i}`);
     return `function ${numberOf}(${tuple.join()}) {
       let h;
-      for (let at = ${placeSource(tuple, counts)}; ; at = (at + 1) & ${maskSource(counts)}) {
+      for (let at = ${tupleSlotSource(tuple, counts)}; ; at = (at + 1) & ${maskSource(counts)}) {
         const n = ${places}[at], entry = n * ${width};
         if (n <= 0) break;
         if (${tuple.map((word, i) => `${entries}[entry + ${i}] === ${word}`).join(" && ")}) return n;

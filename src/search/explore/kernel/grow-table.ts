@@ -3,8 +3,16 @@
  * order, apart from the short displacements of probing. Growing is therefore one pass from the end to the beginning.
  */
 
-import { type Memory, nextSize, SLACK, type SlotLayout, shareWords, sizeOf, slotsOf } from "./memory.ts";
-import { homeOf, SIZE, tagAt } from "./visited-table-source.ts";
+import {
+  nextSize,
+  type SearchMemory,
+  SLACK_SLOTS,
+  type SlotLayout,
+  shareWords,
+  slotCountOf,
+  tableSizeOf,
+} from "./search-memory.ts";
+import { homeSlotSource, slotTagSource, TABLE_SIZE_SOURCE } from "./visited-table-source.ts";
 
 /** Words in the smallest page of common operating systems. */
 const PAGE = 1024;
@@ -12,19 +20,21 @@ const PAGE = 1024;
  * In this many slots at the start of a share, an entry's new home can lie before entries that have not moved yet:
  * growth by a third shifts them too little.
  */
-const NEAR = 4 * SLACK;
+const NEAR = 4 * SLACK_SLOTS;
 
-type Grow = (memory: Memory, start: number, end: number, bits: number, half: number) => void;
+type Grow = (memory: SearchMemory, start: number, end: number, bits: number, half: number) => void;
 
 /**
  * Grows a worker's share of the table to the next size. The table has that size once all shares have grown.
  * @throws Error if tags cluster so much that this would lose states.
  */
-export function growShare(memory: Memory, worker: number): void {
+export function growShare(memory: SearchMemory, worker: number): void {
   const { table, slotWords } = memory;
   const start = worker * shareWords(memory);
   const size = nextSize(memory);
-  const [end, newEnd] = [sizeOf(memory), size].map((each) => start + slotWords * (slotsOf(each) + SLACK));
+  const [end, newEnd] = [tableSizeOf(memory), size].map(
+    (each) => start + slotWords * (slotCountOf(each) + SLACK_SLOTS),
+  );
   touch(table, end!, newEnd!);
   compileGrow(memory)(memory, start, end!, ...size);
 }
@@ -47,10 +57,10 @@ function compileGrow({ slotWords, kept, indexBits }: SlotLayout): Grow {
   const hasRest = slotWords === 2;
   const text = `"use strict";
     const { table, arena, control } = memory, newShift = 32 - bits, newFactor = 2 + half;
-    ${SIZE}
+    ${TABLE_SIZE_SOURCE}
     const near = start + ${NEAR * slotWords};
     function insert(tag, entry, rest) {
-      let at = start + ${homeOf(layout, "tag", "newShift", "newFactor")};
+      let at = start + ${homeSlotSource(layout, "tag", "newShift", "newFactor")};
       while (table[at] !== 0) at += ${slotWords};
       table[at] = entry;
       ${hasRest ? "table[at + 1] = rest;" : ""}
@@ -58,8 +68,8 @@ function compileGrow({ slotWords, kept, indexBits }: SlotLayout): Grow {
     for (let at = end - ${slotWords}; at >= near; at -= ${slotWords}) {
       const entry = table[at];
       if (entry === 0) continue;
-      ${tagAt(layout, "entry")}
-      if (at - start - ${homeOf(layout, "tag")} > ${SLACK * slotWords}) throw new Error("too many states have similar tags");
+      ${slotTagSource(layout, "entry")}
+      if (at - start - ${homeSlotSource(layout, "tag")} > ${SLACK_SLOTS * slotWords}) throw new Error("too many states have similar tags");
       const rest = ${hasRest ? "table[at + 1]" : "0"};
       table[at] = 0;
       ${hasRest ? "table[at + 1] = 0;" : ""}
@@ -71,7 +81,7 @@ function compileGrow({ slotWords, kept, indexBits }: SlotLayout): Grow {
     for (let at = 0; at < aside.length; at += ${slotWords}) {
       const entry = aside[at];
       if (entry === 0) continue;
-      ${tagAt(layout, "entry")}
+      ${slotTagSource(layout, "entry")}
       insert(tag, entry, ${hasRest ? "aside[at + 1]" : "0"});
     }`;
   const grow = new Function("memory", "start", "end", "bits", "half", text) as Grow;

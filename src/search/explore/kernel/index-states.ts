@@ -1,38 +1,38 @@
 /** Rebuilds the visited table from stored states: after a checkpoint is loaded, and for liveness checking. */
 
-import { each } from "../steps/word-source.ts";
+import { eachWordSource } from "../steps/word-source.ts";
+import { type StoredStates, storedStates } from "./read-state.ts";
 import {
-  BLOCK,
+  BLOCK_STATES,
   bytesUsed,
-  Control,
+  ControlIndex,
   countStates,
   indexBitsFor,
   isTableCrowded,
-  type Memory,
   nextSize,
-  SLACK,
+  type SearchMemory,
+  SLACK_SLOTS,
   setNextSize,
   shareWords,
-  sizeOf,
-  slotsOf,
+  slotCountOf,
   tableFits,
-} from "./memory.ts";
-import { type StoredStates, storedStates } from "./read-state.ts";
+  tableSizeOf,
+} from "./search-memory.ts";
 import {
-  enterSource,
-  homeOf,
+  hashTagSource,
+  homeSlotSource,
   isTiny,
-  markOf,
-  mixExact,
-  mixTiny,
-  ownerOf,
-  SIZE,
+  markSource,
+  ownerSource,
+  TABLE_SIZE_SOURCE,
+  tinyTagSource,
+  writeSlotSource,
 } from "./visited-table-source.ts";
 
-type Index = (memory: Memory, blocks: number, stored: StoredStates) => void;
+type Index = (memory: SearchMemory, blocks: number, stored: StoredStates) => void;
 
 /** Inserts all stored states, which must be distinct, into an empty table.  @returns whether there was room. */
-export function indexStates(memory: Memory, maxBytes: number): boolean {
+export function indexStates(memory: SearchMemory, maxBytes: number): boolean {
   while (isTableCrowded(memory, countStates(memory))) {
     if (!tableFits(memory, nextSize(memory))) return false;
     setNextSize(memory);
@@ -48,13 +48,13 @@ export function indexStates(memory: Memory, maxBytes: number): boolean {
  * @returns the memory in which to look states up
  * @throws RangeError if no table is that large
  */
-export function locateStates(memory: Memory): Memory {
+export function locateStates(memory: SearchMemory): SearchMemory {
   if (isTiny(memory)) {
     emptyTable(memory);
     enter(memory, false);
   }
   if (memory.disk === undefined) return memory;
-  const located = { ...memory, indexBits: indexBitsFor(memory.control[Control.blocks]! * BLOCK) };
+  const located = { ...memory, indexBits: indexBitsFor(memory.control[ControlIndex.blocks]! * BLOCK_STATES) };
   // Nothing is held any more, so the arena can cache the file.
   storedStates(located, memory.arena);
   emptyTable(located);
@@ -62,30 +62,30 @@ export function locateStates(memory: Memory): Memory {
   throw new RangeError(`${countStates(memory)} states are too many for liveness properties`);
 }
 
-export function emptyTable(memory: Memory): void {
+export function emptyTable(memory: SearchMemory): void {
   const { table, workers, slotWords } = memory;
   for (let share = 0; share < workers; share++) {
     const start = share * shareWords(memory);
-    table.fill(0, start, start + slotWords * (slotsOf(sizeOf(memory)) + SLACK));
+    table.fill(0, start, start + slotWords * (slotCountOf(tableSizeOf(memory)) + SLACK_SLOTS));
   }
 }
 
-function enter(memory: Memory, isInSlot: boolean): void {
+function enter(memory: SearchMemory, isInSlot: boolean): void {
   const { control, kept, workers, slotWords } = memory;
   const text = `"use strict";
     const { fill, table, control } = memory, { words } = stored, w = new Int32Array(${kept});
-    ${SIZE}
+    ${TABLE_SIZE_SOURCE}
     for (let block = 0; block < blocks; block++) {
-      let state = stored.locate(block * ${BLOCK * kept});
-      for (let index = block * ${BLOCK}, end = index + fill[block]; index < end; index++, state += ${kept}) {
-        ${each(kept, (i) => `w[${i}] = words[state + ${i}];`)}
-        ${isTiny(memory) ? mixTiny(kept) : mixExact(Array.from({ length: kept }, (_, i) => `w[${i}]`))}
-        let at = ${ownerOf("tag", workers)} * ${shareWords(memory)} + ${homeOf(memory, "tag")};
+      let state = stored.locate(block * ${BLOCK_STATES * kept});
+      for (let index = block * ${BLOCK_STATES}, end = index + fill[block]; index < end; index++, state += ${kept}) {
+        ${eachWordSource(kept, (i) => `w[${i}] = words[state + ${i}];`)}
+        ${isTiny(memory) ? tinyTagSource(kept) : hashTagSource(Array.from({ length: kept }, (_, i) => `w[${i}]`))}
+        let at = ${ownerSource("tag", workers)} * ${shareWords(memory)} + ${homeSlotSource(memory, "tag")};
         while (table[at] !== 0) at += ${slotWords};
-        const mark = ${markOf(memory, "tag")};
-        ${isInSlot ? "table[at] = mark; table[at + 1] = rest;" : enterSource(memory)}
+        const mark = ${markSource(memory, "tag")};
+        ${isInSlot ? "table[at] = mark; table[at + 1] = rest;" : writeSlotSource(memory)}
       }
     }`;
   const index = new Function("memory", "blocks", "stored", text) as Index;
-  index(memory, control[Control.blocks]!, storedStates(memory));
+  index(memory, control[ControlIndex.blocks]!, storedStates(memory));
 }

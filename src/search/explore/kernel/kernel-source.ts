@@ -2,28 +2,28 @@
  * Generates the model-specific parts of the kernel: the loops around action bodies, and the handling of each successor.
  */
 
-import { BROKEN } from "../../../modelling/model/audit/breach.ts";
+import { BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
 import { sourceOf } from "../../../modelling/model/audit/sensors.ts";
 import { packedStepsOf } from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
-import type { Unit } from "../../../modelling/schema/drafts/unit.ts";
-import type { DeadProof } from "../dead/proof.ts";
-import { watchedCall } from "../dead/watched-call.ts";
+import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import type { DeadValueProof } from "../dead/proof.ts";
+import { watchedCallSource } from "../dead/watched-call.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
-import { bodyCall, PlainReruns } from "../steps/body-call.ts";
-import { choiceLoops } from "../steps/choice-loops.ts";
+import { bodyCallSource, PlainReruns } from "../steps/body-call.ts";
+import { choiceLoopsSource } from "../steps/choice-loops.ts";
 import { answerSource } from "../steps/contract.ts";
-import { each, some } from "../steps/word-source.ts";
-import { LINE, offHeap } from "../steps/words.ts";
-import { List } from "./disk.ts";
+import { eachWordSource, someWordSource } from "../steps/word-source.ts";
+import { CACHE_LINE_WORDS, offHeap } from "../steps/words.ts";
 import { foldingSource } from "./folding.ts";
 import { sendSource } from "./mail-source.ts";
-import { BLOCK, type Memory } from "./memory.ts";
 import type { PartitionRouter } from "./partition-router.ts";
 import { storedSource } from "./read-state.ts";
-import { recentTiny, recentWords } from "./recent-source.ts";
-import { entrySource, isTiny, mixExact, mixTiny } from "./visited-table-source.ts";
+import { recentTinySource, recentWordsSource } from "./recent-source.ts";
+import { BLOCK_STATES, type SearchMemory } from "./search-memory.ts";
+import { SpillListIndex } from "./spill-file.ts";
+import { entrySource, hashTagSource, isTiny, tinyTagSource } from "./visited-table-source.ts";
 
 /**
  * Actions share one generated function up to this many characters of source, their bodies included. Small actions are
@@ -32,7 +32,7 @@ import { entrySource, isTiny, mixExact, mixTiny } from "./visited-table-source.t
 const TOGETHER = 2500;
 
 /** Which steps to report: none, those that change a bit of `Kernel.edgeMask`, or all. */
-export type Edges = "none" | "changes" | "all";
+export type ReportedEdges = "none" | "changes" | "all";
 
 /** The names that the generated code uses for its data. */
 interface Names {
@@ -41,11 +41,11 @@ interface Names {
   readonly edgeMask: string;
   readonly stateMask: string;
   readonly listener: string;
-  readonly edges: Edges;
+  readonly edges: ReportedEdges;
   /** Code that replaces the state in `w` with its representative; empty if no states are merged. */
   readonly canonicalize: string;
   /** It watches every call of a body. */
-  readonly proof?: DeadProof | undefined;
+  readonly proof?: DeadValueProof | undefined;
   /** Generates code that records the action and choice of a step that changes the state. It runs before `emit`. */
   readonly note?: (action: number, choice: string) => string;
 }
@@ -53,13 +53,13 @@ interface Names {
 /** The parts of the kernel's source that depend on the model. */
 export class KernelSource {
   readonly #reruns: PlainReruns;
-  readonly #unit: Unit;
+  readonly #unit: CodeUnit;
   readonly #instance: Instance;
   readonly #names: Names;
   /** The result of the first run of an audited step. */
   readonly #firstOutcome: Int32Array;
 
-  constructor(unit: Unit, instance: Instance, names: Names) {
+  constructor(unit: CodeUnit, instance: Instance, names: Names) {
     this.#unit = unit;
     this.#instance = instance;
     this.#names = names;
@@ -68,7 +68,7 @@ export class KernelSource {
   }
 
   /** For code beside the search, which needs only the successors: it reports no steps, and merges no states. */
-  static forSuccessors(unit: Unit, instance: Instance, noting: Pick<Names, "note"> = {}): KernelSource {
+  static forSuccessors(unit: CodeUnit, instance: Instance, noting: Pick<Names, "note"> = {}): KernelSource {
     return new KernelSource(unit, instance, {
       s: unit.bind(offHeap(instance.words), "before"),
       fired: unit.bind(new Float64Array(instance.transitions.length), "fired"),
@@ -131,12 +131,12 @@ export class KernelSource {
     const [steps, moves] = [this.#unit.bind(stubborn, "stubborn"), this.#unit.bind(stubborn.moves, "moves")];
     const actions = stubborn.moves.moves.map(({ action }) => action);
     const functions = `function takeChosen() {
-      ${each(words, (i) => `${moves}.before[${i}] = ${this.s}[${i}];`)}
+      ${eachWordSource(words, (i) => `${moves}.before[${i}] = ${this.s}[${i}];`)}
       ${steps}.list();
       const { chosen } = ${steps}, { found, after } = ${moves};
       for (let j = 0; j < chosen.length; j++) {
         const at = chosen[j] * ${words}, action = ${this.#unit.bind(actions, "actions")}[found[chosen[j]]];
-        ${each(words, (i) => `w[${i}] = after[at + ${i}];`)} ${this.#unit.markWrite}
+        ${eachWordSource(words, (i) => `w[${i}] = after[at + ${i}];`)} ${this.#unit.markWrite}
         ${this.#step("action", "true", false)}
       }
     }`;
@@ -153,8 +153,8 @@ export class KernelSource {
     const { s, proof } = this.#names;
     if (proof === undefined) return "[]";
     const trials = this.#instance.transitions.map((transition, action) =>
-      choiceLoops(this.#unit, this.#instance, transition, s, (choice) => {
-        const call = watchedCall(this.#reruns, proof, { action, choice, before: s });
+      choiceLoopsSource(this.#unit, this.#instance, transition, s, (choice) => {
+        const call = watchedCallSource(this.#reruns, proof, { action, choice, before: s });
         return `let given; if (${call} !== false) { ${this.#copy(s, "w")} }`;
       }),
     );
@@ -164,15 +164,15 @@ export class KernelSource {
   /** Generates nested loops over a transition's parameters around a call of its body; index −1 is `init`. */
   loops(transition: Instance["init"], index: number, isAudited: boolean): string {
     const { listener, note, proof } = this.#names;
-    return choiceLoops(this.#unit, this.#instance, transition, this.s, (choice) => {
+    return choiceLoopsSource(this.#unit, this.#instance, transition, this.s, (choice) => {
       const tell =
         transition.tells && listener !== ""
           ? `${listener}.told(${this.#unit.bind(transition, "transition")}.tells(${choice}));`
           : "";
       const call =
         proof && index >= 0
-          ? watchedCall(this.#reruns, proof, { action: index, choice, before: this.s })
-          : bodyCall(this.#reruns, transition, choice, this.s);
+          ? watchedCallSource(this.#reruns, proof, { action: index, choice, before: this.s })
+          : bodyCallSource(this.#reruns, transition, choice, this.s);
       return this.#step(index, call, isAudited, { tell, note: note?.(index, choice) });
     });
   }
@@ -190,7 +190,7 @@ export class KernelSource {
     const { s, fired, edgeMask, listener, edges } = this.#names;
     const restore = this.#copy(s, "w") + (this.#unit.marksWrites ? "dirty.is = 0;" : "");
     const changed = this.#unit.differsFrom(s);
-    const wrote = `${listener}.breach(${index}, "${BROKEN.wrote}", ${s});`;
+    const wrote = `${listener}.breach(${index}, "${BREACH_MESSAGES.wrote}", ${s});`;
     if (index === -1)
       return `let given; if (${call} !== false) { ${this.#again(index, call)} ${listener}.taken(-1); emitFirst(); ${restore} } else if (${changed}) ${wrote}`;
     const ifRead = edges === "changes" ? `if (${this.#differsUnder(edgeMask)})` : "";
@@ -210,20 +210,20 @@ export class KernelSource {
   /** Generates a second run of an enabled body, which must give the same result. */
   #again(index: number | "action", call: string): string {
     const first = this.#unit.bind(this.#firstOutcome, "first");
-    const differs = this.#expression(some(this.#words, (i) => `w[${i}] !== ${first}[${i}]`));
+    const differs = this.#expression(someWordSource(this.#words, (i) => `w[${i}] !== ${first}[${i}]`));
     const { listener } = this.#names;
     return `${this.#copy("w", first)} ${this.#copy(this.s, "w")}
       const answer = ${call};
       ${answerSource("answer", (what) => `${listener}.breach(${index}, "${what}");`)}
       if (answer === false || ${differs}) {
-        ${listener}.breach(${index}, "${BROKEN.differs}", ${first});
+        ${listener}.breach(${index}, "${BREACH_MESSAGES.differs}", ${first});
         ${this.#copy(first, "w")}
       }`;
   }
 
   /** Generates a copy of a state. For a wide state, all steps share one function, which leaves V8 less to compile. */
   #copy(from: string, to: string): string {
-    const copy = each(this.#words, (i) => `${to}[${i}] = ${from}[${i}];`);
+    const copy = eachWordSource(this.#words, (i) => `${to}[${i}] = ${from}[${i}];`);
     return this.#unit.marksWrites ? `${this.#unit.shared("copy", copy)};` : copy;
   }
 
@@ -245,20 +245,20 @@ export class KernelSource {
    * Generates the functions that send a state to be looked up: `emit` for a successor in `w`, `emitFirst` for an
    * initial state, and `enter` for a state from another machine.
    */
-  emit(memory: Memory, router?: PartitionRouter): string {
+  emit(memory: SearchMemory, router?: PartitionRouter): string {
     const { stateMask, canonicalize } = this.#names;
     const words = this.#words;
     const isInSlot = isTiny(memory);
     const identify = this.identify(memory);
     const sent = isInSlot ? ["rest"] : this.kept(memory);
-    const recent = isInSlot ? recentTiny(words) : recentWords(this.#all);
-    // Folding has its own cache of recent states, and `recentWords` computes the tag.
+    const recent = isInSlot ? recentTinySource(words) : recentWordsSource(this.#all);
+    // Folding has its own cache of recent states, and `recentWordsSource` computes the tag.
     const first = memory.tuples.length > 0 ? identify : `${recent.pass} ${isInSlot ? identify : ""}`;
     const isRelevant = this.#differsUnder(stateMask);
     const exit = (isRelevant: string): string => router?.exitSource(this.#unit, isRelevant) ?? "";
     const between = canonicalize + exit(isRelevant);
     const enter = `function enter(piece, at) {
-      ${each(words, (i) => `w[${i}] = piece[at + ${i}];`)}
+      ${eachWordSource(words, (i) => `w[${i}] = piece[at + ${i}];`)}
       ${identify}
       ${sendSource(memory, sent, "piece[0] === 1")}
     }`;
@@ -277,7 +277,7 @@ export class KernelSource {
   }
 
   /** Generates `fold`, `open` and `unfold`, if states are folded. `makeRoom` is called when a dictionary is full. */
-  folding({ tuples }: Memory, makeRoom: () => boolean = () => false, recent = 0): string {
+  folding({ tuples }: SearchMemory, makeRoom: () => boolean = () => false, recent = 0): string {
     const [words, before] = [this.#words, this.s];
     return tuples.length === 0 ? "" : foldingSource(this.#unit, { tuples, words, before, makeRoom, recent });
   }
@@ -286,13 +286,13 @@ export class KernelSource {
    * Generates code that declares the `tag` of the state in `w`, and the `rest` of a tiny one. It returns if folding
    * skips the state.
    */
-  identify(memory: Memory): string {
+  identify(memory: SearchMemory): string {
     const folds = memory.tuples.length > 0 ? "const first = fold(); if (first === 0) return;" : "";
-    return isTiny(memory) ? mixTiny(this.#words) : `${folds} ${mixExact(this.kept(memory))}`;
+    return isTiny(memory) ? tinyTagSource(this.#words) : `${folds} ${hashTagSource(this.kept(memory))}`;
   }
 
   /** Expressions for the stored words of the state in `w`; valid after {@link identify}. */
-  kept(memory: Memory): readonly string[] {
+  kept(memory: SearchMemory): readonly string[] {
     return memory.tuples.length > 0 ? ["first", "second"] : this.#all;
   }
 
@@ -305,22 +305,22 @@ export class KernelSource {
    * The state goes to a block of the `worker` that discovered it; in a search on disk, to the list of the `worker` that
    * owns it.
    */
-  append(worker: number, memory: Memory): string {
+  append(worker: number, memory: SearchMemory): string {
     const { listener } = this.#names;
     const { prepare, kept } = entrySource(memory);
     const { disk } = memory;
     const findPlace = disk
-      ? `const index = worker * ${disk.listRoom} + ${this.#unit.bind(disk.lists, "lists")}[worker * ${LINE} + ${List.held}]++;`
+      ? `const index = worker * ${disk.listRoom} + ${this.#unit.bind(disk.lists, "lists")}[worker * ${CACHE_LINE_WORDS} + ${SpillListIndex.held}]++;`
       : `
       const by = keepsApart ? worker : ${worker};
-      if (used[by] === ${BLOCK}) {
+      if (used[by] === ${BLOCK_STATES}) {
         seal();
         blocks[by] = ${listener}.nextBlock();
         if (blocks[by] < 0) return -1;
         origin[blocks[by]] = by + 1;
         used[by] = 0;
       }
-      const index = blocks[by] * ${BLOCK} + used[by]++;`;
+      const index = blocks[by] * ${BLOCK_STATES} + used[by]++;`;
     return `function append(e, worker) {
       ${findPlace}
       const to = index * ${memory.kept};
@@ -338,13 +338,13 @@ export class KernelSource {
   }
 
   /** Generates code that loads the state at `index` into `before` and `w`. */
-  load(memory: Memory, index: string): string {
+  load(memory: SearchMemory, index: string): string {
     const leave = this.#unit.opensArrays ? "opened.leave();" : "";
     const { words, at } = storedSource(this.#unit, memory, `${index} * ${memory.kept}`);
     const copy =
       memory.tuples.length > 0
         ? `open(${words}[base], ${words}[base + 1]);`
-        : each(this.#words, (i) => `${this.s}[${i}] = w[${i}] = ${words}[base + ${i}];`);
+        : eachWordSource(this.#words, (i) => `${this.s}[${i}] = w[${i}] = ${words}[base + ${i}];`);
     return `${leave} const base = ${at}; ${copy}`;
   }
 }

@@ -17,25 +17,25 @@
  * allocates nothing.
  */
 
-import { type Instance, pack } from "../../../modelling/model/instance.ts";
-import { Unit } from "../../../modelling/schema/drafts/unit.ts";
+import { type Instance, packState } from "../../../modelling/model/instance.ts";
+import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { imageProofOf } from "../dead/image-proof.ts";
-import type { DeadProof } from "../dead/proof.ts";
+import type { DeadValueProof } from "../dead/proof.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
 import type { ImageProof } from "../reduce/subjects.ts";
-import { draftSource, each } from "../steps/word-source.ts";
+import { draftSource, eachWordSource } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 import { fold } from "./folding.ts";
-import { type Edges, KernelSource } from "./kernel-source.ts";
+import { KernelSource, type ReportedEdges } from "./kernel-source.ts";
 import { mailSource } from "./mail-source.ts";
-import { BATCH, BLOCK, type Memory } from "./memory.ts";
-import { canonicalizeSource, type Merging } from "./merging.ts";
+import { canonicalizeSource, type MergeOptions } from "./merge-options.ts";
 import type { PartitionRouter } from "./partition-router.ts";
-import { RECENT } from "./recent-source.ts";
+import { RECENT_CACHE_SIZE } from "./recent-source.ts";
+import { BATCH_STATES, BLOCK_STATES, type SearchMemory } from "./search-memory.ts";
 import { lookUpSource } from "./visited-table-source.ts";
 
 /** The kernel's callbacks, all off the hot path. The states concerned are in `before` and `after`. */
-export interface Listener {
+export interface KernelListener {
   /** A step by transition `index` changed bits that some property of steps reads. Runs before the state is looked up. */
   edge(index: number): void;
   /** A step from an audited state, or an initial state if the index is −1. Its result is in `after`. */
@@ -44,7 +44,7 @@ export interface Listener {
   told(told: readonly string[]): void;
   /** A new state, in `after`, differs from its parent in a bit that properties of states read. */
   state(): void;
-  /** Allocates room for {@link BLOCK} more states. Returns the number of the block, or −1 if memory is used up. */
+  /** Allocates room for {@link BLOCK_STATES} more states. Returns the number of the block, or −1 if memory is used up. */
   nextBlock(): number;
   /** Grows the dictionaries of folding; `false` if the search has stopped instead. */
   makeRoom(): boolean;
@@ -60,7 +60,7 @@ export interface Kernel {
   /** The state that steps are taken from, and the one they lead to. */
   readonly before: Int32Array;
   readonly after: Int32Array;
-  /** Bits that properties of steps read; {@link Listener.edge} is called when one of them changes. */
+  /** Bits that properties of steps read; {@link KernelListener.edge} is called when one of them changes. */
   readonly edgeMask: Int32Array;
   /** Bits that properties of states read. */
   readonly stateMask: Int32Array;
@@ -92,16 +92,16 @@ export interface Kernel {
   endLevel(isWide: boolean): void;
 }
 
-export interface KernelOptions extends Merging {
-  readonly memory: Memory;
-  readonly listener: Listener;
-  readonly edges: Edges;
+export interface KernelOptions extends MergeOptions {
+  readonly memory: SearchMemory;
+  readonly listener: KernelListener;
+  readonly edges: ReportedEdges;
   /** Which of the memory's workers this is. */
   readonly worker: number;
-  /** Look-ups end once the reason to stop is at least this `Stop`. */
+  /** Look-ups end once the reason to stop is at least this `StopReason`. */
   readonly dropsFrom: number;
   /** Proves the rules for dead values. The kernel works on its words. */
-  readonly proof?: DeadProof | undefined;
+  readonly proof?: DeadValueProof | undefined;
   /** Chooses the steps to take under partial-order reduction. */
   readonly stubborn: StubbornSteps | undefined;
   /** Sends away the states of other machines, in a distributed search. */
@@ -109,7 +109,7 @@ export interface KernelOptions extends Merging {
 }
 
 /** Which steps must be reported for these properties. */
-export function edgesFor(properties: Instance["properties"]): Edges {
+export function edgesFor(properties: Instance["properties"]): ReportedEdges {
   const kinds = properties.map(([, { kind }]) => kind);
   if (kinds.includes("step")) return "all";
   return kinds.includes("refines") || kinds.includes("atEnd") ? "changes" : "none";
@@ -122,7 +122,7 @@ export function compileKernel(
   const { words, transitions } = instance;
   const makeRoom = (): boolean => listener.makeRoom();
   const after = proof?.after ?? offHeap(words);
-  const unit = new Unit(after, proof?.accesses, instance.accessPatterns, true);
+  const unit = new CodeUnit(after, proof?.accesses, instance.accessPatterns, true);
   const draft = draftSource(unit, instance);
   const before = proof?.before ?? offHeap(words);
   const fired = new Float64Array(new ArrayBuffer(8 * transitions.length));
@@ -154,7 +154,7 @@ export function compileKernel(
   const actions = stubborn ? source.chosen(stubborn) : source.actions(false);
   const audited =
     stubborn || instance.isPure ? { functions: "", calls: actions.calls } : source.actions(true);
-  const initial = pack(instance, instance.root.initial);
+  const initial = packState(instance, instance.root.initial);
 
   const checkGuarded = `${unit.bind(stubborn?.moves.audit ?? unit.checkGuarded, "checkGuarded")}();`;
   const batchDone = `${checkGuarded} ${listening}.batchDone();`;
@@ -168,11 +168,11 @@ export function compileKernel(
     const draft = ${draft};
     const control = ${constants.control}, arena = ${constants.arena}, fill = ${constants.fill};
     const origin = ${constants.origin}, table = ${constants.table}, mail = ${constants.mail}, posted = ${constants.posted};
-    const fresh = new Int32Array(${BATCH});
+    const fresh = new Int32Array(${BATCH_STATES});
     const offHeap = ${unit.bind(offHeap, "offHeap")};
-    const blocks = offHeap(${memory.workers}).fill(-1), used = offHeap(${memory.workers}).fill(${BLOCK});
+    const blocks = offHeap(${memory.workers}).fill(-1), used = offHeap(${memory.workers}).fill(${BLOCK_STATES});
     let keepsApart = false, sink = 0;
-    ${source.folding(memory, makeRoom, RECENT)}
+    ${source.folding(memory, makeRoom, RECENT_CACHE_SIZE)}
     ${source.emit(memory, router)}
     ${lookUpSource(lookUp)}
     ${mailSource({ ...lookUp, worker, listener: listening, batchDone })}
@@ -191,14 +191,14 @@ export function compileKernel(
       ${checkGuarded}
     }
     function start() {
-      ${memory.tuples.length === 0 ? each(words, (i) => `${source.s}[${i}] = w[${i}] = ${unit.bind(initial, "initial")}[${i}];`) : openInitial}
+      ${memory.tuples.length === 0 ? eachWordSource(words, (i) => `${source.s}[${i}] = w[${i}] = ${unit.bind(initial, "initial")}[${i}];`) : openInitial}
       ${start}
     }
     function accept(piece) {
       ${memory.tuples.length === 0 ? "" : openInitial}
       for (let at = 1; at < piece.length; at += ${words}) enter(piece, at);
     }
-    function endLevel(isWide) { blocks.fill(-1); used.fill(${BLOCK}); keepsApart = isWide; }
+    function endLevel(isWide) { blocks.fill(-1); used.fill(${BLOCK_STATES}); keepsApart = isWide; }
     function audit() { ${checkGuarded} }
     return { load, expand, expandAudited, start, accept, clear, endLevel, audit, trials: ${source.trials()} };
   })()`;

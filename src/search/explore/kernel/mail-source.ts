@@ -6,9 +6,15 @@
  * ring of parcels for each other worker, and processes its incoming parcels whenever it looks up its own.
  */
 
-import { LINE } from "../steps/words.ts";
-import { BATCH, Control, type Memory, parcelsEach, parcelWords } from "./memory.ts";
-import { entryWords, type LookUpOptions, ownerOf } from "./visited-table-source.ts";
+import { CACHE_LINE_WORDS } from "../steps/words.ts";
+import {
+  BATCH_STATES,
+  ControlIndex,
+  parcelsPerPair,
+  parcelWords,
+  type SearchMemory,
+} from "./search-memory.ts";
+import { entryWords, type LookUpOptions, ownerSource } from "./visited-table-source.ts";
 
 interface MailOptions extends LookUpOptions {
   readonly worker: number;
@@ -21,8 +27,8 @@ interface MailOptions extends LookUpOptions {
  * Generates code that puts a state into a parcel. `words` follow the tag. `isRelevant` is a test for whether properties
  * must be evaluated on the state.
  */
-export function sendSource(memory: Memory, words: readonly string[], isRelevant: string): string {
-  return `const to = ${ownerOf("tag", memory.workers)}, e = next[to];
+export function sendSource(memory: SearchMemory, words: readonly string[], isRelevant: string): string {
+  return `const to = ${ownerSource("tag", memory.workers)}, e = next[to];
     mail[e] = ${isRelevant} ? tag : tag ^ 1;
     ${words.map((word, i) => `mail[e + ${i + 1}] = ${word};`).join(" ")}
     next[to] = e + ${entryWords(memory)};
@@ -36,7 +42,7 @@ export function sendSource(memory: Memory, words: readonly string[], isRelevant:
 export function mailSource(options: MailOptions): string {
   const { memory, worker, listener, batchDone, dropsFrom } = options;
   const { workers, kept } = memory;
-  const parcels = parcelsEach(workers);
+  const parcels = parcelsPerPair(workers);
   const size = parcelWords(kept);
   const parcel = (from: string | number, to: string | number, position: string): string =>
     `(((${to}) * ${workers} + ${from}) * ${parcels} + ${position})`;
@@ -44,27 +50,27 @@ export function mailSource(options: MailOptions): string {
   // dropped.
   const [own, lost] = [0, 1].map((position) => ((worker * workers + worker) * parcels + position) * size);
   return `
-    const next = offHeap(${workers}), room = offHeap(${workers}).fill(${BATCH});
+    const next = offHeap(${workers}), room = offHeap(${workers}).fill(${BATCH_STATES});
     const sent = offHeap(${workers}), taken = offHeap(${workers});
     for (let to = 0; to < ${workers}; to++) next[to] = ${parcel(worker, "to", "0")} * ${size};
     function deliver(to) {
       if (to === ${worker}) flush();
-      else if (to < control[${Control.awake}]) post(to);
+      else if (to < control[${ControlIndex.awake}]) post(to);
       else standIn(to);
     }
     function flush() {
-      const n = ${BATCH} - room[${worker}];
+      const n = ${BATCH_STATES} - room[${worker}];
       next[${worker}] = ${own};
-      room[${worker}] = ${BATCH};
+      room[${worker}] = ${BATCH_STATES};
       lookUp(${own}, n, ${worker}, ${worker});
       ${batchDone}
       receive();
     }
     function standIn(owner) {
-      const n = ${BATCH} - room[owner];
+      const n = ${BATCH_STATES} - room[owner];
       const from = ${parcel(worker, "owner", "sent[owner]")} * ${size};
       next[owner] = from;
-      room[owner] = ${BATCH};
+      room[owner] = ${BATCH_STATES};
       lookUp(from, n, ${worker}, owner);
       ${batchDone}
     }
@@ -72,23 +78,23 @@ export function mailSource(options: MailOptions): string {
       for (let from = 0; from < ${workers}; from++) {
         for (;;) {
           const p = ${parcel("from", worker, "taken[from]")};
-          const n = Atomics.load(posted, p * ${LINE});
+          const n = Atomics.load(posted, p * ${CACHE_LINE_WORDS});
           if (n === 0) break;
           taken[from] = (taken[from] + 1) % ${parcels};
           lookUp(p * ${size}, n, from, ${worker});
-          Atomics.store(posted, p * ${LINE}, 0);
+          Atomics.store(posted, p * ${CACHE_LINE_WORDS}, 0);
           ${batchDone}
         }
       }
     }
     function post(to) {
-      Atomics.store(posted, ${parcel(worker, "to", "sent[to]")} * ${LINE}, ${BATCH} - room[to]);
+      Atomics.store(posted, ${parcel(worker, "to", "sent[to]")} * ${CACHE_LINE_WORDS}, ${BATCH_STATES} - room[to]);
       sent[to] = (sent[to] + 1) % ${parcels};
-      room[to] = ${BATCH};
+      room[to] = ${BATCH_STATES};
       const p = ${parcel(worker, "to", "sent[to]")};
       next[to] = p * ${size};
-      while (Atomics.load(posted, p * ${LINE}) !== 0) {
-        if (control[${Control.stop}] >= ${dropsFrom}) {
+      while (Atomics.load(posted, p * ${CACHE_LINE_WORDS}) !== 0) {
+        if (control[${ControlIndex.stop}] >= ${dropsFrom}) {
           next[to] = ${lost};
           return;
         }
@@ -98,7 +104,7 @@ export function mailSource(options: MailOptions): string {
     }
     function clear() {
       flush();
-      for (let to = 0; to < ${workers}; to++) if (to !== ${worker} && room[to] < ${BATCH}) deliver(to);
+      for (let to = 0; to < ${workers}; to++) if (to !== ${worker} && room[to] < ${BATCH_STATES}) deliver(to);
       seal();
     }`;
 }

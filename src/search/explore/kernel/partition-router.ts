@@ -5,12 +5,12 @@
  */
 
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
-import type { Unit } from "../../../modelling/schema/drafts/unit.ts";
-import { each } from "../steps/word-source.ts";
+import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { eachWordSource } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 
 /** Indices of the words that the workers of a partition share with its main thread. */
-export const Traffic = {
+export const TrafficIndex = {
   /** Pieces that were handed to workers, and how many of them the workers have processed. */
   given: 0,
   taken: 1,
@@ -32,7 +32,7 @@ export interface PartitionId {
 }
 
 /**
- * What a worker needs for its router. On `port` it posts an {@link Outgoing}, or `null` when it has changed `traffic`.
+ * What a worker needs for its router. On `port` it posts an {@link OutgoingStates}, or `null` when it has changed `traffic`.
  */
 export interface RouterTask {
   readonly partitionId: PartitionId;
@@ -42,7 +42,7 @@ export interface RouterTask {
 }
 
 /** A piece for partition `to`. Its first word is 1 if properties must be evaluated on its states; their words follow. */
-export interface Outgoing {
+export interface OutgoingStates {
   readonly to: number;
   readonly piece: Int32Array;
 }
@@ -79,17 +79,17 @@ export class PartitionRouter {
    * unfolded words, since each machine has its own dictionaries. It differs from the tag, so that a partition's states
    * fill its table evenly.
    */
-  exitSource(unit: Unit, isRelevant: string): string {
+  exitSource(unit: CodeUnit, isRelevant: string): string {
     const { index, count } = this.#task.partitionId;
     const words = this.#words;
     const [lanes, filled] = [unit.bind(this.#lanes, "lanes"), unit.bind(this.#filled, "filled")];
     return `{
       let h = 0x1b873593;
-      ${each(words, (i) => `h = Math.imul(h ^ w[${i}], 0x2c1b3c6d); h ^= h >>> 14;`)}
+      ${eachWordSource(words, (i) => `h = Math.imul(h ^ w[${i}], 0x2c1b3c6d); h ^= h >>> 14;`)}
       const to = (Math.imul(h, 0x297a2d39) >>> 12) % ${count};
       if (to !== ${index}) {
         const lane = 2 * to + (${isRelevant} ? 1 : 0), at = lane * ${this.#size} + ${filled}[lane];
-        ${each(words, (i) => `${lanes}[at + ${i}] = w[${i}];`)}
+        ${eachWordSource(words, (i) => `${lanes}[at + ${i}] = w[${i}];`)}
         if ((${filled}[lane] += ${words}) === ${this.#size}) ${unit.bind(this.#post, "postPiece")}(lane);
         return;
       }
@@ -102,8 +102,8 @@ export class PartitionRouter {
     piece[0] = lane % 2;
     piece.set(this.#lanes.subarray(lane * this.#size, lane * this.#size + this.#filled[lane]!), 1);
     this.#filled[lane] = 0;
-    Atomics.add(traffic, Traffic.unsent, 1);
-    port.postMessage({ to: lane >> 1, piece } satisfies Outgoing, [piece.buffer]);
+    Atomics.add(traffic, TrafficIndex.unsent, 1);
+    port.postMessage({ to: lane >> 1, piece } satisfies OutgoingStates, [piece.buffer]);
   };
 
   /** Posts the pieces that are not full. */
@@ -117,32 +117,32 @@ export class PartitionRouter {
    */
   takeIn(accept: (piece: Int32Array) => void): boolean {
     const { port, traffic } = this.#task;
-    while (Atomics.load(traffic, Traffic.taken) < Atomics.load(traffic, Traffic.given)) {
+    while (Atomics.load(traffic, TrafficIndex.taken) < Atomics.load(traffic, TrafficIndex.given)) {
       const arrived = receiveMessageOnPort(port);
       if (arrived === undefined) break;
       accept(arrived.message as Int32Array);
-      Atomics.add(traffic, Traffic.taken, 1);
+      Atomics.add(traffic, TrafficIndex.taken, 1);
       port.postMessage(null);
     }
-    if (Atomics.load(traffic, Traffic.unsent) <= MAX_UNSENT) return true;
-    Atomics.wait(traffic, Traffic.wakeUps, traffic[Traffic.wakeUps]!, CONGESTED_MILLISECONDS);
+    if (Atomics.load(traffic, TrafficIndex.unsent) <= MAX_UNSENT) return true;
+    Atomics.wait(traffic, TrafficIndex.wakeUps, traffic[TrafficIndex.wakeUps]!, CONGESTED_MILLISECONDS);
     return false;
   }
 
   /** Called when all workers are idle. Returns whether the next level may begin; if not, it first waits for a wake-up. */
   mayAdvance(): boolean {
     const { port, traffic } = this.#task;
-    const wakeUps = Atomics.load(traffic, Traffic.wakeUps);
-    if (Atomics.load(traffic, Traffic.mayAdvance) === 1) {
-      Atomics.store(traffic, Traffic.idleAt, 0);
-      Atomics.store(traffic, Traffic.mayAdvance, 0);
+    const wakeUps = Atomics.load(traffic, TrafficIndex.wakeUps);
+    if (Atomics.load(traffic, TrafficIndex.mayAdvance) === 1) {
+      Atomics.store(traffic, TrafficIndex.idleAt, 0);
+      Atomics.store(traffic, TrafficIndex.mayAdvance, 0);
       port.postMessage(null);
       return true;
     }
-    const taken = Atomics.load(traffic, Traffic.taken);
-    if (Atomics.exchange(traffic, Traffic.idleAt, taken + 1) !== taken + 1) port.postMessage(null);
-    if (Atomics.load(traffic, Traffic.given) === taken)
-      Atomics.wait(traffic, Traffic.wakeUps, wakeUps, IDLE_MILLISECONDS);
+    const taken = Atomics.load(traffic, TrafficIndex.taken);
+    if (Atomics.exchange(traffic, TrafficIndex.idleAt, taken + 1) !== taken + 1) port.postMessage(null);
+    if (Atomics.load(traffic, TrafficIndex.given) === taken)
+      Atomics.wait(traffic, TrafficIndex.wakeUps, wakeUps, IDLE_MILLISECONDS);
     return false;
   }
 }

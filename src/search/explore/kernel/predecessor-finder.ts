@@ -1,13 +1,13 @@
 /** Finds predecessors of given states among the stored ones. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { Unforeseen } from "../../../modelling/schema/drafts/replaced.ts";
-import { Unit } from "../../../modelling/schema/drafts/unit.ts";
-import { draftSource, every } from "../steps/word-source.ts";
+import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
+import { draftSource, everyWordSource } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 import { KernelSource } from "./kernel-source.ts";
-import type { Memory } from "./memory.ts";
-import { canonicalizeSource, type Merging } from "./merging.ts";
+import { canonicalizeSource, type MergeOptions } from "./merge-options.ts";
+import type { SearchMemory } from "./search-memory.ts";
 
 /** Marks the targets to which a stored state leads.  @returns whether there are any  @throws Unforeseen */
 type Look = (index: number, targets: Int32Array, hits: Uint8Array) => boolean;
@@ -27,7 +27,7 @@ export class PredecessorFinder {
   #look: Look;
 
   /** Compiles the steps once for all queries. */
-  constructor(instance: Instance, memory: Memory, merging: Merging) {
+  constructor(instance: Instance, memory: SearchMemory, merging: MergeOptions) {
     this.#words = instance.words;
     this.#accessPatterns = instance.accessPatterns;
     this.#compile = () => compile(instance, memory, merging);
@@ -61,10 +61,10 @@ export class PredecessorFinder {
 
 const NONE: readonly number[] = [];
 
-function compile(instance: Instance, memory: Memory, merging: Merging): Look {
+function compile(instance: Instance, memory: SearchMemory, merging: MergeOptions): Look {
   const { words } = instance;
   const after = offHeap(words);
-  const unit = new Unit(after, undefined, instance.accessPatterns);
+  const unit = new CodeUnit(after, undefined, instance.accessPatterns);
   const source = KernelSource.forSuccessors(unit, instance);
   const actions = source.actions(false);
   const draft = draftSource(unit, instance);
@@ -76,7 +76,7 @@ function compile(instance: Instance, memory: Memory, merging: Merging): Look {
     function emit() {
       ${canonicalizeSource(unit, instance, after, merging)}
       for (let at = 0, i = 0; at < targets.length; at += ${words}, i++) {
-        if (${every(words, (i) => `w[${i}] === targets[at + ${i}]`)}) {
+        if (${everyWordSource(words, (i) => `w[${i}] === targets[at + ${i}]`)}) {
           hits[i] = 1;
           isHit = true;
         }

@@ -1,23 +1,23 @@
 /** Reads visited states from the arena, or from the file of a search on disk. */
 
-import type { Unit } from "../../../modelling/schema/drafts/unit.ts";
+import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { offHeap } from "../steps/words.ts";
 import { unfold } from "./folding.ts";
-import { BLOCK, type Memory } from "./memory.ts";
+import { BLOCK_STATES, type SearchMemory } from "./search-memory.ts";
 import { BlockCache } from "./state-file.ts";
 
 /** The state with an index begins in `words` at `locate(index * kept)`. */
 export type StoredStates = Pick<BlockCache, "words" | "locate">;
 
-const stored = new WeakMap<Memory, StoredStates>();
+const stored = new WeakMap<SearchMemory, StoredStates>();
 
 /** @param cache room for blocks of a file, if this is the first call for the memory; one block is enough for reading in order */
-export function storedStates(memory: Memory, cache?: Int32Array): StoredStates {
+export function storedStates(memory: SearchMemory, cache?: Int32Array): StoredStates {
   const known = stored.get(memory);
   if (known !== undefined) return known;
   const { arena, disk, kept } = memory;
   const states = disk
-    ? new BlockCache(disk, kept, cache ?? offHeap(BLOCK * kept))
+    ? new BlockCache(disk, kept, cache ?? offHeap(BLOCK_STATES * kept))
     : { words: arena, locate: (position: number) => position };
   stored.set(memory, states);
   return states;
@@ -25,8 +25,8 @@ export function storedStates(memory: Memory, cache?: Int32Array): StoredStates {
 
 /** Generates the same access. An arena is read without a call. */
 export function storedSource(
-  unit: Unit,
-  memory: Memory,
+  unit: CodeUnit,
+  memory: SearchMemory,
   position: string,
 ): { readonly words: string; readonly at: string } {
   const states = storedStates(memory);
@@ -38,7 +38,7 @@ export function storedSource(
 
 /** Reads the state at `index` into `state`, which is a new array unless given. */
 export function readState(
-  memory: Memory,
+  memory: SearchMemory,
   index: number,
   state: Int32Array = new Int32Array(memory.words),
 ): Int32Array {

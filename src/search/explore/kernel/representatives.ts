@@ -7,7 +7,7 @@
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
 import { fold, unfold } from "./folding.ts";
-import { BLOCK, Control, type Memory } from "./memory.ts";
+import { BLOCK_STATES, ControlIndex, type SearchMemory } from "./search-memory.ts";
 import type { WordsInFile } from "./state-file.ts";
 
 /** The states of a finding. */
@@ -27,12 +27,12 @@ export class Representatives {
   }
 
   /** Rewrites the `states` of a memory whose table is still empty. @param makeRoom grows the dictionaries, or throws. */
-  replaceStates(memory: Memory, states: Int32Array | WordsInFile, makeRoom: () => boolean): void {
+  replaceStates(memory: SearchMemory, states: Int32Array | WordsInFile, makeRoom: () => boolean): void {
     const { control, fill, kept, tuples, stateMask } = memory;
     const words = this.#words;
     const old = words.slice();
-    for (let block = 0; block < control[Control.blocks]!; block++) {
-      const start = block * BLOCK * kept;
+    for (let block = 0; block < control[ControlIndex.blocks]!; block++) {
+      const start = block * BLOCK_STATES * kept;
       const piece = states.slice(start, start + fill[block]! * kept);
       let isChanged = false;
       for (let at = 0; at < piece.length; at += kept) {

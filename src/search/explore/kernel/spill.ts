@@ -8,13 +8,36 @@
  * once.
  */
 
-import { every } from "../steps/word-source.ts";
-import { LINE, offHeap } from "../steps/words.ts";
-import { AT_LIMIT, countHeld, type Disk, DiskControl, hasFullList, List } from "./disk.ts";
+import { everyWordSource } from "../steps/word-source.ts";
+import { CACHE_LINE_WORDS, offHeap } from "../steps/words.ts";
 import { emptyTable } from "./index-states.ts";
-import { BLOCK, Control, countStates, type Memory, Stop, shareWords, stop } from "./memory.ts";
+import {
+  BLOCK_STATES,
+  ControlIndex,
+  countStates,
+  type SearchMemory,
+  StopReason,
+  shareWords,
+  stopSearch,
+} from "./search-memory.ts";
+import {
+  AT_LIMIT,
+  countHeld,
+  DiskControl,
+  hasFullList,
+  type SpillFile,
+  SpillListIndex,
+} from "./spill-file.ts";
 import { readWords, writeWords } from "./state-file.ts";
-import { homeOf, isMarked, markOf, mixExact, ownerOf, SIZE, stateAt } from "./visited-table-source.ts";
+import {
+  hashTagSource,
+  hasMarkSource,
+  homeSlotSource,
+  markSource,
+  ownerSource,
+  stateOffsetSource,
+  TABLE_SIZE_SOURCE,
+} from "./visited-table-source.ts";
 
 /** Blocks that are read or written at once. */
 const CHUNK = 256;
@@ -24,20 +47,20 @@ type Mark = (chunk: Int32Array, from: number, to: number) => void;
 
 /** One worker's part in a spill. */
 export class Spill {
-  readonly #memory: Memory;
-  readonly #disk: Disk;
+  readonly #memory: SearchMemory;
+  readonly #disk: SpillFile;
   readonly #chunk: Int32Array;
   readonly #mark: Mark;
 
-  constructor(memory: Memory, disk: Disk) {
+  constructor(memory: SearchMemory, disk: SpillFile) {
     this.#memory = memory;
     this.#disk = disk;
-    this.#chunk = offHeap(CHUNK * BLOCK * memory.kept);
+    this.#chunk = offHeap(CHUNK * BLOCK_STATES * memory.kept);
     this.#mark = compileMark(memory, disk);
   }
 
   get pending(): number {
-    return this.#memory.control[Control.states]! - countStates(this.#memory);
+    return this.#memory.control[ControlIndex.states]! - countStates(this.#memory);
   }
 
   /** Whether a spill cannot wait for the end of the level: memory is full, or the search may have more than `maxStates`. */
@@ -46,7 +69,7 @@ export class Spill {
     // Counting costs a pass over the forgotten blocks, so it waits until more states are pending than there are such
     // blocks.
     const isWorthCounting = this.pending > this.#disk.control[DiskControl.forgotten]!;
-    return isWorthCounting && this.#memory.control[Control.states]! > maxStates;
+    return isWorthCounting && this.#memory.control[ControlIndex.states]! > maxStates;
   }
 
   get isUnderWay(): boolean {
@@ -61,10 +84,14 @@ export class Spill {
   markDuplicates(worker: number, isGivenUp: () => boolean): void {
     const { control, kept } = this.#memory;
     const forgotten = this.#disk.control[DiskControl.forgotten]!;
-    const stride = control[Control.awake]! * CHUNK;
+    const stride = control[ControlIndex.awake]! * CHUNK;
     for (let from = worker * CHUNK; from < forgotten && !isGivenUp(); from += stride) {
       const to = Math.min(forgotten, from + CHUNK);
-      readWords(this.#disk, this.#chunk.subarray(0, (to - from) * BLOCK * kept), from * BLOCK * kept);
+      readWords(
+        this.#disk,
+        this.#chunk.subarray(0, (to - from) * BLOCK_STATES * kept),
+        from * BLOCK_STATES * kept,
+      );
       this.#mark(this.#chunk, from, to);
     }
   }
@@ -74,10 +101,10 @@ export class Spill {
     const memory = this.#memory;
     for (let owner = 0; owner < memory.workers; owner++) {
       if (this.#storeList(owner)) continue;
-      stop(memory, Stop.memory);
+      stopSearch(memory, StopReason.memory);
       return;
     }
-    memory.control[Control.states] = countStates(memory);
+    memory.control[ControlIndex.states] = countStates(memory);
     if (hasFullList(this.#disk)) this.#forgetAll();
   }
 
@@ -85,20 +112,20 @@ export class Spill {
   #storeList(owner: number): boolean {
     const { arena, kept } = this.#memory;
     const { lists, listRoom, duplicates } = this.#disk;
-    const list = lists.subarray(owner * LINE);
-    if (list[List.held]! > listRoom) throw new Error("a list of held states has overflowed");
+    const list = lists.subarray(owner * CACHE_LINE_WORDS);
+    if (list[SpillListIndex.held]! > listRoom) throw new Error("a list of held states has overflowed");
     const chunk = this.#chunk;
-    const end = owner * listRoom + list[List.held]!;
-    for (let place = owner * listRoom + list[List.pendingFrom]!; place < end; ) {
+    const end = owner * listRoom + list[SpillListIndex.held]!;
+    for (let place = owner * listRoom + list[SpillListIndex.pendingFrom]!; place < end; ) {
       let count = 0;
-      for (; place < end && count < CHUNK * BLOCK; place++) {
+      for (; place < end && count < CHUNK * BLOCK_STATES; place++) {
         if ((duplicates[place >>> 5]! & (1 << place)) !== 0) continue;
         for (let i = 0; i < kept; i++) chunk[count * kept + i] = arena[place * kept + i]!;
         count++;
       }
       if (!this.#append(count, owner)) return false;
     }
-    list[List.pendingFrom] = list[List.held]!;
+    list[SpillListIndex.pendingFrom] = list[SpillListIndex.held]!;
     return true;
   }
 
@@ -106,9 +133,9 @@ export class Spill {
   #append(count: number, owner: number): boolean {
     const { control, fill, origin, kept } = this.#memory;
     const disk = this.#disk;
-    const start = control[Control.blocks]!;
-    const end = start + Math.ceil(count / BLOCK);
-    const size = BLOCK * kept;
+    const start = control[ControlIndex.blocks]!;
+    const end = start + Math.ceil(count / BLOCK_STATES);
+    const size = BLOCK_STATES * kept;
     if (4 * end * size > disk.maxBytes) return this.#fail(AT_LIMIT);
     if (end > fill.length) return false;
     try {
@@ -119,9 +146,9 @@ export class Spill {
       return this.#fail(errno);
     }
     for (let block = start; block < end; block++)
-      fill[block] = Math.min(BLOCK, count - (block - start) * BLOCK);
+      fill[block] = Math.min(BLOCK_STATES, count - (block - start) * BLOCK_STATES);
     origin.fill(owner + 1, start, end);
-    control[Control.blocks] = end;
+    control[ControlIndex.blocks] = end;
     disk.control[DiskControl.stored]! += count;
     return true;
   }
@@ -134,7 +161,7 @@ export class Spill {
   #forgetAll(): void {
     const { control, lists, duplicates } = this.#disk;
     control[DiskControl.peakHeld] = Math.max(control[DiskControl.peakHeld]!, countHeld(this.#disk));
-    control[DiskControl.forgotten] = this.#memory.control[Control.blocks]!;
+    control[DiskControl.forgotten] = this.#memory.control[ControlIndex.blocks]!;
     lists.fill(0);
     duplicates.fill(0);
     emptyTable(this.#memory);
@@ -142,29 +169,29 @@ export class Spill {
 }
 
 /** Like a look-up, this touches the slots for a whole block first, so that the cache misses overlap. */
-function compileMark(memory: Memory, disk: Disk): Mark {
+function compileMark(memory: SearchMemory, disk: SpillFile): Mark {
   const { kept, workers, slotWords } = memory;
   const words = Array.from({ length: kept }, (_, i) => `chunk[start + i * ${kept} + ${i}]`);
   const text = `"use strict";
     const { arena, table, fill, control } = memory, { duplicates } = disk;
-    const marks = new Int32Array(${BLOCK}), homes = new Int32Array(${BLOCK});
+    const marks = new Int32Array(${BLOCK_STATES}), homes = new Int32Array(${BLOCK_STATES});
     let sink = 0;
     return function markHeld(chunk, from, to) {
-      ${SIZE}
-      for (let block = from, start = 0; block < to; block++, start += ${BLOCK * kept}) {
+      ${TABLE_SIZE_SOURCE}
+      for (let block = from, start = 0; block < to; block++, start += ${BLOCK_STATES * kept}) {
         const count = fill[block];
         for (let i = 0; i < count; i++) {
-          ${mixExact(words)}
-          marks[i] = ${markOf(memory, "tag")};
-          homes[i] = ${ownerOf("tag", workers)} * ${shareWords(memory)} + ${homeOf(memory, "tag")};
+          ${hashTagSource(words)}
+          marks[i] = ${markSource(memory, "tag")};
+          homes[i] = ${ownerSource("tag", workers)} * ${shareWords(memory)} + ${homeSlotSource(memory, "tag")};
         }
         for (let i = 0; i < count; i++) sink ^= table[homes[i]];
         for (let i = 0; i < count; i++) {
           const mark = marks[i];
           for (let at = homes[i], entry; (entry = table[at]) !== 0; at += ${slotWords}) {
-            if (!(${isMarked(memory, "entry", "mark")})) continue;
-            const state = ${stateAt(memory, "entry")};
-            if (!(${every(kept, (i) => `arena[state + ${i}] === ${words[i]}`)})) continue;
+            if (!(${hasMarkSource(memory, "entry", "mark")})) continue;
+            const state = ${stateOffsetSource(memory, "entry")};
+            if (!(${everyWordSource(kept, (i) => `arena[state + ${i}] === ${words[i]}`)})) continue;
             const place = state / ${kept};
             Atomics.or(duplicates, place >>> 5, 1 << place);
             break;

@@ -1,11 +1,11 @@
 /** Reads and writes the file of a search on disk. A block never changes once it is written, so every thread may cache it. */
 
 import { readSync, writeSync } from "node:fs";
-import type { Disk } from "./disk.ts";
-import { BLOCK } from "./memory.ts";
+import { BLOCK_STATES } from "./search-memory.ts";
+import type { SpillFile } from "./spill-file.ts";
 
 /** Fills `words` from the word at `position` on.  @throws Error */
-export function readWords({ file }: Disk, words: Int32Array, position: number): void {
+export function readWords({ file }: SpillFile, words: Int32Array, position: number): void {
   for (let at = 0; at < words.byteLength; ) {
     const count = readSync(file, words, at, words.byteLength - at, 4 * position + at);
     if (count === 0) throw new Error("the file of states is cut short");
@@ -14,7 +14,7 @@ export function readWords({ file }: Disk, words: Int32Array, position: number): 
 }
 
 /** @throws NodeJS.ErrnoException */
-export function writeWords({ file }: Disk, words: Int32Array, position: number): void {
+export function writeWords({ file }: SpillFile, words: Int32Array, position: number): void {
   for (let at = 0; at < words.byteLength; )
     at += writeSync(file, words, at, words.byteLength - at, 4 * position + at);
 }
@@ -22,17 +22,17 @@ export function writeWords({ file }: Disk, words: Int32Array, position: number):
 /** Keeps the blocks that were read last. */
 export class BlockCache {
   readonly words: Int32Array;
-  readonly #disk: Disk;
+  readonly #disk: SpillFile;
   readonly #kept: number;
   /** For each entry of the cache, the block that it holds. */
   readonly #blocks: Int32Array;
 
   /** @param words room for one block or more, of states that have `kept` words */
-  constructor(disk: Disk, kept: number, words: Int32Array) {
+  constructor(disk: SpillFile, kept: number, words: Int32Array) {
     this.words = words;
     this.#disk = disk;
     this.#kept = kept;
-    this.#blocks = new Int32Array(Math.floor(words.length / (BLOCK * kept))).fill(-1);
+    this.#blocks = new Int32Array(Math.floor(words.length / (BLOCK_STATES * kept))).fill(-1);
   }
 
   /**
@@ -40,7 +40,7 @@ export class BlockCache {
    * call.
    */
   locate(position: number): number {
-    const size = BLOCK * this.#kept;
+    const size = BLOCK_STATES * this.#kept;
     const block = Math.floor(position / size);
     const place = block % this.#blocks.length;
     if (this.#blocks[place] !== block) {
@@ -56,9 +56,9 @@ export class WordsInFile {
   readonly BYTES_PER_ELEMENT = 4;
   readonly length: number;
   readonly byteLength: number;
-  readonly #disk: Disk;
+  readonly #disk: SpillFile;
 
-  constructor(disk: Disk, length: number) {
+  constructor(disk: SpillFile, length: number) {
     this.#disk = disk;
     this.length = length;
     this.byteLength = 4 * length;

@@ -3,10 +3,10 @@
  * states.
  */
 
-import { every } from "../steps/word-source.ts";
-import { Control, type Memory, type SlotLayout, shareWords } from "./memory.ts";
+import { everyWordSource } from "../steps/word-source.ts";
+import { ControlIndex, type SearchMemory, type SlotLayout, shareWords } from "./search-memory.ts";
 
-/** The rounds of {@link mixTiny}: each XORs one half with a hash of the other. */
+/** The rounds of {@link tinyTagSource}: each XORs one half with a hash of the other. */
 const ROUNDS = [
   "h = Math.imul(y ^ 0x5bd1e995, 0x9e3779b1); x ^= (h ^ (h >>> 15)) & 0x7fffffff;",
   "h = Math.imul(x + 0x3c6ef372, 0x85ebca6b); y ^= (h ^ (h >>> 13)) & 0x7fffffff;",
@@ -19,14 +19,14 @@ const ROUNDS = [
  * mixes its two 31-bit words, so equal entries are equal states. Both words get a set bit, which tells them from an
  * empty slot.
  */
-export function mixTiny(words: number): string {
+export function tinyTagSource(words: number): string {
   return `
     let x = w[0], y = ${words === 2 ? "w[1]" : "0"}, h;
     ${ROUNDS.join(" ")}
     const tag = (y << 1) | 1, rest = x | 0x80000000;`;
 }
 
-/** Generates the inverse of {@link mixTiny}. */
+/** Generates the inverse of {@link tinyTagSource}. */
 function unmixTiny(tag: string, rest: string): string {
   return `
     let x = ${rest} & 0x7fffffff, y = ${tag} >>> 1, h;
@@ -37,7 +37,7 @@ function unmixTiny(tag: string, rest: string): string {
  * Generates `tag`, a 32-bit hash of some words. Its top bits select the home slot; states with equal tags are compared
  * in full.
  */
-export function mixExact(words: readonly string[]): string {
+export function hashTagSource(words: readonly string[]): string {
   return `
     let h = 0x2545f491;
     ${words.map((word) => `h = Math.imul(h ^ ${word}, 0x9e3779b1); h ^= h >>> 15;`).join(" ")}
@@ -49,44 +49,49 @@ export function mixExact(words: readonly string[]): string {
  * Generates the offset of a tag's home slot in a share, from its top bits. `shift` and `factor` encode the size of the
  * share.
  */
-export function homeOf({ slotWords }: SlotLayout, tag: string, shift = "shift", factor = "factor"): string {
+export function homeSlotSource(
+  { slotWords }: SlotLayout,
+  tag: string,
+  shift = "shift",
+  factor = "factor",
+): string {
   return slotWords === 2
     ? `((${tag} >>> ${shift}) << 1)`
     : `(Math.imul(${tag} >>> 2, ${factor}) >>> (${shift} - 1))`;
 }
 
 /** Declares `shift` and `factor` for the current size of the table. */
-export const SIZE = `const shift = 32 - control[${Control.tableBits}], factor = 2 + control[${Control.tableHalf}];`;
+export const TABLE_SIZE_SOURCE = `const shift = 32 - control[${ControlIndex.tableBits}], factor = 2 + control[${ControlIndex.tableHalf}];`;
 
 /** Generates code that recovers `tag` from the first word of a slot. */
-export function tagAt(layout: SlotLayout, entry: string): string {
+export function slotTagSource(layout: SlotLayout, entry: string): string {
   if (layout.slotWords === 2) return `const tag = ${entry};`;
   const words = Array.from({ length: layout.kept }, (_, i) => `arena[state + ${i}]`);
-  return `const state = ${stateAt(layout, entry)}; ${mixExact(words)}`;
+  return `const state = ${stateOffsetSource(layout, entry)}; ${hashTagSource(words)}`;
 }
 
 /**
  * Generates a tag's *mark*, the part that the first word of a slot stores: all of it, or the bits that fit above the
  * index.
  */
-export function markOf({ slotWords, indexBits }: SlotLayout, tag: string): string {
+export function markSource({ slotWords, indexBits }: SlotLayout, tag: string): string {
   return slotWords === 2 ? tag : `((${tag} >>> 3) << ${indexBits})`;
 }
 
 /** Generates a test whether the first word of a slot has this mark. */
-export function isMarked({ slotWords, indexBits }: SlotLayout, entry: string, mark: string): string {
+export function hasMarkSource({ slotWords, indexBits }: SlotLayout, entry: string, mark: string): string {
   return slotWords === 2 ? `${entry} === ${mark}` : `((${entry} ^ ${mark}) >>> ${indexBits}) === 0`;
 }
 
 /** Generates the arena offset of the state in the slot at `at`, whose first word is `entry`. */
-export function stateAt({ slotWords, indexBits, kept }: SlotLayout, entry: string): string {
+export function stateOffsetSource({ slotWords, indexBits, kept }: SlotLayout, entry: string): string {
   return slotWords === 2
     ? `(table[at + 1] - 1) * ${kept}`
     : `((${entry} & ${2 ** indexBits - 1}) - 1) * ${kept}`;
 }
 
 /** Generates code that writes `mark` and `index` into the slot at `at`. */
-export function enterSource({ slotWords }: SlotLayout): string {
+export function writeSlotSource({ slotWords }: SlotLayout): string {
   return slotWords === 2 ? "table[at] = mark; table[at + 1] = index + 1;" : "table[at] = mark | (index + 1);";
 }
 
@@ -96,7 +101,7 @@ export function isTiny({ slotWords, kept }: SlotLayout): boolean {
 }
 
 /** Generates the worker that owns a tag. It does not use the top bits, which select the slot within the share. */
-export function ownerOf(tag: string, workers: number): string {
+export function ownerSource(tag: string, workers: number): string {
   return workers === 1 ? "0" : `(${tag} >>> 1) % ${workers}`;
 }
 
@@ -126,8 +131,8 @@ export function entrySource(layout: SlotLayout): {
 }
 
 export interface LookUpOptions {
-  readonly memory: Memory;
-  /** Look-ups end once the reason to stop is at least this `Stop`. */
+  readonly memory: SearchMemory;
+  /** Look-ups end once the reason to stop is at least this `StopReason`. */
   readonly dropsFrom: number;
 }
 
@@ -140,22 +145,22 @@ export function lookUpSource({ memory, dropsFrom }: LookUpOptions): string {
   const { kept, slotWords } = memory;
   const isInSlot = isTiny(memory);
   const entry = entryWords(memory);
-  const home = (tag: string): string => `share + ${homeOf(memory, tag)}`;
+  const home = (tag: string): string => `share + ${homeSlotSource(memory, tag)}`;
   const isKnown = isInSlot
     ? "other === mark && table[at + 1] === mail[e + 1]"
-    : `${isMarked(memory, "other", "mark")} && isAt(${stateAt(memory, "other")}, e)`;
+    : `${hasMarkSource(memory, "other", "mark")} && isAt(${stateOffsetSource(memory, "other")}, e)`;
   const prefetch = isInSlot
     ? ""
     : `for (let e = from; e < end; e += ${entry}) {
         const at = ${home("mail[e]")}, other = table[at];
-        if (other !== 0 && ${isMarked(memory, "other", markOf(memory, "(mail[e] | 1)"))}) touched ^= arena[${stateAt(memory, "other")}];
+        if (other !== 0 && ${hasMarkSource(memory, "other", markSource(memory, "(mail[e] | 1)"))}) touched ^= arena[${stateOffsetSource(memory, "other")}];
       }`;
-  const enter = isInSlot ? "table[at] = mark; table[at + 1] = mail[e + 1];" : enterSource(memory);
-  return `function isAt(state, e) { return ${every(kept, (i) => `arena[state + ${i}] === mail[e + ${i + 1}]`)}; }
+  const enter = isInSlot ? "table[at] = mark; table[at + 1] = mail[e + 1];" : writeSlotSource(memory);
+  return `function isAt(state, e) { return ${everyWordSource(kept, (i) => `arena[state + ${i}] === mail[e + ${i + 1}]`)}; }
   function lookUp(from, n, sender, owner) {
-    if (control[${Control.stop}] >= ${dropsFrom}) return;
+    if (control[${ControlIndex.stop}] >= ${dropsFrom}) return;
     const share = ${memory.workers === 1 ? 0 : `owner * ${shareWords(memory)}`}, end = from + n * ${entry};
-    ${SIZE}
+    ${TABLE_SIZE_SOURCE}
     let touched = 0;
     for (let e = from; e < end; e += ${entry}) {
       const at = ${home("mail[e]")};
@@ -166,7 +171,7 @@ export function lookUpSource({ memory, dropsFrom }: LookUpOptions): string {
     let added = 0, news = 0;
     for (let e = from; e < end; e += ${entry}) {
       const tag = mail[e] | 1;
-      const mark = ${markOf(memory, "tag")};
+      const mark = ${markSource(memory, "tag")};
       for (let at = ${home("tag")}; ; at += ${slotWords}) {
         const other = table[at];
         if (other === 0) {
@@ -180,7 +185,7 @@ export function lookUpSource({ memory, dropsFrom }: LookUpOptions): string {
         if (${isKnown}) break;
       }
     }
-    if (added > 0) Atomics.add(control, ${Control.states}, added);
+    if (added > 0) Atomics.add(control, ${ControlIndex.states}, added);
     for (let i = 0; i < news; i++) reportState(fresh[i]);
   }`;
 }

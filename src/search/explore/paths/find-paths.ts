@@ -5,15 +5,20 @@
 
 import { Breach } from "../../../modelling/model/audit/breach.ts";
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
-import { type Instance, pack } from "../../../modelling/model/instance.ts";
-import { isSameState, type PlainStep, steps, stepsOf } from "../../../modelling/model/plain.ts";
-import type { Memory } from "../kernel/memory.ts";
-import { canonicalizerOf, type Merging, resetOf } from "../kernel/merging.ts";
+import { type Instance, packState } from "../../../modelling/model/instance.ts";
+import {
+  enabledSteps,
+  isSameState,
+  type PlainStep,
+  stepsOfTransition,
+} from "../../../modelling/model/plain.ts";
+import { canonicalizerOf, deadValueResetter, type MergeOptions } from "../kernel/merge-options.ts";
+import type { SearchMemory } from "../kernel/search-memory.ts";
 import { shortestExchanges } from "../reduce/shortest-exchanges.ts";
 import type { Canonicalizer } from "../reduce/symmetry.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
+import { BackwardPathFinder, type PathNode } from "./backward-path-finder.ts";
 import type { Interruptible } from "./interruptible.ts";
-import { type PathNode, PathsBack } from "./paths-back.ts";
 
 /** A shortest path to a state, as plain data. */
 export interface Path {
@@ -27,15 +32,15 @@ export class Disagreement extends Error {
 }
 
 /** The end of a requested path: a state at a depth, and perhaps one more step by a given action. */
-export interface Goal {
+export interface PathGoal {
   readonly depth: number;
   readonly state: Int32Array;
   readonly step: { readonly action: number; readonly after: Int32Array } | undefined;
 }
 
 /** What path reconstruction needs from a search. */
-interface Searched extends Merging {
-  readonly memory: Memory;
+interface Searched extends MergeOptions {
+  readonly memory: SearchMemory;
 }
 
 /** The state that the replayed run has at a node. Where states are merged, the node's own state is only its representative. */
@@ -54,28 +59,28 @@ interface Visit {
  */
 export class Paths {
   readonly #instance: Instance;
-  readonly #merging: Merging;
-  readonly #nodes: ReadonlyMap<Goal, PathNode>;
-  readonly #waysBack: PathsBack;
+  readonly #merging: MergeOptions;
+  readonly #nodes: ReadonlyMap<PathGoal, PathNode>;
+  readonly #waysBack: BackwardPathFinder;
   readonly #visits = new Map<PathNode, Visit>();
   readonly #words: Int32Array;
   readonly #reset: (() => void) | undefined;
   #canonicalizer: Canonicalizer | undefined;
   #steps: EnabledSteps | undefined;
 
-  constructor(instance: Instance, searched: Searched, goals: readonly Goal[]) {
+  constructor(instance: Instance, searched: Searched, goals: readonly PathGoal[]) {
     this.#instance = instance;
     this.#merging = searched;
     this.#words = new Int32Array(instance.words);
-    this.#reset = resetOf(instance, this.#words, searched);
+    this.#reset = deadValueResetter(instance, this.#words, searched);
     this.#nodes = new Map(
       goals.map((goal) => [goal, { state: goal.state, depth: goal.depth, before: undefined }]),
     );
-    this.#waysBack = new PathsBack(instance, searched, [...this.#nodes.values()]);
+    this.#waysBack = new BackwardPathFinder(instance, searched, [...this.#nodes.values()]);
   }
 
   /** The path to one of the goals.  @throws Disagreement if the plain implementation cannot follow. */
-  *to(goal: Goal): Interruptible<Path> {
+  *to(goal: PathGoal): Interruptible<Path> {
     const end = this.#nodes.get(goal)!;
     yield* this.#waysBack.find(end);
     const nodes: PathNode[] = [];
@@ -177,7 +182,7 @@ export class Paths {
       return this.#words.join();
     };
     const sought = resetText(state);
-    return (other) => resetText(pack(this.#instance, other)) === sought;
+    return (other) => resetText(packState(this.#instance, other)) === sought;
   }
 }
 
@@ -193,7 +198,7 @@ const sameAs =
  * action that `actions` names at that position, if any.
  * @throws Disagreement if the plain implementation cannot follow.
  */
-export function* following(
+export function* replayStates(
   instance: Instance,
   [first, ...rest]: readonly object[],
   actions: readonly (string | undefined)[] = [],
@@ -215,7 +220,7 @@ export function* following(
 
 /** The initial state of the plain implementation that is sought. */
 function* firstState(instance: Instance, isSought: IsSought): Interruptible<object> {
-  for (const { after } of stepsOf(instance, instance.init, instance.root.initial)) {
+  for (const { after } of stepsOfTransition(instance, instance.init, instance.root.initial)) {
     if (isSought(after)) return after;
     yield;
   }
@@ -225,7 +230,8 @@ function* firstState(instance: Instance, isSought: IsSought): Interruptible<obje
 /** The first step to a state that is sought, by an action if one is given; −1 means any. */
 function followStep(instance: Instance, from: object, isSought: IsSought, action: number): PlainStep {
   const named = instance.transitions[action];
-  const enabled = named === undefined ? steps(instance, from) : stepsOf(instance, named, from);
+  const enabled =
+    named === undefined ? enabledSteps(instance, from) : stepsOfTransition(instance, named, from);
   for (const step of enabled) if (isSought(step.after)) return step;
   throw new Disagreement("the plain implementation has no step where the packed one took one");
 }

@@ -25,7 +25,7 @@ export class Interrupted extends Error {
 const SLICE_MILLISECONDS = 30;
 
 /** Runs the work to its end without interruption. */
-export function finish<T>(work: Interruptible<T>): T {
+export function runToCompletion<T>(work: Interruptible<T>): T {
   for (;;) {
     const { done, value } = work.next();
     if (done) return value as T;
@@ -37,7 +37,7 @@ export function finish<T>(work: Interruptible<T>): T {
  * work at each yield. The work may catch it and return a partial result.
  * @throws Interrupted if it does not
  */
-export async function finishUnless<T>(work: Interruptible<T>, signal: AbortSignal): Promise<T> {
+export async function runUntilAborted<T>(work: Interruptible<T>, signal: AbortSignal): Promise<T> {
   let since = performance.now();
   let next = work.next();
   while (!next.done) {
@@ -50,13 +50,13 @@ export async function finishUnless<T>(work: Interruptible<T>, signal: AbortSigna
   return next.value;
 }
 
-/** Like {@link finishUnless}, for work without partial results: `undefined` if it was interrupted. */
-export async function unlessInterrupted<T>(
+/** Like {@link runUntilAborted}, for work without partial results: `undefined` if it was interrupted. */
+export async function resultUnlessAborted<T>(
   work: Interruptible<T>,
   signal: AbortSignal,
 ): Promise<T | undefined> {
   try {
-    return await finishUnless(work, signal);
+    return await runUntilAborted(work, signal);
   } catch (error) {
     if (error instanceof Interrupted) return undefined;
     throw error;

@@ -25,24 +25,24 @@ export interface Findings {
 }
 
 /** The key that counts the terminal states on which an `atEnd` property was evaluated: an event with an empty name. */
-export const endsOf = (property: string): string => eventName(property, "");
+export const terminalCountKey = (property: string): string => eventName(property, "");
 
 /**
  * The key that counts a detail reported by steps: an event of no property. The empty detail marks steps that were not
  * counted.
  */
-export const toldAs = (what: string): string => eventName("", what);
+export const detailCountKey = (what: string): string => eventName("", what);
 
 /** The key that is above 0 once a property has compared a log or an answer with a view. Unlike an event, it has no slash. */
-export const COMPARED = "compared";
+export const VIEW_COMPARED_KEY = "compared";
 
 /** Receives a finding. */
-export type Found = (finding: Omit<Finding, "property">) => void;
+export type OnFinding = (finding: Omit<Finding, "property">) => void;
 /** Adds `times` to the count of an event. `finding` is given if the step may be the event's first occurrence. */
-export type Seen = (event: string, times: number, finding?: Omit<Finding, "property">) => void;
+export type CountEvent = (event: string, times: number, finding?: Omit<Finding, "property">) => void;
 
 /** Keeps a finding if it is the least of its property. */
-export function keep(instance: Instance, findings: Map<string, Finding>, finding: Finding): void {
+export function keepLeastFinding(instance: Instance, findings: Map<string, Finding>, finding: Finding): void {
   const known = findings.get(finding.property);
   if (known === undefined || compareFindings(instance, finding, known) < 0)
     findings.set(finding.property, finding);
@@ -61,6 +61,6 @@ export function compareFindings(instance: Instance, a: Finding, b: Finding): num
 /** The least finding of each property. */
 export function leastFindings(instance: Instance, findings: readonly Finding[]): Finding[] {
   const least = new Map<string, Finding>();
-  for (const finding of findings) keep(instance, least, finding);
+  for (const finding of findings) keepLeastFinding(instance, least, finding);
   return [...least.values()];
 }

@@ -6,10 +6,10 @@
  * "tested", or to a node with more fields. Fields count in all rows, since a permutation moves bits from row to row.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { bitsOf, meets, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
-import { type Images, mixHash } from "./images.ts";
+import { bitsIntersect, bitsOf, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
+import { mixHash, type PermutedStates } from "./permuted-states.ts";
 import { leavesIn } from "./symmetry.ts";
 
 /** Some fields of the state. */
@@ -26,7 +26,7 @@ const TABLE_BITS = 19;
 /** No node leads back to the one without fields, so its id is free to mean this. */
 const TESTED = 0;
 
-export class Cases {
+export class SymmetryCases {
   readonly #words: number;
   /** The bits of each field. */
   readonly #fields: readonly WordMasks[];
@@ -40,7 +40,7 @@ export class Cases {
     const masks = new Map<string, Int32Array>();
     for (const { type, address, pattern } of leavesIn(instance))
       type.mark(
-        entry(masks, pattern, () => new Int32Array(instance.words)),
+        getOrCreate(masks, pattern, () => new Int32Array(instance.words)),
         address,
       );
     this.#words = instance.words;
@@ -63,7 +63,7 @@ export class Cases {
   }
 
   /** Notes the first `count` images of a test that has passed, and has `accessed` these bits. */
-  add(tree: number, { all, length }: Images, count: number, accessed: Int32Array): void {
+  add(tree: number, { all, length }: PermutedStates, count: number, accessed: Int32Array): void {
     const [table, needed] = [this.#table, this.#having(accessed)];
     for (let from = 0; from < count * length; from += length) {
       for (let fields: Fields | undefined = this.#byId[0]!; fields !== undefined; ) {
@@ -88,16 +88,16 @@ export class Cases {
 
   #having(accessed: Int32Array): Fields {
     let fields = this.#byId[0]!;
-    for (const one of this.#singles) if (meets(one.bits, accessed)) fields = this.#union(fields, one);
+    for (const one of this.#singles) if (bitsIntersect(one.bits, accessed)) fields = this.#union(fields, one);
     return fields;
   }
 
   #union(one: Fields, other: Fields): Fields {
-    return one.unions.get(other) ?? entry(one.unions, other, () => this.#named(one.set | other.set));
+    return one.unions.get(other) ?? getOrCreate(one.unions, other, () => this.#named(one.set | other.set));
   }
 
   #named(set: bigint): Fields {
-    return entry(this.#bySet, set, () => {
+    return getOrCreate(this.#bySet, set, () => {
       const chosen = this.#fields.filter((_, i) => (set >> BigInt(i)) & 1n);
       const masks = new Int32Array(this.#words);
       for (const { word, mask } of chosen.flat()) masks[word]! |= mask;

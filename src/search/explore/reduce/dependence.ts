@@ -1,22 +1,22 @@
 /** Computes the dependence relation between moves from the overlap of their footprints. */
 
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
-import type { Footprints, Moves } from "../steps/moves.ts";
+import type { Footprints, MoveRecorder } from "../steps/move-recorder.ts";
 
 /** A set of moves, one bit each. */
 export type MoveSet = Int32Array;
 
-export function has(set: MoveSet, move: number): boolean {
+export function hasMove(set: MoveSet, move: number): boolean {
   return ((set[move >> 5]! >>> (move & 31)) & 1) === 1;
 }
 
-export function add(set: MoveSet, move: number): void {
+export function addMove(set: MoveSet, move: number): void {
   set[move >> 5]! |= 1 << move;
 }
 
 /** For each move, finds the other moves that can affect it. */
 export class Dependence {
-  readonly #moves: Moves;
+  readonly #moves: MoveRecorder;
   readonly #footprints: Footprints;
   readonly #words: number;
   /** For each bit, the moves that need it or draw from it, read it, write it, and add it. */
@@ -25,7 +25,7 @@ export class Dependence {
   readonly #writing: readonly MoveSet[];
   readonly #adding: readonly MoveSet[];
 
-  constructor(moves: Moves, footprints: Footprints, words: number) {
+  constructor(moves: MoveRecorder, footprints: Footprints, words: number) {
     this.#footprints = footprints;
     this.#moves = moves;
     this.#words = words;
@@ -99,7 +99,7 @@ export class Dependence {
   #byBit(bitsOf: (move: number) => Int32Array): MoveSet[] {
     const moves = Array.from({ length: 32 * this.#words }, () => this.#none());
     for (const move of this.#moves.moves.keys())
-      for (const bit of bitsIn(bitsOf(move))) add(moves[bit]!, move);
+      for (const bit of bitsIn(bitsOf(move))) addMove(moves[bit]!, move);
     return moves;
   }
 

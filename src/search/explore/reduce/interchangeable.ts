@@ -11,13 +11,13 @@
 
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
 import { isProgram } from "../../../modelling/model/generated-parts.ts";
-import { type Instance, pack, propertiesNamed } from "../../../modelling/model/instance.ts";
+import { type Instance, packState, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { initialStates } from "../../../modelling/model/plain.ts";
-import { isOfRuns } from "../../../modelling/model/property.ts";
+import { isLivenessProperty } from "../../../modelling/model/property.ts";
 import { BrokenRename } from "../../../modelling/schema/types/interned.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
-import { sample, stepsOf } from "../steps/sample.ts";
-import { affordable, allGroups, type IdGroup, namesOf, sortable } from "./symmetry.ts";
+import { sampleStates, successorsUnlessThrown } from "../steps/sample.ts";
+import { affordableGroups, allGroups, type IdGroup, idNamesOf, truncateIfUnsortable } from "./symmetry.ts";
 import { SymmetryTest } from "./symmetry-test.ts";
 
 /** How many states from random walks are tested before a search. */
@@ -47,7 +47,7 @@ export function findSymmetry(
 ): readonly IdGroup[] {
   requireRenamable(instance, properties, "symmetry");
   const { groups, refused } = requireSymmetry(instance, () => findInterchangeable(instance, properties));
-  const usable = affordable(groups.map((group) => sortable(instance, group)));
+  const usable = affordableGroups(groups.map((group) => truncateIfUnsortable(instance, group)));
   if (usable.length > 0) return usable;
   const lack =
     instance.model.asymmetry ??
@@ -59,7 +59,7 @@ export function findSymmetry(
 /** @throws NoSymmetry, which names the `reduction`, if the properties or the kind of model rule out exchanging ids */
 export function requireRenamable(instance: Instance, properties: readonly string[], reduction: string): void {
   const refusal = `${instance.model.name}: --reduce ${reduction} is not possible`;
-  const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
+  const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isLivenessProperty(property));
   if (ofRuns !== undefined)
     throw new NoSymmetry(
       `${refusal} with ${ofRuns[0]}, a liveness property, which tells ids apart; ${OTHER_PROPERTIES}`,
@@ -108,14 +108,16 @@ function findInterchangeable(
   if (isProgram(instance)) return { groups, refused: [] };
   const test = new SymmetryTest(instance, groups, properties);
   const reasons = new Array<string | undefined>(test.count);
-  const first = initialStates(instance).map((state) => pack(instance, state));
+  const first = initialStates(instance).map((state) => packState(instance, state));
   for (const exchange of reasons.keys()) {
     reasons[exchange] = appendAdvice(test.firstStates(exchange, first), MORE_FIRST_STATES);
     reasons[exchange] ??= appendAdvice(test.firstViews(exchange, first), OTHER_PROPERTIES);
   }
   const steps = new EnabledSteps(instance);
-  const starts = first.slice(0, SAMPLES_FOR_PROPERTIES).filter((state) => stepsOf(steps, state));
-  const states = sample(steps, first, SAMPLES);
+  const starts = first
+    .slice(0, SAMPLES_FOR_PROPERTIES)
+    .filter((state) => successorsUnlessThrown(steps, state));
+  const states = sampleStates(steps, first, SAMPLES);
   const interval = Math.ceil(states.length / SAMPLES_FOR_PROPERTIES);
   for (const [i, state] of [...starts, ...states].entries()) {
     const isAsked = i < starts.length || i % interval === 0;
@@ -146,7 +148,7 @@ function split(
       kept.push({ sort, first: start, size: id + 1 - start });
       start = id + 1;
       if (reason !== undefined) {
-        const names = namesOf(instance, { sort, first: id, size: 2 }).join(" and ");
+        const names = idNamesOf(instance, { sort, first: id, size: 2 }).join(" and ");
         refused.push(`${names} are not interchangeable: ${reason}`);
       }
     }

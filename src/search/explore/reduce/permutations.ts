@@ -3,13 +3,13 @@
 type Groups = readonly { readonly size: number }[];
 
 /** A way through permutations: for each one, the exchanges that lead there from the one before. */
-export type Tour = readonly (readonly number[])[];
+export type SwapSequence = readonly (readonly number[])[];
 
 export const countPermutations = (groups: Groups): number =>
   groups.reduce((count, { size }) => count * factorial(size), 1);
 
 /** Exchanges that lead through all permutations of the groups from the one with the index `from` on. */
-export function allChanges(groups: Groups, from = 0): readonly number[] {
+export function allPermutationSwaps(groups: Groups, from = 0): readonly number[] {
   let changes: number[] = [];
   // After each change of this group, the earlier groups run through all their permutations again.
   for (const { size, offset } of groupsWithOffsets(groups).slice(from))
@@ -18,11 +18,11 @@ export function allChanges(groups: Groups, from = 0): readonly number[] {
 }
 
 /** Each single exchange: every stop of this tour undoes the one before. */
-export const neighbours = (exchanges: number): Tour =>
+export const adjacentSwaps = (exchanges: number): SwapSequence =>
   Array.from({ length: exchanges }, (_, exchange) => (exchange === 0 ? [0] : [exchange - 1, exchange]));
 
 /** A random permutation and its rotations, so that each id takes each place.  @param random draws a number below another */
-export function randomTour(groups: Groups, random: (below: number) => number): Tour {
+export function randomSwapSequence(groups: Groups, random: (below: number) => number): SwapSequence {
   const [shuffle, rotation]: [number[], number[]] = [[], []];
   for (const { size, offset } of groupsWithOffsets(groups))
     for (let id = 1; id < size; id++) {

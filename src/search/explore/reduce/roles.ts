@@ -3,13 +3,13 @@
  * does as an acceptor does not depend on its ballots: the ids can be exchanged in the fields of that role alone.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { bitsOf, differ, maskOf } from "../../../modelling/schema/drafts/bits.ts";
+import { bitsOf, differInBits, maskOf } from "../../../modelling/schema/drafts/bits.ts";
 import { indexSite, type MovedIds, sitesOf } from "../../../modelling/schema/moved-ids.ts";
 import { sortsOf } from "../../../modelling/schema/renaming.ts";
 import { EnabledSteps, type Successor } from "../steps/enabled-steps.ts";
-import { firstStates, sample, stepsOf } from "../steps/sample.ts";
+import { firstStates, sampleStates, successorsUnlessThrown } from "../steps/sample.ts";
 import {
   findSymmetry,
   isInterchangeable,
@@ -17,7 +17,13 @@ import {
   requireRenamable,
   requireSymmetry,
 } from "./interchangeable.ts";
-import { affordable, Canonicalizer, type IdGroup, idsOf, sortable } from "./symmetry.ts";
+import {
+  affordableGroups,
+  Canonicalizer,
+  type IdGroup,
+  movedIdsOf,
+  truncateIfUnsortable,
+} from "./symmetry.ts";
 
 /** All subsets of a sort's bundles of sites are tried, if it has at most so many. */
 const MAX_BUNDLES = 13;
@@ -46,20 +52,21 @@ export function findRoles(
     );
   }
   for (const { name: sort, size } of instance.model.asymmetry === undefined ? sortsOf(instance.root) : []) {
-    const whole = sortable(instance, { sort, first: 0, size });
+    const whole = truncateIfUnsortable(instance, { sort, first: 0, size });
     if (groups.some((group) => group.sort === sort && group.size === whole.size)) continue;
     const role = requireSymmetry(instance, () => roleOf(instance, properties, whole));
-    if (role !== undefined) groups = affordable([...groups.filter((group) => group.sort !== sort), role]);
+    if (role !== undefined)
+      groups = affordableGroups([...groups.filter((group) => group.sort !== sort), role]);
   }
   if (groups.length === 0) throw refusal;
   return groups;
 }
 
 function roleOf(instance: Instance, properties: readonly string[], group: IdGroup): IdGroup | undefined {
-  const ids = idsOf(instance, group);
+  const ids = movedIdsOf(instance, group);
   const all = sitesOf(ids.leaves, ids.sort);
   const steps = new EnabledSteps(instance);
-  const samples = sample(steps, firstStates(instance), SAMPLES).map((state) => ({
+  const samples = sampleStates(steps, firstStates(instance), SAMPLES).map((state) => ({
     state,
     steps: steps.of(state),
   }));
@@ -73,7 +80,7 @@ function roleOf(instance: Instance, properties: readonly string[], group: IdGrou
   let tested = 0;
   for (const sites of subsets.sort((a, b) => b.length - a.length)) {
     if (!trial.passes(sites)) continue;
-    const role = sortable(instance, { ...group, sites });
+    const role = truncateIfUnsortable(instance, { ...group, sites });
     if (isInterchangeable(instance, properties, role)) return role;
     if (++tested === MAX_TESTED) break;
   }
@@ -98,11 +105,12 @@ function bundlesOf(ids: MovedIds, samples: readonly Sample[]): string[][] {
   const isTogether = new Map<string, { readonly sites: readonly string[]; is: boolean }>();
   for (const { state, steps } of samples)
     for (const { action, after } of steps) {
-      const changed = inRows.filter(({ bits }) => differ(bits, state, after));
+      const changed = inRows.filter(({ bits }) => differInBits(bits, state, after));
       for (const one of changed)
         for (const other of changed) {
           const sites = [one.site, other.site];
-          entry(isTogether, `${action} ${sites}`, () => ({ sites, is: true })).is &&= one.id === other.id;
+          getOrCreate(isTogether, `${action} ${sites}`, () => ({ sites, is: true })).is &&=
+            one.id === other.id;
         }
     }
   let bundles = sitesOf(ids.leaves, ids.sort).map((site) => [site]);
@@ -152,7 +160,7 @@ class Trial {
       };
       const mirrored = mirror(state);
       changes ||= mirrored.some((word, i) => word !== state[i]);
-      const found = stepsOf(this.#steps, mirrored);
+      const found = successorsUnlessThrown(this.#steps, mirrored);
       if (found?.length !== steps.length) return true;
       return textOf(found) !== textOf(steps.map(({ action, after }) => ({ action, after: mirror(after) })));
     });

@@ -15,12 +15,12 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Address, BitPosition } from "../../../modelling/schema/drafts/layout.ts";
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
 import { RowsPlace } from "../../../modelling/schema/types/array.ts";
-import { part, RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { fieldAddress, RecordPlace } from "../../../modelling/schema/types/record.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { NodeType, RangeType } from "../../../modelling/schema/types/values.ts";
-import { type Footprints, Moves } from "../steps/moves.ts";
+import { type Footprints, MoveRecorder } from "../steps/move-recorder.ts";
 import { type BitRange, PartialEvaluator } from "../steps/partial-evaluator.ts";
-import { add, Dependence, has, type MoveSet } from "./dependence.ts";
+import { addMove, Dependence, hasMove, type MoveSet } from "./dependence.ts";
 import { symmetricFootprints } from "./symmetric-footprints.ts";
 import { Canonicalizer, type IdGroup } from "./symmetry.ts";
 
@@ -76,7 +76,7 @@ export class StubbornSteps {
   isOutdated = false;
   /** The steps to take, as indices into those of {@link moves}. */
   readonly chosen: number[] = [];
-  readonly moves: Moves;
+  readonly moves: MoveRecorder;
   readonly #words: number;
   readonly #fields: readonly Field[];
   readonly #lowered: boolean[];
@@ -114,7 +114,7 @@ export class StubbornSteps {
     this.#image = new Int32Array(words);
     this.#exchanges = groups.length > 0 ? new Canonicalizer(instance, this.#image, groups).exchanges : [];
     this.#words = words;
-    this.moves = new Moves(instance, order.footprints);
+    this.moves = new MoveRecorder(instance, order.footprints);
     const { moves } = this.moves;
     this.#fields = this.#places.flatMap(fieldAt);
     this.#lowered = this.#fields.map((_, i) => order.lowered?.[i] ?? false);
@@ -125,7 +125,7 @@ export class StubbornSteps {
       const from = Array.from({ length: field.type.size }, fresh);
       for (const move of moves.keys()) {
         const least = this.#blockedFrom(evaluator, move, field);
-        for (let code = least; code < from.length; code++) add(from[code]!, move);
+        for (let code = least; code < from.length; code++) addMove(from[code]!, move);
       }
       return { field, from };
     });
@@ -200,8 +200,8 @@ export class StubbornSteps {
     this.#ineligible.fill(0);
     for (let step = 0; step < moves.count; step++) {
       this.#watch(step);
-      add(this.#enabled, moves.found[step]!);
-      if (this.#isVisible(step) || !this.#progresses(step)) add(this.#ineligible, moves.found[step]!);
+      addMove(this.#enabled, moves.found[step]!);
+      if (this.#isVisible(step) || !this.#progresses(step)) addMove(this.#ineligible, moves.found[step]!);
     }
     this.#findBlocked();
     this.#choose();
@@ -229,7 +229,8 @@ export class StubbornSteps {
   #take(): void {
     const { moves, chosen } = this;
     chosen.length = 0;
-    for (let step = 0; step < moves.count; step++) if (has(this.#set, moves.found[step]!)) chosen.push(step);
+    for (let step = 0; step < moves.count; step++)
+      if (hasMove(this.#set, moves.found[step]!)) chosen.push(step);
   }
 
   /** Makes the current set the stubborn closure of `seed`.  @returns `false` if it would contain an ineligible move */
@@ -238,16 +239,16 @@ export class StubbornSteps {
     const [set, done, enabled] = [this.#set, this.#done, this.#enabled];
     set.fill(0);
     done.fill(0);
-    if (has(this.#ineligible, seed)) return false;
-    add(set, seed);
+    if (hasMove(this.#ineligible, seed)) return false;
+    addMove(set, seed);
     for (let isOpen = true; isOpen; ) {
       isOpen = false;
       for (let i = 0; i < set.length; i++) {
         for (let open = set[i]! & ~done[i]!; open !== 0; open = set[i]! & ~done[i]!) {
           isOpen = true;
           const move = (i << 5) + 31 - Math.clz32(open & -open);
-          add(done, move);
-          const isEnabled = has(enabled, move);
+          addMove(done, move);
+          const isEnabled = hasMove(enabled, move);
           const { needs, isSeveral } = moves[move]!;
           if (isEnabled && !this.#include(this.#conflicts[move]!)) return false;
           if (isEnabled && !isSeveral) continue;
@@ -356,7 +357,7 @@ interface PlaceAt {
 /** The leaf fields of a type, found by descending through records and arrays of places. */
 function placesIn(type: AnyType, address: Address): PlaceAt[] {
   if (type instanceof RecordPlace)
-    return type.fields.flatMap(([name, field]) => placesIn(field as AnyType, part(address, name)));
+    return type.fields.flatMap(([name, field]) => placesIn(field as AnyType, fieldAddress(address, name)));
   if (type instanceof RowsPlace)
     return (address as readonly Address[]).flatMap((row) => placesIn(type.row, row));
   return [{ type, address }];

@@ -1,18 +1,24 @@
 /** The things whose symmetry is tested: single actions and properties. Each is run on the images of a state or a step. */
 
-import { entry } from "../../../base/entry.ts";
-import { type Instance, locate } from "../../../modelling/model/instance.ts";
-import { isFine, isWitness, type Property, type Refines, viewIn } from "../../../modelling/model/property.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { addressOfPart, type Instance } from "../../../modelling/model/instance.ts";
+import {
+  isPassingAnswer,
+  isWitness,
+  type Property,
+  type Refines,
+  viewIn,
+} from "../../../modelling/model/property.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import { checkFirstView, checkViewStep } from "../../../modelling/model/violation.ts";
 import { DictionaryFull } from "../../../modelling/schema/types/interned.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { StateMemo } from "../steps/memo.ts";
-import { View, viewsOf } from "../steps/view.ts";
+import { PackedView, packedViewsOf } from "../steps/packed-view.ts";
 import { offHeap } from "../steps/words.ts";
-import type { Images } from "./images.ts";
+import type { PermutedStates } from "./permuted-states.ts";
 
-export interface Subject {
+export interface SymmetrySubject {
   /** An action is tested on a state, and a property on a state or on the two states of a step. */
   readonly kind: "action" | "state" | "step";
   /** Includes the bits that its latest test has read in any image. */
@@ -25,7 +31,7 @@ export interface Subject {
    * How it tells the images apart; `undefined` if it does not.
    * @throws what an action throws in the first image
    */
-  difference(images: Images): string | undefined;
+  difference(images: PermutedStates): string | undefined;
 }
 
 /** Proves the rules of dead values in images. A failure refutes the rule, and the next search tests the real values. */
@@ -34,7 +40,7 @@ export interface ImageProof {
   readonly guards: Int32Array;
   ofAction(action: number, state: Int32Array): void;
   /** Checks what a property has read. */
-  ofProperty(view: View): void;
+  ofProperty(view: PackedView): void;
 }
 
 /** The work of exchanging the ids in a state, of evaluating a property, and of computing an abstract view. */
@@ -43,7 +49,7 @@ const [EXCHANGE_WORK, PROPERTY_WORK, VIEW_WORK] = [4, 40, 400];
 const PROOF_WORK = 3;
 
 /** One subject for each transition. */
-export function actionSubjects(instance: Instance, proof?: ImageProof): Subject[] {
+export function actionSubjects(instance: Instance, proof?: ImageProof): SymmetrySubject[] {
   const [read, wrote, added] = [offHeap(instance.words), offHeap(instance.words), offHeap(instance.words)];
   const steps = new EnabledSteps(instance, { read, written: { wrote, added } });
   const noted = { steps, read, wrote, added, proof };
@@ -59,7 +65,7 @@ interface NotedSteps {
   readonly proof: ImageProof | undefined;
 }
 
-class ActionSubject implements Subject {
+class ActionSubject implements SymmetrySubject {
   readonly kind = "action";
   readonly reads: Int32Array;
   readonly accesses: Int32Array;
@@ -76,14 +82,14 @@ class ActionSubject implements Subject {
     const { name, parameters } = instance.transitions[action]!;
     const words = (): Int32Array => new Int32Array(instance.words);
     [this.reads, this.accesses, this.#drawn] = [words(), words(), words()];
-    for (const [, { within }] of parameters) within?.mark(this.#drawn, locate(instance, within)!);
+    for (const [, { within }] of parameters) within?.mark(this.#drawn, addressOfPart(instance, within)!);
     for (const [i, bits] of noted.proof?.guards.entries() ?? []) this.#drawn[i]! |= bits;
     this.#action = action;
     this.#name = name;
     this.#noted = noted;
   }
 
-  difference(images: Images): string | undefined {
+  difference(images: PermutedStates): string | undefined {
     const { steps, read, wrote, added } = this.#noted;
     const { reads, accesses } = this;
     const calls = steps.calls;
@@ -97,7 +103,7 @@ class ActionSubject implements Subject {
     return difference;
   }
 
-  #compare(images: Images): string | undefined {
+  #compare(images: PermutedStates): string | undefined {
     const { steps } = this.#noted;
     let digest = this.#list(images, 0);
     const { count } = steps;
@@ -122,7 +128,7 @@ class ActionSubject implements Subject {
   }
 
   /** @returns the digest of the successors */
-  #list(images: Images, image: number): number {
+  #list(images: PermutedStates, image: number): number {
     const { steps, proof } = this.#noted;
     const { calls } = steps;
     images.copy(image, 0, steps.before);
@@ -148,7 +154,7 @@ function outcomeOf(test: () => Outcome): Outcome {
   }
 }
 
-export class PropertySubject implements Subject {
+export class PropertySubject implements SymmetrySubject {
   readonly kind: "state" | "step";
   readonly reads: Int32Array;
   readonly accesses: Int32Array;
@@ -181,11 +187,13 @@ export class PropertySubject implements Subject {
     else if (property.kind === "always" && property.parts !== 1)
       [this.#answer, this.#isMemoized] = [this.#ofParts(property), true];
     else if (property.kind === "step")
-      this.#answer = this.#asking(([before, after]) => isFine(property.test(before!.draft, after!.draft)));
+      this.#answer = this.#asking(([before, after]) =>
+        isPassingAnswer(property.test(before!.draft, after!.draft)),
+      );
     else this.#answer = this.#asking(([view]) => holdsIn(property, view!.draft));
   }
 
-  difference(images: Images): string | undefined {
+  difference(images: PermutedStates): string | undefined {
     this.work += EXCHANGE_WORK * images.count;
     if (!this.#isMemoized) this.reads.fill(0);
     const own = this.#answerIn(images, 0);
@@ -194,7 +202,7 @@ export class PropertySubject implements Subject {
     return undefined;
   }
 
-  #answerIn(images: Images, image: number): Outcome {
+  #answerIn(images: PermutedStates, image: number): Outcome {
     images.copy(image, 0, this.#before);
     if (this.kind === "step") images.copy(image, 1, this.#after);
     return this.#answer();
@@ -206,10 +214,10 @@ export class PropertySubject implements Subject {
   }
 
   /** Exchanges often leave the bits as they are that the last call has read, and then its outcome stands. */
-  #asking(test: (views: readonly View[]) => boolean): () => Outcome {
+  #asking(test: (views: readonly PackedView[]) => boolean): () => Outcome {
     const states = this.kind === "step" ? [this.#before, this.#after] : [this.#before];
-    const views = states.map(() => new View(this.#instance));
-    const agrees = ({ words, touched }: View, i: number): boolean =>
+    const views = states.map(() => new PackedView(this.#instance));
+    const agrees = ({ words, touched }: PackedView, i: number): boolean =>
       touched.every((bits, at) => ((words[at]! ^ states[i]![at]!) & bits) === 0);
     let last: Outcome | undefined;
     return () => {
@@ -225,10 +233,13 @@ export class PropertySubject implements Subject {
 
   /** Each part reads few bits, and so has far fewer cases than the whole. */
   #ofParts(property: Extract<Property<unknown>, { kind: "always" }>): () => Outcome {
-    const shown = viewsOf(this.#instance).one;
+    const shown = packedViewsOf(this.#instance).one;
     const memos = Array.from({ length: property.parts }, (_, part) => {
       const ask = (draft: unknown): Outcome => {
-        const outcome = this.#ask(() => isFine(property.test(draft, part)), PROPERTY_WORK / property.parts);
+        const outcome = this.#ask(
+          () => isPassingAnswer(property.test(draft, part)),
+          PROPERTY_WORK / property.parts,
+        );
         this.#proof?.ofProperty(shown);
         return outcome;
       };
@@ -245,7 +256,7 @@ export class PropertySubject implements Subject {
   #ofViews(property: Refines<unknown, unknown>): () => Outcome {
     const verdicts = new Map<Outcome, Map<Outcome, Outcome>>();
     const views = new Map<Outcome, { readonly text: Outcome; readonly view: unknown }>();
-    const shown = viewsOf(this.#instance).one;
+    const shown = packedViewsOf(this.#instance).one;
     const viewOf = (draft: unknown) => {
       let view: unknown;
       const text = this.#ask(() => {
@@ -254,7 +265,7 @@ export class PropertySubject implements Subject {
       }, VIEW_WORK);
       this.#proof?.ofProperty(shown);
       if (views.size > MAX_VIEWS) for (const known of [views, verdicts]) known.clear();
-      return entry(views, text, () => ({ text, view }));
+      return getOrCreate(views, text, () => ({ text, view }));
     };
     const memo = new StateMemo(this.#instance, viewOf, [this.reads], MEMO_BYTES);
     return () => {
@@ -264,8 +275,8 @@ export class PropertySubject implements Subject {
         const explanation = checkViewStep(property.specification, was.view, is.view);
         return "events" in explanation && explanation.events.join();
       };
-      const known = entry(verdicts, was.text, () => new Map<Outcome, Outcome>());
-      return entry(known, is.text, () => this.#ask(explain, VIEW_WORK));
+      const known = getOrCreate(verdicts, was.text, () => new Map<Outcome, Outcome>());
+      return getOrCreate(known, is.text, () => this.#ask(explain, VIEW_WORK));
     };
   }
 }
@@ -277,12 +288,12 @@ const [MEMO_BYTES, MAX_VIEWS] = [2 ** 22, 2 ** 14];
 function holdsIn(property: Exclude<Property<unknown>, { kind: "step" }>, draft: unknown): boolean {
   switch (property.kind) {
     case "always":
-      return isFine(property.test(draft, 0));
+      return isPassingAnswer(property.test(draft, 0));
     case "sometimes":
       return isWitness(property, draft);
     case "refines":
       return checkFirstView(property.specification, viewIn(property, draft)) === undefined;
     default:
-      return isFine(property.test(draft));
+      return isPassingAnswer(property.test(draft));
   }
 }

@@ -3,20 +3,20 @@
  * only the first ones in a representative, though its result depends on all of them alike.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { maskOf } from "../../../modelling/schema/drafts/bits.ts";
 import type { Leaf } from "../../../modelling/schema/leaves.ts";
-import { type Image, type MovedIds, renamedCode } from "../../../modelling/schema/moved-ids.ts";
+import { type MovedIds, type Permutation, renamedCode } from "../../../modelling/schema/moved-ids.ts";
 import { internedTypesIn } from "../../../modelling/schema/parts.ts";
-import { mentions, rename, transposition } from "../../../modelling/schema/renaming.ts";
+import { containsSort, renameIds, transposition } from "../../../modelling/schema/renaming.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
-import { type Footprints, type MoveDescription, Moves } from "../steps/moves.ts";
-import { firstStates, sample } from "../steps/sample.ts";
+import { type Footprints, type MoveDescription, MoveRecorder } from "../steps/move-recorder.ts";
+import { firstStates, sampleStates } from "../steps/sample.ts";
 import { bitsIn } from "./dependence.ts";
-import { Images } from "./images.ts";
-import { type IdGroup, idsOf } from "./symmetry.ts";
+import { PermutedStates } from "./permuted-states.ts";
+import { type IdGroup, movedIdsOf } from "./symmetry.ts";
 
 /** For each bit or move, those that an exchange may turn it into. */
 type Targets = readonly (readonly number[])[];
@@ -38,8 +38,8 @@ export function symmetricFootprints(
   observed: Footprints,
 ): Footprints {
   if (groups.length === 0) return observed;
-  const ofInstance = entry(known, instance, () => new Map<string, readonly Exchange[]>());
-  const exchanges = entry(ofInstance, JSON.stringify(groups), () => exchangesOf(instance, groups));
+  const ofInstance = getOrCreate(known, instance, () => new Map<string, readonly Exchange[]>());
+  const exchanges = getOrCreate(ofInstance, JSON.stringify(groups), () => exchangesOf(instance, groups));
   const size = 32 * instance.words;
   const closed = (prints: Int32Array): Int32Array => {
     const all = prints.slice();
@@ -58,11 +58,11 @@ export function symmetricFootprints(
 }
 
 function exchangesOf(instance: Instance, groups: readonly IdGroup[]): Exchange[] {
-  const [moves, images] = [new Moves(instance), new Images(instance, groups)];
-  const states = sample(new EnabledSteps(instance), firstStates(instance), SAMPLES);
+  const [moves, images] = [new MoveRecorder(instance), new PermutedStates(instance, groups)];
+  const states = sampleStates(new EnabledSteps(instance), firstStates(instance), SAMPLES);
   const renamings = groups.flatMap((group) => {
-    const ids = idsOf(instance, group);
-    const imageAt = (i: number): Image => transposition(ids.sort, group.first + i, group.first + i + 1);
+    const ids = movedIdsOf(instance, group);
+    const imageAt = (i: number): Permutation => transposition(ids.sort, group.first + i, group.first + i + 1);
     return Array.from({ length: group.size - 1 }, (_, i) => ({ ids, image: imageAt(i), group }));
   });
   return renamings.map(({ ids, image, group }, exchange) => {
@@ -88,7 +88,7 @@ function exchangesOf(instance: Instance, groups: readonly IdGroup[]): Exchange[]
 }
 
 /** The steps of a state; none where an action throws, which the search reports. */
-function stepsIn(moves: Moves, state: Int32Array): { move: number; after: Int32Array }[] {
+function stepsIn(moves: MoveRecorder, state: Int32Array): { move: number; after: Int32Array }[] {
   moves.before.set(state);
   try {
     moves.list();
@@ -105,7 +105,7 @@ function stepsIn(moves: Moves, state: Int32Array): { move: number; after: Int32A
 function candidatesFor(
   { transitions }: Instance,
   moves: readonly MoveDescription[],
-  { ids, image, isRole }: { readonly ids: MovedIds; readonly image: Image; readonly isRole: boolean },
+  { ids, image, isRole }: { readonly ids: MovedIds; readonly image: Permutation; readonly isRole: boolean },
 ): ((move: number) => number)[][] {
   return transitions.map(({ parameters }, action) => {
     const first = moves.findIndex((move) => move.action === action);
@@ -117,8 +117,8 @@ function candidatesFor(
       const set = ids.leaves.find((leaf) => leaf.type === within);
       const same = (value: unknown): unknown => value;
       const renamed = (value: unknown): unknown =>
-        set ? (ids.valuesOf(set)?.rename(value, image) ?? value) : rename(type, value, ids.sort, image);
-      const ways = isRole && !set && mentions(type, ids.sort) ? [renamed, same] : [renamed];
+        set ? (ids.valuesOf(set)?.rename(value, image) ?? value) : renameIds(type, value, ids.sort, image);
+      const ways = isRole && !set && containsSort(type, ids.sort) ? [renamed, same] : [renamed];
       candidates = candidates.flatMap((earlier) =>
         ways.map(
           (way) => (move: number) =>
@@ -130,7 +130,7 @@ function candidatesFor(
   });
 }
 
-function bitTargets({ words }: Instance, ids: MovedIds, image: Image): Targets {
+function bitTargets({ words }: Instance, ids: MovedIds, image: Permutation): Targets {
   const targets = Array.from({ length: 32 * words }, (_, bit) => [bit]);
   const bitsAt = (leaf: Leaf): number[] => [...bitsIn(maskOf(leaf, words))];
   for (const leaf of ids.leaves) {

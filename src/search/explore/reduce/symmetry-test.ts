@@ -2,23 +2,23 @@
 
 import { firstDefined } from "../../../base/first-defined.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { muted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
-import { Images } from "./images.ts";
-import type { Tour } from "./permutations.ts";
-import { actionSubjects, PropertySubject, type Subject } from "./subjects.ts";
+import type { SwapSequence } from "./permutations.ts";
+import { PermutedStates } from "./permuted-states.ts";
+import { actionSubjects, PropertySubject, type SymmetrySubject } from "./subjects.ts";
 import type { IdGroup } from "./symmetry.ts";
 
 export class SymmetryTest {
-  readonly #images: Images;
+  readonly #images: PermutedStates;
   readonly #steps: EnabledSteps;
-  readonly #actions: readonly Subject[];
-  readonly #properties: readonly Subject[];
-  readonly #firstViews: readonly Subject[];
+  readonly #actions: readonly SymmetrySubject[];
+  readonly #properties: readonly SymmetrySubject[];
+  readonly #firstViews: readonly SymmetrySubject[];
 
   constructor(instance: Instance, groups: readonly IdGroup[], properties: readonly string[]) {
     const named = propertiesNamed(instance, properties);
-    this.#images = new Images(instance, groups);
+    this.#images = new PermutedStates(instance, groups);
     this.#steps = new EnabledSteps(instance);
     this.#actions = actionSubjects(instance);
     this.#properties = named.map((one) => new PropertySubject(instance, one));
@@ -51,12 +51,12 @@ export class SymmetryTest {
   }
 
   /** Tests the steps of a state.  @throws what an action throws in `state` itself, or Breach */
-  steps(tour: Tour, state: Int32Array): string | undefined {
+  steps(tour: SwapSequence, state: Int32Array): string | undefined {
     return this.#difference(this.#actions, tour, state);
   }
 
   /** Tests the properties in a state, on its steps, and in the states that they lead to. */
-  answers(tour: Tour, state: Int32Array): string | undefined {
+  answers(tour: SwapSequence, state: Int32Array): string | undefined {
     const ends = [state, ...this.#steps.of(state).map(({ after }) => after)];
     return firstDefined(this.#properties, (subject) =>
       firstDefined(ends, (after) =>
@@ -73,9 +73,14 @@ export class SymmetryTest {
     return firstDefined(tours, (tour) => this.steps(tour, state) ?? this.answers(tour, state));
   }
 
-  #difference(subjects: readonly Subject[], tour: Tour, before: Int32Array, after?: Int32Array) {
+  #difference(
+    subjects: readonly SymmetrySubject[],
+    tour: SwapSequence,
+    before: Int32Array,
+    after?: Int32Array,
+  ) {
     if (subjects.length === 0) return undefined;
     const images = this.#images.make(tour, before, after);
-    return muted(() => firstDefined(subjects, (subject) => subject.difference(images)));
+    return runMuted(() => firstDefined(subjects, (subject) => subject.difference(images)));
   }
 }

@@ -7,16 +7,22 @@
  * everything where a branch runs that has seldom run. Work is counted and not timed, so a verdict does not depend on the machine.
  */
 
-import { seen, watchBranches } from "../../../modelling/model/audit/sensors.ts";
+import { sensorReadings, watchBranches } from "../../../modelling/model/audit/sensors.ts";
 import { isProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { muted } from "../../../modelling/schema/drafts/alarm.ts";
-import { Asymmetry } from "../steps/fault.ts";
+import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { Asymmetry } from "../steps/model-error.ts";
 import { randomBelow } from "../steps/sample.ts";
-import { Cases } from "./cases.ts";
-import { Images } from "./images.ts";
-import { allChanges, countPermutations, neighbours, randomTour, type Tour } from "./permutations.ts";
-import { actionSubjects, type ImageProof, PropertySubject, type Subject } from "./subjects.ts";
+import { SymmetryCases } from "./cases.ts";
+import {
+  adjacentSwaps,
+  allPermutationSwaps,
+  countPermutations,
+  randomSwapSequence,
+  type SwapSequence,
+} from "./permutations.ts";
+import { PermutedStates } from "./permuted-states.ts";
+import { actionSubjects, type ImageProof, PropertySubject, type SymmetrySubject } from "./subjects.ts";
 import type { IdGroup } from "./symmetry.ts";
 
 /** What the tests of some subjects may cost. */
@@ -62,7 +68,7 @@ interface Watched {
 
 /** The work that further cases of a subject may take. */
 interface Purse {
-  /** Its number among the {@link Cases}, and the mask of the subject that makes a case. */
+  /** Its number among the {@link SymmetryCases}, and the mask of the subject that makes a case. */
   tree: number;
   readonly accessed: Int32Array;
   /** The union of what that mask has held. */
@@ -74,7 +80,7 @@ interface Purse {
 }
 
 interface Account {
-  readonly subject: Subject;
+  readonly subject: SymmetrySubject;
   /** The first one that finds a case new pays for its test. */
   readonly purses: readonly Purse[];
   /** How many images it was run on, and the work that each took on average. */
@@ -89,13 +95,13 @@ interface Account {
 
 /** Tells what the sensors have seen since it was last asked. */
 class Branches {
-  #reached = seen.branches;
-  #runs = seen.branchRuns;
+  #reached = sensorReadings.branches;
+  #runs = sensorReadings.branchRuns;
 
   take(): "first" | "rare" | undefined {
-    if (seen.branchRuns === this.#runs) return undefined;
-    const isFirst = seen.branches !== this.#reached;
-    [this.#reached, this.#runs] = [seen.branches, seen.branchRuns];
+    if (sensorReadings.branchRuns === this.#runs) return undefined;
+    const isFirst = sensorReadings.branches !== this.#reached;
+    [this.#reached, this.#runs] = [sensorReadings.branches, sensorReadings.branchRuns];
     return isFirst ? "first" : "rare";
   }
 }
@@ -103,13 +109,13 @@ class Branches {
 export class SymmetryWatch {
   readonly #kernel: Watched;
   readonly #groups: readonly IdGroup[];
-  readonly #images: Images;
-  readonly #cases: Cases;
+  readonly #images: PermutedStates;
+  readonly #cases: SymmetryCases;
   readonly #actions: readonly Account[];
   readonly #ofStates: readonly Account[];
   readonly #ofSteps: readonly Account[];
   /** All permutations, unless they are too many. */
-  readonly #whole: Tour | undefined;
+  readonly #whole: SwapSequence | undefined;
   readonly #hasFew: boolean;
   readonly #random = randomBelow();
   /** The branches that have run for the current state, and since the latest call of properties. */
@@ -135,10 +141,11 @@ export class SymmetryWatch {
     this.#ofSteps = accountsOf(instance, subjects, "step");
     this.#kernel = kernel;
     this.#groups = groups;
-    this.#cases = new Cases(instance);
-    this.#images = new Images(instance, groups);
+    this.#cases = new SymmetryCases(instance);
+    this.#images = new PermutedStates(instance, groups);
     this.#hasFew = permutations <= FEW_PERMUTATIONS && !isProgram(instance);
-    if (permutations <= MAX_PERMUTATIONS) this.#whole = allChanges(groups).map((exchange) => [exchange]);
+    if (permutations <= MAX_PERMUTATIONS)
+      this.#whole = allPermutationSwaps(groups).map((exchange) => [exchange]);
     watchBranches(BRANCH_RUNS);
   }
 
@@ -194,7 +201,11 @@ export class SymmetryWatch {
       payer.left + reserve - (account.subject.work - work) > LEFT_AFTER_ORBITS * payer.start;
     if (whole === undefined && isRich()) this.#testOrbit(account, payer!, isRich, [before, after]);
     if (whole !== undefined || !isRich()) {
-      const images = this.#images.make(whole ?? randomTour(this.#groups, this.#random), before, after);
+      const images = this.#images.make(
+        whole ?? randomSwapSequence(this.#groups, this.#random),
+        before,
+        after,
+      );
       this.#test(account, images, images.count);
     }
     if (payer === undefined) return;
@@ -225,7 +236,7 @@ export class SymmetryWatch {
     goesOn: () => boolean,
     first: readonly [Int32Array, Int32Array | undefined],
   ): void {
-    const tour = neighbours(this.#images.exchanges.length);
+    const tour = adjacentSwaps(this.#images.exchanges.length);
     const words = first[0].length;
     const open = [first];
     for (let next = open.pop(); next !== undefined && goesOn(); next = open.pop()) {
@@ -247,9 +258,9 @@ export class SymmetryWatch {
   }
 
   /** @param tested how many of the images then count as tested */
-  #test(account: Account, images: Images, tested: number): void {
+  #test(account: Account, images: PermutedStates, tested: number): void {
     const { subject, purses } = account;
-    const difference = muted(() => subject.difference(images));
+    const difference = runMuted(() => subject.difference(images));
     if (difference !== undefined) throw new Asymmetry(difference);
     account.images += images.count;
     account.price = subject.work / account.images;
@@ -262,7 +273,11 @@ export class SymmetryWatch {
   }
 }
 
-function accountsOf(instance: Instance, all: readonly Subject[], kind: Subject["kind"]): Account[] {
+function accountsOf(
+  instance: Instance,
+  all: readonly SymmetrySubject[],
+  kind: SymmetrySubject["kind"],
+): Account[] {
   const subjects = all.filter((subject) => subject.kind === kind);
   const kinds: readonly Kind[] = kind === "action" ? ["reads", "accesses"] : [kind];
   const allowances = kinds.map((one) => (isProgram(instance) ? OF_PROGRAM : OF_MODEL[one]));

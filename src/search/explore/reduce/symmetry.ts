@@ -7,17 +7,17 @@
  * exchanges that it makes necessary.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
-import { keysOf } from "../../../modelling/schema/id-keys.ts";
+import { idKeysOf } from "../../../modelling/schema/id-keys.ts";
 import { type Leaf, leavesOf } from "../../../modelling/schema/leaves.ts";
 import { MovedIds } from "../../../modelling/schema/moved-ids.ts";
 import { type Sort, sortsOf } from "../../../modelling/schema/renaming.ts";
 import { InternedType } from "../../../modelling/schema/types/interned.ts";
-import { copy } from "../steps/words.ts";
-import { allChanges, factorial, plainChanges } from "./permutations.ts";
-import { Sorter } from "./sorter.ts";
+import { copyWords } from "../steps/words.ts";
+import { IdSorter } from "./id-sorter.ts";
+import { allPermutationSwaps, factorial, plainChanges } from "./permutations.ts";
 
 /** Ids of one sort that are interchangeable with each other: `size` of them from `first` on. */
 export interface IdGroup {
@@ -39,7 +39,7 @@ export function allGroups(instance: Instance): IdGroup[] {
 }
 
 /** The ids of a group as they are printed. */
-export function namesOf(instance: Instance, { sort, first, size }: IdGroup): string[] {
+export function idNamesOf(instance: Instance, { sort, first, size }: IdGroup): string[] {
   const { print } = sortNamed(instance, sort);
   return Array.from({ length: size }, (_, i) => print(first + i));
 }
@@ -48,14 +48,14 @@ const leaves = new WeakMap<Instance, readonly Leaf[]>();
 
 /** The leaves of an instance's states; always the same objects. */
 export const leavesIn = (instance: Instance): readonly Leaf[] =>
-  entry(leaves, instance, () => leavesOf(instance.root, instance.address));
+  getOrCreate(leaves, instance, () => leavesOf(instance.root, instance.address));
 
 const knownIds = new WeakMap<Instance, Map<string, MovedIds>>();
 
 /** How permutations of a group's ids change a state. It is always the same object, so that its tables are computed once. */
-export function idsOf(instance: Instance, { sort, sites }: IdGroup): MovedIds {
-  const known = entry(knownIds, instance, () => new Map<string, MovedIds>());
-  return entry(
+export function movedIdsOf(instance: Instance, { sort, sites }: IdGroup): MovedIds {
+  const known = getOrCreate(knownIds, instance, () => new Map<string, MovedIds>());
+  return getOrCreate(
     known,
     `${sort} ${sites}`,
     () => new MovedIds(leavesIn(instance), sortNamed(instance, sort), sites),
@@ -63,13 +63,13 @@ export function idsOf(instance: Instance, { sort, sites }: IdGroup): MovedIds {
 }
 
 /** Truncates a group whose ids cannot be sorted, so that trying all its permutations stays affordable. */
-export function sortable(instance: Instance, group: IdGroup): IdGroup {
-  const { areSigns } = keysOf(idsOf(instance, group), instance.words);
+export function truncateIfUnsortable(instance: Instance, group: IdGroup): IdGroup {
+  const { areSigns } = idKeysOf(movedIdsOf(instance, group), instance.words);
   return !areSigns ? group : { ...group, size: Math.min(group.size, MAX_UNSORTED) };
 }
 
 /** The groups that are cheap enough to use together, the largest first. */
-export function affordable(groups: readonly IdGroup[]): IdGroup[] {
+export function affordableGroups(groups: readonly IdGroup[]): IdGroup[] {
   const [largest, ...others] = groups.filter(({ size }) => size > 1).toSorted((a, b) => b.size - a.size);
   if (largest === undefined) return [];
   let renamings = 1;
@@ -89,7 +89,7 @@ export class Canonicalizer {
   /** If it is set, it receives the indices of the exchanges that led from the last state to its representative. */
   trail: number[] | undefined;
   readonly #words: Int32Array;
-  readonly #sorted: Sorter | undefined;
+  readonly #sorted: IdSorter | undefined;
   /** A sequence of exchanges that passes through all permutations of the groups that are not sorted. */
   readonly #tour: readonly number[];
   readonly #interned: readonly Interned[];
@@ -103,12 +103,12 @@ export class Canonicalizer {
     this.#words = words;
     const exchanges: (() => void)[] = [];
     for (const group of groups) {
-      const sorter = new Sorter(idsOf(instance, group), words, group, exchanges.length);
+      const sorter = new IdSorter(movedIdsOf(instance, group), words, group, exchanges.length);
       this.#sorted ??= sorter;
       exchanges.push(...sorter.exchanges);
     }
     this.exchanges = exchanges;
-    this.#tour = allChanges(groups, 1);
+    this.#tour = allPermutationSwaps(groups, 1);
     this.#interned = renamableInterned(instance);
     this.#least = words.slice();
     this.#kept = words.slice();
@@ -129,7 +129,7 @@ export class Canonicalizer {
       sorted.sort(this.trail);
       this.#considerTies();
     }
-    copy(this.#least, this.#words);
+    copyWords(this.#least, this.#words);
     if (this.trail !== undefined) this.trail = this.#leastTrail;
   };
 
@@ -157,10 +157,10 @@ export class Canonicalizer {
   /** Whether exchanging ids from `start` to before `end` changes nothing. */
   #isFixed(start: number, end: number): boolean {
     for (let at = start; at + 1 < end; at++) {
-      copy(this.#words, this.#kept);
+      copyWords(this.#words, this.#kept);
       this.exchanges[at]!();
       if (areEqual(this.#words, this.#kept)) continue;
-      copy(this.#kept, this.#words);
+      copyWords(this.#kept, this.#words);
       return false;
     }
     return true;
@@ -185,7 +185,7 @@ export class Canonicalizer {
   #consider(): void {
     if (!this.#isFirst && !this.#isLess()) return;
     this.#isFirst = false;
-    copy(this.#words, this.#least);
+    copyWords(this.#words, this.#least);
     if (this.trail !== undefined) this.#leastTrail = [...this.trail];
   }
 }

@@ -1,23 +1,29 @@
 /** Generates the code that calls the body of an action on a packed state. */
 
 import type { Instance, Transition } from "../../../modelling/model/instance.ts";
-import { isUntyped, Stage, type StepLabel } from "../../../modelling/model/plain.ts";
-import type { Unit } from "../../../modelling/schema/drafts/unit.ts";
+import { isUntyped, ReusableDraft, type StepLabel } from "../../../modelling/model/plain.ts";
+import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { isHashConsed } from "../../../modelling/schema/plain/hash-consing.ts";
 import { chosenAgain } from "./choice-loops.ts";
-import { each } from "./word-source.ts";
+import { eachWordSource } from "./word-source.ts";
 
 /**
  * Generates a call of a transition's body on `draft` with a choice. `before` names the words of the state that `w` was
  * copied from. If a packed draft interrupts the body (see `replaced.ts`), the body runs again on plain data. The
  * surrounding code must declare `given`, because a local variable is faster than one that all functions share.
  */
-export function bodyCall(runs: PlainReruns, transition: Transition, choice: string, before: string): string {
+export function bodyCallSource(
+  runs: PlainReruns,
+  transition: Transition,
+  choice: string,
+  before: string,
+): string {
   const { unit, instance } = runs;
   const call = `${unit.bind(transition.body, "body")}(draft, ${choiceSource(unit, transition, choice)})`;
   const close = unit.afterBody;
   if (runs.areExpected) {
-    const everything = (note: Unit["touch"]): string => each(instance.words, (i) => note(String(i), "-1"));
+    const everything = (note: CodeUnit["touch"]): string =>
+      eachWordSource(instance.words, (i) => note(String(i), "-1"));
     const statements = `let given;
       try { given = ${call}, ${close} given; } catch (error) { if (!replaced.isInterrupted) throw error; }
       if (replaced.isInterrupted) {
@@ -40,7 +46,7 @@ export function bodyCall(runs: PlainReruns, transition: Transition, choice: stri
  * Generates the choice that a body receives. It is made again if it may hold an open array, which is closed by now, or a
  * part that the step of an earlier choice has replaced.
  */
-function choiceSource(unit: Unit, transition: Transition, choice: string): string {
+function choiceSource(unit: CodeUnit, transition: Transition, choice: string): string {
   const computed =
     unit.opensArrays || unit.replaced.isForeseen ? transition.parameters.filter(isUntyped) : [];
   if (computed.length === 0) return choice;
@@ -70,17 +76,17 @@ function mayHoldPart(value: unknown, ofAnyKind: boolean, depth = 0): boolean {
 
 /** Runs interrupted bodies again on plain data. */
 export class PlainReruns {
-  readonly unit: Unit;
+  readonly unit: CodeUnit;
   readonly instance: Instance;
   /** Whether bodies are known to need reruns. If not, the first interruption is thrown to the caller. */
   readonly areExpected: boolean;
-  #stage: Stage | undefined;
+  #stage: ReusableDraft | undefined;
 
   /**
    * @param canRestart whether the caller restarts when a body first replaces a part; other models then pay nothing for
    * that case
    */
-  constructor(unit: Unit, instance: Instance, canRestart = false) {
+  constructor(unit: CodeUnit, instance: Instance, canRestart = false) {
     const { assignsElements, keepsReplaced, replacesRecords } = instance.accessPatterns;
     this.unit = unit;
     this.instance = instance;
@@ -92,7 +98,7 @@ export class PlainReruns {
   run(words: Int32Array, transition: Transition, choice: StepLabel["choice"], before: Int32Array): unknown {
     const { root, address } = this.instance;
     this.unit.opened.abandon();
-    this.#stage ??= new Stage(this.instance);
+    this.#stage ??= new ReusableDraft(this.instance);
     const draft = this.#stage.show(root.load(before, address));
     const answer = transition.body(draft, chosenAgain(draft, transition, choice));
     root.store(words, address, this.#stage.state, "");

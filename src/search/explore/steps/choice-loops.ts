@@ -1,18 +1,18 @@
 /** Generates the loops over the choices of an action's parameters. */
 
-import { entry } from "../../../base/entry.ts";
-import { type Instance, locate, type Transition } from "../../../modelling/model/instance.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { addressOfPart, type Instance, type Transition } from "../../../modelling/model/instance.ts";
 import { isUntyped, type StepLabel } from "../../../modelling/model/plain.ts";
+import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import type { Address } from "../../../modelling/schema/drafts/layout.ts";
-import type { Unit } from "../../../modelling/schema/drafts/unit.ts";
 
 /**
  * Generates nested loops over a transition's parameters, in the order of its choices. `body` gets the name of the
  * choice and returns the innermost code. `words` names the state that parameters are drawn from; a `draft` of that
  * state must be in scope.
  */
-export function choiceLoops(
-  unit: Unit,
+export function choiceLoopsSource(
+  unit: CodeUnit,
   instance: Instance,
   { parameters, makeChoice }: Transition,
   words: string,
@@ -23,7 +23,7 @@ export function choiceLoops(
   const nest = ([first, ...rest]: typeof parameters): string => {
     if (first === undefined) return body(chosen);
     const [, domain] = first;
-    const address: Address = domain.within === undefined ? [] : locate(instance, domain.within)!;
+    const address: Address = domain.within === undefined ? [] : addressOfPart(instance, domain.within)!;
     const next = (code: string, value: string): string =>
       `${choosingSource(unit, choice, first, { code, value })} ${nest(rest)}`;
     return domain.loopSource(unit, words, address, next);
@@ -36,7 +36,7 @@ const positions = new WeakMap<object, { [parameter: string]: number }>();
 
 /** Generates the statements that give a parameter its value in `choice`. */
 export function choosingSource(
-  unit: Unit,
+  unit: CodeUnit,
   choice: object,
   parameter: Transition["parameters"][number],
   { code, value }: { code: string; value: string },
@@ -44,7 +44,7 @@ export function choosingSource(
   const key = JSON.stringify(parameter[0]);
   const assignment = `${unit.bind(choice, "choice")}[${key}] = ${value};`;
   if (!isUntyped(parameter)) return assignment;
-  const own = entry(positions, choice, () => ({}));
+  const own = getOrCreate(positions, choice, () => ({}));
   return `${assignment} ${unit.bind(own, "positions")}[${key}] = ${code};`;
 }
 

@@ -1,9 +1,9 @@
 /** Reports action bodies that break their contract, for instance by writing to the state and then returning `false`. */
 
-import { actionBreach, BROKEN } from "../../../modelling/model/audit/breach.ts";
+import { actionBreach, BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { diff } from "../../../modelling/schema/diff.ts";
-import type { Unit } from "../../../modelling/schema/drafts/unit.ts";
+import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 
 /**
  * Throws an error that says `what` a transition did wrong; −1 stands for `init`. If `than` and `words` are given, they
@@ -25,7 +25,7 @@ export function breach(
 
 /** Returns a generator of calls of {@link breach}. `than` names the words that `w` should equal. */
 export function breachSource(
-  unit: Unit,
+  unit: CodeUnit,
   instance: Instance,
 ): (transition: number, what: string, than?: string) => string {
   const [name, of] = [unit.bind(breach, "breach"), unit.bind(instance, "instance")];
@@ -35,6 +35,6 @@ export function breachSource(
 
 /** Generates a check that a body's `answer` is no promise or generator. `complain` generates the code that reports it. */
 export function answerSource(answer: string, complain: (what: string) => string): string {
-  return `if (${answer} instanceof Promise) ${complain(BROKEN.promise)}
-    if (typeof ${answer} === "object" && ${answer}?.[Symbol.toStringTag] === "Generator") ${complain(BROKEN.generator)}`;
+  return `if (${answer} instanceof Promise) ${complain(BREACH_MESSAGES.promise)}
+    if (typeof ${answer} === "object" && ${answer}?.[Symbol.toStringTag] === "Generator") ${complain(BREACH_MESSAGES.generator)}`;
 }

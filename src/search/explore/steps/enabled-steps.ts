@@ -3,17 +3,17 @@
  * uses this.
  */
 
-import { BROKEN } from "../../../modelling/model/audit/breach.ts";
+import { BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
 import type { ParameterValues } from "../../../modelling/model/choice.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { NamedStep } from "../../../modelling/model/plain.ts";
 import { rethrowSwallowed } from "../../../modelling/schema/drafts/alarm.ts";
-import { type AccessPatterns, Unforeseen } from "../../../modelling/schema/drafts/replaced.ts";
-import { type Notes, Unit } from "../../../modelling/schema/drafts/unit.ts";
-import { bodyCall, PlainReruns } from "./body-call.ts";
-import { choiceLoops } from "./choice-loops.ts";
+import { type AccessMasks, CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { type AccessPatterns, Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
+import { bodyCallSource, PlainReruns } from "./body-call.ts";
+import { choiceLoopsSource } from "./choice-loops.ts";
 import { answerSource, breach, breachSource } from "./contract.ts";
-import { draftSource, each } from "./word-source.ts";
+import { draftSource, eachWordSource } from "./word-source.ts";
 import { growWords, offHeap } from "./words.ts";
 
 /** A step from a state: the index of its transition, and the state it leads to. */
@@ -51,12 +51,12 @@ export class EnabledSteps {
   after: Int32Array;
   readonly #instance: Instance;
   readonly #words: number;
-  readonly #notes: Notes | undefined;
+  readonly #notes: AccessMasks | undefined;
   readonly #draft: Int32Array;
   #compiled: Compiled;
 
   /** @param notes masks in which to record what the actions read and write */
-  constructor(instance: Instance, notes?: Notes) {
+  constructor(instance: Instance, notes?: AccessMasks) {
     const { words } = instance;
     this.#words = words;
     this.#instance = instance;
@@ -72,28 +72,28 @@ export class EnabledSteps {
     const { words, transitions, accessPatterns } = instance;
     // A unit with notes would record the indexing in bodies as that of properties.
     const seen = this.#notes ? { ...accessPatterns } : accessPatterns;
-    const unit = new Unit(this.#draft, this.#notes, seen);
+    const unit = new CodeUnit(this.#draft, this.#notes, seen);
     const draft = draftSource(unit, instance);
     const before = unit.bind(this.before, "before");
     const steps = unit.bind(this, "steps");
     const complain = breachSource(unit, instance);
     const runs = new PlainReruns(unit, instance);
-    const restore = each(words, (i) => `w[${i}] = ${before}[${i}];`);
+    const restore = eachWordSource(words, (i) => `w[${i}] = ${before}[${i}];`);
     const changed = unit.differsFrom(before);
     const loops = (action: number, visit: (choice: string) => string): string =>
-      choiceLoops(
+      choiceLoopsSource(
         unit,
         instance,
         transitions[action]!,
         before,
         (choice) => `{
           let given; ${this.#notes ? `${steps}.calls++;` : ""}
-          const answer = ${bodyCall(runs, transitions[action]!, choice, before)};
+          const answer = ${bodyCallSource(runs, transitions[action]!, choice, before)};
           ${answerSource("answer", (what) => complain(action, what))}
           if (answer !== false) {
             ${visit(choice)}
             ${restore}
-          } else if (${changed}) ${complain(action, BROKEN.wrote, before)}
+          } else if (${changed}) ${complain(action, BREACH_MESSAGES.wrote, before)}
         }`,
       );
     const isOutdated = (): boolean => seen.keepsReplaced && !runs.areExpected;
@@ -105,7 +105,7 @@ export class EnabledSteps {
         if (count === ${steps}.actions.length) ${steps}.grow();
         ${steps}.actions[count] = action;
         const after = ${steps}.after, at = count * ${words};
-        ${each(words, (i) => `after[at + ${i}] = w[${i}];`)}
+        ${eachWordSource(words, (i) => `after[at + ${i}] = w[${i}];`)}
         ${steps}.count = count + 1;
       }
       ${transitions.map((_, i) => `function list${i}() { ${loops(i, () => `add(${i});`)} }`).join("\n")}
@@ -160,9 +160,9 @@ export class EnabledSteps {
       const was = step < count ? actions[step]! : Infinity;
       const is = step < this.count ? this.actions[step]! : Infinity;
       const [before, now] = [after, this.after].map((all) => all.subarray(step * words, (step + 1) * words));
-      if (was !== is) breach(this.#instance, Math.min(was, is), BROKEN.differs);
+      if (was !== is) breach(this.#instance, Math.min(was, is), BREACH_MESSAGES.differs);
       if (before!.some((word, i) => word !== now![i]))
-        breach(this.#instance, was, BROKEN.differs, before, now);
+        breach(this.#instance, was, BREACH_MESSAGES.differs, before, now);
     }
   }
 
@@ -242,7 +242,7 @@ export class EnabledSteps {
     // The steps of this state need not have been listed, so its bodies may run here for the first time.
     while (!this.#tryBodies(findName));
     if (name === undefined)
-      throw new RangeError(`${this.#instance.transitions[action]!.name} ${BROKEN.differs}`);
+      throw new RangeError(`${this.#instance.transitions[action]!.name} ${BREACH_MESSAGES.differs}`);
     return name;
   }
 

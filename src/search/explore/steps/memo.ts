@@ -7,12 +7,12 @@
  * the cache is cleared. That is rare, and never wrong.
  */
 
-import { Breach, KEEPS_ANSWERS } from "../../../modelling/model/audit/breach.ts";
+import { Breach, CACHED_ANSWERS_MESSAGE } from "../../../modelling/model/audit/breach.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { Interner } from "./interner.ts";
-import { type View, viewsOf } from "./view.ts";
+import { type PackedView, packedViewsOf } from "./packed-view.ts";
 
-const KEPT = `a property looked at other parts of the state when it was asked again: ${KEEPS_ANSWERS}`;
+const KEPT = `a property looked at other parts of the state when it was asked again: ${CACHED_ANSWERS_MESSAGE}`;
 
 /** The first calls of a property are repeated, and then one call in so many. */
 const FIRST_ASKED_TWICE = 256;
@@ -46,7 +46,7 @@ export const MAX_BYTES = 2 ** 26;
 
 /** Memoizes a function of a state. */
 export class StateMemo<R> {
-  readonly #view: View;
+  readonly #view: PackedView;
   readonly #ask: (draft: unknown, words: Int32Array) => R;
   readonly #mask: Int32Array;
   /** The indices of the words in which the mask has bits. The others need not be compared. */
@@ -70,7 +70,7 @@ export class StateMemo<R> {
     allRead: readonly Int32Array[] = [],
     maxBytes: number = MAX_BYTES,
   ) {
-    this.#view = viewsOf(instance).one;
+    this.#view = packedViewsOf(instance).one;
     this.#ask = ask;
     this.#key = new Int32Array(instance.words);
     this.#mask = new Int32Array(instance.words);
@@ -136,8 +136,8 @@ type AskPair<R> = (before: unknown, after: unknown, beforeWords: Int32Array, aft
 
 /** Memoizes a function of two states. */
 export class PairMemo<R> {
-  readonly #before: View;
-  readonly #after: View;
+  readonly #before: PackedView;
+  readonly #after: PackedView;
   readonly #ask: AskPair<R>;
   readonly #maxBytes: number;
   /** The indices of the words in which the mask has bits, over both states. */
@@ -149,8 +149,8 @@ export class PairMemo<R> {
   #answers: R[] = [];
 
   constructor(instance: Instance, ask: AskPair<R>, maxBytes: number = MAX_BYTES) {
-    this.#before = viewsOf(instance).one;
-    this.#after = viewsOf(instance).other;
+    this.#before = packedViewsOf(instance).one;
+    this.#after = packedViewsOf(instance).other;
     this.#ask = ask;
     this.#maxBytes = maxBytes;
     this.#key = new Int32Array(2 * instance.words);

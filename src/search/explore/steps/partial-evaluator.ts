@@ -1,9 +1,9 @@
 /** Evaluates a guard on a state of which only a few bits are known, to see whether those bits alone make it false. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { muted, rethrowSwallowed } from "../../../modelling/schema/drafts/alarm.ts";
+import { rethrowSwallowed, runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
-import { Unit } from "../../../modelling/schema/drafts/unit.ts";
 import { draftSource } from "./word-source.ts";
 
 /** A run of bits. */
@@ -33,7 +33,7 @@ export class PartialEvaluator {
       this.#isElsewhere = true;
       throw new LooksElsewhere();
     };
-    const unit = new Unit(this.#words, { read: new Int32Array(instance.words), look });
+    const unit = new CodeUnit(this.#words, { read: new Int32Array(instance.words), look });
     this.#draft = unit.evaluate(draftSource(unit, instance));
   }
 
@@ -46,7 +46,7 @@ export class PartialEvaluator {
     this.#looks = 0;
     this.#isElsewhere = false;
     try {
-      return !muted(() => rethrowSwallowed(() => test(this.#draft))) && !this.#isElsewhere;
+      return !runMuted(() => rethrowSwallowed(() => test(this.#draft))) && !this.#isElsewhere;
     } catch {
       return false;
     }

@@ -1,9 +1,9 @@
 /** Calls the code of properties, and remembers the current call in case it throws or never returns. */
 
 import { Abandoned, propertyCall, throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
-import { seen } from "../../../modelling/model/audit/sensors.ts";
+import { sensorReadings } from "../../../modelling/model/audit/sensors.ts";
 import { alarm, takeError } from "../../../modelling/schema/drafts/alarm.ts";
-import type { Activity } from "./activity.ts";
+import type { WorkerActivity } from "./worker-activity.ts";
 
 /** A call of a property on a state or a step. */
 export interface PropertyCall {
@@ -13,15 +13,15 @@ export interface PropertyCall {
 }
 
 /** Runs `answer`, which is the model's code for one property, on a state or a step. */
-export type Ask = <R>(answer: () => R, before: Int32Array, after?: Int32Array) => R;
+export type CallProperty = <R>(answer: () => R, before: Int32Array, after?: Int32Array) => R;
 
 export class PropertyCalls {
-  readonly #activity: Activity;
+  readonly #activity: WorkerActivity;
   readonly #isAbandoned: (() => boolean) | undefined;
   #open: PropertyCall | undefined;
 
   /** @param isAbandoned once it returns `true`, calls throw {@link Abandoned} */
-  constructor(activity: Activity, isAbandoned?: () => boolean) {
+  constructor(activity: WorkerActivity, isAbandoned?: () => boolean) {
     this.#activity = activity;
     this.#isAbandoned = isAbandoned;
   }
@@ -32,7 +32,7 @@ export class PropertyCalls {
   }
 
   /** Returns the function through which a property is called.  @param index the property's index in the instance */
-  to(property: string, index: number): Ask {
+  to(property: string, index: number): CallProperty {
     return (answer, before, after) => {
       this.#open = { property, before, after };
       this.#activity.ask(index, before, after);
@@ -41,7 +41,8 @@ export class PropertyCalls {
       alarm.error = undefined;
       alarm.wantsAudit = false;
       const given = this.#call(answer);
-      if (alarm.wantsAudit) seen.states.push({ state: before.slice(), hasSteps: after !== undefined });
+      if (alarm.wantsAudit)
+        sensorReadings.states.push({ state: before.slice(), hasSteps: after !== undefined });
       alarm.error = error;
       alarm.wantsAudit ||= wantsAudit;
       this.#activity.answered();

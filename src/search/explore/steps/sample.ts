@@ -1,6 +1,6 @@
 /** Samples the states of a model by random walks, for the tests that precede a reduced search. */
 
-import { type Instance, pack } from "../../../modelling/model/instance.ts";
+import { type Instance, packState } from "../../../modelling/model/instance.ts";
 import { initialStates } from "../../../modelling/model/plain.ts";
 import type { EnabledSteps, Successor } from "./enabled-steps.ts";
 
@@ -13,14 +13,14 @@ const MAX_KEPT_STEPS = 20_000;
  * About `count` distinct states on random walks from the `first` states; the sample is the same each time. It omits
  * states in which an action throws, since the search reports those.
  */
-export function sample(steps: EnabledSteps, first: readonly Int32Array[], count: number): Int32Array[] {
+export function sampleStates(steps: EnabledSteps, first: readonly Int32Array[], count: number): Int32Array[] {
   const seen = new Map<string, { readonly state: Int32Array; readonly next: readonly Int32Array[] }>();
   let keptSteps = 0;
   const successorsOf = (state: Int32Array): readonly Int32Array[] | undefined => {
     const key = state.join();
     const known = seen.get(key)?.next;
     if (known !== undefined && known.length > 0) return known;
-    const next = stepsOf(steps, state)
+    const next = successorsUnlessThrown(steps, state)
       ?.map(({ after }) => after)
       .filter((after) => after.some((word, i) => word !== state[i]));
     if (next === undefined) return undefined;
@@ -51,14 +51,14 @@ export function randomBelow(): (below: number) => number {
 /** The initial states, or the first `most`; none if generating them throws, which the search will report. */
 export function firstStates(instance: Instance, most?: number): Int32Array[] {
   try {
-    return initialStates(instance, most).map((state) => pack(instance, state));
+    return initialStates(instance, most).map((state) => packState(instance, state));
   } catch {
     return [];
   }
 }
 
 /** The steps of a state; `undefined` where an action throws. */
-export function stepsOf(steps: EnabledSteps, state: Int32Array): Successor[] | undefined {
+export function successorsUnlessThrown(steps: EnabledSteps, state: Int32Array): Successor[] | undefined {
   try {
     return steps.of(state);
   } catch {

@@ -15,7 +15,7 @@ export function offHeap(words: number): Int32Array {
 const [MAX_SMALL_BYTES, MIN_MAPPED_BYTES] = [2 ** 17, 2 ** 25];
 
 /** Allocates words that all threads share. Their buffer may be longer than they are. */
-export function shared(words: number): Int32Array {
+export function sharedWords(words: number): Int32Array {
   const bytes = 4 * words;
   const reserved = bytes > MAX_SMALL_BYTES ? Math.max(bytes, MIN_MAPPED_BYTES) : bytes;
   return new Int32Array(new SharedArrayBuffer(reserved), 0, words);
@@ -25,7 +25,7 @@ export function shared(words: number): Int32Array {
  * The distance in words between values that different threads write, which avoids false sharing. Cache lines have 64
  * bytes, and some processors fetch two at once.
  */
-export const LINE = 32;
+export const CACHE_LINE_WORDS = 32;
 
 /** A longer copy of an array: by default, twice as long. */
 export function growWords(words: Int32Array, length = 2 * words.length): Int32Array<ArrayBuffer> {
@@ -35,6 +35,6 @@ export function growWords(words: Int32Array, length = 2 * words.length): Int32Ar
 }
 
 /** Copies a state. */
-export function copy(from: Int32Array, to: Int32Array): void {
+export function copyWords(from: Int32Array, to: Int32Array): void {
   for (let i = 0; i < from.length; i++) to[i] = from[i]!;
 }

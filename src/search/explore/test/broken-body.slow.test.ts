@@ -7,7 +7,7 @@ import { array, flag, majority, node, option, range, record } from "../../../mod
 import { explore } from "../explore.ts";
 import { findIndependence } from "../order.ts";
 import { Paths } from "../paths/find-paths.ts";
-import { finish } from "../paths/interruptible.ts";
+import { runToCompletion } from "../paths/interruptible.ts";
 import { counters, type Draft, run } from "./fixtures/counters.ts";
 
 interface Quorums {
@@ -248,7 +248,7 @@ describe("the run ends with an error of the model", () => {
     const instance = instantiate(rash);
     const found = explore(instance);
     expect(found.fault?.message).toBe("rash() threw Error: far");
-    const { steps } = finish(new Paths(instance, found, found.violations).to(found.violations[0]!));
+    const { steps } = runToCompletion(new Paths(instance, found, found.violations).to(found.violations[0]!));
     expect(steps.map(({ label }) => label.text)).toEqual(["pick(y: 5)", "rash()"]);
   });
 

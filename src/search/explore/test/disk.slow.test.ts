@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";
 import { explore } from "../explore.ts";
-import { whyFull } from "../kernel/disk.ts";
+import { whyFull } from "../kernel/spill-file.ts";
 import { searchPlainly } from "../plain-search.ts";
 import { diskHolding } from "./fixtures/disk.ts";
 import { planned } from "./fixtures/models.ts";

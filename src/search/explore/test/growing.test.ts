@@ -13,7 +13,7 @@ import {
   record,
   set,
 } from "../../../modelling/schema/schema.ts";
-import { GrowthWatch, growingFields } from "../breadth-first/growing.ts";
+import { GrowthWatch, growingFields } from "../breadth-first/growing-field.ts";
 import { explore } from "../explore.ts";
 
 const client = node(2, "c");

@@ -2,12 +2,12 @@ import { describe, expect, test, vi } from "vitest";
 import { throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { type Model, model } from "../../../modelling/model/model.ts";
-import { asCostly } from "../../../modelling/model/property.ts";
+import { markCostly } from "../../../modelling/model/property.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { range } from "../../../modelling/schema/schema.ts";
 import { Search } from "../breadth-first/search.ts";
 import { explore } from "../explore.ts";
-import { Control, reserve, Stop, stop } from "../kernel/memory.ts";
+import { ControlIndex, reserveMemory, StopReason, stopSearch } from "../kernel/search-memory.ts";
 
 /** One step leads to each of a hundred states. */
 function fan(test: (n: number) => boolean, isCostly = false): Model {
@@ -18,7 +18,7 @@ function fan(test: (n: number) => boolean, isCostly = false): Model {
         if (s.n > 0) return false;
         s.n = to;
       });
-      return { actions: { leap }, properties: { fine: isCostly ? asCostly(fine) : fine } };
+      return { actions: { leap }, properties: { fine: isCostly ? markCostly(fine) : fine } };
     });
   return model({ name: "fan", about: "a hundred successors", bounds: {}, system: build });
 }
@@ -30,11 +30,11 @@ function searchUntilTenth(rest: () => boolean, onPause?: () => void) {
     fan((n) => {
       asked.add(n);
       if (n !== 10) return n !== 5;
-      stop(memory, Stop.time);
+      stopSearch(memory, StopReason.time);
       return rest();
     }),
   );
-  const memory = reserve({ ...instance, resetsDead: false }, 2 ** 22, 1);
+  const memory = reserveMemory({ ...instance, resetsDead: false }, 2 ** 22, 1);
   const limits = { maxStates: Infinity, maxDepth: Infinity, maxBytes: 2 ** 22, pastViolations: false };
   const options = {
     memory,
@@ -49,11 +49,11 @@ function searchUntilTenth(rest: () => boolean, onPause?: () => void) {
   const search = new Search({ ...instance, isPure: true }, { ...options, ...(onPause && { onPause }) });
   const { findings, fault } = search.run();
   const violated = findings.violations.map(({ state }) => instance.root.load(state, instance.address));
-  return { asked: asked.size, violated, fault, stop: memory.control[Control.stop] };
+  return { asked: asked.size, violated, fault, stop: memory.control[ControlIndex.stop] };
 }
 
 describe("a search that runs out of time", () => {
-  const cut = { asked: 10, violated: [{ n: 5 }], fault: undefined, stop: Stop.time };
+  const cut = { asked: 10, violated: [{ n: 5 }], fault: undefined, stop: StopReason.time };
   const polling = (): boolean => {
     throwIfAbandoned();
     return true;

@@ -4,7 +4,7 @@ import { type Model, model, type Parts, type Vocabulary } from "../../../modelli
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, oneOf, range } from "../../../modelling/schema/schema.ts";
 import { explore } from "../explore.ts";
-import { countTuples } from "../kernel/tuples.ts";
+import { countTuples } from "../kernel/tuple-dictionary.ts";
 import { counters, type Draft, fields, run } from "./fixtures/counters.ts";
 import { ledger } from "./fixtures/crowd.ts";
 

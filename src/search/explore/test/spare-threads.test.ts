@@ -4,7 +4,7 @@ import { model } from "../../../modelling/model/model.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { flag } from "../../../modelling/schema/schema.ts";
 import { SpareThreads } from "../threads/spare-threads.ts";
-import { WORKER } from "../threads/worker-group.ts";
+import { SEARCH_WORKER_URL } from "../threads/worker-group.ts";
 
 const withBody = (body: (s: { on: boolean }) => boolean): Instance =>
   instantiate(
@@ -20,7 +20,7 @@ test("spare threads are reused for other bodies only, and not after a large sear
   const [one, other] = [withBody((s) => s.on), withBody((s) => !s.on)];
   const spare = new SpareThreads();
   const lease = async (instance: Instance) => {
-    const leased = await spare.lease({ module: WORKER, threads: 1 }, instance);
+    const leased = await spare.lease({ module: SEARCH_WORKER_URL, threads: 1 }, instance);
     // A thread that has refused a task is sure to have loaded.
     await expect(leased.pool.run({})).rejects.toThrow();
     return leased;

@@ -2,15 +2,15 @@
 
 import { setTimeout as wait } from "node:timers/promises";
 import { type Blame, blameAction, blameProperty } from "../../../modelling/model/blame.ts";
-import { type Instance, pack } from "../../../modelling/model/instance.ts";
-import { callText } from "../calls/call-text.ts";
+import { type Instance, packState } from "../../../modelling/model/instance.ts";
+import { endlessCallText } from "../calls/call-text.ts";
 import { INTERRUPTED_SECONDS, quietSeconds, watchMemory } from "../calls/follow-call.ts";
 import { watchThreads } from "../calls/watch-threads.ts";
-import type { Activity } from "../steps/activity.ts";
-import { type Fault, stepBetween } from "../steps/fault.ts";
+import { type ModelError, stepBetween } from "../steps/model-error.ts";
+import type { WorkerActivity } from "../steps/worker-activity.ts";
 import type { ModelTask } from "./model-task.ts";
 import { Watchdog, type WorkerStatus } from "./watchdog.ts";
-import { MAX_LOADING_MILLISECONDS, WORKER } from "./worker-group.ts";
+import { MAX_LOADING_MILLISECONDS, SEARCH_WORKER_URL } from "./worker-group.ts";
 import { workerPool } from "./worker-pool.ts";
 
 /** The task of a thread that tries the steps of one state, one by one. */
@@ -72,14 +72,14 @@ export class CurrentAttempt {
 /** A worker, and the model code in which it is stuck. */
 export interface EndlessCode {
   readonly worker: number;
-  readonly fault: Fault;
+  readonly fault: ModelError;
 }
 
 export interface EndlessOptions {
   /** How long a step or a property may take, and how often {@link EndlessWatch.look} is called in that time. */
   readonly seconds: number;
   readonly looks: number;
-  readonly activities: readonly Activity[];
+  readonly activities: readonly WorkerActivity[];
   /** Another counter that changes when a worker makes progress. */
   readonly countOf?: (worker: number) => number;
   /** Its abort stops the workers, as soon as none of them is in model code. */
@@ -90,7 +90,7 @@ export interface EndlessOptions {
 const LOOK_MILLISECONDS = 50;
 
 /** The label of the threads that work on a task. */
-export function labelOf({ reference, bounds, budgets }: ModelTask): string {
+export function threadLabelOf({ reference, bounds, budgets }: ModelTask): string {
   return JSON.stringify([reference, bounds, budgets]);
 }
 
@@ -196,7 +196,7 @@ export class EndlessWatch {
   #follow(): AbortController {
     const following = new AbortController();
     const options = { seconds: () => this.#callSeconds(), signal: following.signal };
-    watchThreads(labelOf(this.#task), options)
+    watchThreads(threadLabelOf(this.#task), options)
       .then(async (call) => {
         if (call === undefined) return;
         if (this.#isInterrupted) return this.#tell("given up");
@@ -204,7 +204,7 @@ export class EndlessWatch {
         // A trial knows the step and the state, but it began later: its thread had to load the model.
         if (call.excess !== "memory")
           await Promise.race([this.#trial, wait(MAX_LOADING_MILLISECONDS, null, { ref: false })]);
-        throw new Error(callText(call));
+        throw new Error(endlessCallText(call));
       })
       .catch(this.#fail);
     return following;
@@ -218,11 +218,11 @@ export class EndlessWatch {
     const { action, step } = attempt;
     const { name } = this.#instance.transitions[action] ?? this.#instance.init;
     const what = step ?? `the choice of the parameters of ${name}`;
-    const from = state ?? pack(this.#instance, this.#instance.root.initial);
+    const from = state ?? packState(this.#instance, this.#instance.root.initial);
     this.#tell({ worker, fault: this.#fault(what, blameAction("endless", name), step, from) });
   }
 
-  #fault(what: string, blame: Blame, step: string | null, state: Int32Array): Fault {
+  #fault(what: string, blame: Blame, step: string | null, state: Int32Array): ModelError {
     const message = `${what} did not end within ${this.#options.seconds} s`;
     return { message, blame, step, state, depth: -1 };
   }
@@ -231,7 +231,7 @@ export class EndlessWatch {
   async #findEndless(state: Int32Array | undefined): Promise<Attempt | undefined> {
     const current = new CurrentAttempt();
     const task: TrialTask = { ...this.#task, state, attempt: current.buffer };
-    const pool = await workerPool({ module: WORKER, threads: 1 });
+    const pool = await workerPool({ module: SEARCH_WORKER_URL, threads: 1 });
     let isOver = false;
     const over = (): void => {
       isOver = true;

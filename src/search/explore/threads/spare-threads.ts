@@ -10,7 +10,7 @@ const MAX_HELD_BYTES = 2 ** 26;
 const MAX_IDLE = 2;
 
 /** Threads for one search. */
-export interface Lease {
+export interface ThreadLease {
   readonly pool: Piscina;
   /** Returns the threads when all their tasks are done. `bytes` is the memory that the search took. */
   release(bytes: number): Promise<void>;
@@ -25,7 +25,7 @@ interface Spare {
 }
 
 /** Threads that end with their search. */
-export async function newThreads(options: PoolOptions): Promise<Lease> {
+export async function newThreads(options: PoolOptions): Promise<ThreadLease> {
   const pool = await workerPool(options);
   return { pool, release: () => pool.destroy() };
 }
@@ -41,7 +41,7 @@ export class SpareThreads {
    * Leases threads that have not run the model's bodies yet: with a second layout of states, V8 makes them half as
    * fast.
    */
-  async lease(wanted: PoolOptions, instance: Instance): Promise<Lease> {
+  async lease(wanted: PoolOptions, instance: Instance): Promise<ThreadLease> {
     const [options, own] = [JSON.stringify(wanted), bodiesOf(instance)];
     const at = this.#idle.findLastIndex(
       (spare) => spare.options === options && !own.some((body) => spare.bodies.includes(body)),

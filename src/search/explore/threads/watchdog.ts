@@ -1,6 +1,6 @@
 /** Notices workers that make no progress. A worker that is stuck in model code cannot report that itself. */
 
-import type { Activity, RunningCode } from "../steps/activity.ts";
+import type { RunningCode, WorkerActivity } from "../steps/worker-activity.ts";
 
 /** What a worker is running, and for how long. */
 export interface WorkerStatus {
@@ -14,12 +14,12 @@ export interface WorkerStatus {
 }
 
 export class Watchdog {
-  readonly #activities: readonly Activity[];
+  readonly #activities: readonly WorkerActivity[];
   readonly #countOf: (worker: number) => number;
   #last: readonly WorkerStatus[] = [];
 
   /** @param countOf another counter that changes when a worker makes progress */
-  constructor(activities: readonly Activity[], countOf: (worker: number) => number = () => 0) {
+  constructor(activities: readonly WorkerActivity[], countOf: (worker: number) => number = () => 0) {
     this.#activities = activities;
     this.#countOf = countOf;
   }

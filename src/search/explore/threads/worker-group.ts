@@ -4,16 +4,16 @@ import { setTimeout as wait } from "node:timers/promises";
 import { MessageChannel, type MessagePort } from "node:worker_threads";
 import type { Limits } from "../breadth-first/limits.ts";
 import type { SearchReport } from "../breadth-first/report.ts";
-import { buffersOf, Control, type Memory, type MemoryBuffers } from "../kernel/memory.ts";
-import type { Merging } from "../kernel/merging.ts";
+import type { MergeOptions } from "../kernel/merge-options.ts";
 import type { RouterTask } from "../kernel/partition-router.ts";
+import { buffersOf, ControlIndex, type MemoryBuffers, type SearchMemory } from "../kernel/search-memory.ts";
 import type { Independence } from "../reduce/stubborn.ts";
 import type { ModelTask } from "./model-task.ts";
-import type { Lease } from "./spare-threads.ts";
+import type { ThreadLease } from "./spare-threads.ts";
 import type { PoolOptions } from "./worker-pool.ts";
 
 /** What a worker is sent. */
-export interface WorkerTask extends ModelTask, Merging {
+export interface WorkerTask extends ModelTask, MergeOptions {
   readonly memory: MemoryBuffers;
   readonly limits: Limits;
   readonly properties: readonly string[];
@@ -26,8 +26,8 @@ export interface WorkerTask extends ModelTask, Merging {
   readonly router: RouterTask | undefined;
 }
 
-export interface WorkerGroupOptions extends Merging {
-  readonly memory: Memory;
+export interface WorkerGroupOptions extends MergeOptions {
+  readonly memory: SearchMemory;
   readonly limits: Limits;
   readonly properties: readonly string[];
   readonly unsettled: readonly number[];
@@ -41,19 +41,19 @@ export interface WorkerGroupOptions extends Merging {
   /** One for each worker, if the search is a partition of a larger one. */
   readonly routers: readonly RouterTask[] | undefined;
   /** Provides the threads. */
-  readonly lease: (options: PoolOptions) => Promise<Lease>;
+  readonly lease: (options: PoolOptions) => Promise<ThreadLease>;
 }
 
 /** The module that worker threads run. */
-export const WORKER = new URL("./worker.js", import.meta.url);
+export const SEARCH_WORKER_URL = new URL("./worker.js", import.meta.url);
 
 /** How long to wait for threads that are loading the model, and how often to poll them. */
 export const MAX_LOADING_MILLISECONDS = 10_000;
 const LOADING_MILLISECONDS = 20;
 
 export class WorkerGroup {
-  readonly #threads: Lease;
-  readonly #memory: Memory;
+  readonly #threads: ThreadLease;
+  readonly #memory: SearchMemory;
   readonly #tasks: readonly WorkerTask[];
   readonly #channels: readonly MessageChannel[];
   readonly #others: Promise<unknown> | undefined;
@@ -66,12 +66,12 @@ export class WorkerGroup {
   /** Creates as many workers as the memory was reserved for. */
   static async start(model: ModelTask, options: WorkerGroupOptions): Promise<WorkerGroup> {
     const { heapBytes, memory, lease } = options;
-    const threads = await lease({ module: WORKER, threads: memory.workers, heapBytes });
+    const threads = await lease({ module: SEARCH_WORKER_URL, threads: memory.workers, heapBytes });
     return new WorkerGroup(threads, model, options);
   }
 
   private constructor(
-    threads: Lease,
+    threads: ThreadLease,
     model: ModelTask,
     {
       others,
@@ -90,7 +90,7 @@ export class WorkerGroup {
     this.#memory = memory;
     this.#threads = threads;
     this.#others = others;
-    if (others !== undefined) memory.control[Control.awake] = 1;
+    if (others !== undefined) memory.control[ControlIndex.awake] = 1;
     this.#channels = canPause ? Array.from({ length: workers }, () => new MessageChannel()) : [];
     for (const { port1 } of this.#channels) {
       port1.on("message", (report: SearchReport) => this.#tell(report));
@@ -114,7 +114,7 @@ export class WorkerGroup {
 
   /** Whether all threads that were started have built the model, or failed to. */
   get hasLoaded(): boolean {
-    return Atomics.load(this.#memory.control, Control.loaded) >= this.#started;
+    return Atomics.load(this.#memory.control, ControlIndex.loaded) >= this.#started;
   }
 
   /** Searches to the end.  @throws what ended a worker */
@@ -123,7 +123,7 @@ export class WorkerGroup {
     const first = this.#startOne(this.#tasks[0]!);
     const others = this.#startOthers();
     const all = first.then(async (report) =>
-      control[Control.awake] === 1 ? [report] : [report, ...(await others)],
+      control[ControlIndex.awake] === 1 ? [report] : [report, ...(await others)],
     );
     return Promise.race([all, others.then(() => all)]);
   }
@@ -149,7 +149,7 @@ export class WorkerGroup {
    */
   pause(meanwhile: (reports: readonly SearchReport[]) => void): void {
     this.#onPause = meanwhile;
-    Atomics.store(this.#memory.control, Control.pause, 1);
+    Atomics.store(this.#memory.control, ControlIndex.pause, 1);
   }
 
   /**
@@ -170,10 +170,10 @@ export class WorkerGroup {
 
   #tell(report: SearchReport): void {
     this.#told.push(report);
-    if (this.#told.length < this.#memory.control[Control.awake]!) return;
+    if (this.#told.length < this.#memory.control[ControlIndex.awake]!) return;
     this.#onPause!(this.#told);
     this.#told = [];
-    Atomics.store(this.#memory.control, Control.pause, 0);
-    Atomics.notify(this.#memory.control, Control.pause);
+    Atomics.store(this.#memory.control, ControlIndex.pause, 0);
+    Atomics.notify(this.#memory.control, ControlIndex.pause);
   }
 }

@@ -1,20 +1,20 @@
 /** The entry point of a worker thread: it builds the model again and takes part in the search. */
 
-import { stepsOf } from "../../../modelling/model/plain.ts";
+import { stepsOfTransition } from "../../../modelling/model/plain.ts";
 import type { SearchReport } from "../breadth-first/report.ts";
 import { Search } from "../breadth-first/search.ts";
 import { labelThread } from "../calls/watch-threads.ts";
-import { attach, Control } from "../kernel/memory.ts";
 import { PartitionRouter } from "../kernel/partition-router.ts";
-import { CurrentAttempt, labelOf, type TrialTask } from "./endless.ts";
+import { attachMemory, ControlIndex } from "../kernel/search-memory.ts";
+import { CurrentAttempt, type TrialTask, threadLabelOf } from "./endless.ts";
 import { buildModel } from "./model-task.ts";
 import type { WorkerTask } from "./worker-group.ts";
 
 export default async function work(task: WorkerTask): Promise<SearchReport> {
-  labelThread(labelOf(task));
+  labelThread(threadLabelOf(task));
   const { port, router, ...options } = task;
-  const memory = attach(task.memory);
-  const instance = await buildModel(task).finally(() => Atomics.add(memory.control, Control.loaded, 1));
+  const memory = attachMemory(task.memory);
+  const instance = await buildModel(task).finally(() => Atomics.add(memory.control, ControlIndex.loaded, 1));
   return new Search(instance, {
     ...options,
     memory,
@@ -32,6 +32,8 @@ export async function tryAll(task: TrialTask): Promise<void> {
   for (const transition of task.state === undefined ? [init] : transitions) {
     const action = transitions.indexOf(transition);
     current.note({ action, step: null });
-    for (const _ of stepsOf(instance, transition, state, ({ text }) => current.note({ action, step: text })));
+    for (const _ of stepsOfTransition(instance, transition, state, ({ text }) =>
+      current.note({ action, step: text }),
+    ));
   }
 }

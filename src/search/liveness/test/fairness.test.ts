@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { flag, model, oneOf, option, system } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { Constraints } from "../fairness.ts";
+import { FairnessConstraints } from "../fairness.ts";
 
 test("Different values that print alike each get their own fairness constraint", () => {
   const alike = model({
@@ -15,6 +15,6 @@ test("Different values that print alike each get their own fairness constraint",
         },
       })),
   });
-  const constraints = new Constraints(instantiate(alike));
+  const constraints = new FairnessConstraints(instantiate(alike));
   expect([null, "none", "null"].map((to) => constraints.metBy(0, { to }))).toEqual([0, 1, 2]);
 });

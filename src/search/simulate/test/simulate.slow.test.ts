@@ -5,8 +5,8 @@ import { type Model, model, type Parts, type Vocabulary } from "../../../modelli
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, node, range } from "../../../modelling/schema/schema.ts";
 import { explore } from "../../explore/explore.ts";
-import { following } from "../../explore/paths/find-paths.ts";
-import { finish } from "../../explore/paths/interruptible.ts";
+import { replayStates } from "../../explore/paths/find-paths.ts";
+import { runToCompletion } from "../../explore/paths/interruptible.ts";
 import { planned } from "../../explore/test/fixtures/models.ts";
 import { modelPlans } from "../../explore/test/fixtures/plans.ts";
 import { simulate } from "../simulate.ts";
@@ -34,7 +34,7 @@ describe("a simulation of any model", () => {
         const whole = explore(instance, { properties, maxBytes: 2 ** 22 });
         expect(fault).toBeUndefined();
         for (const found of [...(violation ? [violation] : []), ...witnesses]) {
-          const { steps } = finish(following(instance, found.states, found.actions));
+          const { steps } = runToCompletion(replayStates(instance, found.states, found.actions));
           const least = [...whole.violations, ...whole.witnesses].find(
             ({ property: name }) => name === found.property,
           )!;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../test/fixtures/tiers.ts";
-import { type Candidates, chooser, STRATEGIES, type StrategyName } from "../strategy.ts";
+import { type Candidates, STRATEGIES, type StrategyName, stepChooser } from "../strategy.ts";
 
 const FAULT = 9;
 const TURNS = 80;
@@ -28,7 +28,7 @@ class Choices extends fc.Arbitrary<number[]> {
   }
 
   override generate(random: fc.Random): fc.Value<number[]> {
-    const choose = chooser(this.#name, random, { steps: TURNS, agents: 4, hasFaults: true });
+    const choose = stepChooser(this.#name, random, { steps: TURNS, agents: 4, hasFaults: true });
     const chosen = Array.from({ length: TURNS }, (_, turn) => choose(this.#offer, turn));
     return new fc.Value(chosen, undefined);
   }

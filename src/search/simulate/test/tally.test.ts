@@ -5,7 +5,7 @@ import { scaled } from "../../../test/fixtures/tiers.ts";
 import { planned } from "../../explore/test/fixtures/models.ts";
 import { modelPlans } from "../../explore/test/fixtures/plans.ts";
 import { simulate } from "../simulate.ts";
-import { type RunRangeReport, reportOf, Tally } from "../tally.ts";
+import { type RunRangeReport, RunRangeTally, runRangeReportOf } from "../tally.ts";
 
 const RUNS = 60;
 
@@ -30,10 +30,10 @@ test("ranges of runs add up to one simulation, in any order and however often th
       const reports: RunRangeReport[] = [];
       for (let [from, i] = [0, 0]; from < RUNS; i++) {
         const stretch = { from, to: Math.min(RUNS, from + sizes[i]!) };
-        reports.push(reportOf(stretch, await simulate(instance, { ...options, ...stretch })));
+        reports.push(runRangeReportOf(stretch, await simulate(instance, { ...options, ...stretch })));
         from = stretch.to;
       }
-      const tally = new Tally(0, instance.transitions.length);
+      const tally = new RunRangeTally(0, instance.transitions.length);
       const done = [...reports, ...reports].map((report) => ({ report, turn: order.next().value }));
       for (const { report } of done.sort((a, b) => a.turn - b.turn)) tally.add(report);
       const { failing, witnesses, ...figures } = tally.finish();
@@ -63,7 +63,7 @@ test("the tally counts ranges of runs that finish early, up to the first run tha
     witnesses: [["seen", from]],
     failing: failing === null ? null : { run: failing, why: "it is violated" },
   });
-  const tally = new Tally(0, 1);
+  const tally = new RunRangeTally(0, 1);
   for (const one of [report(40, 41), report(20, null), report(0, null), report(30, 33)]) tally.add(one);
   expect([tally.next, tally.runs, tally.hasFailed, tally.isDecided]).toEqual([10, 26, true, false]);
   const { runs, fired, failing, witnesses } = tally.finish();

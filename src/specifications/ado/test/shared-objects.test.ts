@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Method } from "../ado-r.ts";
-import { type Condensed, initialCondensed, ownerOf, type RemainingUse } from "../condensed.ts";
+import { type CondensedObject, initialCondensed, latestOwner, type RemainingUse } from "../condensed.ts";
 import { SharedObjects } from "../shared-objects.ts";
 import { condense, invokes, preempted, pulls, pushes, stateForNext } from "./fixtures/plain-operations.ts";
 
@@ -13,11 +13,11 @@ const effects = (state: Method): [state: Method, answer: Method][] => [
 ];
 
 /** What operations and claims of a client make of an object, by the plain rules and by the shared ones. */
-function outcomes(shared: SharedObjects, object: Condensed, client: number) {
+function outcomes(shared: SharedObjects, object: CondensedObject, client: number) {
   const state = stateForNext(object, client);
   const plain = [
     { what: "nothing", after: object },
-    ...pulls(object, client).map(({ after, ...what }) => ({ what, owner: ownerOf(after), after })),
+    ...pulls(object, client).map(({ after, ...what }) => ({ what, owner: latestOwner(after), after })),
     ...preempted(object).map((after) => ({ what: "preempted", after })),
     ...pushes(object, client).map(({ after, ...what }) => ({ what, after })),
     ...(state === undefined ? [] : effects(state)).flatMap(([next, answer]) =>
@@ -55,7 +55,7 @@ describe("shared objects", () => {
       for (let client = 1; client <= clients; client++) {
         const { plain, quick } = outcomes(shared, object, client);
         expect(JSON.stringify(quick)).toBe(JSON.stringify(plain));
-        for (const after of quick.flatMap(([, all]) => all as Condensed[]))
+        for (const after of quick.flatMap(([, all]) => all as CondensedObject[]))
           if (seen.size < most) seen.set(JSON.stringify(after), after);
       }
     }

@@ -12,7 +12,7 @@ export function readEdnRecords(cursor: TextCursor): RecordFile {
   const { at } = cursor;
   return {
     cursor,
-    ...readSettled(cursor, (reader) => reader.records(at)),
+    ...readWithStableNames(cursor, (reader) => reader.records(at)),
     placeOf: (record, field) => new EdnReader(cursor, new EdnSpelling()).placeOf(record, field),
   };
 }
@@ -23,7 +23,7 @@ export function readEdnValue(cursor: TextCursor): Value {
 }
 
 /** Reads a text with `read`, and again if that is needed to tell its names apart. */
-export function readSettled<Read>(cursor: TextCursor, read: (reader: EdnReader) => Read): Read {
+export function readWithStableNames<Read>(cursor: TextCursor, read: (reader: EdnReader) => Read): Read {
   let spelling = new EdnSpelling();
   let found = read(new EdnReader(cursor, spelling));
   if (spelling.mayMeetStringsIn(cursor.text)) {

@@ -7,7 +7,7 @@ import { type JoinedFiles, joinFiles, namesClients } from "./joined-files.ts";
 import { readJsonRecords, readJsonValue } from "./json-reader.ts";
 import { isLog, readLogRecords } from "./log-reader.ts";
 import { readWithNested } from "./nested-records.ts";
-import { fieldsOf, type RecordFile } from "./record-file.ts";
+import { type RecordFile, recordFieldsOf } from "./record-file.ts";
 import { TWO_IN_FLIGHT } from "./recorded-calls.ts";
 import { type EventReadingOptions, historyOfEvents } from "./recorded-events.ts";
 import { historyOfOperations } from "./recorded-operations.ts";
@@ -80,7 +80,7 @@ function historyIn(
   const { cursor, records, isEmpty } = file;
   // Nobody wants to hear that a file which was cut or mixed up is linearizable.
   if (isEmpty) cursor.fail("no event", "write one a line, or [] if nothing happened", 0);
-  const areOperations = records[0] !== undefined && fieldsOf(records[0])?.invoked !== undefined;
+  const areOperations = records[0] !== undefined && recordFieldsOf(records[0])?.invoked !== undefined;
   const { history, failed, offsets } = areOperations
     ? historyOfOperations(file, options.recording)
     : historyOfEvents(file, options);
@@ -100,7 +100,7 @@ export interface HistoryPlace {
   readonly line: number;
 }
 
-export function placeAt({ lines, files }: RecordedHistory, position: number): HistoryPlace {
+export function historyPlaceAt({ lines, files }: RecordedHistory, position: number): HistoryPlace {
   const line = lines[position]!;
   return files === undefined ? { line } : { file: files[position]!, line };
 }

@@ -1,8 +1,8 @@
 /** Joins the records of several files, such as one for each client, into those of one history. */
 
 import { nameOfKey } from "../operations/recording.ts";
-import { fieldsOf, type RecordedMap, type RecordFile } from "./record-file.ts";
-import { nameOf } from "./recorded-calls.ts";
+import { type RecordedMap, type RecordFile, recordFieldsOf } from "./record-file.ts";
+import { recordedName } from "./recorded-calls.ts";
 import { linesAt, TextCursor } from "./text-cursor.ts";
 
 /** The records of several files. Their offsets count as if the texts stood one after another. */
@@ -69,20 +69,20 @@ export const namesClients = (records: readonly RecordedMap[]): boolean =>
   records.some((record) => clientOf(record) !== null);
 
 function clientOf(record: RecordedMap) {
-  const fields = fieldsOf(record);
+  const fields = recordFieldsOf(record);
   return (fields?.invoked === undefined ? fields?.process : fields.client) ?? null;
 }
 
 function withClient(record: RecordedMap, client: string | number): RecordedMap["fields"] {
-  const fields = fieldsOf(record);
+  const fields = recordFieldsOf(record);
   if (fields === undefined) return record.fields;
   return { ...(record.fields as object), [fields.invoked === undefined ? "process" : "client"]: client };
 }
 
 function withPrefix(record: RecordedMap, prefix: string | number): RecordedMap["fields"] {
   const client = clientOf(record);
-  if (client === null || nameOf(client) === "nemesis") return record.fields;
-  return withClient(record, `${prefix}/${nameOf(client)}`);
+  if (client === null || recordedName(client) === "nemesis") return record.fields;
+  return withClient(record, `${prefix}/${recordedName(client)}`);
 }
 
 /**

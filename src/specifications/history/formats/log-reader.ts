@@ -1,7 +1,7 @@
 /** Extracts events from Jepsen's text logs and console output. */
 
 import type { Value } from "../operations/value.ts";
-import { type EdnReader, readSettled } from "./edn-reader.ts";
+import { type EdnReader, readWithStableNames } from "./edn-reader.ts";
 import type { RecordedMap, RecordFile } from "./record-file.ts";
 import type { TextCursor } from "./text-cursor.ts";
 
@@ -18,7 +18,7 @@ export function isLog(text: string): boolean {
 
 /** The events in Jepsen's `history.txt`, in its log, or in what it prints on a console; other lines of a log are skipped. */
 export function readLogRecords(cursor: TextCursor): RecordFile {
-  const records = readSettled(cursor, (reader) => eventsIn(cursor, reader));
+  const records = readWithStableNames(cursor, (reader) => eventsIn(cursor, reader));
   return { cursor, records, isEmpty: records.length === 0, placeOf: ({ at }) => at };
 }
 

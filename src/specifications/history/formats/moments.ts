@@ -17,7 +17,7 @@ export interface Moment {
 
 /** The moments by time; those of each client stand in their order before. At equal times calls come before returns, so that
  *  operations overlap where the clock cannot tell, but those of one client stay in order. */
-export function inOrderOfTime<M extends Moment>(moments: readonly M[]): M[] {
+export function sortByTime<M extends Moment>(moments: readonly M[]): M[] {
   const phases = phasesOf(moments);
   return Array.from(moments.keys())
     .sort((a, b) => compareTimes(moments[a]!.time, moments[b]!.time) || phases[a]! - phases[b]! || a - b)

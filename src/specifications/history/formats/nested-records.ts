@@ -1,7 +1,7 @@
 /** Finds the list of records in a file that wraps it in test metadata. */
 
 import { isList, type Value } from "../operations/value.ts";
-import { fieldsOf, type RecordFile } from "./record-file.ts";
+import { type RecordFile, recordFieldsOf } from "./record-file.ts";
 import { TextCursor } from "./text-cursor.ts";
 
 /** How a format is read. */
@@ -20,7 +20,7 @@ const MAX_LEVELS = 4;
 export function readWithNested(cursor: TextCursor, { read, readValue }: Format): RecordFile {
   const file = read(cursor);
   const [only, ...others] = file.records;
-  const fields = only && fieldsOf(only);
+  const fields = only && recordFieldsOf(only);
   if (fields === undefined || others.length > 0 || isRecord(fields as Value)) return file;
   const [way, ...otherWays] = waysToRecords(fields as Value, MAX_LEVELS);
   if (way === undefined || otherWays.length > 0) return file;

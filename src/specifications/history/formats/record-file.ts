@@ -25,7 +25,7 @@ export interface RecordedMap {
 export type RecordFields = { readonly [name: string]: Value | undefined };
 
 /** The fields of a record; `undefined` if it is no map. */
-export function fieldsOf({ fields }: RecordedMap): RecordFields | undefined {
+export function recordFieldsOf({ fields }: RecordedMap): RecordFields | undefined {
   return typeof fields === "object" && fields !== null && !isList(fields) ? fields : undefined;
 }
 

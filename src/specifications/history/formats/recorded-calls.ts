@@ -1,8 +1,8 @@
 /** Pairs recorded invocation and completion events into calls. */
 
 import { canonicalText, type Value } from "../operations/value.ts";
-import { compareTimes, inOrderOfTime, TIME_HINT, type Time, timesOf } from "./moments.ts";
-import { fieldsOf, type RecordedMap, type RecordFields, type RecordFile } from "./record-file.ts";
+import { compareTimes, sortByTime, TIME_HINT, type Time, timesOf } from "./moments.ts";
+import { type RecordedMap, type RecordFields, type RecordFile, recordFieldsOf } from "./record-file.ts";
 
 const eventTypes = ["invoke", "ok", "fail", "info"] as const;
 type EventType = (typeof eventTypes)[number];
@@ -37,7 +37,7 @@ interface RecordedCalls {
 
 /** Whether a file lacks the invocations of its calls, or the processes that tell which end belongs to which. */
 export function isUnpaired({ records }: RecordFile): boolean {
-  const events = records.map((record) => fieldsOf(record) ?? {});
+  const events = records.map((record) => recordFieldsOf(record) ?? {});
   return (
     events.every(({ type }) => eventTypeOf(type) !== "invoke") ||
     events.some(({ process = null }) => process === null)
@@ -124,7 +124,7 @@ export function recordedCallsOf(file: RecordFile, needsOrder = true): RecordedCa
 function requireSameMethod(file: RecordFile, { client, call, end }: RecordedCall): void {
   const f = end!.fields.f;
   if (f === undefined || f === call.fields.f) return;
-  const [ended, called] = [nameOf(f), nameOf(call.fields.f ?? "")];
+  const [ended, called] = [recordedName(f), recordedName(call.fields.f ?? "")];
   if (ended === called) return;
   const problem = `${ended} ends, but process ${client} called ${called}`;
   file.cursor.fail(problem, "write the f of the call", file.placeOf(end!.record, "f"));
@@ -148,7 +148,8 @@ function eventOf(
 ): RecordedEvent | undefined {
   const { at } = record;
   const fields =
-    fieldsOf(record) ?? cursor.fail("this is no event", "write a map with process, type, f and value", at);
+    recordFieldsOf(record) ??
+    cursor.fail("this is no event", "write a map with process, type, f and value", at);
   const { type: name } = fields;
   const process = fields.process ?? otherwise;
   if (process === undefined && name === undefined) {
@@ -161,13 +162,13 @@ function eventOf(
       "write which client it is of, or give --join to take it from the name of the file",
       at,
     );
-  const client = nameOf(process);
+  const client = recordedName(process);
   if (client === "nemesis") return undefined;
   const type = eventTypes.find((candidate) => candidate === name) ?? eventTypeOf(name);
   // Elle prints the events of transactions with `:f nil`.
   if (type !== undefined)
     return { record, fields: fields.f === null ? { ...fields, f: undefined } : fields, client, type };
-  const problem = name === undefined ? "an event without a type" : `an event of type ${nameOf(name)}`;
+  const problem = name === undefined ? "an event without a type" : `an event of type ${recordedName(name)}`;
   return cursor.fail(
     problem,
     "write invoke, ok, fail or info",
@@ -176,12 +177,12 @@ function eventOf(
 }
 
 function eventTypeOf(name: Value | undefined): EventType | undefined {
-  const word = name === undefined ? undefined : nameOf(name).toLowerCase();
+  const word = name === undefined ? undefined : recordedName(name).toLowerCase();
   return eventTypes.find((candidate) => candidate === word);
 }
 
 /** A name that is written as a keyword, a string or a number. */
-export function nameOf(value: Value): string {
+export function recordedName(value: Value): string {
   if (typeof value !== "string") return canonicalText(value);
   return value.charCodeAt(0) === 58 ? value.slice(1) : value;
 }
@@ -241,7 +242,7 @@ function byTime(events: readonly RecordedEvent[], file: RecordFile): readonly Re
   });
   // A client's events with equal times keep the order of their lines.
   moments.sort((a, b) => compareTimes(a.time, b.time));
-  return inOrderOfTime(moments).map(({ event }) => event);
+  return sortByTime(moments).map(({ event }) => event);
 }
 
 /** Whether values are of one type and each follows the one before it, by its characters or by the numbers in it. */

@@ -3,14 +3,14 @@
 import type { Operation } from "../operations/history.ts";
 import type { FailedCall, HistoryInText } from "../operations/history-recorder.ts";
 import { nameOfKey, type RecordedMethod, type Recording } from "../operations/recording.ts";
-import { canonicalText, isList, isSame, type Value } from "../operations/value.ts";
+import { canonicalText, isList, isSameValue, type Value } from "../operations/value.ts";
 import type { RecordFile } from "./record-file.ts";
 import {
   isUnpaired,
-  nameOf,
   type RecordedCall,
   type RecordedEvent,
   recordedCallsOf,
+  recordedName,
   unpairedCallsOf,
 } from "./recorded-calls.ts";
 
@@ -56,10 +56,10 @@ function isRepeatedBy(
   { methods }: Recording,
 ): boolean {
   const [first] = methods.values();
-  const method = call.f === undefined ? first : methods.get(nameOf(call.f));
+  const method = call.f === undefined ? first : methods.get(recordedName(call.f));
   const args = method?.argsOf(call.value ?? null);
   const { value = null, key = call.key } = end;
-  if (args === undefined || !isSame(key ?? null, call.key ?? null)) return false;
+  if (args === undefined || !isSameValue(key ?? null, call.key ?? null)) return false;
   return value === null || method!.isRepeated?.(value, args) !== false;
 }
 
@@ -75,7 +75,7 @@ function hasPairs(calls: readonly RecordedCall[], { key, methods }: Recording): 
   let isSure = false;
   for (const { call } of calls) {
     const { f, value = null } = call.fields;
-    const method = f === undefined ? undefined : methods.get(nameOf(f));
+    const method = f === undefined ? undefined : methods.get(recordedName(f));
     if (!isKeyed(value, method)) return false;
     isSure ||= f !== undefined && method?.argsOf(value) === undefined;
   }
@@ -134,9 +134,9 @@ class CallReading {
 
   #methodOf({ fields: { f }, record }: RecordedEvent): RecordedMethod {
     const { methods } = this.#recording;
-    const method = f === undefined ? this.#onlyMethod() : methods.get(nameOf(f));
+    const method = f === undefined ? this.#onlyMethod() : methods.get(recordedName(f));
     if (method !== undefined) return method;
-    const problem = f === undefined ? "a call without f" : `an unknown method ${nameOf(f)}`;
+    const problem = f === undefined ? "a call without f" : `an unknown method ${recordedName(f)}`;
     const at = f === undefined ? record.at : this.#file.placeOf(record, "f");
     return this.#file.cursor.fail(problem, `write one of ${[...methods.keys()].join(", ")}`, at);
   }
@@ -164,13 +164,13 @@ class CallReading {
     key: Value | undefined,
   ): readonly Value[] {
     const { cursor, placeOf } = this.#file;
-    const name = fields.f === undefined ? method.method : nameOf(fields.f);
+    const name = fields.f === undefined ? method.method : recordedName(fields.f);
     if (method.needsValue && fields.value === undefined)
       cursor.fail(`a call of ${name} without a value`, `write ${method.takes}, be it null`, record.at);
     const args = method.argsOf(value);
     if (args !== undefined) return args;
     // Some logs have what a call returned at its invocation too.
-    const isCompleted = end !== undefined && isSame(this.#valueOf(end, method, key), value);
+    const isCompleted = end !== undefined && isSameValue(this.#valueOf(end, method, key), value);
     const completed = isCompleted ? method.argsOf(null) : undefined;
     if (completed !== undefined) return completed;
     const hint = `write ${method.takes} as the value of ${name}`;
@@ -179,7 +179,7 @@ class CallReading {
 
   /** A return for another key than that of its call is a mistake of the log. */
   #requireKey({ record }: RecordedEvent, found: Value | undefined, wanted: Value | undefined): void {
-    if (found === undefined || (wanted !== undefined && isSame(found, wanted))) return;
+    if (found === undefined || (wanted !== undefined && isSameValue(found, wanted))) return;
     const problem = `a return for key ${canonicalText(found)}, but the call was for ${wanted === undefined ? "none" : canonicalText(wanted)}`;
     const { cursor, placeOf } = this.#file;
     const at = placeOf(record, "key");
@@ -194,7 +194,7 @@ class CallReading {
   ): Value {
     const { cursor, placeOf } = this.#file;
     const { f, value: said } = end.fields;
-    const name = f === undefined ? method.method : nameOf(f);
+    const name = f === undefined ? method.method : recordedName(f);
     if (said === undefined && method.needsResult && !(method.mayBeSilent && this.#isSilent(method)))
       cursor.fail(`${name} returned without a value`, "write the result, be it null", end.record.at);
     const value = this.#valueOf(end, method, key);

@@ -1,12 +1,12 @@
 /** Builds a history from records that each hold a whole operation with its timestamps. */
 
 import { nearestTo } from "../../../base/suggestion.ts";
-import { type Call, type HistoryInText, HistoryRecorder } from "../operations/history-recorder.ts";
+import { type ClientCall, type HistoryInText, HistoryRecorder } from "../operations/history-recorder.ts";
 import { nameOfKey, type RecordedMethod, type Recording } from "../operations/recording.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
-import { compareTimes, inOrderOfTime, type Moment, TIME_HINT, type Time, timesOf } from "./moments.ts";
-import { fieldsOf, type RecordedMap, type RecordFields, type RecordFile } from "./record-file.ts";
-import { nameOf, TWO_IN_FLIGHT } from "./recorded-calls.ts";
+import { compareTimes, type Moment, sortByTime, TIME_HINT, type Time, timesOf } from "./moments.ts";
+import { type RecordedMap, type RecordFields, type RecordFile, recordFieldsOf } from "./record-file.ts";
+import { recordedName, TWO_IN_FLIGHT } from "./recorded-calls.ts";
 
 /** The history that whole operations tell, one record each in any order: client, method, args, key,
  *  result, and the times invoked and returned, in one unit. Without returned, an operation is pending.
@@ -15,7 +15,7 @@ export function historyOfOperations(file: RecordFile, recording: Recording): His
   const { records } = file;
   const times = timesOf(
     ["invoked", "returned"].flatMap((field) =>
-      records.map((record) => fieldsOf(record)?.[field] ?? undefined),
+      records.map((record) => recordFieldsOf(record)?.[field] ?? undefined),
     ),
   );
   const reading = new OperationReading(file, recording);
@@ -44,8 +44,8 @@ export function historyOfOperations(file: RecordFile, recording: Recording): His
 
 /** Where `returned` has another name, all operations would be pending, and any results linearizable. */
 function requireReturns({ records, cursor }: RecordFile): void {
-  if (records.some((record) => fieldsOf(record)?.returned !== undefined)) return;
-  const answered = records.find((record) => (fieldsOf(record)?.result ?? null) !== null);
+  if (records.some((record) => recordFieldsOf(record)?.returned !== undefined)) return;
+  const answered = records.find((record) => (recordFieldsOf(record)?.result ?? null) !== null);
   if (answered !== undefined)
     cursor.fail(
       "a result, but no operation has returned",
@@ -56,7 +56,7 @@ function requireReturns({ records, cursor }: RecordFile): void {
 
 interface RecordedOperation {
   readonly record: RecordedMap;
-  readonly call: Call;
+  readonly call: ClientCall;
   readonly result: Value;
   readonly invoked: Time;
   readonly returned: Time | undefined;
@@ -80,7 +80,7 @@ function momentsOf(operations: RecordedOperation[], { cursor }: RecordFile): Rec
     moments.push({ client, isCall: true, time: invoked, operation });
     if (returned !== undefined) moments.push({ client, isCall: false, time: returned, operation });
   }
-  return inOrderOfTime(moments);
+  return sortByTime(moments);
 }
 
 function endOf({ returned }: RecordedOperation): Time {
@@ -100,7 +100,7 @@ class OperationReading {
   /** @param times of the call and of the return, if they are times */
   operationOf(record: RecordedMap, times: readonly [Time | undefined, Time | undefined]): RecordedOperation {
     const hint = "write a map with client, method, args, result, invoked and returned";
-    const fields = fieldsOf(record) ?? this.#file.cursor.fail("this is no operation", hint, record.at);
+    const fields = recordFieldsOf(record) ?? this.#file.cursor.fail("this is no operation", hint, record.at);
     this.#refuseStrays(record, fields);
     const need = (name: string, meaning: string): Value =>
       fields[name] ??
@@ -143,7 +143,7 @@ class OperationReading {
 
   #methodOf(record: RecordedMap, name: Value): RecordedMethod {
     const { methods } = this.#recording;
-    const method = typeof name === "string" ? methods.get(nameOf(name)) : undefined;
+    const method = typeof name === "string" ? methods.get(recordedName(name)) : undefined;
     if (method !== undefined) return method;
     const hint = `write one of ${[...methods.keys()].join(", ")}`;
     return this.#fail(`an unknown method ${canonicalText(name)}`, hint, record, "method");
@@ -153,7 +153,7 @@ class OperationReading {
     record: RecordedMap,
     { args: given = [], key }: RecordFields,
     { method, arity, argsOfList = (list) => list, takes }: RecordedMethod,
-  ): Omit<Call, "client"> {
+  ): Omit<ClientCall, "client"> {
     if (!isList(given))
       return this.#fail(
         `${canonicalText(given)} is no list`,

@@ -1,19 +1,19 @@
 /** Groups the reads and writes of transactions by key. */
 
-import { isList, isSame, type Value } from "../operations/value.ts";
-import { identityOf, type Transaction } from "./transaction.ts";
+import { isList, isSameValue, type Value } from "../operations/value.ts";
+import { type Transaction, valueKey } from "./transaction.ts";
 
 /** The reads and writes of one key, in the order of their invocations. Transactions are given by index. */
 export interface Accesses {
   readonly key: Value;
-  readonly writes: Write[];
+  readonly writes: KeyWrite[];
   /** By committed transactions; what others read is not known. */
   readonly reads: KeyAccess[];
   readonly hasAppends: boolean;
   readonly hasWrites: boolean;
 }
 
-export interface Write {
+export interface KeyWrite {
   readonly transaction: number;
   readonly value: Value;
   /** How many writes of the key the transaction made before. */
@@ -31,7 +31,7 @@ export interface KeyAccess {
 }
 
 class Collected implements Accesses {
-  readonly writes: Write[] = [];
+  readonly writes: KeyWrite[] = [];
   readonly reads: KeyAccess[] = [];
   hasAppends = false;
   hasWrites = false;
@@ -63,7 +63,7 @@ export function accessesOf(transactions: readonly Transaction[]): readonly Acces
   const keys = new Map<string | number, Collected>();
   for (const [index, { steps, outcome }] of transactions.entries()) {
     for (const { kind, key, value } of steps) {
-      const identity = identityOf(key);
+      const identity = valueKey(key);
       let accesses = keys.get(identity);
       if (accesses === undefined) {
         accesses = new Collected(key);
@@ -79,10 +79,10 @@ export function accessesOf(transactions: readonly Transaction[]): readonly Acces
 }
 
 /** Whether the key holds a list that only grows. One that nobody wrote does if a list was read, unless that has the items of `initial`. */
-export function isAppended({ hasAppends, hasWrites, reads }: Accesses, initial: Value): boolean {
+export function isAppendOnly({ hasAppends, hasWrites, reads }: Accesses, initial: Value): boolean {
   return (
     hasAppends ||
     (!hasWrites &&
-      reads.some(({ value }) => isList(value) && (value.length === 0 || !isSame(value, initial))))
+      reads.some(({ value }) => isList(value) && (value.length === 0 || !isSameValue(value, initial))))
   );
 }

@@ -1,16 +1,16 @@
 /** Checks transactions against an isolation level and reports anomalies and conflicts. */
 
 import type { Value } from "../operations/value.ts";
-import { accessesOf, isAppended } from "./accesses.ts";
-import { explainOrder, type Link } from "./explain-order.ts";
-import { type Demands, demandsOf, type IsolationLevel } from "./isolation-level.ts";
+import { accessesOf, isAppendOnly } from "./accesses.ts";
+import { explainOrder, type OrderingReason } from "./explain-order.ts";
+import { demandsOf, type IsolationLevel, type LevelDemands } from "./isolation-level.ts";
 import { listVersions } from "./list-versions.ts";
 import { lostUpdates } from "./lost-updates.ts";
 import { orderTransactions } from "./order-transactions.ts";
 import { registerVersions } from "./register-versions.ts";
-import { leastOf, restrict, type Subhistory } from "./restrict.ts";
+import { minimalSubset, restrictSubhistory, type Subhistory } from "./restrict.ts";
 import type { Transaction } from "./transaction.ts";
-import type { Anomaly, Doubt, KeyFindings, Versions } from "./versions.ts";
+import type { AmbiguousWriter, Anomaly, KeyFindings, Versions } from "./versions.ts";
 
 export interface IsolationOptions {
   readonly level: IsolationLevel;
@@ -23,7 +23,7 @@ export interface IsolationOptions {
 }
 
 /** The answer of `checkIsolation`. Transactions are indices. */
-export type Isolation =
+export type IsolationResult =
   | {
       readonly kind: "satisfied";
       /** All that can have committed, in an order that explains what they read. */
@@ -37,7 +37,7 @@ export type Isolation =
   | {
       readonly kind: "unknown";
       /** Why it cannot be told from what was recorded; empty where a limit was met. */
-      readonly doubts: readonly Doubt[];
+      readonly doubts: readonly AmbiguousWriter[];
       readonly limit: "steps" | "time" | null;
     };
 
@@ -45,7 +45,7 @@ export type Isolation =
 export interface Conflict {
   readonly transactions: readonly number[];
   /** A cycle of them, each of which comes before the next; empty if each order has another cycle. */
-  readonly cycle: readonly Link[];
+  readonly cycle: readonly OrderingReason[];
 }
 
 const defaultSteps = 4_000_000;
@@ -60,14 +60,17 @@ const STEPS_TO_SHRINK = 10_000;
  *  need be, explains what each of them read (Adya 1999; Crooks et al. 2017). What follows from reads by themselves is
  *  found in linear time (Kingsbury & Alvaro 2020); where they leave the order of writes open, it is searched for.
  *  @param transactions by invocation */
-export function checkIsolation(transactions: readonly Transaction[], options: IsolationOptions): Isolation {
+export function checkIsolation(
+  transactions: readonly Transaction[],
+  options: IsolationOptions,
+): IsolationResult {
   const { level, initial = null, maxSteps = defaultSteps, keepGoing = () => true } = options;
   const demands = demandsOf[level];
   const findings = accessesOf(transactions).map(
     (accesses): KeyFindings =>
       accesses.hasAppends && accesses.hasWrites
         ? mixedWritesDoubt(accesses.key, accesses.writes)
-        : isAppended(accesses, initial)
+        : isAppendOnly(accesses, initial)
           ? listVersions(accesses, transactions, demands)
           : registerVersions(accesses, transactions, { initial, ...demands }),
   );
@@ -78,7 +81,7 @@ export function checkIsolation(transactions: readonly Transaction[], options: Is
   const took = transactions.flatMap(({ outcome }, index) => (outcome === "failed" ? [] : [index]));
   if (anomalies.length > 0) return { kind: "violated", anomalies, conflicts: [] };
 
-  const part = restrict(whole, took);
+  const part = restrictSubhistory(whole, took);
   const ordering = orderTransactions(part, demands, (steps) => steps < maxSteps && keepGoing());
   switch (ordering.kind) {
     case "cut":
@@ -108,19 +111,22 @@ function mixedWritesDoubt(key: Value, writes: readonly { readonly transaction: n
 function conflictOf(
   whole: Subhistory,
   group: readonly number[],
-  demands: Demands,
+  demands: LevelDemands,
   keepGoing: () => boolean,
 ): Conflict {
-  const part = restrict(whole, withSources(group, whole.versions));
+  const part = restrictSubhistory(whole, withSources(group, whole.versions));
   const isImpossible = (members: readonly number[]): boolean =>
-    orderTransactions(restrict(part, members), demands, (steps) => steps < STEPS_TO_SHRINK && keepGoing())
-      .kind === "impossible";
+    orderTransactions(
+      restrictSubhistory(part, members),
+      demands,
+      (steps) => steps < STEPS_TO_SHRINK && keepGoing(),
+    ).kind === "impossible";
   const all = [...part.transactions.keys()];
-  const members = leastOf(all, isImpossible);
+  const members = minimalSubset(all, isImpossible);
   // A limit can have kept it from being the one that is meant.
-  const least = restrict(part, isImpossible(members) ? members : all);
+  const least = restrictSubhistory(part, isImpossible(members) ? members : all);
   const links = least.transactions.length > MAX_EXPLAINED ? [] : (explainOrder(least, demands) ?? []);
-  const original = (link: Link): Link => ({
+  const original = (link: OrderingReason): OrderingReason => ({
     ...link,
     from: least.originals[link.from]!,
     to: least.originals[link.to]!,

@@ -1,10 +1,10 @@
 /** Builds the precedence graph over the snapshot and commit events of transactions. */
 
-import type { Demands } from "./isolation-level.ts";
+import type { LevelDemands } from "./isolation-level.ts";
 import { Precedence } from "./precedence.ts";
 import type { Subhistory } from "./restrict.ts";
 import type { Transaction } from "./transaction.ts";
-import { INITIAL, type Read } from "./versions.ts";
+import { INITIAL_VERSION, type VersionRead } from "./versions.ts";
 
 /**
  * The events to order: the moments at which transactions see the state, and those at which they change it. The two
@@ -43,7 +43,7 @@ export function momentsOf(transactions: number, isSplit: boolean): Moments {
 export function precedenceOf(
   { transactions, versions }: Subhistory,
   moments: Moments,
-  { hasSnapshots, keepsSessions, keepsTime }: Demands,
+  { hasSnapshots, keepsSessions, keepsTime }: LevelDemands,
 ): Precedence {
   const facts = new Facts(moments);
   if (moments.isSplit)
@@ -52,7 +52,7 @@ export function precedenceOf(
     for (const [at, writer] of chain.entries()) if (at > 0) facts.follows(chain[at - 1]!, writer);
     for (const writer of loose) if (chain.length > 0) facts.follows(chain.at(-1)!, writer);
     for (const { transaction, sources } of reads)
-      if (sources.length === 1 && sources[0] !== INITIAL) facts.follows(sources[0]!, transaction);
+      if (sources.length === 1 && sources[0] !== INITIAL_VERSION) facts.follows(sources[0]!, transaction);
     if (hasSnapshots) addMissed(facts, chain, loose, reads);
   }
   if (keepsSessions) for (const [first, second] of sessionPairs(transactions)) facts.follows(first, second);
@@ -98,7 +98,7 @@ function addMissed(
   facts: Facts,
   chain: readonly number[],
   loose: readonly number[],
-  reads: readonly Read[],
+  reads: readonly VersionRead[],
 ): void {
   const known = reads.filter(({ sources }) => sources.length === 1);
   const ofLast: number[] = [];
@@ -106,7 +106,7 @@ function addMissed(
   const writers = new Set(loose);
   for (const { transaction, sources, after } of known) {
     if (after < chain.length) facts.misses(transaction, chain[after]!);
-    else if (chain.length > 0 || sources[0] === INITIAL) ofLast.push(transaction);
+    else if (chain.length > 0 || sources[0] === INITIAL_VERSION) ofLast.push(transaction);
     else if (writers.has(transaction)) nextOf.set(sources[0]!, transaction);
   }
   for (const { transaction, sources } of known) {

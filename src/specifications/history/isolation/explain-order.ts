@@ -2,12 +2,12 @@
 
 import type { Value } from "../operations/value.ts";
 import { type Moments, momentsOf, sessionPairs } from "./events.ts";
-import type { Demands } from "./isolation-level.ts";
+import type { LevelDemands } from "./isolation-level.ts";
 import type { Subhistory } from "./restrict.ts";
-import { INITIAL, type Read, type Versions } from "./versions.ts";
+import { INITIAL_VERSION, type VersionRead, type Versions } from "./versions.ts";
 
 /** Why one transaction comes before another one. */
-export interface Link {
+export interface OrderingReason {
   readonly from: number;
   readonly to: number;
   readonly kind: /** `to` read what `from` wrote. */
@@ -32,12 +32,12 @@ export interface Link {
    */
   readonly witness?: number;
   /** From what it follows that the writes of the key came in this order. */
-  readonly because?: readonly Link[];
+  readonly because?: readonly OrderingReason[];
 }
 
 /** A cycle of few transactions, each of which comes before the next, and the last before the first. `undefined` if none
  *  is found, since each order of some writes has one of its own. Cost grows with the cube of the part. */
-export function explainOrder(part: Subhistory, demands: Demands): readonly Link[] | undefined {
+export function explainOrder(part: Subhistory, demands: LevelDemands): readonly OrderingReason[] | undefined {
   const links = new Links(momentsOf(part.transactions.length, demands.isSplit));
   addKnown(links, part, demands);
   for (;;) {
@@ -52,7 +52,7 @@ export function explainOrder(part: Subhistory, demands: Demands): readonly Link[
 function addKnown(
   links: Links,
   { transactions, versions }: Subhistory,
-  { hasSnapshots, keepsSessions, keepsTime }: Demands,
+  { hasSnapshots, keepsSessions, keepsTime }: LevelDemands,
 ): void {
   for (const ofKey of versions) {
     addKnownWrites(links, ofKey);
@@ -70,7 +70,7 @@ function addKnown(
 /** A write precedes its readers, and the writes that are known to be later. */
 function addKnownWrites(links: Links, { key, chain, loose, reads }: Versions): void {
   for (const { transaction, sources, value } of reads)
-    if (sources.length === 1 && sources[0] !== INITIAL)
+    if (sources.length === 1 && sources[0] !== INITIAL_VERSION)
       links.follows({ from: sources[0]!, to: transaction, kind: "read", key, value });
   for (const [at, from] of chain.entries())
     for (const to of [...chain.slice(at + 1), ...loose])
@@ -81,7 +81,7 @@ function addKnownWrites(links: Links, { key, chain, loose, reads }: Versions): v
 function addKnownMisses(links: Links, { key, chain, loose, reads }: Versions): void {
   for (const { transaction, sources, after, value } of reads) {
     if (sources.length > 1) continue;
-    const later = chain.length > 0 || sources[0] === INITIAL ? [...chain.slice(after), ...loose] : [];
+    const later = chain.length > 0 || sources[0] === INITIAL_VERSION ? [...chain.slice(after), ...loose] : [];
     for (const writer of later) links.misses({ from: transaction, to: writer, kind: "missed", key, value });
   }
 }
@@ -89,10 +89,10 @@ function addKnownMisses(links: Links, { key, chain, loose, reads }: Versions): v
 /** Reads of registers whose writer is known. */
 function* readsOfRegisters({
   versions,
-}: Subhistory): Iterable<{ key: Value; read: Read; loose: readonly number[] }> {
+}: Subhistory): Iterable<{ key: Value; read: VersionRead; loose: readonly number[] }> {
   for (const { key, chain, loose, reads } of versions)
     for (const read of reads)
-      if (chain.length === 0 && read.sources.length === 1 && read.sources[0] !== INITIAL)
+      if (chain.length === 0 && read.sources.length === 1 && read.sources[0] !== INITIAL_VERSION)
         yield { key, read, loose };
 }
 
@@ -102,7 +102,7 @@ function* readsOfRegisters({
  */
 function addMissed(links: Links, part: Subhistory): boolean {
   const { change } = links.moments;
-  const found: Link[] = [];
+  const found: OrderingReason[] = [];
   for (const { key, read, loose } of readsOfRegisters(part)) {
     const { transaction: from, value } = read;
     const witness = read.sources[0]!;
@@ -117,7 +117,7 @@ function addMissed(links: Links, part: Subhistory): boolean {
 /** A write that precedes a read also precedes the version that was read. */
 function addReplaced(links: Links, part: Subhistory): boolean {
   const { see, change } = links.moments;
-  const found: Link[] = [];
+  const found: OrderingReason[] = [];
   for (const { key, read, loose } of readsOfRegisters(part)) {
     const { transaction: witness, value } = read;
     const to = read.sources[0]!;
@@ -132,7 +132,7 @@ function addReplaced(links: Links, part: Subhistory): boolean {
 /** If two transactions wrote the same key, one began after the other had committed. */
 function addApart(links: Links, { versions }: Subhistory): boolean {
   const { see, change } = links.moments;
-  const found: Link[] = [];
+  const found: OrderingReason[] = [];
   for (const { key, loose } of versions) {
     for (const from of loose) {
       for (const to of loose) {
@@ -147,7 +147,7 @@ function addApart(links: Links, { versions }: Subhistory): boolean {
 class Links {
   readonly moments: Moments;
   #count = 0;
-  readonly #next: Map<number, Link | undefined>[];
+  readonly #next: Map<number, OrderingReason | undefined>[];
 
   constructor(moments: Moments) {
     this.moments = moments;
@@ -157,38 +157,38 @@ class Links {
         this.#next[moments.see(index)]!.set(moments.change(index), undefined);
   }
 
-  follows(link: Link): void {
+  follows(link: OrderingReason): void {
     this.#add(this.moments.change(link.from), this.moments.see(link.to), link);
   }
 
-  misses(link: Link): void {
+  misses(link: OrderingReason): void {
     this.#add(this.moments.see(link.from), this.moments.change(link.to), link);
   }
 
-  replaces(link: Link): void {
+  replaces(link: OrderingReason): void {
     this.#add(this.moments.change(link.from), this.moments.change(link.to), link);
   }
 
-  #add(from: number, to: number, link: Link): void {
+  #add(from: number, to: number, link: OrderingReason): void {
     if (from === to || this.#next[from]!.has(to)) return;
     this.#next[from]!.set(to, link);
     this.#count++;
   }
 
   /** Whether any of the links says what was not known. */
-  addAll(links: readonly Link[], add: (link: Link) => void): boolean {
+  addAll(links: readonly OrderingReason[], add: (link: OrderingReason) => void): boolean {
     const before = this.#count;
     for (const link of links) add(link);
     return this.#count > before;
   }
 
   /** Adds the first link that says what was not known; others may then follow in a simpler way. */
-  addFirst(links: readonly Link[], add: (link: Link) => void): boolean {
+  addFirst(links: readonly OrderingReason[], add: (link: OrderingReason) => void): boolean {
     return links.some((link) => this.addAll([link], add));
   }
 
-  shortestCycle(): readonly Link[] | undefined {
-    let shortest: readonly Link[] | undefined;
+  shortestCycle(): readonly OrderingReason[] | undefined {
+    let shortest: readonly OrderingReason[] | undefined;
     for (const event of this.#next.keys()) {
       const cycle = this.way(event, event);
       if (cycle !== undefined && (shortest === undefined || cycle.length < shortest.length)) shortest = cycle;
@@ -197,7 +197,7 @@ class Links {
   }
 
   /** The shortest way from one event to another one. */
-  way(from: number, to: number): readonly Link[] | undefined {
+  way(from: number, to: number): readonly OrderingReason[] | undefined {
     const cameFrom = new Map<number, number>();
     const reached = [from];
     for (const event of reached) {
@@ -209,7 +209,7 @@ class Links {
       if (cameFrom.has(to)) break;
     }
     if (!cameFrom.has(to)) return undefined;
-    const links: Link[] = [];
+    const links: OrderingReason[] = [];
     let event = to;
     do {
       const before = cameFrom.get(event)!;

@@ -1,7 +1,7 @@
 /** The isolation levels, and what each one demands of a history. */
 
 /** The requirements in which the levels differ. */
-export interface Demands {
+export interface LevelDemands {
   /** Whether a transaction sees each key as it was at one moment, so that it matters what was overwritten when. */
   readonly hasSnapshots: boolean;
   /** Whether a transaction may take effect later than at the moment whose state it sees. */
@@ -12,9 +12,14 @@ export interface Demands {
   readonly keepsTime: boolean;
 }
 
-const committed: Demands = { hasSnapshots: false, isSplit: false, keepsSessions: false, keepsTime: false };
-const snapshot: Demands = { ...committed, hasSnapshots: true, isSplit: true };
-const serializable: Demands = { ...committed, hasSnapshots: true };
+const committed: LevelDemands = {
+  hasSnapshots: false,
+  isSplit: false,
+  keepsSessions: false,
+  keepsTime: false,
+};
+const snapshot: LevelDemands = { ...committed, hasSnapshots: true, isSplit: true };
+const serializable: LevelDemands = { ...committed, hasSnapshots: true };
 
 /** How strongly transactions are kept apart: what `--consistency` names. */
 export const demandsOf = {
@@ -29,7 +34,7 @@ export const demandsOf = {
   serializable,
   "strong-session-serializable": { ...serializable, keepsSessions: true },
   "strict-serializable": { ...serializable, keepsTime: true },
-} as const satisfies { readonly [level: string]: Demands };
+} as const satisfies { readonly [level: string]: LevelDemands };
 
 export type IsolationLevel = keyof typeof demandsOf;
 

@@ -1,9 +1,15 @@
 /** Infers the version order of an append-only list from its reads. */
 
-import { isList, isSame, type Value } from "../operations/value.ts";
-import type { Accesses, KeyAccess, Write } from "./accesses.ts";
-import { identityOf, type Transaction } from "./transaction.ts";
-import { type Anomaly, type AnomalyKind, INITIAL, type KeyFindings, type Read } from "./versions.ts";
+import { isList, isSameValue, type Value } from "../operations/value.ts";
+import type { Accesses, KeyAccess, KeyWrite } from "./accesses.ts";
+import { type Transaction, valueKey } from "./transaction.ts";
+import {
+  type Anomaly,
+  type AnomalyKind,
+  INITIAL_VERSION,
+  type KeyFindings,
+  type VersionRead,
+} from "./versions.ts";
 
 /** The versions of a key that each write adds to: a list that was read tells who wrote before, and in which order. */
 export function listVersions(
@@ -39,7 +45,7 @@ class ListReading {
   readonly #accesses: Accesses;
   readonly #lists: readonly (readonly Value[])[];
   readonly #longest: number;
-  readonly #writeOf = new Map<string | number, Write>();
+  readonly #writeOf = new Map<string | number, KeyWrite>();
   readonly #failed = new Map<string | number, number>();
   readonly #repeated = new Set<string | number>();
   /** By how many elements a list has, how many runs wrote them; -1 within a run. */
@@ -53,7 +59,7 @@ class ListReading {
       if (longest < 0 || list.length > this.#lists[longest]!.length) longest = index;
     this.#longest = longest;
     for (const write of accesses.writes) {
-      const identity = identityOf(write.value);
+      const identity = valueKey(write.value);
       if (transactions[write.transaction]!.outcome === "failed") {
         this.#failed.set(identity, write.transaction);
         continue;
@@ -76,7 +82,7 @@ class ListReading {
     for (const [index, list] of this.#lists.entries()) {
       if (index === this.#longest) continue;
       const isList = listOf(reads[index]!.value) !== undefined;
-      if (isList && list.every((element, at) => isSame(element, longest[at]!))) continue;
+      if (isList && list.every((element, at) => isSameValue(element, longest[at]!))) continue;
       const before = this.anomalies.length;
       this.#requireElements(reads[index]!, list);
       if (this.anomalies.length === before)
@@ -91,7 +97,7 @@ class ListReading {
     }
     const seen = new Set<string | number>();
     for (const element of list) {
-      const identity = identityOf(element);
+      const identity = valueKey(element);
       const failed = this.#failed.get(identity);
       if (this.#writeOf.has(identity)) {
         if (seen.has(identity) && !this.#repeated.has(identity)) {
@@ -112,7 +118,7 @@ class ListReading {
     const longest = this.#lists[this.#longest] ?? [];
     const appended = new Map<number, number>();
     for (const [at, element] of longest.entries()) {
-      const { transaction, number } = this.#writeOf.get(identityOf(element))!;
+      const { transaction, number } = this.#writeOf.get(valueKey(element))!;
       if (number !== (appended.get(transaction) ?? 0)) {
         this.#tell("reordered-appends", this.#accesses.reads[this.#longest]!, [transaction], element);
         return;
@@ -130,9 +136,9 @@ class ListReading {
   }
 
   /** What each transaction saw of others. */
-  reads(hasSnapshots: boolean): Read[] {
-    const reads: Read[] = [];
-    let previous: Read | undefined;
+  reads(hasSnapshots: boolean): VersionRead[] {
+    const reads: VersionRead[] = [];
+    let previous: VersionRead | undefined;
     let length = 0;
     for (const [index, access] of this.#accesses.reads.entries()) {
       const list = this.#lists[index]!;
@@ -147,7 +153,7 @@ class ListReading {
         }
       }
       const after = this.#runsAt[seen]!;
-      const last = seen === 0 ? undefined : this.#writeOf.get(identityOf(list[seen - 1]!))!;
+      const last = seen === 0 ? undefined : this.#writeOf.get(valueKey(list[seen - 1]!))!;
       if (last?.transaction === transaction) {
         this.#tell("garbage-read", access, [], last.value);
         continue;
@@ -157,7 +163,7 @@ class ListReading {
         continue;
       }
       length = seen;
-      previous = { transaction, sources: [last?.transaction ?? INITIAL], after, value: access.value };
+      previous = { transaction, sources: [last?.transaction ?? INITIAL_VERSION], after, value: access.value };
       reads.push(previous);
     }
     return reads;
@@ -167,7 +173,7 @@ class ListReading {
     const { own, writesBefore } = access;
     for (let back = 1; back <= own; back++) {
       const { value } = this.#accesses.writes[writesBefore - back]!;
-      if (list.length >= back && isSame(list[list.length - back]!, value)) continue;
+      if (list.length >= back && isSameValue(list[list.length - back]!, value)) continue;
       this.#tell("unseen-own-write", access, [], value);
       return false;
     }

@@ -1,12 +1,12 @@
 /** Detects the lost update anomaly. */
 
-import type { Anomaly, Read, Versions } from "./versions.ts";
+import type { Anomaly, VersionRead, Versions } from "./versions.ts";
 
 /** Each two transactions that saw the same version of a key and wrote the next: one of them wrote over what it had not seen. */
 export function lostUpdates(versions: readonly Versions[]): Anomaly[] {
   return versions.flatMap(({ key, chain, loose, reads }) => {
     const writers = new Set([...chain, ...loose]);
-    const updates = new Map<string, Read>();
+    const updates = new Map<string, VersionRead>();
     const anomalies: Anomaly[] = [];
     for (const read of reads) {
       const { transaction, sources, after, value } = read;

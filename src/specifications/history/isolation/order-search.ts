@@ -4,10 +4,10 @@ import { EventOrder } from "./event-order.ts";
 import type { Precedence } from "./precedence.ts";
 
 /** A statement that may be true or false; an even one and the next odd one deny each other. */
-export type Literal = number;
+export type OrderLiteral = number;
 
 /** At least one of its literals must be true. */
-export type Clause = readonly Literal[];
+export type OrderClause = readonly OrderLiteral[];
 
 const FREE = -1;
 
@@ -28,10 +28,10 @@ export class OrderSearch {
   /** By literal: 1 if it is true, -1 if its denial is. */
   readonly #truth: number[] = [];
   readonly #level: number[] = [];
-  readonly #reason: (Clause | undefined)[] = [];
-  readonly #watching: Literal[][][] = [];
-  readonly #clauses: Clause[] = [];
-  readonly #trail: Literal[] = [];
+  readonly #reason: (OrderClause | undefined)[] = [];
+  readonly #watching: OrderLiteral[][][] = [];
+  readonly #clauses: OrderClause[] = [];
+  readonly #trail: OrderLiteral[] = [];
   /** Where in the trail each decision stands. */
   readonly #decisions: number[] = [];
   /** How much of the trail has been followed up. */
@@ -44,7 +44,7 @@ export class OrderSearch {
   }
 
   /** That `first` comes before `second`. */
-  before(first: number, second: number): Literal {
+  before(first: number, second: number): OrderLiteral {
     const isReversed = first > second;
     const [low, high] = isReversed ? [second, first] : [first, second];
     const pair = low * this.#events + high;
@@ -57,16 +57,16 @@ export class OrderSearch {
   }
 
   /** A statement of its own. */
-  choice(): Literal {
+  choice(): OrderLiteral {
     return 2 * this.#variable(FREE, FREE);
   }
 
-  isTrue(literal: Literal): boolean {
+  isTrue(literal: OrderLiteral): boolean {
     return this.#truth[literal] === 1;
   }
 
   /** Takes back all decisions, yet not the order that they led to. */
-  add(clause: Clause): void {
+  add(clause: OrderClause): void {
     this.#return(0);
     const open = clause.filter((literal) => this.#truth[literal] !== -1);
     if (open.some((literal) => this.#truth[literal] === 1)) return;
@@ -102,7 +102,7 @@ export class OrderSearch {
     return false;
   }
 
-  #holds(clause: Clause): boolean {
+  #holds(clause: OrderClause): boolean {
     const { rank } = this.order;
     return clause.some((literal) => {
       const variable = literal >> 1;
@@ -113,9 +113,9 @@ export class OrderSearch {
   }
 
   /** The literal that changes the order least, among those that can still be true. */
-  #nearest(clause: Clause): Literal {
+  #nearest(clause: OrderClause): OrderLiteral {
     const { rank } = this.order;
-    const distance = (literal: Literal): number => {
+    const distance = (literal: OrderLiteral): number => {
       const first = this.#first[literal >> 1]!;
       if (first === FREE) return literal % 2 === 0 ? 0 : this.#events;
       return Math.abs(rank[first]! - rank[this.#second[literal >> 1]!]!);
@@ -135,13 +135,13 @@ export class OrderSearch {
   }
 
   /** Has the clause looked at when one of its first two literals becomes false. */
-  #watch(clause: Literal[]): void {
+  #watch(clause: OrderLiteral[]): void {
     this.#clauses.push(clause);
     this.#watching[clause[0]!]!.push(clause);
     this.#watching[clause[1]!]!.push(clause);
   }
 
-  #assume(literal: Literal, reason: Clause | undefined): void {
+  #assume(literal: OrderLiteral, reason: OrderClause | undefined): void {
     this.#truth[literal] = 1;
     this.#truth[literal ^ 1] = -1;
     this.#level[literal >> 1] = this.#decisions.length;
@@ -150,7 +150,7 @@ export class OrderSearch {
   }
 
   /** Propagates the true literals. On a conflict, it returns a clause whose literals are all false. */
-  #follow(): Clause | undefined {
+  #follow(): OrderClause | undefined {
     while (this.#followed < this.#trail.length) {
       const literal = this.#trail[this.#followed]!;
       const variable = literal >> 1;
@@ -171,10 +171,10 @@ export class OrderSearch {
   }
 
   /** Looks at the clauses that watch a literal which is false now. */
-  #deny(literal: Literal): Clause | undefined {
+  #deny(literal: OrderLiteral): OrderClause | undefined {
     const clauses = this.#watching[literal]!;
     let kept = 0;
-    let conflict: Clause | undefined;
+    let conflict: OrderClause | undefined;
     for (const clause of clauses) {
       if (conflict !== undefined || !this.#watchesAnother(clause, literal)) clauses[kept++] = clause;
       else continue;
@@ -187,7 +187,7 @@ export class OrderSearch {
   }
 
   /** Puts the false literal second, and then another one that is not false in its place, if there is one. */
-  #watchesAnother(clause: Literal[], literal: Literal): boolean {
+  #watchesAnother(clause: OrderLiteral[], literal: OrderLiteral): boolean {
     if (clause[0] === literal) [clause[0], clause[1]] = [clause[1]!, literal];
     if (this.#truth[clause[0]!] === 1) return false;
     for (let at = 2; at < clause.length; at++) {
@@ -200,15 +200,15 @@ export class OrderSearch {
   }
 
   /** Adds the clause that would have kept the search from the conflict, and goes back to where it says something. */
-  #learn(conflict: Clause): void {
+  #learn(conflict: OrderClause): void {
     this.steps++;
     const current = this.#decisions.length;
     const seen = new Set<number>();
-    const learnt: Literal[] = [];
+    const learnt: OrderLiteral[] = [];
     let open = 0;
     let at = this.#trail.length;
-    let clause: Clause = conflict;
-    let last: Literal;
+    let clause: OrderClause = conflict;
+    let last: OrderLiteral;
     do {
       for (const literal of clause) {
         const variable = literal >> 1;

@@ -1,10 +1,10 @@
 /** Finds an order of transactions that explains their reads, or shows that none exists. */
 
 import { type Moments, momentsOf, precedenceOf } from "./events.ts";
-import type { Demands } from "./isolation-level.ts";
+import type { LevelDemands } from "./isolation-level.ts";
 import { OrderSearch } from "./order-search.ts";
-import { componentsOf, type Precedence, sorted } from "./precedence.ts";
-import { Requirements } from "./requirements.ts";
+import { type Precedence, strongComponents, topologicalOrder } from "./precedence.ts";
+import { OrderRequirements } from "./requirements.ts";
 import type { Subhistory } from "./restrict.ts";
 import type { Transaction } from "./transaction.ts";
 
@@ -23,18 +23,18 @@ export type Ordering =
 /** Puts transactions in an order; `keepGoing` is asked after each step of a search, and told how many there were. */
 export function orderTransactions(
   part: Subhistory,
-  demands: Demands,
+  demands: LevelDemands,
   keepGoing: (steps: number) => boolean,
 ): Ordering {
   const moments = momentsOf(part.transactions.length, demands.isSplit);
   const graph = precedenceOf(part, moments, demands);
-  const byTime = sorted(graph, inTime(part.transactions, moments));
+  const byTime = topologicalOrder(graph, inTime(part.transactions, moments));
   if (byTime === undefined) return { kind: "impossible", groups: cyclesIn(graph, moments), steps: 0 };
   // Most systems keep time even where they need not, and then there is little to search for.
   const steps = STEPS_IN_TIME * part.transactions.length;
   const inTimeToo = { ...demands, keepsTime: true };
   const timed = demands.keepsTime ? undefined : precedenceOf(part, moments, inTimeToo);
-  const timedOrder = timed && sorted(timed, byTime);
+  const timedOrder = timed && topologicalOrder(timed, byTime);
   if (timed !== undefined && timedOrder !== undefined) {
     const ordering = searchOrder(
       part,
@@ -53,12 +53,12 @@ const STEPS_IN_TIME = 4;
 
 function searchOrder(
   { transactions, versions }: Subhistory,
-  demands: Demands,
+  demands: LevelDemands,
   moments: Moments,
   search: OrderSearch,
   keepGoing: (steps: number) => boolean,
 ): Ordering {
-  const requirements = new Requirements(transactions.length, versions, moments, demands);
+  const requirements = new OrderRequirements(transactions.length, versions, moments, demands);
   for (;;) {
     const answer = search.solve(() => keepGoing(search.steps));
     const { steps } = search;
@@ -99,7 +99,7 @@ function transactionsIn(events: Iterable<number>, moments: Moments): number[] {
 
 /** For each strong component, the transactions of a short cycle; the shortest ones first. */
 function cyclesIn(graph: Precedence, moments: Moments): number[][] {
-  return componentsOf(graph)
+  return strongComponents(graph)
     .map((component) => transactionsIn(shortCycle(graph, component, moments), moments))
     .sort((a, b) => a.length - b.length);
 }

@@ -1,9 +1,9 @@
 /** Matches the reads of a register to the transactions that wrote their values. */
 
-import { isSame, type Value } from "../operations/value.ts";
+import { isSameValue, type Value } from "../operations/value.ts";
 import type { Accesses, KeyAccess } from "./accesses.ts";
-import { identityOf, type Transaction } from "./transaction.ts";
-import { type Anomaly, INITIAL, type KeyFindings, type Read } from "./versions.ts";
+import { type Transaction, valueKey } from "./transaction.ts";
+import { type Anomaly, INITIAL_VERSION, type KeyFindings, type VersionRead } from "./versions.ts";
 
 export interface ReadingOptions {
   /** The value of a key that nobody has written. */
@@ -20,7 +20,7 @@ export function registerVersions(
 ): KeyFindings {
   const { key, writes } = accesses;
   const anomalies: Anomaly[] = [];
-  const reads: Read[] = [];
+  const reads: VersionRead[] = [];
   const writersOf = writersByValue(accesses, transactions, initial);
   const loose = writes.flatMap(({ transaction, isOverwritten }) =>
     isOverwritten || transactions[transaction]!.outcome === "failed" ? [] : [transaction],
@@ -31,7 +31,7 @@ export function registerVersions(
     const { transaction, value, own, writesBefore } = read;
     const expected = own > 0 ? writes[writesBefore - 1]!.value : undefined;
     if (expected !== undefined) {
-      if (!isSame(value, expected))
+      if (!isSameValue(value, expected))
         anomalies.push({
           kind: "unseen-own-write",
           transactions: [transaction],
@@ -44,13 +44,13 @@ export function registerVersions(
     const isAgain = previous?.transaction === transaction;
     const before = previous?.value ?? null;
     previous = read;
-    if (isAgain && isSame(value, before)) continue;
+    if (isAgain && isSameValue(value, before)) continue;
     if (isAgain && hasSnapshots) {
       anomalies.push({ kind: "unrepeatable-read", transactions: [transaction], key, value, other: before });
       continue;
     }
-    const writers = writersOf.get(identityOf(value)) ?? nobody;
-    const isInitial = isSame(value, initial);
+    const writers = writersOf.get(valueKey(value)) ?? nobody;
+    const isInitial = isSameValue(value, initial);
     const sources = isInitial && writers === nobody ? AT_FIRST : withoutReader(writers.final, transaction);
     if (sources.length > 0) reads.push({ transaction, sources, after: 0, value });
     else anomalies.push(unwritten(transaction, value, writers));
@@ -77,7 +77,7 @@ interface Writers {
   readonly failed: number[];
 }
 
-const AT_FIRST: readonly number[] = [INITIAL];
+const AT_FIRST: readonly number[] = [INITIAL_VERSION];
 /** Above this many, all who read a value share one list of its writers, the reader included. */
 const MAX_COPIED = 8;
 
@@ -94,7 +94,7 @@ function writersByValue(
 ): ReadonlyMap<string | number, Writers> {
   const byValue = new Map<string | number, Writers>();
   for (const { transaction, value, isOverwritten } of writes) {
-    const identity = identityOf(value);
+    const identity = valueKey(value);
     let writers = byValue.get(identity);
     if (writers === undefined) {
       writers = { final: [], intermediate: [], failed: [] };
@@ -103,6 +103,6 @@ function writersByValue(
     if (transactions[transaction]!.outcome === "failed") writers.failed.push(transaction);
     else (isOverwritten ? writers.intermediate : writers.final).push(transaction);
   }
-  byValue.get(identityOf(initial))?.final.push(INITIAL);
+  byValue.get(valueKey(initial))?.final.push(INITIAL_VERSION);
   return byValue;
 }

@@ -1,9 +1,9 @@
 /** Generates clauses for the order search lazily, from what a candidate order violates. */
 
 import type { Moments } from "./events.ts";
-import type { Demands } from "./isolation-level.ts";
-import type { Clause, Literal, OrderSearch } from "./order-search.ts";
-import { INITIAL, type Read, type Versions } from "./versions.ts";
+import type { LevelDemands } from "./isolation-level.ts";
+import type { OrderClause, OrderLiteral, OrderSearch } from "./order-search.ts";
+import { INITIAL_VERSION, type VersionRead, type Versions } from "./versions.ts";
 
 const MAX_LISTED = 8;
 
@@ -11,18 +11,18 @@ const MAX_LISTED = 8;
  * Checks the reads and writes of transactions against a total order. Each mismatch becomes clauses that every valid order
  * satisfies, so the search gets only the clauses that it needs.
  */
-export class Requirements {
+export class OrderRequirements {
   readonly #versions: readonly Versions[];
   readonly #moments: Moments;
-  readonly #demands: Demands;
+  readonly #demands: LevelDemands;
   /** By transaction, what it read and which keys it wrote: pairs of a key and, for reads, the read. */
-  readonly #reads: (readonly [key: number, read: Read])[][];
+  readonly #reads: (readonly [key: number, read: VersionRead])[][];
   readonly #writes: number[][];
   /** Which of its sources a read has, one choice for each. */
-  readonly #choices = new Map<Read, ReadonlyMap<number, Literal>>();
+  readonly #choices = new Map<VersionRead, ReadonlyMap<number, OrderLiteral>>();
   readonly #sets = new Map<readonly number[], ReadonlySet<number>>();
 
-  constructor(transactions: number, versions: readonly Versions[], moments: Moments, demands: Demands) {
+  constructor(transactions: number, versions: readonly Versions[], moments: Moments, demands: LevelDemands) {
     this.#versions = versions;
     this.#moments = moments;
     this.#demands = demands;
@@ -36,13 +36,13 @@ export class Requirements {
   }
 
   /** The clauses that the current order violates; none if it explains everything. */
-  unmet(search: OrderSearch): Clause[] {
+  unmet(search: OrderSearch): OrderClause[] {
     const { hasSnapshots } = this.#demands;
     const { rank } = search.order;
     const events = new Int32Array(rank.length);
     for (let event = 0; event < rank.length; event++) events[rank[event]!] = event;
-    const writers = new Int32Array(this.#versions.length).fill(INITIAL);
-    const clauses: Clause[] = [];
+    const writers = new Int32Array(this.#versions.length).fill(INITIAL_VERSION);
+    const clauses: OrderClause[] = [];
     for (const event of events) {
       const transaction = this.#moments.transactionOf(event);
       if (transaction === undefined) continue;
@@ -57,7 +57,7 @@ export class Requirements {
       for (const key of this.#writes[transaction]!) {
         const before = writers[key]!;
         writers[key] = transaction;
-        if (this.#moments.isSplit && before !== INITIAL)
+        if (this.#moments.isSplit && before !== INITIAL_VERSION)
           this.#requireApart(search, before, transaction, clauses);
       }
     }
@@ -72,16 +72,17 @@ export class Requirements {
   }
 
   /** Somebody who wrote what was read came before. */
-  #requireSource(search: OrderSearch, { transaction, sources }: Read, clauses: Clause[]): void {
+  #requireSource(search: OrderSearch, { transaction, sources }: VersionRead, clauses: OrderClause[]): void {
     const { rank } = search.order;
-    const came = (source: number): boolean => source === INITIAL || rank[source]! < rank[transaction]!;
+    const came = (source: number): boolean =>
+      source === INITIAL_VERSION || rank[source]! < rank[transaction]!;
     if (sources.some(came)) return;
     const others = sources.filter((source) => source !== transaction);
     clauses.push(others.map((source) => search.before(source, transaction)));
   }
 
   /** Nobody wrote between who wrote what was read and the read: neither did `intruder`. */
-  #requireRead(search: OrderSearch, read: Read, intruder: number, clauses: Clause[]): void {
+  #requireRead(search: OrderSearch, read: VersionRead, intruder: number, clauses: OrderClause[]): void {
     const { transaction, sources } = read;
     if (sources.length === 1) {
       clauses.push(this.#outOfTheWay(search, transaction, sources[0]!, intruder));
@@ -98,20 +99,20 @@ export class Requirements {
   }
 
   /** `intruder` wrote before `source` did, or after `reader` read what that had written. */
-  #outOfTheWay(search: OrderSearch, reader: number, source: number, intruder: number): Clause {
+  #outOfTheWay(search: OrderSearch, reader: number, source: number, intruder: number): OrderClause {
     const { see, change } = this.#moments;
-    if (intruder === INITIAL) return [search.before(change(source), see(reader))];
+    if (intruder === INITIAL_VERSION) return [search.before(change(source), see(reader))];
     const after = search.before(see(reader), change(intruder));
-    return source === INITIAL ? [after] : [search.before(change(intruder), change(source)), after];
+    return source === INITIAL_VERSION ? [after] : [search.before(change(intruder), change(source)), after];
   }
 
   /** One of those who wrote the value wrote what was read; those that stand nearest before the reader come first. */
-  #choose(search: OrderSearch, read: Read, clauses: Clause[]): void {
+  #choose(search: OrderSearch, read: VersionRead, clauses: OrderClause[]): void {
     const { see, change } = this.#moments;
     const { rank } = search.order;
     const reader = see(read.transaction);
     const distance = (source: number): number => {
-      const lead = rank[reader]! - (source === INITIAL ? -1 : rank[change(source)]!);
+      const lead = rank[reader]! - (source === INITIAL_VERSION ? -1 : rank[change(source)]!);
       return lead > 0 ? lead : rank.length - lead;
     };
     const sources = read.sources
@@ -121,11 +122,11 @@ export class Requirements {
     this.#choices.set(read, choices);
     clauses.push([...choices.values()]);
     for (const [source, choice] of choices)
-      if (source !== INITIAL) clauses.push([choice ^ 1, search.before(change(source), reader)]);
+      if (source !== INITIAL_VERSION) clauses.push([choice ^ 1, search.before(change(source), reader)]);
   }
 
   /** If two transactions wrote the same key, one saw the other's write. */
-  #requireApart(search: OrderSearch, first: number, second: number, clauses: Clause[]): void {
+  #requireApart(search: OrderSearch, first: number, second: number, clauses: OrderClause[]): void {
     const { see, change } = this.#moments;
     const { rank } = search.order;
     if (rank[change(first)]! < rank[see(second)]!) return;

@@ -1,7 +1,7 @@
 /** Restricts a history to a subset of its transactions and minimizes such subsets. */
 
 import type { Transaction } from "./transaction.ts";
-import { INITIAL, type Versions } from "./versions.ts";
+import { INITIAL_VERSION, type Versions } from "./versions.ts";
 
 /** Some of the transactions of a history, and what is known of the versions that they wrote and read. */
 export interface Subhistory {
@@ -13,13 +13,13 @@ export interface Subhistory {
 
 /** The part with only `members`, indices into `part`. Reads of what others wrote are left out; so whatever order explains
  *  the whole also explains each part. */
-export function restrict(
+export function restrictSubhistory(
   { transactions, versions, originals }: Subhistory,
   members: readonly number[],
 ): Subhistory {
   const chosen = [...members].sort((a, b) => a - b);
   const numberOf = new Map(chosen.map((member, number) => [member, number]));
-  numberOf.set(INITIAL, INITIAL);
+  numberOf.set(INITIAL_VERSION, INITIAL_VERSION);
   const renumbered = (some: readonly number[]): number[] =>
     some.flatMap((transaction) => numberOf.get(transaction) ?? []);
   return {
@@ -51,7 +51,7 @@ export function restrict(
  * A minimal subset of `members` that `isEnough` (Junker 2004). The test must be monotone, and pass for all members
  * together.
  */
-export function leastOf(
+export function minimalSubset(
   members: readonly number[],
   isEnough: (some: readonly number[]) => boolean,
 ): readonly number[] {

@@ -2,12 +2,12 @@
 
 import type { RecordedHistory } from "../formats/history-file.ts";
 import { type Recording, recordingOf, type Shape } from "../operations/recording.ts";
-import { canonicalText, isList, isSame, type Value } from "../operations/value.ts";
+import { canonicalText, isList, isSameValue, type Value } from "../operations/value.ts";
 
 /** Several reads, writes and appends that a client wanted to take effect together. */
 export interface Transaction {
   readonly client: string;
-  readonly steps: readonly Step[];
+  readonly steps: readonly TransactionStep[];
   /** Pending is one that may have committed, may still do so, or never. */
   readonly outcome: "committed" | "pending" | "failed";
   /** Position of the invocation in the history. */
@@ -16,14 +16,14 @@ export interface Transaction {
   readonly returned: number;
 }
 
-export interface Step {
+export interface TransactionStep {
   readonly kind: "read" | "write" | "append";
   readonly key: Value;
   /** What was written, or what a committed transaction read. */
   readonly value: Value;
 }
 
-const kinds: ReadonlyMap<Value | undefined, Step["kind"]> = new Map([
+const kinds: ReadonlyMap<Value | undefined, TransactionStep["kind"]> = new Map([
   ["r", "read"],
   ["read", "read"],
   ["w", "write"],
@@ -32,14 +32,14 @@ const kinds: ReadonlyMap<Value | undefined, Step["kind"]> = new Map([
 ]);
 
 /** What a step does. Keywords keep their colon where a file also has strings of that name. */
-function kindOf(word: Value | undefined): Step["kind"] | undefined {
+function kindOf(word: Value | undefined): TransactionStep["kind"] | undefined {
   return kinds.get(word) ?? (typeof word === "string" ? kinds.get(word.replace(/^[:']+/, "")) : undefined);
 }
 
 /** `undefined` if the value is no list of steps. A read may lack its value, except in a result. */
-function stepsIn(value: Value, isResult = false): readonly Step[] | undefined {
+function stepsIn(value: Value, isResult = false): readonly TransactionStep[] | undefined {
   if (!isList(value)) return undefined;
-  const steps: Step[] = [];
+  const steps: TransactionStep[] = [];
   for (const item of value) {
     if (!isList(item) || item.length < 2 || item.length > 3) return undefined;
     const kind = kindOf(item[0]);
@@ -60,7 +60,9 @@ function isAnswerTo(value: Value, args: readonly Value[]): boolean {
   return told.every(({ kind, key, value }, index) => {
     const wanted = called[index]!;
     return (
-      kind === wanted.kind && isSame(key, wanted.key) && (kind === "read" || isSame(value, wanted.value))
+      kind === wanted.kind &&
+      isSameValue(key, wanted.key) &&
+      (kind === "read" || isSameValue(value, wanted.value))
     );
   });
 }
@@ -103,12 +105,12 @@ export function transactionsOf({ history, failed = [] }: RecordedHistory): Trans
 }
 
 /** The steps in `value`. Each of several independent databases has keys of its own. */
-function stepsOf({ instance }: { readonly instance?: string }, value: Value): readonly Step[] {
+function stepsOf({ instance }: { readonly instance?: string }, value: Value): readonly TransactionStep[] {
   const steps = stepsIn(value)!;
   return instance === undefined ? steps : steps.map((step) => ({ ...step, key: [instance, step.key] }));
 }
 
 /** A key that only equal values share. Numbers, which are common, stand for themselves. */
-export function identityOf(value: Value): string | number {
+export function valueKey(value: Value): string | number {
   return typeof value === "number" ? value : canonicalText(value);
 }

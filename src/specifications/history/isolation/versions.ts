@@ -9,11 +9,11 @@ export interface Versions {
   readonly chain: readonly number[];
   /** Those that wrote later versions, in an order that is not known. */
   readonly loose: readonly number[];
-  readonly reads: readonly Read[];
+  readonly reads: readonly VersionRead[];
 }
 
 /** A committed transaction saw a version that others had written before it. */
-export interface Read {
+export interface VersionRead {
   readonly transaction: number;
   /** The possible writers of the value; several if it was written more than once. */
   readonly sources: readonly number[];
@@ -23,7 +23,7 @@ export interface Read {
 }
 
 /** In the place of a transaction, that a key was as it is at first. */
-export const INITIAL = -1;
+export const INITIAL_VERSION = -1;
 
 /** An observation that no order of the transactions can explain. */
 export interface Anomaly {
@@ -62,11 +62,11 @@ export interface KeyFindings {
   readonly anomalies: readonly Anomaly[];
   /** Absent if there are anomalies that leave no sense in the versions, or they cannot be told. */
   readonly versions?: Versions;
-  readonly doubt?: Doubt;
+  readonly doubt?: AmbiguousWriter;
 }
 
 /** Why it cannot be told who wrote what was read. */
-export interface Doubt {
+export interface AmbiguousWriter {
   readonly kind: "repeated-append" | "mixed-writes";
   readonly key: Value;
   /** What was appended more than once. */

@@ -1,13 +1,13 @@
 /** Numbers the states of a sequential object and caches its transitions for the search. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { type Operation, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { distinctText, isSame, type Value } from "../operations/value.ts";
-import { StepTable, UNKNOWN } from "./step-table.ts";
+import { distinctText, isSameValue, type Value } from "../operations/value.ts";
+import { StepTable, UNKNOWN_STEP } from "./step-table.ts";
 
 /** The answer of `Automaton.step` where the object would not give the recorded result. */
-export const ILLEGAL = -1;
+export const ILLEGAL_STEP = -1;
 
 /** Steps after which it is looked whether the state before is as it was. */
 const WATCHED_STEPS = 512;
@@ -53,10 +53,10 @@ export class Automaton<State> {
     return this.#states[number]!;
   }
 
-  /** The state after `operation` in `state`, or `ILLEGAL`. A pending operation is legal in every state. */
+  /** The state after `operation` in `state`, or `ILLEGAL_STEP`. A pending operation is legal in every state. */
   step(state: number, operation: number): number {
     const known = this.#steps.get(state, this.#classOf[operation]!);
-    return known === UNKNOWN ? this.#computeStep(state, operation) : known;
+    return known === UNKNOWN_STEP ? this.#computeStep(state, operation) : known;
   }
 
   #computeStep(state: number, operation: number): number {
@@ -66,8 +66,8 @@ export class Automaton<State> {
     const recorded = this.#results[operationClass];
     const [after, result = null] = this.#object.apply(before, method, args, recorded);
     if (state === Automaton.initial || this.#watched++ < WATCHED_STEPS) this.#requireUnchanged(state, method);
-    const isLegal = recorded === undefined || isSame(recorded, result);
-    const successor = !isLegal ? ILLEGAL : after === before ? state : this.#number(after);
+    const isLegal = recorded === undefined || isSameValue(recorded, result);
+    const successor = !isLegal ? ILLEGAL_STEP : after === before ? state : this.#number(after);
     this.#steps.add(state, operationClass, successor);
     return successor;
   }
@@ -106,7 +106,7 @@ export class Automaton<State> {
       const result = resultOf(operation);
       const fresh = this.#results.length;
       const isAlone = result !== undefined && classes.size >= MAX_SHARED_CLASSES;
-      classOf[i] = isAlone ? fresh : entry(classes, textOf(operation, result), () => fresh);
+      classOf[i] = isAlone ? fresh : getOrCreate(classes, textOf(operation, result), () => fresh);
       if (classOf[i] === fresh) this.#results.push(result);
     }
     return classOf;

@@ -1,12 +1,12 @@
 /** Guesses which steps of a partial linearization have led it into a dead end. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { distinctText, type Value } from "../operations/value.ts";
 import { arrivesAt, changesBetween, leafAt } from "./answer-changes.ts";
 import type { DraftOrder } from "./draft-order.ts";
 
 /** A step that may be at fault. */
-export interface Suspect {
+export interface SuspectStep {
   readonly index: number;
   /** The complete operation that undid what the step did, if the step should have come after it. */
   readonly overwriter?: number;
@@ -18,12 +18,12 @@ export interface Suspect {
  * needed elsewhere.
  * @param enough how many steps that changed a wrong leaf end the look back
  */
-export function suspectsOf<State>(draft: DraftOrder<State>, stuck: number, enough: number): Suspect[] {
+export function suspectsOf<State>(draft: DraftOrder<State>, stuck: number, enough: number): SuspectStep[] {
   const recorded = draft.resultOf(stuck);
   const { wrong, length } = closestAnswer(draft, stuck);
-  const early: Suspect[] = [];
-  const changing: Suspect[] = [];
-  const others: Suspect[] = [];
+  const early: SuspectStep[] = [];
+  const changing: SuspectStep[] = [];
+  const others: SuspectStep[] = [];
   let overwriter: number | undefined;
   for (let index = draft.steps.length - 1; index >= 0 && early.length + changing.length < enough; index--) {
     const { operation, states } = draft.steps[index]!;
@@ -39,11 +39,11 @@ export function suspectsOf<State>(draft: DraftOrder<State>, stuck: number, enoug
       others.push({ index });
     }
   }
-  const isPending = ({ index }: Suspect): boolean => draft.isPending(draft.steps[index]!.operation);
+  const isPending = ({ index }: SuspectStep): boolean => draft.isPending(draft.steps[index]!.operation);
   return interleave([[...early, ...changing.filter(isPending)], changing, others]);
 }
 
-interface Blame extends Suspect {
+interface Blame extends SuspectStep {
   readonly slot: number;
 }
 
@@ -59,7 +59,7 @@ export class Blames<State> {
     this.#draft = draft;
     const shared = new Map<string, Blame[]>();
     this.#byOperation = draft.operations.map(({ kind, method, args }) =>
-      kind === "pending" ? entry(shared, distinctText([method, args]), () => []) : [],
+      kind === "pending" ? getOrCreate(shared, distinctText([method, args]), () => []) : [],
     );
   }
 
@@ -70,7 +70,7 @@ export class Blames<State> {
     return this.#byOperation[operation]!.filter(counts).length;
   }
 
-  add(suspect: Suspect): void {
+  add(suspect: SuspectStep): void {
     const { operation, slot } = this.#draft.steps[suspect.index]!;
     this.#byOperation[operation]!.push({ ...suspect, slot });
     this.#newlyBlamed.push(operation);
@@ -105,7 +105,7 @@ function closestAnswer<State>(
 }
 
 /** The first of each list, then the second of each, and so on. */
-function interleave(lists: readonly (readonly Suspect[])[]): Suspect[] {
+function interleave(lists: readonly (readonly SuspectStep[])[]): SuspectStep[] {
   const longest = Math.max(...lists.map(({ length }) => length));
   return [
     ...new Set(Array.from({ length: longest }, (_, i) => lists.flatMap((list) => list[i] ?? [])).flat()),

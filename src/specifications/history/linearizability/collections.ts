@@ -1,10 +1,10 @@
 /** Decides a queue, a stack or a set by its monitor where a search would take long. */
 
-import { monitor } from "../monitors/monitor.ts";
+import { decideByMonitor } from "../monitors/monitor.ts";
 import type { Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { traitsOf } from "../operations/traits.ts";
-import { type SearchLimits, type SearchOutcome, search } from "./search.ts";
+import { findLinearization, type LinearizeLimits, type SearchOutcome } from "./search.ts";
 
 /** How long a collection is searched before its monitor decides. A search explains a violation better. */
 const BRIEF_CONFIGURATIONS = 2000;
@@ -13,16 +13,16 @@ const BRIEF_CONFIGURATIONS = 2000;
 export function decideCollection<State>(
   operations: readonly Operation[],
   object: SequentialObject<State>,
-  limits: SearchLimits,
+  limits: LinearizeLimits,
 ): SearchOutcome | undefined {
   const { collection } = traitsOf(object);
   if (collection === undefined) return undefined;
   const isShort = operations.length <= BRIEF_CONFIGURATIONS;
   const brief = isShort
-    ? search(operations, object, briefly(limits))
+    ? findLinearization(operations, object, briefLimits(limits))
     : { configurations: 0, furthest: -Infinity };
   if ("kind" in brief && (brief.kind !== "cut" || brief.limit === "deadline")) return brief;
-  const decision = monitor(operations, collection, limits.keepGoing);
+  const decision = decideByMonitor(operations, collection, limits.keepGoing);
   if (decision === "undecided") return undefined;
   const { configurations, furthest } = brief;
   const answer =
@@ -30,6 +30,6 @@ export function decideCollection<State>(
   return { ...answer, configurations, furthest };
 }
 
-export function briefly(limits: SearchLimits): SearchLimits {
+export function briefLimits(limits: LinearizeLimits): LinearizeLimits {
   return { ...limits, maxConfigurations: Math.min(limits.maxConfigurations, BRIEF_CONFIGURATIONS) };
 }

@@ -1,11 +1,11 @@
 /** Decides one independent part of a history, by the cheapest method that can. */
 
 import type { Operation } from "../operations/history.ts";
-import { firstUnwritten, type Unwritten } from "../operations/origins.ts";
+import { firstUnwrittenAnswer, type UnwrittenAnswer } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { decideCollection } from "./collections.ts";
 import { guidedSearch } from "./guided-search.ts";
-import { type SearchLimits, type SearchOutcome, search, searchAhead } from "./search.ts";
+import { findLinearization, type LinearizeLimits, type SearchOutcome, searchAhead } from "./search.ts";
 
 /**
  * The configurations that the first search of a part may visit: a fixed number, or a number for each operation if that is more. Most
@@ -26,15 +26,15 @@ const BYTES_BEFORE_GUIDING = 2 ** 24;
 
 type PartOutcome =
   | SearchOutcome
-  | (Unwritten & { readonly kind: "unwritten"; readonly configurations: number });
+  | (UnwrittenAnswer & { readonly kind: "unwritten"; readonly configurations: number });
 
 /** @param operations as `searchOrder` puts them */
 export function decidePart<State>(
   operations: readonly Operation[],
   object: SequentialObject<State>,
-  limits: SearchLimits,
+  limits: LinearizeLimits,
 ): PartOutcome {
-  const upTo = (configurations: number, bytes = limits.maxBytes): SearchLimits => ({
+  const upTo = (configurations: number, bytes = limits.maxBytes): LinearizeLimits => ({
     maxConfigurations: Math.min(configurations, limits.maxConfigurations),
     maxBytes: Math.min(bytes, limits.maxBytes),
     keepGoing: limits.keepGoing,
@@ -48,9 +48,9 @@ export function decidePart<State>(
   const hasManyPending = pending.length > FEW_PENDING;
   const brief =
     decideCollection(operations, object, limits) ??
-    search(operations, object, hasManyPending ? upTo(first, BYTES_BEFORE_GUIDING) : upTo(first));
+    findLinearization(operations, object, hasManyPending ? upTo(first, BYTES_BEFORE_GUIDING) : upTo(first));
   if (brief.kind !== "cut") return brief;
-  const unwritten = firstUnwritten(operations, object);
+  const unwritten = firstUnwrittenAnswer(operations, object);
   if (unwritten !== undefined)
     return { kind: "unwritten", ...unwritten, configurations: brief.configurations };
   if (brief.limit === "deadline") return brief;
@@ -60,6 +60,7 @@ export function decidePart<State>(
     brief.limit === "configurations"
       ? limits.maxConfigurations > first
       : hasManyPending && limits.maxBytes > BYTES_BEFORE_GUIDING;
-  const last = guided.limit === "deadline" ? guided : canGoOn ? search(operations, object, limits) : brief;
+  const last =
+    guided.limit === "deadline" ? guided : canGoOn ? findLinearization(operations, object, limits) : brief;
   return { ...last, furthest: Math.max(last.furthest, guided.furthest) };
 }

@@ -2,8 +2,8 @@
 
 import { type CompleteOperation, type Operation, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { isSame, type Value } from "../operations/value.ts";
-import { EventList, FIRST, RETURN } from "./event-list.ts";
+import { isSameValue, type Value } from "../operations/value.ts";
+import { COMPLETE_HEAD, EventList, RETURN } from "./event-list.ts";
 
 /** States may be large. Beyond the last `RECENT_STEPS`, only pending steps and every `CHECKPOINT_STEPS`th keep theirs. */
 const RECENT_STEPS = 128;
@@ -70,7 +70,7 @@ export class DraftOrder<State> {
   enabled(): number[] {
     const { next, operationAt } = this.#events;
     const found: number[] = [];
-    for (let entry = next[FIRST]!; operationAt[entry] !== RETURN; entry = next[entry]!)
+    for (let entry = next[COMPLETE_HEAD]!; operationAt[entry] !== RETURN; entry = next[entry]!)
       found.push(operationAt[entry]!);
     return found.sort((a, b) => this.returnOf(a) - this.returnOf(b));
   }
@@ -106,7 +106,7 @@ export class DraftOrder<State> {
   legalOutcomeOf(operation: number, state: State): { readonly after: State } | undefined {
     const outcome = this.outcomeOf(operation, state);
     if (outcome === undefined || this.isPending(operation)) return outcome;
-    return isSame(outcome.answer, this.resultOf(operation)) ? outcome : undefined;
+    return isSameValue(outcome.answer, this.resultOf(operation)) ? outcome : undefined;
   }
 
   take(operation: number, after: State, wall: number): void {

@@ -3,13 +3,13 @@
 import type { Operation } from "../operations/history.ts";
 
 /** Entry before the calls and returns of complete operations. */
-export const FIRST = 0;
+export const COMPLETE_HEAD = 0;
 
 /** The value of `operationAt` for a return, and for the end. */
 export const RETURN = -1;
 
 /** The calls and returns of some operations as two linked lists over one numbering of the events in their
- *  order: complete operations from `FIRST` on, calls of pending ones from `firstPending` on, both closed
+ *  order: complete operations from `COMPLETE_HEAD` on, calls of pending ones from `firstPending` on, both closed
  *  by `end`. An operation is taken out and put back, last out first in, in constant time (Wing & Gong
  *  1993, as told by Lowe 2017). */
 export class EventList {
@@ -50,7 +50,7 @@ export class EventList {
   }
 
   #link(operations: readonly Operation[], events: readonly Event[]): void {
-    let lastComplete = FIRST;
+    let lastComplete = COMPLETE_HEAD;
     let lastPending = this.firstPending;
     for (let entry = 1; entry <= events.length; entry++) {
       const event = events[entry - 1]!;

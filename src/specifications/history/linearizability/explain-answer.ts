@@ -6,11 +6,11 @@
 import { ANY_OF } from "../objects/nondeterministic.ts";
 import type { CompleteOperation, History, Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { canonicalText, isList, isSame, type Value } from "../operations/value.ts";
+import { canonicalText, isList, isSameValue, type Value } from "../operations/value.ts";
 import { linearize } from "./linearize.ts";
 
 /** How the calls and results of an object are written. */
-export interface Spelling {
+export interface CallSpelling {
   /** The arguments of a call, as its client gave them. */
   argumentsOf(operation: Operation): readonly string[];
   result(value: Value): string;
@@ -43,7 +43,7 @@ interface Alternative {
  * be linearizable.
  * @throws RangeError if the history is too hard to explain
  */
-export function explainAnswer<State>(question: Question<State>, spelling: Spelling): string[] {
+export function explainAnswer<State>(question: Question<State>, spelling: CallSpelling): string[] {
   const { wrong } = question;
   const alternatives = alternativesOf(question);
   const answers = alternatives.map(({ answer }) => spelling.result(answer));
@@ -51,13 +51,13 @@ export function explainAnswer<State>(question: Question<State>, spelling: Spelli
     answers.length === 0 ? ", but no answer would fit" : `; expected ${joinWithWord(answers, "or")}`;
   const cause = staleness(question, spelling) ?? ordersText(question, alternatives, spelling);
   return [
-    `${callText(wrong, spelling)} returned ${spelling.result(wrong.result)}${expected}. ${cause}`.trimEnd(),
+    `${clientCallText(wrong, spelling)} returned ${spelling.result(wrong.result)}${expected}. ${cause}`.trimEnd(),
     LINEARIZABLE,
   ];
 }
 
 /** `c1's write(2)`, or `c2's read` */
-export function callText(operation: Operation, spelling: Spelling): string {
+export function clientCallText(operation: Operation, spelling: CallSpelling): string {
   const given = spelling.argumentsOf(operation);
   return `${operation.client}'s ${operation.method}${given.length === 0 ? "" : `(${given.join(", ")})`}`;
 }
@@ -96,7 +96,7 @@ function candidatesOf<State>({ history, wrong, objects }: Question<State>): Valu
       key: (state) => object.key(state),
       isReadOnly: (operation) => object.isReadOnly?.(operation) ?? false,
       apply(state, method, args, recorded) {
-        if (method === wrong.method && isSame(args, wrong.args))
+        if (method === wrong.method && isSameValue(args, wrong.args))
           for (const answer of answersIn(object.apply(state, method, args)[1] ?? null))
             candidates.set(canonicalText(answer), answer);
         return object.apply(state, method, args, recorded);
@@ -117,26 +117,26 @@ function answersIn(result: Value): readonly Value[] {
 }
 
 /** Names the latest call that `wrong` has missed, if its answer would be right had it begun before that call returned. */
-function staleness<State>(question: Question<State>, spelling: Spelling): string | undefined {
+function staleness<State>(question: Question<State>, spelling: CallSpelling): string | undefined {
   const { history, wrong } = question;
   const missed = history
     .flatMap((one) => (one.kind === "complete" && one.returned < wrong.invoked ? [one] : []))
     .sort((a, b) => b.returned - a.returned)
     .find(({ returned }) => orderWith(question, { invoked: returned - 0.5 }) !== undefined);
   if (missed === undefined) return undefined;
-  const hasResult = missed.result !== null && !isSame(missed.result, []);
+  const hasResult = missed.result !== null && !isSameValue(missed.result, []);
   const result = hasResult ? ` ${spelling.result(missed.result)}` : "";
-  return `It began after ${callText(missed, spelling)} had returned${result}.`;
+  return `It began after ${clientCallText(missed, spelling)} had returned${result}.`;
 }
 
 /** For an answer that no timing excuses: the orders that give the possible answers, and the calls that overlap this one. */
 function ordersText<State>(
   { history, wrong }: Question<State>,
   alternatives: readonly Alternative[],
-  spelling: Spelling,
+  spelling: CallSpelling,
 ): string {
   const orders = alternatives.slice(0, MAX_NAMED).map(({ answer, earlier }) => {
-    const last = earlier.slice(-MAX_NAMED).map((one) => callText(one, spelling));
+    const last = earlier.slice(-MAX_NAMED).map((one) => clientCallText(one, spelling));
     const calls = [...(earlier.length > last.length ? ["…"] : []), ...last].join(", then ");
     return `${spelling.result(answer)} ${earlier.length === 0 ? "before any other call" : `after ${calls}`}`;
   });
@@ -150,7 +150,7 @@ function ordersText<State>(
     .filter((one) => one !== wrong && (one.kind === "pending" || one.returned > wrong.invoked))
     .map((one) => {
       const end = one.kind === "pending" ? "unanswered" : `returned ${spelling.result(one.result)}`;
-      return `${callText(one, spelling)} (${end})`;
+      return `${clientCallText(one, spelling)} (${end})`;
     });
   const overlap =
     overlapping.length === 0

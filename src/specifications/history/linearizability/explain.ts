@@ -1,13 +1,13 @@
 /** Explains a linearizability violation by the shortest prefix of the history that fails. */
 
-import { monitor } from "../monitors/monitor.ts";
+import { decideByMonitor } from "../monitors/monitor.ts";
 import { type History, type Operation, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { traitsOf } from "../operations/traits.ts";
 import type { Value } from "../operations/value.ts";
-import { briefly, decideCollection } from "./collections.ts";
-import { defaultLimits, type Linearizability } from "./linearize.ts";
-import { type SearchLimits, type SearchOutcome, search, searchOrder } from "./search.ts";
+import { briefLimits, decideCollection } from "./collections.ts";
+import { defaultLinearizeLimits, type Linearizability } from "./linearize.ts";
+import { compareForSearch, findLinearization, type LinearizeLimits, type SearchOutcome } from "./search.ts";
 
 /** Why a history is not linearizable. Operations are indices into the history. */
 export interface Explanation {
@@ -41,9 +41,9 @@ export function explain<State>(
   history: History,
   object: SequentialObject<State>,
   verdict: Extract<Linearizability, { kind: "not-linearizable" }>,
-  options: Partial<SearchLimits> & { readonly maxAttempts?: number } = {},
+  options: Partial<LinearizeLimits> & { readonly maxAttempts?: number } = {},
 ): Explanation {
-  const limits = { ...defaultLimits, ...options };
+  const limits = { ...defaultLinearizeLimits, ...options };
   const part = verdict.part.operations;
   if (verdict.unwritten !== undefined) {
     const { operation: returning } = verdict.unwritten;
@@ -54,7 +54,8 @@ export function explain<State>(
     history,
     part,
     verdict.furthest,
-    (operations) => decideCollection(operations, object, limits) ?? search(operations, object, limits),
+    (operations) =>
+      decideCollection(operations, object, limits) ?? findLinearization(operations, object, limits),
   );
   const prefix = prefixOf(history, part, position);
   const { orders, stuck } = furthestOrders(prefix.operations, position, object, limits);
@@ -72,21 +73,27 @@ function furthestOrders<State>(
   operations: readonly Operation[],
   position: number,
   object: SequentialObject<State>,
-  limits: SearchLimits,
+  limits: LinearizeLimits,
 ): { orders: (readonly number[])[]; stuck: number } {
   const returningAt = (at: number): number => operations.findIndex((operation) => returnOf(operation) === at);
-  const searchWithin = (given: SearchLimits) => {
+  const searchWithin = (given: LinearizeLimits) => {
     const deadEnds = new FurthestDeadEnds<State>();
-    const { kind } = search(operations, object, given, (at, order, state) => deadEnds.note(at, order, state));
+    const { kind } = findLinearization(operations, object, given, (at, order, state) =>
+      deadEnds.note(at, order, state),
+    );
     return { orders: deadEnds.longestFirst(), stuck: returningAt(deadEnds.position), isCut: kind === "cut" };
   };
   const { collection } = traitsOf(object);
   if (collection === undefined) return searchWithin(limits);
-  const brief = searchWithin(briefly(limits));
+  const brief = searchWithin(briefLimits(limits));
   if (!brief.isCut) return brief;
   // Where no search gets that far, an order of all that came before the last return shows what goes wrong.
   const stuck = returningAt(position);
-  const before = monitor(operations.with(stuck, toPending(operations[stuck]!)), collection, limits.keepGoing);
+  const before = decideByMonitor(
+    operations.with(stuck, toPending(operations[stuck]!)),
+    collection,
+    limits.keepGoing,
+  );
   if (typeof before === "string") return searchWithin(limits);
   return { orders: [before.includes(stuck) ? before.slice(0, before.indexOf(stuck)) : before], stuck };
 }
@@ -131,7 +138,7 @@ function prefixOf(history: History, part: readonly number[], position: number): 
   const called = part
     .filter((index) => history[index]!.invoked <= position)
     .map((index) => ({ index, operation: asOf(position, history[index]!) }))
-    .sort((a, b) => searchOrder(a.operation, b.operation));
+    .sort((a, b) => compareForSearch(a.operation, b.operation));
   return { indices: called.map(({ index }) => index), operations: called.map(({ operation }) => operation) };
 }
 

@@ -7,7 +7,7 @@
  * may miss one and never shows that there is none.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import type { Value } from "../operations/value.ts";
@@ -16,9 +16,9 @@ import { Blames, suspectsOf } from "./blame.ts";
 import { DraftOrder } from "./draft-order.ts";
 import { scramble } from "./linearized-set.ts";
 import {
-  CONFIGURATIONS_BETWEEN_QUESTIONS,
-  type SearchLimit,
-  type SearchLimits,
+  CONFIGURATIONS_PER_POLL,
+  type LinearizeLimit,
+  type LinearizeLimits,
   type SearchOutcome,
 } from "./search.ts";
 import { conclusionOf, type Testimony, testimonyOf, Witnesses } from "./witnesses.ts";
@@ -45,7 +45,7 @@ const SETBACKS_OF_A_ROUND = 12;
 export function guidedSearch<State>(
   operations: readonly Operation[],
   object: SequentialObject<State>,
-  limits: SearchLimits,
+  limits: LinearizeLimits,
 ): SearchOutcome {
   return new GuidedSearch(operations, object, limits).run();
 }
@@ -59,12 +59,12 @@ interface Choice<State> {
 class GuidedSearch<State> {
   readonly #draft: DraftOrder<State>;
   readonly #witnesses: Witnesses;
-  readonly #limits: SearchLimits;
+  readonly #limits: LinearizeLimits;
   readonly #blames: Blames<State>;
   /** Whether complete operations are weighed too. That costs time, so it begins when one of them is blamed. */
   #isCareful = false;
   #configurations = 0;
-  #limit: SearchLimit | undefined;
+  #limit: LinearizeLimit | undefined;
   #furthest = Number.NEGATIVE_INFINITY;
   #configurationsAtFurthest = 0;
   #setbacks = 0;
@@ -75,7 +75,7 @@ class GuidedSearch<State> {
   readonly #answers = new Map<number, Value>();
   readonly #earlierAnswers = new Map<number, Value>();
 
-  constructor(operations: readonly Operation[], object: SequentialObject<State>, limits: SearchLimits) {
+  constructor(operations: readonly Operation[], object: SequentialObject<State>, limits: LinearizeLimits) {
     this.#draft = new DraftOrder(operations, object);
     this.#witnesses = new Witnesses(operations);
     this.#blames = new Blames(this.#draft);
@@ -193,7 +193,8 @@ class GuidedSearch<State> {
         recorded: draft.resultOf(witness),
         before: this.#answerOf(witness),
         after: draft.answerOf(witness, after),
-        earlier: () => entry(this.#earlierAnswers, witness, () => draft.answerOf(witness, draft.earlier)),
+        earlier: () =>
+          getOrCreate(this.#earlierAnswers, witness, () => draft.answerOf(witness, draft.earlier)),
       });
       said.push(testimony);
       if (testimony === "contradicted") break;
@@ -202,7 +203,7 @@ class GuidedSearch<State> {
   }
 
   #answerOf(operation: number): Value {
-    return entry(this.#answers, operation, () => this.#draft.answerOf(operation, this.#draft.state));
+    return getOrCreate(this.#answers, operation, () => this.#draft.answerOf(operation, this.#draft.state));
   }
 
   /** Blames a step for the dead end, and goes back to it. The more setbacks there were, the less likely a step may be blamed. */
@@ -227,7 +228,7 @@ class GuidedSearch<State> {
 
   #countConfiguration(): void {
     if (++this.#configurations >= this.#limits.maxConfigurations) this.#limit ??= "configurations";
-    if (this.#configurations % CONFIGURATIONS_BETWEEN_QUESTIONS === 0 && !this.#limits.keepGoing())
+    if (this.#configurations % CONFIGURATIONS_PER_POLL === 0 && !this.#limits.keepGoing())
       this.#limit = "deadline";
   }
 }

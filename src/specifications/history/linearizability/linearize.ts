@@ -10,12 +10,12 @@
  */
 
 import { endOf, type History, requireWellFormed } from "../operations/history.ts";
-import type { Unwritten } from "../operations/origins.ts";
+import type { UnwrittenAnswer } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { decidePart } from "./decide-part.ts";
-import { type IndependentHistory, partsOf } from "./parts.ts";
+import { type IndependentHistory, independentParts } from "./parts.ts";
 import { refutationOf } from "./replay.ts";
-import type { SearchLimit, SearchLimits } from "./search.ts";
+import type { LinearizeLimit, LinearizeLimits } from "./search.ts";
 
 /** The answer of `linearize`. Operations are indices into the history. */
 export type Linearizability = (
@@ -32,20 +32,20 @@ export type Linearizability = (
       /** All returns of the part before this position can be linearized. */
       readonly furthest: number;
       /** Set if the cause is that the operation which returns there shows a value that nobody wrote. */
-      readonly unwritten?: Unwritten;
+      readonly unwritten?: UnwrittenAnswer;
     }
   | {
       readonly kind: "unknown";
-      readonly limit: SearchLimit;
+      readonly limit: LinearizeLimit;
       /** How far the search came. */
-      readonly progress: Progress;
+      readonly progress: LinearizeProgress;
     }
 ) & {
   /** How many configurations were explored. */
   readonly configurations: number;
 };
 
-export interface Progress {
+export interface LinearizeProgress {
   /** How many parts there are, and how many of them are linearizable for certain. */
   readonly parts: number;
   readonly decided: number;
@@ -57,7 +57,7 @@ export interface Progress {
 
 /** Limits that hardly any history needs. To reach them takes seconds on a register, a minute on an object
  *  of large states; a caller in a hurry gives `keepGoing`. */
-export const defaultLimits: SearchLimits = {
+export const defaultLinearizeLimits: LinearizeLimits = {
   maxConfigurations: 4_000_000,
   maxBytes: 2 ** 30,
   keepGoing: () => true,
@@ -71,15 +71,15 @@ export const defaultLimits: SearchLimits = {
 export function linearize<State>(
   history: History,
   object: SequentialObject<State>,
-  limits: Partial<SearchLimits> = {},
+  limits: Partial<LinearizeLimits> = {},
 ): Linearizability {
   requireWellFormed(history);
-  const { maxConfigurations, maxBytes, keepGoing } = { ...defaultLimits, ...limits };
-  const parts = partsOf(history, object).sort((a, b) => a.operations.length - b.operations.length);
+  const { maxConfigurations, maxBytes, keepGoing } = { ...defaultLinearizeLimits, ...limits };
+  const parts = independentParts(history, object).sort((a, b) => a.operations.length - b.operations.length);
   const orders: (readonly number[])[] = [];
   let configurations = 0;
   let cutBy:
-    | { readonly limit: SearchLimit; readonly furthest: number; readonly explained: number }
+    | { readonly limit: LinearizeLimit; readonly furthest: number; readonly explained: number }
     | undefined;
   const unknown = (cut: NonNullable<typeof cutBy>): Linearizability => {
     const progress = {

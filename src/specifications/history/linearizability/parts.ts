@@ -2,7 +2,7 @@
 
 import type { History, Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { searchOrder } from "./search.ts";
+import { compareForSearch } from "./search.ts";
 
 /** The operations of a history on a part of the object that shares nothing with the rest. */
 export interface IndependentHistory {
@@ -15,7 +15,7 @@ export interface IndependentHistory {
 
 /** A history is linearizable exactly if each of its parts is: instances because linearizability is local
  *  (Herlihy & Wing 1990), parts of one instance by P-compositionality (Horn & Kroening 2015). */
-export function partsOf(history: History, object: SequentialObject<unknown>): IndependentHistory[] {
+export function independentParts(history: History, object: SequentialObject<unknown>): IndependentHistory[] {
   const parts = new Map<string, number[]>();
   for (let index = 0; index < history.length; index++) {
     const name = partName(history[index]!, object);
@@ -25,7 +25,7 @@ export function partsOf(history: History, object: SequentialObject<unknown>): In
   }
   return Array.from(parts, ([name, operations]) => ({
     name,
-    operations: operations.sort((a, b) => searchOrder(history[a]!, history[b]!)),
+    operations: operations.sort((a, b) => compareForSearch(history[a]!, history[b]!)),
   }));
 }
 

@@ -1,9 +1,9 @@
 /** An online linearizability checker that advances one event at a time. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hashText } from "../../../base/hash-text.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { canonicalText, isSame, type Value } from "../operations/value.ts";
+import { canonicalText, isSameValue, type Value } from "../operations/value.ts";
 
 /** Checking linearizability as a history comes about: instead of the history, all that an object may have done so far
  *  to explain it. Histories that allow the same are one from then on. Two of these are worth a note.
@@ -58,7 +58,7 @@ export function afterReturn<State>(
 ): Possibilities<State> {
   const left = reachableFrom(possibilities, object).flatMap((possibility) => {
     const own = possibility.done.find(([other]) => other === client);
-    if (own === undefined || !isSame(own[1], result)) return [];
+    if (own === undefined || !isSameValue(own[1], result)) return [];
     return [{ ...possibility, done: possibility.done.filter((entry) => entry !== own) }];
   });
   return shortest(left, object);
@@ -118,7 +118,7 @@ export function renameClients<State>(
 }
 
 /** Sums up a client's part in the possibilities as a number that does not depend on the names of clients. */
-export function signOf<State>(possibilities: Possibilities<State>, client: number): number {
+export function clientRoleHash<State>(possibilities: Possibilities<State>, client: number): number {
   const own = <V>(calls: readonly (readonly [number, V])[]) => calls.find(([other]) => other === client)?.[1];
   let sum = 0;
   for (const { state, waiting, done } of possibilities)
@@ -163,7 +163,9 @@ function effects<State>(
   const effectsOf = known.get(object) ?? new Map<string, readonly Possibility<unknown>[]>();
   known.set(object, effectsOf);
   if (effectsOf.size > MAX_KNOWN) effectsOf.clear();
-  return entry(effectsOf, textOf(from), () => takeEffect(from, object)) as readonly Possibility<State>[];
+  return getOrCreate(effectsOf, textOf(from), () =>
+    takeEffect(from, object),
+  ) as readonly Possibility<State>[];
 }
 
 function takeEffect<State>(from: Possibility<State>, object: SequentialObject<State>): Possibility<State>[] {

@@ -2,7 +2,7 @@
 
 import { type History, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { canonicalText, isSame } from "../operations/value.ts";
+import { canonicalText, isSameValue } from "../operations/value.ts";
 import { partName } from "./parts.ts";
 
 /** Why `order`, indices of operations, is no linearization of `history`, in a sentence; `undefined` if it
@@ -48,7 +48,7 @@ function wrongResult(
     const part = partName(operation, object);
     const state = states.has(part) ? states.get(part) : object.initial;
     const [after, result = null] = object.apply(state, operation.method, operation.args, resultOf(operation));
-    if (operation.kind === "complete" && !isSame(result, operation.result)) {
+    if (operation.kind === "complete" && !isSameValue(result, operation.result)) {
       return `operation ${index} returned ${canonicalText(operation.result)}, but would return ${canonicalText(result)}`;
     }
     states.set(part, after);

@@ -2,19 +2,19 @@
 
 import type { CompleteOperation, Operation } from "../operations/history.ts";
 import type { Growth, SequentialObject } from "../operations/sequential-object.ts";
-import { Automaton, ILLEGAL } from "./automaton.ts";
-import { EventList, FIRST, RETURN } from "./event-list.ts";
+import { Automaton, ILLEGAL_STEP } from "./automaton.ts";
+import { COMPLETE_HEAD, EventList, RETURN } from "./event-list.ts";
 import { LinearizedSet } from "./linearized-set.ts";
 import { VisitedConfigurations } from "./visited-configurations.ts";
 
 /** How often it is asked whether to go on. */
-export const CONFIGURATIONS_BETWEEN_QUESTIONS = 256;
+export const CONFIGURATIONS_PER_POLL = 256;
 
 /** How far a search looks for the next read. */
 const MAX_EVENTS_AHEAD = 256;
 
 /** What a search may spend. */
-export interface SearchLimits {
+export interface LinearizeLimits {
   /** Sets of linearized operations, each with the state they lead to. */
   readonly maxConfigurations: number;
   /** Memory for configurations and states, by an estimate. */
@@ -23,14 +23,14 @@ export interface SearchLimits {
   readonly keepGoing: () => boolean;
 }
 
-export type SearchLimit = "configurations" | "bytes" | "deadline";
+export type LinearizeLimit = "configurations" | "bytes" | "deadline";
 
 /** `found`: a linearization, as indices of operations in order. `none`: there is none. `cut`: a limit was
  *  reached. */
 export type SearchOutcome = (
   | { readonly kind: "found"; readonly order: readonly number[] }
   | { readonly kind: "none" }
-  | { readonly kind: "cut"; readonly limit: SearchLimit }
+  | { readonly kind: "cut"; readonly limit: LinearizeLimit }
 ) & {
   readonly configurations: number;
   /** Position of the furthest return that stopped a partial linearization; all before it can be
@@ -43,29 +43,29 @@ export type SearchOutcome = (
  *  in. */
 export type DeadEndObserver<State> = (position: number, order: Int32Array, state: State) => void;
 
-/** Looks for a linearization of `operations` that `object` allows; they stand as `searchOrder` puts them.
+/** Looks for a linearization of `operations` that `object` allows; they stand as `compareForSearch` puts them.
  *  Wing & Gong (1993) with Lowe's memo (2017); exponential in the worst case. */
-export function search<State>(
+export function findLinearization<State>(
   operations: readonly Operation[],
   object: SequentialObject<State>,
-  limits: SearchLimits,
+  limits: LinearizeLimits,
   observer?: DeadEndObserver<State>,
 ): SearchOutcome {
   return new Search(operations, object, limits, observer).run();
 }
 
-/** Like {@link search}, but drops states that the next read rules out by `growth`. Only `found` says anything: the other
+/** Like {@link findLinearization}, but drops states that the next read rules out by `growth`. Only `found` says anything: the other
  *  outcomes have not seen all dead ends, and pending operations are not reckoned with. */
 export function searchAhead<State>(
   operations: readonly Operation[],
   object: SequentialObject<State>,
-  limits: SearchLimits,
+  limits: LinearizeLimits,
 ): SearchOutcome {
   return new Search(operations, object, limits, undefined, object.growth).run();
 }
 
 /** Complete operations before pending ones, each by invocation. */
-export function searchOrder(a: Operation, b: Operation): number {
+export function compareForSearch(a: Operation, b: Operation): number {
   if (a.kind !== b.kind) return a.kind === "complete" ? -1 : 1;
   return a.invoked - b.invoked;
 }
@@ -77,7 +77,7 @@ export function searchOrder(a: Operation, b: Operation): number {
 class Search<State> {
   readonly #operations: readonly Operation[];
   readonly #growth: Growth<State> | undefined;
-  readonly #limits: SearchLimits;
+  readonly #limits: LinearizeLimits;
   readonly #observer: DeadEndObserver<State> | undefined;
   readonly #automaton: Automaton<State>;
   readonly #events: EventList;
@@ -105,7 +105,7 @@ class Search<State> {
   constructor(
     operations: readonly Operation[],
     object: SequentialObject<State>,
-    limits: SearchLimits,
+    limits: LinearizeLimits,
     observer: DeadEndObserver<State> | undefined,
     growth?: Growth<State>,
   ) {
@@ -146,7 +146,7 @@ class Search<State> {
       } else {
         const after = this.#automaton.step(this.#state, operation);
         if (
-          after !== ILLEGAL &&
+          after !== ILLEGAL_STEP &&
           this.#isUseful(operation, after) &&
           !this.#isSpared(operation, after) &&
           !this.#isRuledOut(operation, after)
@@ -180,7 +180,7 @@ class Search<State> {
   #takeReads(): void {
     const { next, operationAt, end } = this.#events;
     this.#wall = end;
-    let entry = next[FIRST]!;
+    let entry = next[COMPLETE_HEAD]!;
     for (let operation = operationAt[entry]!; operation !== RETURN; operation = operationAt[entry]!) {
       if (this.#isReadOnly[operation] === 1 && this.#isLegalRead(operation)) {
         this.#linearized.add(operation);
@@ -188,12 +188,12 @@ class Search<State> {
       }
       entry = next[entry]!;
     }
-    this.#entry = next[FIRST]!;
+    this.#entry = next[COMPLETE_HEAD]!;
   }
 
   #isLegalRead(operation: number): boolean {
     const after = this.#automaton.step(this.#state, operation);
-    if (after === ILLEGAL || after === this.#state) return after === this.#state;
+    if (after === ILLEGAL_STEP || after === this.#state) return after === this.#state;
     throw new Error(
       "an operation that isReadOnly calls read-only changed the state; usually apply writes there, or key tells equal states apart",
     );
@@ -239,7 +239,7 @@ class Search<State> {
     if (growth === undefined) return false;
     const { next, operationAt, returnOf, end } = this.#events;
     let read: CompleteOperation | undefined;
-    for (let entry = next[FIRST]!, until = end, looks = 0; entry < until; entry = next[entry]!) {
+    for (let entry = next[COMPLETE_HEAD]!, until = end, looks = 0; entry < until; entry = next[entry]!) {
       if (++looks > MAX_EVENTS_AHEAD) return false;
       const operation = operationAt[entry]!;
       if (operation === RETURN || operation === taken) continue;
@@ -260,11 +260,11 @@ class Search<State> {
     this.#observer?.(position, this.#order.subarray(0, this.#depth), this.#automaton.stateAt(this.#state));
   }
 
-  #limitReached(): SearchLimit | undefined {
+  #limitReached(): LinearizeLimit | undefined {
     const { size } = this.#visited;
     if (this.#missing === 0) return undefined;
     if (size >= this.#limits.maxConfigurations) return "configurations";
-    if (size % CONFIGURATIONS_BETWEEN_QUESTIONS !== 0) return undefined;
+    if (size % CONFIGURATIONS_PER_POLL !== 0) return undefined;
     if (this.#visited.bytes + this.#automaton.bytes > this.#limits.maxBytes) return "bytes";
     return this.#limits.keepGoing() ? undefined : "deadline";
   }

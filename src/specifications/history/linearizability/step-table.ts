@@ -3,7 +3,7 @@
 import { scramble } from "./linearized-set.ts";
 
 /** The answer of `StepTable.get` for a step that is not in the table. */
-export const UNKNOWN = -2;
+export const UNKNOWN_STEP = -2;
 
 /** Steps of an automaton that are known: the state after an operation of a class. Open addressing, at most
  *  half full. */
@@ -19,7 +19,7 @@ export class StepTable {
 
   get(state: number, operationClass: number): number {
     const at = this.#slotOf(state, operationClass);
-    return this.#slots[at] === state ? this.#slots[at + 2]! : UNKNOWN;
+    return this.#slots[at] === state ? this.#slots[at + 2]! : UNKNOWN_STEP;
   }
 
   /** Adds a step that is not in the table. */

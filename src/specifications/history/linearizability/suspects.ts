@@ -1,10 +1,10 @@
 /** Suggests mistakes in the log of a history that is not linearizable. */
 
-import { type Specification, startingWith } from "../objects/specifications.ts";
+import { type Specification, withInitialValue } from "../objects/specifications.ts";
 import type { History, Operation } from "../operations/history.ts";
 import type { FailedCall } from "../operations/history-recorder.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { canonicalText, isList, isSame, type Value } from "../operations/value.ts";
+import { canonicalText, isList, isSameValue, type Value } from "../operations/value.ts";
 import type { Explanation } from "./explain.ts";
 
 /** The call recorded as failed whose value the unexplained answer shows, though no other call has it: most often it did take
@@ -61,8 +61,8 @@ export function initialValueFrom(
   });
   if (isChanged || !object.isReadOnly?.(answered)) return undefined;
   try {
-    const other = startingWith(specification, result).object;
-    return isSame(other.apply(other.initial, method, args)[1], result) ? result : undefined;
+    const other = withInitialValue(specification, result).object;
+    return isSameValue(other.apply(other.initial, method, args)[1], result) ? result : undefined;
   } catch (error) {
     if (error instanceof RangeError) return undefined;
     throw error;

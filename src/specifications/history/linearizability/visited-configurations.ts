@@ -1,7 +1,7 @@
 /** The visited set that prunes the linearizability search. */
 
 import { growWords } from "../../../search/explore/steps/words.ts";
-import { BucketIndex, NONE } from "./bucket-index.ts";
+import { BucketIndex, NO_RECORD } from "./bucket-index.ts";
 import { type LinearizedSet, scramble } from "./linearized-set.ts";
 
 /** How many earlier configurations a new one is compared with to see whether one of them is at least as
@@ -33,12 +33,12 @@ export class VisitedConfigurations {
   add(linearized: LinearizedSet, state: number): boolean {
     const hashByComplete = scramble(linearized.completeHash ^ Math.imul(state, stateFactor));
     const hash = scramble(hashByComplete ^ linearized.pendingHash);
-    for (let record = this.#byAll.first(hash); record !== NONE; record = this.#byAll.after(record)) {
+    for (let record = this.#byAll.first(hash); record !== NO_RECORD; record = this.#byAll.after(record)) {
       if (this.#byAll.hashOf(record) === hash && this.#covers(record, linearized, state)) return false;
     }
     if (linearized.pendingWords.length > 0) {
       let record = this.#byComplete.first(hashByComplete);
-      for (let compared = 0; record !== NONE && compared < comparisonLimit; compared++) {
+      for (let compared = 0; record !== NO_RECORD && compared < comparisonLimit; compared++) {
         if (this.#byComplete.hashOf(record) === hashByComplete && this.#covers(record, linearized, state))
           return false;
         record = this.#byComplete.after(record);

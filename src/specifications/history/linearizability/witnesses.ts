@@ -1,9 +1,9 @@
 /** Finds the later answers that may show the effect of a call, and weighs what they say of its place in an order. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { CompleteOperation, Operation } from "../operations/history.ts";
 import { isList, type Value } from "../operations/value.ts";
-import { arrivesAt, type Change, changesBetween, leafAt } from "./answer-changes.ts";
+import { arrivesAt, changesBetween, type LeafChange, leafAt } from "./answer-changes.ts";
 
 /** How many witnesses a call has for each word of its arguments. */
 const WITNESSES_OF_A_WORD = 3;
@@ -23,7 +23,7 @@ export class Witnesses {
     for (const index of answering.sort((a, b) => this.#returnOf(a) - this.#returnOf(b))) {
       const { method, args, result } = operations[index] as CompleteOperation;
       if (args.every((arg) => arg === null)) {
-        entry(this.#byMethod, method, () => []).push(index);
+        getOrCreate(this.#byMethod, method, () => []).push(index);
         continue;
       }
       forEachWord([args, result], (word) => {
@@ -101,7 +101,7 @@ export function testimonyOf({ recorded, before, after, earlier }: Answers): Test
 }
 
 /** Whether the previous write changed the leaf by the same amount. Such a leaf, like a revision, fits every call alike. */
-function isCounter({ path, before, after }: Change, earlier: () => Value): boolean {
+function isCounter({ path, before, after }: LeafChange, earlier: () => Value): boolean {
   if (typeof before !== "number" || typeof after !== "number") return false;
   return leafAt(earlier(), path) === 2 * before - after;
 }

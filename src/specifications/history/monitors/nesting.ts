@@ -1,7 +1,7 @@
 /** Nests the stays of the items of a stack, in n log n time. */
 
 import { partitionPoint } from "../../../base/long-list.ts";
-import { Minima } from "./minima.ts";
+import { RangeMinimumTree } from "./range-minimum-tree.ts";
 import { heldCounts, type Stay, type Window } from "./stays.ts";
 
 /** A stay with the moments of its push and its pop. */
@@ -18,7 +18,7 @@ export interface NestedStay {
  * out of the history frees further moments, and the history is right exactly if that takes all items out (Lee & Mathur
  * 2024; Abdulla et al. 2025).
  */
-export function nest(stays: readonly Stay[], end: Window): NestedStay[] | undefined {
+export function nestStays(stays: readonly Stay[], end: Window): NestedStay[] | undefined {
   const nested: NestedStay[] = [];
   const long: Stay[] = [];
   for (const stay of stays) {
@@ -26,7 +26,7 @@ export function nest(stays: readonly Stay[], end: Window): NestedStay[] | undefi
     if (entry.to < exit.from) long.push(stay);
     else nested.push({ stay, pushed: entry.to, popped: entry.to });
   }
-  const held = new Minima(heldCounts(long, end));
+  const held = new RangeMinimumTree(heldCounts(long, end));
   const isFree = new Uint8Array(end.to + 1);
   const waiting = [new Waiting(long, "entry"), new Waiting(long, "exit")];
   const halfReady = new Set<Stay>();
@@ -56,12 +56,12 @@ class Waiting {
   readonly #stays: readonly Stay[];
   readonly #beginnings: Int32Array;
   /** The end of each window, negated; positive once it is taken. */
-  readonly #ends: Minima;
+  readonly #ends: RangeMinimumTree;
 
   constructor(stays: readonly Stay[], side: keyof Stay) {
     this.#stays = stays.toSorted((a, b) => a[side].from - b[side].from);
     this.#beginnings = Int32Array.from(this.#stays, (stay) => stay[side].from);
-    this.#ends = new Minima(this.#stays.map((stay) => -stay[side].to));
+    this.#ends = new RangeMinimumTree(this.#stays.map((stay) => -stay[side].to));
   }
 
   /** Takes out those whose windows have the moment. */

@@ -2,9 +2,9 @@
 
 import { partitionPoint } from "../../../base/long-list.ts";
 import {
-  type Decision,
-  type Effect,
   heldCounts,
+  type LinearizationPoint,
+  type MonitorDecision,
   NO_OPERATION,
   placeEmpties,
   type Stay,
@@ -17,7 +17,7 @@ import {
  * Vafeiadis 2013). The items that are unseen leave through the pending calls, the first through the first: an item that
  * entered sooner is in the way of all that a later one is.
  */
-export function decideQueue({ stays: seen, unseen, empties, takers, end }: Stays): Decision {
+export function decideQueue({ stays: seen, unseen, empties, takers, end }: Stays): MonitorDecision {
   const stays = [...seen, ...unseen.map((entry, i) => stayOf(entry, takers[i] ?? end))];
   const placed = placeEmpties(empties, heldCounts(stays, end));
   if (placed === undefined) return "none";
@@ -26,7 +26,7 @@ export function decideQueue({ stays: seen, unseen, empties, takers, end }: Stays
   for (const stay of stays)
     spells[partitionPoint(placed.length, (i) => placed[i]!.at < stay.exit.from)]!.push(stay);
 
-  const effects: Effect[] = [];
+  const effects: LinearizationPoint[] = [];
   for (const [i, spell] of spells.entries()) {
     const line = inLine(spell);
     if (line === undefined) return "none";

@@ -1,14 +1,14 @@
 /** Decides the history of a set as one of transactions: each value is a register that says whether it is a member. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { demandsOf } from "../isolation/isolation-level.ts";
 import { orderTransactions } from "../isolation/order-transactions.ts";
-import { identityOf, type Transaction } from "../isolation/transaction.ts";
-import { INITIAL, type Read, type Versions } from "../isolation/versions.ts";
-import { membersOf } from "../objects/value-set.ts";
+import { type Transaction, valueKey } from "../isolation/transaction.ts";
+import { INITIAL_VERSION, type VersionRead, type Versions } from "../isolation/versions.ts";
+import { loggedSetMembers } from "../objects/value-set.ts";
 import { type Operation, resultOf } from "../operations/history.ts";
 import type { Value } from "../operations/value.ts";
-import type { Decision } from "./stays.ts";
+import type { MonitorDecision } from "./stays.ts";
 
 /** The calls that concern one value, by their indices. */
 interface Member {
@@ -31,7 +31,7 @@ export function decideSet(
   operations: readonly Operation[],
   initial: readonly Value[],
   keepGoing: () => boolean,
-): Decision {
+): MonitorDecision {
   const transactions = operations.map(transactionOf);
   const members = membersIn(operations, transactions, initial);
   if (typeof members === "string") return members;
@@ -62,11 +62,10 @@ function membersIn(
   initial: readonly Value[],
 ): Member[] | "none" | "undecided" {
   const members = new Map<string | number, Member>();
-  for (const value of initial)
-    members.set(identityOf(value), { isInitial: true, writers: [], sightings: [] });
+  for (const value of initial) members.set(valueKey(value), { isInitial: true, writers: [], sightings: [] });
   const first = new Set(members.values());
   const memberOf = (value: Value): Member =>
-    entry(members, identityOf(value), () => ({ isInitial: false, writers: [], sightings: [] }));
+    getOrCreate(members, valueKey(value), () => ({ isInitial: false, writers: [], sightings: [] }));
   const writes: Write[] = [];
   const reads: WholeRead[] = [];
   for (const index of [...operations.keys()].sort((a, b) => times[a]!.invoked - times[b]!.invoked)) {
@@ -84,7 +83,7 @@ function membersIn(
       if (typeof result !== "boolean") return "none";
       memberOf(args[0] ?? null).sightings.push({ reader: index, isPresent: result });
     } else {
-      const shown = membersOf(result)?.map(memberOf);
+      const shown = loggedSetMembers(result)?.map(memberOf);
       if (shown === undefined || new Set(shown).size < shown.length) return "none";
       reads.push({ reader: index, shown, time: times[index]! });
     }
@@ -143,7 +142,7 @@ function versionsOf(
       isPresent === isInitial ? first : Math.min(first, times[reader]!.returned),
     Infinity,
   );
-  const reads = sightings.map(({ reader, isPresent }): Read => {
+  const reads = sightings.map(({ reader, isPresent }): VersionRead => {
     const { invoked, returned } = times[reader]!;
     const lastDone = times[writers.findLast((one) => times[one]!.returned < invoked) ?? -1];
     const sources = writers.filter(
@@ -152,7 +151,8 @@ function versionsOf(
         times[one]!.invoked < returned &&
         times[one]!.returned > (lastDone?.invoked ?? -Infinity),
     );
-    if (lastDone === undefined && isInitial === isPresent && invoked < changedBy) sources.push(INITIAL);
+    if (lastDone === undefined && isInitial === isPresent && invoked < changedBy)
+      sources.push(INITIAL_VERSION);
     const after = areWritersSequential ? writers.indexOf(sources[0]!) + 1 : 0;
     return { transaction: reader, sources, after, value: isPresent };
   });

@@ -1,10 +1,10 @@
 /** Decides the history of a stack with distinct items. Without pending pops, it takes n log n time and always answers. */
 
-import { type NestedStay, nest } from "./nesting.ts";
+import { type NestedStay, nestStays } from "./nesting.ts";
 import {
-  type Decision,
-  type Effect,
   heldCounts,
+  type LinearizationPoint,
+  type MonitorDecision,
   NO_OPERATION,
   placeEmpties,
   type Stays,
@@ -21,7 +21,7 @@ const MAX_GUESSES = 4;
  * may leave as soon as the first pending pop is called; if that fails, nothing succeeds. Where more items then leave than
  * pops were called, one that can wait is made to, in the next round. That choice is a guess, so later failures prove nothing.
  */
-export function decideStack(all: Stays, keepGoing: () => boolean): Decision {
+export function decideStack(all: Stays, keepGoing: () => boolean): MonitorDecision {
   const { takers, end } = all;
   const latest = latestPops(all);
   const needed = latest.filter(({ until }) => until < end.to).sort((a, b) => a.until - b.until);
@@ -39,13 +39,13 @@ function decideByRounds(
   latest: readonly Push[],
   guess: number,
   keepGoing: () => boolean,
-): Decision {
+): MonitorDecision {
   const { stays, unseen, empties, takers, end } = all;
   const exits = unseen.map(() => takers[0] ?? end);
   for (let round = 0; round < MAX_ROUNDS && keepGoing(); round++) {
     const whole = [...stays, ...unseen.map((entry, i) => stayOf(entry, exits[i]!))];
     const placed = placeEmpties(empties, heldCounts(whole, end));
-    const nested = placed && nest(whole, end);
+    const nested = placed && nestStays(whole, end);
     if (nested === undefined) return round === 0 ? "none" : "undecided";
     const seen = nested.filter(({ stay }) => stay.exit.to < end.to);
     const { order, removals } = run(all, seen, placed!);
@@ -112,7 +112,7 @@ function bestPushes(entries: readonly Window[], end: Window, spans: Span[]): Pus
 }
 
 /** A step of the stack. Those of one moment come in the order of `KINDS`. */
-interface Move extends Effect {
+interface Move extends LinearizationPoint {
   readonly kind: (typeof KINDS)[number];
   /** Its index, if the item is unseen. */
   readonly item?: number;
@@ -121,7 +121,11 @@ interface Move extends Effect {
 const KINDS = ["pop", "empty", "passing", "unseen", "push"] as const;
 
 /** Runs the stack. Each unseen item leaves only when it is in the way, through the next pending pop, called yet or not. */
-function run({ unseen, takers, end }: Stays, nested: readonly NestedStay[], empties: readonly Effect[]) {
+function run(
+  { unseen, takers, end }: Stays,
+  nested: readonly NestedStay[],
+  empties: readonly LinearizationPoint[],
+) {
   const pushes = bestPushes(unseen, end, [
     ...nested.map(({ pushed, popped }) => ({ after: pushed, before: popped, until: popped })),
     ...empties.map(({ at }) => ({ after: -1, before: at, until: at })),

@@ -5,7 +5,7 @@ import type { Operation } from "../operations/history.ts";
 import { canonicalText, type Value } from "../operations/value.ts";
 
 /** The answer of a monitor: a linearization as indices of operations, that there is none, or that it cannot tell. */
-export type Decision = readonly number[] | "none" | "undecided";
+export type MonitorDecision = readonly number[] | "none" | "undecided";
 
 /** The moments at which an operation may take effect, both included. Moment `n` lies just after event `n`. */
 export interface Window {
@@ -118,14 +118,14 @@ export function heldCounts(stays: readonly Stay[], end: Window): Int32Array {
 }
 
 /** An operation at the moment at which it takes effect. */
-export interface Effect {
+export interface LinearizationPoint {
   readonly at: number;
   readonly operation: number;
 }
 
 /** For each call that found nothing, the last moment at which no item is held for certain; `undefined` if one has none. */
-export function placeEmpties(empties: readonly Window[], held: Int32Array): Effect[] | undefined {
-  const placed: Effect[] = [];
+export function placeEmpties(empties: readonly Window[], held: Int32Array): LinearizationPoint[] | undefined {
+  const placed: LinearizationPoint[] = [];
   for (const { from, to, operation } of empties) {
     let at = to;
     while (at >= from && held[at]! > 0) at--;

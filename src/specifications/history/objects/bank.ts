@@ -3,7 +3,7 @@
 import type { History } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
-import { isInteger, sum } from "./counter.ts";
+import { addIntegers, isInteger } from "./counter.ts";
 
 /** Balances other than 0 by account. */
 type Balances = { readonly [account: string]: number | bigint };
@@ -15,7 +15,7 @@ interface Accounts {
 }
 
 /** Accounts between which money is moved: transfer, and read, which answers all balances. Where it is not given what they begin
- *  with, that is what the first read says: its answer then has to be an argument too, which `withAnswers` adds. */
+ *  with, that is what the first read says: its answer then has to be an argument too, which `withAnswersAsArguments` adds. */
 export function bank(initial?: Value): SequentialObject<Accounts> {
   const known = initial === undefined ? undefined : balancesOf(initial);
   if (initial !== undefined && known === undefined)
@@ -43,7 +43,7 @@ export function bank(initial?: Value): SequentialObject<Accounts> {
 }
 
 /** The history with what each read answered as its argument. */
-export function withAnswers(history: History): History {
+export function withAnswersAsArguments(history: History): History {
   return history.map((operation) =>
     operation.method === "read" && operation.kind === "complete"
       ? { ...operation, args: [operation.result] }
@@ -53,7 +53,7 @@ export function withAnswers(history: History): History {
 
 function addToBalance(balances: Balances, account: string, amount: number | bigint): Balances {
   const { [account]: old = 0, ...others } = balances;
-  const balance = sum(old, amount);
+  const balance = addIntegers(old, amount);
   return balance === 0 ? others : { ...others, [account]: balance };
 }
 

@@ -1,14 +1,14 @@
 /** How logs record the arguments and results of calls to the built-in objects, beyond the common `shapes`. */
 
 import { type Shape, shapes } from "../operations/recording.ts";
-import { isSame, type Value } from "../operations/value.ts";
+import { isSameValue, type Value } from "../operations/value.ts";
 import { balancesOf, isTransfer } from "./bank.ts";
 import { isInteger } from "./counter.ts";
 import { microOperationsOf, withoutReadResults } from "./list-append.ts";
-import { membersOf, setOf } from "./value-set.ts";
+import { canonicalSet, loggedSetMembers } from "./value-set.ts";
 
 /** Takes nothing, and says whether it could be done; logs that say something else there, or nothing, mean yes. */
-export const attempt: Shape = {
+export const attemptShape: Shape = {
   ...shapes.command,
   resultOf: (value) => value !== false,
   returns: "true or false",
@@ -22,27 +22,27 @@ const one = (argsOf: Shape["argsOf"], takes: string): Shape => ({
   takes,
 });
 
-export const number = one((value) => (isInteger(value) ? [value] : undefined), "a whole number");
+export const numberShape = one((value) => (isInteger(value) ? [value] : undefined), "a whole number");
 
 /** Takes a number or nothing, which is 1; what it might return is no part of the object. */
-export const step: Shape = {
+export const incrementShape: Shape = {
   argsOf: (value) => (value === null ? [] : isInteger(value) ? [value] : undefined),
   takes: "a whole number, or nothing for 1,",
   resultOf: () => null,
   returns: "nothing",
-  isRepeated: (value, [given = null]) => isSame(value, given),
+  isRepeated: (value, [given = null]) => isSameValue(value, given),
 };
 
-export const members: Shape = {
+export const membersShape: Shape = {
   ...shapes.query,
   resultOf(value) {
-    const found = membersOf(value);
-    return found && setOf(found);
+    const found = loggedSetMembers(value);
+    return found && canonicalSet(found);
   },
   returns: "a list or a set",
 };
 
-export const contains: Shape = {
+export const containsShape: Shape = {
   ...shapes.call,
   arity: 1,
   argsOf: (value) => [value],
@@ -58,7 +58,7 @@ function partsToCall(value: Value): readonly Value[] | undefined {
   return parts && withoutReadResults(parts);
 }
 
-export const transaction: Shape = {
+export const transactionShape: Shape = {
   argsOf: partsToCall,
   argsOfList: partsToCall,
   takes: 'a list of reads, writes and appends, such as [["append", "x", 1], ["r", "y", null]],',
@@ -68,16 +68,16 @@ export const transaction: Shape = {
   needsResult: true,
   isRepeated(value, args) {
     const parts = microOperationsOf(value);
-    return parts === undefined || isSame(withoutReadResults(parts), args);
+    return parts === undefined || isSameValue(withoutReadResults(parts), args);
   },
 };
 
-export const transfer = one(
+export const transferShape = one(
   (value) => (isTransfer(value) ? [value] : undefined),
   '{"from": account, "to": account, "amount": number}',
 );
 
-export const balances: Shape = {
+export const balancesShape: Shape = {
   ...shapes.query,
   resultOf: (value: Value) => balancesOf(value),
   returns: "a map or a list of whole numbers",

@@ -14,8 +14,8 @@ export function counter(initial: Value = 0): SequentialObject<Integer> {
     apply(count, method, [given = 1]) {
       if (method === "read") return [count, count];
       if (!isInteger(given)) throw new RangeError(`${canonicalText(given)} is no whole number`);
-      if (method === "add" || method === "increment") return [sum(count, given), null];
-      if (method === "subtract" || method === "decrement") return [sum(count, -given), null];
+      if (method === "add" || method === "increment") return [addIntegers(count, given), null];
+      if (method === "subtract" || method === "decrement") return [addIntegers(count, -given), null];
       throw new RangeError(
         `a counter has no ${method}; it has read(), add(number), subtract(number), increment() and decrement()`,
       );
@@ -30,7 +30,7 @@ export function isInteger(value: Value): value is Integer {
 }
 
 /** Exactly, whatever the size. */
-export function sum(a: Integer, b: Integer): Integer {
+export function addIntegers(a: Integer, b: Integer): Integer {
   if (typeof a === "number" && typeof b === "number" && Number.isSafeInteger(a + b)) return a + b;
   return integerOf(String(BigInt(a) + BigInt(b)));
 }

@@ -1,8 +1,8 @@
 /** The sequential specification of a key-value store. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { type Origins, withTraits } from "../operations/traits.ts";
-import { canonicalText, distinctText, isList, isSame, type Value } from "../operations/value.ts";
+import { type ValueOrigins, withTraits } from "../operations/traits.ts";
+import { canonicalText, distinctText, isList, isSameValue, type Value } from "../operations/value.ts";
 
 /** The keys, as canonical text and sorted, with values other than the absent one. */
 type Entries = readonly (readonly [key: string, value: Value])[];
@@ -39,7 +39,9 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
       case "delete":
         return [withValue(entries, name, absent, absent), null];
       case "cas":
-        return isSame(old, args[1]!) ? [withValue(entries, name, args[2]!, absent), true] : [entries, false];
+        return isSameValue(old, args[1]!)
+          ? [withValue(entries, name, args[2]!, absent), true]
+          : [entries, false];
       default:
         throw new RangeError(
           `a key-value store has no ${method} of ${args.length} arguments; it has get(key), put(key, value), ` +
@@ -66,7 +68,7 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
       },
     },
   };
-  const origins: Origins = {
+  const origins: ValueOrigins = {
     initial: [absent],
     brings({ method, args }) {
       if (method === "append") return undefined;
@@ -86,9 +88,9 @@ function textOf(entries: Entries, textOfValue: (value: Value) => string): string
 
 function withValue(entries: Entries, key: string, value: Value, absent: Value): Entries {
   if (entries.length === 0 || (entries.length === 1 && entries[0]![0] === key))
-    return isSame(value, absent) ? [] : [[key, value]];
+    return isSameValue(value, absent) ? [] : [[key, value]];
   const others = entries.filter((entry) => entry[0] !== key);
-  if (isSame(value, absent)) return others;
+  if (isSameValue(value, absent)) return others;
   return [...others, [key, value] as const].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 

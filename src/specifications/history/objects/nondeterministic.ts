@@ -1,7 +1,7 @@
 /** Objects whose calls have several possible outcomes. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { canonicalText, isSame, type Value } from "../operations/value.ts";
+import { canonicalText, isSameValue, type Value } from "../operations/value.ts";
 
 /** Like a {@link SequentialObject}, but a call may go more than one way, or none. */
 export interface NondeterministicObject<State> {
@@ -40,7 +40,8 @@ export function nondeterministic<State>(
     initial: setOf(object.initial),
     apply(states, method, args, recorded) {
       const all = states.flatMap((state) => [...object.outcomes(state, method, args, recorded)]);
-      const fitting = recorded === undefined ? all : all.filter(([, result]) => isSame(result, recorded));
+      const fitting =
+        recorded === undefined ? all : all.filter(([, result]) => isSameValue(result, recorded));
       const results = [
         ...new Map(
           (fitting.length > 0 ? fitting : all).map(([, result]) => [canonicalText(result), result]),

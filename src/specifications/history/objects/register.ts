@@ -1,8 +1,8 @@
 /** The sequential specification of a compare-and-set register. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { type Origins, withTraits } from "../operations/traits.ts";
-import { canonicalText, isSame, type Value } from "../operations/value.ts";
+import { type ValueOrigins, withTraits } from "../operations/traits.ts";
+import { canonicalText, isSameValue, type Value } from "../operations/value.ts";
 
 /** A register: read, write and compare-and-set, which says whether it wrote. */
 export function register(initial: Value = null): SequentialObject<Value> {
@@ -12,7 +12,7 @@ export function register(initial: Value = null): SequentialObject<Value> {
       if (method === "read" && args.length === 0) return [value, value];
       if (method === "write" && args.length === 1) return [args[0]!, null];
       if (method === "cas" && args.length === 2) {
-        return isSame(value, args[0]!) ? [args[1]!, true] : [value, false];
+        return isSameValue(value, args[0]!) ? [args[1]!, true] : [value, false];
       }
       throw new RangeError(
         `a register has no ${method} of ${args.length} arguments; it has read(), write(value) and cas(old, new)`,
@@ -22,7 +22,7 @@ export function register(initial: Value = null): SequentialObject<Value> {
     isReadOnly: ({ method, ...operation }) =>
       method === "read" || (method === "cas" && operation.kind === "complete" && operation.result === false),
   };
-  const origins: Origins = {
+  const origins: ValueOrigins = {
     initial: [initial],
     brings: ({ method, args }) => (method === "read" ? [] : [args.at(-1)!]),
     shows: ({ method, args, result }) =>

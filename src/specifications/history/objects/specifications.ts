@@ -4,8 +4,17 @@ import type { History } from "../operations/history.ts";
 import { type Recording, recordingOf, shapes } from "../operations/recording.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import type { Value } from "../operations/value.ts";
-import { bank, withAnswers } from "./bank.ts";
-import { attempt, balances, contains, members, number, step, transaction, transfer } from "./call-shapes.ts";
+import { bank, withAnswersAsArguments } from "./bank.ts";
+import {
+  attemptShape,
+  balancesShape,
+  containsShape,
+  incrementShape,
+  membersShape,
+  numberShape,
+  transactionShape,
+  transferShape,
+} from "./call-shapes.ts";
 import { counter } from "./counter.ts";
 import { keyValueStore } from "./key-value-store.ts";
 import { listAppend } from "./list-append.ts";
@@ -28,7 +37,7 @@ export interface Specification {
 }
 
 /** The specification with an object that begins with `value`.  @throws RangeError if there is none */
-export function startingWith(specification: Specification, value: Value): Specification {
+export function withInitialValue(specification: Specification, value: Value): Specification {
   const { object, startingAt } = specification;
   // A copy of a built-in one with another object is that object's.
   const isForeign = builtInSpecifications.some(
@@ -71,8 +80,8 @@ export const builtInSpecifications: readonly Specification[] = [
     object: lock(),
     startingAt: lock,
     recording: recordingOf("instance", {
-      acquire: { shape: attempt, names: ["lock"] },
-      release: { shape: attempt, names: ["unlock"] },
+      acquire: { shape: attemptShape, names: ["lock"] },
+      release: { shape: attemptShape, names: ["unlock"] },
     }),
   },
   {
@@ -83,8 +92,8 @@ export const builtInSpecifications: readonly Specification[] = [
     recording: recordingOf("instance", {
       add: { shape: shapes.update, names: ["insert", "broadcast"] },
       remove: { shape: shapes.update, names: ["delete"] },
-      contains: { shape: contains },
-      read: { shape: members },
+      contains: { shape: containsShape },
+      read: { shape: membersShape },
     }),
   },
   {
@@ -104,10 +113,10 @@ export const builtInSpecifications: readonly Specification[] = [
     startingAt: counter,
     recording: recordingOf("instance", {
       read: { shape: shapes.query },
-      add: { shape: number },
-      subtract: { shape: number },
-      increment: { shape: step, names: ["inc"] },
-      decrement: { shape: step, names: ["dec"] },
+      add: { shape: numberShape },
+      subtract: { shape: numberShape },
+      increment: { shape: incrementShape, names: ["inc"] },
+      decrement: { shape: incrementShape, names: ["dec"] },
     }),
   },
   {
@@ -115,15 +124,18 @@ export const builtInSpecifications: readonly Specification[] = [
     about: "accounts with transfer and read, at first as the first read says",
     object: bank(),
     startingAt: bank,
-    callsOf: withAnswers,
-    recording: recordingOf("instance", { transfer: { shape: transfer }, read: { shape: balances } }),
+    callsOf: withAnswersAsArguments,
+    recording: recordingOf("instance", {
+      transfer: { shape: transferShape },
+      read: { shape: balancesShape },
+    }),
   },
   {
     name: "list-append",
     about: "transactions of reads, writes and appends, as Elle has them, at first without keys",
     object: listAppend(),
     startingAt: listAppend,
-    recording: recordingOf("instance", { txn: { shape: transaction } }),
+    recording: recordingOf("instance", { txn: { shape: transactionShape } }),
   },
   {
     name: "stack",

@@ -1,6 +1,6 @@
 /** The sequential specification of a stack. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { withTraits } from "../operations/traits.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
@@ -14,7 +14,7 @@ export function stack(initial: Value = []): SequentialObject<Stacked> {
   const known = new Map<string, Stacked>();
   const key = (top: Stacked): number => top?.key ?? 0;
   const pushed = (below: Stacked, item: Value): Stacked =>
-    entry(known, `${key(below)} ${canonicalText(item)}`, () => ({ item, below, key: known.size + 1 }));
+    getOrCreate(known, `${key(below)} ${canonicalText(item)}`, () => ({ item, below, key: known.size + 1 }));
   const object: SequentialObject<Stacked> = {
     initial: initial.reduce(pushed, undefined),
     apply(top, method, args) {

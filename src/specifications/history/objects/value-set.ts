@@ -5,14 +5,14 @@ import { withTraits } from "../operations/traits.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";
 
-/** A set of values: add, remove, contains, and read, which answers all of them as `setOf` has them. */
+/** A set of values: add, remove, contains, and read, which answers all of them as `canonicalSet` has them. */
 export function valueSet(initial: Value = []): SequentialObject<InternedMap> {
-  const members = membersOf(initial);
+  const members = loggedSetMembers(initial);
   if (members === undefined) throw new RangeError("a set begins with a list of its members");
   const sets = new InternedMaps();
   const numbers = new ValueNumbers();
   const read = (set: InternedMap): Value =>
-    setOf(sets.entries(set).map(([number]) => numbers.valueOf(number)));
+    canonicalSet(sets.entries(set).map(([number]) => numbers.valueOf(number)));
   const object: SequentialObject<InternedMap> = {
     initial: members.reduce<InternedMap>(
       (set, member) => sets.with(set, numbers.numberOf(member), 1),
@@ -36,13 +36,13 @@ export function valueSet(initial: Value = []): SequentialObject<InternedMap> {
 }
 
 /** A set as a value: its members in one order, and as often as they are given. */
-export function setOf(members: readonly Value[]): Value {
+export function canonicalSet(members: readonly Value[]): Value {
   const texts = members.map((member) => [canonicalText(member), member] as const);
   return { "#set": texts.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)).map(([, member]) => member) };
 }
 
 /** The members of a logged set: a list, a set of EDN, or null for an empty one. */
-export function membersOf(value: Value): readonly Value[] | undefined {
+export function loggedSetMembers(value: Value): readonly Value[] | undefined {
   if (value === null) return [];
   if (isList(value)) return value;
   const members = typeof value === "object" ? value["#set"] : undefined;

@@ -13,7 +13,7 @@ export interface HistoryInText {
 }
 
 /** What a client calls. */
-export interface Call {
+export interface ClientCall {
   readonly client: string;
   readonly instance?: string;
   readonly method: string;
@@ -21,7 +21,7 @@ export interface Call {
 }
 
 /** A call that certainly did not take effect, and never will. */
-export interface FailedCall extends Call {
+export interface FailedCall extends ClientCall {
   /** Position of the invocation. */
   readonly invoked: number;
 }
@@ -30,16 +30,16 @@ export interface FailedCall extends Call {
 export class HistoryRecorder {
   readonly #operations: Operation[] = [];
   readonly #failed: FailedCall[] = [];
-  readonly #inFlight = new Map<string, Call & { invoked: number }>();
+  readonly #inFlight = new Map<string, ClientCall & { invoked: number }>();
   #position = 0;
 
   /** The call of `client` that has not ended. */
-  inFlight(client: string): Call | undefined {
+  inFlight(client: string): ClientCall | undefined {
     return this.#inFlight.get(client);
   }
 
   /** @throws RangeError if the client has an operation in flight */
-  invoke(call: Call): void {
+  invoke(call: ClientCall): void {
     const invoked = this.#position++;
     const previous = this.#inFlight.get(call.client);
     if (previous !== undefined) {
@@ -80,7 +80,7 @@ export class HistoryRecorder {
     return this.#failed;
   }
 
-  #end(client: string): Call & { invoked: number } {
+  #end(client: string): ClientCall & { invoked: number } {
     const call = this.#inFlight.get(client);
     if (call === undefined)
       throw new RangeError(`client ${client} has no operation in flight at ${this.#position}`);

@@ -6,7 +6,7 @@ import { traitsOf } from "./traits.ts";
 import { canonicalText, type Value } from "./value.ts";
 
 /** An answer that no order of the calls can explain, since nothing has brought its value into the object by then. */
-export interface Unwritten {
+export interface UnwrittenAnswer {
   /** Index of the operation that showed the value. */
   readonly operation: number;
   readonly value: Value;
@@ -14,10 +14,10 @@ export interface Unwritten {
 
 /** The first such answer among the operations of a part; `undefined` if there is none, or if the object does not say where its
  *  values come from. Linear, however hard the history is. */
-export function firstUnwritten(
+export function firstUnwrittenAnswer(
   operations: readonly Operation[],
   object: SequentialObject<unknown>,
-): Unwritten | undefined {
+): UnwrittenAnswer | undefined {
   const { origins } = traitsOf(object);
   if (origins === undefined) return undefined;
   /** By value, when the first call that brings it was made. */
@@ -33,7 +33,7 @@ export function firstUnwritten(
     if (brought === undefined) return undefined;
     for (const value of brought) bring(value, operation.invoked);
   }
-  let first: (Unwritten & { readonly returned: number }) | undefined;
+  let first: (UnwrittenAnswer & { readonly returned: number }) | undefined;
   for (const [index, operation] of operations.entries()) {
     if (operation.kind === "pending" || (first !== undefined && first.returned < operation.returned))
       continue;

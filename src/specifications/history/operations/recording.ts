@@ -1,6 +1,6 @@
 /** Maps the function names and values in logs to methods, arguments and results. */
 
-import { canonicalText, isList, isSame, type Value } from "./value.ts";
+import { canonicalText, isList, isSameValue, type Value } from "./value.ts";
 
 /** How logs write the calls of an object: what a test harness calls `f` and `value` becomes method,
  *  arguments and result. */
@@ -59,7 +59,7 @@ const update: Shape = {
   needsValue: true,
   resultOf: () => null,
   returns: "nothing",
-  isRepeated: (value, [given]) => isSame(value, given!),
+  isRepeated: (value, [given]) => isSameValue(value, given!),
 };
 
 /** Takes the old and the new value; logs that repeat them at the return, or say nothing there, mean
@@ -71,7 +71,7 @@ const compareAndSet: Shape = {
   resultOf: (value) =>
     typeof value === "boolean" ? value : value === null || isList(value) ? true : undefined,
   returns: "true or false",
-  isRepeated: (value, args) => typeof value === "boolean" || isSame(value, args),
+  isRepeated: (value, args) => typeof value === "boolean" || isSameValue(value, args),
 };
 
 /** Takes a list of arguments and returns a value. */

@@ -5,13 +5,13 @@ import type { SequentialObject } from "./sequential-object.ts";
 import type { Value } from "./value.ts";
 
 export interface Traits {
-  readonly origins?: Origins;
+  readonly origins?: ValueOrigins;
   readonly collection?: CollectionTrait;
 }
 
 /** Where the values of an object come from, if each that a result shows is one that the object began with or that a call
  *  brought. Then a value that nobody brought is found at once. */
-export interface Origins {
+export interface ValueOrigins {
   /** What the object can show at first. */
   readonly initial: readonly Value[];
   /** The values that a call may bring; `undefined` where it makes others of them, so that nothing can be said. */

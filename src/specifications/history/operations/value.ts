@@ -26,17 +26,17 @@ export function distinctText(value: Value): string {
 }
 
 /** Whether two values have the same canonical text. */
-export function isSame(a: Value, b: Value): boolean {
+export function isSameValue(a: Value, b: Value): boolean {
   if (a === b) return true;
   if (typeof a === "string" || typeof b === "string" || a === null || b === null) return false;
   if (typeof a !== "object" || typeof b !== "object")
     return typeof a !== "object" && typeof b !== "object" && String(a) === String(b);
   if (isList(a) || isList(b))
-    return isList(a) && isList(b) && a.length === b.length && a.every((item, i) => isSame(item, b[i]!));
+    return isList(a) && isList(b) && a.length === b.length && a.every((item, i) => isSameValue(item, b[i]!));
   const fields = Object.keys(a);
   return (
     fields.length === Object.keys(b).length &&
-    fields.every((field) => Object.hasOwn(b, field) && isSame(a[field]!, b[field]!))
+    fields.every((field) => Object.hasOwn(b, field) && isSameValue(a[field]!, b[field]!))
   );
 }
 

@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { explainObjection } from "../explain-objection.ts";
 import { asObservation } from "../observation.ts";
 import { NOTHING_OBSERVED, type Observed } from "../observed.ts";
-import { withQuorumChecked } from "../observed-commits.ts";
-import { observe } from "../observer.ts";
+import { checkCommitQuorum } from "../observed-commits.ts";
+import { advanceObserver } from "../observer.ts";
 
 const [a, b] = [
   { term: 1, value: "a (x)" },
@@ -11,7 +11,7 @@ const [a, b] = [
 ];
 const seeing = (...steps: [node: number, observation: object][]): Observed =>
   steps.reduce(
-    (observed, [node, seen]) => observe(observed, { nodes: [[node, asObservation(seen, 3)]] }),
+    (observed, [node, seen]) => advanceObserver(observed, { nodes: [[node, asObservation(seen, 3)]] }),
     NOTHING_OBSERVED,
   );
 const leader = { term: 1, leads: true, log: [a] };
@@ -48,7 +48,7 @@ describe("an objection of the observer", () => {
   });
 
   test("says why a quorum must hold a commit", () => {
-    const { wrong } = withQuorumChecked(seeing(committed), [leader, {}, {}], () => 2);
+    const { wrong } = checkCommitQuorum(seeing(committed), [leader, {}, {}], () => 2);
     expect(explainObjection(wrong["committed-on-quorum"]!)![1]).toMatch(/^A quorum must hold/);
   });
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { majorityOf } from "../members.ts";
 import { asObservation } from "../observation.ts";
-import { type Forgotten, NOTHING_OBSERVED, type Observed } from "../observed.ts";
-import { withQuorumChecked } from "../observed-commits.ts";
-import { observe } from "../observer.ts";
+import { type LeftConfiguration, NOTHING_OBSERVED, type Observed } from "../observed.ts";
+import { checkCommitQuorum } from "../observed-commits.ts";
+import { advanceObserver } from "../observer.ts";
 
 const logOf = (length: number) => Array.from({ length }, (_, i) => ({ term: 1, value: `v${i}` }));
 
@@ -11,7 +11,7 @@ const logOf = (length: number) => Array.from({ length }, (_, i) => ({ term: 1, v
 function led(...steps: readonly (readonly [length: number, committed: number, members: object])[]): Observed {
   return steps.reduce((before, [length, committed, members]) => {
     const seen = asObservation({ term: 1, leads: true, log: logOf(length), committed, members }, 5);
-    return observe(before, { nodes: [[0, seen]] });
+    return advanceObserver(before, { nodes: [[0, seen]] });
   }, NOTHING_OBSERVED);
 }
 
@@ -30,8 +30,10 @@ test("a change of members that breaks one of Adore's rules is reported", () => {
 });
 
 test("a change of members in the step that elects its leader is checked too", () => {
-  const follows = observe(NOTHING_OBSERVED, { nodes: [[0, { term: 1, members: THREE }]] });
-  const wins = observe(follows, { nodes: [[0, { term: 1, leads: true, log: logOf(1), members: FOUR }]] });
+  const follows = advanceObserver(NOTHING_OBSERVED, { nodes: [[0, { term: 1, members: THREE }]] });
+  const wins = advanceObserver(follows, {
+    nodes: [[0, { term: 1, leads: true, log: logOf(1), members: FOUR }]],
+  });
   expect(wins.wrong["refines-ado"]).toContain("R3");
 });
 
@@ -39,19 +41,25 @@ test("larger quorums overlap where majorities need not", () => {
   const sight = {
     nodes: [[0, { term: 1, leads: true, log: logOf(2), committed: 1, members: FIVE }]],
   } as const;
-  expect(observe(led([1, 1, THREE]), sight, { quorum: (voters) => voters }).wrong).toEqual({});
+  expect(advanceObserver(led([1, 1, THREE]), sight, { quorum: (voters) => voters }).wrong).toEqual({});
 });
 
 test("a leader that steps down as it commits is judged by its own voters", () => {
   const TWO = { voters: [1, 2] };
-  const before = observe(led([1, 1, THREE], [2, 1, TWO]), { nodes: [[2, { term: 1, members: THREE }]] });
-  const after = observe(before, { nodes: [[0, { term: 1, log: logOf(2), committed: 2, members: TWO }]] });
+  const before = advanceObserver(led([1, 1, THREE], [2, 1, TWO]), {
+    nodes: [[2, { term: 1, members: THREE }]],
+  });
+  const after = advanceObserver(before, {
+    nodes: [[0, { term: 1, log: logOf(2), committed: 2, members: TWO }]],
+  });
   expect(after.committedBy).toEqual([TWO]);
 });
 
 test("a commit that shows only after its leader's restart may be one of that leader's voters", () => {
-  const restarted = observe(led([1, 1, THREE], [2, 1, FOUR]), { nodes: [[0, { term: 1, members: THREE }]] });
-  const after = observe(restarted, {
+  const restarted = advanceObserver(led([1, 1, THREE], [2, 1, FOUR]), {
+    nodes: [[0, { term: 1, members: THREE }]],
+  });
+  const after = advanceObserver(restarted, {
     nodes: [[1, { term: 1, log: logOf(2), committed: 2, members: THREE }]],
   });
   expect(after.committedBy).toEqual([THREE, FOUR]);
@@ -59,30 +67,35 @@ test("a commit that shows only after its leader's restart may be one of that lea
 
 test("a commit that a follower shows first is judged by its leader's voters, and by no stale ones", () => {
   const stale = [1, 2].map((node) => [node, { term: 1, members: THREE }] as const);
-  const before = observe(led([1, 1, THREE], [2, 1, FOUR]), { nodes: stale });
-  const after = observe(before, { nodes: [[1, { term: 1, log: logOf(2), committed: 2, members: THREE }]] });
+  const before = advanceObserver(led([1, 1, THREE], [2, 1, FOUR]), { nodes: stale });
+  const after = advanceObserver(before, {
+    nodes: [[1, { term: 1, log: logOf(2), committed: 2, members: THREE }]],
+  });
   expect(after.committedBy).toEqual([FOUR]);
 });
 
 test("a commit that a learner without a term shows first is judged by its leader's voters", () => {
   const learner = { term: 0, log: logOf(1), committed: 1, members: { voters: [0] } };
-  expect(observe(led([1, 0, THREE]), { nodes: [[3, learner]] }).committedBy).toEqual([THREE]);
+  expect(advanceObserver(led([1, 0, THREE]), { nodes: [[3, learner]] }).committedBy).toEqual([THREE]);
 });
 
 test("the voters of an interrupted call count for no more than it has committed", () => {
-  const before = observe(led([3, 1, FOUR]), { nodes: [], interrupted: [{ members: THREE, count: 2 }] });
+  const before = advanceObserver(led([3, 1, FOUR]), {
+    nodes: [],
+    interrupted: [{ members: THREE, count: 2 }],
+  });
   const showing = (committed: number): Observed =>
-    observe(before, { nodes: [[1, { term: 1, log: logOf(3), committed, members: FOUR }]] });
+    advanceObserver(before, { nodes: [[1, { term: 1, log: logOf(3), committed, members: FOUR }]] });
   expect([showing(2).committedBy, showing(3).committedBy]).toEqual([[FOUR, THREE], [FOUR]]);
   expect(showing(2).forgotten).toBeUndefined();
 });
 
 test("an election may rest on an interrupted commit, if the winner holds it", () => {
   const [JOINT, NEW] = [{ voters: [3], outgoing: [0, 1, 2] }, { voters: [3] }];
-  const objection = (commit: Forgotten): string | undefined => {
-    const before = observe(led([1, 1, THREE], [2, 1, JOINT]), { nodes: [], interrupted: [commit] });
+  const objection = (commit: LeftConfiguration): string | undefined => {
+    const before = advanceObserver(led([1, 1, THREE], [2, 1, JOINT]), { nodes: [], interrupted: [commit] });
     const winner = { term: 2, leads: true, log: logOf(2), members: NEW };
-    return observe(before, { nodes: [[3, winner]] }).wrong["refines-ado"];
+    return advanceObserver(before, { nodes: [[3, winner]] }).wrong["refines-ado"];
   };
   expect(objection({ members: JOINT, count: 2, hasCommitted: true })).toBeUndefined();
   expect(objection({ members: JOINT, count: 3, hasCommitted: true })).toContain("R1");
@@ -90,15 +103,17 @@ test("an election may rest on an interrupted commit, if the winner holds it", ()
 });
 
 test("a node that has lost its voters may not elect itself", () => {
-  const lost = observe(led([1, 1, THREE]), { nodes: [[1, { term: 1, members: { voters: [] } }]] });
+  const lost = advanceObserver(led([1, 1, THREE]), { nodes: [[1, { term: 1, members: { voters: [] } }]] });
   const alone = { term: 2, leads: true, log: logOf(1), members: { voters: [1] } };
-  expect(observe(lost, { nodes: [[1, alone]] }).wrong["refines-ado"]).toContain("among the voters {n2}");
+  expect(advanceObserver(lost, { nodes: [[1, alone]] }).wrong["refines-ado"]).toContain(
+    "among the voters {n2}",
+  );
 });
 
 test("a quorum must be a quorum of the voters, and of both sets if they are joint", () => {
   const objection = (members: object, holders: readonly number[]) => {
     const nodes = FIVE.voters.map((at) => ({ log: logOf(holders.includes(at) ? 1 : 0) }));
-    return withQuorumChecked(led([1, 1, members]), nodes, majorityOf).wrong["committed-on-quorum"];
+    return checkCommitQuorum(led([1, 1, members]), nodes, majorityOf).wrong["committed-on-quorum"];
   };
   expect(objection({ voters: [0], learners: [1, 2] }, [0])).toBeUndefined();
   expect(objection({ voters: [0, 1], learners: [2, 3] }, [0, 2, 3])).toContain("among the voters {n1, n2}");

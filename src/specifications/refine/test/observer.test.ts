@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { asObservation, type Entry, type Observation } from "../observation.ts";
 import { NOTHING_OBSERVED, type Observed } from "../observed.ts";
-import { withQuorumChecked } from "../observed-commits.ts";
-import { observe } from "../observer.ts";
+import { checkCommitQuorum } from "../observed-commits.ts";
+import { advanceObserver } from "../observer.ts";
 
 /** `1:a 2:` is a log with the value a in term 1, and a no-op in term 2. */
 const log = (text: string): Entry[] =>
@@ -13,7 +13,7 @@ const log = (text: string): Entry[] =>
 /** The observer after one step for each observation. */
 const seeing = (...steps: [node: number, observation: object][]): Observed =>
   steps.reduce(
-    (observed, [node, seen]) => observe(observed, { nodes: [[node, asObservation(seen, 3)]] }),
+    (observed, [node, seen]) => advanceObserver(observed, { nodes: [[node, asObservation(seen, 3)]] }),
     NOTHING_OBSERVED,
   );
 
@@ -174,7 +174,7 @@ describe("the observer", () => {
 
   test("allows an overtaken commit that all nodes hold, then refuses leaders and commits without it", () => {
     const next = (before: Observed, node: number, seen: object, isHeldByAll = false): Observed =>
-      observe(before, { nodes: [[node, asObservation(seen, 3)]] }, { isHeldByAll });
+      advanceObserver(before, { nodes: [[node, asObservation(seen, 3)]] }, { isHeldByAll });
     const elected = seeing(
       [0, { term: 2, leads: true, log: log("2:a") }],
       [4, { term: 3, leads: true, log: log("3:b") }],
@@ -191,7 +191,11 @@ describe("the observer", () => {
 
   test("allows an overtaken commit of entries accepted anew, and then refuses a leader without them", () => {
     const paxos = (before: Observed, node: number, seen: object): Observed =>
-      observe(before, { nodes: [[node, asObservation({ leads: true, ...seen }, 3)]] }, { reaccepts: true });
+      advanceObserver(
+        before,
+        { nodes: [[node, asObservation({ leads: true, ...seen }, 3)]] },
+        { reaccepts: true },
+      );
     const elected = [log("1:a"), log("2:b"), log("1:a")].reduce(
       (before, log, i) => paxos(before, i, { term: i + 1, log }),
       NOTHING_OBSERVED,
@@ -239,7 +243,7 @@ describe("the observer", () => {
 
   test("counts snapshots and nodes that are down towards a quorum", () => {
     const wrongWith = (second: Observation | undefined) =>
-      withQuorumChecked(seeing(committedA), [{ log: log("1:a") }, second, { log: [] }], () => 2).wrong;
+      checkCommitQuorum(seeing(committedA), [{ log: log("1:a") }, second, { log: [] }], () => 2).wrong;
     expect([{ compacted: 1, log: [] }, undefined].map(wrongWith)).toEqual([{}, {}]);
     for (const second of [{ log: log("2:a") }, {}])
       expect(wrongWith(second)).toEqual({

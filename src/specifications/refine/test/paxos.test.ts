@@ -3,8 +3,8 @@ import type { PaxosReport } from "../ballot-report.ts";
 import { explainObjection } from "../explain-objection.ts";
 import { asObservation } from "../observation.ts";
 import { NOTHING_OBSERVED, type Observed, showEntries } from "../observed.ts";
-import { withQuorumChecked } from "../observed-commits.ts";
-import { observe } from "../observer.ts";
+import { checkCommitQuorum } from "../observed-commits.ts";
+import { advanceObserver } from "../observer.ts";
 
 type Step = readonly [node: number, report: PaxosReport];
 
@@ -14,7 +14,7 @@ const read = (paxos: object, others = {}) => asObservation({ paxos, ...others },
 const after = (...steps: Step[]): Observed =>
   steps.reduce((observed, [node, report]) => {
     expect(observed.wrong).toEqual({});
-    return observe(observed, { nodes: [[node, read(report)]] });
+    return advanceObserver(observed, { nodes: [[node, read(report)]] });
   }, NOTHING_OBSERVED);
 
 const leader = (ballot: number, log: string, decided = 0): PaxosReport => ({
@@ -160,7 +160,7 @@ test("a separate proposer does not count until it leads", () => {
 
 test("a separate proposer is observed before the acceptors of the same step", () => {
   const nodes = [acceptor(1, "1a"), proposer(1, "a", acceptor(2, "-"))].map((one) => read(one));
-  expect(observe(NOTHING_OBSERVED, { nodes: [...nodes.entries()] }).wrong).toEqual({});
+  expect(advanceObserver(NOTHING_OBSERVED, { nodes: [...nodes.entries()] }).wrong).toEqual({});
 });
 
 test("the compacted entries of a Paxos log are taken to be the committed ones", () => {
@@ -188,7 +188,7 @@ test("two values cannot be decided at one index, nor can an empty slot", () => {
 test("each slot may have a quorum of its own", () => {
   const first = acceptor(1, "1a 1b", 2, true);
   const wrongWith = (third: string) =>
-    withQuorumChecked(
+    checkCommitQuorum(
       after([0, first]),
       [first, acceptor(1, "1a"), acceptor(1, third)].map((one) => read(one)),
       () => 2,

@@ -23,7 +23,7 @@ export type CNumber = {
   readonly bits?: BitFieldPlace;
 } & (
   | { readonly kind: "integer" /** The name of the built-in type. */; readonly name?: string }
-  | { readonly kind: "enum"; readonly names: readonly CName[] }
+  | { readonly kind: "enum"; readonly names: readonly CEnumerator[] }
 );
 
 /** The place of a bit field: it starts `shift` bits above the lowest bit of its first byte. */
@@ -32,7 +32,7 @@ export interface BitFieldPlace {
   readonly width: number;
 }
 
-export interface CName {
+export interface CEnumerator {
   readonly name: string;
   readonly value: number;
 }
@@ -56,10 +56,12 @@ export interface CField {
 export const isCNumber = (type: CType): type is CNumber => type.kind === "integer" || type.kind === "enum";
 
 /** The fields that hold no other fields, with their paths and their offsets in the whole. An array counts as its first item. */
-export function leavesOf(type: CType, name = "", offset = 0): CField[] {
-  if (type.kind === "array") return leavesOf(type.item, `${name}[]`, offset);
+export function leafFieldsOf(type: CType, name = "", offset = 0): CField[] {
+  if (type.kind === "array") return leafFieldsOf(type.item, `${name}[]`, offset);
   if (type.kind !== "struct") return [{ name, offset, type }];
-  return type.fields.flatMap((field) => leavesOf(field.type, `${name}.${field.name}`, offset + field.offset));
+  return type.fields.flatMap((field) =>
+    leafFieldsOf(field.type, `${name}.${field.name}`, offset + field.offset),
+  );
 }
 
 /** A text that is equal for two types if they have the same layout. */

@@ -3,9 +3,9 @@
 import { ByteReader } from "../wasm/byte-reader.ts";
 
 /** Debug information in another version of DWARF. */
-export class OtherDwarf extends TypeError {}
+export class UnsupportedDwarf extends TypeError {}
 
-export const TAG = {
+export const DWARF_TAG = {
   arrayType: 0x01,
   enumerationType: 0x04,
   formalParameter: 0x05,
@@ -28,7 +28,7 @@ export const TAG = {
   atomicType: 0x47,
 } as const;
 
-export const AT = {
+export const DWARF_ATTRIBUTE = {
   external: 0x3f,
   location: 0x02,
   name: 0x03,
@@ -56,12 +56,12 @@ export const AT = {
   linkageName: 0x6e,
 } as const;
 
-export interface Entry {
+export interface DwarfEntry {
   readonly tag: number;
   /** The index of its compilation unit. */
   readonly unit: number;
   readonly values: ReadonlyMap<number, number | string | Uint8Array>;
-  readonly children: readonly Entry[];
+  readonly children: readonly DwarfEntry[];
 }
 
 interface Abbreviation {
@@ -77,25 +77,25 @@ export interface DebugSections {
 }
 
 /** All entries by their offset in the section, and the compilation units among them. */
-export interface Entries {
-  readonly units: readonly Entry[];
-  at(offset: unknown): Entry | undefined;
+export interface DwarfEntries {
+  readonly units: readonly DwarfEntry[];
+  at(offset: unknown): DwarfEntry | undefined;
 }
 
-export function entriesOf({ info, abbreviations, texts }: DebugSections): Entries {
-  const byOffset = new Map<number, Entry>();
-  const units: Entry[] = [];
+export function readDwarfEntries({ info, abbreviations, texts }: DebugSections): DwarfEntries {
+  const byOffset = new Map<number, DwarfEntry>();
+  const units: DwarfEntry[] = [];
   const reader = new ByteReader(info);
   while (!reader.isAtEnd) {
     const unit = reader.at;
     const end = reader.u32() + reader.at;
     const version = reader.u16();
     if (version !== 4)
-      throw new OtherDwarf(`its debug information is DWARF ${version}: compile it with -gdwarf-4`);
+      throw new UnsupportedDwarf(`its debug information is DWARF ${version}: compile it with -gdwarf-4`);
     const known = abbreviationsAt(abbreviations, reader.u32());
     reader.skip(1); // the size of an address, which is 4
-    const readAll = (): Entry[] => {
-      const entries: Entry[] = [];
+    const readAll = (): DwarfEntry[] => {
+      const entries: DwarfEntry[] = [];
       while (reader.at < end) {
         const offset = reader.at;
         const abbreviation = known.get(reader.unsigned());
@@ -104,7 +104,7 @@ export function entriesOf({ info, abbreviations, texts }: DebugSections): Entrie
         const values = new Map(
           attributes.map(([attribute, form]) => [attribute, readValue(reader, form, { unit, texts })]),
         );
-        const entry: Entry = { tag, unit: units.length, values, children: hasChildren ? readAll() : [] };
+        const entry: DwarfEntry = { tag, unit: units.length, values, children: hasChildren ? readAll() : [] };
         byOffset.set(offset, entry);
         entries.push(entry);
       }
@@ -186,7 +186,7 @@ function readValue(
     case 0x19:
       return 1;
   }
-  throw new OtherDwarf(
+  throw new UnsupportedDwarf(
     `its debug information has a form ${form} that is not in DWARF 4: compile it with -gdwarf-4`,
   );
 }

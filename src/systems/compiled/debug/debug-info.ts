@@ -3,9 +3,15 @@
 import { ByteReader } from "../wasm/byte-reader.ts";
 import { SECTION, type Section, sectionsOf } from "../wasm/wasm-sections.ts";
 import type { CStruct, CType } from "./c-type.ts";
-import { AT, type Entries, type Entry, entriesOf, TAG } from "./debug-entries.ts";
-import { type Line, lineTableOf, type SourceLine } from "./debug-lines.ts";
-import { type NamedType, Types } from "./debug-types.ts";
+import {
+  DWARF_ATTRIBUTE,
+  DWARF_TAG,
+  type DwarfEntries,
+  type DwarfEntry,
+  readDwarfEntries,
+} from "./debug-entries.ts";
+import { type CSourceLine, type LineTableRow, lineTableOf } from "./debug-lines.ts";
+import { DebugTypes, type NamedType } from "./debug-types.ts";
 
 /** The code of a function, from `low` up to but excluding `high`. Both are offsets in the code section. */
 export interface CodeRange {
@@ -13,7 +19,7 @@ export interface CodeRange {
   readonly low: number;
   readonly high: number;
   /** Where an inlined function was called. */
-  readonly calledAt?: SourceLine;
+  readonly calledAt?: CSourceLine;
 }
 
 export interface DebugVariable {
@@ -27,13 +33,13 @@ export interface DebugVariable {
 }
 
 /** A struct, and the compilation unit that defines it. */
-export interface Definition {
+export interface StructDefinition {
   readonly struct: CStruct;
   readonly unit: number;
 }
 
 /** The parameters of a function, as one compilation unit defines or declares it. */
-export interface Signature {
+export interface CSignature {
   readonly unit: number;
   readonly isDefinition: boolean;
   readonly parameters: readonly { readonly type: CType; readonly behind: NamedType }[];
@@ -41,13 +47,13 @@ export interface Signature {
 
 export interface DebugInfo {
   /** By their tags and typedefs. */
-  readonly structs: ReadonlyMap<string, readonly Definition[]>;
+  readonly structs: ReadonlyMap<string, readonly StructDefinition[]>;
   /** The signatures of the functions that are not `static`, by symbol. */
-  readonly signatures: ReadonlyMap<string, readonly Signature[]>;
+  readonly signatures: ReadonlyMap<string, readonly CSignature[]>;
   readonly variables: readonly DebugVariable[];
   /** The code ranges of functions. An inlined function comes after the one that contains it. */
   readonly functions: readonly CodeRange[];
-  readonly lines: readonly Line[];
+  readonly lines: readonly LineTableRow[];
 }
 
 /** The debug information of a module; `undefined` if it has none. */
@@ -58,31 +64,34 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
     return section ? module.subarray(section.start, section.end) : new Uint8Array();
   };
   if (!sections.has(".debug_info")) return undefined;
-  const entries = entriesOf({
+  const entries = readDwarfEntries({
     info: contents(".debug_info"),
     abbreviations: contents(".debug_abbrev"),
     texts: contents(".debug_str"),
   });
   const ranges = contents(".debug_ranges");
   const { lines, files } = lineTableOf(contents(".debug_line"));
-  const fileOf = ({ unit, values }: Entry, attribute: number) =>
-    files.get(entries.units[unit]!.values.get(AT.stmtList))?.[Number(values.get(attribute))];
-  const types = new Types(entries, (entry) => {
-    const file = fileOf(entry, AT.declFile)?.file;
-    return file && `${file}:${entry.values.get(AT.declLine)}`;
+  const fileOf = ({ unit, values }: DwarfEntry, attribute: number) =>
+    files.get(entries.units[unit]!.values.get(DWARF_ATTRIBUTE.stmtList))?.[Number(values.get(attribute))];
+  const types = new DebugTypes(entries, (entry) => {
+    const file = fileOf(entry, DWARF_ATTRIBUTE.declFile)?.file;
+    return file && `${file}:${entry.values.get(DWARF_ATTRIBUTE.declLine)}`;
   });
   const all = entries.units.flatMap(withDescendants);
-  const tagged = (...tags: number[]): Entry[] => all.filter(({ tag }) => tags.includes(tag));
-  const variables = tagged(TAG.variable).flatMap((entry) => {
-    const location = entry.values.get(AT.location);
+  const tagged = (...tags: number[]): DwarfEntry[] => all.filter(({ tag }) => tags.includes(tag));
+  const variables = tagged(DWARF_TAG.variable).flatMap((entry) => {
+    const location = entry.values.get(DWARF_ATTRIBUTE.location);
     if (!(location instanceof Uint8Array)) return [];
-    const type = (): CType => types.of(entries.at(inheritedAttribute(entries, entry, AT.type)));
+    const type = (): CType => types.of(entries.at(inheritedAttribute(entries, entry, DWARF_ATTRIBUTE.type)));
     const name = nameOf(entries, entry);
     return piecesIn(location).map(({ size = type().size, ...place }) => ({ name, ...place, size, type }));
   });
-  const functions = tagged(TAG.subprogram, TAG.inlinedSubroutine).flatMap((entry) => {
-    const unitLow = Number(entries.units[entry.unit]!.values.get(AT.lowPc) ?? 0);
-    const [file, line] = [fileOf(entry, AT.callFile), Number(entry.values.get(AT.callLine))];
+  const functions = tagged(DWARF_TAG.subprogram, DWARF_TAG.inlinedSubroutine).flatMap((entry) => {
+    const unitLow = Number(entries.units[entry.unit]!.values.get(DWARF_ATTRIBUTE.lowPc) ?? 0);
+    const [file, line] = [
+      fileOf(entry, DWARF_ATTRIBUTE.callFile),
+      Number(entry.values.get(DWARF_ATTRIBUTE.callLine)),
+    ];
     return rangesOf(entry, ranges, unitLow).map(([low, high]) => ({
       name: nameOf(entries, entry),
       low,
@@ -90,25 +99,28 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
       ...(file?.file && line > 0 && { calledAt: { ...file, line } }),
     }));
   });
-  const structs = structsOf(tagged(TAG.structureType, TAG.typedef), types);
+  const structs = structsOf(tagged(DWARF_TAG.structureType, DWARF_TAG.typedef), types);
   return {
     structs,
-    signatures: signaturesOf(tagged(TAG.subprogram), entries, types),
+    signatures: signaturesOf(tagged(DWARF_TAG.subprogram), entries, types),
     variables,
     functions,
     lines,
   };
 }
 
-const withDescendants = (entry: Entry): Entry[] => [entry, ...entry.children.flatMap(withDescendants)];
+const withDescendants = (entry: DwarfEntry): DwarfEntry[] => [
+  entry,
+  ...entry.children.flatMap(withDescendants),
+];
 
-function structsOf(entries: readonly Entry[], types: Types): Map<string, Definition[]> {
-  const structs = new Map<string, Definition[]>();
-  const add = (name: string, more: readonly Definition[]): void => {
+function structsOf(entries: readonly DwarfEntry[], types: DebugTypes): Map<string, StructDefinition[]> {
+  const structs = new Map<string, StructDefinition[]>();
+  const add = (name: string, more: readonly StructDefinition[]): void => {
     if (more.length > 0) structs.set(name, [...(structs.get(name) ?? []), ...more]);
   };
   const named = entries
-    .filter(({ values }) => values.has(AT.name))
+    .filter(({ values }) => values.has(DWARF_ATTRIBUTE.name))
     .map((one) => ({ ...types.named(one), unit: one.unit }));
   for (const { names, struct, unit } of named) if (struct) add(names[0]!, [{ struct, unit }]);
   // One file can have the typedef, and another the fields.
@@ -117,18 +129,28 @@ function structsOf(entries: readonly Entry[], types: Types): Map<string, Definit
   return structs;
 }
 
-function signaturesOf(functions: readonly Entry[], entries: Entries, types: Types): Map<string, Signature[]> {
-  const signatures = new Map<string, Signature[]>();
+function signaturesOf(
+  functions: readonly DwarfEntry[],
+  entries: DwarfEntries,
+  types: DebugTypes,
+): Map<string, CSignature[]> {
+  const signatures = new Map<string, CSignature[]>();
   for (const entry of functions) {
-    if (!inheritedAttribute(entries, entry, AT.external)) continue;
-    const symbol = String(inheritedAttribute(entries, entry, AT.linkageName) ?? nameOf(entries, entry));
+    if (!inheritedAttribute(entries, entry, DWARF_ATTRIBUTE.external)) continue;
+    const symbol = String(
+      inheritedAttribute(entries, entry, DWARF_ATTRIBUTE.linkageName) ?? nameOf(entries, entry),
+    );
     // A copy of an inlined function can lack the parameters that it does not use.
-    const { children } = entries.at(entry.values.get(AT.abstractOrigin)) ?? entry;
+    const { children } = entries.at(entry.values.get(DWARF_ATTRIBUTE.abstractOrigin)) ?? entry;
     const parameters = children
-      .filter(({ tag }) => tag === TAG.formalParameter)
-      .map((one) => entries.at(inheritedAttribute(entries, one, AT.type)))
+      .filter(({ tag }) => tag === DWARF_TAG.formalParameter)
+      .map((one) => entries.at(inheritedAttribute(entries, one, DWARF_ATTRIBUTE.type)))
       .map((type) => ({ type: types.of(type), behind: types.behind(type) }));
-    const signature = { unit: entry.unit, isDefinition: !entry.values.has(AT.declaration), parameters };
+    const signature = {
+      unit: entry.unit,
+      isDefinition: !entry.values.has(DWARF_ATTRIBUTE.declaration),
+      parameters,
+    };
     signatures.set(symbol, [...(signatures.get(symbol) ?? []), signature]);
   }
   return signatures;
@@ -138,13 +160,15 @@ function signaturesOf(functions: readonly Entry[], entries: Entries, types: Type
 export const codeStart = (module: Uint8Array): number =>
   sectionsOf(module).find(({ id }) => id === SECTION.code)?.start ?? 0;
 
-const nameOf = (entries: Entries, entry: Entry): string =>
-  String(inheritedAttribute(entries, entry, AT.name) ?? "");
+const nameOf = (entries: DwarfEntries, entry: DwarfEntry): string =>
+  String(inheritedAttribute(entries, entry, DWARF_ATTRIBUTE.name) ?? "");
 
 /** An attribute of an entry, or else of its abstract origin or its specification. */
-function inheritedAttribute(entries: Entries, { values }: Entry, attribute: number): unknown {
+function inheritedAttribute(entries: DwarfEntries, { values }: DwarfEntry, attribute: number): unknown {
   if (values.has(attribute)) return values.get(attribute);
-  const origin = entries.at(values.get(AT.abstractOrigin) ?? values.get(AT.specification));
+  const origin = entries.at(
+    values.get(DWARF_ATTRIBUTE.abstractOrigin) ?? values.get(DWARF_ATTRIBUTE.specification),
+  );
   return origin && inheritedAttribute(entries, origin, attribute);
 }
 
@@ -171,14 +195,18 @@ function piecesIn(location: Uint8Array): { address: number; offset: number; size
   return pieces;
 }
 
-function rangesOf({ values }: Entry, ranges: Uint8Array, unitLow: number): [low: number, high: number][] {
-  const low = values.get(AT.lowPc);
+function rangesOf(
+  { values }: DwarfEntry,
+  ranges: Uint8Array,
+  unitLow: number,
+): [low: number, high: number][] {
+  const low = values.get(DWARF_ATTRIBUTE.lowPc);
   if (low !== undefined) {
     // The linker gives removed functions an address of 2^31 or more.
     const isThere = Number(low) < 2 ** 31;
-    return isThere ? [[Number(low), Number(low) + Number(values.get(AT.highPc))]] : [];
+    return isThere ? [[Number(low), Number(low) + Number(values.get(DWARF_ATTRIBUTE.highPc))]] : [];
   }
-  const at = values.get(AT.ranges);
+  const at = values.get(DWARF_ATTRIBUTE.ranges);
   if (at === undefined) return [];
   const found: [number, number][] = [];
   const reader = new ByteReader(ranges, Number(at));

@@ -9,11 +9,11 @@ interface SourceFile {
   readonly isInLibrary: boolean;
 }
 
-export interface SourceLine extends SourceFile {
+export interface CSourceLine extends SourceFile {
   readonly line: number;
 }
 
-export interface Line extends SourceLine {
+export interface LineTableRow extends CSourceLine {
   /** Where its code begins, counted from the contents of the code section. */
   readonly address: number;
 }
@@ -25,14 +25,14 @@ const LIBRARY =
 
 export interface LineTable {
   /** In the order of their addresses. */
-  readonly lines: readonly Line[];
+  readonly lines: readonly LineTableRow[];
   /** The files of each unit, by the offset of its program. */
   readonly files: ReadonlyMap<unknown, readonly SourceFile[]>;
 }
 
 export function lineTableOf(section: Uint8Array): LineTable {
   const reader = new ByteReader(section);
-  const lines: Line[] = [];
+  const lines: LineTableRow[] = [];
   const files = new Map<unknown, SourceFile[]>();
   while (!reader.isAtEnd) {
     const start = reader.at;
@@ -57,7 +57,7 @@ const OPCODE = {
 const EXTENDED = { endSequence: 1, setAddress: 2 };
 
 /** Adds the lines of a unit, and returns its files. */
-function readUnit(reader: ByteReader, end: number, lines: Line[]): SourceFile[] {
+function readUnit(reader: ByteReader, end: number, lines: LineTableRow[]): SourceFile[] {
   const program = reader.u32() + reader.at;
   const least = reader.u8();
   reader.skip(2); // operations of an instruction, and whether lines are statements at first

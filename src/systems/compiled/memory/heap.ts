@@ -4,7 +4,7 @@
  */
 
 import { ImpureCode } from "../trap.ts";
-import { type AllocatorRole, EVENT } from "../wasm/instrument.ts";
+import { type AllocatorRole, HOOK_EVENT } from "../wasm/instrument.ts";
 
 export const PAGE = 65536;
 /** One call may grow the memory by 256 MiB. */
@@ -86,22 +86,22 @@ export class Heap {
   /** The hook of the instrumented code.  @throws NeedsRoom, ImpureCode */
   notice(event: number, first: number, second: number): number {
     switch (event) {
-      case EVENT.size:
+      case HOOK_EVENT.size:
         return (this.#firstPages ?? this.#memory.buffer.byteLength / PAGE) + this.#addedPages;
-      case EVENT.grow:
+      case HOOK_EVENT.grow:
         return this.#grow(first >>> 0);
-      case EVENT.allocating:
+      case HOOK_EVENT.allocating:
         this.isUsed = this.#isAllocating = true;
         break;
-      case EVENT.allocated:
+      case HOOK_EVENT.allocated:
         this.#isAllocating = false;
         if (first !== 0) this.#noteBlock(first);
         break;
-      case EVENT.freeing:
+      case HOOK_EVENT.freeing:
         if (first !== 0) this.blockCount--;
         break;
       default:
-        for (let i = 0; i < event - EVENT.storing && first + second < this.start; i++)
+        for (let i = 0; i < event - HOOK_EVENT.storing && first + second < this.start; i++)
           this.bookkeeping.add(first + second + i);
     }
     return first;

@@ -4,19 +4,19 @@ import type { DebugInfo } from "../debug/debug-info.ts";
 import { Halt } from "../trap.ts";
 import { ByteReader } from "../wasm/byte-reader.ts";
 import { OP } from "../wasm/instructions.ts";
-import { EXPORTED, NULL_BYTES } from "../wasm/instrument.ts";
-import type { Outline } from "../wasm/outline.ts";
+import { ADDED_EXPORTS, NULL_BYTES } from "../wasm/instrument.ts";
+import type { ModuleOutline } from "../wasm/outline.ts";
 import { SECTION } from "../wasm/wasm-sections.ts";
 
 /** The addresses of the stack, which grows down from `top`. */
-export interface Stack {
+export interface StackRange {
   readonly bottom: number;
   readonly top: number;
 }
 
 export interface LoadedModule {
   readonly exports: WebAssembly.Exports;
-  readonly outline: Outline;
+  readonly outline: ModuleOutline;
   readonly debug: DebugInfo | undefined;
 }
 
@@ -25,7 +25,7 @@ const POINTER = "__stack_pointer";
 const USUAL_SIZE = 65536;
 
 /** The module's stack; empty if it has none. The linker puts it either before all variables or after them. */
-export function stackOf(module: LoadedModule): Stack {
+export function stackOf(module: LoadedModule): StackRange {
   const { exports, outline, debug } = module;
   const top = pointerOf(module) ?? 0;
   const told = numberOf(exports.__data_end);
@@ -45,17 +45,17 @@ export function stackOf(module: LoadedModule): Stack {
 }
 
 /** Answers the event `nearNull`.  @throws Halt if no variable lies where a null pointer leads, since the stack ends there */
-export function refuseNull({ bottom, top }: Stack): void {
+export function refuseNull({ bottom, top }: StackRange): void {
   if (bottom === 0 && top > NULL_BYTES) throw new Halt("an access through a null pointer, or a full stack,");
 }
 
-export const NO_STACK: Stack = { bottom: 0, top: 0 };
+export const NO_STACK: StackRange = { bottom: 0, top: 0 };
 
-export const namesPointer = ({ exports, outline }: Omit<LoadedModule, "debug">): boolean =>
+export const namesStackPointer = ({ exports, outline }: Omit<LoadedModule, "debug">): boolean =>
   POINTER in exports || outline.mutableGlobals.some(({ name }) => name === POINTER);
 
 /** Whether some code begins a frame as LLVM does: it subtracts a multiple of 16 from the first global, and keeps the result. */
-export function makesFrames(module: Uint8Array, { sections }: Outline): boolean {
+export function makesFrames(module: Uint8Array, { sections }: ModuleOutline): boolean {
   const code = sections.find(({ id }) => id === SECTION.code);
   for (let at = code?.start ?? 0; at < (code?.end ?? 0); at++) {
     if (module[at] !== OP.globalGet) continue;
@@ -78,7 +78,7 @@ function pointerOf({ exports, outline, debug }: LoadedModule): number | undefine
   const found = outline.mutableGlobals.find(({ index, name }) =>
     name ? name === POINTER : isLinked && index === 0,
   );
-  return found && numberOf(exports[EXPORTED.global(found.index)]);
+  return found && numberOf(exports[ADDED_EXPORTS.global(found.index)]);
 }
 
 export const numberOf = (exported: unknown): number | undefined =>

@@ -24,14 +24,14 @@ import { bitSetOf } from "./bit-sets.ts";
 const STALE = 0xa5;
 
 /** Writes a value as the struct at `place`; all its bytes are set. */
-export type Write = (memory: DataView, place: number, value: unknown) => void;
+export type WriteStruct = (memory: DataView, place: number, value: unknown) => void;
 /** Reads the struct at `place`. The ranges of its numbers are checked later, when the value is stored. */
-export type Read = (memory: DataView, place: number) => unknown;
+export type ReadStruct = (memory: DataView, place: number) => unknown;
 /** Copies into a draft the fields in which the struct at `place` differs from that at `before`.  @throws OutOfRange */
-export type Update = (memory: DataView, place: number, before: number, draft: unknown) => void;
+export type UpdateFromStruct = (memory: DataView, place: number, before: number, draft: unknown) => void;
 
 /** The fields of a struct that the schema may leave out, or `"any"`. */
-export type Omitted = readonly string[] | "any";
+export type OmittedFields = readonly string[] | "any";
 
 interface Pair {
   readonly path: string;
@@ -47,21 +47,21 @@ export class Marshal {
   readonly warnings = new Set<string>();
   readonly #bound: unknown[] = [];
 
-  write(type: AnyType, struct: CStruct, omitted: Omitted = []): Write {
+  write(type: AnyType, struct: CStruct, omitted: OmittedFields = []): WriteStruct {
     const source = this.#pairs(type, struct, omitted)
       .map(({ name, ...pair }) => this.#write(pair, `p + ${pair.offset}`, `value.${name}`))
       .join("\n");
     return this.#evaluate(`(m, p, value) => { clear(m, p, ${struct.size}); ${source} }`);
   }
 
-  read(type: AnyType, struct: CStruct, omitted: Omitted = []): Read {
+  read(type: AnyType, struct: CStruct, omitted: OmittedFields = []): ReadStruct {
     const fields = this.#pairs(type, struct, omitted).map(
       ({ name, ...pair }) => `${name}: ${this.#read(pair, `p + ${pair.offset}`)}`,
     );
     return this.#evaluate(`(m, p) => ({ ${fields.join(", ")} })`);
   }
 
-  update(type: RecordPlace<object, unknown>, struct: CStruct, omitted: Omitted = []): Update {
+  update(type: RecordPlace<object, unknown>, struct: CStruct, omitted: OmittedFields = []): UpdateFromStruct {
     const source = this.#pairs(type, struct, omitted).map(({ name, ...pair }) => {
       const differs = [
         pair,
@@ -90,7 +90,7 @@ export class Marshal {
   }
 
   /** Generates the function that writes one numeric field. */
-  writeField(struct: CStruct, name: string): Write {
+  writeField(struct: CStruct, name: string): WriteStruct {
     const field = struct.fields.find((one) => one.name === name);
     if (field === undefined) throw new TypeError(`struct ${struct.name} has no field ${name}`);
     if (field.type.kind !== "integer" && field.type.kind !== "enum")
@@ -106,7 +106,7 @@ export class Marshal {
   #pairs(
     type: AnyType,
     struct: CStruct,
-    omitted: Omitted,
+    omitted: OmittedFields,
     path = `struct ${struct.name}`,
   ): (Pair & { name: string })[] {
     const fields = fieldsOf(type).map(([name, field]) => [name, unwrapWide(field)] as const);

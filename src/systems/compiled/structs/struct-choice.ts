@@ -1,7 +1,7 @@
 /** Finds the struct that a model names. Several files can each have a struct of that name, so the functions that take it decide. */
 
-import { type CStruct, layoutOf, leavesOf } from "../debug/c-type.ts";
-import type { DebugInfo, Signature } from "../debug/debug-info.ts";
+import { type CStruct, layoutOf, leafFieldsOf } from "../debug/c-type.ts";
+import type { CSignature, DebugInfo } from "../debug/debug-info.ts";
 import { definitionsOf } from "./struct-layouts.ts";
 
 /** A struct as the model knows it. */
@@ -46,7 +46,7 @@ export function chooseStruct(debug: DebugInfo | undefined, wanted: WantedStruct)
 }
 
 /** The signatures of a function's definitions, weak ones included. If it has none, those of its declarations. */
-export function signaturesOf({ signatures }: DebugInfo, name: string): readonly Signature[] {
+export function signaturesOf({ signatures }: DebugInfo, name: string): readonly CSignature[] {
   const all = signatures.get(name) ?? [];
   const defined = all.filter(({ isDefinition }) => isDefinition);
   return defined.length > 0 ? defined : all;
@@ -80,7 +80,7 @@ function onlyStruct(structs: readonly CStruct[], { name, fields }: WantedStruct)
 
 /** The calling convention passes a struct by address, unless it holds a single number. This refuses that case. */
 function requirePassedByPlace(by: string, struct: CStruct): void {
-  const [only, second] = leavesOf(struct);
+  const [only, second] = leafFieldsOf(struct);
   if (only?.type.size === struct.size && second === undefined)
     throw new TypeError(
       `${by} takes the ${describeStruct(struct)} by value: have it take a pointer to the struct`,

@@ -1,13 +1,13 @@
 /** Finds the layouts of a module's structs: in its debug information, or else from a function that the module exports. */
 
 import type { CField, CType } from "../debug/c-type.ts";
-import type { DebugInfo, Definition } from "../debug/debug-info.ts";
+import type { DebugInfo, StructDefinition } from "../debug/debug-info.ts";
 
 /** That function's name. It returns the address of zero-terminated JSON such as `{"node": {"count": "u32 @ 4"}}`. */
 const TELLS = "structs";
 
 /** @throws TypeError where the code has no such struct */
-export function definitionsOf(debug: DebugInfo | undefined, name: string): readonly Definition[] {
+export function definitionsOf(debug: DebugInfo | undefined, name: string): readonly StructDefinition[] {
   const definitions = debug?.structs.get(name);
   if (definitions !== undefined) return definitions;
   if (debug === undefined)
@@ -43,7 +43,7 @@ export function selfDescribedStructs(
   } catch {
     throw new TypeError(`the function ${TELLS} of the code does not tell JSON, but ${text.slice(0, 80)}`);
   }
-  const structs = Object.entries(told).map(([name, fields]): [string, Definition[]] => {
+  const structs = Object.entries(told).map(([name, fields]): [string, StructDefinition[]] => {
     const placed = Object.entries(fields).map(([field, text]) => fieldOf(`${name}.${field}`, field, text));
     const size = Math.max(0, ...placed.map(({ offset, type }) => offset + type.size));
     return [name, [{ struct: { kind: "struct", name, size, fields: placed }, unit: 0 }]];

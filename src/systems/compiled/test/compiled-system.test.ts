@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { model } from "../../../modelling/model/model.ts";
-import { initialStates, steps } from "../../../modelling/model/plain.ts";
+import { enabledSteps, initialStates } from "../../../modelling/model/plain.ts";
 import { messages, range } from "../../../modelling/schema/schema.ts";
 import { compiledSystem } from "../compiled-system.ts";
 import { check, register, registerModel } from "./fixtures/register.ts";
@@ -15,7 +15,7 @@ describe("a system whose nodes run compiled code", () => {
     const [first] = initialStates(instance);
     const node = { stored: 0, phase: "IDLE", log: [], votes: [] };
     expect(first).toMatchObject({ nodes: [node, node], disk: [{ stored: 0 }, { stored: 0 }], trap: "" });
-    const next = [...steps(instance, first!)].map(({ label, after }) => [label.text, after]);
+    const next = [...enabledSteps(instance, first!)].map(({ label, after }) => [label.text, after]);
     expect(next).toMatchObject([
       [
         "on_begin(at: n1)",
@@ -30,7 +30,7 @@ describe("a system whose nodes run compiled code", () => {
   test("takes no step for a call that changes nothing, whatever the padding of its buffers holds", () => {
     const instance = instantiate(registerModel({ on_restart: "anything" }));
     const [first] = initialStates(instance);
-    expect([...steps(instance, first!)]).toEqual([]);
+    expect([...enabledSteps(instance, first!)]).toEqual([]);
   });
 
   test("holds where the code is right, with a crash at every point", () => {
@@ -132,7 +132,7 @@ test("the initial values of a node's stored fields are on its disk too", () => {
 test("a message that the code sends to one node, and the model to all, is an error", () => {
   const instance = instantiate(begun);
   const [first] = initialStates(instance);
-  expect(() => [...steps(instance, first!)]).toThrow(
+  expect(() => [...enabledSteps(instance, first!)]).toThrow(
     "the function that sends a written takes 2 arguments in the code, and the message alone in the model",
   );
 });

@@ -1,13 +1,18 @@
 import { expect, test } from "vitest";
+import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { Allocator } from "../../../modelling/schema/drafts/layout.ts";
-import { noAccessPatterns } from "../../../modelling/schema/drafts/replaced.ts";
-import { Unit } from "../../../modelling/schema/drafts/unit.ts";
+import { noAccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { array, range } from "../../../modelling/schema/schema.ts";
 import { NodePlace, packedBitsOf } from "../node-place.ts";
 
 test("the bits of a node agree with an array that the body has open", () => {
   const place = new NodePlace({ acks: array(2, range(0, 3)) });
-  const unit = new Unit(new Int32Array(2), undefined, { ...noAccessPatterns(), indexesArrays: true }, true);
+  const unit = new CodeUnit(
+    new Int32Array(2),
+    undefined,
+    { ...noAccessPatterns(), indexesArrays: true },
+    true,
+  );
   const address = JSON.stringify(place.allocate(new Allocator(32)));
   const node = unit.evaluate<{ acks: number[] }>(`${place.accessor(unit)}("node", ${address})`);
   const [{ acks }, bits, saved] = [node, packedBitsOf(node)!, [0]];

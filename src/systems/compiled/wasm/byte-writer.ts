@@ -30,7 +30,7 @@ export function signedLeb(value: number): number[] {
   }
 }
 
-export class Output {
+export class ByteWriter {
   #bytes = new Uint8Array(2 ** 16);
   length = 0;
 

@@ -5,13 +5,13 @@
  */
 
 import { ByteReader } from "./byte-reader.ts";
-import { appendToVector, encodeName, leb, Output, signedLeb } from "./byte-writer.ts";
+import { appendToVector, ByteWriter, encodeName, leb, signedLeb } from "./byte-writer.ts";
 import { OP, skipOperands, TYPE } from "./instructions.ts";
-import type { Outline } from "./outline.ts";
+import type { ModuleOutline } from "./outline.ts";
 import { SECTION, type Section } from "./wasm-sections.ts";
 
 /** The exports that are added. */
-export const EXPORTED = {
+export const ADDED_EXPORTS = {
   /** The remaining loop iterations. The caller sets it before each call. */
   rounds: "muchado_rounds",
   /** The start function, if there is one. The host calls it, once the hook is installed. */
@@ -24,7 +24,7 @@ export const EXPORTED = {
  * The events that the hook receives, with the meaning of its arguments. It returns the first, unless it replaces an
  * instruction.
  */
-export const EVENT = {
+export const HOOK_EVENT = {
   /** Replaces `memory.size`. */
   size: 0,
   /** Replaces `memory.grow`. The argument is the number of pages. */
@@ -86,12 +86,12 @@ const STORES = new Map([
 ]);
 
 /** @param allocator the roles of the allocator's functions, by function index */
-export function instrument(
+export function instrumentWasm(
   original: Uint8Array,
-  outline: Outline,
+  outline: ModuleOutline,
   allocator: ReadonlyMap<number, AllocatorRole>,
 ): InstrumentedCode {
-  const out = new Output();
+  const out = new ByteWriter();
   out.write(original.subarray(0, 8));
   const contentsOf = ({ start, end }: Section): Uint8Array => original.subarray(start, end);
   const sectionWith = (id: number) => outline.sections.find((section) => section.id === id);
@@ -122,27 +122,27 @@ export function instrument(
 
 /** A table holds only functions of WebAssembly, so the hook goes through a module that exports what it imports. */
 export function installHook(exports: WebAssembly.Exports, hook: Hook): void {
-  const out = new Output();
+  const out = new ByteWriter();
   out.write([0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
   out.section(SECTION.type, [1, ...HOOK_TYPE]);
   out.section(SECTION.import, [1, ...encodeName("host"), ...encodeName("hook"), EXPORT.function, 0]);
   out.section(SECTION.export, [1, ...encodeName("hook"), EXPORT.function, 0]);
   const relay = new WebAssembly.Instance(new WebAssembly.Module(out.bytes), { host: { hook } });
-  (exports[EXPORTED.hooks] as WebAssembly.Table).set(0, relay.exports.hook);
+  (exports[ADDED_EXPORTS.hooks] as WebAssembly.Table).set(0, relay.exports.hook);
 }
 
 /** The new items of each section. The globals are the counter of loops, room for the value of a store of either width, and for an address. */
-function additionsTo(outline: Outline, start: Uint8Array | undefined): Map<number, number[][]> {
+function additionsTo(outline: ModuleOutline, start: Uint8Array | undefined): Map<number, number[][]> {
   const narrow = [TYPE.i32, 1, OP.i32Const, 0, OP.end];
   const exports = [
-    [...encodeName(EXPORTED.rounds), EXPORT.global, ...leb(outline.globalCount)],
-    [...encodeName(EXPORTED.hooks), EXPORT.table, ...leb(outline.tableCount)],
+    [...encodeName(ADDED_EXPORTS.rounds), EXPORT.global, ...leb(outline.globalCount)],
+    [...encodeName(ADDED_EXPORTS.hooks), EXPORT.table, ...leb(outline.tableCount)],
     ...outline.mutableGlobals.map(({ index }) => [
-      ...encodeName(EXPORTED.global(index)),
+      ...encodeName(ADDED_EXPORTS.global(index)),
       EXPORT.global,
       ...leb(index),
     ]),
-    ...(start ? [[...encodeName(EXPORTED.start), EXPORT.function, ...start]] : []),
+    ...(start ? [[...encodeName(ADDED_EXPORTS.start), EXPORT.function, ...start]] : []),
   ];
   return new Map([
     [SECTION.type, [HOOK_TYPE]],
@@ -153,7 +153,7 @@ function additionsTo(outline: Outline, start: Uint8Array | undefined): Map<numbe
 }
 
 /** The edits to the body of a function, in order. */
-function editsOf(body: ByteReader, outline: Outline, role: AllocatorRole | undefined): Edit[] {
+function editsOf(body: ByteReader, outline: ModuleOutline, role: AllocatorRole | undefined): Edit[] {
   const { typeCount, tableCount, globalCount } = outline;
   const number = (value: number): number[] => [OP.i32Const, ...signedLeb(value)];
   const call = [...number(0), OP.callIndirect, ...leb(typeCount), ...leb(tableCount)];
@@ -164,7 +164,7 @@ function editsOf(body: ByteReader, outline: Outline, role: AllocatorRole | undef
     const address = leb(globalCount + 3);
     const get = [OP.globalGet, ...address];
     const isNear = [...get, ...number(NULL_BYTES - offset), OP.i32IsBelow];
-    const report = [...get, ...tell(EVENT.nearNull), OP.drop];
+    const report = [...get, ...tell(HOOK_EVENT.nearNull), OP.drop];
     return [OP.globalSet, ...address, ...get, ...isNear, OP.if, TYPE.none, ...report, OP.end];
   };
   const edits: Edit[] = [];
@@ -176,7 +176,7 @@ function editsOf(body: ByteReader, outline: Outline, role: AllocatorRole | undef
     const offset = instruction.unsigned();
     const told = [
       ...(offset < NULL_BYTES ? testForNull(offset) : []),
-      ...(role && store ? tell(EVENT.storing + store.size, offset) : []),
+      ...(role && store ? tell(HOOK_EVENT.storing + store.size, offset) : []),
     ];
     const value = leb(globalCount + (store?.isWide ? 2 : 1));
     if (told.length > 0) insert(at, store ? [OP.globalSet, ...value, ...told, OP.globalGet, ...value] : told);
@@ -185,18 +185,18 @@ function editsOf(body: ByteReader, outline: Outline, role: AllocatorRole | undef
     body.unsigned();
     body.u8();
   }
-  if (role === "allocates") insert(body.at, [...number(0), ...tell(EVENT.allocating), OP.drop]);
-  if (role === "frees") insert(body.at, [OP.localGet, 0, ...tell(EVENT.freeing), OP.drop]);
+  if (role === "allocates") insert(body.at, [...number(0), ...tell(HOOK_EVENT.allocating), OP.drop]);
+  if (role === "frees") insert(body.at, [OP.localGet, 0, ...tell(HOOK_EVENT.freeing), OP.drop]);
   while (!body.isAtEnd) {
     const from = body.at;
     const code = body.u8();
     skipOperands(body, code);
     if (code === OP.loop) insert(body.at, roundOf(globalCount));
-    else if (code === OP.memoryGrow) edits.push({ from, to: body.at, bytes: tell(EVENT.grow) });
+    else if (code === OP.memoryGrow) edits.push({ from, to: body.at, bytes: tell(HOOK_EVENT.grow) });
     else if (code === OP.memorySize)
-      edits.push({ from, to: body.at, bytes: [...number(0), ...tell(EVENT.size)] });
+      edits.push({ from, to: body.at, bytes: [...number(0), ...tell(HOOK_EVENT.size)] });
     else if (role === "allocates" && (code === OP.return || body.isAtEnd))
-      insert(from, tell(EVENT.allocated));
+      insert(from, tell(HOOK_EVENT.allocated));
     else if (STORES.has(code) || (code >= OP.firstLoad && code <= OP.lastLoad)) watchAccess(from);
   }
   return edits;
@@ -209,7 +209,11 @@ function roundOf(counter: number): number[] {
   return [...trapAtZero, ...get, OP.i32Const, 1, OP.i32Subtract, OP.globalSet, ...leb(counter)];
 }
 
-function writeCode(out: Output, code: ByteReader, edit: (body: ByteReader, i: number) => Edit[]): Shift[] {
+function writeCode(
+  out: ByteWriter,
+  code: ByteReader,
+  edit: (body: ByteReader, i: number) => Edit[],
+): Shift[] {
   const bodies = Array.from({ length: code.unsigned() }, (_, i) => {
     const length = code.unsigned();
     const [start, end] = [code.at, code.at + length];

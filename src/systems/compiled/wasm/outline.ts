@@ -10,7 +10,7 @@ export interface MutableGlobal {
   readonly name: string | undefined;
 }
 
-export interface Outline {
+export interface ModuleOutline {
   readonly sections: readonly Section[];
   /** Imported functions have the first indices. */
   readonly importCount: number;
@@ -28,7 +28,7 @@ const IMPORT_KINDS = ["function", "table", "memory", "global", "tag"];
 const NAMES = { functions: 1, globals: 7 };
 
 /** @throws TypeError where the bytes are no module, it imports anything but functions, or it has several memories */
-export function outlineOf(module: Uint8Array): Outline {
+export function outlineOf(module: Uint8Array): ModuleOutline {
   if (new TextDecoder().decode(module.subarray(0, 4)) !== "\0asm")
     throw new TypeError("the bytes under `code` are no WebAssembly module: compile the code for wasm32");
   const sections = sectionsOf(module);

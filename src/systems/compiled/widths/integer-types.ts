@@ -1,7 +1,7 @@
 /** Tells from the names of C's types which of them differ between WebAssembly and the usual 64-bit machines. */
 
 import { type Interval, rangeOfInteger } from "./intervals.ts";
-import { partsOf, type Syntax, type SyntaxType } from "./syntax-tree.ts";
+import { type ClangNode, type ClangType, clangChildrenOf } from "./syntax-tree.ts";
 
 export interface IntegerType {
   /** The name that the code uses. */
@@ -35,11 +35,14 @@ export class IntegerTypes {
   /** The structs and unions that hold a pointer or a `long`. */
   readonly #varyingRecords = new Set<string>();
 
-  constructor(declarations: readonly Syntax[]) {
+  constructor(declarations: readonly ClangNode[]) {
     for (const [i, declaration] of declarations.entries()) {
       const { kind, name, type } = declaration;
       if (kind === "TypedefDecl") this.#typedefs.set(name!, stripQualifiers(type!.qualType));
-      if (kind !== "RecordDecl" || !partsOf(declaration).some(({ type }) => this.hasVaryingSize(type)))
+      if (
+        kind !== "RecordDecl" ||
+        !clangChildrenOf(declaration).some(({ type }) => this.hasVaryingSize(type))
+      )
         continue;
       // A struct without a tag has the name of the typedef that follows it.
       this.#varyingRecords.add(name || (declarations[i + 1]?.name ?? ""));
@@ -47,7 +50,7 @@ export class IntegerTypes {
   }
 
   /** `undefined` for what is no integer. */
-  of(type: SyntaxType | undefined): IntegerType | undefined {
+  of(type: ClangType | undefined): IntegerType | undefined {
     if (type === undefined) return undefined;
     const names = this.#namesOf(type.qualType);
     const builtIn = stripQualifiers(type.desugaredQualType ?? names.at(-1)!);
@@ -61,7 +64,7 @@ export class IntegerTypes {
   }
 
   /** Whether `sizeof` gives another number on a 64-bit machine. */
-  hasVaryingSize(type: SyntaxType | undefined): boolean {
+  hasVaryingSize(type: ClangType | undefined): boolean {
     if (type === undefined) return false;
     const item = this.#namesOf((type.desugaredQualType ?? type.qualType).replace(/\[\d*\]/g, "")).at(-1)!;
     return (

@@ -1,6 +1,6 @@
 /** The syntax tree of a C file, as `clang -Xclang -ast-dump=json` prints it. */
 
-export interface SyntaxType {
+export interface ClangType {
   readonly qualType: string;
   /** Without its typedefs. */
   readonly desugaredQualType?: string;
@@ -15,24 +15,24 @@ interface Location {
   readonly expansionLoc?: Location;
 }
 
-export interface Syntax {
+export interface ClangNode {
   readonly id?: string;
   /** Missing for an absent part, such as the condition of `for (;;)`. */
   readonly kind?: string;
   readonly name?: string;
-  readonly type?: SyntaxType;
+  readonly type?: ClangType;
   /** The type in `sizeof (TYPE)`. */
-  readonly argType?: SyntaxType;
+  readonly argType?: ClangType;
   /** The type in which `+=` and the like compute. */
-  readonly computeResultType?: SyntaxType;
+  readonly computeResultType?: ClangType;
   readonly opcode?: string;
   readonly castKind?: string;
   readonly value?: string | number;
-  readonly referencedDecl?: Syntax;
+  readonly referencedDecl?: ClangNode;
   readonly referencedMemberDecl?: string;
-  readonly inner?: readonly Syntax[];
+  readonly inner?: readonly ClangNode[];
   /** The items of an initializer that does not fill its array. */
-  readonly array_filler?: readonly Syntax[];
+  readonly array_filler?: readonly ClangNode[];
   readonly loc?: Location;
   readonly range?: { readonly begin: Location; readonly end: Location };
   /** The file and line where it begins; `undefined` in the headers of the C library. */
@@ -41,43 +41,44 @@ export interface Syntax {
   isFromLibrary?: boolean;
 }
 
-export const partsOf = (syntax: Syntax): readonly Syntax[] => syntax.inner ?? syntax.array_filler ?? [];
+export const clangChildrenOf = (syntax: ClangNode): readonly ClangNode[] =>
+  syntax.inner ?? syntax.array_filler ?? [];
 
 /** The declarations of a file and of its headers, with their places. */
-export function declarationsOf(json: string): readonly Syntax[] {
+export function declarationsOf(json: string): readonly ClangNode[] {
   let [file, line] = ["", 0];
   // The compiler gets the user's files by relative paths.
   const isOwn = (): boolean => !/^(?:[/<]|[A-Za-z]:|$)/.test(file);
   const pass = (location: Location | undefined): void => {
     [file, line] = [location?.file ?? file, location?.line ?? line];
   };
-  const follow = (location: Location | undefined): Pick<Syntax, "place" | "isFromLibrary"> => {
+  const follow = (location: Location | undefined): Pick<ClangNode, "place" | "isFromLibrary"> => {
     pass(location?.spellingLoc ?? location);
     const isFromLibrary = !isOwn();
     pass(location?.expansionLoc);
     return { isFromLibrary, place: isOwn() ? `${file.replace(/^\.[\\/]/, "")}:${line}` : undefined };
   };
-  const visit = (syntax: Syntax): void => {
+  const visit = (syntax: ClangNode): void => {
     follow(syntax.loc);
     Object.assign(syntax, follow(syntax.range?.begin));
     follow(syntax.range?.end);
-    for (const part of partsOf(syntax)) visit(part);
+    for (const part of clangChildrenOf(syntax)) visit(part);
   };
-  const unit = JSON.parse(json) as Syntax;
+  const unit = JSON.parse(json) as ClangNode;
   visit(unit);
-  return partsOf(unit);
+  return clangChildrenOf(unit);
 }
 
 /** An expression without the parentheses and implicit conversions around it. */
-export function bare(syntax: Syntax): Syntax {
+export function unwrapExpression(syntax: ClangNode): ClangNode {
   return syntax.kind === "ParenExpr" || syntax.kind === "ImplicitCastExpr"
-    ? bare(partsOf(syntax)[0]!)
+    ? unwrapExpression(clangChildrenOf(syntax)[0]!)
     : syntax;
 }
 
 /** A text that two expressions share if they are written alike. */
-export function spellingOf(syntax: Syntax): string {
-  const one = bare(syntax);
+export function spellingOf(syntax: ClangNode): string {
+  const one = unwrapExpression(syntax);
   const own = one.opcode ?? one.name ?? one.referencedDecl?.name ?? one.value ?? one.kind;
-  return `(${own}${partsOf(one).map(spellingOf).join("")})`;
+  return `(${own}${clangChildrenOf(one).map(spellingOf).join("")})`;
 }

@@ -5,8 +5,15 @@
  */
 
 import { type IntegerType, IntegerTypes, isWide } from "./integer-types.ts";
-import { between, combine, extrapolate, type Interval, isDisjoint, isWithin } from "./intervals.ts";
-import { bare, partsOf, type Syntax, spellingOf } from "./syntax-tree.ts";
+import {
+  applyToIntervals,
+  extrapolateInterval,
+  type Interval,
+  intervalSpanning,
+  isDisjoint,
+  isSubinterval,
+} from "./intervals.ts";
+import { type ClangNode, clangChildrenOf, spellingOf, unwrapExpression } from "./syntax-tree.ts";
 
 export interface WidthFinding {
   /** The width of a type, or the sign of `char`. */
@@ -24,7 +31,7 @@ interface Value extends Interval {
 }
 
 interface Operand {
-  readonly syntax: Syntax;
+  readonly syntax: ClangNode;
   readonly type: IntegerType | undefined;
   readonly value: Value;
 }
@@ -33,8 +40,8 @@ interface Operand {
 const PASSES = 4;
 /** The analysis assumes at most this many iterations of a loop, and bytes of a struct. */
 const ROUNDS = 4096;
-const ANY_SIZE = between(1, 4096);
-const ASCII = between(0, 127);
+const ANY_SIZE = intervalSpanning(1, 4096);
+const ASCII = intervalSpanning(0, 127);
 const COPIES = /^(?:(?:__builtin_)?mem(?:cpy|move|set|cmp)|persist)$/;
 const COMPARISONS = ["<", ">", "<=", ">=", "==", "!="];
 const DIVISIONS = ["/", "%", ">>"];
@@ -42,7 +49,7 @@ const DIVISIONS = ["/", "%", ">>"];
 const join = (a: Value | undefined, b: Value): Value =>
   a
     ? {
-        ...between(a.low, a.high, b.low, b.high),
+        ...intervalSpanning(a.low, a.high, b.low, b.high),
         size: a.size ?? b.size,
         isHighChar: a.isHighChar || b.isHighChar,
       }
@@ -52,7 +59,7 @@ const join = (a: Value | undefined, b: Value): Value =>
  * @param files the declarations of each file
  * @param largestInput bounds the fields and arguments that the model provides
  */
-export function findingsIn(files: readonly (readonly Syntax[])[], largestInput: number): WidthFinding[] {
+export function findingsIn(files: readonly (readonly ClangNode[])[], largestInput: number): WidthFinding[] {
   const analysis = new WidthAnalysis(largestInput);
   const typed = files.map((declarations) => ({ declarations, types: new IntegerTypes(declarations) }));
   for (let pass = 0; pass < PASSES; pass++)
@@ -75,42 +82,44 @@ class WidthAnalysis {
     this.#largestInput = largestInput;
   }
 
-  read(declarations: readonly Syntax[], types: IntegerTypes): void {
+  read(declarations: readonly ClangNode[], types: IntegerTypes): void {
     this.#types = types;
     const globals = new Map<string | undefined, Value>();
     for (const declaration of declarations.filter(({ place }) => place !== undefined)) {
       const isFunction = declaration.kind === "FunctionDecl";
       this.#values = isFunction ? new Map(globals) : globals;
       this.#function = declaration.name ?? "";
-      const parameters = isFunction ? partsOf(declaration).filter(({ kind }) => kind === "ParmVarDecl") : [];
+      const parameters = isFunction
+        ? clangChildrenOf(declaration).filter(({ kind }) => kind === "ParmVarDecl")
+        : [];
       for (const [i, one] of parameters.entries())
         this.#values.set(one.id, join(this.#passed.get(`${this.#function} ${i}`), this.#input(one)));
       this.#evaluate(declaration);
     }
   }
 
-  #note({ place }: Syntax, what: string, kind: WidthFinding["kind"] = "width"): void {
+  #note({ place }: ClangNode, what: string, kind: WidthFinding["kind"] = "width"): void {
     if (place && !this.findings.has(kind + place)) this.findings.set(kind + place, { kind, place, what });
   }
 
   /** The interval of a value from outside the code. A `long` is assumed to use its whole range. */
-  #input(syntax: Syntax): Value {
+  #input(syntax: ClangNode): Value {
     const type = this.#types.of(syntax.type);
-    if (type === undefined) return between(0);
+    if (type === undefined) return intervalSpanning(0);
     if (type.family === "char") return ASCII;
     if (type.family === "long") return type.room;
-    return between(
+    return intervalSpanning(
       Math.max(type.room.low, -this.#largestInput),
       Math.min(type.room.high, this.#largestInput),
     );
   }
 
-  #operand(syntax: Syntax): Operand {
+  #operand(syntax: ClangNode): Operand {
     return { syntax, type: this.#types.of(syntax.type), value: this.#evaluate(syntax) };
   }
 
-  #evaluate(syntax: Syntax): Value {
-    const parts = partsOf(syntax);
+  #evaluate(syntax: ClangNode): Value {
+    const parts = clangChildrenOf(syntax);
     switch (syntax.kind) {
       case "IntegerLiteral":
       case "CharacterLiteral":
@@ -155,7 +164,7 @@ class WidthAnalysis {
     );
   }
 
-  #other(syntax: Syntax, parts: readonly Operand[]): Value {
+  #other(syntax: ClangNode, parts: readonly Operand[]): Value {
     if (
       /int_fast(?:16|32)_t/.test(syntax.type?.qualType ?? "") &&
       /^(?:Parm)?VarDecl|FieldDecl/.test(syntax.kind!)
@@ -171,7 +180,7 @@ class WidthAnalysis {
       }
       case "InitListExpr":
         for (const part of parts) this.#observe(part);
-        return parts.reduce<Value>((all, { value }) => join(all, value), between(0));
+        return parts.reduce<Value>((all, { value }) => join(all, value), intervalSpanning(0));
       case "ReturnStmt":
         if (parts[0]) this.#pass(this.#function, parts[0].value);
         break;
@@ -184,22 +193,22 @@ class WidthAnalysis {
     return known && syntax.kind === "DeclRefExpr" ? known : join(known, this.#input(syntax));
   }
 
-  #literal(syntax: Syntax): Value {
+  #literal(syntax: ClangNode): Value {
     const value = Number(syntax.value);
     const type = this.#types.of(syntax.type);
-    if (!syntax.isFromLibrary || !isWide(type) || value !== type.room.high) return between(value);
+    if (!syntax.isFromLibrary || !isWide(type) || value !== type.room.high) return intervalSpanning(value);
     // `SIZE_MAX` marks "none" on any machine.
-    if (type.room.low === 0) return between(-1);
+    if (type.room.low === 0) return intervalSpanning(-1);
     this.#note(syntax, "the code uses a limit such as LONG_MAX");
-    return between(value);
+    return intervalSpanning(value);
   }
 
   #pass(key: string, value: Value): void {
     this.#passed.set(key, join(this.#passed.get(key), value));
   }
 
-  #call(syntax: Syntax, [callee, ...given]: readonly Syntax[]): Value {
-    const name = bare(callee!).referencedDecl?.name ?? "";
+  #call(syntax: ClangNode, [callee, ...given]: readonly ClangNode[]): Value {
+    const name = unwrapExpression(callee!).referencedDecl?.name ?? "";
     const isChecked =
       /^__builtin_\w+_overflow$/.test(name) &&
       /^(?:(?:unsigned )?long|s?size_t) \*/.test(given[2]?.type?.qualType ?? "");
@@ -212,25 +221,25 @@ class WidthAnalysis {
     return this.#passed.get(name) ?? this.#input(syntax);
   }
 
-  #loop(parts: readonly Syntax[]): Value {
+  #loop(parts: readonly ClangNode[]): Value {
     const round = (): Map<string | undefined, Value> => {
       for (const part of parts.map((one) => this.#operand(one)))
-        if (bare(part.syntax).kind === "DeclRefExpr") this.#observe(part);
+        if (unwrapExpression(part.syntax).kind === "DeclRefExpr") this.#observe(part);
       return new Map(this.#values);
     };
     const [first, second, third] = [round(), round(), round()];
     for (const [key, value] of third) {
       const [a = value, b = value] = [first.get(key), second.get(key)];
-      this.#values.set(key, { ...value, ...extrapolate([a, b, value], ROUNDS) });
+      this.#values.set(key, { ...value, ...extrapolateInterval([a, b, value], ROUNDS) });
     }
     round();
-    return between(0);
+    return intervalSpanning(0);
   }
 
   /** Records a finding, if need be, for a use that sees all bits of a value. */
   #observe({ syntax, type, value }: Operand): void {
     if (value.size) this.#note(syntax, `the code depends on ${value.size}`);
-    if (isWide(type) && !isWithin(value, between(-(2 ** 31), type.room.high)))
+    if (isWide(type) && !isSubinterval(value, intervalSpanning(-(2 ** 31), type.room.high)))
       this.#note(syntax, `a value of type ${type.name} may need more than 32 bits`);
   }
 
@@ -242,7 +251,7 @@ class WidthAnalysis {
       this.#note(syntax, `a value of type ${type.name} may wrap around`);
   }
 
-  #convert(from: Operand, to: Syntax): Value {
+  #convert(from: Operand, to: ClangNode): Value {
     const { value } = from;
     const type = this.#types.of(to.type);
     if (to.castKind === "IntegralToBoolean") this.#observe(from);
@@ -250,19 +259,19 @@ class WidthAnalysis {
       this.#observeTop(from);
     if (type === undefined || isWide(type)) return value;
     if (to.castKind === "FloatingToIntegral") return this.#input(to);
-    if (type.family === "char" && !isWithin(value, ASCII)) {
+    if (type.family === "char" && !isSubinterval(value, ASCII)) {
       if (isDisjoint(value, ASCII)) this.#note(to, "a char gets a value outside 0..127", "sign");
       return { ...type.room, isHighChar: true };
     }
     const isHighChar = value.isHighChar && type.room.high > 255;
-    if (isWithin(value, type.room)) return { ...value, isHighChar };
+    if (isSubinterval(value, type.room)) return { ...value, isHighChar };
     // Assume that a counter never goes below 0, since the analysis does not see the condition that guards it.
     const isCounter = value.high >= 0 && value.high <= type.room.high && type.room.low === 0;
-    return { ...(isCounter ? between(0, value.high) : type.room), size: value.size, isHighChar };
+    return { ...(isCounter ? intervalSpanning(0, value.high) : type.room), size: value.size, isHighChar };
   }
 
-  #unary(syntax: Syntax, operand: Operand): Value {
-    const constant = (value: number): Operand => ({ ...operand, value: between(value) });
+  #unary(syntax: ClangNode, operand: Operand): Value {
+    const constant = (value: number): Operand => ({ ...operand, value: intervalSpanning(value) });
     switch (syntax.opcode) {
       case "++":
       case "--":
@@ -273,14 +282,14 @@ class WidthAnalysis {
         return this.#compute(syntax, "-", constant(-1), operand);
       case "!":
         this.#observe(operand);
-        return between(0, 1);
+        return intervalSpanning(0, 1);
       case "*":
         return join(this.#values.get(keyOf(syntax)), this.#input(syntax));
     }
     return operand.value;
   }
 
-  #binary(syntax: Syntax, left: Operand, right: Operand): Value {
+  #binary(syntax: ClangNode, left: Operand, right: Operand): Value {
     const operator = syntax.opcode!;
     if (operator === ",") return right.value;
     if (operator === "=") return this.#assign(left, right.value);
@@ -298,21 +307,21 @@ class WidthAnalysis {
   #assign(target: Operand, value: Value): Value {
     if (target.type === undefined) return value;
     // The model or another call reads what is stored in a struct.
-    if (bare(target.syntax).kind !== "DeclRefExpr") this.#observe({ ...target, value });
+    if (unwrapExpression(target.syntax).kind !== "DeclRefExpr") this.#observe({ ...target, value });
     const key = keyOf(target.syntax);
     if (key) this.#values.set(key, join(this.#values.get(key), value));
     return value;
   }
 
-  #compute(syntax: Syntax, operator: string, left: Operand, right: Operand): Value {
+  #compute(syntax: ClangNode, operator: string, left: Operand, right: Operand): Value {
     const type = this.#types.of(syntax.type);
     // The distance of two pointers is no larger than an object.
-    if (left.type === undefined || right.type === undefined) return type ? ANY_SIZE : between(0);
+    if (left.type === undefined || right.type === undefined) return type ? ANY_SIZE : intervalSpanning(0);
     // `sizeof array / sizeof *array` is the same everywhere.
     if (operator === "/" && left.value.size && right.value.size) return ANY_SIZE;
     this.#inspect(syntax, operator, left, right);
-    const interval = combine(operator, left.value, right.value);
-    if (isWide(type) && type.room.low < 0 && !isWithin(interval, type.room))
+    const interval = applyToIntervals(operator, left.value, right.value);
+    if (isWide(type) && type.room.low < 0 && !isSubinterval(interval, type.room))
       this.#note(syntax, `a value of type ${type.name} may need more than 32 bits`);
     const value = {
       ...interval,
@@ -323,7 +332,7 @@ class WidthAnalysis {
   }
 
   /** Notes an operation whose result depends on more than the low bits of its operands. */
-  #inspect(syntax: Syntax, operator: string, left: Operand, right: Operand): void {
+  #inspect(syntax: ClangNode, operator: string, left: Operand, right: Operand): void {
     const isComparison = COMPARISONS.includes(operator);
     if (isComparison) {
       this.#compare(left, right, operator === "<" || operator === ">=");
@@ -350,7 +359,9 @@ class WidthAnalysis {
 
   /** @param asksIfLess whether the comparison is `one < other` or its negation */
   #compare(one: Operand, other: Operand, asksIfLess: boolean): void {
-    const [written, otherWritten] = [one, other].map(({ syntax }) => this.#types.of(bare(syntax).type));
+    const [written, otherWritten] = [one, other].map(({ syntax }) =>
+      this.#types.of(unwrapExpression(syntax).type),
+    );
     // A 64-bit `long` holds every `unsigned`, so that comparison is signed there and unsigned here.
     const isMixed = isWide(written) && written.room.low < 0 && otherWritten?.family === "fixed";
     if (other.value.low >= 2 ** 31 || isMixed) this.#observeTop(one);
@@ -364,9 +375,9 @@ class WidthAnalysis {
 }
 
 /** The declaration behind a variable or a field. The items of an array share that of the array. */
-function keyOf(syntax: Syntax): string | undefined {
-  const one = bare(syntax);
+function keyOf(syntax: ClangNode): string | undefined {
+  const one = unwrapExpression(syntax);
   if (one.kind === "ArraySubscriptExpr" || (one.kind === "UnaryOperator" && one.opcode === "*"))
-    return keyOf(partsOf(one)[0]!);
+    return keyOf(clangChildrenOf(one)[0]!);
   return one.referencedMemberDecl ?? one.referencedDecl?.id;
 }

@@ -1,6 +1,6 @@
 /** Warns where the checked code, which runs as 32-bit WebAssembly, may differ from the same code on a server. */
 
-import { type CStruct, leavesOf } from "../debug/c-type.ts";
+import { type CStruct, leafFieldsOf } from "../debug/c-type.ts";
 import { declarationsOf } from "./syntax-tree.ts";
 import { findingsIn, type WidthFinding } from "./width-analysis.ts";
 
@@ -69,7 +69,7 @@ export function sourceWarnings(findings: WidthFindings, largestInput: number): s
 /** Warnings for a module without sources, from the types of its structs' fields alone. */
 export function fieldWarnings(structs: readonly CStruct[]): string[] {
   const fields = structs.flatMap((struct) =>
-    leavesOf(struct, struct.name).flatMap(({ name, type }) =>
+    leafFieldsOf(struct, struct.name).flatMap(({ name, type }) =>
       type.kind === "integer" && type.size === 4 && /^[iu]size$|\blong\b/.test(type.name ?? "")
         ? `${name} has the type ${type.name}`
         : [],

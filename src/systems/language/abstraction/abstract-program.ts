@@ -4,13 +4,13 @@
  * covers the ADO, and `machine.ts` runs such a program on concrete values.
  */
 
-import type { Code, Operation, Term } from "../compile/code.ts";
-import { isOperation, termsWithin } from "../compile/code.ts";
 import { compilePredicate, type TheoremSources } from "../compile/compile-theorem.ts";
+import type { AdoInstruction, ControlFlowGraph, Term } from "../compile/control-flow-graph.ts";
+import { isOperation, termsWithin } from "../compile/control-flow-graph.ts";
 import type { Application, CompiledAdo } from "../compile/flow.ts";
 import { compileAdo, compileObjectAlone, compileProcedures } from "../compile/flow.ts";
 import { EFFECT } from "../compile/lowering.ts";
-import type { CallForm, Invariant, Span } from "../syntax/ast.ts";
+import type { CallForm, InvariantDeclaration, Span } from "../syntax/ast.ts";
 import { errorAt, formatWarning } from "../syntax/errors.ts";
 import type { Type } from "../types/types.ts";
 
@@ -18,9 +18,9 @@ export interface AbstractProgram {
   readonly sources: TheoremSources;
   readonly application: Application;
   readonly specification: CompiledAdo | undefined;
-  readonly groups: readonly Group[];
-  readonly procedures: readonly Callable[];
-  readonly places: readonly Place[];
+  readonly groups: readonly ObjectGroup[];
+  readonly procedures: readonly CallableProcedure[];
+  readonly places: readonly WaitPoint[];
   /** Whether every call has a calling form, so that a method runs in one step. */
   readonly isAtomic: boolean;
   /** Whether any number of requests may arrive late. It is false if the program makes no request. */
@@ -37,7 +37,7 @@ export interface AbstractProgram {
 }
 
 /** A single object or a family. Objects are numbered in the order of the DApp's head. */
-export interface Group {
+export interface ObjectGroup {
   readonly name: string;
   readonly type: CompiledAdo;
   readonly first: number;
@@ -47,32 +47,32 @@ export interface Group {
 }
 
 /** A procedure that clients may call. */
-export interface Callable {
+export interface CallableProcedure {
   /** Unlike in a search, a local keeps its value until the call ends, so that invariants can read it. */
-  readonly code: Code;
+  readonly code: ControlFlowGraph;
   readonly span: Span;
   /** Each with the types of the arguments that the workload passes. */
   readonly parameters: readonly { readonly types: readonly Type[]; readonly isFresh: boolean }[];
   /** The specification's method of that name. */
-  readonly method: Code | undefined;
+  readonly method: ControlFlowGraph | undefined;
 }
 
 /** An operation at which a client can wait. In an atomic program those are the invocations alone. */
-export interface Place {
+export interface WaitPoint {
   readonly id: number;
-  readonly procedure: Callable;
+  readonly procedure: CallableProcedure;
   /** The index of the operation in the code. */
   readonly at: number;
-  readonly operation: Operation;
+  readonly operation: AdoInstruction;
   readonly form: CallForm;
   readonly ado: string;
 }
 
 /** Whether a place belongs to a call that stands for a request. A `!` and the bare operations are the leader's own, and are never late. */
-export const mayBeLate = ({ form }: Pick<Place, "form">): boolean => form !== "" && form !== "!";
+export const mayBeLate = ({ form }: Pick<WaitPoint, "form">): boolean => form !== "" && form !== "!";
 
 /** Who is at a place: a client that waits there, or a pending invocation, which keeps the frame that its client had there. */
-export type Holder = "client" | "sent";
+export type WaiterKind = "client" | "sent";
 
 /**
  * A predicate that is to hold in every state. With a `holder`, it is to hold for every client that waits at `place`, or for every
@@ -81,8 +81,8 @@ export type Holder = "client" | "sent";
 export interface Conjunct {
   readonly name: string;
   readonly term: Term;
-  readonly holder?: Holder | undefined;
-  readonly place?: Place | undefined;
+  readonly holder?: WaiterKind | undefined;
+  readonly place?: WaitPoint | undefined;
 }
 
 /** The theorem must claim `implements`, `always` or `never`. */
@@ -131,7 +131,7 @@ function callablesOf(
   { typed, theorem }: TheoremSources,
   application: Application,
   specification: CompiledAdo | undefined,
-): Callable[] {
+): CallableProcedure[] {
   const calls = theorem.given.flatMap((item) => (item.kind === "setting" ? [] : item.steps.flat()));
   const declared =
     typed.names.dapps.get(application.name)?.procedures ?? typed.names.ados.get(application.name)!.methods;
@@ -150,11 +150,13 @@ function callablesOf(
   });
 }
 
-function keepingLocals(code: Code): Code {
+function keepingLocals(code: ControlFlowGraph): ControlFlowGraph {
   const { slots, owned, parameters } = code;
   const named = [...slots.keys()].filter(
     (slot) =>
-      slot >= owned && !slots[slot]!.startsWith("#") && (slot < owned + parameters || writes(code, slot)),
+      slot >= owned &&
+      !slots[slot]!.startsWith("#") &&
+      (slot < owned + parameters || assignsToSlot(code, slot)),
   );
   const instructions = code.instructions.map((one) =>
     isOperation(one) ? { ...one, live: [...new Set([...named, ...one.live])] } : one,
@@ -163,10 +165,10 @@ function keepingLocals(code: Code): Code {
 }
 
 /** Whether some instruction assigns to the slot, or to a part of it. */
-export const writes = ({ instructions }: Code, slot: number): boolean =>
+export const assignsToSlot = ({ instructions }: ControlFlowGraph, slot: number): boolean =>
   instructions.some((one) => one.kind === "set" && one.slot === slot);
 
-function operationsOf(procedure: Callable, { name }: Application): Omit<Place, "id">[] {
+function operationsOf(procedure: CallableProcedure, { name }: Application): Omit<WaitPoint, "id">[] {
   const { instructions, notes } = procedure.code;
   return instructions.flatMap((operation, at) => {
     if (!isOperation(operation)) return [];
@@ -176,7 +178,7 @@ function operationsOf(procedure: Callable, { name }: Application): Omit<Place, "
   });
 }
 
-function groupsOf({ typed, constants }: TheoremSources, { name, objects }: Application): Group[] {
+function groupsOf({ typed, constants }: TheoremSources, { name, objects }: Application): ObjectGroup[] {
   const declared = typed.dapps.get(name)?.objects;
   if (declared === undefined) return [{ ...objects[0]!, first: 0, size: 1, count: undefined }];
   let next = 0;
@@ -195,21 +197,25 @@ function claimOf(sources: TheoremSources): Conjunct | undefined {
   return { name: name.text, term: claim.kind === "never" ? negated : term };
 }
 
-const nameOf = ({ name, span }: Invariant): string => name?.text ?? `the invariant in line ${span.line}`;
+const nameOf = ({ name, span }: InvariantDeclaration): string =>
+  name?.text ?? `the invariant in line ${span.line}`;
 
 const covers = ({ from, to }: { readonly from: number; readonly to: number }, at: number): boolean =>
   from <= at && at < to;
 
 /** The invariants of a procedure that reach a place. */
-const notesAt = ({ procedure, at }: Place) =>
+const notesAt = ({ procedure, at }: WaitPoint) =>
   (procedure.code.notes?.invariants ?? []).filter((one) => covers(one, at));
 
-const invariantsAt = (place: Place): Conjunct[] =>
+const invariantsAt = (place: WaitPoint): Conjunct[] =>
   notesAt(place).map(({ written, term }) => ({ name: nameOf(written), term, holder: "client", place }));
 
 const NO_REACH = "this invariant says nothing, since no call on an object follows it in its block";
 
-function withoutReach(procedures: readonly Callable[], places: readonly Place[]): Invariant[] {
+function withoutReach(
+  procedures: readonly CallableProcedure[],
+  places: readonly WaitPoint[],
+): InvariantDeclaration[] {
   const all = procedures.flatMap(({ code }) => code.notes?.invariants ?? []);
   const reaching = new Set(places.flatMap(notesAt).map(({ written }) => written));
   return [...new Set(all.map(({ written }) => written))].filter((one) => !reaching.has(one));

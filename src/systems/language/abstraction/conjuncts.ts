@@ -1,24 +1,24 @@
 /** Evaluates claims and invariants in the concrete states of an abstract program. */
 
-import { entry } from "../../../base/entry.ts";
-import type { GhostDomain, Term } from "../compile/code.ts";
-import { EvaluationError, evaluate, type PredicateView } from "../compile/evaluate.ts";
-import { entryOf, hashOf, isKind, type MapValue, unset, type Value } from "../compile/values.ts";
-import type { Conjunct, Holder, Place } from "./abstract-program.ts";
-import type { State, Waiting } from "./state.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import type { GhostDomain, Term } from "../compile/control-flow-graph.ts";
+import { EvaluationError, evaluateTerm, type PredicateView } from "../compile/evaluate.ts";
+import { entryOf, hashOf, isKind, type MapValue, unsetValue, type Value } from "../compile/values.ts";
+import type { Conjunct, WaiterKind, WaitPoint } from "./abstract-program.ts";
+import type { AbstractState, WaitingCall } from "./state.ts";
 import * as tables from "./tables.ts";
 
 /** A state as conjuncts see it: as a whole, or through the eyes of one client or pending invocation. */
 export class Viewpoint {
-  readonly holder: Holder | undefined;
-  readonly place: Place | undefined;
+  readonly holder: WaiterKind | undefined;
+  readonly place: WaitPoint | undefined;
   /** The client; 0 for the whole state. */
   readonly me: number;
-  readonly #state: State;
-  readonly #call: Waiting<number, Value> | undefined;
+  readonly #state: AbstractState;
+  readonly #call: WaitingCall<number, Value> | undefined;
   #world: PredicateView | undefined;
 
-  private constructor(state: State, holder?: Holder, index = 0) {
+  private constructor(state: AbstractState, holder?: WaiterKind, index = 0) {
     this.holder = holder;
     this.#state = state;
     this.#call = holder && state.waiting(holder, index);
@@ -27,7 +27,7 @@ export class Viewpoint {
   }
 
   /** The whole state comes first. A client that has lost the answer of a `!` never goes on, and has none. */
-  static allOf(state: State): Viewpoint[] {
+  static allOf(state: AbstractState): Viewpoint[] {
     const canGoOn = ({ place, me }: Viewpoint): boolean =>
       place?.form !== "!" || state.get(tables.unheardTable(place), me) === false;
     return [
@@ -46,7 +46,7 @@ export class Viewpoint {
   value(term: Term): Value | undefined {
     const state = this.#state;
     this.#world ??= {
-      ...viewOf(state),
+      ...predicateViewOf(state),
       ghosts: {
         value: (ghost, operands) => this.#ghost(ghost, operands),
         members: (domain) => membersOf(state, domain),
@@ -54,7 +54,7 @@ export class Viewpoint {
     };
     const frame = this.#call?.frame ?? state.getAll(tables.variableTables(state.program), this.me);
     try {
-      return evaluate(term, frame, { me: this.me, world: this.#world });
+      return evaluateTerm(term, frame, { me: this.me, world: this.#world });
     } catch (error) {
       if (error instanceof EvaluationError) return undefined;
       throw error;
@@ -95,7 +95,7 @@ export class Viewpoint {
 }
 
 /** What a claim can see of a state. */
-export function viewOf(state: State): PredicateView {
+export function predicateViewOf(state: AbstractState): PredicateView {
   const { program } = state;
   return {
     objects: program.application.objects.map((_, i) => state.getAll(tables.fieldTables(state.groupOf(i)), i)),
@@ -108,7 +108,7 @@ export function viewOf(state: State): PredicateView {
 }
 
 /** The first of some conjuncts that is false in a state, with the client for which it is. */
-export function firstFalse(
+export function firstFalseConjunct(
   conjuncts: readonly Conjunct[],
   viewpoints: readonly Viewpoint[],
 ): { readonly conjunct: Conjunct; readonly me: number | undefined } | undefined {
@@ -122,18 +122,18 @@ export function firstFalse(
 }
 
 /** A parameter of the method hides a built-in part of that name. */
-function partOf(state: State, invocation: number, name: string): Value {
+function partOf(state: AbstractState, invocation: number, name: string): Value {
   const request = state.requestOf(invocation);
   const { slots, owned } = state.groupOf(request.object).type.methods.get(request.method)!;
   const position = slots.indexOf(name, owned) - owned;
   if (position >= 0 && position < request.arguments.length) return request.arguments[position]!;
   if (name === "object") return request.object;
-  if (name === "request") return request.request ?? unset;
+  if (name === "request") return request.request ?? unsetValue;
   if (name === "pushable") return state.get(tables.IS_PUSHABLE, invocation);
-  return name === "by" ? state.get(tables.SENDER, invocation) : unset;
+  return name === "by" ? state.get(tables.SENDER, invocation) : unsetValue;
 }
 
-function membersOf(state: State, { kind, method }: GhostDomain): Value[] {
+function membersOf(state: AbstractState, { kind, method }: GhostDomain): Value[] {
   if (kind === "pending")
     return state.pending.filter((one) => method === undefined || state.requestOf(one).method === method);
   if (kind !== "request") return [...scalarsIn(state)[kind]];
@@ -148,14 +148,14 @@ function membersOf(state: State, { kind, method }: GhostDomain): Value[] {
   });
 }
 
-const scalars = new WeakMap<State, { readonly int: Set<number>; readonly string: Set<string> }>();
+const scalars = new WeakMap<AbstractState, { readonly int: Set<number>; readonly string: Set<string> }>();
 
 /** The numbers and strings that a state has, and a few that it lacks. They stand in for all. */
-export function scalarsIn(state: State): {
+export function scalarsIn(state: AbstractState): {
   readonly int: ReadonlySet<number>;
   readonly string: ReadonlySet<string>;
 } {
-  return entry(scalars, state, () => {
+  return getOrCreate(scalars, state, () => {
     const found = { int: new Set([-1]), string: new Set(["", "another"]) };
     const note = (part: unknown): void => {
       if (typeof part === "number") found.int.add(part).add(part + 1);

@@ -7,19 +7,22 @@ import {
   isKind,
   type MapValue,
   printValue,
-  unset,
+  unsetValue,
   type Value,
 } from "../compile/values.ts";
+import { answerText } from "../steps/call-observer.ts";
 import { callText } from "../steps/client.ts";
-import { answerText } from "../steps/observer.ts";
-import type { AbstractProgram, Place } from "./abstract-program.ts";
-import type { ConcreteMove, Outcome } from "./machine.ts";
-import type { State } from "./state.ts";
-import { leavesCopies, type Step } from "./steps.ts";
+import type { AbstractProgram, WaitPoint } from "./abstract-program.ts";
+import type { ConcreteMove, MoveOutcome } from "./machine.ts";
+import type { AbstractState } from "./state.ts";
+import { type AbstractStep, leavesCopies } from "./steps.ts";
 import * as tables from "./tables.ts";
 
 /** `lk.release()! in line 35` */
-export function placeText({ application, isAtomic }: AbstractProgram, { operation, form }: Place): string {
+export function waitPointText(
+  { application, isAtomic }: AbstractProgram,
+  { operation, form }: WaitPoint,
+): string {
   const { start, end, line } = operation.span;
   const code = application.source.source.slice(start, end).replaceAll(/\s+/g, " ");
   const part =
@@ -27,7 +30,7 @@ export function placeText({ application, isAtomic }: AbstractProgram, { operatio
   return `${part}${code} in line ${line}`;
 }
 
-const ENDINGS: { readonly [K in Exclude<Step["kind"], "begin" | "crash" | "commit">]: string } = {
+const ENDINGS: { readonly [K in Exclude<AbstractStep["kind"], "begin" | "crash" | "commit">]: string } = {
   answer: "answers",
   push: "answers",
   unheard: "is committed, unheard",
@@ -40,22 +43,22 @@ const ENDINGS: { readonly [K in Exclude<Step["kind"], "begin" | "crash" | "commi
 };
 
 /** A step without its choices, as in `lk.release()! in line 35 answers`. */
-export function stepText(program: AbstractProgram, step: Step): string {
+export function stepText(program: AbstractProgram, step: AbstractStep): string {
   if (step.kind === "crash") return "a client crashes";
   if (step.kind === "begin") return `${step.procedure.code.name} is called`;
   if (step.kind === "commit") {
     const isLate = program.isAtomic && program.hasLateRequests;
-    return `${placeText(program, step.sent)} ${isLate ? "arrives late" : "is committed later"}`;
+    return `${waitPointText(program, step.sent)} ${isLate ? "arrives late" : "is committed later"}`;
   }
-  const what = step.kind === "push" ? ` commits ${placeText(program, step.sent)}, and` : "";
-  return `${placeText(program, step.place)}${what} ${ENDINGS[step.kind]}`;
+  const what = step.kind === "push" ? ` commits ${waitPointText(program, step.sent)}, and` : "";
+  return `${waitPointText(program, step.place)}${what} ${ENDINGS[step.kind]}`;
 }
 
 /** `c1: lk.tryAcquire()! in line 31 answers false, and the call gives up` */
 export function moveText(
-  before: State,
+  before: AbstractState,
   { step, me, invocation, arguments: given }: ConcreteMove,
-  { answer, ended, state: after = before }: Partial<Outcome>,
+  { answer, ended, state: after = before }: Partial<MoveOutcome>,
 ): string {
   if (step.kind === "crash") return `c${me} crashes`;
   if (step.kind === "commit") {
@@ -67,13 +70,13 @@ export function moveText(
   const what = step.kind === "push" ? ` commits ${invocationText(before, invocation)},` : "";
   const heard = answer !== undefined && step.kind !== "unheard" ? ` ${answerText(answer)}` : "";
   const effect = step.kind === "unheard" ? effectText({ before, after }, me) : "";
-  return `c${me}: ${placeText(before.program, step.place)}${what} ${ENDINGS[step.kind]}${heard}${end}${effect}`;
+  return `c${me}: ${waitPointText(before.program, step.place)}${what} ${ENDINGS[step.kind]}${heard}${end}${effect}`;
 }
 
 /** Says so if a client's call takes effect between two states, in both of which the client waits. */
-function effectText({ before, after }: { before: State; after: State }, me: number): string {
-  const earlier = before.waiting("client", me)?.answer ?? unset;
-  const later = after.waiting("client", me)?.answer ?? unset;
+function effectText({ before, after }: { before: AbstractState; after: AbstractState }, me: number): string {
+  const earlier = before.waiting("client", me)?.answer ?? unsetValue;
+  const later = after.waiting("client", me)?.answer ?? unsetValue;
   if (!isKind(earlier, "unset") || isKind(later, "unset")) return "";
   return `, and the call takes effect with the answer ${answerText(later)}`;
 }
@@ -89,18 +92,18 @@ export function mismatchText({ specification }: AbstractProgram, ended: Value, s
   return `the call returns ${answerText(ended)}, but ${specification!.name} answers ${answerText(specified)}`;
 }
 
-function invocationText(state: State, invocation: number): string {
+function invocationText(state: AbstractState, invocation: number): string {
   const request = state.requestOf(invocation);
   const sender = `c${state.get(tables.SENDER, invocation)}'s`;
   // A state that the solver has made up may lack parts that its step does not read.
   if (request.kind !== "invoke")
-    return `${sender} ${placeText(state.program, state.waiting("sent", invocation)!.place)}`;
+    return `${sender} ${waitPointText(state.program, state.waiting("sent", invocation)!.place)}`;
   const object = state.program.application.objects[request.object]?.name ?? "(no object)";
   return `${sender} ${object}.${callText(request.method, request.arguments)}`;
 }
 
 /** A line for each object, client and pending invocation that the state has. */
-export function stateLines(state: State): string[] {
+export function stateLines(state: AbstractState): string[] {
   const { program } = state;
   const { application, specification } = program;
   const objects = application.objects.flatMap(({ name, type }, i) => {
@@ -124,7 +127,7 @@ export function stateLines(state: State): string[] {
   ];
 }
 
-function clientText(state: State, me: number): string {
+function clientText(state: AbstractState, me: number): string {
   const { program } = state;
   const call = state.waiting("client", me);
   const names = call?.place.procedure.code.slots ?? program.application.variables.map(({ name }) => name);
@@ -141,7 +144,9 @@ function clientText(state: State, me: number): string {
   });
   return [
     ...(state.get(tables.CRASHED, me) === true ? ["crashed"] : []),
-    call ? `in ${call.place.procedure.code.name}, waits at ${placeText(program, call.place)}` : "in no call",
+    call
+      ? `in ${call.place.procedure.code.name}, waits at ${waitPointText(program, call.place)}`
+      : "in no call",
     ...(call && state.get(tables.unheardTable(call.place), me) === true
       ? [
           `the method is committed, but its answer is lost${call.place.form === "!" ? ", so it waits for ever" : ""}`,

@@ -7,22 +7,31 @@
  * a method that nobody hears and that assigns to no field leaves no trace, so no call takes effect with it.
  */
 
-import type { Code } from "../compile/code.ts";
-import type { Fault, Request, Rest } from "../compile/run-procedure.ts";
-import { beginCall, resume, runMethod, runRequest } from "../compile/run-procedure.ts";
+import type { ControlFlowGraph } from "../compile/control-flow-graph.ts";
+import type { OperationRequest, RuntimeError, StopPoint } from "../compile/run-procedure.ts";
+import { beginCall, resumeCall, runMethod, runRequest } from "../compile/run-procedure.ts";
 import { writesFields } from "../compile/specification.ts";
 import type { MapValue, Value } from "../compile/values.ts";
-import { entryOf, fail, isAborted, isFail, isKind, sameValue, unset, withEntry } from "../compile/values.ts";
-import type { Callable } from "./abstract-program.ts";
-import { requestOf, type State, type Waiting } from "./state.ts";
-import { leavesCopies, type Move, restOfAttempt, type Step } from "./steps.ts";
+import {
+  entryOf,
+  failValue,
+  isAborted,
+  isFail,
+  isKind,
+  sameValue,
+  unsetValue,
+  withEntry,
+} from "../compile/values.ts";
+import type { CallableProcedure } from "./abstract-program.ts";
+import { type AbstractState, requestOf, type WaitingCall } from "./state.ts";
+import { type AbstractStep, leavesCopies, type Move, restOfAttempt } from "./steps.ts";
 import * as tables from "./tables.ts";
 import { writeProbe } from "./write-probe.ts";
 
 export type ConcreteMove = Move<number, Value>;
 
-export interface Outcome {
-  readonly state: State;
+export interface MoveOutcome {
+  readonly state: AbstractState;
   /** What the method has answered, if the step commits one. */
   readonly answer?: Value;
   /** What the client's call has returned, if the step ends it. */
@@ -30,17 +39,17 @@ export interface Outcome {
   /** What the specification has answered to that call, if it is not the same. */
   readonly specified?: Value;
   /** A run-time error. The state is then without meaning. */
-  readonly fault?: Fault;
+  readonly fault?: RuntimeError;
 }
 
-export interface Taken {
-  readonly before: State;
+export interface TakenMove {
+  readonly before: AbstractState;
   readonly move: ConcreteMove;
-  readonly outcome: Outcome;
+  readonly outcome: MoveOutcome;
 }
 
 /** The outcome of a move; `undefined` if the state does not allow it. */
-export function take(state: State, move: ConcreteMove): Outcome | undefined {
+export function takeMove(state: AbstractState, move: ConcreteMove): MoveOutcome | undefined {
   if (!isAllowed(state, move)) return undefined;
   const stepping = new Stepping(state.copy());
   try {
@@ -52,7 +61,7 @@ export function take(state: State, move: ConcreteMove): Outcome | undefined {
   }
 }
 
-function isAllowed(state: State, { step, me, invocation, arguments: given }: ConcreteMove): boolean {
+function isAllowed(state: AbstractState, { step, me, invocation, arguments: given }: ConcreteMove): boolean {
   const isAlive = state.get(tables.CRASHED, me) === false;
   if (step.kind === "crash") return isAlive;
   if (step.kind === "begin") {
@@ -72,8 +81,8 @@ function isAllowed(state: State, { step, me, invocation, arguments: given }: Con
 }
 
 /** The pending invocations that a client has made on the object of its operation since it pulled that. */
-function pushableBy(state: State, call: Waiting<number, Value>): number[] {
-  const { object } = requestOf(call) as Request;
+function pushableBy(state: AbstractState, call: WaitingCall<number, Value>): number[] {
+  const { object } = requestOf(call) as OperationRequest;
   return state.pending.filter(
     (one) =>
       state.get(tables.IS_PUSHABLE, one) === true &&
@@ -83,28 +92,28 @@ function pushableBy(state: State, call: Waiting<number, Value>): number[] {
 }
 
 class Faulty extends Error {
-  readonly fault: Fault;
+  readonly fault: RuntimeError;
 
-  constructor(fault: Fault) {
+  constructor(fault: RuntimeError) {
     super(fault.message);
     this.fault = fault;
   }
 }
 
-function orThrow<T extends { readonly kind: string }>(result: T | Fault): T {
-  if (result.kind === "fault") throw new Faulty(result as Fault);
+function orThrow<T extends { readonly kind: string }>(result: T | RuntimeError): T {
+  if (result.kind === "fault") throw new Faulty(result as RuntimeError);
   return result as T;
 }
 
 /** A call under way, at no place in particular. */
-type Call = Omit<Waiting<number, Value>, "place">;
+type Call = Omit<WaitingCall<number, Value>, "place">;
 
 /** One step, which changes its own copy of the state. */
 class Stepping {
-  readonly outcome: { -readonly [K in keyof Outcome]: Outcome[K] };
-  readonly #state: State;
+  readonly outcome: { -readonly [K in keyof MoveOutcome]: MoveOutcome[K] };
+  readonly #state: AbstractState;
 
-  constructor(state: State) {
+  constructor(state: AbstractState) {
     this.#state = state;
     this.outcome = { state };
   }
@@ -117,7 +126,11 @@ class Stepping {
     else this.#takeWaiting(step, state.waiting("client", me)!, invocation);
   }
 
-  #takeWaiting(step: Step & { place: unknown }, call: Waiting<number, Value>, invocation: number): void {
+  #takeWaiting(
+    step: AbstractStep & { place: unknown },
+    call: WaitingCall<number, Value>,
+    invocation: number,
+  ): void {
     const state = this.#state;
     const { place, me } = call;
     const { object } = orThrow(requestOf(call));
@@ -145,20 +158,20 @@ class Stepping {
         const { invoke, push } = restOfAttempt(state.program, place);
         const frame = frameOf(orThrow(this.#resume(call, tables.TENTATIVE)));
         orThrow(requestOf({ ...call, place: invoke, frame }));
-        this.#goOn({ ...call, place: push, frame }, fail);
+        this.#goOn({ ...call, place: push, frame }, failValue);
         this.#leavePending({ ...call, place: invoke, frame }, { isLate: true });
         break;
       }
       case "withdraw":
         this.#countRequests(call, -1);
-        this.#goOn(state.waiting("client", me)!, fail);
+        this.#goOn(state.waiting("client", me)!, failValue);
         break;
       case "fail":
-        this.#goOn(call, fail);
+        this.#goOn(call, failValue);
         break;
       default:
         if (place.operation.kind === "invoke")
-          this.#send(call, step.kind === "abandon" ? fail : tables.TENTATIVE);
+          this.#send(call, step.kind === "abandon" ? failValue : tables.TENTATIVE);
         else {
           for (const one of pushableBy(state, call)) state.set(tables.IS_PUSHABLE, one, false);
           this.#goOn(call, tables.TENTATIVE);
@@ -166,7 +179,7 @@ class Stepping {
     }
   }
 
-  #begin(procedure: Callable, me: number, given: readonly Value[]): void {
+  #begin(procedure: CallableProcedure, me: number, given: readonly Value[]): void {
     const state = this.#state;
     for (const value of given.filter((_, i) => procedure.parameters[i]!.isFresh))
       state.set(tables.ISSUED, 0, withEntry(state.get(tables.ISSUED, 0) as MapValue, value, me));
@@ -175,7 +188,7 @@ class Stepping {
       me,
       frame: [...owned, ...given],
       calls: state.get(tables.callsTable("client"), me),
-      answer: unset,
+      answer: unsetValue,
     };
     this.#settle(
       procedure,
@@ -191,7 +204,7 @@ class Stepping {
   }
 
   /** Leaves a pending invocation. If the client gives up its call in this step, that invocation may still make the call take effect. */
-  #send(call: Waiting<number, Value>, answer: Value): void {
+  #send(call: WaitingCall<number, Value>, answer: Value): void {
     const { isAtomic, hasLateRequests } = this.#state.program;
     const specified = this.#goOn(call, answer);
     const { ended = null } = this.outcome;
@@ -201,7 +214,7 @@ class Stepping {
 
   /** Only an invocation that `isOpen` can make its call take effect. */
   #leavePending(
-    { place, me, frame, calls }: Waiting<number, Value>,
+    { place, me, frame, calls }: WaitingCall<number, Value>,
     { isLate, isOpen = false }: { isLate: boolean; isOpen?: boolean },
   ): void {
     const state = this.#state;
@@ -219,7 +232,7 @@ class Stepping {
       number,
       [true, !state.program.isAtomic && !isLate, me, tables.placeValue(place), calls],
     );
-    state.set(tables.answerTable("sent", place), number, isOpen ? unset : fail);
+    state.set(tables.answerTable("sent", place), number, isOpen ? unsetValue : failValue);
     if (state.program.hasLateRequests) state.set(tables.IS_LATE, number, isLate);
   }
 
@@ -245,8 +258,8 @@ class Stepping {
   }
 
   /** Runs the method of an invocation on the committed state.  @returns its answer */
-  #commit(call: Waiting<number, Value>): Value {
-    const request = orThrow(requestOf(call)) as Request & { kind: "invoke" };
+  #commit(call: WaitingCall<number, Value>): Value {
+    const request = orThrow(requestOf(call)) as OperationRequest & { kind: "invoke" };
     const group = this.#state.groupOf(request.object);
     const fields = tables.fieldTables(group);
     const done = orThrow(
@@ -258,7 +271,7 @@ class Stepping {
   }
 
   /** Commits an invocation, and lets the call take effect if it would on hearing the answer.  @returns the specification's answer */
-  #commitUnheard(call: Waiting<number, Value>): Value {
+  #commitUnheard(call: WaitingCall<number, Value>): Value {
     const { procedure } = call.place;
     const changes =
       procedure.method !== undefined && writesFields(procedure.method) && this.#wouldWrite(call);
@@ -267,32 +280,32 @@ class Stepping {
   }
 
   /** Whether the method of an invocation would assign to a field, if it were committed now. */
-  #wouldWrite(call: Waiting<number, Value>): boolean {
-    const request = orThrow(requestOf(call)) as Request & { kind: "invoke" };
+  #wouldWrite(call: WaitingCall<number, Value>): boolean {
+    const request = orThrow(requestOf(call)) as OperationRequest & { kind: "invoke" };
     const group = this.#state.groupOf(request.object);
     const methods = new Map([[request.method, writeProbe(group.type.methods.get(request.method)!)]]);
     const fields = this.#state.getAll(tables.fieldTables(group), request.object);
     return orThrow(runRequest({ methods }, fields, call.me, request)).answer === true;
   }
 
-  #goOn(call: Waiting<number, Value>, answer: Value): Value {
+  #goOn(call: WaitingCall<number, Value>, answer: Value): Value {
     return this.#settle(call.place.procedure, call, this.#resume(call, answer));
   }
 
   /** In an atomic program the answer is that of the push, which follows the invocation. */
-  #resume({ place: { procedure, at }, me, frame }: Waiting<number, Value>, answer: Value): Rest {
+  #resume({ place: { procedure, at }, me, frame }: WaitingCall<number, Value>, answer: Value): StopPoint {
     const from = { kind: "waiting", at: this.#state.program.isAtomic ? at + 1 : at, frame } as const;
-    return this.#pastPulls(procedure.code, me, resume(procedure.code, from, answer, { me }));
+    return this.#pastPulls(procedure.code, me, resumeCall(procedure.code, from, answer, { me }));
   }
 
   /** In an atomic program a client does not wait for a pull. */
-  #pastPulls(code: Code, me: number, rest: Rest): Rest {
+  #pastPulls(code: ControlFlowGraph, me: number, rest: StopPoint): StopPoint {
     const isAtPull = rest.kind === "waiting" && code.instructions[rest.at]!.kind === "pull";
-    return isAtPull && this.#state.program.isAtomic ? resume(code, rest, tables.TENTATIVE, { me }) : rest;
+    return isAtPull && this.#state.program.isAtomic ? resumeCall(code, rest, tables.TENTATIVE, { me }) : rest;
   }
 
   /** Puts the client where its code has stopped.  @returns the specification's answer */
-  #settle(procedure: Callable, call: Call, stopped: Rest): Value {
+  #settle(procedure: CallableProcedure, call: Call, stopped: StopPoint): Value {
     const state = this.#state;
     const { program } = state;
     const rest = orThrow(stopped);
@@ -324,9 +337,9 @@ class Stepping {
 
   /** A call that only reads may take effect again, since its earlier effect has left no trace.  @returns the specification's answer */
   #takeEffectIfDue(
-    { code, method }: Callable,
+    { code, method }: CallableProcedure,
     { me, frame, calls, answer }: Call,
-    rest: Exclude<Rest, Fault>,
+    rest: Exclude<StopPoint, RuntimeError>,
   ): Value {
     const state = this.#state;
     if (method === undefined) return answer;
@@ -342,20 +355,20 @@ class Stepping {
   }
 }
 
-const frameOf = (rest: Exclude<Rest, Fault>): readonly Value[] =>
+const frameOf = (rest: Exclude<StopPoint, RuntimeError>): readonly Value[] =>
   rest.kind === "waiting" ? rest.frame : rest.owned;
 
 /** Whether a call may end with `value`, after the specification has given `answer`. A call that gives up claims nothing. */
-function isExplained(value: Value, answer: Value, method: Code): boolean {
+function isExplained(value: Value, answer: Value, method: ControlFlowGraph): boolean {
   if (isAborted(value)) return isKind(answer, "unset") || !writesFields(method);
   return isFail(value) || sameValue(value, answer);
 }
 
-/** The moves that a state may allow; {@link take} decides.  @param argumentsFor lists the arguments with which a client may call */
+/** The moves that a state may allow; {@link takeMove} decides.  @param argumentsFor lists the arguments with which a client may call */
 export function movesIn(
-  state: State,
-  steps: readonly Step[],
-  argumentsFor: (procedure: Callable, me: number) => readonly (readonly Value[])[],
+  state: AbstractState,
+  steps: readonly AbstractStep[],
+  argumentsFor: (procedure: CallableProcedure, me: number) => readonly (readonly Value[])[],
 ): ConcreteMove[] {
   const places = new Map(state.clients.map((me) => [me, state.waiting("client", me)?.place]));
   const sent = new Map(state.pending.map((one) => [one, state.waiting("sent", one)!.place]));

@@ -1,10 +1,10 @@
 /** Tells whether a step or a state of an abstract program is wrong, and why. */
 import type { Span } from "../syntax/ast.ts";
 import type { AbstractProgram, Conjunct } from "./abstract-program.ts";
-import { firstFalse, Viewpoint } from "./conjuncts.ts";
+import { firstFalseConjunct, Viewpoint } from "./conjuncts.ts";
 import { mismatchText } from "./describe.ts";
-import type { Taken } from "./machine.ts";
-import type { State } from "./state.ts";
+import type { TakenMove } from "./machine.ts";
+import type { AbstractState } from "./state.ts";
 import { spanOf } from "./steps.ts";
 
 export interface Mistake {
@@ -16,23 +16,23 @@ export interface Mistake {
 }
 
 /** What a proof must show of every state. */
-export const requiredOf = ({ claim, invariants }: AbstractProgram): Conjunct[] => [
+export const requiredConjuncts = ({ claim, invariants }: AbstractProgram): Conjunct[] => [
   ...(claim ? [claim] : []),
   ...invariants,
 ];
 
 export function mistakeInState(
-  state: State,
-  conjuncts: readonly Conjunct[] = requiredOf(state.program),
+  state: AbstractState,
+  conjuncts: readonly Conjunct[] = requiredConjuncts(state.program),
 ): Mistake | undefined {
-  const found = conjuncts.length === 0 ? undefined : firstFalse(conjuncts, Viewpoint.allOf(state));
+  const found = conjuncts.length === 0 ? undefined : firstFalseConjunct(conjuncts, Viewpoint.allOf(state));
   return found && falseConjunct(found.conjunct, found.me);
 }
 
 export function mistakeInStep({
   move,
   outcome: { state, fault, ended, specified },
-}: Taken): Mistake | undefined {
+}: TakenMove): Mistake | undefined {
   if (fault !== undefined) return fault;
   if (specified === undefined) return mistakeInState(state);
   return {

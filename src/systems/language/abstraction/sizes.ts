@@ -1,7 +1,7 @@
 /** Decides which sizes of a program a proof leaves open: the number of clients, and the constants that only theorems give. */
 
-import { termsOf, termsWithin } from "../compile/code.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
+import { termsOf, termsWithin } from "../compile/control-flow-graph.ts";
 import type { Setting, Theorem } from "../syntax/ast.ts";
 import { printTheoremLine } from "../syntax/print.ts";
 import { expressionsIn } from "../syntax/visit.ts";
@@ -9,7 +9,7 @@ import { isBound } from "../types/check-theorem.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import { type AbstractProgram, abstractProgram } from "./abstract-program.ts";
 
-export interface Sizes {
+export interface ProgramSizes {
   /** The open sizes, each with its least value. */
   readonly least: ReadonlyMap<string, number>;
   /** Those of the search. */
@@ -32,7 +32,11 @@ export const constantsGivenBy = (theorem: Theorem, typed: TypedProgram): Setting
   );
 
 /** A size begins at 1, or at the last member of its family that the program names. */
-export function sizesOf(program: AbstractProgram, open: readonly string[], clients: number): Sizes {
+export function programSizesOf(
+  program: AbstractProgram,
+  open: readonly string[],
+  clients: number,
+): ProgramSizes {
   const { procedures, claim, invariants, groups, sources } = program;
   const least = new Map(
     open.map((name) => [name, Math.min(1, (sources.constants.get(name) as number | undefined) ?? 1)]),
@@ -63,7 +67,7 @@ export function programAt(
 export function provedText(program: AbstractProgram, open: readonly string[]): string {
   const { theorem, typed } = program.sources;
   const given = constantsGivenBy(theorem, typed).filter(({ name }) => !open.includes(name.text));
-  const raised = [...sizesOf(program, open, 1).least].filter(([, least]) => least > 1);
+  const raised = [...programSizesOf(program, open, 1).least].filter(([, least]) => least > 1);
   return [
     printTheoremLine({ ...theorem, given }),
     ...raised.map(([name, least]) => `for ${name} >= ${least}`),

@@ -1,15 +1,15 @@
 /** A concrete state of an abstract program. */
 
-import type { Request } from "../compile/run-procedure.ts";
+import type { OperationRequest } from "../compile/run-procedure.ts";
 import { requestAt } from "../compile/run-procedure.ts";
-import { emptyMap, sameValue, unset, type Value } from "../compile/values.ts";
-import type { AbstractProgram, Group, Holder, Place } from "./abstract-program.ts";
+import { emptyMap, sameValue, unsetValue, type Value } from "../compile/values.ts";
+import type { AbstractProgram, ObjectGroup, WaiterKind, WaitPoint } from "./abstract-program.ts";
 import type { Table } from "./tables.ts";
 import * as tables from "./tables.ts";
 
 /** A call that waits at a place, or the copy of one that a pending invocation keeps. */
-export interface Waiting<Number, Content> {
-  readonly place: Place;
+export interface WaitingCall<Number, Content> {
+  readonly place: WaitPoint;
   readonly me: Number;
   readonly frame: readonly Content[];
   /** The values of {@link tables.callsTable} and {@link tables.answerTable}. */
@@ -17,7 +17,7 @@ export interface Waiting<Number, Content> {
   readonly answer: Content;
 }
 
-export class State {
+export class AbstractState {
   readonly program: AbstractProgram;
   readonly #tables: Map<Table, ReadonlyMap<number, Value>>;
   /** A state is not changed once that is asked for. */
@@ -33,8 +33,8 @@ export class State {
     program: AbstractProgram,
     clients: number,
     choose: (states: readonly (readonly Value[])[], object: number) => readonly Value[],
-  ): State {
-    const state = new State(program);
+  ): AbstractState {
+    const state = new AbstractState(program);
     const { groups, specification, application } = program;
     for (const group of groups)
       for (let object = group.first; object < group.first + group.size; object++)
@@ -50,13 +50,13 @@ export class State {
     return state;
   }
 
-  copy(): State {
-    return new State(this.program, this.#tables);
+  copy(): AbstractState {
+    return new AbstractState(this.program, this.#tables);
   }
 
   get(table: Table | undefined, index: number): Value {
     const value = table === undefined ? undefined : this.#tables.get(table)?.get(index);
-    return value === undefined ? unset : value;
+    return value === undefined ? unsetValue : value;
   }
 
   getAll(some: readonly (Table | undefined)[], index: number): Value[] {
@@ -110,12 +110,12 @@ export class State {
     return this.get(tables.IS_LATE, invocation) === true;
   }
 
-  groupOf(object: number): Group {
+  groupOf(object: number): ObjectGroup {
     return this.program.groups.findLast(({ first, size }) => first <= object && size > 0)!;
   }
 
   /** The call that a client is in, or that a pending invocation was made in. */
-  waiting(holder: Holder, index: number): Waiting<number, Value> | undefined {
+  waiting(holder: WaiterKind, index: number): WaitingCall<number, Value> | undefined {
     const where = this.get(tables.placeTable(holder), index);
     const place = this.program.places.find((one) => sameValue(tables.placeValue(one), where));
     return (
@@ -130,10 +130,10 @@ export class State {
   }
 
   /** What a pending invocation asks for. */
-  requestOf(invocation: number): Request & { kind: "invoke" } {
-    return requestOf(this.waiting("sent", invocation)!) as Request & { kind: "invoke" };
+  requestOf(invocation: number): OperationRequest & { kind: "invoke" } {
+    return requestOf(this.waiting("sent", invocation)!) as OperationRequest & { kind: "invoke" };
   }
 }
 
-export const requestOf = ({ place, me, frame }: Waiting<number, Value>): ReturnType<typeof requestAt> =>
+export const requestOf = ({ place, me, frame }: WaitingCall<number, Value>): ReturnType<typeof requestAt> =>
   requestAt(place.procedure.code, { kind: "waiting", at: place.at, frame }, { me });

@@ -20,16 +20,21 @@
  */
 
 import type { Span } from "../syntax/ast.ts";
-import { type AbstractProgram, type Callable, mayBeLate, type Place } from "./abstract-program.ts";
+import {
+  type AbstractProgram,
+  type CallableProcedure,
+  mayBeLate,
+  type WaitPoint,
+} from "./abstract-program.ts";
 
-export type Step =
-  | { readonly kind: "begin"; readonly procedure: Callable }
+export type AbstractStep =
+  | { readonly kind: "begin"; readonly procedure: CallableProcedure }
   | { readonly kind: "crash" }
   /** The pending invocation, which was made at `sent`, is committed. Nobody hears its answer. */
-  | { readonly kind: "commit"; readonly sent: Place }
+  | { readonly kind: "commit"; readonly sent: WaitPoint }
   /** The client's push commits its pending invocation, and answers. */
-  | { readonly kind: "push"; readonly place: Place; readonly sent: Place }
-  | { readonly kind: WaitingStep; readonly place: Place };
+  | { readonly kind: "push"; readonly place: WaitPoint; readonly sent: WaitPoint }
+  | { readonly kind: WaitingStep; readonly place: WaitPoint };
 
 /** What else can happen to a client that waits. */
 type WaitingStep =
@@ -50,26 +55,31 @@ type WaitingStep =
   /** At the pull of a calling form: the whole attempt fails, and leaves a late request. */
   | "delay";
 
-export function stepsOf({ procedures, places, isAtomic, hasLateRequests }: AbstractProgram): Step[] {
-  const isDelayed = (place: Place): boolean => hasLateRequests && mayBeLate(place);
+export function abstractStepsOf({
+  procedures,
+  places,
+  isAtomic,
+  hasLateRequests,
+}: AbstractProgram): AbstractStep[] {
+  const isDelayed = (place: WaitPoint): boolean => hasLateRequests && mayBeLate(place);
   const sending = places.filter((place) =>
     isAtomic ? place.form === "?" || isDelayed(place) : place.operation.kind === "invoke",
   );
-  const pushes = (place: Place): Step[] =>
+  const pushes = (place: WaitPoint): AbstractStep[] =>
     sending.filter(({ ado }) => ado === place.ado).map((sent) => ({ kind: "push", place, sent }));
   return [
-    ...procedures.map((procedure): Step => ({ kind: "begin", procedure })),
-    ...places.flatMap((place): Step[] => [
+    ...procedures.map((procedure): AbstractStep => ({ kind: "begin", procedure })),
+    ...places.flatMap((place): AbstractStep[] => [
       ...(place.operation.kind === "push" ? pushes(place) : []),
       ...(isAtomic ? stepsOfCall(place) : stepsOfOperation(place)).map((kind) => ({ kind, place })),
       ...(place.operation.kind === "pull" && isDelayed(place) ? [{ kind: "delay", place } as const] : []),
     ]),
-    ...sending.map((sent): Step => ({ kind: "commit", sent })),
+    ...sending.map((sent): AbstractStep => ({ kind: "commit", sent })),
     { kind: "crash" },
   ];
 }
 
-function stepsOfCall({ form, operation }: Place): WaitingStep[] {
+function stepsOfCall({ form, operation }: WaitPoint): WaitingStep[] {
   const hasRequest = "request" in operation;
   const steps: WaitingStep[] = ["answer", "unheard"];
   if (form === "?") steps.push("fail", "abandon");
@@ -78,7 +88,7 @@ function stepsOfCall({ form, operation }: Place): WaitingStep[] {
 }
 
 /** An invocation that fails counts as pending too, since nothing has to commit it. */
-function stepsOfOperation({ operation: { kind, result } }: Place): WaitingStep[] {
+function stepsOfOperation({ operation: { kind, result } }: WaitPoint): WaitingStep[] {
   if (kind === "invoke") return result < 0 ? ["succeed"] : ["succeed", "abandon"];
   return kind === "pull" ? ["succeed", "fail"] : ["fail"];
 }
@@ -86,34 +96,34 @@ function stepsOfOperation({ operation: { kind, result } }: Place): WaitingStep[]
 /** Whether the call at a place leaves late copies of its request when it answers. */
 export const leavesCopies = (
   { isAtomic, hasLateRequests }: AbstractProgram,
-  { form, operation }: Place,
+  { form, operation }: WaitPoint,
 ): boolean => isAtomic && hasLateRequests && (form === "!!" || (form === "+" && !("request" in operation)));
 
 /** The places that follow the pull of a calling form, in a program with bare operations. */
 export const restOfAttempt = (
   { places }: AbstractProgram,
-  { id }: Place,
-): { invoke: Place; push: Place } => ({
+  { id }: WaitPoint,
+): { invoke: WaitPoint; push: WaitPoint } => ({
   invoke: places[id + 1]!,
   push: places[id + 2]!,
 });
 
 /** The code that a step is about. */
-export function spanOf(step: Step): Span | undefined {
+export function spanOf(step: AbstractStep): Span | undefined {
   if (step.kind === "crash") return undefined;
   if (step.kind === "begin") return step.procedure.span;
   return ("place" in step ? step.place : step.sent).operation.span;
 }
 
 /** Names a step. It is the same whatever the constants of the program are. */
-export function keyOf(step: Step): string {
+export function stepKeyOf(step: AbstractStep): string {
   if (step.kind === "begin") return `begin ${step.procedure.code.name}`;
   return [step.kind, "place" in step && step.place.id, "sent" in step && step.sent.id].join(" ");
 }
 
 /** A step with the choices that it takes. */
 export interface Move<Number, Argument> {
-  readonly step: Step;
+  readonly step: AbstractStep;
   /** The client; a `commit` has none. */
   readonly me: Number;
   /** The number of the invocation that a `commit` or a `push` commits. */

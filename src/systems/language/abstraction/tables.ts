@@ -3,24 +3,24 @@
  * number, or has a single value at 0. This file names them, for the concrete machine and for the formulas alike.
  */
 
-import type { Code } from "../compile/code.ts";
+import type { ControlFlowGraph } from "../compile/control-flow-graph.ts";
 import type { Value } from "../compile/values.ts";
-import type { AbstractProgram, Group, Holder, Place } from "./abstract-program.ts";
+import type { AbstractProgram, ObjectGroup, WaiterKind, WaitPoint } from "./abstract-program.ts";
 
 /** A name. A table that belongs to a place ends in `@` and the place's id, and has values only for those who are there. */
 export type Table = string;
 
 /** For a client, {@link IDLE} or a {@link placeValue}. */
-export const placeTable = (holder: Holder): Table => `${holder} place`;
+export const placeTable = (holder: WaiterKind): Table => `${holder} place`;
 export const IDLE: Value = null;
-export const placeValue = ({ id }: Place): Value => ({ kind: "member", name: `#${id}` });
+export const placeValue = ({ id }: WaitPoint): Value => ({ kind: "member", name: `#${id}` });
 
 /** How many calls the client has ended. */
-export const callsTable = (holder: Holder): Table => `${holder} calls`;
+export const callsTable = (holder: WaiterKind): Table => `${holder} calls`;
 /** What the specification has answered; `unset` as long as the call may still take effect. */
-export const answerTable = (holder: Holder, { id }: Place): Table => `${holder} answer@${id}`;
+export const answerTable = (holder: WaiterKind, { id }: WaitPoint): Table => `${holder} answer@${id}`;
 /** Whether the one invocation of a `!` or a `?` is committed, and its answer is lost. */
-export const unheardTable = ({ id }: Place): Table => `client unheard@${id}`;
+export const unheardTable = ({ id }: WaitPoint): Table => `client unheard@${id}`;
 export const CRASHED: Table = "client crashed";
 
 /** How many invocations there have been. They are numbered from 1. */
@@ -34,7 +34,7 @@ export const IS_LATE: Table = "sent late";
 /** A map from each fresh argument to the client that has passed it. */
 export const ISSUED: Table = "issued";
 
-export const fieldTables = ({ name, type }: Group): Table[] =>
+export const fieldTables = ({ name, type }: ObjectGroup): Table[] =>
   type.fields.map((field) => `object ${name}.${field}`);
 
 export const specificationTables = ({ specification }: AbstractProgram): Table[] =>
@@ -45,8 +45,8 @@ export const variableTables = ({ application }: AbstractProgram): Table[] =>
 
 /** The table of each slot of the frame at a place; `undefined` for a slot that is unset there. */
 export function frameTables(
-  holder: Holder,
-  { id, procedure: { code }, operation }: Place,
+  holder: WaiterKind,
+  { id, procedure: { code }, operation }: WaitPoint,
 ): (Table | undefined)[] {
   return code.slots.map((name, slot) => {
     if (slot < code.owned) return `${holder}.${name}`;
@@ -56,7 +56,7 @@ export function frameTables(
   });
 }
 
-const earlierNamesakes = ({ slots }: Code, slot: number): number =>
+const earlierNamesakes = ({ slots }: ControlFlowGraph, slot: number): number =>
   slots.slice(0, slot).filter((name) => name === slots[slot]).length;
 
 /** What a pull or an invocation answers, unless it fails. A program may only compare it with FAIL. */

@@ -1,9 +1,9 @@
 /** Emits the pulls, invocations, pushes and retry loops that a calling form such as `o.m()!` stands for. */
 
 import type { CallForm, Span } from "../syntax/ast.ts";
-import type { Term } from "./code.ts";
+import type { Term } from "./control-flow-graph.ts";
 import type { Lowering } from "./lowering.ts";
-import { fail } from "./values.ts";
+import { failValue } from "./values.ts";
 
 export interface MethodCall {
   readonly object: Term;
@@ -66,7 +66,7 @@ function emitUntil(lowering: Lowering, call: MethodCall, start: number): void {
 function hasSucceeded(lowering: Lowering, call: MethodCall): Term {
   const { span } = call;
   const left = lowering.term(call.result, span);
-  return { kind: "binary", operator: "!=", left, right: { kind: "literal", value: fail, span }, span };
+  return { kind: "binary", operator: "!=", left, right: { kind: "literal", value: failValue, span }, span };
 }
 
 function emitInvoke(lowering: Lowering, call: MethodCall, result: number, isFreshRequest = true): void {

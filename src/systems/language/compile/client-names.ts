@@ -10,17 +10,17 @@ import { withoutHints } from "../syntax/hints.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
 import { checkProgram } from "../types/check.ts";
 import { objectNamed, type TypedProgram } from "../types/typed.ts";
-import { client, type ObjectInstance, type Type } from "../types/types.ts";
-import type { Operation } from "./code.ts";
+import { clientType, type ObjectInstance, type Type } from "../types/types.ts";
+import type { AdoInstruction } from "./control-flow-graph.ts";
 import type { Application } from "./flow.ts";
-import { keepsPulled } from "./kept-states.ts";
-import { compareValues, type MapValue, type RecordValue, type Value } from "./values.ts";
+import { keepsPulledState } from "./kept-states.ts";
+import { compareValues, type MapValue, type RecordOfValues, type Value } from "./values.ts";
 
 /** The state of an object with the name `nameOf(c)` for client c. */
-export type Restate = (state: readonly Value[], nameOf: (client: number) => number) => readonly Value[];
+export type RenameClients = (state: readonly Value[], nameOf: (client: number) => number) => readonly Value[];
 
 /** How clients are renamed in the state of each object, by its name; or why they cannot be. */
-export type ClientNames = ((object: string) => Restate) | string;
+export type ClientNames = ((object: string) => RenameClients) | string;
 
 /**
  * How clients are renamed in the states of a theorem's application. Only objects may keep the numbers of clients: neither
@@ -32,7 +32,7 @@ export function clientNames(typed: TypedProgram, theorem: Theorem, application: 
   const isUsed = ({ kind, name }: { kind: string; name: { text: string } }): boolean =>
     (kind !== "ado" && kind !== "dapp" && kind !== "theorem") || names.has(name.text);
   const declarations = withoutHints(typed.program).declarations.filter(isUsed);
-  const checked = checkProgram({ ...typed.program, declarations }, client);
+  const checked = checkProgram({ ...typed.program, declarations }, clientType);
   const naming = new Naming(checked.typed);
   const areUnified = checked.errors.length === 0 && naming.unifyUses();
   const error = checked.errors[0] ?? naming.mismatchOfClients();
@@ -47,9 +47,9 @@ export function clientNames(typed: TypedProgram, theorem: Theorem, application: 
     return known ?? { ado: subject.text, substitution: new Map() };
   };
   const { objects, procedures } = application;
-  const namesClients = ({ object }: Operation): boolean =>
+  const namesClients = ({ object }: AdoInstruction): boolean =>
     object.kind !== "literal" || naming.isIn(instanceOf(objects[object.value as number]!.name));
-  const areKept = [...procedures.values()].some((code) => keepsPulled(code, namesClients));
+  const areKept = [...procedures.values()].some((code) => keepsPulledState(code, namesClients));
   if (areKept)
     return "a variable keeps what a pull answered, which may name clients: ask for FAIL where it is pulled, as in `if (o.pull() == FAIL)`";
   if (!naming.isPlain(theorem))
@@ -129,7 +129,7 @@ class Naming {
     return this.#mentions({ kind: "state", instance });
   }
 
-  restate({ ado, substitution }: ObjectInstance): Restate {
+  restate({ ado, substitution }: ObjectInstance): RenameClients {
     const { ados, unifier } = this.#typed;
     const types = [...ados.get(ado)!.fields.values()].map((type) => unifier.substitute(type, substitution));
     return (state, nameOf) => state.map((value, i) => this.#rename(types[i]!, value, nameOf));
@@ -208,7 +208,7 @@ class Naming {
         return { kind: "map", entries: entries.sort(([a], [b]) => compareValues(a, b)) };
       }
       case "record": {
-        const { name, fields } = value as RecordValue;
+        const { name, fields } = value as RecordOfValues;
         const changed = records
           .get(name)!
           .map(([field, of]) => [field, renamed(of, fields[field]!)] as const);

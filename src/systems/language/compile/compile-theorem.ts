@@ -5,8 +5,8 @@ import { BoundsError } from "../../../modelling/model/model.ts";
 import {
   type CheckItem,
   type Expression,
-  RETURNING,
-  type Returning,
+  RETURN_CLAIMS,
+  type ReturnClaim,
   type Setting,
   type Theorem,
   type WorkloadStep,
@@ -16,10 +16,10 @@ import { printTheoremLine } from "../syntax/print.ts";
 import { printExpression } from "../syntax/print-expression.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
 import { countError, isBound } from "../types/check-theorem.ts";
+import { recheckWithNumbers } from "../types/recheck-with-numbers.ts";
 import { restrictUsesTo, type TypedDapp, type TypedProgram } from "../types/typed.ts";
-import { withNumbers } from "../types/with-numbers.ts";
 import { type ClientNames, clientNames } from "./client-names.ts";
-import type { Term } from "./code.ts";
+import type { Term } from "./control-flow-graph.ts";
 import { EvaluationError, evaluateTruth, type PredicateView } from "./evaluate.ts";
 import {
   type Application,
@@ -29,17 +29,17 @@ import {
   compileObjectAlone,
   compileProcedures,
   constantValue,
-  emptyOwner,
+  emptyOwnerContext,
   givenValues,
-  ownerOf,
+  ownerContextOf,
 } from "./flow.ts";
 import { repeatedFreshArguments } from "./fresh-arguments.ts";
 import { expandBody } from "./lower-body.ts";
 import { lowerExpression } from "./lower-expression.ts";
-import { Lowering, type Owner } from "./lowering.ts";
+import { Lowering, type OwnerContext } from "./lowering.ts";
 import { hidesLateInvocations, hidesLatePulls } from "./pre-empted.ts";
-import type { Fault } from "./run-procedure.ts";
-import { unset, type Value } from "./values.ts";
+import type { RuntimeError } from "./run-procedure.ts";
+import { unsetValue, type Value } from "./values.ts";
 
 /** The aspects of logical time that a search must cover; see {@link timesThatMatter}. */
 interface TimesThatMatter {
@@ -91,7 +91,7 @@ export type CompiledClaim =
   | { readonly kind: "implements"; readonly specification: CompiledAdo }
   | { readonly kind: "always" | "never" | "sometimes"; readonly predicate: Predicate }
   | { readonly kind: "returns" }
-  | { readonly kind: Returning };
+  | { readonly kind: ReturnClaim };
 
 export interface Predicate {
   readonly term: Term;
@@ -135,7 +135,7 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
   const application = isObject
     ? compileObjectAlone(typed, typed.subjects.get(theorem)!, constants)
     : compileProcedures(typed, subject, constants);
-  const owner = emptyOwner(typed, allConstants(typed, constants));
+  const owner = emptyOwnerContext(typed, allConstants(typed, constants));
   const protocol = theorem.protocol;
   const workloads = Array.from({ length: bounds.clients }, (_, i) =>
     compileWorkload(owner, theorem.given, i + 1, given.get("calls") as number | undefined),
@@ -175,7 +175,7 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
 function compileWithNumbers(program: TypedProgram, stated: Theorem, numbers: Assignments): CompiledTheorem {
   const refusal = ({ message }: { readonly message: string }): BoundsError =>
     new BoundsError(`${stated.name.text}: with ${assignmentsText(numbers)}, ${message}`);
-  const { typed, theorem, errors } = withNumbers(program, stated, numbers);
+  const { typed, theorem, errors } = recheckWithNumbers(program, stated, numbers);
   if (errors[0] !== undefined) throw refusal(errors[0]);
   try {
     return compileTheorem(typed, theorem);
@@ -192,9 +192,9 @@ function workloadAsymmetry(workloads: CompiledTheorem["workloads"]): string | un
 }
 
 /** Whether the predicate holds in `world`. */
-export function evaluatePredicate(predicate: Predicate, world: PredicateView): boolean | Fault {
+export function evaluatePredicate(predicate: Predicate, world: PredicateView): boolean | RuntimeError {
   try {
-    return evaluateTruth(predicate.term, new Array<Value>(predicate.locals).fill(unset), { world });
+    return evaluateTruth(predicate.term, new Array<Value>(predicate.locals).fill(unsetValue), { world });
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
     return { kind: "fault", message: error.message, span: error.span };
@@ -237,7 +237,8 @@ function timesThatMatter(
 ): TimesThatMatter {
   const isBare = (expression: Expression) => expression.kind === "call" && expression.form === "";
   const hasBare = dapp?.declaration.procedures.some(({ body }) => expressionsIn(body).some(isBare)) ?? false;
-  const asksWhoIsStuck = claim.kind === "returns" || (RETURNING as readonly string[]).includes(claim.kind);
+  const asksWhoIsStuck =
+    claim.kind === "returns" || (RETURN_CLAIMS as readonly string[]).includes(claim.kind);
   const isCounted = fails !== undefined;
   const canSkipTimes = protocol === undefined && (hasBare || isCounted || claim.kind === "returns");
   const showsLatePulls =
@@ -299,7 +300,7 @@ function boundsOf(given: ReadonlyMap<string, Value>): Bounds {
   };
 }
 
-function numbersOf(owner: Owner, settings: readonly Setting[]): ReadonlyMap<string, number> {
+function numbersOf(owner: OwnerContext, settings: readonly Setting[]): ReadonlyMap<string, number> {
   return new Map(
     settings.map((setting) => [setting.name.text, constantValue(owner, setting.value) as number]),
   );
@@ -310,7 +311,7 @@ function numbersOf(owner: Owner, settings: readonly Setting[]): ReadonlyMap<stri
  * step or cuts the sequence short.
  */
 function compileWorkload(
-  owner: Owner,
+  owner: OwnerContext,
   given: readonly CheckItem[],
   client: number,
   calls: number | undefined,
@@ -352,9 +353,14 @@ export function compilePredicate(
   return { term, text: printExpression(predicate), locals: lowering.slotCount };
 }
 
-function predicateOwner(typed: TypedProgram, subject: string, constants: ReadonlyMap<string, Value>): Owner {
+function predicateOwner(
+  typed: TypedProgram,
+  subject: string,
+  constants: ReadonlyMap<string, Value>,
+): OwnerContext {
   const dapp = typed.dapps.get(subject);
-  const base = dapp === undefined ? emptyOwner(typed, constants) : ownerOf(typed, dapp, constants);
+  const base =
+    dapp === undefined ? emptyOwnerContext(typed, constants) : ownerContextOf(typed, dapp, constants);
   return {
     ...base,
     place: "predicate",

@@ -1,6 +1,6 @@
 /** Removes redundant tests of the counter after a counted loop, so that fewer slots stay live. */
 
-import type { Instruction, Term } from "./code.ts";
+import type { Instruction, Term } from "./control-flow-graph.ts";
 import type { Value } from "./values.ts";
 
 /** A loop over numbers that are known: at its end the counter is at the limit, unless the body assigns to it. */
@@ -16,7 +16,7 @@ export interface CountedLoop {
  * Skips the test whether a loop has ended where it just has, as in `for i in 0..n { … } if (i == n)`. Variables that only
  * the other branch reads are then dead.
  */
-export function withKnownEnds(
+export function skipKnownLoopTests(
   instructions: readonly Instruction[],
   loops: readonly CountedLoop[],
 ): readonly Instruction[] {

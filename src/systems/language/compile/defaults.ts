@@ -3,7 +3,7 @@
 import { confusionsIn } from "../types/late-mismatches.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
-import { emptyMap, isKind, nothingValue, sameValue, unset, type Value } from "./values.ts";
+import { emptyMap, isKind, nothingValue, sameValue, unsetValue, type Value } from "./values.ts";
 
 /**
  * The default of an unwritten entry of this type. It is `unset` if a late mismatch may put a map with another default
@@ -15,7 +15,7 @@ export function absentEntry(typed: TypedProgram, type: Type): Value {
   const isInDoubt = confusionsIn(typed).some(
     ({ one, other }) => one.kind === "map" && other.kind === "map" && isOwn(one.value) && !isOwn(other.value),
   );
-  return isInDoubt ? unset : value;
+  return isInDoubt ? unsetValue : value;
 }
 
 /**
@@ -36,7 +36,7 @@ function defaultOf(typed: TypedProgram, type: Type): Value {
       return nothingValue;
     case "tuple": {
       const elements = known.elements.map((element) => defaultOf(typed, element));
-      return elements.some((element) => isKind(element, "unset")) ? unset : elements;
+      return elements.some((element) => isKind(element, "unset")) ? unsetValue : elements;
     }
     case "map":
       return emptyMap;
@@ -49,7 +49,7 @@ function defaultOf(typed: TypedProgram, type: Type): Value {
     case "variable": {
       const { types, rest } = givenFor(typed, known.id);
       const [first = null, ...others] = types.map((given) => defaultOf(rest, given));
-      return others.every((other) => sameValue(other, first)) ? first : unset;
+      return others.every((other) => sameValue(other, first)) ? first : unsetValue;
     }
     default:
       return null;

@@ -2,7 +2,7 @@
 
 import type { BinaryOperator, Span } from "../syntax/ast.ts";
 import { numberRange } from "../syntax/tokens.ts";
-import type { BuiltIn, GhostDomain, PathStep, Term, WorldTerm } from "./code.ts";
+import type { BuiltIn, GhostDomain, PathStep, Term, WorldTerm } from "./control-flow-graph.ts";
 import {
   entryOf,
   hashOf,
@@ -11,7 +11,7 @@ import {
   listOf,
   type MapValue,
   printValue,
-  type RecordValue,
+  type RecordOfValues,
   sameValue,
   type Value,
   withEntry,
@@ -61,8 +61,8 @@ export class EvaluationError extends Error {
 }
 
 /** The value of `term`. Deterministic.  @throws EvaluationError where the program goes wrong. */
-export function evaluate(term: Term, frame: readonly Value[], surroundings: EvaluationContext): Value {
-  const inner = (part: Term) => evaluate(part, frame, surroundings);
+export function evaluateTerm(term: Term, frame: readonly Value[], surroundings: EvaluationContext): Value {
+  const inner = (part: Term) => evaluateTerm(part, frame, surroundings);
   switch (term.kind) {
     case "literal":
       return term.value;
@@ -106,12 +106,12 @@ export function evaluate(term: Term, frame: readonly Value[], surroundings: Eval
 
 /** `evaluate`, where a condition belongs. */
 export function evaluateTruth(term: Term, frame: readonly Value[], surroundings: EvaluationContext): boolean {
-  return truth(evaluate(term, frame, surroundings), term.span);
+  return truth(evaluateTerm(term, frame, surroundings), term.span);
 }
 
 /** `evaluate`, where FAIL is not a value. */
 export function evaluatePlain(term: Term, frame: readonly Value[], surroundings: EvaluationContext): Value {
-  return plain(evaluate(term, frame, surroundings), term);
+  return plain(evaluateTerm(term, frame, surroundings), term);
 }
 
 /** `whole` with the part at `path` replaced. */
@@ -130,7 +130,7 @@ export function replacePart(
   const part = replacePart(partOf(whole, step, at), rest, value, at, keyOf);
   switch (step.kind) {
     case "field": {
-      const record = whole as RecordValue;
+      const record = whole as RecordOfValues;
       return { ...record, fields: { ...record.fields, [step.name]: part } };
     }
     case "component":
@@ -140,12 +140,12 @@ export function replacePart(
   }
 }
 
-type Step =
+type ValuePathStep =
   | { readonly kind: "field"; readonly name: string }
   | { readonly kind: "component"; readonly index: number }
   | { readonly kind: "entry"; readonly key: Value; readonly absent: Value };
 
-function partOf(whole: Value, step: Step, at: Span): Value {
+function partOf(whole: Value, step: ValuePathStep, at: Span): Value {
   if (isKind(whole, "unset")) throw new EvaluationError(at, "this has no value yet", "assign to it first");
   if (isFail(whole)) throw new EvaluationError(at, "FAIL has no parts", "test for FAIL first");
   if (whole === null) throw new EvaluationError(at, "None has no parts", "test for None first");
@@ -291,7 +291,7 @@ function evaluateWorld(
 ): Value {
   const { world } = surroundings;
   if (world === undefined) throw new EvaluationError(term.span, "this belongs to the predicate of a theorem");
-  const inner = (part: Term) => evaluate(part, frame, surroundings);
+  const inner = (part: Term) => evaluateTerm(part, frame, surroundings);
   switch (term.kind) {
     case "object-field":
       return world.objects[inner(term.object) as number]![term.index]!;

@@ -1,29 +1,37 @@
 /** Compiles the applications and ADOs of a typed program to control-flow graphs. */
 
-import { product } from "../../../base/product.ts";
-import type { Ado, Dapp, Expression, InitialValue, Procedure, Setting, Variable } from "../syntax/ast.ts";
-import type { Source } from "../syntax/errors.ts";
+import { cartesianProduct } from "../../../base/cartesian-product.ts";
+import type {
+  Ado,
+  Dapp,
+  Expression,
+  InitialValue,
+  Procedure,
+  Setting,
+  VariableDeclaration,
+} from "../syntax/ast.ts";
+import type { ProgramSource } from "../syntax/errors.ts";
 import { expressionsIn } from "../syntax/visit.ts";
 import { isBound } from "../types/check-theorem.ts";
-import { constantsIn, type Definition, dependenciesOf } from "../types/constants.ts";
+import { type ConstantDefinition, constantsIn, dependenciesOf } from "../types/constants.ts";
 import { type TypedDapp, type TypedProgram, takesObjects } from "../types/typed.ts";
 import type { ObjectInstance } from "../types/types.ts";
 import { emitCall } from "./calling-forms.ts";
-import type { Code } from "./code.ts";
-import { evaluate } from "./evaluate.ts";
+import type { ControlFlowGraph } from "./control-flow-graph.ts";
+import { evaluateTerm } from "./evaluate.ts";
 import { expandBody } from "./lower-body.ts";
 import { lowerExpression } from "./lower-expression.ts";
-import { EFFECT, Lowering, type Owner } from "./lowering.ts";
+import { EFFECT, Lowering, type OwnerContext } from "./lowering.ts";
 import { nothingValue, type Value } from "./values.ts";
 
 /** An application ready to run: its objects, its clients' variables, and its procedures as control-flow graphs. */
 export interface Application {
   readonly name: string;
   /** The source text that the spans of its code refer to. */
-  readonly source: Source;
+  readonly source: ProgramSource;
   readonly objects: readonly CompiledObject[];
   readonly variables: readonly { readonly name: string; readonly initial: Value }[];
-  readonly procedures: ReadonlyMap<string, Code>;
+  readonly procedures: ReadonlyMap<string, ControlFlowGraph>;
 }
 
 /** One object by name; the members of a family share `type`. */
@@ -35,11 +43,11 @@ export interface CompiledObject {
 export interface CompiledAdo {
   readonly name: string;
   /** The source text that the spans of its methods refer to. */
-  readonly source: Source;
+  readonly source: ProgramSource;
   readonly fields: readonly string[];
   /** The states in which the object may begin: one, unless a field begins as `any`. */
   readonly initialStates: readonly (readonly Value[])[];
-  readonly methods: ReadonlyMap<string, Code>;
+  readonly methods: ReadonlyMap<string, ControlFlowGraph>;
 }
 
 /** The procedures of the application `name`, with its constants given. `typed` must be free of errors.
@@ -52,7 +60,7 @@ export function compileProcedures(
 ): Application {
   const dapp = typed.dapps.get(name);
   if (dapp === undefined) throw new Error(`there is no DApp called ${name}`);
-  const usual = ownerOf(typed, dapp, allConstants(typed, constants));
+  const usual = ownerContextOf(typed, dapp, allConstants(typed, constants));
   const owner = isForProof ? { ...usual, isForProof, owned: [...usual.owned, EFFECT] } : usual;
   const variables = dapp.declaration.variables.map((variable) => ({
     name: variable.name.text,
@@ -85,7 +93,11 @@ export function compileObjectAlone(
   const all = allConstants(typed, constants);
   const asksRequest = declaration.methods.some((method) => readsRequest(method));
   const owned = asksRequest ? ["#requests"] : [];
-  const owner: Owner = { ...emptyOwner(typed, all), owned, ...(asksRequest ? { requestSlot: 0 } : {}) };
+  const owner: OwnerContext = {
+    ...emptyOwnerContext(typed, all),
+    owned,
+    ...(asksRequest ? { requestSlot: 0 } : {}),
+  };
   const procedures = declaration.methods.map(
     (method) => [method.name.text, compileWrapper(owner, method)] as const,
   );
@@ -110,8 +122,8 @@ export function compileAdo(
 ): CompiledAdo {
   const { declaration, fields } = typed.ados.get(instance.ado)!;
   const declared = [...constants].filter(([name]) => typed.names.constants.has(name));
-  const plain = emptyOwner(typed, new Map(declared));
-  const owner: Owner = {
+  const plain = emptyOwnerContext(typed, new Map(declared));
+  const owner: OwnerContext = {
     ...plain,
     place: "method",
     substitution: instance.substitution,
@@ -132,13 +144,13 @@ export function compileAdo(
 }
 
 /** The value of an expression that has only constants in it; `me` is the client it is evaluated for. */
-export function constantValue(owner: Owner, expression: Expression, me?: number): Value {
+export function constantValue(owner: OwnerContext, expression: Expression, me?: number): Value {
   const term = lowerExpression(new Lowering(owner, expandBody), expression);
-  return evaluate(term, [], me === undefined ? {} : { me });
+  return evaluateTerm(term, [], me === undefined ? {} : { me });
 }
 
 /** A context for compiling that has constants, but no variables, objects or procedures. */
-export function emptyOwner(typed: TypedProgram, constants: ReadonlyMap<string, Value>): Owner {
+export function emptyOwnerContext(typed: TypedProgram, constants: ReadonlyMap<string, Value>): OwnerContext {
   return {
     typed,
     substitution: new Map(),
@@ -161,7 +173,7 @@ export function allConstants(
   for (const [name, constant] of typed.names.constants) {
     constants.set(
       name,
-      given.has(name) ? given.get(name)! : constantValue(emptyOwner(typed, constants), constant.value),
+      given.has(name) ? given.get(name)! : constantValue(emptyOwnerContext(typed, constants), constant.value),
     );
   }
   return new Map([...constants, ...given]);
@@ -176,15 +188,15 @@ export function givenValues(typed: TypedProgram, settings: readonly Setting[]): 
   const given = new Map(
     settings.flatMap((one) => (isBound(one.name.text, typed.names.constants) ? [] : [[one.name.text, one]])),
   );
-  const definitions = new Map<string, Definition>([...typed.names.constants, ...given]);
-  const values = new Map<Definition, Value>();
-  const compute = (own: Definition): Value => {
+  const definitions = new Map<string, ConstantDefinition>([...typed.names.constants, ...given]);
+  const values = new Map<ConstantDefinition, Value>();
+  const compute = (own: ConstantDefinition): Value => {
     if (!values.has(own)) {
       const constants = constantsIn(own.value, definitions).map((used) => {
         const isCircular = given.has(own.name.text) && dependenciesOf(used.value, definitions).has(own);
         return [used.name.text, isCircular ? declared.get(used.name.text)! : compute(used)] as const;
       });
-      values.set(own, constantValue(emptyOwner(typed, new Map(constants)), own.value));
+      values.set(own, constantValue(emptyOwnerContext(typed, new Map(constants)), own.value));
     }
     return values.get(own)!;
   };
@@ -192,7 +204,11 @@ export function givenValues(typed: TypedProgram, settings: readonly Setting[]): 
 }
 
 /** The context in which the bodies of an application are compiled. */
-export function ownerOf(typed: TypedProgram, dapp: TypedDapp, constants: ReadonlyMap<string, Value>): Owner {
+export function ownerContextOf(
+  typed: TypedProgram,
+  dapp: TypedDapp,
+  constants: ReadonlyMap<string, Value>,
+): OwnerContext {
   const objects = new Map<string, number>();
   const families = new Map<string, number[]>();
   for (const { name, family } of objectNames(dapp.declaration, constants)) {
@@ -206,7 +222,7 @@ export function ownerOf(typed: TypedProgram, dapp: TypedDapp, constants: Readonl
   );
   const variables = [...dapp.variables.keys()];
   return {
-    ...emptyOwner(typed, constants),
+    ...emptyOwnerContext(typed, constants),
     owned: isAsked ? [...variables, "#requests"] : variables,
     objects,
     families,
@@ -229,7 +245,12 @@ function objectNames(dapp: Dapp, constants: ReadonlyMap<string, Value>): { name:
   });
 }
 
-function objectsOf(typed: TypedProgram, declaration: Dapp, dapp: TypedDapp, owner: Owner): CompiledObject[] {
+function objectsOf(
+  typed: TypedProgram,
+  declaration: Dapp,
+  dapp: TypedDapp,
+  owner: OwnerContext,
+): CompiledObject[] {
   const types = new Map(
     [...dapp.objects].map(
       ([name, object]) =>
@@ -242,7 +263,7 @@ function objectsOf(typed: TypedProgram, declaration: Dapp, dapp: TypedDapp, owne
   }));
 }
 
-function compileBody(owner: Owner, procedure: Procedure): Code {
+function compileBody(owner: OwnerContext, procedure: Procedure): ControlFlowGraph {
   const lowering = new Lowering(owner, expandBody);
   for (const parameter of procedure.parameters) lowering.parameter(parameter.name.text);
   expandBody(lowering, procedure);
@@ -255,7 +276,7 @@ function compileBody(owner: Owner, procedure: Procedure): Code {
 }
 
 /** Compiles the procedure `proc m(args) { return o.m(args)?; }` for a method `m`. */
-function compileWrapper(owner: Owner, method: Procedure): Code {
+function compileWrapper(owner: OwnerContext, method: Procedure): ControlFlowGraph {
   const lowering = new Lowering(owner, expandBody);
   const { span } = method.name;
   for (const parameter of method.parameters) lowering.parameter(parameter.name.text);
@@ -283,11 +304,14 @@ function readsRequest(method: Procedure): boolean {
 }
 
 /** The initial states of an ADO: every combination of its fields' initial values. */
-function initialStatesOf({ fields }: Ado, valuesOf: (field: Variable) => readonly Value[]): Value[][] {
-  return product(fields.map(valuesOf));
+function initialStatesOf(
+  { fields }: Ado,
+  valuesOf: (field: VariableDeclaration) => readonly Value[],
+): Value[][] {
+  return cartesianProduct(fields.map(valuesOf));
 }
 
-function initialValuesOf(owner: Owner, initial: Expression): Value[] {
+function initialValuesOf(owner: OwnerContext, initial: Expression): Value[] {
   if (initial.kind !== "any") return [constantValue(owner, initial)];
   const type = owner.typed.unifier.look(owner.typed.types.get(initial)!);
   if (type.kind !== "enumeration") return [false, true];

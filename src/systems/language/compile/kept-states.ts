@@ -1,9 +1,19 @@
 /** Whether a client keeps what a pull showed it, or looks at it at once and forgets it. */
 
-import { type Code, failTest, type Operation, partsOfTerm, type Term, termsOf } from "./code.ts";
+import {
+  type AdoInstruction,
+  type ControlFlowGraph,
+  failTest,
+  partsOfTerm,
+  type Term,
+  termsOf,
+} from "./control-flow-graph.ts";
 
 /** Whether the state that some pull of `code` shows outlasts the step, or is handed on; `isAsked` says of which pulls. */
-export function keepsPulled(code: Code, isAsked: (pull: Operation) => boolean): boolean {
+export function keepsPulledState(
+  code: ControlFlowGraph,
+  isAsked: (pull: AdoInstruction) => boolean,
+): boolean {
   return code.instructions.some(
     (instruction, at) =>
       instruction.kind === "pull" &&
@@ -14,7 +24,7 @@ export function keepsPulled(code: Code, isAsked: (pull: Operation) => boolean): 
 }
 
 /** Whether the state in `slot` may be kept from the instruction at `at` on. */
-function isKept(code: Code, at: number, slot: number, seen: Set<number>): boolean {
+function isKept(code: ControlFlowGraph, at: number, slot: number, seen: Set<number>): boolean {
   const instruction = code.instructions[at];
   if (instruction === undefined || seen.has(at)) return false;
   seen.add(at);

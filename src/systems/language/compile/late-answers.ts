@@ -8,7 +8,13 @@
  * behind an operation only towards failing: where the claim fails with the old value, it then fails with the new one.
  */
 
-import { type Code, isOperation, partsOfTerm, successorsOf, type Term } from "./code.ts";
+import {
+  type ControlFlowGraph,
+  isOperation,
+  partsOfTerm,
+  successorsOf,
+  type Term,
+} from "./control-flow-graph.ts";
 
 /** What a way to fail reads of a client, or of the objects. */
 interface Reading {
@@ -26,7 +32,7 @@ type Changes = ReadonlyMap<Reading["variable"], ReadonlySet<boolean | "other">>;
 export function toleratesLateAnswers(
   predicate: Term,
   failsWith: boolean,
-  procedures: Iterable<Code>,
+  procedures: Iterable<ControlFlowGraph>,
 ): boolean {
   const changes = changesBehindOperations(procedures);
   return waysToBe(failsWith, predicate).every((way) => isSafe(way, changes));
@@ -96,7 +102,7 @@ function clientOf(client: Term, ranging: ReadonlySet<number>): Reading["of"] {
   return client.kind === "slot" && !ranging.has(client.slot) ? `client ${client.slot}` : "several clients";
 }
 
-function changesBehindOperations(procedures: Iterable<Code>): Changes {
+function changesBehindOperations(procedures: Iterable<ControlFlowGraph>): Changes {
   const changes = new Map<Reading["variable"], Set<boolean | "other">>([["idle", new Set([true])]]);
   const note = (slot: number, value: boolean | "other"): void =>
     void changes.set(slot, new Set([...(changes.get(slot) ?? []), value]));

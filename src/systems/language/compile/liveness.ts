@@ -1,13 +1,20 @@
 /** Live-variable analysis over control-flow graphs. */
 
-import { type Instruction, isOperation, partsOfTerm, successorsOf, type Term, termsOf } from "./code.ts";
+import {
+  type Instruction,
+  isOperation,
+  partsOfTerm,
+  successorsOf,
+  type Term,
+  termsOf,
+} from "./control-flow-graph.ts";
 
 /**
  * Fills in the `live` slots of each operation: those that may be read before they are set again, its own operands included. The
  * owner's slots are always live, and not listed. The interpreter unsets dead locals, so that clients which differ only in those are
  * in the same state.
  */
-export function withLiveness(instructions: readonly Instruction[], owned: number): Instruction[] {
+export function annotateLiveSlots(instructions: readonly Instruction[], owned: number): Instruction[] {
   const liveBefore = liveSlots(instructions);
   return instructions.map((instruction, at) => {
     if (!isOperation(instruction)) return instruction;

@@ -2,10 +2,16 @@
 
 import type { Expression, Procedure, Span, Statement } from "../syntax/ast.ts";
 import { assignedNames } from "../syntax/visit.ts";
-import type { PathStep, Term } from "./code.ts";
-import { keep, lowerAll, lowerCall, lowerExpression, runsProcedure } from "./lower-expression.ts";
+import type { PathStep, Term } from "./control-flow-graph.ts";
+import {
+  lowerAll,
+  lowerCall,
+  lowerExpression,
+  runsProcedure,
+  storeInHiddenLocal,
+} from "./lower-expression.ts";
 import { EFFECT, type Lowering } from "./lowering.ts";
-import { aborted, fail, nothingValue, unset } from "./values.ts";
+import { abortedValue, failValue, nothingValue, unsetValue } from "./values.ts";
 
 /**
  * Lowers a body whose parameters are already in `lowering.locals`. Locals begin without a value. An inlined procedure (`isInner`)
@@ -16,7 +22,7 @@ export function expandBody(lowering: Lowering, procedure: Procedure, isInner = f
     if (lowering.locals.has(name.text) || isTaken(lowering, name.text)) continue;
     const slot = lowering.slot(name.text);
     lowering.locals.set(name.text, slot);
-    if (isInner) lowering.set(slot, { kind: "literal", value: unset, span: name.span }, name.span);
+    if (isInner) lowering.set(slot, { kind: "literal", value: unsetValue, span: name.span }, name.span);
   }
   lowerStatements(lowering, procedure.body);
 }
@@ -56,7 +62,7 @@ function lowerStatement(lowering: Lowering, statement: Statement): void {
       else {
         const term = lowerExpression(lowering, statement.expression);
         // The value of `the(x);` is unused, but it must be evaluated, because it is an error if `x` is None.
-        if (term.kind === "apply") keep(lowering, term);
+        if (term.kind === "apply") storeInHiddenLocal(lowering, term);
       }
       break;
     case "if":
@@ -86,12 +92,12 @@ function lowerStatement(lowering: Lowering, statement: Statement): void {
     case "abort": {
       // Unlike `return`, `abort` also leaves the procedures into which this one is inlined.
       const { span } = statement;
-      lowering.emit({ kind: "return", value: { kind: "literal", value: aborted, span }, span });
+      lowering.emit({ kind: "return", value: { kind: "literal", value: abortedValue, span }, span });
       break;
     }
     case "assert": {
       const { condition, span } = statement;
-      keep(lowering, {
+      storeInHiddenLocal(lowering, {
         kind: "apply",
         builtIn: "assert",
         argument: lowerExpression(lowering, condition),
@@ -132,7 +138,7 @@ function lowerPlace(
       return { slot, path: [...path, { kind: "component", index: target.key.value }] };
     }
     const key = lowerExpression(lowering, target.key);
-    const kept = keepsKeys && key.kind !== "literal" ? keep(lowering, key) : key;
+    const kept = keepsKeys && key.kind !== "literal" ? storeInHiddenLocal(lowering, key) : key;
     return { slot, path: [...path, { kind: "entry", key: kept, absent: lowering.absentOf(type) }] };
   }
   const place = lowerExpression(lowering, target);
@@ -167,7 +173,7 @@ function lowerWhile(lowering: Lowering, statement: Statement & { kind: "while" }
 function lowerRange(lowering: Lowering, statement: Statement & { kind: "for-range" }): void {
   const { span } = statement.variable;
   const [from, to] = lowerAll(lowering, [statement.from, statement.to]);
-  const limit = to!.kind === "literal" ? to! : keep(lowering, to!);
+  const limit = to!.kind === "literal" ? to! : storeInHiddenLocal(lowering, to!);
   const { slot } = lowerPlace(lowering, nameExpression(statement.variable));
   lowering.set(slot, from!, span);
   const end = emitCountingLoop(lowering, slot, limit, span, () => lowerLoopBody(lowering, statement.body));
@@ -180,7 +186,7 @@ function lowerRange(lowering: Lowering, statement: Statement & { kind: "for-rang
 function lowerEach(lowering: Lowering, statement: Statement & { kind: "for-each" }): void {
   const { span } = statement.variable;
   const lowered = lowerExpression(lowering, statement.list);
-  const list = isConstant(lowered) ? lowered : keep(lowering, lowered);
+  const list = isConstant(lowered) ? lowered : storeInHiddenLocal(lowering, lowered);
   const position = lowering.slot("#position");
   lowering.set(position, { kind: "literal", value: 0, span }, span);
   const length: Term =
@@ -230,7 +236,7 @@ function lowerLoopBody(lowering: Lowering, body: readonly Statement[]) {
 /** `return;` in a procedure gives the call up and answers FAIL; in a method it answers nothing. */
 function lowerReturn(lowering: Lowering, statement: Statement & { kind: "return" }): void {
   const { span } = statement;
-  const gaveUp = lowering.owner.place === "procedure" ? fail : nothingValue;
+  const gaveUp = lowering.owner.place === "procedure" ? failValue : nothingValue;
   const value: Term =
     statement.value === undefined
       ? { kind: "literal", value: gaveUp, span }

@@ -3,10 +3,10 @@
 import type { Expression, OperationCall, Procedure, Span } from "../syntax/ast.ts";
 import { assignedNames, expressionsIn } from "../syntax/visit.ts";
 import { emitCall } from "./calling-forms.ts";
-import type { Origin, Term } from "./code.ts";
+import type { LiteralOrigin, Term } from "./control-flow-graph.ts";
 import { lowerGhost, lowerGhostDomain } from "./lower-ghost.ts";
 import type { Lowering } from "./lowering.ts";
-import { fail, nothingValue } from "./values.ts";
+import { failValue, nothingValue } from "./values.ts";
 
 /** The term that answers what `expression` does. Operations and procedures inside it are emitted first, in the order of
  *  the text; what they answer waits in hidden locals. */
@@ -22,7 +22,7 @@ export function lowerExpression(lowering: Lowering, expression: Expression): Ter
     case "none":
       return { kind: "literal", value: null, span };
     case "fail":
-      return { kind: "literal", value: fail, span };
+      return { kind: "literal", value: failValue, span };
     case "me":
     case "request":
       return { kind: expression.kind, span };
@@ -63,12 +63,12 @@ export function lowerAll(lowering: Lowering, expressions: readonly Expression[],
     const term = lowerExpression(lowering, expression);
     if (areHanded && expression.kind === "name") return term;
     const isSafe = term.kind === "literal" || !runsProcedure(lowering, expressions.slice(i + 1));
-    return isSafe ? term : keep(lowering, term);
+    return isSafe ? term : storeInHiddenLocal(lowering, term);
   });
 }
 
 /** The value of `term` at this point, in a hidden local. */
-export function keep(lowering: Lowering, term: Term): Term {
+export function storeInHiddenLocal(lowering: Lowering, term: Term): Term {
   const slot = lowering.slot("#value");
   lowering.set(slot, term, term.span);
   return lowering.term(slot, term.span);
@@ -104,7 +104,10 @@ function lowerName(lowering: Lowering, name: Expression & { kind: "name" }): Ter
 }
 
 /** The number of the object that `name` means. The checker has refused members that a family lacks. */
-function objectNumber(lowering: Lowering, name: string): { value: number; origin: Origin } | undefined {
+function objectNumber(
+  lowering: Lowering,
+  name: string,
+): { value: number; origin: LiteralOrigin } | undefined {
   const { owner } = lowering;
   const cut = name.lastIndexOf("_");
   const [stem, index] = [name.slice(0, Math.max(0, cut)), name.slice(cut + 1)];
@@ -273,7 +276,7 @@ function lowerApply(lowering: Lowering, apply: Expression & { kind: "apply" }): 
     const isObject = lowering.typeOf(apply.arguments[i]!).kind === "object";
     if (isObject && !isVariable && !assigned.has(text)) handed.set(text, argument);
     else {
-      const place = isVariable ? argument : keep(lowering, argument);
+      const place = isVariable ? argument : storeInHiddenLocal(lowering, argument);
       parameters.set(text, (place as Term & { kind: "slot" }).slot);
     }
   });

@@ -1,7 +1,7 @@
 /** Lowers the expressions that the type checker has marked as ghosts (`types/ghosts.ts`). */
 
 import type { Expression } from "../syntax/ast.ts";
-import type { Ghost, GhostDomain, Term } from "./code.ts";
+import type { Ghost, GhostDomain, Term } from "./control-flow-graph.ts";
 
 export function lowerGhost(ghost: Expression, lower: (part: Expression) => Term): Term {
   const { span } = ghost;

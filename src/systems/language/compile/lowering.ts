@@ -3,14 +3,21 @@
 import type { Expression, Procedure, Span } from "../syntax/ast.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
-import type { Code, Instruction, Operation, PathStep, ProofNotes, Term } from "./code.ts";
-import { type CountedLoop, withKnownEnds } from "./counted-loops.ts";
+import type {
+  AdoInstruction,
+  ControlFlowGraph,
+  Instruction,
+  PathStep,
+  ProofNotes,
+  Term,
+} from "./control-flow-graph.ts";
+import { type CountedLoop, skipKnownLoopTests } from "./counted-loops.ts";
 import { absentEntry } from "./defaults.ts";
-import { withLiveness } from "./liveness.ts";
+import { annotateLiveSlots } from "./liveness.ts";
 import type { Value } from "./values.ts";
 
 /** The context in which a body is compiled: one use of its owner, with known constants. */
-export interface Owner {
+export interface OwnerContext {
   readonly typed: TypedProgram;
   /** The type arguments, if the owner is an ADO. */
   readonly substitution: ReadonlyMap<string, Type>;
@@ -42,7 +49,7 @@ type ExpandBody = (lowering: Lowering, procedure: Procedure, isInner: boolean) =
 
 /** One body being compiled: its slots, its instructions so far, and what names mean at this point. */
 export class Lowering {
-  readonly owner: Owner;
+  readonly owner: OwnerContext;
   readonly #expandBody: ExpandBody;
   readonly #slots: string[];
   readonly #instructions: Instruction[] = [];
@@ -61,7 +68,7 @@ export class Lowering {
   /** Where `return` of an expanded procedure leaves its answer and its jump; absent in the outermost. */
   expansion: { readonly result: number; readonly returns: number[] } | undefined;
 
-  constructor(owner: Owner, expandBody: ExpandBody) {
+  constructor(owner: OwnerContext, expandBody: ExpandBody) {
     this.owner = owner;
     this.#expandBody = expandBody;
     this.#slots = [...owner.owned];
@@ -102,9 +109,11 @@ export class Lowering {
 
   /** An operation; its live slots are filled in by `code`. */
   operation(
-    operation: { [K in Operation["kind"]]: Omit<Operation & { kind: K }, "live"> }[Operation["kind"]],
+    operation: {
+      [K in AdoInstruction["kind"]]: Omit<AdoInstruction & { kind: K }, "live">;
+    }[AdoInstruction["kind"]],
   ): void {
-    this.emit({ ...operation, live: [] } as Operation);
+    this.emit({ ...operation, live: [] } as AdoInstruction);
   }
 
   /** A branch or jump whose target is not known yet. */
@@ -142,15 +151,15 @@ export class Lowering {
     return absentEntry(this.owner.typed, type.kind === "map" ? type.value : type);
   }
 
-  code(name: string): Code {
+  code(name: string): ControlFlowGraph {
     const { isForProof, owned } = this.owner;
-    const instructions = withKnownEnds(this.#instructions, isForProof ? [] : this.counted);
+    const instructions = skipKnownLoopTests(this.#instructions, isForProof ? [] : this.counted);
     return {
       name,
       slots: this.#slots,
       owned: owned.length,
       parameters: this.#parameters,
-      instructions: withLiveness(instructions, owned.length),
+      instructions: annotateLiveSlots(instructions, owned.length),
       ...(isForProof && { notes: this.notes }),
     };
   }

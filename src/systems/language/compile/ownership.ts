@@ -1,24 +1,31 @@
 /** A dataflow analysis of how a client may use each object before its next pull. */
 
-import { type Code, failTest, type Instruction, isOperation, type Operation, successorsOf } from "./code.ts";
+import {
+  type AdoInstruction,
+  type ControlFlowGraph,
+  failTest,
+  type Instruction,
+  isOperation,
+  successorsOf,
+} from "./control-flow-graph.ts";
 import { beginCall } from "./run-procedure.ts";
-import { unset, type Value } from "./values.ts";
+import { unsetValue, type Value } from "./values.ts";
 
 /** How a client at some point of a procedure may still use an object before its next pull. */
-export interface Use {
+export interface ObjectUse {
   readonly mayInvoke: boolean;
   readonly mayPush: boolean;
   /** Whether it may end the call without having pulled the object. */
   readonly mayEnd: boolean;
 }
 
-const unused: Use = { mayInvoke: false, mayPush: false, mayEnd: false };
+const unused: ObjectUse = { mayInvoke: false, mayPush: false, mayEnd: false };
 
 /** By instruction, then by object: the use of the object from there on. Follows both answers of a pull, where the
  *  program looks at them at once; elsewhere it errs on the side of more use. */
-export function usesOf(code: Code, objects: number): readonly (readonly Use[])[] {
-  const none = new Array<Use>(objects).fill(unused);
-  const uses: (readonly Use[])[] = code.instructions.map(() => none);
+export function objectUsesOf(code: ControlFlowGraph, objects: number): readonly (readonly ObjectUse[])[] {
+  const none = new Array<ObjectUse>(objects).fill(unused);
+  const uses: (readonly ObjectUse[])[] = code.instructions.map(() => none);
   let isGrowing = true;
   while (isGrowing) {
     isGrowing = false;
@@ -34,11 +41,11 @@ export function usesOf(code: Code, objects: number): readonly (readonly Use[])[]
 }
 
 /** The use of an object before `first`, where what follows the end of the call uses it as `later`. */
-export function useInSequence(first: Use, later: Use): Use {
-  return first.mayEnd ? union({ ...first, mayEnd: false }, later) : first;
+export function useInSequence(first: ObjectUse, later: ObjectUse): ObjectUse {
+  return first.mayEnd ? unionOfUses({ ...first, mayEnd: false }, later) : first;
 }
 
-export const union = (a: Use, b: Use): Use => ({
+export const unionOfUses = (a: ObjectUse, b: ObjectUse): ObjectUse => ({
   mayInvoke: a.mayInvoke || b.mayInvoke,
   mayPush: a.mayPush || b.mayPush,
   mayEnd: a.mayEnd || b.mayEnd,
@@ -47,12 +54,13 @@ export const union = (a: Use, b: Use): Use => ({
 function useBefore(
   instructions: readonly Instruction[],
   at: number,
-  uses: readonly (readonly Use[])[],
-  none: readonly Use[],
-): readonly Use[] {
+  uses: readonly (readonly ObjectUse[])[],
+  none: readonly ObjectUse[],
+): readonly ObjectUse[] {
   const instruction = instructions[at]!;
-  const after = (position: number): readonly Use[] => uses[position] ?? none;
-  const either = (a: readonly Use[], b: readonly Use[]) => a.map((use, object) => union(use, b[object]!));
+  const after = (position: number): readonly ObjectUse[] => uses[position] ?? none;
+  const either = (a: readonly ObjectUse[], b: readonly ObjectUse[]) =>
+    a.map((use, object) => unionOfUses(use, b[object]!));
   switch (instruction.kind) {
     case "set":
     case "jump":
@@ -79,7 +87,7 @@ function useBefore(
 }
 
 /** Whether an operation is on the object. */
-function means({ object }: Operation, number: number): "only" | "perhaps" | "not" {
+function means({ object }: AdoInstruction, number: number): "only" | "perhaps" | "not" {
   if (object.kind !== "literal") return "perhaps";
   return object.value === number ? "only" : "not";
 }
@@ -88,7 +96,7 @@ function means({ object }: Operation, number: number): "only" | "perhaps" | "not
 function answersOf(
   instructions: readonly Instruction[],
   at: number,
-  { result }: Operation,
+  { result }: AdoInstruction,
 ): { succeeded: number; failed: number } {
   const next = instructions[at + 1];
   const test = next?.kind === "branch" ? failTest(next.condition, result) : undefined;
@@ -98,14 +106,14 @@ function answersOf(
 }
 
 /** Whether a call with these arguments may end before its first operation. */
-export function mayEndAtOnce(code: Code, given: readonly Value[], me: number): boolean {
-  const variables = new Array<Value>(code.owned).fill(unset);
+export function mayEndAtOnce(code: ControlFlowGraph, given: readonly Value[], me: number): boolean {
+  const variables = new Array<Value>(code.owned).fill(unsetValue);
   const rest = beginCall(code, variables, given, { me });
   // Code that fails here reads a variable, so it may do something else each time.
   return rest.kind === "returned" || (rest.kind === "fault" && canReachReturn(code, 0, new Set()));
 }
 
-function canReachReturn(code: Code, at: number, seen: Set<number>): boolean {
+function canReachReturn(code: ControlFlowGraph, at: number, seen: Set<number>): boolean {
   const instruction = code.instructions[at]!;
   if (seen.has(at)) return false;
   seen.add(at);

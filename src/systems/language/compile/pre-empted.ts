@@ -3,9 +3,16 @@
  * pulls again. The analysis follows its code as long as known answers decide each branch.
  */
 
-import { type Code, failTest, isOperation, type Operation, successorsOf, type Term } from "./code.ts";
+import {
+  type AdoInstruction,
+  type ControlFlowGraph,
+  failTest,
+  isOperation,
+  successorsOf,
+  type Term,
+} from "./control-flow-graph.ts";
 import { liveSlots } from "./liveness.ts";
-import { type Use, usesOf } from "./ownership.ts";
+import { type ObjectUse, objectUsesOf } from "./ownership.ts";
 import { isAborted, isFail } from "./values.ts";
 
 /** The abstract value of a slot that a path has set: a literal, FAIL, an abort, anything but FAIL (`succeeded`), or unknown. */
@@ -30,9 +37,9 @@ const MAX_STEPS = 1000;
  * pull is invisible if the path after it loops for ever, or joins the path after a failed pull. Two paths join at an instruction if
  * each slot that they have set is equal in both, or dead.
  */
-export function hidesLatePulls(procedures: Iterable<Code>, objects: number): boolean {
+export function hidesLatePulls(procedures: Iterable<ControlFlowGraph>, objects: number): boolean {
   return [...procedures].every((code) => {
-    const uses = usesOf(code, objects);
+    const uses = objectUsesOf(code, objects);
     const live = liveSlots(code.instructions);
     return (
       uses[0]!.every(isUnused) &&
@@ -47,7 +54,7 @@ export function hidesLatePulls(procedures: Iterable<Code>, objects: number): boo
  * it was pre-empted. This does not hold after a failed push: if failures are counted, the pre-emption may be the only possible
  * cause of that failure.
  */
-export function hidesLateInvocations(procedures: Iterable<Code>): boolean {
+export function hidesLateInvocations(procedures: Iterable<ControlFlowGraph>): boolean {
   return [...procedures].every((code) => {
     if (operationsFrom(code, 0).some(({ kind }) => kind === "invoke")) return false;
     const live = liveSlots(code.instructions);
@@ -66,16 +73,16 @@ export function hidesLateInvocations(procedures: Iterable<Code>): boolean {
 }
 
 /** Whether the next operation may be an invocation if this one fails. */
-function invokesAfterFailure(code: Code, at: number, { result }: Operation): boolean {
+function invokesAfterFailure(code: ControlFlowGraph, at: number, { result }: AdoInstruction): boolean {
   const way = followPath(code, { at, set: new Map([[result, "failed"]]) });
   return way !== "round" && operationsFrom(code, way.at(-1)!.at).some(({ kind }) => kind === "invoke");
 }
 
 /** Whether an invocation's answer has no effect, given that all later pushes fail. */
 function isAnswerIgnored(
-  code: Code,
+  code: ControlFlowGraph,
   at: number,
-  { result }: Operation,
+  { result }: AdoInstruction,
   object: number,
   live: readonly ReadonlySet<number>[],
 ): boolean {
@@ -87,9 +94,9 @@ function isAnswerIgnored(
 }
 
 /** The operations that control may come to next. */
-function operationsFrom(code: Code, start: number): Operation[] {
+function operationsFrom(code: ControlFlowGraph, start: number): AdoInstruction[] {
   const seen = new Set<number>();
-  const found: Operation[] = [];
+  const found: AdoInstruction[] = [];
   const visit = (at: number): void => {
     if (seen.has(at)) return;
     seen.add(at);
@@ -101,13 +108,13 @@ function operationsFrom(code: Code, start: number): Operation[] {
   return found;
 }
 
-const isUnused = ({ mayInvoke, mayPush }: Use): boolean => !(mayInvoke || mayPush);
+const isUnused = ({ mayInvoke, mayPush }: ObjectUse): boolean => !(mayInvoke || mayPush);
 
 function isLatePullHidden(
-  code: Code,
+  code: ControlFlowGraph,
   at: number,
-  pull: Operation,
-  uses: readonly (readonly Use[])[],
+  pull: AdoInstruction,
+  uses: readonly (readonly ObjectUse[])[],
   live: readonly ReadonlySet<number>[],
 ): boolean {
   if (pull.object.kind !== "literal") return false;
@@ -130,7 +137,7 @@ function isLatePullHidden(
 }
 
 /** The result of the call, if this point is a `return` of a known value. */
-function answerAt(code: Code, { at, set }: PathPoint): Known | undefined {
+function answerAt(code: ControlFlowGraph, { at, set }: PathPoint): Known | undefined {
   const instruction = code.instructions[at]!;
   if (instruction.kind !== "return") return undefined;
   const known = abstractValueOf(instruction.value, set);
@@ -141,7 +148,11 @@ function answerAt(code: Code, { at, set }: PathPoint): Known | undefined {
  * The path from `start` for as long as the known values decide it, or "round" if it runs into a cycle. With an `object`, the path
  * also goes past invocations on that object and past its pushes, which fail.
  */
-function followPath(code: Code, start: PathPoint, object?: number): readonly PathPoint[] | "round" {
+function followPath(
+  code: ControlFlowGraph,
+  start: PathPoint,
+  object?: number,
+): readonly PathPoint[] | "round" {
   const way: PathPoint[] = [];
   const seen = new Set<string>();
   for (
@@ -158,7 +169,11 @@ function followPath(code: Code, start: PathPoint, object?: number): readonly Pat
   return way;
 }
 
-function nextPoint(code: Code, { at, set }: PathPoint, object: number | undefined): PathPoint | undefined {
+function nextPoint(
+  code: ControlFlowGraph,
+  { at, set }: PathPoint,
+  object: number | undefined,
+): PathPoint | undefined {
   const instruction = code.instructions[at]!;
   const advanceSetting = (slot: number, known: Known) => ({
     at: at + 1,
@@ -190,10 +205,11 @@ function nextPoint(code: Code, { at, set }: PathPoint, object: number | undefine
   }
 }
 
-const isOnObject = ({ object }: Operation, number: number): boolean =>
+const isOnObject = ({ object }: AdoInstruction, number: number): boolean =>
   object.kind === "literal" && object.value === number;
 
-const setsClientVariable = ({ owned }: Code, { result }: Operation): boolean => result >= 0 && result < owned;
+const setsClientVariable = ({ owned }: ControlFlowGraph, { result }: AdoInstruction): boolean =>
+  result >= 0 && result < owned;
 
 function abstractValueOf(value: Term, set: Slots): Known {
   if (value.kind === "slot") return set.get(value.slot) ?? "unknown";

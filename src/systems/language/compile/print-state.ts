@@ -1,6 +1,6 @@
 /** Formats the states of objects for traces. */
 
-import { ANY_TIMES, type Condensed, ownerOf } from "../../../specifications/ado/condensed.ts";
+import { type CondensedObject, latestOwner, UNLIMITED_TIMES } from "../../../specifications/ado/condensed.ts";
 import { printValue, type Value } from "./values.ts";
 
 /** `owner = Some(1), vote = YES` */
@@ -9,13 +9,13 @@ export function printState(fields: readonly string[], state: readonly Value[]): 
 }
 
 /** The object as a trace shows it: its committed state, the number of uncommitted methods, its owner, and the times left. */
-export function printObject(fields: readonly string[], object: Condensed): string {
+export function printObject(fields: readonly string[], object: CondensedObject): string {
   const { committed, ado, left } = object;
-  const owner = ownerOf(object);
+  const owner = latestOwner(object);
   return [
     printState(fields, committed as readonly Value[]),
     ...(ado.tree.length > 0 ? [`${ado.tree.length} uncommitted`] : []),
     ...(owner > 0 ? [`owned by c${owner}`] : []),
-    ...(left === ANY_TIMES ? [] : [left === 1 ? "1 time left" : `${left} times left`]),
+    ...(left === UNLIMITED_TIMES ? [] : [left === 1 ? "1 time left" : `${left} times left`]),
   ].join("; ");
 }

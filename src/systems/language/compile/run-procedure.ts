@@ -1,19 +1,19 @@
 /** Interprets compiled code: procedures from one operation to the next, methods to their end. */
 
 import type { Span } from "../syntax/ast.ts";
-import type { Code, Operation } from "./code.ts";
+import type { AdoInstruction, ControlFlowGraph } from "./control-flow-graph.ts";
 import {
   type EvaluationContext,
   EvaluationError,
-  evaluate,
   evaluatePlain,
+  evaluateTerm,
   evaluateTruth,
   replacePart,
 } from "./evaluate.ts";
-import { nothingValue, unset, type Value } from "./values.ts";
+import { nothingValue, unsetValue, type Value } from "./values.ts";
 
 /** A run-time error of the program, unrelated to the faults of a model. `errorAt` shows it with its place in the source. */
-export interface Fault {
+export interface RuntimeError {
   readonly kind: "fault";
   readonly message: string;
   readonly hint?: string;
@@ -21,15 +21,15 @@ export interface Fault {
 }
 
 /** Where the interpreter has stopped in a procedure: before an operation, after the return, or at an error. */
-export type Rest =
+export type StopPoint =
   /** `at` is the position of the operation to be done next; dead locals of the frame are unset. */
   | { readonly kind: "waiting"; readonly at: number; readonly frame: readonly Value[] }
   /** `owned` is what is left of the frame: the client's variables. */
   | { readonly kind: "returned"; readonly value: Value; readonly owned: readonly Value[] }
-  | Fault;
+  | RuntimeError;
 
 /** An operation with its operands evaluated. */
-export type Request =
+export type OperationRequest =
   | { readonly kind: "pull" | "push"; readonly object: number }
   | {
       readonly kind: "invoke";
@@ -44,24 +44,24 @@ export const MAX_INSTRUCTIONS = 10_000;
 
 /** Begins a call of a procedure: from its first instruction to its first operation. `owned` are the client's variables. */
 export function beginCall(
-  code: Code,
+  code: ControlFlowGraph,
   owned: readonly Value[],
   parameters: readonly Value[],
   surroundings: EvaluationContext,
-): Rest {
+): StopPoint {
   const locals = code.slots.length - owned.length - parameters.length;
-  const frame = [...owned, ...parameters, ...new Array<Value>(locals).fill(unset)];
+  const frame = [...owned, ...parameters, ...new Array<Value>(locals).fill(unsetValue)];
   return catchFault(() => runFrom(code, 0, frame, surroundings));
 }
 
 /** Goes on from the operation at `rest`, which answered `answer`, to the next operation or the end. */
-export function resume(
-  code: Code,
-  rest: Rest & { kind: "waiting" },
+export function resumeCall(
+  code: ControlFlowGraph,
+  rest: StopPoint & { kind: "waiting" },
   answer: Value,
   surroundings: EvaluationContext,
-): Rest {
-  const operation = code.instructions[rest.at] as Operation;
+): StopPoint {
+  const operation = code.instructions[rest.at] as AdoInstruction;
   const frame = [...rest.frame];
   if (operation.result >= 0) frame[operation.result] = answer;
   return catchFault(() => runFrom(code, rest.at + 1, frame, surroundings));
@@ -69,13 +69,13 @@ export function resume(
 
 /** The operation that a client waiting at `rest` does next, with its operands evaluated. */
 export function requestAt(
-  code: Code,
-  rest: Rest & { kind: "waiting" },
+  code: ControlFlowGraph,
+  rest: StopPoint & { kind: "waiting" },
   surroundings: EvaluationContext,
-): Request | Fault {
-  const operation = code.instructions[rest.at] as Operation;
+): OperationRequest | RuntimeError {
+  const operation = code.instructions[rest.at] as AdoInstruction;
   return catchFault(() => {
-    const object = evaluate(operation.object, rest.frame, surroundings) as number;
+    const object = evaluateTerm(operation.object, rest.frame, surroundings) as number;
     if (operation.kind !== "invoke") return { kind: operation.kind, object };
     return {
       kind: "invoke",
@@ -84,18 +84,18 @@ export function requestAt(
       arguments: operation.arguments.map((argument) => evaluatePlain(argument, rest.frame, surroundings)),
       ...(operation.request === undefined
         ? {}
-        : { request: evaluate(operation.request, rest.frame, surroundings) }),
+        : { request: evaluateTerm(operation.request, rest.frame, surroundings) }),
     };
   });
 }
 
 /** Runs a method on the state of its object: the new state and the answer. Deterministic. */
 export function runMethod(
-  code: Code,
+  code: ControlFlowGraph,
   state: readonly Value[],
   parameters: readonly Value[],
   surroundings: EvaluationContext,
-): { readonly kind: "done"; readonly state: readonly Value[]; readonly answer: Value } | Fault {
+): { readonly kind: "done"; readonly state: readonly Value[]; readonly answer: Value } | RuntimeError {
   const rest = beginCall(code, state, parameters, surroundings);
   if (rest.kind === "returned") return { kind: "done", state: rest.owned, answer: rest.value };
   if (rest.kind === "fault") return rest;
@@ -104,26 +104,26 @@ export function runMethod(
 
 /** Runs the method that a client's `request` asks for. */
 export function runRequest(
-  { methods }: { readonly methods: ReadonlyMap<string, Code> },
+  { methods }: { readonly methods: ReadonlyMap<string, ControlFlowGraph> },
   state: readonly Value[],
   me: number,
-  request: Request & { readonly kind: "invoke" },
+  request: OperationRequest & { readonly kind: "invoke" },
 ): ReturnType<typeof runMethod> {
   const surroundings = { me, ...(request.request !== undefined && { request: request.request }) };
   return runMethod(methods.get(request.method)!, state, request.arguments, surroundings);
 }
 
 /** A method that a client has invoked. */
-export interface Invoked {
+export interface InvokedMethod {
   readonly me: number;
-  readonly request: Request & { readonly kind: "invoke" };
+  readonly request: OperationRequest & { readonly kind: "invoke" };
 }
 
 /** Runs the methods of `log` in order from the state `first`. Returns the final state and the answer of the last method. */
 export function runRequests(
-  type: { readonly methods: ReadonlyMap<string, Code> },
+  type: { readonly methods: ReadonlyMap<string, ControlFlowGraph> },
   first: readonly Value[],
-  log: Iterable<Invoked>,
+  log: Iterable<InvokedMethod>,
 ): ReturnType<typeof runMethod> {
   let done: ReturnType<typeof runMethod> = { kind: "done", state: first, answer: nothingValue };
   for (const { me, request } of log) {
@@ -134,7 +134,7 @@ export function runRequests(
 }
 
 /** Turns an evaluation error into a fault. */
-function catchFault<R>(run: () => R): R | Fault {
+function catchFault<R>(run: () => R): R | RuntimeError {
   try {
     return run();
   } catch (error) {
@@ -145,15 +145,24 @@ function catchFault<R>(run: () => R): R | Fault {
 }
 
 /** Runs up to the next operation; `frame` is changed in place. */
-function runFrom(code: Code, from: number, frame: Value[], surroundings: EvaluationContext): Rest {
+function runFrom(
+  code: ControlFlowGraph,
+  from: number,
+  frame: Value[],
+  surroundings: EvaluationContext,
+): StopPoint {
   let at = from;
   for (let count = 0; count < MAX_INSTRUCTIONS; count++) {
     const instruction = code.instructions[at]!;
     switch (instruction.kind) {
       case "set": {
         const { slot, path, span } = instruction;
-        const keyOf = (term: Parameters<typeof evaluate>[0]) => evaluatePlain(term, frame, surroundings);
-        const value = (path.length > 0 ? evaluatePlain : evaluate)(instruction.value, frame, surroundings);
+        const keyOf = (term: Parameters<typeof evaluateTerm>[0]) => evaluatePlain(term, frame, surroundings);
+        const value = (path.length > 0 ? evaluatePlain : evaluateTerm)(
+          instruction.value,
+          frame,
+          surroundings,
+        );
         frame[slot] = path.length === 0 ? value : replacePart(frame[slot]!, path, value, span, keyOf);
         at++;
         break;
@@ -165,7 +174,7 @@ function runFrom(code: Code, from: number, frame: Value[], surroundings: Evaluat
         at = instruction.to;
         break;
       case "return": {
-        const value = evaluate(instruction.value, frame, surroundings);
+        const value = evaluateTerm(instruction.value, frame, surroundings);
         return { kind: "returned", value, owned: frame.slice(0, code.owned) };
       }
       default: {
@@ -173,7 +182,7 @@ function runFrom(code: Code, from: number, frame: Value[], surroundings: Evaluat
         return {
           kind: "waiting",
           at,
-          frame: frame.map((value, slot) => (slot < code.owned || live.has(slot) ? value : unset)),
+          frame: frame.map((value, slot) => (slot < code.owned || live.has(slot) ? value : unsetValue)),
         };
       }
     }
@@ -186,7 +195,7 @@ function runFrom(code: Code, from: number, frame: Value[], surroundings: Evaluat
 }
 
 /** The place in the source of the instruction at `at`, or of the next one that has one. */
-export function spanNear(code: Code, at: number): Span {
+export function spanNear(code: ControlFlowGraph, at: number): Span {
   const instruction = code.instructions.slice(at).find((candidate) => candidate.kind !== "jump");
   return instruction !== undefined && "span" in instruction
     ? instruction.span

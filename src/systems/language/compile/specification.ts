@@ -6,7 +6,7 @@ import {
   type Value as HistoryValue,
 } from "../../../specifications/history/operations/value.ts";
 import { errorAt, formatError, ProgramError } from "../syntax/errors.ts";
-import { type Code, partsOfTerm, type Term, termsOf } from "./code.ts";
+import { type ControlFlowGraph, partsOfTerm, type Term, termsOf } from "./control-flow-graph.ts";
 import type { CompiledAdo } from "./flow.ts";
 import { printState } from "./print-state.ts";
 import { runMethod } from "./run-procedure.ts";
@@ -65,11 +65,11 @@ export const argumentsIn = (args: readonly HistoryValue[]): readonly Value[] =>
   args.slice(2) as unknown as readonly Value[];
 
 /** Whether some instruction may assign to a field of the object. */
-export function writesFields({ instructions, owned }: Code): boolean {
+export function writesFields({ instructions, owned }: ControlFlowGraph): boolean {
   return instructions.some((instruction) => instruction.kind === "set" && instruction.slot < owned);
 }
 
-function readsTerm({ instructions }: Code, kind: "me" | "request"): boolean {
+function readsTerm({ instructions }: ControlFlowGraph, kind: "me" | "request"): boolean {
   const isIn = (term: Term): boolean => term.kind === kind || partsOfTerm(term).some(isIn);
   return instructions.some((instruction) => termsOf(instruction).some(isIn));
 }

@@ -8,7 +8,7 @@ export type Value = number | boolean | string | null | readonly Value[] | Tagged
 type Tagged =
   | { readonly kind: "some"; readonly value: Value }
   | MapValue
-  | RecordValue
+  | RecordOfValues
   | { readonly kind: "member"; readonly name: string }
   | { readonly kind: "fail"; readonly isAborted?: true }
   | { readonly kind: "unset" };
@@ -20,16 +20,16 @@ export interface MapValue {
 }
 
 /** Fields in the order of their declaration. */
-export interface RecordValue {
+export interface RecordOfValues {
   readonly kind: "record";
   readonly name: string;
   readonly fields: Readonly<Record<string, Value>>;
 }
 
-export const fail: Value = Object.freeze({ kind: "fail" });
+export const failValue: Value = Object.freeze({ kind: "fail" });
 /** The FAIL that ends a call at `abort;`. It is only ever the answer of a whole call, so no variable holds it. */
-export const aborted: Value = Object.freeze({ kind: "fail", isAborted: true });
-export const unset: Value = Object.freeze({ kind: "unset" });
+export const abortedValue: Value = Object.freeze({ kind: "fail", isAborted: true });
+export const unsetValue: Value = Object.freeze({ kind: "unset" });
 export const nothingValue: Value = Object.freeze([]);
 export const emptyMap: Value = Object.freeze({ kind: "map", entries: [] });
 

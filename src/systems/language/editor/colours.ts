@@ -1,16 +1,16 @@
 /** The parts of a program that an editor colours. The lexer finds them, so the program need not be whole. */
 
 import { tokenize } from "../syntax/lexer.ts";
-import { declarationWords, type Token, words } from "../syntax/tokens.ts";
-import { basicTypes } from "../types/checking.ts";
-import { WORDS_IN_PLACES } from "./completion.ts";
+import { declarationWords, reservedWords, type Token } from "../syntax/tokens.ts";
+import { basicTypes } from "../types/checker-state.ts";
+import { CONTEXTUAL_KEYWORDS } from "./completion.ts";
 
 /** As the Language Server Protocol calls them. */
 export const COLOURS = ["keyword", "string", "number", "variable", "comment", "type", "function"] as const;
 type Colour = (typeof COLOURS)[number];
 
 /** A part of one line. */
-export interface Coloured {
+export interface ColouredSpan {
   readonly start: number;
   readonly length: number;
   readonly colour: Colour;
@@ -21,7 +21,7 @@ const THEOREM_WORDS = ["theorem", "counterexample"];
 const BEFORE_STATEMENT = ["{", "}", ";"];
 
 /** @param declarations a text that declares the types: the program with what it imports */
-export function coloursOf(source: string, declarations = source): Coloured[] {
+export function coloursOf(source: string, declarations = source): ColouredSpan[] {
   const types = new Set(
     tokenize(declarations, () => {}).tokens.flatMap(({ kind }, i, all) =>
       TYPE_WORDS.includes(kind) ? [all[i + 1]!.text] : [],
@@ -37,15 +37,15 @@ export function coloursOf(source: string, declarations = source): Coloured[] {
   let isInTheorem = false;
   const colourOf = ({ kind, text }: Token, before = "", after = ""): Colour | undefined => {
     if (kind === "string" || kind === "number") return kind;
-    if (words.has(kind) || (text === "import" && after === "string")) return "keyword";
+    if (reservedWords.has(kind) || (text === "import" && after === "string")) return "keyword";
     if (kind !== "name") return undefined;
     if (BEFORE_STATEMENT.includes(before) && beginsStatement(text, after)) return "keyword";
     if (text === "fresh" && after === "name") return "keyword";
     if (before !== "." && (types.has(text) || basicTypes.has(text))) return "type";
     if (after === "(" || THEOREM_WORDS.includes(before)) return "function";
-    return isInTheorem && before !== "." && WORDS_IN_PLACES.includes(text) ? "keyword" : "variable";
+    return isInTheorem && before !== "." && CONTEXTUAL_KEYWORDS.includes(text) ? "keyword" : "variable";
   };
-  const found: Coloured[] = [];
+  const found: ColouredSpan[] = [];
   for (const [i, token] of tokens.entries()) {
     const { start, end } = token.span;
     const from = tokens[i - 1]?.span.end ?? 0;

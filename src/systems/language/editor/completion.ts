@@ -1,11 +1,11 @@
 /** Completions for a position in a program. */
 
-import { RETURNING } from "../syntax/ast.ts";
+import { RETURN_CLAIMS } from "../syntax/ast.ts";
 import { tokenize } from "../syntax/lexer.ts";
 import { builtInOperations, builtInStatuses, builtIns } from "../syntax/names.ts";
-import { words } from "../syntax/tokens.ts";
+import { reservedWords } from "../syntax/tokens.ts";
 import type { TypedProgram } from "../types/typed.ts";
-import { membersAt, placeAt, receiverOf } from "./definition.ts";
+import { membersAt, nameInContextAt, receiverOf } from "./definition.ts";
 
 /** The text that may be missing after a name that is being typed. */
 const ENDINGS = ["", ";", "();", ");", ") {}", " given clients = 1;"];
@@ -32,7 +32,7 @@ export function completionsAt(
   const isBehindDot = /(?<!\.)\.\w*$/.test(before);
   for (const ending of isBehindDot ? ENDINGS : []) {
     const typed = read(`${before}_${ending}${source.slice(offset)}`);
-    const place = placeAt(typed, offset);
+    const place = nameInContextAt(typed, offset);
     const members = place && membersAt(typed, place);
     if (place === undefined || members === undefined) continue;
     const isCall = place.procedure !== undefined && receiverOf(typed, place)?.kind === "object";
@@ -47,10 +47,10 @@ function completionsIn(source: string): string[] {
   const names = tokens.flatMap(({ kind, text }) => (kind === "name" ? [text] : []));
   return [
     ...new Set([
-      ...words,
+      ...reservedWords,
       "abort",
       ...WORDS_OF_PROOFS,
-      ...WORDS_IN_PLACES,
+      ...CONTEXTUAL_KEYWORDS,
       ...builtIns,
       ...builtInStatuses,
       ...names,
@@ -59,8 +59,8 @@ function completionsIn(source: string): string[] {
 }
 
 /** Ordinary names elsewhere. */
-export const WORDS_IN_PLACES: readonly string[] = [
-  ...RETURNING,
+export const CONTEXTUAL_KEYWORDS: readonly string[] = [
+  ...RETURN_CLAIMS,
   "import",
   "implements",
   "returns",

@@ -33,7 +33,7 @@ export interface NameInContext {
   readonly expression: Expression | undefined;
 }
 
-export function placeAt({ program }: TypedProgram, offset: number): NameInContext | undefined {
+export function nameInContextAt({ program }: TypedProgram, offset: number): NameInContext | undefined {
   const around = program.declarations.find(({ span }) => isIn(offset, span));
   const path = around === undefined ? [] : pathTo(around, offset);
   const word = wordIn(path);
@@ -88,7 +88,7 @@ export function membersAt(typed: TypedProgram, place: NameInContext): readonly D
 
 /** The definition of the name at `offset`; `undefined` if there is no name, or it is not declared. */
 export function definitionAt(typed: TypedProgram, offset: number): Definition | undefined {
-  const place = placeAt(typed, offset);
+  const place = nameInContextAt(typed, offset);
   if (place === undefined) return undefined;
   const { declarations } = typed.program;
   const { word, around, path, procedure } = place;

@@ -4,12 +4,18 @@ import type { Procedure } from "../syntax/ast.ts";
 import { expressionsIn } from "../syntax/visit.ts";
 import type { Signature, TypedProgram } from "../types/typed.ts";
 import { type Type, typeName } from "../types/types.ts";
-import { type Definition, definitionAt, type NameInContext, placeAt, receiverOf } from "./definition.ts";
+import {
+  type Definition,
+  definitionAt,
+  type NameInContext,
+  nameInContextAt,
+  receiverOf,
+} from "./definition.ts";
 
 const MAX_LINES = 12;
 
 export function hoverAt(typed: TypedProgram, offset: number): string | undefined {
-  const place = placeAt(typed, offset);
+  const place = nameInContextAt(typed, offset);
   if (place === undefined) return undefined;
   const { unifier, program } = typed;
   const definition = definitionAt(typed, offset);

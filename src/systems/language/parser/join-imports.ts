@@ -2,14 +2,14 @@
 
 import { dirname, join, resolve } from "node:path";
 import type { Declaration, Import, Program, Span } from "../syntax/ast.ts";
-import { errorAt, inOrder, type LanguageError } from "../syntax/errors.ts";
-import { type Parsed, parseProgram } from "./parse.ts";
+import { errorAt, type LanguageError, sortErrors } from "../syntax/errors.ts";
+import { type ParseResult, parseProgram } from "./parse.ts";
 
 /** The text of a file.  @throws Error that says why there is none */
 export type ReadFile = (path: string) => string;
 
 /** Parses `source` and its imports. Imported declarations come first, and the theorems of imported files are left out. */
-export function parseWithImports(source: string, file: string, read: ReadFile): Parsed {
+export function parseWithImports(source: string, file: string, read: ReadFile): ParseResult {
   return new ImportJoiner(source, read).join(parseProgram(source, file));
 }
 
@@ -26,17 +26,17 @@ class ImportJoiner {
     this.#read = read;
   }
 
-  join(parsed: Parsed): Parsed {
+  join(parsed: ParseResult): ParseResult {
     const declarations = [...this.#importedDeclarations(parsed, []), ...parsed.program.declarations];
     const imported = this.#imported.length > 0 ? { imported: this.#imported } : {};
     return {
       program: { ...parsed.program, source: this.#source, ...imported, declarations },
-      errors: inOrder(this.#errors),
+      errors: sortErrors(this.#errors),
     };
   }
 
   /** The declarations that a file imports. `importers` is the chain of files that led to it. */
-  #importedDeclarations({ program, errors }: Parsed, importers: readonly string[]): Declaration[] {
+  #importedDeclarations({ program, errors }: ParseResult, importers: readonly string[]): Declaration[] {
     this.#errors.push(...errors);
     return program.declarations.flatMap((one) =>
       one.kind === "import" ? this.#import(one, program, [...importers, program.file]) : [],

@@ -1,7 +1,7 @@
 /** Limits nesting depth so that recursive passes do not overflow the stack. */
 
 import type { Declaration, Span } from "../syntax/ast.ts";
-import type { Report } from "../syntax/errors.ts";
+import type { ReportError } from "../syntax/errors.ts";
 import type { Token } from "../syntax/tokens.ts";
 
 /** How deep brackets and quantifiers may nest. */
@@ -9,7 +9,7 @@ const maxNesting = 100;
 
 /** Reports the first token that stands too deep, so that whatever goes through the program by recursion has an end. Quantifiers
  *  nest without brackets, as far as the bracket that they are in, or their statement, goes. */
-export function reportDeepest(tokens: readonly Token[], report: Report): boolean {
+export function reportExcessNesting(tokens: readonly Token[], report: ReportError): boolean {
   const outside: number[] = [];
   let depth = 0;
   for (const { kind, span } of tokens) {
@@ -28,7 +28,7 @@ export function reportDeepest(tokens: readonly Token[], report: Report): boolean
 const maxDepth = 500;
 
 /** Whether no part of `declaration` stands too deep for what goes through it by recursion; the first that does is reported. */
-export function isShallow(declaration: Declaration, report: Report): boolean {
+export function isShallow(declaration: Declaration, report: ReportError): boolean {
   let level: object[] = [declaration];
   for (let depth = 0; level.length > 0; depth++) {
     if (depth > maxDepth) {

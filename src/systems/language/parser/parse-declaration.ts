@@ -10,14 +10,14 @@ import type {
   Name,
   Procedure,
   RecordType,
-  Variable,
+  VariableDeclaration,
 } from "../syntax/ast.ts";
 import { parseExpression, takeComma } from "./parse-expression.ts";
 import { parseObjects } from "./parse-objects.ts";
 import { parseBlock } from "./parse-statement.ts";
 import { parseTheorem } from "./parse-theorem.ts";
 import { parseType } from "./parse-type.ts";
-import { type TokenReader, Unreadable } from "./token-reader.ts";
+import { ParseAborted, type TokenReader } from "./token-reader.ts";
 
 /** A declaration without members, whose first word is `kind`.  @throws Unreadable */
 export function parseDeclaration(reader: TokenReader, kind: string): Declaration {
@@ -42,7 +42,7 @@ function parseImport(reader: TokenReader): Import {
   if (!/^[^/\\"][^\\"]*\.ado$/.test(text)) {
     const hint = 'write `import "counter.ado";` or `import "../locks/lock.ado";`';
     reader.report(path.span, "an import names a file in .ado by its path from the folder of this one", hint);
-    throw new Unreadable();
+    throw new ParseAborted();
   }
   reader.expect(";", "import");
   return { kind: "import", name: { text, span: path.span }, span: reader.since(span) };
@@ -108,7 +108,7 @@ export function parseDappHead(reader: TokenReader): Pick<Dapp, "name" | "objects
 }
 
 /** `x : type := value;` behind `shared` or `var`. */
-export function parseVariable(reader: TokenReader): Variable {
+export function parseVariable(reader: TokenReader): VariableDeclaration {
   const name = reader.expectName("variable");
   const type = reader.takeIf(":") ? parseType(reader) : undefined;
   reader.expectSign(":=", "=", "an initial value is written `:=`", "variable");

@@ -1,7 +1,7 @@
 /** Parses expressions by recursive descent: operators by precedence, then literals, names, calls and brackets. */
 
 import type { BinaryOperator, Binding, CallForm, Expression, Span } from "../syntax/ast.ts";
-import { as, numberRange, type Token } from "../syntax/tokens.ts";
+import { numberRange, retagToken, type Token } from "../syntax/tokens.ts";
 import { joinSpans, type TokenReader } from "./token-reader.ts";
 
 /** Operators in a row (`a + b + …`, `x.y.z…`) that one expression may have. */
@@ -56,11 +56,11 @@ function parseChain(reader: TokenReader, level: number): Expression {
 /** The next token if it is one of `operators`, or a word that stands for one of them elsewhere. */
 function takeOperator(reader: TokenReader, operators: readonly string[]): Token | undefined {
   const { next } = reader;
-  if (reader.is(...operators)) return isCount(reader) ? undefined : reader.take();
+  if (reader.is(...operators)) return isIncrement(reader) ? undefined : reader.take();
   const meant = reader.is("name") ? operatorWords.get(next.text) : undefined;
   if (meant === undefined || !operators.includes(meant)) return undefined;
   reader.report(next.span, `\`${next.text}\` is no operator`, `write \`${meant}\``);
-  return as(meant, reader.take());
+  return retagToken(meant, reader.take());
 }
 
 const operatorWords = new Map([
@@ -72,7 +72,7 @@ const operatorWords = new Map([
 ]);
 
 /** `x++;` */
-export function isCount(reader: TokenReader): boolean {
+export function isIncrement(reader: TokenReader): boolean {
   const { kind } = reader.next;
   return (kind === "+" || kind === "-") && reader.at(1).kind === kind && endsCount.has(reader.at(2).kind);
 }

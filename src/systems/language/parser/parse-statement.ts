@@ -1,10 +1,10 @@
 /** Parses blocks and statements, and recovers from errors at statement boundaries. */
 
-import type { Expression, Invariant, Statement } from "../syntax/ast.ts";
-import { changingSigns } from "../syntax/foreign-signs.ts";
-import { isCount, parseDomain, parseExpression } from "./parse-expression.ts";
+import type { Expression, InvariantDeclaration, Statement } from "../syntax/ast.ts";
+import { compoundAssignments } from "../syntax/foreign-signs.ts";
+import { isIncrement, parseDomain, parseExpression } from "./parse-expression.ts";
 import { parseType } from "./parse-type.ts";
-import { type TokenReader, Unreadable } from "./token-reader.ts";
+import { ParseAborted, type TokenReader } from "./token-reader.ts";
 
 /** `{ … }`. A statement that cannot be read is reported and passed over.  @throws Unreadable where the `}` is missing */
 export function parseBlock(reader: TokenReader): Statement[] {
@@ -15,7 +15,7 @@ export function parseBlock(reader: TokenReader): Statement[] {
     try {
       statements.push(parseStatement(reader));
     } catch (error) {
-      if (!(error instanceof Unreadable) || reader.isOver) throw error;
+      if (!(error instanceof ParseAborted) || reader.isOver) throw error;
       skipStatement(reader);
     }
   }
@@ -84,7 +84,7 @@ function isAtKeyword(reader: TokenReader, word: string): boolean {
 }
 
 /** `invariant name: predicate;`, with or without the name. */
-export function parseInvariant(reader: TokenReader): Invariant {
+export function parseInvariant(reader: TokenReader): InvariantDeclaration {
   const { span } = reader.take();
   const name = reader.at(1).kind === ":" ? reader.expectName("simple") : undefined;
   if (name !== undefined) reader.take();
@@ -98,7 +98,7 @@ function takeSemicolon(reader: TokenReader): void {
   if (reader.takeIf(";")) return;
   const { next, last } = reader;
   reader.complain("simple", "`;`");
-  if (next.span.line === last.span.line && next.kind !== "}") throw new Unreadable();
+  if (next.span.line === last.span.line && next.kind !== "}") throw new ParseAborted();
 }
 
 /** Takes a word that declares a local elsewhere, and reports it. */
@@ -142,11 +142,11 @@ function parseValue(reader: TokenReader, target: Expression): Expression | undef
   const name = target.kind === "name" ? target.name : "x";
   const { text, span } = reader.next;
   const [operator] = text;
-  if (reader.takeIf(...changingSigns)) {
+  if (reader.takeIf(...compoundAssignments)) {
     reader.report(span, `there is no \`${text}\``, `write \`${name} := ${name} ${operator} …;\``);
     return parseExpression(reader);
   }
-  if (!isCount(reader)) return undefined;
+  if (!isIncrement(reader)) return undefined;
   reader.take();
   reader.take();
   reader.report(
@@ -215,7 +215,7 @@ function parseBody(reader: TokenReader): Statement[] {
   if (reader.is("{")) return parseBlock(reader);
   reader.complain("block", "`{`");
   if (reader.is(":") || reader.isWord("then", "do")) reader.take();
-  if (reader.isOver || reader.is("}")) throw new Unreadable();
+  if (reader.isOver || reader.is("}")) throw new ParseAborted();
   return [parseStatement(reader)];
 }
 

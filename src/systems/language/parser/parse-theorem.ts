@@ -3,8 +3,8 @@
 import {
   type CheckItem,
   type Claim,
-  RETURNING,
-  type Returning,
+  RETURN_CLAIMS,
+  type ReturnClaim,
   type Setting,
   type Theorem,
   type WorkloadCall,
@@ -47,8 +47,8 @@ function parseClaim(reader: TokenReader): Claim {
     return { kind, subject: reader.expectName("claim"), predicate: parseExpression(reader) };
   }
   // These words are not reserved and may name an application, so only a later `returns` makes them part of a claim.
-  if (reader.isWord(...RETURNING) && reader.at(1).kind === "name" && reader.at(2).text === "returns") {
-    const kind = reader.take().text as Returning;
+  if (reader.isWord(...RETURN_CLAIMS) && reader.at(1).kind === "name" && reader.at(2).text === "returns") {
+    const kind = reader.take().text as ReturnClaim;
     const subject = reader.expectName("claim");
     reader.take();
     return { kind, subject };

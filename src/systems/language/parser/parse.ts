@@ -1,14 +1,14 @@
 /** The entry point of the parser: turns source text into a syntax tree and a list of errors. */
 
 import type { Declaration, Program, Span } from "../syntax/ast.ts";
-import { errorAt, inOrder, type LanguageError, type Report } from "../syntax/errors.ts";
+import { errorAt, type LanguageError, type ReportError, sortErrors } from "../syntax/errors.ts";
 import { tokenize } from "../syntax/lexer.ts";
-import { as } from "../syntax/tokens.ts";
-import { reportDeepest } from "./nesting.ts";
+import { retagToken } from "../syntax/tokens.ts";
+import { reportExcessNesting } from "./nesting.ts";
 import { readDeclaration } from "./read-declaration.ts";
 import { splitDeclarations } from "./split-tokens.ts";
 
-export interface Parsed {
+export interface ParseResult {
   /** If there are errors, as much as could be parsed. */
   readonly program: Program;
   /** Every syntax error, in the order of the text. */
@@ -19,14 +19,14 @@ export interface Parsed {
 const MAX_CHARACTERS = 1_000_000;
 
 /** The program that `source` spells, in time linear in its length. Never throws: whatever is wrong is in `errors`. */
-export function parseProgram(source: string, file: string): Parsed {
+export function parseProgram(source: string, file: string): ParseResult {
   const errors: LanguageError[] = [];
-  const report: Report = (at, message, hint) => {
+  const report: ReportError = (at, message, hint) => {
     errors.push(errorAt({ file, source }, at, message, hint));
   };
-  const result = (declarations: readonly Declaration[]): Parsed => ({
+  const result = (declarations: readonly Declaration[]): ParseResult => ({
     program: { file, source, declarations },
-    errors: inOrder(errors),
+    errors: sortErrors(errors),
   });
   if (source.length > MAX_CHARACTERS) {
     const [most, length] = [MAX_CHARACTERS, source.length].map((count) => count.toLocaleString("en"));
@@ -40,8 +40,8 @@ export function parseProgram(source: string, file: string): Parsed {
     return result([]);
   }
   const { tokens, damaged } = tokenize(source, report);
-  if (reportDeepest(tokens, report)) return result([]);
-  const reportUnlessDamaged: Report = (at, message, hint) => {
+  if (reportExcessNesting(tokens, report)) return result([]);
+  const reportUnlessDamaged: ReportError = (at, message, hint) => {
     if (!damaged.has(at.line)) report(at, message, hint);
   };
   const end = tokens.at(-1)!;
@@ -52,7 +52,7 @@ export function parseProgram(source: string, file: string): Parsed {
     return (
       readDeclaration(
         piece,
-        first === undefined ? end : as(next?.kind ?? "stop", first),
+        first === undefined ? end : retagToken(next?.kind ?? "stop", first),
         reportUnlessDamaged,
       ) ?? []
     );

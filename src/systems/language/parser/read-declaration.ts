@@ -1,8 +1,15 @@
 /** Runs the parsers on one declaration and recovers from errors between its members. */
 
-import type { Ado, Dapp, Declaration, Invariant, Procedure, Variable } from "../syntax/ast.ts";
-import type { Report } from "../syntax/errors.ts";
-import { declarationWords, labelOf, type Token } from "../syntax/tokens.ts";
+import type {
+  Ado,
+  Dapp,
+  Declaration,
+  InvariantDeclaration,
+  Procedure,
+  VariableDeclaration,
+} from "../syntax/ast.ts";
+import type { ReportError } from "../syntax/errors.ts";
+import { declarationWords, type Token, tokenKindLabel } from "../syntax/tokens.ts";
 import { isShallow } from "./nesting.ts";
 import {
   parseAdoHead,
@@ -12,17 +19,21 @@ import {
   parseVariable,
 } from "./parse-declaration.ts";
 import { parseInvariant } from "./parse-statement.ts";
-import { hasMembers, type Piece, splitMembers } from "./split-tokens.ts";
-import { TokenReader, Unreadable } from "./token-reader.ts";
+import { type DeclarationTokens, hasMembers, splitMembers } from "./split-tokens.ts";
+import { ParseAborted, TokenReader } from "./token-reader.ts";
 
 /**
  * Parses one declaration; `next` is the token after it. The members of an ADO or a DApp are parsed one by one, so that an error in
  * one does not hide errors in the others.
  */
-export function readDeclaration(piece: Piece, next: Token, report: Report): Declaration | undefined {
+export function readDeclaration(
+  piece: DeclarationTokens,
+  next: Token,
+  report: ReportError,
+): Declaration | undefined {
   const { kind, tokens, superfluous } = piece;
   const reader = new TokenReader([...tokens, next], report);
-  const declarations = declarationWords.map(labelOf);
+  const declarations = declarationWords.map(tokenKindLabel);
   if (reader.next.kind !== kind) reader.complain("declaration", ...declarations);
   if (kind === undefined) return undefined;
   const members = hasMembers(kind) ? new MemberReader(piece, next, report) : undefined;
@@ -40,7 +51,7 @@ function tryParse<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {
-    if (error instanceof Unreadable) return undefined;
+    if (error instanceof ParseAborted) return undefined;
     throw error;
   }
 }
@@ -57,15 +68,15 @@ const counterparts = new Map([
 class MemberReader {
   missesBrace = false;
   readonly #owner: "ADO" | "DApp";
-  readonly #piece: Piece;
+  readonly #piece: DeclarationTokens;
   readonly #next: Token;
-  readonly #report: Report;
-  readonly #variables: Variable[] = [];
+  readonly #report: ReportError;
+  readonly #variables: VariableDeclaration[] = [];
   readonly #procedures: Procedure[] = [];
-  readonly #invariants: Invariant[] = [];
+  readonly #invariants: InvariantDeclaration[] = [];
   readonly #procedureNames: ReadonlySet<string>;
 
-  constructor(piece: Piece, next: Token, report: Report) {
+  constructor(piece: DeclarationTokens, next: Token, report: ReportError) {
     this.#owner = piece.kind === "ADO" ? "ADO" : "DApp";
     this.#piece = piece;
     this.#next = next;

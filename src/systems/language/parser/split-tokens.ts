@@ -1,10 +1,10 @@
 /** Splits the token stream into declarations and members, so that each is parsed on its own. */
 
 import { nearestTo } from "../../../base/suggestion.ts";
-import { as, declarationWords, type Token } from "../syntax/tokens.ts";
+import { declarationWords, retagToken, type Token } from "../syntax/tokens.ts";
 
 /** The tokens of one declaration. */
-export interface Piece {
+export interface DeclarationTokens {
   /** The word that it begins with, or would begin with if that were not misspelt; none if nobody knows what it is. */
   readonly kind: string | undefined;
   readonly tokens: readonly Token[];
@@ -18,7 +18,7 @@ const memberStarts: ReadonlySet<string> = new Set(["shared", "method", "proc"]);
 export const hasMembers = (kind: string | undefined): boolean => kind === "ADO" || kind === "DApp";
 
 /** A piece that is being read. */
-class OpenPiece implements Piece {
+class OpenPiece implements DeclarationTokens {
   readonly kind: string | undefined;
   tokens: Token[] = [];
   readonly superfluous: Token[] = [];
@@ -56,7 +56,7 @@ class OpenPiece implements Piece {
  * Cuts the tokens into declarations, and sets superfluous closing braces aside. A declaration begins at its keyword, even a
  * misspelt one. Tokens between two declarations are a piece by themselves.
  */
-export function splitDeclarations(tokens: readonly Token[]): Piece[] {
+export function splitDeclarations(tokens: readonly Token[]): DeclarationTokens[] {
   const pieces: OpenPiece[] = [];
   for (const [i, token] of tokens.entries()) {
     const last = pieces.at(-1);
@@ -69,7 +69,7 @@ export function splitDeclarations(tokens: readonly Token[]): Piece[] {
       if (last.kind !== undefined) last.superfluous.push(token);
       continue;
     } else if (last.isOver && last.kind !== undefined) pieces.push(new OpenPiece(undefined));
-    pieces.at(-1)!.add(kind === "import" ? as(kind, token) : token, beginsRecord(tokens, i));
+    pieces.at(-1)!.add(kind === "import" ? retagToken(kind, token) : token, beginsRecord(tokens, i));
   }
   // If no other brace closes a declaration, the mistake is in the members behind its end.
   for (const piece of pieces) if (piece.depth > 0) piece.tokens = piece.tokens.concat(piece.superfluous);

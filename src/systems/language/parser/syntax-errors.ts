@@ -2,13 +2,13 @@
 
 import { didYouMean } from "../../../base/suggestion.ts";
 import { shortenForHint } from "../syntax/lexer.ts";
-import { declarationWords, type Token, words } from "../syntax/tokens.ts";
+import { declarationWords, reservedWords, type Token } from "../syntax/tokens.ts";
 
 /**
  * The error for `found` in the place of an `expected` token. `rule` is the rule being parsed, and `before` the previous
  * token.
  */
-export function complaint(
+export function unexpectedTokenError(
   rule: string,
   expected: readonly string[],
   found: Token,
@@ -74,7 +74,7 @@ function hintOnWord(
   before: Token,
 ): string | undefined {
   const { kind, text, span } = found;
-  if (expected.includes("a name") && words.has(kind))
+  if (expected.includes("a name") && reservedWords.has(kind))
     return `\`${text}\` is a word of the language: choose another name`;
   if (before.kind === "number" && before.span.end === span.start) {
     if (kind === ".") return "numbers are whole";

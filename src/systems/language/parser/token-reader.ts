@@ -1,16 +1,16 @@
 /** The token cursor that the parsers share. */
 
 import type { Name, Span } from "../syntax/ast.ts";
-import type { Report } from "../syntax/errors.ts";
-import { labelOf, type Token } from "../syntax/tokens.ts";
-import { complaint } from "./syntax-errors.ts";
+import type { ReportError } from "../syntax/errors.ts";
+import { type Token, tokenKindLabel } from "../syntax/tokens.ts";
+import { unexpectedTokenError } from "./syntax-errors.ts";
 
 /** Thrown where a piece of a program cannot be read on; what is wrong has been reported. */
-export class Unreadable extends Error {}
+export class ParseAborted extends Error {}
 
 /** Goes through the tokens of one piece of a program. The last of them is what stops it, and is never taken. */
 export class TokenReader {
-  readonly report: Report;
+  readonly report: ReportError;
   /** Whether a `{` was missing, so that one `}` seems to be too many. */
   missesBrace = false;
   /** The procedures that the enclosing DApp declares. */
@@ -18,7 +18,7 @@ export class TokenReader {
   readonly #tokens: readonly Token[];
   #at = 0;
 
-  constructor(tokens: readonly Token[], report: Report, procedures: ReadonlySet<string> = new Set()) {
+  constructor(tokens: readonly Token[], report: ReportError, procedures: ReadonlySet<string> = new Set()) {
     this.procedures = procedures;
     this.#tokens = tokens;
     this.report = report;
@@ -63,7 +63,7 @@ export class TokenReader {
 
   /** Takes a token of this kind. `rule` is what is being read, and `others` could stand here, too.  @throws Unreadable */
   expect(kind: string, rule: string, ...others: readonly string[]): Token {
-    return this.takeIf(kind) ?? this.fail(rule, ...others, labelOf(kind));
+    return this.takeIf(kind) ?? this.fail(rule, ...others, tokenKindLabel(kind));
   }
 
   expectName(rule: string, ...others: readonly string[]): Name {
@@ -81,7 +81,7 @@ export class TokenReader {
   /** Reports that something else should stand here.  @throws Unreadable */
   fail(rule: string, ...expected: readonly string[]): never {
     this.complain(rule, ...expected);
-    throw new Unreadable();
+    throw new ParseAborted();
   }
 
   /** Reports that something else should stand here; what is missing is missed right behind the token before. */
@@ -90,7 +90,7 @@ export class TokenReader {
     if (expected.includes("`{`")) this.missesBrace = true;
     const isElsewhere = expected.length === 1 || next.span.line > last.span.line;
     const isMissing = next.text === "" || (isElsewhere && expected.at(-1) === "`;`");
-    const { message, hint } = complaint(rule, expected, next, last);
+    const { message, hint } = unexpectedTokenError(rule, expected, next, last);
     this.report(isMissing ? behind(last.span, last.text) : next.span, message, hint);
   }
 

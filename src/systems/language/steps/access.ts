@@ -3,7 +3,7 @@
  * constants, because looking up variable names took a quarter of the time of a search.
  */
 
-import type { ProgramStep, StateParts } from "./moves.ts";
+import type { ProgramStep, StateParts } from "./program-moves.ts";
 
 /** Reads and writes the named parts of a state. Each part is replaced as a whole. */
 export interface StateAccess<Draft> {

@@ -1,11 +1,11 @@
 /** The events that a theorem's steps count, and the remarks and vacuity warnings that a complete run derives from the counts. */
 
-import { count } from "../../../base/count.ts";
 import { remarkOn } from "../../../base/explanations/remarks.ts";
-import type { Account } from "../../../modelling/model/model.ts";
-import { type Code, type Instruction, successorsOf } from "../compile/code.ts";
+import { count } from "../../../base/format-count.ts";
+import type { RunAccount } from "../../../modelling/model/model.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import { fail, isAborted, isFail, nothingValue, type Value } from "../compile/values.ts";
+import { type ControlFlowGraph, type Instruction, successorsOf } from "../compile/control-flow-graph.ts";
+import { failValue, isAborted, isFail, nothingValue, type Value } from "../compile/values.ts";
 import { unchangedVariables } from "./readings.ts";
 import { sendsRequests } from "./workload.ts";
 import { workloadRemarks } from "./workload-gaps.ts";
@@ -14,7 +14,7 @@ import { workloadRemarks } from "./workload-gaps.ts";
 export const answerEvent = (what: "call" | "invocation", name: string, answer: Value): string =>
   `${what} of ${name} ${isFail(answer) ? "failed" : "answered"}`;
 /** The name of the event that a pull fails because a bound, such as `times` or `ballots`, is used up. */
-export const ranOut = (bound: string): string => `${bound} ran out`;
+export const boundUsedUpEvent = (bound: string): string => `${bound} ran out`;
 /** The name of the event that an invocation fails because its client has reached the limit of methods for one pull. */
 export const methodLimitEvent = (name: string): string => `no room for ${name}`;
 
@@ -31,11 +31,11 @@ type Told = { readonly [what: string]: number };
  * Summarizes the counted events of a complete run. The run is vacuous if a procedure or method never succeeds, unless the
  * claim is `sometimes`. If a bound was used up, a remark says that a larger one may show more.
  */
-export function accountOf(
+export function theoremAccountOf(
   theorem: CompiledTheorem,
   supplies: readonly ConsumableBound[],
   told: Told,
-): Account {
+): RunAccount {
   const { application, workloads, claim } = theorem;
   const procedures = [...new Set(workloads.flat(2).map(({ procedure }) => procedure))];
   const calls = procedures.map((name) => ({ name, ...countsOf("call", name, told) }));
@@ -63,7 +63,7 @@ export function accountOf(
     ([name, code]) => countsOf("invocation", name, told).answered > 0 && isUndecided(code),
   );
   const unchanged = unchangedVariables(theorem, told);
-  const short = supplies.filter(({ bound }) => told[ranOut(bound)] !== undefined);
+  const short = supplies.filter(({ bound }) => told[boundUsedUpEvent(bound)] !== undefined);
   const ends = calls.map(
     ({ name, answered, failed }) =>
       `${name} ${count(answered)} with an answer and ${count(failed)} with FAIL`,
@@ -76,7 +76,7 @@ export function accountOf(
       ...workloadRemarks(theorem),
       ...(theorem.protocol && sendsRequests(theorem) ? [remarkOn("late-over-protocol", {})] : []),
       ...unchanged.map((name) => remarkOn("unchanged", { name })),
-      ...short.map((supply) => shortage(supply, told[ranOut(supply.bound)]!)),
+      ...short.map((supply) => shortage(supply, told[boundUsedUpEvent(supply.bound)]!)),
       ...undecided.map(
         ([name]) =>
           `${name} answers a value, and nothing where it says \`return;\`: \`return false;\` says no`,
@@ -94,22 +94,22 @@ function shortage({ bound, value, max }: ConsumableBound, steps: number): string
 
 function countsOf(what: "call" | "invocation", name: string, told: Told) {
   const counted = (answer: Value) => told[answerEvent(what, name, answer)] ?? 0;
-  return { answered: counted(null), failed: counted(fail) };
+  return { answered: counted(null), failed: counted(failValue) };
 }
 
 /** Whether a procedure can answer anything but FAIL. */
-const canAnswer = (code: Code): boolean =>
+const canAnswer = (code: ControlFlowGraph): boolean =>
   returnsOf(code).some(({ value }) => !(value.kind === "literal" && isFail(value.value)));
 
 /** The statements that end a procedure that never answers. */
-function failingEndsOf(code: Code): string {
+function failingEndsOf(code: ControlFlowGraph): string {
   const aborts = returnsOf(code).map(({ value }) => value.kind === "literal" && isAborted(value.value));
   if (!aborts.includes(true)) return "`return;`";
   return aborts.includes(false) ? "`return;` or `abort;`" : "`abort;`";
 }
 
 /** Whether a method has both an explicit `return;` and a return with a value. The implicit return at its end does not count. */
-function isUndecided(code: Code): boolean {
+function isUndecided(code: ControlFlowGraph): boolean {
   const returns = returnsOf(code);
   const isNothing = ({ value }: (typeof returns)[number]): boolean =>
     value.kind === "literal" && value.value === nothingValue;
@@ -118,7 +118,7 @@ function isUndecided(code: Code): boolean {
 }
 
 /** The reachable `return` instructions. */
-function returnsOf({ instructions }: Code): (Instruction & { kind: "return" })[] {
+function returnsOf({ instructions }: ControlFlowGraph): (Instruction & { kind: "return" })[] {
   const reachable = new Set([0]);
   for (const at of reachable) for (const next of successorsOf(instructions[at]!, at)) reachable.add(next);
   return [...reachable].map((at) => instructions[at]!).filter((one) => one.kind === "return");

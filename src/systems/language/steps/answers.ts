@@ -1,19 +1,24 @@
 /** The answers that the ADO allows to a pull, an invocation or a push, each with the object that it leaves. */
 
 import type { Method } from "../../../specifications/ado/ado-r.ts";
-import { ANY_TIMES, type Condensed, countOf, ownerOf } from "../../../specifications/ado/condensed.ts";
+import {
+  type CondensedObject,
+  invokedCount,
+  latestOwner,
+  UNLIMITED_TIMES,
+} from "../../../specifications/ado/condensed.ts";
 import type { CondenseResult, SharedObjects } from "../../../specifications/ado/shared-objects.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { CompiledObject } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
-import { type Request, runRequest } from "../compile/run-procedure.ts";
-import { fail, nothingValue, printValue, sameValue, type Value } from "../compile/values.ts";
-import { answerEvent, methodLimitEvent, ranOut } from "./account.ts";
+import { type OperationRequest, runRequest } from "../compile/run-procedure.ts";
+import { failValue, nothingValue, printValue, sameValue, type Value } from "../compile/values.ts";
+import { answerEvent, boundUsedUpEvent, methodLimitEvent } from "./account.ts";
 import { briefValue } from "./brief-values.ts";
 import { type Client, runtimeErrorText } from "./client.ts";
 
 /** The kind of a step. Each kind belongs to an action or a fault of the model. */
-export type Kind =
+export type StepOrFaultKind =
   | "call"
   | "pull"
   | "pullFails"
@@ -26,8 +31,8 @@ export type Kind =
   | "arrive";
 
 /** One possible answer of an operation, or the error that it runs into. */
-export type Answer = {
-  readonly kind: Kind;
+export type OperationAnswer = {
+  readonly kind: StepOrFaultKind;
   readonly how: () => string;
   /** What the line of its call says, if not `how`. */
   readonly brief?: () => readonly string[];
@@ -39,9 +44,9 @@ export function answersOf(
   theorem: CompiledTheorem,
   objects: SharedObjects,
   { me }: Client,
-  request: Request,
-  object: Condensed,
-): (kind: Kind) => readonly Answer[] {
+  request: OperationRequest,
+  object: CondensedObject,
+): (kind: StepOrFaultKind) => readonly OperationAnswer[] {
   if (request.kind === "pull")
     return answersOfPull(theorem, objects, me, theorem.application.objects[request.object]!, object);
   const answers =
@@ -60,11 +65,11 @@ function answersOfPull(
   objects: SharedObjects,
   me: number,
   { type }: CompiledObject,
-  object: Condensed,
-): (kind: Kind) => Answer[] {
+  object: CondensedObject,
+): (kind: StepOrFaultKind) => OperationAnswer[] {
   const failing = bounds.fails === undefined ? "pullFails" : "fails";
-  const owner = ownerOf(object);
-  const won = (kind: Kind, from: number, to: number): Answer[] =>
+  const owner = latestOwner(object);
+  const won = (kind: StepOrFaultKind, from: number, to: number): OperationAnswer[] =>
     objects.pulls(object, me, from, to).map(({ after, seen, at, skipped, owner: latest }) => {
       const how = () => {
         const notes = [
@@ -79,12 +84,15 @@ function answersOfPull(
       return { kind, value: seen as readonly Value[], after, how };
     });
   const asItWas: CondenseResult = (use) => objects.condense(object, me, use);
-  const skipping = (kind: Kind): Answer[] => (skipsTimes ? won(kind, 1, object.left) : []);
+  const skipping = (kind: StepOrFaultKind): OperationAnswer[] =>
+    skipsTimes ? won(kind, 1, object.left) : [];
   const next = won("pull", 0, 1);
   if (next.length === 0) {
     const how = () => "FAIL, no time is left";
     return (kind) =>
-      kind === "pull" ? [{ kind, value: fail, after: asItWas, how, told: ranOut("times") }] : [];
+      kind === "pull"
+        ? [{ kind, value: failValue, after: asItWas, how, told: boundUsedUpEvent("times") }]
+        : [];
   }
   return (kind) => {
     if (kind === "pull") return failing === "fails" ? next : [...next, ...skipping(kind)];
@@ -92,14 +100,14 @@ function answersOfPull(
     const losses = spendsTimes ? objects.preempted(object, me, skipsTimes ? object.left : 1) : [];
     return [
       ...(kind === "fails" ? skipping(kind) : []),
-      { kind, value: fail, after: asItWas, how: () => "FAIL" },
-      ...losses.map((after, i): Answer => {
+      { kind, value: failValue, after: asItWas, how: () => "FAIL" },
+      ...losses.map((after, i): OperationAnswer => {
         const how = () => {
           const spent = i === 0 ? "its time is spent" : `${i + 1} times are spent`;
           const loss = owner === 0 ? spent : `pre-empts c${owner}${i === 0 ? "" : `; ${spent}`}`;
           return `FAIL, but ${loss}`;
         };
-        return { kind, value: fail, after, how };
+        return { kind, value: failValue, after, how };
       }),
     ];
   };
@@ -110,17 +118,19 @@ function answerOfInvoke(
   theorem: CompiledTheorem,
   objects: SharedObjects,
   me: number,
-  request: Request & { kind: "invoke" },
-  object: Condensed,
-): Answer {
+  request: OperationRequest & { kind: "invoke" },
+  object: CondensedObject,
+): OperationAnswer {
   const { methods } = theorem.bounds;
-  const isOver = methods !== undefined && countOf(object, me) >= methods;
+  const isOver = methods !== undefined && invokedCount(object, me) >= methods;
   const state = isOver ? undefined : objects.stateForNext(object, me);
   if (state === undefined) {
     const after: CondenseResult = (use) => objects.condense(object, me, use);
-    const told = isOver ? methodLimitEvent(request.method) : answerEvent("invocation", request.method, fail);
+    const told = isOver
+      ? methodLimitEvent(request.method)
+      : answerEvent("invocation", request.method, failValue);
     const how = () => (isOver || !objects.hasOwnersOnly ? "FAIL" : "too late to matter");
-    return { kind: "invoke", value: fail, after, how, told };
+    return { kind: "invoke", value: failValue, after, how, told };
   }
   const { type } = theorem.application.objects[request.object]!;
   const done = objects.effectOf(request, state, () =>
@@ -139,13 +149,14 @@ function answersOfPush(
   { bounds }: CompiledTheorem,
   objects: SharedObjects,
   me: number,
-  object: Condensed,
-): Answer[] {
+  object: CondensedObject,
+): OperationAnswer[] {
   const asItWas: CondenseResult = (use) => objects.condense(object, me, use);
-  const won = objects.pushes(object, me).flatMap(({ after, seen, count }): Answer[] => {
+  const won = objects.pushes(object, me).flatMap(({ after, seen, count }): OperationAnswer[] => {
     const value = seen as Value;
     // With unbounded times the tree is flattened, so the number of methods that led to an adopted state is unknown.
-    const what = count === 1 ? "" : `, with ${object.left === ANY_TIMES ? "others" : count - 1} before it`;
+    const what =
+      count === 1 ? "" : `, with ${object.left === UNLIMITED_TIMES ? "others" : count - 1} before it`;
     const more = count === 1 ? [] : [COMMITS_OTHERS];
     return [
       {
@@ -155,15 +166,15 @@ function answersOfPush(
         how: () => `${answerText(value)}${what}`,
         brief: () => [...briefAnswer(value), ...more],
       },
-      { kind: "lost", value: fail, after, how: () => `${LOST}${what}`, brief: () => [LOST, ...more] },
+      { kind: "lost", value: failValue, after, how: () => `${LOST}${what}`, brief: () => [LOST, ...more] },
     ];
   });
   if (won.length === 0) {
     const how = () => "FAIL, there is nothing that it may commit";
-    return [{ kind: "push", value: fail, after: asItWas, how }];
+    return [{ kind: "push", value: failValue, after: asItWas, how }];
   }
   const kind = bounds.fails === undefined ? "pushFails" : "fails";
-  return [...won, { kind, value: fail, after: asItWas, how: () => "FAIL" }];
+  return [...won, { kind, value: failValue, after: asItWas, how: () => "FAIL" }];
 }
 
 export const COMMITS_OTHERS = "also commits an earlier call";

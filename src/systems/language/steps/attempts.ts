@@ -1,28 +1,28 @@
 /** Enumerates the possible outcomes of a client's next operation. */
 
-import { entry } from "../../../base/entry.ts";
-import type { Condensed } from "../../../specifications/ado/condensed.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import type { CondensedObject } from "../../../specifications/ado/condensed.ts";
 import type { SharedObjects } from "../../../specifications/ado/shared-objects.ts";
 import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
 import { isAborted, isFail, printValue, type Value } from "../compile/values.ts";
 import { answerEvent } from "./account.ts";
-import { type Answer, answersOf, COMMITS_OTHERS, type Kind } from "./answers.ts";
+import { answersOf, COMMITS_OTHERS, type OperationAnswer, type StepOrFaultKind } from "./answers.ts";
 import { briefValue } from "./brief-values.ts";
 import {
-  type Arrival,
   type Client,
+  type ClientProgress,
   type ClientState,
   callText,
   type Intent,
-  type Progress,
+  type LateArrival,
   runtimeErrorText,
 } from "./client.ts";
 import { deliveriesOf } from "./late-requests.ts";
 import { changesOf } from "./readings.ts";
 
 /** One outcome of a client's next step. It covers only the client and the object that the client operates on. */
-export type Attempt = {
-  readonly kind: Kind;
+export type StepAttempt = {
+  readonly kind: StepOrFaultKind;
   /** The step as a trace shows it, such as `c1: set("a", "x"): lk.pull() = FAIL`. */
   readonly text: () => string;
   readonly brief?: (() => BriefWords) | undefined;
@@ -37,7 +37,7 @@ interface BriefWords {
 export interface AttemptEffects {
   readonly client: ClientState;
   /** The object after the step; absent for a call without an operation. */
-  readonly object?: { readonly index: number; readonly after: Condensed } | undefined;
+  readonly object?: { readonly index: number; readonly after: CondensedObject } | undefined;
   /** The event for the history, if a call begins or ends. */
   readonly event?: CallEvent | undefined;
   /** The names of the events that the step counts (see `account.ts`). */
@@ -57,12 +57,12 @@ export interface CallEvent {
 
 /** The client's progress after an answer, and the event for the history. */
 interface Reaction {
-  readonly progress: Progress;
+  readonly progress: ClientProgress;
   readonly event: CallEvent;
 }
 
 /** Computes the outcomes of clients' intents. For one intent, equal answers lead to the same client state object. */
-export class Attempts {
+export class StepAttempts {
   readonly #theorem: CompiledTheorem;
   readonly #objects: SharedObjects;
   readonly #reactions = new WeakMap<Intent, Map<Value, Reaction>>();
@@ -78,9 +78,9 @@ export class Attempts {
    */
   of(
     client: Client,
-    intent: Intent | Arrival,
-    object: Condensed | undefined,
-  ): (kind: Kind) => readonly Attempt[] {
+    intent: Intent | LateArrival,
+    object: CondensedObject | undefined,
+  ): (kind: StepOrFaultKind) => readonly StepAttempt[] {
     if (intent.kind === "arrival")
       return (kind) => (kind === "arrive" ? this.#arrivals(client, intent, object!) : []);
     if (intent.kind !== "operation") {
@@ -98,31 +98,35 @@ export class Attempts {
   #attemptFor(
     client: Client,
     intent: Intent & { kind: "operation" },
-    object: Condensed,
-    answer: Answer,
-  ): Attempt {
+    object: CondensedObject,
+    answer: OperationAnswer,
+  ): StepAttempt {
     const { kind, how, brief = () => [how()], told } = answer;
-    const text = () => `${askedText(client, intent)} = ${how()}`;
+    const text = () => `${stepRequestText(client, intent)} = ${how()}`;
     if ("broken" in answer) return { kind, text, broken: answer.broken };
     const { progress, event } = this.#reaction(client, intent, answer.value);
     if (progress.kind === "broken") return { kind, text, broken: progress.message };
     const index = intent.request.object;
     const after = answer.after(client.remainingUses(progress.state)[index]!);
     const changes = this.#changes(index, object, after);
-    return attempt(kind, text, progress, { object: { index, after }, event, told, changes, brief });
+    return buildAttempt(kind, text, progress, { object: { index, after }, event, told, changes, brief });
   }
 
   /** The attempt that fails while its request is on its way, if the operation sends one. */
-  #lateAttempts(client: Client, intent: Intent & { kind: "operation" }, object: Condensed): Attempt[] {
+  #lateAttempts(
+    client: Client,
+    intent: Intent & { kind: "operation" },
+    object: CondensedObject,
+  ): StepAttempt[] {
     const progress = client.sending(intent)?.progress;
     if (progress === undefined) return [];
-    const text = () => `${askedText(client, intent)} = FAIL, but the request is on its way`;
+    const text = () => `${stepRequestText(client, intent)} = FAIL, but the request is on its way`;
     if (progress.kind === "broken") return [{ kind: "late", text, broken: progress.message }];
     const index = intent.request.object;
     const after = this.#objects.condense(object, client.me, client.remainingUses(progress.state)[index]!);
     const event = eventOf(client, intent.from, intent.began, progress);
     return [
-      attempt("late", text, progress, {
+      buildAttempt("late", text, progress, {
         object: { index, after },
         event,
         brief: () => ["FAIL", "the request is still on its way"],
@@ -130,7 +134,7 @@ export class Attempts {
     ];
   }
 
-  #arrivals(client: Client, arrival: Arrival, object: Condensed): readonly Attempt[] {
+  #arrivals(client: Client, arrival: LateArrival, object: CondensedObject): readonly StepAttempt[] {
     const { request, state } = arrival;
     const deliveries = deliveriesOf(
       this.#theorem,
@@ -138,7 +142,7 @@ export class Attempts {
       { me: client.me, invocation: request },
       object,
     );
-    const attempts = deliveries.map((delivery): Attempt => {
+    const attempts = deliveries.map((delivery): StepAttempt => {
       const text = () => arrivalText(client, arrival);
       if (delivery.kind === "fault")
         return { kind: "arrive", text, broken: runtimeErrorText(this.#theorem, delivery) };
@@ -160,7 +164,7 @@ export class Attempts {
   }
 
   /** The events for the committed fields that changed. Only a claim with a predicate needs them. */
-  #changes(index: number, before: Condensed, after: Condensed): readonly string[] {
+  #changes(index: number, before: CondensedObject, after: CondensedObject): readonly string[] {
     const { application, claim } = this.#theorem;
     if (before.committed === after.committed || !("predicate" in claim)) return [];
     const { name, type } = application.objects[index]!;
@@ -169,8 +173,8 @@ export class Attempts {
   }
 
   #reaction(client: Client, intent: Intent & { kind: "operation" }, answer: Value): Reaction {
-    const known = entry(this.#reactions, intent, () => new Map<Value, Reaction>());
-    return entry(known, answer, () => {
+    const known = getOrCreate(this.#reactions, intent, () => new Map<Value, Reaction>());
+    return getOrCreate(known, answer, () => {
       const progress = client.after(intent, answer);
       return { progress, event: eventOf(client, intent.from, intent.began, progress) };
     });
@@ -178,7 +182,7 @@ export class Attempts {
 }
 
 /** The attempt for a call that begins without an operation, or for an error before the next operation. */
-export function callAttempt(client: Client, intent: Intent & { kind: "call" | "broken" }): Attempt {
+export function callAttempt(client: Client, intent: Intent & { kind: "call" | "broken" }): StepAttempt {
   const { me } = client;
   const { began } = intent;
   const text = () =>
@@ -186,19 +190,19 @@ export function callAttempt(client: Client, intent: Intent & { kind: "call" | "b
   if (intent.kind === "broken") return { kind: "call", text, broken: intent.message };
   const { call, progress } = intent;
   const { procedure } = intent.began;
-  return attempt("call", text, progress, {
+  return buildAttempt("call", text, progress, {
     event: eventOf(client, { call, procedure }, intent.began, progress),
   });
 }
 
 /** The text of a step up to its answer, such as `c1: set("a", "x"): lk.pull()`. */
-export function askedText(client: Client, { began, request }: Intent & { kind: "operation" }): string {
+export function stepRequestText(client: Client, { began, request }: Intent & { kind: "operation" }): string {
   const start = began === undefined ? "" : `${callText(began.procedure, began.arguments)}: `;
   return `c${client.me}: ${start}${client.operationText(request)}`;
 }
 
 /** The text of a step in which a late request arrives, such as `c1's lk.release() arrives late`. */
-export function arrivalText(client: Client, { request }: Arrival): string {
+export function arrivalText(client: Client, { request }: LateArrival): string {
   return `c${client.me}'s ${client.operationText(request)} arrives late`;
 }
 
@@ -207,7 +211,7 @@ export function eventOf(
   { me }: Client,
   { call, procedure }: Pick<CallEvent, "call" | "procedure">,
   began: CompiledCall | undefined,
-  progress: Progress,
+  progress: ClientProgress,
 ): CallEvent {
   const ended = progress.kind === "moved" ? progress.ended : undefined;
   return {
@@ -220,10 +224,10 @@ export function eventOf(
 }
 
 /** Builds the attempt that leads the client to `progress`. It keeps `event` only if a call begins or ends. */
-export function attempt(
-  kind: Kind,
+export function buildAttempt(
+  kind: StepOrFaultKind,
   text: () => string,
-  progress: Progress,
+  progress: ClientProgress,
   {
     event,
     object,
@@ -238,7 +242,7 @@ export function attempt(
     /** The events for the object's fields that changed. */
     changes?: readonly string[];
   },
-): Attempt {
+): StepAttempt {
   if (progress.kind === "broken") return { kind, text, broken: progress.message };
   const { state, ended } = progress;
   const own = told === undefined ? [] : [told];
@@ -261,11 +265,11 @@ function endText(ended: Value, print = printValue): string {
 }
 
 /** Drops each attempt that has the same result as an earlier one. */
-function distinct(attempts: readonly Attempt[]): readonly Attempt[] {
+function distinct(attempts: readonly StepAttempt[]): readonly StepAttempt[] {
   return attempts.filter((one, i) => !attempts.some((other, j) => j < i && areSame(one, other)));
 }
 
-function areSame(one: Attempt, other: Attempt): boolean {
+function areSame(one: StepAttempt, other: StepAttempt): boolean {
   if ("broken" in one || "broken" in other)
     return "broken" in one && "broken" in other && one.broken === other.broken;
   if (one.object?.after !== other.object?.after) return false;

@@ -2,7 +2,7 @@
 
 import { answerEvent } from "./account.ts";
 import { callText, type Intent } from "./client.ts";
-import { pulledObject, type Rehearsal, type Scene, sceneKey } from "./rehearsal.ts";
+import { pulledObject, type Rehearsal, type RehearsalState, rehearsalStateKey } from "./rehearsal.ts";
 
 /** Some calls, each of which began after the one before it had ended. */
 export interface CallSequence {
@@ -15,7 +15,7 @@ export interface CallSequence {
 }
 
 interface Reached extends CallSequence {
-  readonly scene: Scene;
+  readonly scene: RehearsalState;
   /** The latest call of each client. */
   readonly begun: readonly Intent["began"][];
 }
@@ -37,7 +37,7 @@ export interface CallSequences {
 /** @param mayWait whether a call that waits for another client lets that one run, and goes on later */
 export function callSequences(
   rehearsal: Rehearsal,
-  firsts: readonly Scene[],
+  firsts: readonly RehearsalState[],
   nextTime: NextTime,
   mayWait = false,
 ): CallSequences {
@@ -53,7 +53,7 @@ export function callSequences(
       const pulled = pulledObject(intent);
       if (pulled !== undefined && mayWait) {
         // The client could have waited where its loop begins, so the loop takes no times.
-        const key = sceneKey(scene);
+        const key = rehearsalStateKey(scene);
         if (passed.has(key)) return passed.get(key);
         passed.set(key, { ...from, scene, times, begun });
       }
@@ -71,7 +71,7 @@ export function callSequences(
   const reached = new Map<string, Reached>();
   // Depth first, so that long sequences are among those found if the steps run out.
   const visit = (from: Reached): void => {
-    const key = `${from.succeeded} ${from.times} ${sceneKey(from.scene)}`;
+    const key = `${from.succeeded} ${from.times} ${rehearsalStateKey(from.scene)}`;
     if (reached.has(key)) return;
     reached.set(key, from);
     for (const i of from.scene.clients.keys())

@@ -1,25 +1,36 @@
 /** The state machine of a client that runs a theorem's workload. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { RemainingUse } from "../../../specifications/ado/condensed.ts";
-import { type Code, partsOfTerm, sendsRequest, type Term } from "../compile/code.ts";
 import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
-import { type Use, union, useInSequence, usesOf } from "../compile/ownership.ts";
+import {
+  type ControlFlowGraph,
+  partsOfTerm,
+  sendsRequest,
+  type Term,
+} from "../compile/control-flow-graph.ts";
+import { type ObjectUse, objectUsesOf, unionOfUses, useInSequence } from "../compile/ownership.ts";
 import {
   beginCall,
-  type Fault,
-  type Request,
-  type Rest,
+  type OperationRequest,
+  type RuntimeError,
   requestAt,
-  resume,
+  resumeCall,
+  type StopPoint,
 } from "../compile/run-procedure.ts";
-import { fail, nothingValue, printValue, type Value } from "../compile/values.ts";
+import { failValue, nothingValue, printValue, type Value } from "../compile/values.ts";
 import { errorAt, formatError } from "../syntax/errors.ts";
-import { type Invocation, invocationOf, lateRequestOf, type Sender, withRequests } from "./late-requests.ts";
+import {
+  addLateRequests,
+  type InvokeRequest,
+  invocationOf,
+  type LateRequestSender,
+  lateRequestOf,
+} from "./late-requests.ts";
 import { changesOf } from "./readings.ts";
 
 /** The state of a client, as plain and canonical data. `call` counts the finished calls. */
-export type ClientState = ClientPosition & Sender;
+export type ClientState = ClientPosition & LateRequestSender;
 
 type ClientPosition =
   | { readonly kind: "idle"; readonly call: number; readonly variables: readonly Value[] }
@@ -34,7 +45,7 @@ type ClientPosition =
   | { readonly kind: "crashed"; readonly variables: readonly Value[] };
 
 /** The result of a client's local computation: its new state, with the result if its call ended; or an error. */
-export type Progress =
+export type ClientProgress =
   | {
       readonly kind: "moved";
       readonly state: ClientState;
@@ -49,32 +60,32 @@ export type Intent =
   | {
       readonly kind: "operation";
       readonly began?: CompiledCall;
-      readonly request: Request;
+      readonly request: OperationRequest;
       readonly from: ClientState & { kind: "calling" };
     }
   | {
       readonly kind: "call";
       readonly call: number;
       readonly began: CompiledCall;
-      readonly progress: Progress;
+      readonly progress: ClientProgress;
     }
   /** The program has an error before its next operation, in a new call or in the current one. */
   | { readonly kind: "broken"; readonly message: string; readonly began?: CompiledCall };
 
 /** A late request that can arrive. `state` is that of its client afterwards. */
-export interface Arrival {
+export interface LateArrival {
   readonly kind: "arrival";
-  readonly request: Invocation;
+  readonly request: InvokeRequest;
   readonly state: ClientState;
 }
 
 /** An attempt whose request stays on its way. It has no request if the program has an error in the arguments. */
 interface Sending {
-  readonly request?: Invocation;
-  readonly progress: Progress;
+  readonly request?: InvokeRequest;
+  readonly progress: ClientProgress;
 }
 
-type Waiting = Rest & { readonly kind: "waiting" };
+type Waiting = StopPoint & { readonly kind: "waiting" };
 
 export interface ClientOptions {
   /** The client's number, from 1. */
@@ -109,9 +120,9 @@ export class Client {
   /** The names of the variables whose changes are counted: those that a predicate may read. */
   readonly #watched: readonly string[];
   readonly #remainingUses = new WeakMap<ClientState, readonly RemainingUse[]>();
-  readonly #uses = new Map<string, readonly (readonly Use[])[]>();
+  readonly #uses = new Map<string, readonly (readonly ObjectUse[])[]>();
   /** For each number of finished calls, how the remaining calls may use each object. */
-  readonly #later: readonly (readonly Use[])[];
+  readonly #later: readonly (readonly ObjectUse[])[];
 
   constructor(theorem: CompiledTheorem, options: ClientOptions) {
     this.me = options.me;
@@ -121,7 +132,7 @@ export class Client {
     const { procedures, objects, variables } = theorem.application;
     const names = variables.map(({ name }) => name).filter((name) => !name.startsWith("#"));
     this.#watched = "predicate" in theorem.claim ? names : [];
-    for (const [name, code] of procedures) this.#uses.set(name, usesOf(code, objects.length));
+    for (const [name, code] of procedures) this.#uses.set(name, objectUsesOf(code, objects.length));
     this.#later = this.#usesByCall();
   }
 
@@ -155,10 +166,10 @@ export class Client {
   }
 
   /** The client's progress after its operation returns `answer`. */
-  after({ from }: Intent & { kind: "operation" }, answer: Value): Progress {
+  after({ from }: Intent & { kind: "operation" }, answer: Value): ClientProgress {
     const code = this.#code(from.procedure);
     const rest = { kind: "waiting", at: from.at, frame: from.frame } as const;
-    return this.#progress(from, from.frame, resume(code, rest, answer, { me: this.me }));
+    return this.#progress(from, from.frame, resumeCall(code, rest, answer, { me: this.me }));
   }
 
   /** The request that the client sends with this pull, and its progress if no answer comes; `undefined` if it sends none. */
@@ -167,27 +178,30 @@ export class Client {
     if (!sendsRequest(code.instructions[from.at]!)) return undefined;
     // The client goes through the attempt as if only its push failed, so the request has its arguments and its number.
     const context = { me: this.me };
-    const invoking = resume(code, { ...from, kind: "waiting" }, nothingValue, context) as Waiting;
-    const request = requestAt(code, invoking, context) as Invocation | Fault;
+    const invoking = resumeCall(code, { ...from, kind: "waiting" }, nothingValue, context) as Waiting;
+    const request = requestAt(code, invoking, context) as InvokeRequest | RuntimeError;
     if (request.kind === "fault") return { progress: this.#broken(request) };
-    const pushing = resume(code, invoking, nothingValue, context) as Waiting;
-    const sent = withRequests(from, [lateRequestOf(request)]);
-    return { request, progress: this.#progress(sent, from.frame, resume(code, pushing, fail, context)) };
+    const pushing = resumeCall(code, invoking, nothingValue, context) as Waiting;
+    const sent = addLateRequests(from, [lateRequestOf(request)]);
+    return {
+      request,
+      progress: this.#progress(sent, from.frame, resumeCall(code, pushing, failValue, context)),
+    };
   }
 
-  arrivals(state: ClientState): readonly Arrival[] {
+  arrivals(state: ClientState): readonly LateArrival[] {
     const { late = [], ...position } = state;
     return late.map((request, i) => ({
       kind: "arrival",
       request: invocationOf(request, this.me),
-      state: withRequests<ClientState>(position, late.toSpliced(i, 1)),
+      state: addLateRequests<ClientState>(position, late.toSpliced(i, 1)),
     }));
   }
 
   crashed(state: ClientState): ClientState {
     const { length } = this.#theorem.application.variables;
     const variables = state.kind === "calling" ? state.frame.slice(0, length) : state.variables;
-    return withRequests<ClientState>(
+    return addLateRequests<ClientState>(
       { kind: "crashed", variables: this.#options.keepsVariables ? variables : [] },
       state.late,
     );
@@ -195,7 +209,7 @@ export class Client {
 
   /** For each object, what the client may still do with it before its next pull. */
   remainingUses(state: ClientState): readonly RemainingUse[] {
-    return entry(this.#remainingUses, state, () => this.#remainingUsesAt(state));
+    return getOrCreate(this.#remainingUses, state, () => this.#remainingUsesAt(state));
   }
 
   #remainingUsesAt(state: ClientState): readonly RemainingUse[] {
@@ -230,7 +244,7 @@ export class Client {
   }
 
   /** An operation as a trace shows it, such as `lk.insert(97, "x")`. */
-  operationText(request: Request, printCall = callText): string {
+  operationText(request: OperationRequest, printCall = callText): string {
     const { name } = this.#theorem.application.objects[request.object]!;
     if (request.kind !== "invoke") return `${name}.${request.kind}()`;
     return `${name}.${printCall(request.method, request.arguments)}`;
@@ -253,7 +267,7 @@ export class Client {
     return request.kind === "fault" ? this.#broken(request) : { kind: "operation", request, from };
   }
 
-  #request({ procedure, at, frame }: ClientState & { kind: "calling" }): Request | Fault {
+  #request({ procedure, at, frame }: ClientState & { kind: "calling" }): OperationRequest | RuntimeError {
     return requestAt(this.#code(procedure), { kind: "waiting", at, frame }, { me: this.me });
   }
 
@@ -261,19 +275,19 @@ export class Client {
   #progress(
     { call, procedure, late }: Pick<ClientState & { kind: "calling" }, "call" | "procedure" | "late">,
     before: readonly Value[],
-    rest: Rest,
-  ): Progress {
+    rest: StopPoint,
+  ): ClientProgress {
     switch (rest.kind) {
       case "fault":
         return this.#broken(rest);
       case "waiting": {
         const { at, frame } = rest;
-        const state = withRequests<ClientState>({ kind: "calling", call, procedure, at, frame }, late);
+        const state = addLateRequests<ClientState>({ kind: "calling", call, procedure, at, frame }, late);
         return { kind: "moved", state, changes: this.#changes(before, frame) };
       }
       case "returned": {
         const { owned, value } = rest;
-        const state = withRequests(this.#idle(call + 1, owned), late);
+        const state = addLateRequests(this.#idle(call + 1, owned), late);
         return { kind: "moved", state, ended: value, changes: this.#changes(before, owned) };
       }
     }
@@ -283,7 +297,7 @@ export class Client {
     return changesOf(this.#watched, before, after);
   }
 
-  #broken(fault: Fault): { readonly kind: "broken"; readonly message: string } {
+  #broken(fault: RuntimeError): { readonly kind: "broken"; readonly message: string } {
     return { kind: "broken", message: runtimeErrorText(this.#theorem, fault) };
   }
 
@@ -292,11 +306,11 @@ export class Client {
     return { kind: "idle", call, variables: isKept ? variables : [] };
   }
 
-  #code(procedure: string): Code {
+  #code(procedure: string): ControlFlowGraph {
     return this.#theorem.application.procedures.get(procedure)!;
   }
 
-  #usesAt(state: ClientState): readonly Use[] {
+  #usesAt(state: ClientState): readonly ObjectUse[] {
     if (state.kind !== "calling")
       return this.#later[state.kind === "idle" ? state.call : this.#workload.length]!;
     const later = this.#later[state.call + 1]!;
@@ -305,16 +319,16 @@ export class Client {
       [state.at]!.map((use, object) => useInSequence(use, later[object]!));
   }
 
-  #usesByCall(): (readonly Use[])[] {
-    const none: Use = { mayInvoke: false, mayPush: false, mayEnd: false };
-    let later: readonly Use[] = this.#theorem.application.objects.map(() => none);
+  #usesByCall(): (readonly ObjectUse[])[] {
+    const none: ObjectUse = { mayInvoke: false, mayPush: false, mayEnd: false };
+    let later: readonly ObjectUse[] = this.#theorem.application.objects.map(() => none);
     const all = [later];
     for (const alternatives of this.#workload.toReversed()) {
       const next = later;
       later = next.map((use, object) =>
         alternatives
           .map(({ procedure }) => useInSequence(this.#uses.get(procedure)![0]![object]!, use))
-          .reduce(union, none),
+          .reduce(unionOfUses, none),
       );
       all.unshift(later);
     }
@@ -327,6 +341,9 @@ export function callText(name: string, given: readonly Value[]): string {
 }
 
 /** Formats a run-time error of the program, with its place in the source. */
-export function runtimeErrorText({ application }: CompiledTheorem, { span, message, hint }: Fault): string {
+export function runtimeErrorText(
+  { application }: CompiledTheorem,
+  { span, message, hint }: RuntimeError,
+): string {
   return formatError(errorAt(application.source, span, message, hint));
 }

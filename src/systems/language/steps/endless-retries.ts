@@ -6,9 +6,9 @@
 
 import { Random } from "../../../base/random.ts";
 import { isSameData } from "../../../modelling/schema/plain/same.ts";
-import { type Code, successorsOf } from "../compile/code.ts";
+import { type ControlFlowGraph, successorsOf } from "../compile/control-flow-graph.ts";
 import type { ClientState, Intent } from "./client.ts";
-import { pulledObject, type Rehearsal, type Scene, sceneKey } from "./rehearsal.ts";
+import { pulledObject, type Rehearsal, type RehearsalState, rehearsalStateKey } from "./rehearsal.ts";
 
 /** The most scenes that are visited with the clients at the same places in the code. */
 const VISITS = 3;
@@ -37,7 +37,7 @@ const schedulesOf = (clients: readonly number[]): Schedule[] => [
 ];
 
 /** Whether an invocation lies on a cycle of the code. Without one, no retry adds to an object. */
-export function invokesInLoop({ instructions }: Code): boolean {
+export function invokesInLoop({ instructions }: ControlFlowGraph): boolean {
   return instructions.some((instruction, start) => {
     if (instruction.kind !== "invoke") return false;
     const reachable = new Set(successorsOf(instruction, start));
@@ -46,14 +46,16 @@ export function invokesInLoop({ instructions }: Code): boolean {
   });
 }
 
-export function hasEndlessRetries(rehearsal: Rehearsal, firsts: readonly Scene[]): boolean {
+export function hasEndlessRetries(rehearsal: Rehearsal, firsts: readonly RehearsalState[]): boolean {
   const random = new Random(0);
   const visited = new Visits();
   const tried = new Visits();
   const waiting = firsts.filter((scene) => visited.admits(scene, [...scene.clients.keys()]));
   for (let scenes = 0; scenes < MAX_SCENES && waiting.length > 0; scenes++) {
     // The latest scene leads deep into the calls, and a random one to other orders.
-    const [scene] = waiting.splice(random.oneIn(2) ? -1 : random.below(waiting.length), 1) as [Scene];
+    const [scene] = waiting.splice(random.oneIn(2) ? -1 : random.below(waiting.length), 1) as [
+      RehearsalState,
+    ];
     const all = [...scene.clients.keys()];
     const calling = all.filter((i) => scene.clients[i]!.kind === "calling");
     // A lost answer stands for any failure: the retry may adopt what the failed attempt has left.
@@ -75,20 +77,20 @@ export function hasEndlessRetries(rehearsal: Rehearsal, firsts: readonly Scene[]
 class Visits {
   readonly #scenes = new Map<string, Set<string>>();
 
-  admits(scene: Scene, clients: readonly number[]): boolean {
+  admits(scene: RehearsalState, clients: readonly number[]): boolean {
     const places = clients.map((i) => `${i} ${placeOf(scene.clients[i]!)}`).join();
     const keys = this.#scenes.get(places) ?? new Set();
     this.#scenes.set(places, keys);
     const { size } = keys;
-    return size < VISITS && keys.add(sceneKey(scene)).size > size;
+    return size < VISITS && keys.add(rehearsalStateKey(scene)).size > size;
   }
 }
 
 /** Whether these clients never repeat a scene while they stay in their calls. */
-function grows(rehearsal: Rehearsal, from: Scene, { clients, losses, attempts }: Schedule): boolean {
+function grows(rehearsal: Rehearsal, from: RehearsalState, { clients, losses, attempts }: Schedule): boolean {
   const seen = new Set<string>();
   for (let scene = from; seen.size < ROUNDS; ) {
-    const key = sceneKey(scene);
+    const key = rehearsalStateKey(scene);
     if (seen.has(key)) return false;
     seen.add(key);
     for (const i of clients)
@@ -101,9 +103,9 @@ function grows(rehearsal: Rehearsal, from: Scene, { clients, losses, attempts }:
 /** The scene after the steps of client `i` up to its next pull, or to the end of its call. An error leaves the client where it is. */
 function attempt(
   rehearsal: Rehearsal,
-  from: Scene,
+  from: RehearsalState,
   { i, intent: first, losses }: { i: number; intent: Intent; losses: Losses },
-): Scene {
+): RehearsalState {
   let scene = from;
   for (let intent = first, steps = 0; steps < ATTEMPT_STEPS; steps++) {
     const answered = rehearsal.step(scene, i, intent)?.after ?? scene;
@@ -116,7 +118,7 @@ function attempt(
   return scene;
 }
 
-const hasSameObjects = (a: Scene, b: Scene): boolean =>
+const hasSameObjects = (a: RehearsalState, b: RehearsalState): boolean =>
   a.objects.every(({ committed }, i) => isSameData(committed, b.objects[i]!.committed));
 
 const placeOf = (state: ClientState): string =>

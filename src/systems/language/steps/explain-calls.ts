@@ -1,11 +1,11 @@
 /** Explains why the calls of a program's clients are not linearizable. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { isSameState, stepsOf } from "../../../modelling/model/plain.ts";
-import type { Approach } from "../../../modelling/model/violation.ts";
+import { isSameState, stepsOfTransition } from "../../../modelling/model/plain.ts";
+import type { StepsToViolation } from "../../../modelling/model/violation.ts";
 import {
+  type CallSpelling,
   explainAnswer,
-  type Spelling,
 } from "../../../specifications/history/linearizability/explain-answer.ts";
 import type { Operation } from "../../../specifications/history/operations/history.ts";
 import type { Value as HistoryValue } from "../../../specifications/history/operations/value.ts";
@@ -13,9 +13,9 @@ import type { CompiledAdo } from "../compile/flow.ts";
 import { argumentsIn, callOf, specificationOf } from "../compile/specification.ts";
 import { isAborted, isFail, printValue, type Value } from "../compile/values.ts";
 import type { CallEvent } from "./attempts.ts";
-import { answerText, type Observed, type Observer } from "./observer.ts";
+import { answerText, type CallObserver, type ClaimState } from "./call-observer.ts";
 
-const SPELLING: Spelling = {
+const SPELLING: CallSpelling = {
   argumentsOf: ({ args }) => argumentsIn(args).map(printValue),
   result: (value) => answerText(value as unknown as Value),
 };
@@ -23,9 +23,9 @@ const SPELLING: Spelling = {
 /** The sentences for the first call on `approach` that `specification` does not explain; `undefined` without all its steps. */
 export function explainCalls(
   specification: CompiledAdo,
-  observer: Observer,
+  observer: CallObserver,
   instance: Instance,
-  approach: Approach,
+  approach: StepsToViolation,
 ): string[] | undefined {
   const events = eventsOn(observer, instance, approach);
   const last = events?.at(-1);
@@ -45,9 +45,9 @@ export function explainCalls(
 
 /** A state keeps what the calls so far allow, and not the calls. So each step is taken again while the observer listens. */
 function eventsOn(
-  observer: Observer,
+  observer: CallObserver,
   instance: Instance,
-  { first, steps }: Approach,
+  { first, steps }: StepsToViolation,
 ): CallEvent[] | undefined {
   const events: CallEvent[] = [];
   const forget = (): void => observer.recordEvent(undefined);
@@ -55,12 +55,12 @@ function eventsOn(
   for (const { label, after } of steps) {
     const transition = instance.transitions.find(({ name }) => name === label?.action);
     if (transition === undefined) return undefined;
-    for (const step of stepsOf(instance, transition, before, forget)) {
+    for (const step of stepsOfTransition(instance, transition, before, forget)) {
       if (step.label.text !== label!.text || !isSameState(step.after, after)) continue;
       if (observer.lastEvent !== undefined) events.push(observer.lastEvent);
       break;
     }
-    if (typeof (after as Observed).seen === "string") return events;
+    if (typeof (after as ClaimState).seen === "string") return events;
     before = after;
   }
   return undefined;

@@ -5,13 +5,13 @@
  */
 
 import type { Method } from "../../../specifications/ado/ado-r.ts";
-import type { Condensed } from "../../../specifications/ado/condensed.ts";
+import type { CondensedObject } from "../../../specifications/ado/condensed.ts";
 import type { SharedObjects } from "../../../specifications/ado/shared-objects.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import { type Fault, type Request, runRequest } from "../compile/run-procedure.ts";
+import { type OperationRequest, type RuntimeError, runRequest } from "../compile/run-procedure.ts";
 import type { Value } from "../compile/values.ts";
 
-export type Invocation = Request & { readonly kind: "invoke" };
+export type InvokeRequest = OperationRequest & { readonly kind: "invoke" };
 
 /** A request on its way, as plain data that does not name its client. */
 export interface LateRequest {
@@ -23,33 +23,36 @@ export interface LateRequest {
 }
 
 /** The part that any state of a client may have. */
-export interface Sender {
+export interface LateRequestSender {
   /** Its requests that are still on their way; absent if there are none. */
   readonly late?: readonly LateRequest[];
 }
 
 /** The state of a client with further requests on their way. They are sorted, since they may arrive in any order. */
-export function withRequests<State extends Sender>(state: State, added: readonly LateRequest[] = []): State {
+export function addLateRequests<State extends LateRequestSender>(
+  state: State,
+  added: readonly LateRequest[] = [],
+): State {
   if (added.length === 0) return state;
   const late = [...(state.late ?? []), ...added];
   return { ...state, late: late.sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)) };
 }
 
-export function lateRequestOf(invocation: Invocation): LateRequest {
+export function lateRequestOf(invocation: InvokeRequest): LateRequest {
   const { object, method, request } = invocation;
   const [, number] = (request ?? []) as readonly number[];
   return { object, method, arguments: invocation.arguments, ...(number !== undefined && { number }) };
 }
 
 /** The invocation that client `me` has sent as this request. */
-export function invocationOf({ number, ...request }: LateRequest, me: number): Invocation {
+export function invocationOf({ number, ...request }: LateRequest, me: number): InvokeRequest {
   return { kind: "invoke", ...request, ...(number !== undefined && { request: [me, number] }) };
 }
 
 /** One way in which a request is carried out. */
-export interface Delivery {
+export interface LateDelivery {
   readonly kind: "delivered";
-  readonly after: Condensed;
+  readonly after: CondensedObject;
   readonly answer: Value;
   readonly isCommitted: boolean;
   /** Whether it commits earlier invocations too, which the service's pull has adopted. */
@@ -66,12 +69,12 @@ export interface Delivery {
 export function deliveriesOf(
   { application, bounds, canSkipTimes, spendsTimes }: CompiledTheorem,
   objects: SharedObjects,
-  { me, invocation }: { readonly me: number; readonly invocation: Invocation },
-  object: Condensed,
-): (Delivery | Fault)[] {
+  { me, invocation }: { readonly me: number; readonly invocation: InvokeRequest },
+  object: CondensedObject,
+): (LateDelivery | RuntimeError)[] {
   const service = bounds.clients + 1;
   const { type } = application.objects[invocation.object]!;
-  return objects.extraPulls(object, service).flatMap(({ after, seen }): (Delivery | Fault)[] => {
+  return objects.extraPulls(object, service).flatMap(({ after, seen }): (LateDelivery | RuntimeError)[] => {
     const done = objects.effectOf(invocation, seen, () =>
       runRequest(type, seen as readonly Value[], me, invocation),
     );

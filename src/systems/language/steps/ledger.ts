@@ -2,7 +2,7 @@
 
 import type { CompiledAdo } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
-import { type Invoked, runRequests } from "../compile/run-procedure.ts";
+import { type InvokedMethod, runRequests } from "../compile/run-procedure.ts";
 import type { Value } from "../compile/values.ts";
 
 /** Plain and canonical, as {@link Value}s are. */
@@ -10,7 +10,7 @@ export interface Ledger {
   /** The state of the object before any method. */
   readonly first: readonly Value[];
   /** The invocations, sorted by their names in the logs. */
-  readonly calls: readonly (readonly [name: string, call: Invoked])[];
+  readonly calls: readonly (readonly [name: string, call: InvokedMethod])[];
   /** For each client, the round that it leads or led last. */
   readonly tenures: readonly (readonly [me: number, tenure: Tenure])[];
 }
@@ -34,17 +34,17 @@ export function withTenure(ledger: Ledger, me: number, tenure: Tenure | undefine
   return { ...ledger, tenures: [...others, ...added].sort(([a], [b]) => a - b) };
 }
 
-export function withCall(ledger: Ledger, name: string, call: Invoked): Ledger {
+export function withCall(ledger: Ledger, name: string, call: InvokedMethod): Ledger {
   const calls = [...ledger.calls, [name, call] as const].sort(([a], [b]) => (a < b ? -1 : 1));
   return { ...ledger, calls };
 }
 
-export function without(ledger: Ledger, names: readonly string[]): Ledger {
+export function removeLedgerCalls(ledger: Ledger, names: readonly string[]): Ledger {
   return { ...ledger, calls: ledger.calls.filter(([name]) => !names.includes(name)) };
 }
 
 /** Runs the methods of a log. Returns the object's state after them, and the answer of the last one. */
-export function replay(
+export function replayLog(
   type: CompiledAdo,
   { first, calls }: Ledger,
   log: readonly string[],

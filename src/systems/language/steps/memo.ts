@@ -1,6 +1,6 @@
 /** A memo table keyed by two object identities and a string. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 
 /** Caches values under two objects, compared by identity, and a string. */
 export class Memo<V> {
@@ -8,8 +8,8 @@ export class Memo<V> {
 
   /** The cached value for these keys. The first request calls `make`. */
   getOrMake(one: object, other: object, text: string, make: () => V): V {
-    const byOther = entry(this.#known, one, () => new Map<object, Map<string, V>>());
-    const byText = entry(byOther, other, () => new Map<string, V>());
-    return entry(byText, text, make);
+    const byOther = getOrCreate(this.#known, one, () => new Map<object, Map<string, V>>());
+    const byText = getOrCreate(byOther, other, () => new Map<string, V>());
+    return getOrCreate(byText, text, make);
   }
 }

@@ -8,36 +8,44 @@ import type { Cluster, Leadership } from "../../../modelling/model/implementatio
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { CompiledObject } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
-import { type Request, runRequest } from "../compile/run-procedure.ts";
-import { fail, type Value } from "../compile/values.ts";
+import { type OperationRequest, runRequest } from "../compile/run-procedure.ts";
+import { failValue, type Value } from "../compile/values.ts";
 import { ProgramError } from "../syntax/errors.ts";
-import { answerEvent, methodLimitEvent, ranOut } from "./account.ts";
-import { answerText, type Kind } from "./answers.ts";
-import { type Attempt, askedText, attempt, type CallEvent, callAttempt, eventOf } from "./attempts.ts";
+import { answerEvent, boundUsedUpEvent, methodLimitEvent } from "./account.ts";
+import { answerText, type StepOrFaultKind } from "./answers.ts";
+import {
+  buildAttempt,
+  type CallEvent,
+  callAttempt,
+  eventOf,
+  type StepAttempt,
+  stepRequestText,
+} from "./attempts.ts";
+import type { CallObserver, ClaimState } from "./call-observer.ts";
 import { type Client, type ClientState, type Intent, runtimeErrorText } from "./client.ts";
-import { type Ledger, replay, tenureOf, withCall, without, withTenure } from "./ledger.ts";
+import { leadershipKey, releaseLeadership, unappendedMethods } from "./leadership.ts";
+import { type Ledger, replayLog, tenureOf, withCall, withTenure } from "./ledger.ts";
 import { Memo } from "./memo.ts";
-import type { Observed, Observer } from "./observer.ts";
 
 /** An object of the program, and its cluster. */
-export interface Site extends CompiledObject {
+export interface ClusterObject extends CompiledObject {
   readonly cluster: Cluster<unknown>;
 }
 
 /** The draft that actions and properties receive. Clusters are mutated in place; the other parts are replaced as a whole. */
-export interface NetworkDraft extends Observed {
+export interface NetworkDraft extends ClaimState {
   readonly objects: { readonly [name: string]: unknown };
   readonly ledgers: { [name: string]: Ledger };
 }
 
 /** The kind of a step. `answer` ends a push successfully. */
-export type NetworkKind = "call" | "pull" | "pullFails" | "invoke" | "push" | "answer" | "pushFails";
+export type NetworkStepKind = "call" | "pull" | "pullFails" | "invoke" | "push" | "answer" | "pushFails";
 
 /** A step of a client, with its effects on the client and on the object that it operates on. */
 export interface NetworkMove {
   readonly text: () => string;
   readonly client: number;
-  readonly attempt: Attempt;
+  readonly attempt: StepAttempt;
   readonly object?: {
     readonly index: number;
     readonly ledger?: Ledger;
@@ -56,7 +64,7 @@ type Change = NonNullable<NetworkMove["object"]>;
 interface Situation {
   readonly i: number;
   readonly intent: Operation;
-  readonly site: Site;
+  readonly site: ClusterObject;
   readonly index: number;
   readonly ledger: Ledger;
   readonly lead: Leadership | undefined;
@@ -67,10 +75,10 @@ interface Situation {
 }
 
 /** The outcomes of an operation, by kind. */
-type Outcomes = { readonly [K in NetworkKind]?: readonly NetworkMove[] };
+type Outcomes = { readonly [K in NetworkStepKind]?: readonly NetworkMove[] };
 
 /** The kinds of steps that each operation consists of. */
-const kindsOf: { readonly [K in Request["kind"]]: readonly NetworkKind[] } = {
+const kindsOf: { readonly [K in OperationRequest["kind"]]: readonly NetworkStepKind[] } = {
   pull: ["pull", "pullFails"],
   invoke: ["invoke"],
   push: ["push", "answer", "pushFails"],
@@ -82,18 +90,22 @@ export class NetworkMoves {
   readonly #clients: readonly Client[];
   /** The clients' field names in a state. */
   readonly #names: readonly string[];
-  readonly #sites: readonly Site[];
-  readonly #observer: Observer | undefined;
+  readonly #sites: readonly ClusterObject[];
+  readonly #observer: CallObserver | undefined;
   readonly #intents: readonly Map<ClientState, readonly Intent[]>[];
   readonly #outcomes = new Memo<Outcomes>();
-  readonly #won = new Memo<{ readonly ledger: Ledger; readonly made: Attempt }>();
+  readonly #won = new Memo<{ readonly ledger: Ledger; readonly made: StepAttempt }>();
   readonly #released = new Memo<Ledger>();
   readonly #crashed = new Memo<ClientState>();
   #toldOfWin: readonly string[] = [];
 
   constructor(
     theorem: CompiledTheorem,
-    parts: { clients: readonly Client[]; sites: readonly Site[]; observer: Observer | undefined },
+    parts: {
+      clients: readonly Client[];
+      sites: readonly ClusterObject[];
+      observer: CallObserver | undefined;
+    },
   ) {
     this.#theorem = theorem;
     this.#clients = parts.clients;
@@ -109,7 +121,7 @@ export class NetworkMoves {
   }
 
   /** The steps of the given kinds, ordered by kind and then by client. */
-  of(kinds: readonly NetworkKind[], s: NetworkDraft): readonly NetworkMove[] {
+  of(kinds: readonly NetworkStepKind[], s: NetworkDraft): readonly NetworkMove[] {
     const moves: NetworkMove[] = [];
     for (const kind of kinds) {
       for (let i = 0; i < this.#clients.length; i++) {
@@ -245,11 +257,13 @@ export class NetworkMoves {
     const { i, index, ledger, lead, rounds, lacks } = situation;
     if (rounds === "candidate")
       return {
-        pullFails: [this.#move(situation, "pullFails", fail, "FAIL", { index, does: { kind: "loses" } })],
+        pullFails: [
+          this.#move(situation, "pullFails", failValue, "FAIL", { index, does: { kind: "loses" } }),
+        ],
       };
     if (rounds.length === 0) {
-      const told = lacks === undefined ? undefined : ranOut(lacks);
-      return { pull: [this.#move(situation, "pull", fail, "FAIL, no round is left", { index }, told)] };
+      const told = lacks === undefined ? undefined : boundUsedUpEvent(lacks);
+      return { pull: [this.#move(situation, "pull", failValue, "FAIL, no round is left", { index }, told)] };
     }
     const left = this.#release(i, ledger, lead);
     return {
@@ -263,20 +277,22 @@ export class NetworkMoves {
     };
   }
 
-  #invoke(situation: Situation, request: Request & { kind: "invoke" }): NetworkMove {
+  #invoke(situation: Situation, request: OperationRequest & { kind: "invoke" }): NetworkMove {
     const { i, site, index, ledger, lead } = situation;
     const { me } = this.#clients[i]!;
     const tenure = tenureOf(ledger, me);
     const most = Math.min(lead?.most ?? 0, this.#theorem.bounds.methods ?? Number.POSITIVE_INFINITY);
     const leads = lead !== undefined && tenure !== undefined;
     if (!leads || tenure.invoked >= most) {
-      const told = leads ? methodLimitEvent(request.method) : answerEvent("invocation", request.method, fail);
-      return this.#move(situation, "invoke", fail, "FAIL", { index }, told);
+      const told = leads
+        ? methodLimitEvent(request.method)
+        : answerEvent("invocation", request.method, failValue);
+      return this.#move(situation, "invoke", failValue, "FAIL", { index }, told);
     }
     const { state } = this.#replay(site, ledger, [...lead.log, ...unappendedMethods(lead, tenure.invoked)]);
     const done = runRequest(site.type, state, me, request);
     if (done.kind === "fault") {
-      const text = () => `${askedText(this.#clients[i]!, situation.intent)} = ?`;
+      const text = () => `${stepRequestText(this.#clients[i]!, situation.intent)} = ?`;
       return {
         text,
         client: i,
@@ -297,7 +313,7 @@ export class NetworkMoves {
     const tenure = tenureOf(ledger, me);
     if (lead === undefined || tenure === undefined || tenure.invoked === tenure.told) {
       const how = "FAIL, there is nothing that it may commit";
-      return { push: [this.#move(situation, "push", fail, how, { index })] };
+      return { push: [this.#move(situation, "push", failValue, how, { index })] };
     }
     const count = tenure.invoked - lead.appended;
     if (count > 0)
@@ -313,17 +329,17 @@ export class NetworkMoves {
     });
     return {
       answer: answers,
-      pushFails: [this.#move(situation, "pushFails", fail, "FAIL", { index })],
+      pushFails: [this.#move(situation, "pushFails", failValue, "FAIL", { index })],
     };
   }
 
   /** The step that starts an operation, and perhaps a call with it. The client then waits for the answer. */
-  #begins({ i, intent }: Situation, kind: Kind, how: string, object: Change): NetworkMove {
+  #begins({ i, intent }: Situation, kind: StepOrFaultKind, how: string, object: Change): NetworkMove {
     const { me } = this.#clients[i]!;
     const { began, from } = intent;
-    const text = () => `${askedText(this.#clients[i]!, intent)}${how}`;
+    const text = () => `${stepRequestText(this.#clients[i]!, intent)}${how}`;
     const event = { me, call: from.call, procedure: from.procedure };
-    const made: Attempt = {
+    const made: StepAttempt = {
       kind,
       text,
       client: from,
@@ -335,7 +351,7 @@ export class NetworkMoves {
 
   #move(
     situation: Situation,
-    kind: Kind,
+    kind: StepOrFaultKind,
     answer: Value,
     how: string,
     object: Change,
@@ -348,40 +364,21 @@ export class NetworkMoves {
   /** The attempt in which the operation returns `answer`. */
   #answered(
     { i, intent }: Pick<Situation, "i" | "intent">,
-    kind: Kind,
+    kind: StepOrFaultKind,
     answer: Value,
     how: string,
     told?: string,
-  ): Attempt {
+  ): StepAttempt {
     const client = this.#clients[i]!;
     const { began, from } = intent;
-    const text = () => `${askedText(client, intent)} = ${how}`;
+    const text = () => `${stepRequestText(client, intent)} = ${how}`;
     const progress = client.after(intent, answer);
-    return attempt(kind, text, progress, { event: eventOf(client, from, began, progress), told });
+    return buildAttempt(kind, text, progress, { event: eventOf(client, from, began, progress), told });
   }
 
-  #replay({ type }: Pick<Site, "type">, ledger: Ledger, log: readonly string[]) {
-    const done = replay(type, ledger, log);
+  #replay({ type }: Pick<ClusterObject, "type">, ledger: Ledger, log: readonly string[]) {
+    const done = replayLog(type, ledger, log);
     if (done.kind === "fault") throw new ProgramError(runtimeErrorText(this.#theorem, done));
     return done;
   }
-}
-
-/** A cache key for a client's leadership. It omits `nameOf`, which depends only on the round. */
-function leadershipKey(lead: Leadership | undefined): string {
-  if (lead === undefined) return "follows";
-  return `${lead.round} ${lead.log} ${lead.appended} ${lead.most} ${lead.committed}`;
-}
-
-/** The names of the methods that the leader has invoked in its round but not yet appended to the cluster's log. */
-export function unappendedMethods({ appended, nameOf }: Leadership, invoked: number): string[] {
-  return Array.from({ length: invoked - appended }, (_, i) => nameOf(appended + i + 1));
-}
-
-/** The ledger after a client stops leading: without its tenure, and without the methods that it has not sent. */
-function releaseLeadership(ledger: Ledger, me: number, lead: Leadership | undefined): Ledger {
-  const tenure = tenureOf(ledger, me);
-  if (tenure === undefined) return ledger;
-  const unsent = lead === undefined ? [] : unappendedMethods(lead, tenure.invoked);
-  return withTenure(without(ledger, unsent), me, undefined);
 }

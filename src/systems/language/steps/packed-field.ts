@@ -4,10 +4,10 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Address, BitPosition } from "../../../modelling/schema/drafts/layout.ts";
 import type { AnyType, Scalar } from "../../../modelling/schema/drafts/type.ts";
 import type { RecordPlace } from "../../../modelling/schema/types/record.ts";
-import { part } from "../../../modelling/schema/types/record.ts";
+import { fieldAddress } from "../../../modelling/schema/types/record.ts";
 
 /** A field of the state that holds the number of a value. */
-export class Field<V> {
+export class PackedField<V> {
   readonly #type: Scalar<V>;
   readonly #path: string;
   readonly #word: number;
@@ -17,7 +17,10 @@ export class Field<V> {
   constructor({ root, address }: Instance, ...path: string[]) {
     const inner = (type: AnyType, name: string): AnyType =>
       new Map((type as RecordPlace<object, unknown>).fields).get(name)!;
-    const { word, shift } = path.reduce<Address>((at, name) => part(at, name), address) as BitPosition;
+    const { word, shift } = path.reduce<Address>(
+      (at, name) => fieldAddress(at, name),
+      address,
+    ) as BitPosition;
     this.#type = path.reduce(inner, root) as Scalar<V>;
     this.#path = path.join(".");
     this.#word = word;

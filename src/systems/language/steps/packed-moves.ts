@@ -1,27 +1,27 @@
 /**
- * The steps of a theorem on packed states, where each object, each client and the observer is a number. `moves.ts` computes
+ * The steps of a theorem on packed states, where each object, each client and the observer is a number. `program-moves.ts` computes
  * once what a client can do with an object. After that, a step is a few look-ups in tables of numbers.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
-import type { Condensed, RemainingUse } from "../../../specifications/ado/condensed.ts";
-import type { Kind } from "./answers.ts";
+import type { CondensedObject, RemainingUse } from "../../../specifications/ado/condensed.ts";
+import type { StepOrFaultKind } from "./answers.ts";
 import type { CallEvent } from "./attempts.ts";
-import type { Arrival, ClientState, Intent } from "./client.ts";
-import { withRequests } from "./late-requests.ts";
-import { MAX_KEPT, type Moves, type Option } from "./moves.ts";
-import type { ObserverState } from "./observer.ts";
-import { Field } from "./packed-field.ts";
+import type { ObserverState } from "./call-observer.ts";
+import type { ClientState, Intent, LateArrival } from "./client.ts";
+import { addLateRequests } from "./late-requests.ts";
+import { PackedField } from "./packed-field.ts";
+import { type LocalMove, MAX_CACHED_OFFERS, type ProgramMoves } from "./program-moves.ts";
 
 /** A function of one field, computed once for each of its values. */
 class Table<R> {
-  readonly field: Field<unknown>;
+  readonly field: PackedField<unknown>;
   readonly #compute: (value: never) => R;
   readonly #known = new Map<number, R>();
 
-  constructor(field: Field<unknown>, compute: (value: never) => R) {
+  constructor(field: PackedField<unknown>, compute: (value: never) => R) {
     this.field = field;
     this.#compute = compute;
   }
@@ -41,8 +41,8 @@ class Table<R> {
   }
 }
 
-/** An {@link Option} whose values are encoded as numbers. */
-interface Step {
+/** An {@link LocalMove} whose values are encoded as numbers. */
+interface PackedLocalMove {
   readonly transition: number;
   readonly broken: string | undefined;
   readonly clientAfter: number;
@@ -55,22 +55,22 @@ interface Step {
 
 interface Offer {
   /** The steps of one intent, for each value of the object that it needs. */
-  readonly steps: Table<readonly Step[]>;
+  readonly steps: Table<readonly PackedLocalMove[]>;
   /** Set if the client has late requests. The steps are then those of a client without any, and this corrects its next state. */
   readonly correct: ((clientAfter: number) => number) | undefined;
 }
 
 export class PackedMoves implements PackedSteps {
-  readonly #moves: Moves;
-  readonly #objects: readonly Field<Condensed>[];
-  readonly #clients: readonly Field<ClientState>[];
-  readonly #seen: Field<ObserverState> | undefined;
+  readonly #moves: ProgramMoves;
+  readonly #objects: readonly PackedField<CondensedObject>[];
+  readonly #clients: readonly PackedField<ClientState>[];
+  readonly #seen: PackedField<ObserverState> | undefined;
   /** The kinds of steps that can happen. */
-  readonly #kinds: readonly { readonly kind: Kind; readonly transition: number }[];
+  readonly #kinds: readonly { readonly kind: StepOrFaultKind; readonly transition: number }[];
   /** The index of the crash transition; −1 if there is none. */
   readonly #crash: number;
   /** For each transition that is a fault, its counter and its budget. */
-  readonly #budgets: readonly ({ readonly spent: Field<number>; readonly most: number } | undefined)[];
+  readonly #budgets: readonly ({ readonly spent: PackedField<number>; readonly most: number } | undefined)[];
   readonly #changes = new Map<string | CallEvent | number, Table<number>>();
   /** The steps in which a request arrives, by its client and its JSON. */
   readonly #arrivals = new Map<string, Offer["steps"]>();
@@ -82,28 +82,28 @@ export class PackedMoves implements PackedSteps {
   /** @param kindsOf the kinds of steps of each action and fault, by its name */
   constructor(
     instance: Instance,
-    moves: Moves,
+    moves: ProgramMoves,
     objects: readonly string[],
-    kindsOf: { readonly [name: string]: readonly Kind[] },
+    kindsOf: { readonly [name: string]: readonly StepOrFaultKind[] },
   ) {
     const { transitions } = instance;
     this.#moves = moves;
-    this.#objects = objects.map((name) => new Field(instance, "objects", name));
-    this.#clients = moves.clients.map(({ me }) => new Field(instance, "clients", `c${me}`));
-    this.#seen = moves.observer && new Field(instance, "seen");
+    this.#objects = objects.map((name) => new PackedField(instance, "objects", name));
+    this.#clients = moves.clients.map(({ me }) => new PackedField(instance, "clients", `c${me}`));
+    this.#seen = moves.observer && new PackedField(instance, "seen");
     this.#kinds = transitions.flatMap(({ name }, transition) =>
       (kindsOf[name] ?? []).map((kind) => ({ kind, transition })),
     );
     this.#crash = transitions.findIndex(({ name }) => name === "crash");
     this.#budgets = transitions.map(({ name, budget }) =>
-      budget === undefined ? undefined : { spent: new Field(instance, "spent", name), most: budget },
+      budget === undefined ? undefined : { spent: new PackedField(instance, "spent", name), most: budget },
     );
     this.#plans = this.#newPlans();
   }
 
   // The loops use indices, because most searches end before V8 has optimized iterators away.
   expand(before: Int32Array, after: Int32Array, take: Parameters<PackedSteps["expand"]>[2]): void {
-    if (this.#kept > MAX_KEPT) this.#forget();
+    if (this.#kept > MAX_CACHED_OFFERS) this.#forget();
     for (let i = 0; i < this.#plans.length; i++) {
       const offers = this.#plans[i]!.at(before);
       for (let j = 0; j < offers.length; j++) {
@@ -161,13 +161,13 @@ export class PackedMoves implements PackedSteps {
   #offersWithLateRequests(i: number, state: ClientState): Offer[] {
     const field = this.#clients[i]!;
     const { late, ...position } = state;
-    const carried = new Table(field, (after: ClientState) => field.encode(withRequests(after, late)));
+    const carried = new Table(field, (after: ClientState) => field.encode(addLateRequests(after, late)));
     const own = this.#plans[i]!.of(field.encode(position));
     const arrivals = this.#moves.clients[i]!.arrivals(state).map((arrival): Offer => {
       const key = JSON.stringify([i, arrival.request]);
       const after = field.encode(arrival.state);
       return {
-        steps: entry(this.#arrivals, key, () => this.#tableOf(i, state, arrival)),
+        steps: getOrCreate(this.#arrivals, key, () => this.#tableOf(i, state, arrival)),
         correct: () => after,
       };
     });
@@ -177,23 +177,23 @@ export class PackedMoves implements PackedSteps {
     ];
   }
 
-  #tableOf(i: number, state: ClientState, intent: Intent | Arrival): Offer["steps"] {
-    const steps = (object?: Condensed): Step[] =>
+  #tableOf(i: number, state: ClientState, intent: Intent | LateArrival): Offer["steps"] {
+    const steps = (object?: CondensedObject): PackedLocalMove[] =>
       this.#stepsOf(this.#moves.optionsOf(i, state, intent, object));
     return "request" in intent
       ? new Table(this.#objects[intent.request.object]!, steps)
       : new Table(this.#clients[i]!, () => steps());
   }
 
-  #stepsOf(options: (kind: Kind) => readonly Option[]): Step[] {
+  #stepsOf(options: (kind: StepOrFaultKind) => readonly LocalMove[]): PackedLocalMove[] {
     this.#kept++;
-    const steps: Step[] = [];
+    const steps: PackedLocalMove[] = [];
     for (const { kind, transition } of this.#kinds)
       for (const option of options(kind)) steps.push(this.#step(transition, option));
     return steps;
   }
 
-  #step(transition: number, { move, released, event }: Option): Step {
+  #step(transition: number, { move, released, event }: LocalMove): PackedLocalMove {
     const { broken, client, objects, told } = move;
     const i = client[0];
     const object = objects[0];
@@ -206,7 +206,7 @@ export class PackedMoves implements PackedSteps {
       objectAfter: object && this.#objects[object[0]]!.encode(object[1]),
       changes,
       // The search counts events faster if equal names are the same string object.
-      told: entry(this.#told, told.join(), () => told),
+      told: getOrCreate(this.#told, told.join(), () => told),
     };
   }
 
@@ -221,7 +221,11 @@ export class PackedMoves implements PackedSteps {
     return this.#change(event, this.#seen!, (seen) => this.#moves.seenAfter(seen, event));
   }
 
-  #change<V>(key: string | CallEvent | number, field: Field<V>, change: (value: V) => V): Table<number> {
-    return entry(this.#changes, key, () => new Table(field, (value: V) => field.encode(change(value))));
+  #change<V>(
+    key: string | CallEvent | number,
+    field: PackedField<V>,
+    change: (value: V) => V,
+  ): Table<number> {
+    return getOrCreate(this.#changes, key, () => new Table(field, (value: V) => field.encode(change(value))));
   }
 }

@@ -3,8 +3,8 @@
  * them.
  */
 
-import { partsOfTerm, type Term } from "../compile/code.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
+import { partsOfTerm, type Term } from "../compile/control-flow-graph.ts";
 import { sameValue, type Value } from "../compile/values.ts";
 
 /** The name of the event that a step changes a client's variable or a committed field of an object. */

@@ -1,21 +1,29 @@
 /** Searches for a path on which a client's pending call returns. */
 
 import { throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
-import type { Condensed } from "../../../specifications/ado/condensed.ts";
-import { ranOut } from "./account.ts";
-import type { Kind } from "./answers.ts";
-import type { Moves, StateParts } from "./moves.ts";
+import type { CondensedObject } from "../../../specifications/ado/condensed.ts";
+import { boundUsedUpEvent } from "./account.ts";
+import type { StepOrFaultKind } from "./answers.ts";
+import type { ProgramMoves, StateParts } from "./program-moves.ts";
 
 /** The kinds of steps that need no budget. Those that bring a call closer to its return come first. */
-const kinds: readonly Kind[] = ["push", "invoke", "pull", "call", "arrive", "pushFails", "pullFails"];
+const kinds: readonly StepOrFaultKind[] = [
+  "push",
+  "invoke",
+  "pull",
+  "call",
+  "arrive",
+  "pushFails",
+  "pullFails",
+];
 
-const outOfTimes = ranOut("times");
+const outOfTimes = boundUsedUpEvent("times");
 
 /** The faults that may help a call to return. */
 const FAULTS = ["fails", "lost", "late"] as const;
 
 /** Their remaining budgets. */
-export type Budget = { readonly [Fault in (typeof FAULTS)[number]]: number };
+export type RemainingBudgets = { readonly [Fault in (typeof FAULTS)[number]]: number };
 
 /** One way to search for the return of a call. */
 interface Strategy {
@@ -49,7 +57,7 @@ const WITHOUT_CLOCK: readonly Strategy[] = [
 /** Without a clock, a search gives up once a state's JSON has grown by this many characters, since larger states cost more. */
 const MAX_GROWTH = 10_000;
 
-const withOneTime = (object: Condensed): Condensed => ({ ...object, left: 1 });
+const withOneTime = (object: CondensedObject): CondensedObject => ({ ...object, left: 1 });
 
 /** An interned part of a state, with its number and the length of its JSON. */
 interface Entry<P extends object = object> {
@@ -61,7 +69,7 @@ interface Entry<P extends object = object> {
 /** A state on a search path, with its predecessor. */
 interface Visit {
   readonly cells: StateParts;
-  readonly budget: Budget;
+  readonly budget: RemainingBudgets;
   readonly key: string;
   readonly size: number;
   readonly before: Visit | undefined;
@@ -72,7 +80,7 @@ interface Visit {
  * reachability question, and one search caches the answer for many states.
  */
 export class ReturnSearch {
-  readonly #moves: Moves;
+  readonly #moves: ProgramMoves;
   readonly #parts = new Map<string, Entry>();
   readonly #known = new WeakMap<object, Entry>();
   /** For each client and state key, whether the client's call can return. */
@@ -84,7 +92,7 @@ export class ReturnSearch {
   /** The same search with unlimited times. It decides the calls that cannot return in the times that are left. */
   readonly #renewTimes: ReturnSearch | undefined;
 
-  constructor(moves: Moves, hasClock = true) {
+  constructor(moves: ProgramMoves, hasClock = true) {
     this.#moves = moves;
     this.#renewTimes = hasClock ? new ReturnSearch(moves, false) : undefined;
     this.#answers = moves.clients.map(() => new Map());
@@ -96,7 +104,7 @@ export class ReturnSearch {
    * Returns `true`, or a message that names a stuck call. A state passes if one of its objects has no time left.
    * @throws RangeError if the search needs too many states
    */
-  judge(cells: StateParts, budget: Budget): true | string {
+  judge(cells: StateParts, budget: RemainingBudgets): true | string {
     if (cells.objects.some(({ left }) => left === 0)) return true;
     for (const [i, state] of cells.clients.entries()) {
       if (state.kind !== "calling" || this.#canReturn(i, cells, budget, BRIEF)) continue;
@@ -115,7 +123,7 @@ export class ReturnSearch {
   #canReturn(
     client: number,
     cells: StateParts,
-    budget: Budget,
+    budget: RemainingBudgets,
     strategies: readonly Strategy[],
   ): boolean | undefined {
     const start = this.#visit(cells, budget);
@@ -177,7 +185,13 @@ export class ReturnSearch {
     ];
   }
 
-  #after(client: number, before: Visit, isAlone: boolean, kinds: readonly Kind[], budget: Budget): Visit[] {
+  #after(
+    client: number,
+    before: Visit,
+    isAlone: boolean,
+    kinds: readonly StepOrFaultKind[],
+    budget: RemainingBudgets,
+  ): Visit[] {
     const visits: Visit[] = [];
     for (const kind of kinds) {
       for (const move of this.#moves.of([kind], before.cells)) {
@@ -195,7 +209,7 @@ export class ReturnSearch {
     return visits;
   }
 
-  #visit(cells: StateParts, budget: Budget, before?: Visit): Visit {
+  #visit(cells: StateParts, budget: RemainingBudgets, before?: Visit): Visit {
     const hasClock = this.#renewTimes !== undefined;
     const objects = cells.objects.map((object) => this.#entry(object, hasClock ? undefined : withOneTime));
     const clients = cells.clients.map((client) => this.#entry(client));

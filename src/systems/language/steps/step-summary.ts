@@ -5,10 +5,10 @@ import type { SourceLine, StepSummary, Summarize } from "../../../modelling/mode
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { Value } from "../compile/values.ts";
 import { errorAt } from "../syntax/errors.ts";
-import { type Attempt, arrivalText, askedText, callAttempt } from "./attempts.ts";
+import { arrivalText, callAttempt, type StepAttempt, stepRequestText } from "./attempts.ts";
 import { briefCall, changeWords } from "./brief-values.ts";
+import type { ClaimState } from "./call-observer.ts";
 import type { Client, ClientState, Intent } from "./client.ts";
-import type { Observed } from "./observer.ts";
 
 /** An object, by its index, in a plain state. A field is absent where it is not known. */
 export type ObjectIn = (
@@ -17,14 +17,14 @@ export type ObjectIn = (
 ) => { readonly committed?: readonly Value[]; readonly uncommitted?: number };
 
 /** A position in the code of a procedure. */
-interface Place {
+interface CodePosition {
   readonly procedure: string;
   readonly at: number;
 }
 
 /** What a client does in a step. */
 interface Move extends Omit<StepSummary, "actor" | "effects"> {
-  readonly place: Place | undefined;
+  readonly place: CodePosition | undefined;
   /** What is to be said before its changes. */
   readonly notes?: readonly string[];
   /** How its procedure ends, unless the answer of the operation says that. */
@@ -32,7 +32,7 @@ interface Move extends Omit<StepSummary, "actor" | "effects"> {
 }
 
 /** What a trace keeps of the move that a step has chosen. */
-type Taken = Pick<Attempt, "text" | "brief">;
+type Taken = Pick<StepAttempt, "text" | "brief">;
 
 /** The search keeps no more of a move than its text, so the move is found again among the intents of the clients. */
 export function programSummarizer(
@@ -45,7 +45,7 @@ export function programSummarizer(
     const commits = commitWords(theorem, objectIn, [before, after]);
     for (const client of clients) {
       const actor = `c${client.me}`;
-      const [was, is] = [before, after].map((state) => (state as Observed).clients[actor]!);
+      const [was, is] = [before, after].map((state) => (state as ClaimState).clients[actor]!);
       const move = moveOf(theorem, client, taken, [was!, is!]);
       if (move === undefined) continue;
       const { place, notes = [], end, ...told } = move;
@@ -87,7 +87,7 @@ function moveOf(
   }
   for (const intent of client.intents(before)) {
     if (intent.kind === "operation") {
-      const asked = askedText(client, intent);
+      const asked = stepRequestText(client, intent);
       if (text.startsWith(`${asked} `))
         return operationOf(theorem, client, intent, text.slice(asked.length), taken);
     } else if (intent.kind === "call" && callAttempt(client, intent).text() === text) {
@@ -138,7 +138,7 @@ const answerWords = (answer: string): string =>
       : `, which also commits ${count} earlier call${count === "1" ? "" : "s"}`,
   );
 
-function sourceAt({ application }: CompiledTheorem, { procedure, at }: Place): SourceLine | undefined {
+function sourceAt({ application }: CompiledTheorem, { procedure, at }: CodePosition): SourceLine | undefined {
   const { instructions } = application.procedures.get(procedure)!;
   const written = instructions.slice(at).find((instruction) => instruction.kind !== "jump");
   if (written === undefined) return undefined;

@@ -1,7 +1,7 @@
 /** Finds what a theorem's workload leaves out: the procedures that nobody calls, and the pairs of calls that never overlap. */
 
-import { entry } from "../../../base/entry.ts";
 import { remarkOn } from "../../../base/explanations/remarks.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { expressionsIn } from "../syntax/visit.ts";
 
@@ -30,10 +30,10 @@ export function uncalledProcedures(theorem: CompiledTheorem): string[] {
 }
 
 /** Returns a test of whether two different clients call two procedures, which may be the same one. */
-export function overlapIn({ workloads }: CompiledTheorem): (one: string, other: string) => boolean {
+export function callOverlapTest({ workloads }: CompiledTheorem): (one: string, other: string) => boolean {
   const callers = new Map<string, Set<number>>();
   for (const [client, calls] of workloads.entries())
-    for (const { procedure } of calls.flat()) entry(callers, procedure, () => new Set()).add(client);
+    for (const { procedure } of calls.flat()) getOrCreate(callers, procedure, () => new Set()).add(client);
   return (one, other) => {
     const [ofOne, ofOther] = [callers.get(one), callers.get(other)];
     return ofOne !== undefined && ofOther !== undefined && new Set([...ofOne, ...ofOther]).size > 1;
@@ -58,7 +58,7 @@ const MAX_PAIRS = 100;
 
 function pairsApart(theorem: CompiledTheorem): string[] {
   const called = calledProcedures(theorem);
-  const canOverlap = overlapIn(theorem);
+  const canOverlap = callOverlapTest(theorem);
   return called.flatMap((one, i) =>
     called
       .slice(i)

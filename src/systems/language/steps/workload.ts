@@ -1,7 +1,7 @@
 /** Finds the kinds of steps that a theorem's workloads can take, and makes an action for each kind. */
 
-import { isOperation, type Operation, sendsRequest } from "../compile/code.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
+import { type AdoInstruction, isOperation, sendsRequest } from "../compile/control-flow-graph.ts";
 import { mayEndAtOnce } from "../compile/ownership.ts";
 
 /** The kind of a step that is no fault. In a `call` step, a client begins a call without doing an operation. */
@@ -63,7 +63,7 @@ export function isUsed(theorem: CompiledTheorem, object: number): boolean {
   return operationsIn(theorem).some(({ object: term }) => term.kind !== "literal" || term.value === object);
 }
 
-function operationsIn({ application, workloads }: CompiledTheorem): Operation[] {
+function operationsIn({ application, workloads }: CompiledTheorem): AdoInstruction[] {
   const procedures = new Set(workloads.flat(2).map(({ procedure }) => procedure));
   return [...procedures].flatMap((procedure) =>
     application.procedures.get(procedure)!.instructions.filter(isOperation),

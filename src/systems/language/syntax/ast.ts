@@ -64,7 +64,7 @@ export interface Ado {
   readonly kind: "ado";
   readonly name: Name;
   readonly parameters: readonly Name[];
-  readonly fields: readonly Variable[];
+  readonly fields: readonly VariableDeclaration[];
   readonly methods: readonly Procedure[];
   readonly span: Span;
 }
@@ -74,10 +74,10 @@ export interface Dapp {
   readonly kind: "dapp";
   readonly name: Name;
   readonly objects: readonly ObjectParameter[];
-  readonly variables: readonly Variable[];
+  readonly variables: readonly VariableDeclaration[];
   readonly procedures: readonly Procedure[];
   /** Absent if there are none. */
-  readonly invariants?: readonly Invariant[];
+  readonly invariants?: readonly InvariantDeclaration[];
   readonly span: Span;
 }
 
@@ -85,7 +85,7 @@ export interface Dapp {
  * `invariant name: predicate;`, where the name is optional. In a DApp it holds always. In a procedure it holds whenever the client
  * waits for an object in the rest of the block.
  */
-export interface Invariant {
+export interface InvariantDeclaration {
   readonly kind: "invariant";
   readonly name?: Name;
   readonly predicate: Expression;
@@ -118,7 +118,7 @@ export interface InitialValue {
 }
 
 /** `shared owner : option N := None;` of an object, or `var ts : int := 0;` of a client. */
-export interface Variable {
+export interface VariableDeclaration {
   readonly name: Name;
   readonly type?: TypeExpression;
   readonly initial: Expression;
@@ -195,7 +195,7 @@ export type Statement =
   | { readonly kind: "assert"; readonly condition: Expression; readonly span: Span }
   /** Tells a proof that the client's call takes effect in this step. */
   | { readonly kind: "effect"; readonly span: Span }
-  | Invariant;
+  | InvariantDeclaration;
 
 /** How an operation on an object is called: as it stands (`""`), at most once (`?`), at least once (`+`), spinning on
  *  pull and then on push (`!`, as in the talk), or pulled and invoked anew under one request (`!!`, as in the paper). */
@@ -302,11 +302,11 @@ export type Claim =
     }
   | { readonly kind: "returns"; readonly subject: Name }
   /** `every App returns`: that calls do return, in every fair run. */
-  | { readonly kind: Returning; readonly subject: Name };
+  | { readonly kind: ReturnClaim; readonly subject: Name };
 
 /** Which calls return: all of them, some as long as there are any, or those that nobody else is in the way of. */
-export const RETURNING = ["every", "some", "unopposed"] as const;
-export type Returning = (typeof RETURNING)[number];
+export const RETURN_CLAIMS = ["every", "some", "unopposed"] as const;
+export type ReturnClaim = (typeof RETURN_CLAIMS)[number];
 
 export type CheckItem =
   | Setting

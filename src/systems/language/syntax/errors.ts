@@ -23,15 +23,15 @@ export class ProgramError extends Error {
 }
 
 /** Where the text of a program comes from. */
-export type Source = Pick<Program, "file" | "source" | "imported">;
+export type ProgramSource = Pick<Program, "file" | "source" | "imported">;
 
 /** The file in which a place of a program is written. */
-export function fileAt({ file, imported = [] }: Source, { start }: Span): string {
+export function fileAt({ file, imported = [] }: ProgramSource, { start }: Span): string {
   return imported.findLast((one) => one.start <= start)?.file ?? file;
 }
 
 /** Says what is wrong at a place of a program, and what to write instead. */
-export type Report = (at: Span, message: string, hint?: string) => void;
+export type ReportError = (at: Span, message: string, hint?: string) => void;
 
 /** Errors that are shown; whoever makes more of them wants to mend the first ones first. */
 const MAX_ERRORS = 20;
@@ -75,7 +75,7 @@ export function formatWarning({ file, line, column, message, hint }: LanguageErr
 const MAX_CHARACTERS = 1000;
 
 /** The error `message` at `span` of `source`. */
-export function errorAt(source: Source, span: Span, message: string, hint?: string): LanguageError {
+export function errorAt(source: ProgramSource, span: Span, message: string, hint?: string): LanguageError {
   const lineStart = span.start - (span.column - 1);
   const rest = source.source.slice(span.start, span.start + MAX_CHARACTERS);
   const newline = rest.search(/\r|\n/);
@@ -92,7 +92,7 @@ export function errorAt(source: Source, span: Span, message: string, hint?: stri
 }
 
 /** Errors in the order of each file, each said once. */
-export function inOrder<E extends LanguageError>(errors: readonly E[]): E[] {
+export function sortErrors<E extends LanguageError>(errors: readonly E[]): E[] {
   const seen = new Set<string>();
   const files = [...new Set(errors.map(({ file }) => file))];
   return [...errors]

@@ -40,4 +40,4 @@ export const foreignQuotes: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The compound assignments of other languages. */
-export const changingSigns = ["+=", "-=", "*=", "/=", "%="];
+export const compoundAssignments = ["+=", "-=", "*=", "/=", "%="];

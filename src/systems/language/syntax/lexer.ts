@@ -1,12 +1,12 @@
 /** Turns source text into tokens and reports lexical errors. */
 
 import type { Span } from "./ast.ts";
-import type { Report } from "./errors.ts";
-import { changingSigns, foreignQuotes, foreignSigns } from "./foreign-signs.ts";
-import { signs, type Token, words } from "./tokens.ts";
+import type { ReportError } from "./errors.ts";
+import { compoundAssignments, foreignQuotes, foreignSigns } from "./foreign-signs.ts";
+import { reservedWords, signs, type Token } from "./tokens.ts";
 
 /** The result of tokenizing a text. */
-export interface Lexed {
+export interface TokenizeResult {
   /** The last token has the kind `stop`, which marks the end of the text. */
   readonly tokens: readonly Token[];
   /** The lines with unreadable text. The parser reports nothing on them, since its errors would mostly follow from that text. */
@@ -14,12 +14,12 @@ export interface Lexed {
 }
 
 /** Splits a program into tokens, in linear time. Syntax of other languages is reported, and read as what it likely means. */
-export function tokenize(source: string, report: Report): Lexed {
+export function tokenize(source: string, report: ReportError): TokenizeResult {
   return new Lexer(source, report).run();
 }
 
 const escapeRegExp = (text: string): string => text.replace(/[^\w\s]/g, "\\$&");
-const everySign = [...signs, "…", ...foreignSigns.keys(), ...changingSigns].sort(
+const everySign = [...signs, "…", ...foreignSigns.keys(), ...compoundAssignments].sort(
   (a, b) => b.length - a.length,
 );
 
@@ -32,7 +32,7 @@ const anyName = /[\p{L}\p{M}\p{N}_]+/uy;
 
 class Lexer {
   readonly #source: string;
-  readonly #report: Report;
+  readonly #report: ReportError;
   readonly #tokens: Token[] = [];
   readonly #damaged = new Set<number>();
   readonly #foreignNames = new Set<string>();
@@ -44,12 +44,12 @@ class Lexer {
   /** The run of unreadable characters that ends at the current position. It is reported as one error. */
   #unreadable: Span | undefined;
 
-  constructor(source: string, report: Report) {
+  constructor(source: string, report: ReportError) {
     this.#source = source;
     this.#report = report;
   }
 
-  run(): Lexed {
+  run(): TokenizeResult {
     while (this.#at < this.#source.length) {
       const unreadable = this.#unreadable;
       this.#unreadable = undefined;
@@ -172,7 +172,11 @@ class Lexer {
       if (foreign.length > text.length) return this.#readForeignName(foreign);
     }
     if (text === "") return false;
-    return this.#push(pattern === number ? "number" : words.has(text) ? text : "name", text.length, text);
+    return this.#push(
+      pattern === number ? "number" : reservedWords.has(text) ? text : "name",
+      text.length,
+      text,
+    );
   }
 
   /** Reports a name with letters beyond ASCII the first time that it occurs, and then treats it as an ordinary name. */

@@ -12,7 +12,7 @@ import type {
   Setting,
   Statement,
   Theorem,
-  Variable,
+  VariableDeclaration,
   WorkloadStep,
 } from "./ast.ts";
 import { endsInPlus, printExpression, printType } from "./print-expression.ts";
@@ -23,7 +23,10 @@ export function printProgram(program: Pick<Program, "declarations">): string {
 }
 
 /** Prints the program without its other theorems, whatever file each part is in. */
-export function printAround(theorem: string, { declarations }: Pick<Program, "declarations">): string {
+export function printWithOneTheorem(
+  theorem: string,
+  { declarations }: Pick<Program, "declarations">,
+): string {
   const own = declarations.filter(
     ({ kind, name }) => kind !== "import" && (kind !== "theorem" || name.text === theorem),
   );
@@ -83,7 +86,7 @@ function printObject(object: ObjectParameter): string {
   return `${object.stem.text}_1: ${type}, ..., ${object.stem.text}_${object.count.text}: ${type}`;
 }
 
-function printVariable(variable: Variable): string {
+function printVariable(variable: VariableDeclaration): string {
   const type = variable.type === undefined ? "" : ` : ${printType(variable.type)}`;
   return `${variable.name.text}${type} := ${printExpression(variable.initial)};`;
 }

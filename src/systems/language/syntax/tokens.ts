@@ -12,7 +12,7 @@ export interface Token {
 }
 
 /** The words that no name can be. Those of theorems (`given`, `each`, …) are ordinary names elsewhere. */
-export const words: ReadonlySet<string> = new Set([
+export const reservedWords: ReadonlySet<string> = new Set([
   ...[
     "ADO",
     "DApp",
@@ -40,12 +40,12 @@ export const signs: readonly string[] = [
 export const declarationWords = ["ADO", "DApp", "enum", "record", "const", "theorem", "counterexample"];
 
 /** A kind of token as messages name it. */
-export function labelOf(kind: string): string {
+export function tokenKindLabel(kind: string): string {
   return { name: "a name", number: "a number", string: "a string" }[kind] ?? `\`${kind}\``;
 }
 
 /** A token taken for one of another kind. */
-export function as(kind: string, { text, span }: Token): Token {
+export function retagToken(kind: string, { text, span }: Token): Token {
   return { kind, text, span };
 }
 

@@ -1,28 +1,28 @@
 /** Liveness claims, which say that calls return in every fair run: their properties, and the fairness of each kind of step. */
 
 import type { Action, Fairness, Vocabulary } from "../../../modelling/model/model.ts";
-import type { RunProperty } from "../../../modelling/model/property.ts";
+import type { LivenessProperty } from "../../../modelling/model/property.ts";
 import { node, range } from "../../../modelling/schema/schema.ts";
-import { pushable } from "../../../specifications/ado/ado-21.ts";
-import { type Condensed, ownerOf, refillTimes } from "../../../specifications/ado/condensed.ts";
+import { pushableCaches } from "../../../specifications/ado/ado-21.ts";
+import { type CondensedObject, latestOwner, refillTimes } from "../../../specifications/ado/condensed.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import type { Kind } from "../steps/answers.ts";
-import type { Moves, ProgramStep, StateParts } from "../steps/moves.ts";
-import type { Observed } from "../steps/observer.ts";
-import { RETURNING, type Returning } from "../syntax/ast.ts";
+import type { StepOrFaultKind } from "../steps/answers.ts";
+import type { ClaimState } from "../steps/call-observer.ts";
+import type { ProgramMoves, ProgramStep, StateParts } from "../steps/program-moves.ts";
+import { RETURN_CLAIMS, type ReturnClaim } from "../syntax/ast.ts";
 
 type Claim = CompiledTheorem["claim"];
 
-export function isLivenessClaim(claim: Claim): claim is Claim & { readonly kind: Returning } {
-  return (RETURNING as readonly string[]).includes(claim.kind);
+export function isLivenessClaim(claim: Claim): claim is Claim & { readonly kind: ReturnClaim } {
+  return (RETURN_CLAIMS as readonly string[]).includes(claim.kind);
 }
 
 /** The properties of a liveness claim: one for each client, or a single one if the claim is that some call returns. */
-export function callsReturn<D extends Observed>(
+export function callsReturn<D extends ClaimState>(
   { workloads }: CompiledTheorem,
-  kind: Returning,
+  kind: ReturnClaim,
   { leadsTo, infinitelyOften }: Vocabulary<D>,
-): { readonly [name: string]: RunProperty<D> } {
+): { readonly [name: string]: LivenessProperty<D> } {
   const clients = workloads.map((workload, i) => ({ name: `c${i + 1}`, calls: workload.length }));
   const callOf = ({ clients }: D, name: string): string | undefined => {
     const state = clients[name]!;
@@ -51,7 +51,7 @@ export function callsReturn<D extends Observed>(
 /** An action of a client with its fairness. `isMeant` selects its steps, so that those which make progress get their own action. */
 interface FairStep {
   readonly name: string;
-  readonly kind: Kind;
+  readonly kind: StepOrFaultKind;
   readonly fair: Fairness | undefined;
   readonly isMeant: (move: ProgramStep, parts: StateParts) => boolean;
 }
@@ -60,11 +60,11 @@ const always = (): boolean => true;
 
 /** Whether this pull makes its client the owner of the latest time. */
 const becomesOwner = ({ client, objects: [pulled] }: ProgramStep): boolean =>
-  ownerOf(pulled![1]) === client[0] + 1;
+  latestOwner(pulled![1]) === client[0] + 1;
 
 /** Whether the client of a push has something that it may commit. */
 const canCommit = ({ client, objects: [pushed] }: ProgramStep, { objects }: StateParts): boolean =>
-  pushable(objects[pushed![0]]!.ado, client[0] + 1).length > 0;
+  pushableCaches(objects[pushed![0]]!.ado, client[0] + 1).length > 0;
 
 /**
  * The fairness assumptions. A client in a call keeps taking steps (weak fairness), and a pull or push that can succeed again and
@@ -88,7 +88,7 @@ const ARRIVAL: FairStep = { name: "arrive", kind: "arrive", fair: undefined, isM
 export function fairActions<D>(
   { action, chosen }: Vocabulary<D>,
   { application, bounds }: CompiledTheorem,
-  moves: Moves,
+  moves: ProgramMoves,
   read: (s: D) => StateParts,
   take: (s: D, move: ProgramStep) => void,
 ): { readonly [name: string]: Action<D> } {
@@ -124,7 +124,7 @@ export function fairActions<D>(
 
 /** The move with the times of its objects renewed, so that they never run out. */
 export function renewTimes(move: ProgramStep, times: number): ProgramStep {
-  const objects = move.objects.map(([index, after]): [number, Condensed] => [
+  const objects = move.objects.map(([index, after]): [number, CondensedObject] => [
     index,
     refillTimes(after, times),
   ]);

@@ -1,33 +1,33 @@
 /** Translates a theorem's claim into properties for the model checker. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Vocabulary } from "../../../modelling/model/model.ts";
-import { draftOf } from "../../../modelling/model/plain.ts";
+import { plainDraftOf } from "../../../modelling/model/plain.ts";
 import type { Answer, Property } from "../../../modelling/model/property.ts";
-import { asCostly } from "../../../modelling/model/property.ts";
+import { markCostly } from "../../../modelling/model/property.ts";
 import { setExplanation } from "../../../modelling/model/violation.ts";
 import { type CompiledTheorem, evaluatePredicate, type Predicate } from "../compile/compile-theorem.ts";
 import type { PredicateView } from "../compile/evaluate.ts";
 import type { Value } from "../compile/values.ts";
+import type { CallObserver, ClaimState } from "../steps/call-observer.ts";
 import { runtimeErrorText } from "../steps/client.ts";
 import { explainCalls } from "../steps/explain-calls.ts";
-import type { Observed, Observer } from "../steps/observer.ts";
 import { ProgramError } from "../syntax/errors.ts";
 import { callsReturn, isLivenessClaim } from "./calls-return.ts";
 import { explainPredicate } from "./explain-predicate.ts";
 
-/** What a claim can ask about a state with draft `D`, beyond the fields of {@link Observed}. */
+/** What a claim can ask about a state with draft `D`, beyond the fields of {@link ClaimState}. */
 export interface StateQueries<D> {
   /** The committed state of the object with this number. */
   committed(s: D, object: number): readonly Value[];
   /** Whether every call can still return. */
   returns(s: D): Answer;
   /** The observer that compares the calls with a specification, if the claim is `implements`. */
-  readonly observer: Observer | undefined;
+  readonly observer: CallObserver | undefined;
 }
 
 /** The properties that decide the theorem, by name. Only a liveness claim can have more than one. */
-export function propertiesOf<D extends Observed>(
+export function propertiesOf<D extends ClaimState>(
   theorem: CompiledTheorem,
   queries: StateQueries<D>,
   words: Vocabulary<D>,
@@ -37,7 +37,7 @@ export function propertiesOf<D extends Observed>(
   return { [name]: propertyOf(theorem, queries, words) };
 }
 
-function propertyOf<D extends Observed>(
+function propertyOf<D extends ClaimState>(
   theorem: CompiledTheorem,
   queries: StateQueries<D>,
   { always, sometimes }: Vocabulary<D>,
@@ -53,7 +53,7 @@ function propertyOf<D extends Observed>(
       return property;
     }
     case "returns":
-      return asCostly(always((s) => queries.returns(s)));
+      return markCostly(always((s) => queries.returns(s)));
     default: {
       // A search presents all its states through one draft, so the view of that draft is built only once.
       const worlds = new WeakMap<D, PredicateView>();
@@ -61,7 +61,7 @@ function propertyOf<D extends Observed>(
         predicateHolds(
           theorem,
           claim.predicate,
-          entry(worlds, s, () => worldOf(theorem, queries, s)),
+          getOrCreate(worlds, s, () => worldOf(theorem, queries, s)),
         );
       if (claim.kind === "sometimes") return sometimes(holds);
       const property = always(
@@ -70,7 +70,7 @@ function propertyOf<D extends Observed>(
           `${claim.predicate.text} ${claim.kind === "always" ? "does not hold" : "holds"}`,
       );
       setExplanation(property, (instance, { first, steps }) => {
-        const s = draftOf(instance, { state: steps.at(-1)?.after ?? first }) as D;
+        const s = plainDraftOf(instance, { state: steps.at(-1)?.after ?? first }) as D;
         return [explainPredicate(theorem, claim.predicate, worldOf(theorem, queries, s))];
       });
       return property;
@@ -85,7 +85,7 @@ function predicateHolds(theorem: CompiledTheorem, predicate: Predicate, world: P
 }
 
 /** What a predicate sees of a state; parts are read only when it looks at them. */
-function worldOf<D extends Observed>(
+function worldOf<D extends ClaimState>(
   { application, workloads }: CompiledTheorem,
   { committed }: StateQueries<D>,
   s: D,

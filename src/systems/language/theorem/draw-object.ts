@@ -1,8 +1,8 @@
 /** Describes an object of a program for a drawing: its committed state, its uncommitted methods, and the owner of the latest time. */
 
 import type { DrawnCache, DrawnObject } from "../../../modelling/model/property.ts";
-import { parentOf, timeOf } from "../../../specifications/ado/ado-21.ts";
-import { type Condensed, ownerOf } from "../../../specifications/ado/condensed.ts";
+import { cacheTime, parentOf } from "../../../specifications/ado/ado-21.ts";
+import { type CondensedObject, latestOwner } from "../../../specifications/ado/condensed.ts";
 import { printState } from "../compile/print-state.ts";
 import type { Value } from "../compile/values.ts";
 
@@ -13,13 +13,13 @@ const pullOf = (id: string): string => id.slice(id.lastIndexOf("/") + 1);
 const clientOf = (id: string): number => Number.parseInt(pullOf(id), 10);
 
 /** Draws each pull as an election, with its client's methods as descendants. A method is labelled with the state after it. */
-export function drawObject(name: string, fields: readonly string[], object: Condensed): DrawnObject {
+export function drawObject(name: string, fields: readonly string[], object: CondensedObject): DrawnObject {
   const { committed, ado } = object;
-  const owner = ownerOf(object);
+  const owner = latestOwner(object);
   const caches: DrawnCache[] = [];
   const cache = (id: string, parent: string, rest: Pick<DrawnCache, "kind" | "label">): void => {
     const client = clientOf(id);
-    const common = { round: timeOf(id), owner: client > 0 ? `c${client}` : "nobody", isCommitted: false };
+    const common = { round: cacheTime(id), owner: client > 0 ? `c${client}` : "nobody", isCommitted: false };
     caches.push({
       id: rest.kind === "election" ? `${id} pulled` : id,
       parent: parent || null,

@@ -1,9 +1,9 @@
 /** Chooses the times of a theorem that states none, and warns of a bound that keeps its calls from succeeding. */
 
-import { product } from "../../../base/product.ts";
+import { cartesianProduct } from "../../../base/cartesian-product.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import type { Method } from "../../../specifications/ado/ado-r.ts";
-import { ANY_TIMES } from "../../../specifications/ado/condensed.ts";
+import { UNLIMITED_TIMES } from "../../../specifications/ado/condensed.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { ConsumableBound } from "../steps/account.ts";
 import {
@@ -13,7 +13,7 @@ import {
   type NextTime,
 } from "../steps/calls-in-turn.ts";
 import { hasEndlessRetries, invokesInLoop } from "../steps/endless-retries.ts";
-import { Rehearsal, type Scene } from "../steps/rehearsal.ts";
+import { Rehearsal, type RehearsalState } from "../steps/rehearsal.ts";
 import { MAX_TIMES } from "../syntax/ast.ts";
 import { isLivenessClaim } from "./calls-return.ts";
 
@@ -24,7 +24,7 @@ import { isLivenessClaim } from "./calls-return.ts";
 const OPEN_TIMES = 2;
 
 /**
- * The bound `times` for a theorem that states none. It is {@link ANY_TIMES} if the search stays finite without a bound. Otherwise
+ * The bound `times` for a theorem that states none. It is {@link UNLIMITED_TIMES} if the search stays finite without a bound. Otherwise
  * it is the times that the calls take one after another, plus one for a retry and one for each answer that may be lost.
  * A late request takes no time, and neither does the attempt that sent it.
  */
@@ -38,7 +38,7 @@ export function enoughTimes(theorem: CompiledTheorem, budgets: Assignments = {})
   const leavesTimesOpen =
     claim.kind === "returns" || (bounds.fails === undefined ? showsLatePulls : fails !== 0);
   const mayRetry = [...theorem.application.procedures.values()].some(invokesInLoop);
-  if (!leavesTimesOpen && !(mayRetry && hasEndlessRetries(rehearsal, firsts))) return ANY_TIMES;
+  if (!leavesTimesOpen && !(mayRetry && hasEndlessRetries(rehearsal, firsts))) return UNLIMITED_TIMES;
   const { sequences } = sequencesOf(theorem, rehearsal, (latest) => latest + 1);
   // Calls that never end are in no sequence, and may each take a time.
   const isStuck = !hasAllCalls(theorem, sequences);
@@ -67,7 +67,7 @@ interface Supply extends ConsumableBound {
 }
 
 /** A warning if the calls cannot succeed one after another within `supply`, although they can with more. */
-export function shortfalls(theorem: CompiledTheorem, supply: Supply): string[] {
+export function timesShortfallWarnings(theorem: CompiledTheorem, supply: Supply): string[] {
   const { bound, value, ownerOf } = supply;
   const nextTime: NextTime = (latest, client) =>
     ownerOf === undefined || ownerOf(latest + 1) === client ? latest + 1 : nextTime(latest + 1, client);
@@ -123,7 +123,7 @@ const areClientsAlike = ({ workloads }: CompiledTheorem): boolean =>
 
 const callCount = ({ workloads }: CompiledTheorem): number => workloads.flat().length;
 
-function firstScenes({ application }: CompiledTheorem, rehearsal: Rehearsal): Scene[] {
-  const starts = product(application.objects.map(({ type }) => type.initialStates));
+function firstScenes({ application }: CompiledTheorem, rehearsal: Rehearsal): RehearsalState[] {
+  const starts = cartesianProduct(application.objects.map(({ type }) => type.initialStates));
   return starts.map((states) => rehearsal.sceneWith(states as Method[]));
 }

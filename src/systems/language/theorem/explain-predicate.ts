@@ -1,9 +1,9 @@
 /** Explains why a predicate is false, or true where it must never be: which of its parts decide that, and the values that they read. */
 
-import { partsOfTerm, type Term, termsWithin } from "../compile/code.ts";
 import type { CompiledTheorem, Predicate } from "../compile/compile-theorem.ts";
-import { domainOf, EvaluationError, evaluate, type PredicateView } from "../compile/evaluate.ts";
-import { printValue, unset, type Value } from "../compile/values.ts";
+import { partsOfTerm, type Term, termsWithin } from "../compile/control-flow-graph.ts";
+import { domainOf, EvaluationError, evaluateTerm, type PredicateView } from "../compile/evaluate.ts";
+import { printValue, unsetValue, type Value } from "../compile/values.ts";
 import { printExpression } from "../syntax/print-expression.ts";
 import { expressionsIn } from "../syntax/visit.ts";
 
@@ -22,7 +22,11 @@ export function explainPredicate(
   predicate: Predicate,
   world: PredicateView,
 ): string {
-  const whole = { term: predicate.term, frame: new Array<Value>(predicate.locals).fill(unset), around: [] };
+  const whole = {
+    term: predicate.term,
+    frame: new Array<Value>(predicate.locals).fill(unsetValue),
+    around: [],
+  };
   const deciding = decidingParts(whole, world);
   const parts = deciding.filter((part) => !isShownByOthers(part, deciding));
   const textOf = sourceTexts(theorem);
@@ -44,7 +48,7 @@ const inWords = (items: readonly string[]): string =>
 /** The value of a part; `undefined` if it has none, as one behind a guard that is false. */
 function valueIn({ term, frame }: Part, world: PredicateView): Value | undefined {
   try {
-    return evaluate(term, frame, { world });
+    return evaluateTerm(term, frame, { world });
   } catch (error) {
     if (error instanceof EvaluationError) return undefined;
     throw error;
@@ -64,7 +68,7 @@ function decidingParts(part: Part, world: PredicateView): Part[] {
     return within(doesLeftDecide ? term.left : term.right);
   }
   if (term.kind === "quantifier" && truth === (term.quantifier === "exists")) {
-    const witness = domainOf(term, world, (inner) => evaluate(inner, frame, { world }))
+    const witness = domainOf(term, world, (inner) => evaluateTerm(inner, frame, { world }))
       .map((value) => ({ term: term.body, frame: frame.with(term.slot, value), around: [...around, term] }))
       .find((one) => valueIn(one, world) === truth);
     return decidingParts(witness!, world);

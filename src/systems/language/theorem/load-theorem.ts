@@ -26,7 +26,7 @@ export function theoremReference(argument: TheoremSource): ModelReference {
 
 /** The model of one theorem.  @throws Error if the program has none with that name */
 export async function loadTheorem({ program, name, over }: TheoremSource): Promise<Model> {
-  const compiled = compileNamed(checkProgram(program).typed, name);
+  const compiled = compileNamedTheorem(checkProgram(program).typed, name);
   if (over === undefined) return theoremModel(compiled);
   const module = (await import(over.module)) as { readonly [name: string]: AdoImplementation };
   return theoremModel(compiled, {
@@ -37,7 +37,7 @@ export async function loadTheorem({ program, name, over }: TheoremSource): Promi
 }
 
 /** Compiles one theorem of a program without errors.  @throws Error if it has none with that name */
-export function compileNamed(typed: TypedProgram, name: string): CompiledTheorem {
+export function compileNamedTheorem(typed: TypedProgram, name: string): CompiledTheorem {
   const theorem = typed.names.theorems.get(name);
   if (theorem === undefined) throw new Error(`there is no theorem called ${name}`);
   return compileTheorem(typed, theorem);

@@ -1,6 +1,6 @@
 /** A theorem whose objects are clusters of a protocol: its clients and the protocol's own steps in one system. */
 
-import { product } from "../../../base/product.ts";
+import { cartesianProduct } from "../../../base/cartesian-product.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { embedAction } from "../../../modelling/model/embed.ts";
 import type { AdoImplementation } from "../../../modelling/model/implementation.ts";
@@ -12,28 +12,28 @@ import {
   type System,
   type Vocabulary,
 } from "../../../modelling/model/model.ts";
-import { draftOf } from "../../../modelling/model/plain.ts";
+import { plainDraftOf } from "../../../modelling/model/plain.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { byNode, byObject, interned, range, record } from "../../../modelling/schema/schema.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { printState } from "../compile/print-state.ts";
-import { accountOf } from "../steps/account.ts";
+import { theoremAccountOf } from "../steps/account.ts";
+import { CallObserver } from "../steps/call-observer.ts";
 import { clientsOf } from "../steps/client.ts";
-import { emptyLedger, type Ledger, printLedger, replay } from "../steps/ledger.ts";
+import { emptyLedger, type Ledger, printLedger, replayLog } from "../steps/ledger.ts";
 import {
+  type ClusterObject,
   type NetworkDraft,
-  type NetworkKind,
   type NetworkMove,
   NetworkMoves,
-  type Site,
+  type NetworkStepKind,
 } from "../steps/network-moves.ts";
-import { Observer } from "../steps/observer.ts";
 import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
 import { actionsOf, isUsed, stepKindsOf } from "../steps/workload.ts";
 import { isLivenessClaim } from "./calls-return.ts";
 import { propertiesOf } from "./claim.ts";
-import { drawSite } from "./draw-site.ts";
-import { shortfalls } from "./enough-times.ts";
+import { drawClusterObject } from "./draw-cluster-object.ts";
+import { timesShortfallWarnings } from "./enough-times.ts";
 import { setProgramParts } from "./program-parts.ts";
 
 type Protocol = NonNullable<CompiledTheorem["protocol"]>;
@@ -59,13 +59,13 @@ export function networkSystem(
   const { application, claim } = theorem;
   refuse(theorem, implementation);
   const clients = clientsOf(theorem);
-  const sites: Site[] = application.objects.map((object) => ({
+  const sites: ClusterObject[] = application.objects.map((object) => ({
     ...object,
     cluster: clusterOf(theorem, implementation, bounds),
   }));
-  const observer = claim.kind === "implements" ? new Observer(claim.specification) : undefined;
+  const observer = claim.kind === "implements" ? new CallObserver(claim.specification) : undefined;
   const moves = new NetworkMoves(theorem, { clients, sites, observer });
-  const starts = product(application.objects.map(({ type }) => type.initialStates)).map((states) =>
+  const starts = cartesianProduct(application.objects.map(({ type }) => type.initialStates)).map((states) =>
     states.map((state) => emptyLedger(state)),
   );
   const supplies = Object.entries(implementation.bounds).map(([bound, { max }]) => ({
@@ -99,7 +99,7 @@ export function networkSystem(
   const made = system(fields, (untyped) => {
     const words = untyped as unknown as Vocabulary<NetworkDraft>;
     const { action, fault, chosen } = words;
-    const move = (...kinds: NetworkKind[]) => ({
+    const move = (...kinds: NetworkStepKind[]) => ({
       move: Object.assign(
         chosen(
           (s) => moves.of(kinds, s),
@@ -110,7 +110,7 @@ export function networkSystem(
     });
     const tells = ({ move: { attempt } }: { readonly move: NetworkMove }) =>
       "told" in attempt ? attempt.told : [];
-    const step = (...kinds: NetworkKind[]) => ({
+    const step = (...kinds: NetworkStepKind[]) => ({
       ...action(move(...kinds), (s, choice) => moves.take(s, choice.move)),
       tells,
     });
@@ -119,7 +119,7 @@ export function networkSystem(
       ...fault(move("pullFails", "pushFails"), (s, choice) => moves.take(s, choice.move), { budget }),
       tells,
     });
-    const kinds = stepKindsOf(theorem).flatMap((kind): NetworkKind[] =>
+    const kinds = stepKindsOf(theorem).flatMap((kind): NetworkStepKind[] =>
       kind === "push" ? ["push", "answer"] : [kind],
     );
     const start = {
@@ -146,7 +146,7 @@ export function networkSystem(
         {
           committed(s, object) {
             const { name, type, cluster } = sites[object]!;
-            const done = replay(type, s.ledgers[name]!, cluster.committed(s.objects[name]));
+            const done = replayLog(type, s.ledgers[name]!, cluster.committed(s.objects[name]));
             if (done.kind === "fault") throw new Error(`${name}: ${done.message}`);
             return done.state;
           },
@@ -158,25 +158,25 @@ export function networkSystem(
       objects: (s: NetworkDraft) =>
         sites.map((site) => {
           const { name } = site;
-          return drawSite(site, {
+          return drawClusterObject(site, {
             part: s.objects[name],
             ledger: s.ledgers[name]!,
             clients: clients.length,
           });
         }),
-      account: (told) => accountOf(theorem, supplies, told),
+      account: (told) => theoremAccountOf(theorem, supplies, told),
       shortfalls() {
         const { supply } = sites[0]?.cluster ?? {};
         const known = supplies.find(({ bound }) => bound === supply?.bound);
-        return known === undefined ? [] : shortfalls(theorem, { ...known, ...supply });
+        return known === undefined ? [] : timesShortfallWarnings(theorem, { ...known, ...supply });
       },
       warnings: theorem.warnings,
     };
   }) as System<unknown>;
   const objectIn: ObjectIn = (state, object) => {
     const { name, type, cluster } = sites[object]!;
-    const s = draftOf({ root: made.state }, { state }) as NetworkDraft;
-    const done = replay(type, s.ledgers[name]!, cluster.committed(s.objects[name]));
+    const s = plainDraftOf({ root: made.state }, { state }) as NetworkDraft;
+    const done = replayLog(type, s.ledgers[name]!, cluster.committed(s.objects[name]));
     return done.kind === "fault" ? {} : { committed: done.state };
   };
   setProgramParts(made, theorem, { summarize: programSummarizer(theorem, clients, objectIn) });
@@ -223,7 +223,11 @@ function refuse(
 }
 
 /** The steps of the clusters, each under the name of its object. */
-function protocolActions(theorem: CompiledTheorem, sites: readonly Site[], moves: NetworkMoves): Actions {
+function protocolActions(
+  theorem: CompiledTheorem,
+  sites: readonly ClusterObject[],
+  moves: NetworkMoves,
+): Actions {
   const actions: Actions = {};
   for (const [index, { name, cluster }] of sites.entries()) {
     if (!isUsed(theorem, index)) continue;

@@ -6,7 +6,7 @@ import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { MAX_TIMES } from "../syntax/ast.ts";
 
 /** What a run asks of a theorem beyond its text. Runs with equal settings share a model. */
-export interface Settings {
+export interface TheoremSettings {
   /** The numbers that replace or join those of `given`. */
   readonly numbers: Assignments;
   /** Set only if the theorem states no `times`: `named` if the run gives that bound, and `chosen` if Muchado chooses it. */
@@ -31,7 +31,10 @@ const MAX_NUMBER = 1000;
  * The settings for the bounds and budgets that a run asks for.
  * @throws BoundsError for an unknown bound, or one that cannot have its value
  */
-export function settingsOf(theorem: CompiledTheorem, { bounds, budgets, protocol }: Asked): Settings {
+export function theoremSettingsOf(
+  theorem: CompiledTheorem,
+  { bounds, budgets, protocol }: Asked,
+): TheoremSettings {
   const stated = fixedBounds(theorem, { numbers: {} });
   const others = theorem.protocol === undefined ? ["times"] : Object.keys(protocol ?? {});
   const known = [...new Set(["clients", "calls", ...others, ...theorem.adjustable])];
@@ -59,7 +62,7 @@ export function settingsOf(theorem: CompiledTheorem, { bounds, budgets, protocol
  */
 export function fixedBounds(
   { name, bounds, workloads }: CompiledTheorem,
-  { numbers }: Settings,
+  { numbers }: TheoremSettings,
 ): Model["bounds"] {
   const fixed = (value: number, about: string): Bound => ({
     default: value,

@@ -1,10 +1,10 @@
 /** Tells what each step of a program is part of: which client takes it, in which procedure, and which method it invokes. */
 
 import { isDeepStrictEqual } from "node:util";
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { ClientState } from "../steps/client.ts";
-import { Field } from "../steps/packed-field.ts";
+import { PackedField } from "../steps/packed-field.ts";
 import { theoremOf } from "./theorem-of.ts";
 
 /** What a step does in the words of its program, without arguments and answers. */
@@ -28,7 +28,7 @@ export interface StepRole {
 /** Reads the roles of steps from packed states. Equal roles are the same object. */
 export class StepRoles {
   readonly #transitions: Instance["transitions"];
-  readonly #clients: readonly Field<ClientState>[];
+  readonly #clients: readonly PackedField<ClientState>[];
   readonly #roles = new Map<string, StepRole>();
 
   /** `undefined` if the model is no program. */
@@ -39,26 +39,33 @@ export class StepRoles {
 
   private constructor(instance: Instance, clients: number) {
     this.#transitions = instance.transitions;
-    this.#clients = Array.from({ length: clients }, (_, i) => new Field(instance, "clients", `c${i + 1}`));
+    this.#clients = Array.from(
+      { length: clients },
+      (_, i) => new PackedField(instance, "clients", `c${i + 1}`),
+    );
   }
 
   /** @param told the events that the step counts */
   roleOf(action: number, before: Int32Array, after: Int32Array, told: readonly string[]): StepRole {
     const method = nameIn(told, INVOCATION);
     const { client, procedure, beginsCall = false, endsCall = false } = this.#callOf(before, after, told);
-    return entry(this.#roles, `${action} ${client} ${procedure} ${beginsCall} ${endsCall} ${method}`, () => {
-      const { name, budget } = this.#transitions[action]!;
-      return {
-        action,
-        ...(client !== undefined && { client }),
-        ...(procedure !== undefined && { procedure }),
-        beginsCall,
-        endsCall,
-        ...(method !== undefined && { method }),
-        ...(method !== undefined && name === "arrive" && { late: method }),
-        ...(budget !== undefined && name !== "fails" && { fault: name }),
-      };
-    });
+    return getOrCreate(
+      this.#roles,
+      `${action} ${client} ${procedure} ${beginsCall} ${endsCall} ${method}`,
+      () => {
+        const { name, budget } = this.#transitions[action]!;
+        return {
+          action,
+          ...(client !== undefined && { client }),
+          ...(procedure !== undefined && { procedure }),
+          beginsCall,
+          endsCall,
+          ...(method !== undefined && { method }),
+          ...(method !== undefined && name === "arrive" && { late: method }),
+          ...(budget !== undefined && name !== "fails" && { fault: name }),
+        };
+      },
+    );
   }
 
   #callOf(before: Int32Array, after: Int32Array, told: readonly string[]): Partial<StepRole> {

@@ -1,7 +1,7 @@
 /** Builds the model that the checker explores for a compiled theorem. */
 
-import { entry } from "../../../base/entry.ts";
-import { product } from "../../../base/product.ts";
+import { cartesianProduct } from "../../../base/cartesian-product.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import type { AdoImplementation, Over } from "../../../modelling/model/implementation.ts";
 import {
@@ -17,22 +17,26 @@ import { type IdsWithin, InternedType } from "../../../modelling/schema/types/in
 import type { NodeType } from "../../../modelling/schema/types/values.ts";
 import type { Method } from "../../../specifications/ado/ado-r.ts";
 import { clientHash, unorderedHash } from "../../../specifications/ado/client-signs.ts";
-import { ANY_TIMES, type Condensed, initialCondensed } from "../../../specifications/ado/condensed.ts";
-import type { Renaming, SharedObjects } from "../../../specifications/ado/shared-objects.ts";
-import type { Restate } from "../compile/client-names.ts";
+import {
+  type CondensedObject,
+  initialCondensed,
+  UNLIMITED_TIMES,
+} from "../../../specifications/ado/condensed.ts";
+import type { ClientPermutation, SharedObjects } from "../../../specifications/ado/shared-objects.ts";
+import type { RenameClients } from "../compile/client-names.ts";
 import { type CompiledTheorem, restoreOmittedSteps, withoutOpenTimes } from "../compile/compile-theorem.ts";
 import type { CompiledAdo } from "../compile/flow.ts";
 import { toleratesLateAnswers } from "../compile/late-answers.ts";
 import { printObject } from "../compile/print-state.ts";
 import type { Value } from "../compile/values.ts";
 import { generateAccess } from "../steps/access.ts";
-import { accountOf } from "../steps/account.ts";
-import type { Kind } from "../steps/answers.ts";
+import { theoremAccountOf } from "../steps/account.ts";
+import type { StepOrFaultKind } from "../steps/answers.ts";
+import type { ClaimState } from "../steps/call-observer.ts";
 import { type Client, clientsOf } from "../steps/client.ts";
-import { Moves, type ProgramStep, type StateParts } from "../steps/moves.ts";
-import type { Observed } from "../steps/observer.ts";
 import { PackedMoves } from "../steps/packed-moves.ts";
-import { type Budget, ReturnSearch } from "../steps/returning.ts";
+import { ProgramMoves, type ProgramStep, type StateParts } from "../steps/program-moves.ts";
+import { type RemainingBudgets, ReturnSearch } from "../steps/returning.ts";
 import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
 import { actionsOf, kindsOfAction, sendsRequests, stepKindsOf } from "../steps/workload.ts";
 import { workloadRemarks } from "../steps/workload-gaps.ts";
@@ -41,10 +45,10 @@ import { ProgramError } from "../syntax/errors.ts";
 import { fairActions, isLivenessClaim, renewTimes } from "./calls-return.ts";
 import { propertiesOf, type StateQueries } from "./claim.ts";
 import { drawObject } from "./draw-object.ts";
-import { enoughTimes, shortfalls } from "./enough-times.ts";
+import { enoughTimes, timesShortfallWarnings } from "./enough-times.ts";
 import { networkSystem, protocolBounds } from "./network-model.ts";
 import { setProgramParts } from "./program-parts.ts";
-import { fixedBounds, type Settings, settingsOf, timesBound } from "./settings.ts";
+import { fixedBounds, type TheoremSettings, theoremSettingsOf, timesBound } from "./settings.ts";
 
 /** The most distinct values that one part of the state (an object, a client or the observer) can take in a search. */
 const MAX_VALUES = 2 ** 20;
@@ -53,8 +57,8 @@ const NOTHING_IS_LATE =
   "no request can be late: only calls with `?`, `+` or `!!` send one, and the clients make none";
 
 /** The state as bodies and properties get it. Each part is read and replaced whole. */
-interface Draft extends Observed {
-  readonly objects: { [name: string]: Condensed };
+interface Draft extends ClaimState {
+  readonly objects: { [name: string]: CondensedObject };
   /** How much is spent of the budgets of faults that may happen. */
   readonly spent?: { readonly [fault: string]: number };
 }
@@ -65,11 +69,13 @@ interface Draft extends Observed {
  */
 export function theoremModel(stated: CompiledTheorem, over?: Over): Model {
   const models = new Map<string, Model>();
-  const modelFor = (settings: Settings): Model =>
-    entry(models, JSON.stringify(settings), () => {
+  const modelFor = (settings: TheoremSettings): Model =>
+    getOrCreate(models, JSON.stringify(settings), () => {
       const own: Model = Object.assign(modelWith(stated, settings, over), { at });
       function at(bounds: Assignments, budgets: Assignments): Model | undefined {
-        const other = modelFor(settingsOf(stated, { bounds, budgets, protocol: protocolOf(over)?.bounds }));
+        const other = modelFor(
+          theoremSettingsOf(stated, { bounds, budgets, protocol: protocolOf(over)?.bounds }),
+        );
         return other === own ? undefined : other;
       }
       return own;
@@ -80,7 +86,7 @@ export function theoremModel(stated: CompiledTheorem, over?: Over): Model {
 const protocolOf = (over: Over | undefined): AdoImplementation | undefined =>
   over?.kind === "implementation" ? over.implementation : undefined;
 
-function modelWith(stated: CompiledTheorem, settings: Settings, over: Over | undefined): Model {
+function modelWith(stated: CompiledTheorem, settings: TheoremSettings, over: Over | undefined): Model {
   const restated = Object.keys(settings.numbers).length === 0 ? stated : stated.restated(settings.numbers);
   const { late = restated.bounds.late } = settings;
   const theorem = { ...restated, bounds: { ...restated.bounds, late } };
@@ -107,14 +113,14 @@ function modelWith(stated: CompiledTheorem, settings: Settings, over: Over | und
   const times =
     theorem.bounds.times ??
     (settings.times === "chosen" ? enoughTimes(theorem, settings.budgets) : settings.times && 1);
-  const isBounded = times !== undefined && times !== ANY_TIMES;
+  const isBounded = times !== undefined && times !== UNLIMITED_TIMES;
   const whole = restoreOmittedSteps(theorem);
   return model<string>({
     ...common,
     // Only files that earlier releases stored have the omitted steps, and those releases always bounded the times.
     ...(whole !== theorem && isBounded && { whole: () => theoremModel(restoreOmittedSteps(stated)) }),
     ...(holdsOverProtocols(theorem) && { composes: "program" }),
-    ...(times === ANY_TIMES && { unbounded: ["times"] }),
+    ...(times === UNLIMITED_TIMES && { unbounded: ["times"] }),
     get asymmetry() {
       const names = theorem.clientNames();
       return typeof names === "string" ? names : undefined;
@@ -161,12 +167,12 @@ function theoremSystem(
   const { application, bounds } = theorem;
   const clients = clientsOf(theorem);
   const budget = { fails: bounds.fails ?? 0, lost: bounds.lost, late: bounds.late, ...budgets };
-  const moves = new Moves(
-    times === ANY_TIMES ? withoutOpenTimes(theorem) : theorem,
+  const moves = new ProgramMoves(
+    times === UNLIMITED_TIMES ? withoutOpenTimes(theorem) : theorem,
     clients,
     budget.fails > 0,
   );
-  const starts = product(application.objects.map(({ type }) => type.initialStates));
+  const starts = cartesianProduct(application.objects.map(({ type }) => type.initialStates));
   const firstObjects = starts.map((states) =>
     states.map((state) => initialCondensed(state as Method, times)),
   );
@@ -208,10 +214,10 @@ function theoremSystem(
   const { read, write } = generateAccess<Draft>(objectNames, clientNames, observer !== undefined);
   // A pull that wastes times helps no call to return, unless a client can tell that it has pulled late.
   const returning = new ReturnSearch(
-    theorem.showsLatePulls ? moves : new Moves(withoutOpenTimes(theorem), clients),
+    theorem.showsLatePulls ? moves : new ProgramMoves(withoutOpenTimes(theorem), clients),
   );
   // A fault with a budget of 0 has no counter.
-  const left = (s: Draft, fault: keyof Budget) =>
+  const left = (s: Draft, fault: keyof RemainingBudgets) =>
     budget[fault] === 0 ? 0 : budget[fault] - s.spent![fault]!;
   const queries: StateQueries<Draft> = {
     observer,
@@ -238,14 +244,14 @@ function theoremSystem(
       ),
     });
     const tells = ({ move: { told } }: { readonly move: ProgramStep }) => told;
-    const step = (...kinds: Kind[]) => ({
+    const step = (...kinds: StepOrFaultKind[]) => ({
       ...action(
         move((parts) => moves.of(kinds, parts)),
         (s, choice) => take(s, choice.move),
       ),
       tells,
     });
-    const failure = (kind: Kind, budget: number) => ({
+    const failure = (kind: StepOrFaultKind, budget: number) => ({
       ...fault(
         move((parts) => moves.of([kind], parts)),
         (s, choice) => take(s, choice.move),
@@ -293,10 +299,12 @@ function theoremSystem(
       ],
       // The actions of a liveness claim count no events.
       account: (told) =>
-        isLiveness ? { vacuous: [], remarks: workloadRemarks(theorem) } : accountOf(theorem, [supply], told),
+        isLiveness
+          ? { vacuous: [], remarks: workloadRemarks(theorem) }
+          : theoremAccountOf(theorem, [supply], told),
       // These warnings are about times that run out, which never happens under a liveness claim.
       ...(!isLiveness && {
-        shortfalls: () => (times === ANY_TIMES ? [] : shortfalls(theorem, supply)),
+        shortfalls: () => (times === UNLIMITED_TIMES ? [] : timesShortfallWarnings(theorem, supply)),
       }),
       // Prefer traces with few faults and times. One that wastes them would suggest that the violation depends on it.
       cost(state) {
@@ -306,7 +314,7 @@ function theoremSystem(
       },
     };
   }) as System<unknown>;
-  const kindsOf: { readonly [name: string]: Kind[] } = {
+  const kindsOf: { readonly [name: string]: StepOrFaultKind[] } = {
     ...Object.fromEntries(possible.map((kind, i) => [kind, kindsOfAction(possible, i)])),
     lost: ["lost"],
     fails: ["fails"],
@@ -344,26 +352,26 @@ class Part<V> extends InternedType<V> {
  */
 function objectType(
   { fields }: CompiledAdo,
-  first: Condensed,
+  first: CondensedObject,
   objects: SharedObjects,
   ids: NodeType | undefined,
-  restate: Restate | undefined,
+  restate: RenameClients | undefined,
 ) {
-  const renamings = new Map<string, Renaming>();
-  const renamingOf = (image: readonly number[]): Renaming => {
+  const renamings = new Map<string, ClientPermutation>();
+  const renamingOf = (image: readonly number[]): ClientPermutation => {
     const nameOf = clientRenaming(image);
     return { nameOf, restate: (state) => restate!(state as readonly Value[], nameOf) as Method };
   };
-  const rename = (object: Condensed, image: readonly number[]): Condensed =>
+  const rename = (object: CondensedObject, image: readonly number[]): CondensedObject =>
     objects.renamed(
       object,
-      entry(renamings, image.join(), () => renamingOf(image)),
+      getOrCreate(renamings, image.join(), () => renamingOf(image)),
     );
   const signs = Array.from({ length: ids?.size ?? 0 }, (_, id) => {
     const nameOf = clientRenaming(Array.from({ length: ids!.size }, (_, other) => (other === id ? 0 : 1)));
     const known = new Map<Method, number>();
     return (state: Method): number =>
-      entry(known, state, () => unorderedHash(restate!(state as readonly Value[], nameOf)));
+      getOrCreate(known, state, () => unorderedHash(restate!(state as readonly Value[], nameOf)));
   });
   return new Part(first, {
     print: (object) => printObject(fields, object),

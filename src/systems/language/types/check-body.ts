@@ -1,19 +1,19 @@
 /** Type-checks the statements of methods and procedures. */
 
 import { didYouMean } from "../../../base/suggestion.ts";
-import type { Expression, Invariant, Name, Procedure, Statement } from "../syntax/ast.ts";
+import type { Expression, InvariantDeclaration, Name, Procedure, Statement } from "../syntax/ast.ts";
 import { assignedNames, expressionsIn, statementsIn } from "../syntax/visit.ts";
-import type { Checking } from "./checking.ts";
-import { conditionHint, elementOf, infer, inferAs } from "./infer.ts";
-import { meaningOf, type Scope } from "./scope.ts";
+import type { CheckerState } from "./checker-state.ts";
+import { conditionHint, inferAs, inferElementType, inferType } from "./infer.ts";
+import { meaningOf, type NameScope } from "./scope.ts";
 import type { Signature } from "./typed.ts";
-import { bool, int, nothing, type Type } from "./types.ts";
+import { boolType, intType, nothingType, type Type } from "./types.ts";
 
 /** Checks the body of a method or procedure in the scope of its owner. Every name it assigns that is nothing else is a
  *  local, from beginning to end. */
 export function checkBody(
-  checking: Checking,
-  outer: Scope,
+  checking: CheckerState,
+  outer: NameScope,
   procedure: Procedure,
   signature: Signature,
 ): void {
@@ -36,17 +36,17 @@ export function checkBody(
   }
   const body: Body = { checking, scope: { ...outer, locals }, result: signature.result };
   checkStatements(body, procedure.body, false);
-  if (!returnsValue(procedure.body)) checking.unifier.unify(signature.result, nothing);
+  if (!returnsValue(procedure.body)) checking.unifier.unify(signature.result, nothingType);
   reportUnread(checking, outer, procedure);
 }
 
 interface Body {
-  readonly checking: Checking;
-  readonly scope: Scope;
+  readonly checking: CheckerState;
+  readonly scope: NameScope;
   readonly result: Type;
 }
 
-function isTaken(checking: Checking, outer: Scope, name: Name): boolean {
+function isTaken(checking: CheckerState, outer: NameScope, name: Name): boolean {
   return (
     meaningOf(checking, outer, { kind: "name", name: name.text, isOwn: false, span: name.span }) !== undefined
   );
@@ -67,23 +67,23 @@ function checkStatement(body: Body, statement: Statement, isInLoop: boolean): vo
       return;
     case "if":
       for (const branch of statement.branches) {
-        inferAs(checking, scope, branch.condition, bool, "a condition", conditionHint);
+        inferAs(checking, scope, branch.condition, boolType, "a condition", conditionHint);
         checkStatements(body, branch.body, isInLoop);
       }
       checkStatements(body, statement.otherwise ?? [], isInLoop);
       return;
     case "while":
-      inferAs(checking, scope, statement.condition, bool, "a condition", conditionHint);
+      inferAs(checking, scope, statement.condition, boolType, "a condition", conditionHint);
       checkStatements(body, statement.body, true);
       return;
     case "for-range":
-      inferAs(checking, scope, statement.from, int, "the beginning of a range");
-      inferAs(checking, scope, statement.to, int, "the end of a range");
-      checkLoopVariable(body, statement.variable, int);
+      inferAs(checking, scope, statement.from, intType, "the beginning of a range");
+      inferAs(checking, scope, statement.to, intType, "the end of a range");
+      checkLoopVariable(body, statement.variable, intType);
       checkStatements(body, statement.body, true);
       return;
     case "for-each":
-      checkLoopVariable(body, statement.variable, elementOf(checking, scope, statement.list));
+      checkLoopVariable(body, statement.variable, inferElementType(checking, scope, statement.list));
       checkStatements(body, statement.body, true);
       return;
     case "block":
@@ -124,7 +124,7 @@ function checkAssertion({ checking, scope }: Body, condition: Expression): void 
   );
   if (acting !== undefined)
     checking.error(acting.span, "an assertion makes no calls", "assign the answer to a local first");
-  inferAs(checking, scope, condition, bool, "an assertion", conditionHint);
+  inferAs(checking, scope, condition, boolType, "an assertion", conditionHint);
 }
 
 function checkHint(
@@ -140,9 +140,9 @@ function checkHint(
 
 /** @param result the type of the procedure's result, if the invariant stands in one */
 export function checkInvariant(
-  checking: Checking,
-  outer: Scope,
-  { predicate }: Invariant,
+  checking: CheckerState,
+  outer: NameScope,
+  { predicate }: InvariantDeclaration,
   result?: Type,
 ): void {
   const invariant = { invocations: new Map(), ...(result && { result }) };
@@ -150,7 +150,7 @@ export function checkInvariant(
     checking,
     { ...outer, place: "predicate", invariant },
     predicate,
-    bool,
+    boolType,
     "an invariant",
     conditionHint,
   );
@@ -160,14 +160,19 @@ function checkAssignment(body: Body, statement: Statement & { kind: "assign" }):
   const { checking, scope } = body;
   const { target, value } = statement;
   const isLocal = target.kind === "name" && scope.place === "procedure";
-  const type = infer(checking, scope, value, isLocal ? "fail" : "value");
+  const type = inferType(checking, scope, value, isLocal ? "fail" : "value");
   if (!checkPlace(checking, scope, target, target)) return;
-  const place = infer(checking, scope, target);
+  const place = inferType(checking, scope, target);
   checking.expect(value.span, type, place, "the value assigned");
 }
 
 /** Whether `target` is a variable, or a part of one; reported if not. */
-function checkPlace(checking: Checking, scope: Scope, target: Expression, whole: Expression): boolean {
+function checkPlace(
+  checking: CheckerState,
+  scope: NameScope,
+  target: Expression,
+  whole: Expression,
+): boolean {
   switch (target.kind) {
     case "field":
     case "index":
@@ -200,7 +205,7 @@ function checkPlace(checking: Checking, scope: Scope, target: Expression, whole:
 }
 
 function checkEvaluation(body: Body, expression: Expression): void {
-  infer(body.checking, body.scope, expression);
+  inferType(body.checking, body.scope, expression);
   if (expression.kind === "call" || expression.kind === "apply") return;
   if (expression.kind === "binary" && expression.operator === "==") {
     body.checking.error(expression.span, "a comparison does nothing by itself", "assign with `:=`");
@@ -221,12 +226,12 @@ function checkLoopVariable(body: Body, variable: Name, type: Type): void {
 function checkReturn(body: Body, statement: Statement & { kind: "return" }): void {
   const { checking, scope } = body;
   if (statement.value === undefined) return;
-  const type = infer(checking, scope, statement.value, scope.place === "procedure" ? "fail" : "value");
+  const type = inferType(checking, scope, statement.value, scope.place === "procedure" ? "fail" : "value");
   checking.expect(statement.value.span, type, body.result, "what is returned", "all returns answer one type");
 }
 
 /** A local that is never read and looks like a field was meant to be that field. */
-function reportUnread(checking: Checking, outer: Scope, procedure: Procedure): void {
+function reportUnread(checking: CheckerState, outer: NameScope, procedure: Procedure): void {
   const read = namesRead(procedure.body);
   for (const name of assignedNames(procedure.body)) {
     if (read.has(name.text) || isTaken(checking, outer, name)) continue;

@@ -10,12 +10,12 @@ import {
   type Theorem,
   type WorkloadCall,
 } from "../syntax/ast.ts";
-import { type Checking, countPhrase } from "./checking.ts";
-import { infer, inferAs } from "./infer.ts";
+import { type CheckerState, countPhrase } from "./checker-state.ts";
+import { inferAs, inferType } from "./infer.ts";
 import { checkArguments, methodOf } from "./infer-call.ts";
-import { constantScope, type Scope } from "./scope.ts";
+import { constantScope, type NameScope } from "./scope.ts";
 import { type Signature, type TypedAdo, type TypedDapp, takesObjects } from "./typed.ts";
-import { bool, int, type ObjectInstance, type Type, typeName } from "./types.ts";
+import { boolType, intType, type ObjectInstance, type Type, typeName } from "./types.ts";
 
 /** The bounds that every theorem may give. */
 const bounds = ["clients", "times", "calls", "methods", "fails", "crashes", "lost", "late"] as const;
@@ -29,7 +29,7 @@ export const isBound = (name: string, constants: { has(name: string): boolean })
 
 /** Type-checks one theorem. For an `implements` claim, it returns the specification with the types that the calls give to it. */
 export function checkTheorem(
-  checking: Checking,
+  checking: CheckerState,
   theorem: Theorem,
   dapps: ReadonlyMap<string, TypedDapp>,
 ): ObjectInstance | undefined {
@@ -48,7 +48,7 @@ export function checkTheorem(
 }
 
 /** The value of a constant in a theorem, if it is an integer literal. */
-function givenNumber(checking: Checking, theorem: Theorem, constant: string): number | undefined {
+function givenNumber(checking: CheckerState, theorem: Theorem, constant: string): number | undefined {
   const settings = theorem.given.filter((given) => given.kind === "setting");
   const setting = settings.find(({ name }) => name.text === constant);
   const declared = checking.names.constants.get(constant);
@@ -57,7 +57,7 @@ function givenNumber(checking: Checking, theorem: Theorem, constant: string): nu
   return value?.kind === "integer" ? value.value : undefined;
 }
 
-function checkClaim(checking: Checking, theorem: Theorem, subject: Subject): ObjectInstance | undefined {
+function checkClaim(checking: CheckerState, theorem: Theorem, subject: Subject): ObjectInstance | undefined {
   const calls = theorem.given.flatMap((given) => (given.kind === "setting" ? [] : given.steps.flat()));
   const signatures = checkCalls(checking, calls, subject);
   if (theorem.expected === "violated" && theorem.claim.kind === "sometimes") {
@@ -74,7 +74,7 @@ function checkClaim(checking: Checking, theorem: Theorem, subject: Subject): Obj
     case "unopposed":
       return undefined;
     default:
-      inferAs(checking, predicateScope(subject), theorem.claim.predicate, bool, "a predicate");
+      inferAs(checking, predicateScope(subject), theorem.claim.predicate, boolType, "a predicate");
       checking.settle();
       return undefined;
   }
@@ -91,7 +91,7 @@ interface Subject {
 }
 
 function subjectOf(
-  checking: Checking,
+  checking: CheckerState,
   theorem: Theorem,
   dapps: ReadonlyMap<string, TypedDapp>,
 ): Subject | undefined {
@@ -107,7 +107,7 @@ function subjectOf(
   return undefined;
 }
 
-function objectSubject(checking: Checking, name: Name, ado: TypedAdo): Subject {
+function objectSubject(checking: CheckerState, name: Name, ado: TypedAdo): Subject {
   const instance = checking.instantiate(ado);
   const procedures = new Map(
     [...ado.methods.keys()].map((method) => [method, methodOf(checking, ado, instance, method)!] as const),
@@ -120,7 +120,7 @@ function objectSubject(checking: Checking, name: Name, ado: TypedAdo): Subject {
   return { name, instance, procedures, constants: new Set(), fields };
 }
 
-function predicateScope(subject: Subject): Scope {
+function predicateScope(subject: Subject): NameScope {
   return {
     ...constantScope,
     place: "predicate",
@@ -131,12 +131,12 @@ function predicateScope(subject: Subject): Scope {
   };
 }
 
-function checkSettingValue(checking: Checking, given: CheckItem): void {
-  if (given.kind === "setting") infer(checking, constantScope, given.value);
+function checkSettingValue(checking: CheckerState, given: CheckItem): void {
+  if (given.kind === "setting") inferType(checking, constantScope, given.value);
 }
 
 /** Checks that each bound and constant is known, is given once and has the right type, and that no required one is missing. */
-function checkSettings(checking: Checking, theorem: Theorem, subject: Subject): void {
+function checkSettings(checking: CheckerState, theorem: Theorem, subject: Subject): void {
   const settings = new Map<string, Setting>();
   for (const given of theorem.given) {
     if (given.kind !== "setting") continue;
@@ -159,7 +159,7 @@ function checkSettings(checking: Checking, theorem: Theorem, subject: Subject): 
   checkWorkloads(checking, theorem, clients?.value);
 }
 
-function checkSetting(checking: Checking, setting: Setting, subject: Subject): void {
+function checkSetting(checking: CheckerState, setting: Setting, subject: Subject): void {
   const { text, span } = setting.name;
   const declared = checking.names.constants.get(text);
   if (declared !== undefined && isBound(text, checking.names.constants)) {
@@ -171,17 +171,17 @@ function checkSetting(checking: Checking, setting: Setting, subject: Subject): v
   } else if (isBound(text, checking.names.constants) || subject.constants.has(text)) {
     checkCount(checking, setting);
   } else {
-    infer(checking, constantScope, setting.value);
+    inferType(checking, constantScope, setting.value);
     const known = [...bounds, ...subject.constants, ...checking.names.constants.keys()];
     checking.unknown(span, "bound or constant", text, known, `bounds are ${bounds.join(", ")}`);
   }
 }
 
 /** Checks a setting whose name is both a bound and a declared constant. Its value may be computed; the compiler then checks its range. */
-function checkBoundAndConstant(checking: Checking, setting: Setting, declared: Expression): void {
+function checkBoundAndConstant(checking: CheckerState, setting: Setting, declared: Expression): void {
   const { name, value } = setting;
   if (value.kind === "integer") checkCount(checking, setting);
-  else inferAs(checking, constantScope, value, int, `the bound \`${name.text}\``, "a bound is a number");
+  else inferAs(checking, constantScope, value, intType, `the bound \`${name.text}\``, "a bound is a number");
   const isSame =
     value.kind === "name"
       ? value.name === name.text
@@ -191,8 +191,8 @@ function checkBoundAndConstant(checking: Checking, setting: Setting, declared: E
   checking.warn(name.span, message, "choose another name for the constant");
 }
 
-function checkCount(checking: Checking, setting: Setting): void {
-  infer(checking, constantScope, setting.value);
+function checkCount(checking: CheckerState, setting: Setting): void {
+  inferType(checking, constantScope, setting.value);
   const { name, value } = setting;
   const message = countError(name.text, value.kind === "integer" ? value.value : Number.NaN);
   if (message !== undefined) checking.error(value.span, message, `write \`${name.text} = 2\``);
@@ -207,7 +207,7 @@ export function countError(name: string, value: number): string | undefined {
   return `\`${name}\` must be a number ${range}`;
 }
 
-function checkWorkloads(checking: Checking, theorem: Theorem, clients: Expression | undefined): void {
+function checkWorkloads(checking: CheckerState, theorem: Theorem, clients: Expression | undefined): void {
   const workloads = theorem.given.filter((given) => given.kind !== "setting");
   if (workloads.length === 0) {
     const hint = "add `each p() | q()`, or `client 1 p() then q()`";
@@ -241,7 +241,7 @@ function checkWorkloads(checking: Checking, theorem: Theorem, clients: Expressio
 
 /** Checks the calls of the workloads. Returns for each call the signature at its types, or `undefined` if no client can make that call. */
 function checkCalls(
-  checking: Checking,
+  checking: CheckerState,
   calls: readonly WorkloadCall[],
   subject: Subject,
 ): (Signature | undefined)[] {
@@ -252,8 +252,8 @@ function checkCalls(
     for (const type of instance.substitution.values()) checking.unifier.variablesOf(type, shared);
   }
   return calls.map((call) => {
-    const scope: Scope = { ...constantScope, place: "workload", constants: subject.constants };
-    const given = call.arguments.map((argument) => infer(checking, scope, argument));
+    const scope: NameScope = { ...constantScope, place: "workload", constants: subject.constants };
+    const given = call.arguments.map((argument) => inferType(checking, scope, argument));
     const { text, span } = call.procedure;
     const signature = subject.procedures.get(text);
     if (signature === undefined) {
@@ -278,7 +278,7 @@ function checkCalls(
  * without a result needs no such counterpart, and is then left out of the history.
  */
 function checkImplements(
-  checking: Checking,
+  checking: CheckerState,
   name: Name,
   calls: readonly WorkloadCall[],
   signatures: readonly (Signature | undefined)[],
@@ -315,7 +315,7 @@ function checkImplements(
 }
 
 function checkCounterpart(
-  checking: Checking,
+  checking: CheckerState,
   call: WorkloadCall,
   signature: Signature,
   ado: TypedAdo,

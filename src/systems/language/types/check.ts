@@ -10,25 +10,25 @@ import type {
   Program,
   RecordType,
   TypeExpression,
-  Variable,
+  VariableDeclaration,
 } from "../syntax/ast.ts";
-import { errorAt, inOrder, type LanguageError } from "../syntax/errors.ts";
+import { errorAt, type LanguageError, sortErrors } from "../syntax/errors.ts";
 import { builtInOperations, builtIns, collectNames, type Names } from "../syntax/names.ts";
 import { statementsIn } from "../syntax/visit.ts";
 import { checkBody, checkInvariant } from "./check-body.ts";
 import { checkExpansion } from "./check-expansion.ts";
 import { checkTheorem } from "./check-theorem.ts";
-import { basicTypes, Checking } from "./checking.ts";
+import { basicTypes, CheckerState } from "./checker-state.ts";
 import { inOrderOfUse } from "./constants.ts";
-import { findFailing, mayFail } from "./failing.ts";
-import { infer, inferAs } from "./infer.ts";
+import { mayFail, namesThatMayFail } from "./failing.ts";
+import { inferAs, inferType } from "./infer.ts";
 import { harmfulMismatches } from "./late-mismatches.ts";
 import { pushAnswersOf } from "./push-answers.ts";
-import { constantScope, type Scope } from "./scope.ts";
+import { constantScope, type NameScope } from "./scope.ts";
 import type { Signature, TypedAdo, TypedDapp, TypedObject, TypedProgram } from "./typed.ts";
 import type { ObjectInstance, Type } from "./types.ts";
 
-export interface Checked {
+export interface TypeCheckResult {
   /** To be compiled only if there are no errors. */
   readonly typed: TypedProgram;
   /** Every error of names and types, in the order of the text. */
@@ -36,17 +36,17 @@ export interface Checked {
 }
 
 /** Resolves the names of `program`, infers its types, and checks its theorems. `client` is the type to give to client numbers. */
-export function checkProgram(program: Program, client?: Type): Checked {
+export function checkProgram(program: Program, client?: Type): TypeCheckResult {
   const { names: declared, errors } = collectNames(program);
   const { ordered, circular } = inOrderOfUse(declared.constants);
   const names = { ...declared, constants: ordered };
-  const checking = new Checking(program, names, client);
+  const checking = new CheckerState(program, names, client);
   for (const { name } of circular)
     checking.error(name.span, `\`${name.text}\` depends on itself`, "give it a value that does not use it");
   for (const record of names.records.values())
     checking.records.set(record.name.text, checkRecord(checking, record));
   for (const { name } of names.records.values()) reportRecursiveRecord(checking, name);
-  for (const constant of names.constants.values()) infer(checking, constantScope, constant.value);
+  for (const constant of names.constants.values()) inferType(checking, constantScope, constant.value);
   for (const ado of names.ados.values()) checking.ados.set(ado.name.text, checkAdo(checking, ado));
   const dapps = new Map([...names.dapps].map(([name, dapp]) => [name, checkDapp(checking, dapp)] as const));
   const specifications = new Map(
@@ -79,8 +79,8 @@ export function checkProgram(program: Program, client?: Type): Checked {
   const isRefused = wrong.length > 0 && client === undefined;
   (isRefused ? wrong : doubtful).push(...hiddenTypeErrors(program, names));
   return {
-    typed: { ...typed, warnings: inOrder([...checking.warnings, ...doubtful]) },
-    errors: inOrder(wrong),
+    typed: { ...typed, warnings: sortErrors([...checking.warnings, ...doubtful]) },
+    errors: sortErrors(wrong),
   };
 }
 
@@ -94,7 +94,7 @@ function hiddenTypeErrors(program: Program, { records, enumerations }: Names): L
     });
 }
 
-function checkRecord(checking: Checking, record: RecordType): (readonly [string, Type])[] {
+function checkRecord(checking: CheckerState, record: RecordType): (readonly [string, Type])[] {
   reportDuplicates(
     checking,
     record.fields.map((field) => field.name),
@@ -104,7 +104,7 @@ function checkRecord(checking: Checking, record: RecordType): (readonly [string,
 }
 
 /** A record that contains itself outside of an option or a map has no value, and so no default. */
-function reportRecursiveRecord(checking: Checking, { text, span }: Name): void {
+function reportRecursiveRecord(checking: CheckerState, { text, span }: Name): void {
   const recordsIn = (type: Type): string[] =>
     type.kind === "tuple" ? type.elements.flatMap(recordsIn) : type.kind === "record" ? [type.name] : [];
   const partsOf = (record: string) => checking.records.get(record)!.flatMap(([, type]) => recordsIn(type));
@@ -114,7 +114,7 @@ function reportRecursiveRecord(checking: Checking, { text, span }: Name): void {
     checking.error(span, `\`${text}\` contains itself`, `write \`option ${text}\` inside it`);
 }
 
-function checkAdo(checking: Checking, ado: Ado): TypedAdo {
+function checkAdo(checking: CheckerState, ado: Ado): TypedAdo {
   const parameters = ado.parameters.map((parameter) => parameter.text);
   reportDuplicates(checking, ado.parameters, "type parameters");
   reportDuplicates(
@@ -144,7 +144,7 @@ function checkAdo(checking: Checking, ado: Ado): TypedAdo {
       const hint = "every object has `pull` and `push` already";
       checking.error(method.name.span, `a method cannot be called \`${method.name.text}\``, hint);
     }
-    const scope: Scope = { ...constantScope, place: "method", own: fields };
+    const scope: NameScope = { ...constantScope, place: "method", own: fields };
     checkBody(checking, scope, method, methods.get(method.name.text)!);
   }
   checking.settle();
@@ -154,14 +154,18 @@ function checkAdo(checking: Checking, ado: Ado): TypedAdo {
 }
 
 /** The type of a field or of a client's variable, inferred from its annotation and its initial value. */
-function checkVariable(checking: Checking, variable: Variable, parameters: readonly string[]): Type {
+function checkVariable(
+  checking: CheckerState,
+  variable: VariableDeclaration,
+  parameters: readonly string[],
+): Type {
   const type =
     variable.type === undefined ? checking.unifier.fresh() : checking.typeOf(variable.type, parameters);
   checkFirstValue(checking, variable.initial, type);
   return type;
 }
 
-function checkFirstValue(checking: Checking, value: Expression, type: Type): void {
+function checkFirstValue(checking: CheckerState, value: Expression, type: Type): void {
   if (value.kind !== "any") {
     inferAs(checking, constantScope, value, type, "the first value");
     return;
@@ -176,7 +180,7 @@ function checkFirstValue(checking: Checking, value: Expression, type: Type): voi
 
 /** Checks the initial values that an application gives to the fields of one object. */
 function checkInitial(
-  checking: Checking,
+  checking: CheckerState,
   initial: readonly InitialValue[],
   { ado, substitution }: ObjectInstance,
 ): void {
@@ -201,7 +205,7 @@ function checkInitial(
 }
 
 function signatureOf(
-  checking: Checking,
+  checking: CheckerState,
   procedure: Procedure,
   typeOf: (written: TypeExpression) => Type,
 ): Signature {
@@ -213,7 +217,7 @@ function signatureOf(
   };
 }
 
-function checkDapp(checking: Checking, dapp: Dapp): TypedDapp {
+function checkDapp(checking: CheckerState, dapp: Dapp): TypedDapp {
   checking.caller = dapp;
   const objects = new Map<string, TypedObject>();
   for (const object of dapp.objects) {
@@ -256,10 +260,10 @@ function checkDapp(checking: Checking, dapp: Dapp): TypedDapp {
   const procedures = new Map(
     dapp.procedures.map((p) => [p.name.text, signatureOf(checking, p, typeOf)] as const),
   );
-  const failing = findFailing(dapp);
+  const failing = namesThatMayFail(dapp);
   for (const procedure of dapp.procedures) {
     reportBuiltIn(checking, procedure.name);
-    const scope: Scope = {
+    const scope: NameScope = {
       ...constantScope,
       place: "procedure",
       own: variables,
@@ -281,7 +285,7 @@ function checkDapp(checking: Checking, dapp: Dapp): TypedDapp {
 }
 
 /** The open constants of an application: the sizes of its families, and undeclared capitalised names that bound a `for`. */
-function constantsOf(checking: Checking, dapp: Dapp): Set<string> {
+function constantsOf(checking: CheckerState, dapp: Dapp): Set<string> {
   const { constants, members } = checking.names;
   const found = new Set<string>();
   const add = (name: string) => {
@@ -297,12 +301,12 @@ function constantsOf(checking: Checking, dapp: Dapp): Set<string> {
   return found;
 }
 
-function reportBuiltIn(checking: Checking, name: Name): void {
+function reportBuiltIn(checking: CheckerState, name: Name): void {
   if (!(builtIns as readonly string[]).includes(name.text)) return;
   checking.error(name.span, `\`${name.text}\` is built in`, "choose another name for the procedure");
 }
 
-function reportDuplicates(checking: Checking, names: readonly Name[], what: string): void {
+function reportDuplicates(checking: CheckerState, names: readonly Name[], what: string): void {
   const seen = new Map<string, Name>();
   for (const name of names) {
     const first = seen.get(name.text);

@@ -6,18 +6,21 @@ import { expressionsIn } from "../syntax/visit.ts";
 type Constants = ReadonlyMap<string, Constant>;
 
 /** A constant with its value, as the program declares it or as a theorem gives it. */
-export type Definition = Pick<Constant, "name" | "value">;
+export type ConstantDefinition = Pick<Constant, "name" | "value">;
 
 /** The constants that an expression names. */
-export function constantsIn<D extends Definition>(value: Expression, constants: ReadonlyMap<string, D>): D[] {
+export function constantsIn<D extends ConstantDefinition>(
+  value: Expression,
+  constants: ReadonlyMap<string, D>,
+): D[] {
   return expressionsIn(value).flatMap((one) => (one.kind === "name" ? (constants.get(one.name) ?? []) : []));
 }
 
 /** The constants that an expression depends on, directly or through others. */
 export function dependenciesOf(
   value: Expression,
-  constants: ReadonlyMap<string, Definition>,
-): ReadonlySet<Definition> {
+  constants: ReadonlyMap<string, ConstantDefinition>,
+): ReadonlySet<ConstantDefinition> {
   const found = new Set(constantsIn(value, constants));
   for (const constant of found) for (const next of constantsIn(constant.value, constants)) found.add(next);
   return found;

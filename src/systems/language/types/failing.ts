@@ -8,7 +8,7 @@ import { expressionsIn, statementsIn } from "../syntax/visit.ts";
  * The names in an application that may be FAIL: `procedure.local`, `this.variable`, and `procedure` for its result. This
  * is a fixed point. FAIL comes from operations that may fail, from the word itself, and from `return;`.
  */
-export function findFailing(dapp: Dapp): Set<string> {
+export function namesThatMayFail(dapp: Dapp): Set<string> {
   const failing = new Set<string>();
   const byName = new Map(dapp.procedures.map((procedure) => [procedure.name.text, procedure]));
   // Forth and back, since FAIL goes from procedure to procedure along the calls, whichever stands first.

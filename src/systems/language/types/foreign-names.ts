@@ -65,6 +65,6 @@ const parts: ReadonlyMap<string, string> = new Map([
   ),
 ]);
 
-export const foreignValue = (name: string): string | undefined => values.get(name);
-export const foreignFunction = (name: string): string | undefined => functions.get(name);
-export const foreignPart = (name: string): string | undefined => parts.get(name);
+export const foreignValueHint = (name: string): string | undefined => values.get(name);
+export const foreignFunctionHint = (name: string): string | undefined => functions.get(name);
+export const foreignPartHint = (name: string): string | undefined => parts.get(name);

@@ -4,15 +4,15 @@
  */
 
 import type { Expression } from "../syntax/ast.ts";
-import { basicTypes, type Checking } from "./checking.ts";
+import { basicTypes, type CheckerState } from "./checker-state.ts";
 import { checkArguments, methodOf } from "./infer-call.ts";
-import { type InferPart, meaningOf, type Scope } from "./scope.ts";
-import { bool, int, request, type Type } from "./types.ts";
+import { type InferPart, meaningOf, type NameScope } from "./scope.ts";
+import { boolType, intType, requestType, type Type } from "./types.ts";
 
 /** The type of `expression` if it is a ghost, which it is then marked as. */
 export function inferGhost(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   expression: Expression,
   inferPart: InferPart,
 ): Type | undefined {
@@ -22,18 +22,18 @@ export function inferGhost(
 }
 
 function typeOfGhost(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   expression: Expression,
   inferPart: InferPart,
 ): Type | undefined {
   const { result, invocations } = scope.invariant!;
   switch (expression.kind) {
     case "request":
-      return result && request;
+      return result && requestType;
     case "name": {
       if (!isUndeclared(checking, scope, expression)) return undefined;
-      if (expression.name === "done") return result && bool;
+      if (expression.name === "done") return result && boolType;
       if (expression.name === "answer") return result;
       const specification = checking.ados.get(expression.name);
       return specification && { kind: "state", instance: checking.instantiate(specification) };
@@ -54,12 +54,15 @@ function typeOfGhost(
   }
 }
 
-const isUndeclared = (checking: Checking, scope: Scope, name: Expression & { kind: "name" }): boolean =>
-  !name.isOwn && meaningOf(checking, scope, name) === undefined;
+const isUndeclared = (
+  checking: CheckerState,
+  scope: NameScope,
+  name: Expression & { kind: "name" },
+): boolean => !name.isOwn && meaningOf(checking, scope, name) === undefined;
 
 /** `has(map, key)` and `issued(value)`. */
 function typeOfFunction(
-  checking: Checking,
+  checking: CheckerState,
   { name, arguments: given }: Expression & { kind: "apply" },
   inferPart: InferPart,
 ): Type | undefined {
@@ -67,19 +70,19 @@ function typeOfFunction(
   const [key, value] = [checking.unifier.fresh(), checking.unifier.fresh()];
   const parameters: Type[] = name.text === "has" ? [{ kind: "map", key, value }, key] : [key];
   const types = given.map((argument) => inferPart(argument));
-  checkArguments(checking, name.span, name.text, given, types, { parameters, result: bool });
-  return bool;
+  checkArguments(checking, name.span, name.text, given, types, { parameters, result: boolType });
+  return boolType;
 }
 
 /** What a quantifier's variable stands for, if it ranges over `int`, `string`, `request`, `pending` or `pending(method)`. */
 export function inferGhostDomain(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   domain: Expression,
 ): { readonly type: Type; readonly parts?: ReadonlyMap<string, Type> } | undefined {
   if (domain.kind === "request") {
     checking.ghosts.add(domain);
-    return { type: request };
+    return { type: requestType };
   }
   const isBare = domain.kind === "name" && isUndeclared(checking, scope, domain);
   const word = isBare ? domain.name : undefined;
@@ -87,16 +90,20 @@ export function inferGhostDomain(
   if (!isPending && word !== "int" && word !== "string") return undefined;
   checking.ghosts.add(domain);
   return isPending
-    ? { type: int, parts: partsOfInvocation(checking, scope, domain) }
+    ? { type: intType, parts: partsOfInvocation(checking, scope, domain) }
     : { type: basicTypes.get(word!)! };
 }
 
-function partsOfInvocation(checking: Checking, scope: Scope, domain: Expression): ReadonlyMap<string, Type> {
+function partsOfInvocation(
+  checking: CheckerState,
+  scope: NameScope,
+  domain: Expression,
+): ReadonlyMap<string, Type> {
   const instances = [...scope.objects.values()].map(({ instance }) => instance);
   const methodsOf = (ado: string) => checking.ados.get(ado)!.declaration.methods;
   const parts = new Map<string, Type>([
-    ["by", int],
-    ["pushable", bool],
+    ["by", intType],
+    ["pushable", boolType],
   ]);
   if (instances[0] !== undefined) parts.set("object", { kind: "object", instance: instances[0] });
   if (domain.kind !== "apply") return parts;

@@ -3,16 +3,16 @@
 import { didYouMean } from "../../../base/suggestion.ts";
 import type { Expression, OperationCall, Span } from "../syntax/ast.ts";
 import { builtInOperations, builtIns } from "../syntax/names.ts";
-import { type Checking, countPhrase } from "./checking.ts";
-import { foreignFunction, foreignPart, foreignValue } from "./foreign-names.ts";
-import { type InferPart, meaningOf, type Scope } from "./scope.ts";
+import { type CheckerState, countPhrase } from "./checker-state.ts";
+import { foreignFunctionHint, foreignPartHint, foreignValueHint } from "./foreign-names.ts";
+import { type InferPart, meaningOf, type NameScope } from "./scope.ts";
 import type { Signature, TypedAdo } from "./typed.ts";
-import { int, nothing, type ObjectInstance, type Type, typeName } from "./types.ts";
+import { intType, nothingType, type ObjectInstance, type Type, typeName } from "./types.ts";
 
 /** `hash(k)`, `len(v)`, `the(x)`, or a procedure of the same application. */
 export function inferApply(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   apply: Expression & { kind: "apply" },
   inferPart: InferPart,
 ): Type {
@@ -30,7 +30,7 @@ export function inferApply(
   if (scope.place === "method") {
     const hint =
       "a method is a function of the object's state and its arguments; only hash, len and the are there";
-    const meant = foreignFunction(text) ?? didYouMean(text, builtIns);
+    const meant = foreignFunctionHint(text) ?? didYouMean(text, builtIns);
     checking.error(span, `a method cannot call \`${text}\``, meant ?? hint);
   } else {
     const known = [...builtIns, ...(scope.place === "procedure" ? scope.procedures.keys() : [])];
@@ -39,24 +39,24 @@ export function inferApply(
       "function or procedure",
       text,
       known,
-      foreignFunction(text) ?? "operations are called on an object: `o.m(…)!`",
+      foreignFunctionHint(text) ?? "operations are called on an object: `o.m(…)!`",
     );
   }
   return checking.unifier.fresh();
 }
 
-function inferBuiltIn(checking: Checking, apply: Expression & { kind: "apply" }, given: Type[]): Type {
+function inferBuiltIn(checking: CheckerState, apply: Expression & { kind: "apply" }, given: Type[]): Type {
   const { text, span } = apply.name;
   if (given.length !== 1) {
     checking.error(span, `\`${text}\` takes 1 argument, not ${given.length}`);
-    return text === "the" ? checking.unifier.fresh() : int;
+    return text === "the" ? checking.unifier.fresh() : intType;
   }
   const [argument] = given;
   if (text === "len") {
     checking.postpone((isLast) => settleLength(checking, apply, argument!) || isLast);
-    return int;
+    return intType;
   }
-  if (text === "hash") return int;
+  if (text === "hash") return intType;
   const value = checking.unifier.fresh();
   checking.expect(
     apply.arguments[0]!.span,
@@ -67,7 +67,11 @@ function inferBuiltIn(checking: Checking, apply: Expression & { kind: "apply" },
   return value;
 }
 
-function settleLength(checking: Checking, apply: Expression & { kind: "apply" }, argument: Type): boolean {
+function settleLength(
+  checking: CheckerState,
+  apply: Expression & { kind: "apply" },
+  argument: Type,
+): boolean {
   const known = checking.unifier.look(argument);
   if (known.kind === "variable") return false;
   if (known.kind !== "string" && known.kind !== "map") {
@@ -78,7 +82,12 @@ function settleLength(checking: Checking, apply: Expression & { kind: "apply" },
 }
 
 /** `o.m(args)` in any form, `o.pull()`, `o.push()`. */
-export function inferCall(checking: Checking, scope: Scope, call: OperationCall, inferPart: InferPart): Type {
+export function inferCall(
+  checking: CheckerState,
+  scope: NameScope,
+  call: OperationCall,
+  inferPart: InferPart,
+): Type {
   const given = call.arguments.map((argument) => inferPart(argument));
   if (reportPart(checking, scope, call)) return checking.unifier.fresh();
   if (scope.place !== "procedure") {
@@ -117,13 +126,17 @@ export function inferCall(checking: Checking, scope: Scope, call: OperationCall,
 }
 
 /** Reports `xs.append(x)` and the like of a value, and calls of what other languages have. */
-function reportPart(checking: Checking, scope: Scope, { object, operation, span }: OperationCall): boolean {
+function reportPart(
+  checking: CheckerState,
+  scope: NameScope,
+  { object, operation, span }: OperationCall,
+): boolean {
   if (object.kind === "name" && !object.isOwn && meaningOf(checking, scope, object) === undefined) {
-    const foreign = foreignValue(object.name);
+    const foreign = foreignValueHint(object.name);
     if (foreign !== undefined) checking.error(object.span, `there is no \`${object.name}\``, foreign);
     return foreign !== undefined;
   }
-  const hint = foreignPart(operation.text);
+  const hint = foreignPartHint(operation.text);
   const place = object.kind === "name" ? meaningOf(checking, scope, object)?.type : undefined;
   const known = place && checking.unifier.look(place);
   if (hint === undefined || known === undefined || (known.kind !== "map" && known.kind !== "string"))
@@ -134,7 +147,7 @@ function reportPart(checking: Checking, scope: Scope, { object, operation, span 
 
 /** The method as `instance` has it; the variables that only the method knows are new each time. */
 export function methodOf(
-  checking: Checking,
+  checking: CheckerState,
   ado: TypedAdo,
   instance: ObjectInstance,
   name: string,
@@ -144,7 +157,7 @@ export function methodOf(
 }
 
 function inferBuiltInOperation(
-  checking: Checking,
+  checking: CheckerState,
   call: OperationCall,
   ado: TypedAdo,
   instance: ObjectInstance,
@@ -163,20 +176,20 @@ function inferBuiltInOperation(
  * The type of a push, which returns the result of the last committed method. If the methods have different result types,
  * it is inferred from its use.
  */
-function answerOf(checking: Checking, ado: TypedAdo, instance: ObjectInstance): Type {
+function answerOf(checking: CheckerState, ado: TypedAdo, instance: ObjectInstance): Type {
   const names = new Map<string, Type>();
   for (const method of ado.methods.keys()) {
     const { result } = methodOf(checking, ado, instance, method)!;
     if (checking.unifier.look(result).kind !== "nothing")
       names.set(typeName(checking.unifier, result), result);
   }
-  if (names.size === 0) return nothing;
+  if (names.size === 0) return nothingType;
   return names.size === 1 ? [...names.values()][0]! : checking.unifier.fresh();
 }
 
 /** Reports unless `given` fits the parameters of `signature`. */
 export function checkArguments(
-  checking: Checking,
+  checking: CheckerState,
   at: Span,
   name: string,
   written: readonly { readonly span: Span }[],

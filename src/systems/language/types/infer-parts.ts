@@ -3,15 +3,15 @@
 import { didYouMean } from "../../../base/suggestion.ts";
 import type { Expression, Name } from "../syntax/ast.ts";
 import { builtInStatuses } from "../syntax/names.ts";
-import { type Checking, countPhrase } from "./checking.ts";
-import { foreignPart } from "./foreign-names.ts";
+import { type CheckerState, countPhrase } from "./checker-state.ts";
+import { foreignPartHint } from "./foreign-names.ts";
 import { pushedTuple } from "./push-answers.ts";
-import type { InferPart, Scope } from "./scope.ts";
-import { bool, int, type Type, typeName } from "./types.ts";
+import type { InferPart, NameScope } from "./scope.ts";
+import { boolType, intType, type Type, typeName } from "./types.ts";
 
 /** `Tx { ts: 1, decision: COMMIT }`: every field, each once. */
 export function inferRecord(
-  checking: Checking,
+  checking: CheckerState,
   record: Expression & { kind: "record" },
   inferPart: InferPart,
 ): Type {
@@ -44,8 +44,8 @@ export function inferRecord(
 /** `tx.decision` of a record; `s.owner` of a pulled state; in a predicate also `lk.owner` of an object and `c.ts` of a
  *  client. */
 export function inferField(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   field: Expression & { kind: "field" },
   inferPart: InferPart,
 ): Type {
@@ -61,10 +61,10 @@ export function inferField(
   return result;
 }
 
-function inferClientField(checking: Checking, scope: Scope, name: Name): Type {
+function inferClientField(checking: CheckerState, scope: NameScope, name: Name): Type {
   const variable = scope.clientVariables.get(name.text);
   if (variable !== undefined) return variable;
-  if (builtInStatuses.includes(name.text)) return bool;
+  if (builtInStatuses.includes(name.text)) return boolType;
   const candidates = [...scope.clientVariables.keys(), ...builtInStatuses];
   const hint = "a client has its `var`s, `crashed` and `idle`";
   checking.unknown(name.span, "variable of a client", name.text, candidates, hint);
@@ -73,8 +73,8 @@ function inferClientField(checking: Checking, scope: Scope, name: Name): Type {
 
 /** Whether it is known what `name` is a field of; then `result` has its type, or the error is reported. */
 function settleField(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   of: Type,
   name: Name,
   result: Type,
@@ -110,7 +110,7 @@ function settleField(
 }
 
 /** The records that have the field. Reports it if none has, and with `isLast` also if several have. */
-function ownersOfField(checking: Checking, name: Name, isLast: boolean): string[] {
+function ownersOfField(checking: CheckerState, name: Name, isLast: boolean): string[] {
   const owners = [...checking.records].filter(([, fields]) => fields.some(([field]) => field === name.text));
   if (owners.length === 0) {
     const fields = [...checking.records.values()].flatMap((record) => record.map(([field]) => field));
@@ -125,8 +125,8 @@ function ownersOfField(checking: Checking, name: Name, isLast: boolean): string[
 }
 
 function settleState(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   known: Type & { kind: "object" | "state" },
   name: Name,
   result: Type,
@@ -146,12 +146,12 @@ function settleState(
 
 function fieldHint({ kind }: Type, name: string): string | undefined {
   if (kind === "option") return "take its value with `the(…)`";
-  return kind === "map" || kind === "string" ? foreignPart(name) : undefined;
+  return kind === "map" || kind === "string" ? foreignPartHint(name) : undefined;
 }
 
 /** `pair[0]` of a tuple by a number, `kv[k]` of a map by a key. */
 export function inferIndex(
-  checking: Checking,
+  checking: CheckerState,
   index: Expression & { kind: "index" },
   inferPart: InferPart,
 ): Type {
@@ -163,7 +163,7 @@ export function inferIndex(
 }
 
 function settleIndex(
-  checking: Checking,
+  checking: CheckerState,
   index: Expression & { kind: "index" },
   of: Type,
   key: Type,
@@ -179,7 +179,8 @@ function settleIndex(
         return settleIndex(checking, index, of, key, result, isLast);
       const isTyped = checking.unifier.unify(known, { kind: "map", key, value: result });
       // A map that contains its own type runs, but nothing tracks the clients in it.
-      if (!isTyped && checking.client !== int) checking.error(index.span, "this map contains its own type");
+      if (!isTyped && checking.client !== intType)
+        checking.error(index.span, "this map contains its own type");
       return true;
     }
     case "tuple": {

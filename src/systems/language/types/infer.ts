@@ -1,22 +1,22 @@
 /** Type inference for expressions. */
 
 import type { Expression, Span } from "../syntax/ast.ts";
-import type { Checking } from "./checking.ts";
-import { foreignValue } from "./foreign-names.ts";
+import type { CheckerState } from "./checker-state.ts";
+import { foreignValueHint } from "./foreign-names.ts";
 import { inferGhost, inferGhostDomain } from "./ghosts.ts";
 import { inferApply, inferCall } from "./infer-call.ts";
 import { inferField, inferIndex, inferRecord } from "./infer-parts.ts";
-import { type Allowed, type InferPart, meaningOf, namesIn, type Scope } from "./scope.ts";
+import { type AllowedOperand, type InferPart, meaningOf, type NameScope, namesInScope } from "./scope.ts";
 import { objectNamed } from "./typed.ts";
-import { bool, int, request, string, type Type } from "./types.ts";
+import { boolType, intType, requestType, stringType, type Type } from "./types.ts";
 
 /** The type of `expression`; what is wrong with it is reported. A type that cannot be told is a fresh variable, so that one
  *  mistake gives one error. */
-export function infer(
-  checking: Checking,
-  scope: Scope,
+export function inferType(
+  checking: CheckerState,
+  scope: NameScope,
   expression: Expression,
-  allowed: Allowed = "value",
+  allowed: AllowedOperand = "value",
 ): Type {
   const type = inferBare(checking, scope, expression, allowed);
   checking.types.set(expression, type);
@@ -32,28 +32,33 @@ export function infer(
 
 /** Infers `expression` and reports unless it is `wanted`. */
 export function inferAs(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   expression: Expression,
   wanted: Type,
   of: string,
   hint?: string,
 ): void {
-  checking.expect(expression.span, infer(checking, scope, expression), wanted, of, hint);
+  checking.expect(expression.span, inferType(checking, scope, expression), wanted, of, hint);
 }
 
-function inferBare(checking: Checking, scope: Scope, expression: Expression, allowed: Allowed): Type {
+function inferBare(
+  checking: CheckerState,
+  scope: NameScope,
+  expression: Expression,
+  allowed: AllowedOperand,
+): Type {
   const fresh = () => checking.unifier.fresh();
-  const inferPart: InferPart = (part, allowed) => infer(checking, scope, part, allowed);
+  const inferPart: InferPart = (part, allowed) => inferType(checking, scope, part, allowed);
   const ghost = scope.invariant && inferGhost(checking, scope, expression, inferPart);
   if (ghost !== undefined) return ghost;
   switch (expression.kind) {
     case "integer":
-      return int;
+      return intType;
     case "boolean":
-      return bool;
+      return boolType;
     case "text":
-      return string;
+      return stringType;
     case "none":
       return { kind: "option", of: fresh() };
     case "fail":
@@ -84,7 +89,7 @@ function inferBare(checking: Checking, scope: Scope, expression: Expression, all
           hint,
         );
       }
-      return request;
+      return requestType;
     case "name":
       return inferName(checking, scope, expression);
     case "some":
@@ -114,7 +119,7 @@ function inferBare(checking: Checking, scope: Scope, expression: Expression, all
   }
 }
 
-function reportFail(checking: Checking, scope: Scope, at: Span): void {
+function reportFail(checking: CheckerState, scope: NameScope, at: Span): void {
   const hint =
     scope.place === "method"
       ? "only operations on objects fail; a method answers `None` or a value of its own"
@@ -122,25 +127,25 @@ function reportFail(checking: Checking, scope: Scope, at: Span): void {
   checking.error(at, "FAIL cannot stand here", hint);
 }
 
-function inferName(checking: Checking, scope: Scope, name: Expression & { kind: "name" }): Type {
+function inferName(checking: CheckerState, scope: NameScope, name: Expression & { kind: "name" }): Type {
   const meaning = meaningOf(checking, scope, name);
   if (meaning?.kind === "object") noteMember(checking, scope, name);
   if (meaning !== undefined) return meaning.type;
   const what = name.isOwn ? (scope.place === "method" ? "field" : "object or variable") : "name";
-  const known = namesIn(checking, scope, name.isOwn);
+  const known = namesInScope(checking, scope, name.isOwn);
   const isClient = scope.place === "predicate" && /^c[0-9]+$/.test(name.name);
   const foreign = name.isOwn
     ? undefined
     : isClient
       ? "clients are their numbers: `exists c: c == 1 && …` speaks of the first"
-      : foreignValue(name.name);
+      : foreignValueHint(name.name);
   if (foreign !== undefined) checking.error(name.span, `there is no \`${name.name}\``, foreign);
   else checking.unknown(name.span, what, name.name, known, unknownHint(scope, name, known));
   return checking.unifier.fresh();
 }
 
 function unknownHint(
-  scope: Scope,
+  scope: NameScope,
   { name, isOwn }: Expression & { kind: "name" },
   known: readonly string[],
 ): string {
@@ -153,14 +158,18 @@ function unknownHint(
 }
 
 /** A family whose count is not known yet may lack the member; even `rm_n`, if it is empty. */
-function noteMember(checking: Checking, scope: Scope, { name, span }: Expression & { kind: "name" }): void {
+function noteMember(
+  checking: CheckerState,
+  scope: NameScope,
+  { name, span }: Expression & { kind: "name" },
+): void {
   const { object, stem, index } = objectNamed(scope.objects, name)!;
   if (object.count === undefined) return;
   const number = index === object.count ? 1 : Number(index);
   checking.members.push({ name, stem, count: object.count, number, span });
 }
 
-const unknownHints: Record<Scope["place"], string> = {
+const unknownHints: Record<NameScope["place"], string> = {
   method: "a local begins with an assignment: `NAME := …;`",
   procedure: "a local begins with an assignment: `NAME := …;`",
   predicate: "a predicate reads `o.field` of objects, and `c.variable` of a client: `forall c: …`",
@@ -169,25 +178,25 @@ const unknownHints: Record<Scope["place"], string> = {
 };
 
 function inferList(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   list: Expression & { kind: "list" },
-  allowed: Allowed,
+  allowed: AllowedOperand,
 ): Type {
   const value = checking.unifier.fresh();
   for (const element of list.elements) {
-    const type = infer(checking, scope, element, allowed === "object" ? "object" : "value");
+    const type = inferType(checking, scope, element, allowed === "object" ? "object" : "value");
     checking.expect(element.span, type, value, "this element", "the elements of a list have one type");
   }
-  return { kind: "map", key: list.elements.length === 0 ? checking.unifier.fresh() : int, value };
+  return { kind: "map", key: list.elements.length === 0 ? checking.unifier.fresh() : intType, value };
 }
 
 /** `[rm_1, ..., rm_n]`: all objects of a family. */
 function inferSeries(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   series: Expression & { kind: "series" },
-  allowed: Allowed,
+  allowed: AllowedOperand,
 ): Type {
   const { first, last } = series;
   const family = first.kind === "name" && first.name.endsWith("_1") ? first.name.slice(0, -2) : undefined;
@@ -197,7 +206,7 @@ function inferSeries(
   if (!names) {
     const hint = "write `[this.rm_1, ..., this.rm_n]` as the head of the DApp declares it";
     checking.error(series.span, "`...` stands for the objects of a family", hint);
-    return { kind: "map", key: int, value: checking.unifier.fresh() };
+    return { kind: "map", key: intType, value: checking.unifier.fresh() };
   }
   if (allowed !== "object") {
     checking.error(
@@ -206,16 +215,20 @@ function inferSeries(
       "go through a family with `for rm in [rm_1, ..., rm_n]`",
     );
   }
-  return { kind: "map", key: int, value: { kind: "object", instance: object!.instance } };
+  return { kind: "map", key: intType, value: { kind: "object", instance: object!.instance } };
 }
 
-function inferUnary(checking: Checking, scope: Scope, unary: Expression & { kind: "unary" }): Type {
-  const type = unary.operator === "!" ? bool : int;
+function inferUnary(checking: CheckerState, scope: NameScope, unary: Expression & { kind: "unary" }): Type {
+  const type = unary.operator === "!" ? boolType : intType;
   inferAs(checking, scope, unary.operand, type, `what \`${unary.operator}\` is applied to`);
   return type;
 }
 
-function inferBinary(checking: Checking, scope: Scope, binary: Expression & { kind: "binary" }): Type {
+function inferBinary(
+  checking: CheckerState,
+  scope: NameScope,
+  binary: Expression & { kind: "binary" },
+): Type {
   const { operator, left, right } = binary;
   switch (operator) {
     case "==":
@@ -224,9 +237,9 @@ function inferBinary(checking: Checking, scope: Scope, binary: Expression & { ki
     case "&&":
     case "||":
     case "==>":
-      inferAs(checking, scope, left, bool, `the left of \`${operator}\``, conditionHint);
-      inferAs(checking, scope, right, bool, `the right of \`${operator}\``, conditionHint);
-      return bool;
+      inferAs(checking, scope, left, boolType, `the left of \`${operator}\``, conditionHint);
+      inferAs(checking, scope, right, boolType, `the right of \`${operator}\``, conditionHint);
+      return boolType;
     default:
       return inferArithmetic(checking, scope, binary);
   }
@@ -234,13 +247,17 @@ function inferBinary(checking: Checking, scope: Scope, binary: Expression & { ki
 
 export const conditionHint = "a condition is true or false, such as `x == 1`";
 
-function inferArithmetic(checking: Checking, scope: Scope, binary: Expression & { kind: "binary" }): Type {
+function inferArithmetic(
+  checking: CheckerState,
+  scope: NameScope,
+  binary: Expression & { kind: "binary" },
+): Type {
   const { operator, left, right } = binary;
   const isComparison = ["<", "<=", ">", ">="].includes(operator);
   const allowed = isComparison && scope.invariant ? "object" : "value";
-  const sides = [left, right].map((side) => [side, infer(checking, scope, side, allowed)] as const);
+  const sides = [left, right].map((side) => [side, inferType(checking, scope, side, allowed)] as const);
   const joined = sides.map(([, type]) => checking.unifier.look(type).kind);
-  if (joined.every((kind) => kind === "object")) return bool;
+  if (joined.every((kind) => kind === "object")) return boolType;
   if (operator === "+" && (joined.includes("string") || joined.includes("map"))) {
     const [what, hint] = joined.includes("string")
       ? ["strings", "keep the parts side by side: `(a, b)`"]
@@ -250,18 +267,22 @@ function inferArithmetic(checking: Checking, scope: Scope, binary: Expression & 
   }
   sides.forEach(([side, type], i) => {
     const hint = `\`${operator}\` ${isComparison ? "compares" : "takes"} numbers`;
-    checking.expect(side.span, type, int, `the ${i === 0 ? "left" : "right"} of \`${operator}\``, hint);
+    checking.expect(side.span, type, intType, `the ${i === 0 ? "left" : "right"} of \`${operator}\``, hint);
   });
-  return isComparison ? bool : int;
+  return isComparison ? boolType : intType;
 }
 
-function inferEquality(checking: Checking, scope: Scope, binary: Expression & { kind: "binary" }): Type {
+function inferEquality(
+  checking: CheckerState,
+  scope: NameScope,
+  binary: Expression & { kind: "binary" },
+): Type {
   const { left, right } = binary;
   const canFail = scope.place === "procedure" || scope.invariant ? "fail" : "value";
   const [leftType, rightType] = [left, right].map((side) =>
-    infer(checking, scope, side, scope.invariant && side.kind !== "fail" ? "object" : canFail),
+    inferType(checking, scope, side, scope.invariant && side.kind !== "fail" ? "object" : canFail),
   ) as [Type, Type];
-  if ([leftType, rightType].every((type) => checking.unifier.look(type).kind === "object")) return bool;
+  if ([leftType, rightType].every((type) => checking.unifier.look(type).kind === "object")) return boolType;
   checking.expect(
     right.span,
     rightType,
@@ -277,12 +298,12 @@ function inferEquality(checking: Checking, scope: Scope, binary: Expression & { 
       "`!`, `!!` and `+` answer only when they have succeeded; `?`, a plain call, `pull` and `push` may fail",
     );
   }
-  return bool;
+  return boolType;
 }
 
 function inferQuantifier(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   quantifier: Expression & { kind: "quantifier" },
 ): Type {
   if (scope.place !== "predicate") {
@@ -296,7 +317,7 @@ function inferQuantifier(
   const clients = new Set(scope.clients);
   const invocations = new Map(scope.invariant?.invocations);
   const invariant = scope.invariant && { ...scope.invariant, invocations };
-  const inner: Scope = { ...scope, locals, clients, ...(invariant && { invariant }) };
+  const inner: NameScope = { ...scope, locals, clients, ...(invariant && { invariant }) };
   for (const { variable, domain } of quantifier.bindings) {
     invocations.delete(variable.text);
     if (domain === undefined) {
@@ -306,23 +327,23 @@ function inferQuantifier(
     }
     clients.delete(variable.text);
     if (domain.kind === "range") {
-      inferAs(checking, inner, domain.from, int, "the beginning of a range");
-      inferAs(checking, inner, domain.to, int, "the end of a range");
-      locals.set(variable.text, int);
+      inferAs(checking, inner, domain.from, intType, "the beginning of a range");
+      inferAs(checking, inner, domain.to, intType, "the end of a range");
+      locals.set(variable.text, intType);
       continue;
     }
     const ghost = invariant && inferGhostDomain(checking, inner, domain.list);
     if (ghost?.parts !== undefined) invocations.set(variable.text, ghost.parts);
-    locals.set(variable.text, ghost?.type ?? elementOf(checking, inner, domain.list));
+    locals.set(variable.text, ghost?.type ?? inferElementType(checking, inner, domain.list));
   }
-  inferAs(checking, inner, quantifier.body, bool, "the body of a quantifier");
-  return bool;
+  inferAs(checking, inner, quantifier.body, boolType, "the body of a quantifier");
+  return boolType;
 }
 
 /** The type of the elements of a list, which may be objects. */
-export function elementOf(checking: Checking, scope: Scope, list: Expression): Type {
+export function inferElementType(checking: CheckerState, scope: NameScope, list: Expression): Type {
   const value = checking.unifier.fresh();
-  const type = infer(checking, scope, list, "object");
+  const type = inferType(checking, scope, list, "object");
   const hint = "write `for i in 0..N` or `for x in [a, b]`";
   checking.expect(list.span, type, { kind: "map", key: checking.unifier.fresh(), value }, "this", hint);
   return value;

@@ -4,13 +4,13 @@
  * run-time error. The exceptions are types that the run cannot tell apart.
  */
 
-import { entry } from "../../../base/entry.ts";
-import { basicTypes } from "./checking.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { basicTypes } from "./checker-state.ts";
 import type { LateMismatch, TypedProgram } from "./typed.ts";
 import type { Type } from "./types.ts";
 
 /** Two types of which a value may stand where the other is expected. */
-export interface Confusion {
+export interface ConfusedTypes {
   /** The first that involves `one`. */
   readonly mismatch: LateMismatch;
   readonly one: Type;
@@ -18,13 +18,15 @@ export interface Confusion {
 }
 
 /** Every pair of types that the mismatches may confuse, in both orders. A value may pass through several mismatches. */
-export function confusionsIn(typed: TypedProgram): Confusion[] {
+export function confusionsIn(typed: TypedProgram): ConfusedTypes[] {
   const parts = new Map<string, { type: Type; mismatch: LateMismatch; sides: Set<string> }>();
   for (const [i, mismatch] of typed.mismatches.entries()) {
     for (const side of ["found", "wanted"] as const) {
       for (const type of typesWithin(typed, mismatch[side])) {
         const key = JSON.stringify(typed.unifier.resolve(type));
-        entry(parts, key, () => ({ type, mismatch, sides: new Set<string>() })).sides.add(`${side} ${i}`);
+        getOrCreate(parts, key, () => ({ type, mismatch, sides: new Set<string>() })).sides.add(
+          `${side} ${i}`,
+        );
       }
     }
   }

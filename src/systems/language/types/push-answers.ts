@@ -3,12 +3,12 @@
 import type { Dapp } from "../syntax/ast.ts";
 import { builtInOperations } from "../syntax/names.ts";
 import { expressionsIn } from "../syntax/visit.ts";
-import type { Checking } from "./checking.ts";
+import type { CheckerState } from "./checker-state.ts";
 import type { PushAnswer } from "./typed.ts";
 import { type ObjectInstance, type Type, typeName } from "./types.ts";
 
 /** Each push of `dapp` with each invocation that answers something and may be on the same object. */
-export function pushAnswersOf({ types, unifier }: Checking, dapp: Dapp): PushAnswer[] {
+export function pushAnswersOf({ types, unifier }: CheckerState, dapp: Dapp): PushAnswer[] {
   const calls = expressionsIn(dapp.procedures.flatMap(({ body }) => body)).flatMap((call) => {
     if (call.kind !== "call" || !types.has(call.object)) return [];
     const object = unifier.look(types.get(call.object)!);
@@ -31,7 +31,7 @@ export function pushAnswersOf({ types, unifier }: Checking, dapp: Dapp): PushAns
 }
 
 /** The tuple type of an indexed answer of a push, if the push can answer with nothing else that has an index. */
-export function pushedTuple({ pushes, unifier }: Checking, id: number): Type | undefined {
+export function pushedTuple({ pushes, unifier }: CheckerState, id: number): Type | undefined {
   const indexed = pushes
     .filter(({ taken }) => unifier.isVariable(taken, id))
     .map(({ invoked }) => unifier.look(invoked))

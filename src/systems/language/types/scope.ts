@@ -1,12 +1,12 @@
 /** Defines scopes and resolves names in them. */
 
 import type { Expression } from "../syntax/ast.ts";
-import type { Checking } from "./checking.ts";
+import type { CheckerState } from "./checker-state.ts";
 import { objectNamed, type Signature, type TypedObject } from "./typed.ts";
-import { int, type Type } from "./types.ts";
+import { intType, type Type } from "./types.ts";
 
 /** The names in scope within a body, a predicate or a constant. */
-export interface Scope {
+export interface NameScope {
   readonly place: "method" | "procedure" | "predicate" | "constant" | "workload";
   /** Parameters, locals and quantified variables. */
   readonly locals: ReadonlyMap<string, Type>;
@@ -31,13 +31,13 @@ export interface Scope {
 }
 
 /** Whether a position also allows FAIL or an object, besides ordinary values. */
-export type Allowed = "value" | "fail" | "object";
+export type AllowedOperand = "value" | "fail" | "object";
 
 /** Infers the type of a subexpression, in the scope of the expression that contains it. */
-export type InferPart = (part: Expression, allowed?: Allowed) => Type;
+export type InferPart = (part: Expression, allowed?: AllowedOperand) => Type;
 
 /** The scope of a constant: members of enumerations and other constants only. */
-export const constantScope: Scope = {
+export const constantScope: NameScope = {
   place: "constant",
   locals: new Map(),
   own: new Map(),
@@ -50,15 +50,15 @@ export const constantScope: Scope = {
 };
 
 /** The meaning of a name. Locals hide the names of the object or client, and those hide members and constants. */
-export type Meaning =
+export type NameMeaning =
   | { readonly kind: "local" | "own" | "constant" | "member"; readonly type: Type }
   | { readonly kind: "object"; readonly type: Type };
 
 export function meaningOf(
-  checking: Checking,
-  scope: Scope,
+  checking: CheckerState,
+  scope: NameScope,
   name: Expression & { kind: "name" },
-): Meaning | undefined {
+): NameMeaning | undefined {
   const local = name.isOwn ? undefined : scope.locals.get(name.name);
   if (local !== undefined) return { kind: "local", type: local };
   const own = scope.own.get(name.name);
@@ -71,21 +71,21 @@ export function meaningOf(
   if (enumeration !== undefined) {
     return { kind: "member", type: { kind: "enumeration", name: enumeration.name.text } };
   }
-  if (scope.constants.has(name.name)) return { kind: "constant", type: int };
+  if (scope.constants.has(name.name)) return { kind: "constant", type: intType };
   const constant = checking.names.constants.get(name.name);
   if (constant === undefined) return undefined;
   return { kind: "constant", type: checking.types.get(constant.value) ?? checking.unifier.fresh() };
 }
 
 /** Every word that could stand where a name stands. */
-export function namesIn(checking: Checking, scope: Scope, isOwn: boolean): string[] {
+export function namesInScope(checking: CheckerState, scope: NameScope, isOwn: boolean): string[] {
   const own = [...scope.own.keys(), ...objectNames(scope)];
   if (isOwn) return own;
   const shared = [...checking.names.members.keys(), ...checking.names.constants.keys(), ...scope.constants];
   return [...scope.locals.keys(), ...own, ...shared];
 }
 
-function objectNames(scope: Scope): string[] {
+function objectNames(scope: NameScope): string[] {
   return [...scope.objects].flatMap(([name, object]) =>
     object.count === undefined ? [name] : [`${name}_1`, `${name}_${object.count}`],
   );

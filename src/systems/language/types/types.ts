@@ -16,13 +16,13 @@ export interface ObjectInstance {
   readonly substitution: ReadonlyMap<string, Type>;
 }
 
-export const int: Type = { kind: "int" };
-export const bool: Type = { kind: "bool" };
-export const string: Type = { kind: "string" };
-export const nothing: Type = { kind: "nothing" };
-export const request: Type = { kind: "request" };
+export const intType: Type = { kind: "int" };
+export const boolType: Type = { kind: "bool" };
+export const stringType: Type = { kind: "string" };
+export const nothingType: Type = { kind: "nothing" };
+export const requestType: Type = { kind: "request" };
 /** The number of a client, where a program does no more with it than to keep and compare it: never inferred otherwise. */
-export const client: Type = { kind: "client" };
+export const clientType: Type = { kind: "client" };
 
 /** The bindings of type variables so far. */
 export class Unifier {

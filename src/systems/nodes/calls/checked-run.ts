@@ -1,9 +1,9 @@
 /** Runs a host and validates its answer, since a harness may be written in any language and no type checker has seen it. */
 
 import { hash } from "node:crypto";
-import { unwatched } from "../../../modelling/model/audit/built-ins/patch.ts";
+import { runUnguarded } from "../../../modelling/model/audit/built-ins/patch.ts";
 import { foreignCalls } from "../../../modelling/model/foreign-code.ts";
-import { show } from "../../../modelling/schema/drafts/errors.ts";
+import { showValue } from "../../../modelling/schema/drafts/errors.ts";
 import { asObservation, type Observation } from "../../../specifications/refine/observation.ts";
 import {
   type Effect,
@@ -16,13 +16,13 @@ import {
 } from "../hosts/host.ts";
 
 /** An outcome in canonical form: equal outcomes have equal JSON. */
-export type Result =
+export type CanonicalOutcome =
   | {
       readonly effects: readonly Effect[];
       readonly observed: Observation;
       readonly digest: string | undefined;
       /** For each entry of the log, the fields that the observation leaves out; absent if no entry has any. */
-      readonly unread?: readonly Unread[];
+      readonly unread?: readonly ExtraEntryFields[];
       readonly lost?: readonly string[];
       readonly timers?: TimerUses;
       readonly points?: Points;
@@ -30,20 +30,20 @@ export type Result =
   | { readonly failure: string };
 
 /** The fields of a log entry besides `term` and `value`. */
-export type Unread = { readonly [name: string]: Json };
+export type ExtraEntryFields = { readonly [name: string]: Json };
 
 /** Has the host replay the inputs, and returns what the last one did.  @throws HostError if the outcome is malformed */
-export function checkedRun(host: Host, inputs: readonly Input[], nodes: number): Result {
-  const outcome = unwatched(() => host.run(inputs));
+export function checkedRun(host: Host, inputs: readonly Input[], nodes: number): CanonicalOutcome {
+  const outcome = runUnguarded(() => host.run(inputs));
   foreignCalls.onReturn();
   foreignCalls.onCall(inputs.length);
   if ("failure" in outcome) return { failure: String(outcome.failure) };
   const { effects, observed, dump, lost, timers, points } = outcome;
   try {
     if (!Array.isArray(effects ?? []))
-      throw new TypeError(`the effects are ${show(effects)}, and must be a list`);
+      throw new TypeError(`the effects are ${showValue(effects)}, and must be a list`);
     if (typeof (dump ?? "") !== "string")
-      throw new TypeError(`the dump is ${show(dump)}, and must be a text`);
+      throw new TypeError(`the dump is ${showValue(dump)}, and must be a text`);
     const given = sortedKeys((observed ?? {}) as Json);
     const read = (effects ?? []).map((effect) => asEffect(effect, nodes));
     const allLost = [...textsIn(lost), ...read.flatMap((one, i) => droppedKeys(effects[i]!, one))];
@@ -54,7 +54,7 @@ export function checkedRun(host: Host, inputs: readonly Input[], nodes: number):
       ...(allLost.length > 0 && { lost: allLost }),
       ...(timers && { timers: { fired: textsIn(timers.fired), set: textsIn(timers.set) } }),
       ...pointsIn(points, inputs),
-      ...unreadIn(given as { readonly log?: readonly Unread[] | null }),
+      ...unreadIn(given as { readonly log?: readonly ExtraEntryFields[] | null }),
     };
   } catch (cause) {
     throw new HostError(`the harness is wrong: ${(cause as Error).message}`, { cause });
@@ -68,17 +68,23 @@ function pointsIn(given: Points | undefined, inputs: readonly Input[]): { points
   const [first, last] = [inputs[0]!, inputs.at(-1)!];
   if (first.kind !== "start" || first.points === undefined || last.kind === "start" || last.fault) return {};
   if (Array.isArray(given) || typeof (given ?? {}) !== "object")
-    throw new TypeError(`the points are ${show(given)}, and must be an object such as {"fail": ["log"]}`);
+    throw new TypeError(
+      `the points are ${showValue(given)}, and must be an object such as {"fail": ["log"]}`,
+    );
   const lists = first.points.flatMap((fault) => {
     const names = given?.[fault] ?? [];
     if (!Array.isArray(names) || new Set(names).size < names.length)
-      throw new TypeError(`the points of ${fault} are ${show(names)}, and must be a list of different names`);
+      throw new TypeError(
+        `the points of ${fault} are ${showValue(names)}, and must be a list of different names`,
+      );
     return names.length === 0 ? [] : [[fault, textsIn(names).sort()]];
   });
   return lists.length === 0 ? {} : { points: Object.fromEntries(lists) };
 }
 
-function unreadIn({ log }: { readonly log?: readonly Unread[] | null }): { unread?: Unread[] } {
+function unreadIn({ log }: { readonly log?: readonly ExtraEntryFields[] | null }): {
+  unread?: ExtraEntryFields[];
+} {
   const unread = (log ?? []).map(({ term: _term, value: _value, ...others }) => others);
   return unread.some((fields) => Object.keys(fields).length > 0) ? { unread } : {};
 }
@@ -93,7 +99,7 @@ function asEffect(effect: Effect, nodes: number): Effect {
       const { to, message = null, text, canFail } = effect;
       if (!Number.isInteger(to) || to < 0 || to >= nodes)
         throw new TypeError(
-          `it sends to node ${show(to)}, but the nodes are numbered from 0 to ${nodes - 1}`,
+          `it sends to node ${showValue(to)}, but the nodes are numbered from 0 to ${nodes - 1}`,
         );
       return {
         kind: "send",
@@ -106,24 +112,24 @@ function asEffect(effect: Effect, nodes: number): Effect {
     case "job": {
       const { queue, job = null, text } = effect;
       if (typeof queue !== "string")
-        throw new TypeError(`the queue of a job is ${show(queue)}, and must be a name`);
+        throw new TypeError(`the queue of a job is ${showValue(queue)}, and must be a name`);
       return { kind: "job", queue, job, ...(text && { text: String(text) }) };
     }
     case "store": {
       const { values, unsynced } = effect;
       if (typeof values !== "object" || values === null || Array.isArray(values))
-        throw new TypeError(`it stores ${show(values)}, which must be an object of keys and values`);
+        throw new TypeError(`it stores ${showValue(values)}, which must be an object of keys and values`);
       return { kind: "store", values, ...(unsynced && { unsynced: true }) };
     }
     case "sync":
       return { kind: "sync" };
     case "answer":
       if (!Number.isInteger(effect.id))
-        throw new TypeError(`it answers ${show(effect.id)}, which is no id of a request`);
+        throw new TypeError(`it answers ${showValue(effect.id)}, which is no id of a request`);
       return { kind: "answer", id: effect.id, result: sortedKeys(effect.result ?? null) };
     default:
       throw new TypeError(
-        `${show(effect)} is no effect: its kind must be "send", "store", "sync", "answer" or "job"`,
+        `${showValue(effect)} is no effect: its kind must be "send", "store", "sync", "answer" or "job"`,
       );
   }
 }

@@ -1,8 +1,8 @@
 /** The fields of a node by name, for messages. A host need not know them. */
 
-import { unwatched } from "../../../modelling/model/audit/built-ins/patch.ts";
+import { runUnguarded } from "../../../modelling/model/audit/built-ins/patch.ts";
 import type { Host } from "../hosts/host.ts";
-import { contrast } from "./difference.ts";
+import { differenceText } from "./difference.ts";
 import { asInput, type Delivery } from "./values.ts";
 
 /** Values as texts, by path. */
@@ -12,7 +12,7 @@ const MAX_FIELDS = 3;
 
 /** Empty if the host cannot describe the node. */
 export function fieldsAfter(host: Host, history: readonly Delivery[], part: "dump" | "node"): TextsByPath {
-  const text = unwatched(() => host.describe?.(history.map(asInput), part)) ?? "";
+  const text = runUnguarded(() => host.describe?.(history.map(asInput), part)) ?? "";
   return new Map(Array.from(text.matchAll(/^(.*?) = (.*)$/gm), ([, path, value]) => [path!, value!]));
 }
 
@@ -21,7 +21,7 @@ export function differentFields(one: TextsByPath, other: TextsByPath): string | 
   const paths = [...new Set([...one.keys(), ...other.keys()])].filter(
     (path) => one.get(path) !== other.get(path),
   );
-  const told = paths.slice(0, MAX_FIELDS).map((path) => contrast(path, one.get(path), other.get(path)));
+  const told = paths.slice(0, MAX_FIELDS).map((path) => differenceText(path, one.get(path), other.get(path)));
   if (paths.length > MAX_FIELDS) told.push(`${paths.length - MAX_FIELDS} more differ`);
   return told.join("; ") || undefined;
 }

@@ -1,6 +1,6 @@
 /** Says in what two outcomes of one call differ, which usually names the cause. */
 
-import { show } from "../../../modelling/schema/drafts/errors.ts";
+import { showValue } from "../../../modelling/schema/drafts/errors.ts";
 import { isSame } from "../../../modelling/schema/plain/same.ts";
 import type { NumberedOutcome } from "./outcome.ts";
 
@@ -24,12 +24,12 @@ function firstDifference(a: unknown, b: unknown, path: string): string {
     if (key !== undefined)
       return firstDifference(x[key], y[key], Array.isArray(a) ? `${path}[${key}]` : `${path}.${key}`);
   }
-  const [first, second] = [a, b].map((value) => (value === undefined ? undefined : show(value)));
-  return contrast(path, first, second);
+  const [first, second] = [a, b].map((value) => (value === undefined ? undefined : showValue(value)));
+  return differenceText(path, first, second);
 }
 
 /** `id is "a1" one time and "a2" the other`. Long texts are cut to the place where they differ. */
-export function contrast(path: string, one = "missing", other = "missing"): string {
+export function differenceText(path: string, one = "missing", other = "missing"): string {
   let same = 0;
   while (same < one.length && one[same] === other[same]) same++;
   const from = same < MAX_CHARACTERS - SHOWN_AROUND ? 0 : same - SHOWN_AROUND;

@@ -3,7 +3,7 @@
 import { isSame } from "../../../modelling/schema/plain/same.ts";
 import type { Effect, Stored } from "../hosts/host.ts";
 
-export interface Disk {
+export interface NodeDisk {
   /** With all writes, synced or not. */
   readonly stored: Stored;
   /** What the disk has held since its last sync, from the latest back, each once and without `stored`. Absent if all is synced. */
@@ -11,7 +11,10 @@ export interface Disk {
 }
 
 /** The disk after some effects. A number stands for a send. */
-export function diskAfter({ stored, earlier = [] }: Disk, effects: readonly (Effect | number)[]): Disk {
+export function diskAfter(
+  { stored, earlier = [] }: NodeDisk,
+  effects: readonly (Effect | number)[],
+): NodeDisk {
   for (const effect of effects) {
     if (typeof effect === "number" || !isOnDisk(effect)) continue;
     const next = effect.kind === "store" ? withValues(stored, effect.values) : stored;
@@ -22,7 +25,7 @@ export function diskAfter({ stored, earlier = [] }: Disk, effects: readonly (Eff
 }
 
 /** What a crash can leave. The index counts the writes that it loses. */
-export const remainsOf = ({ stored, earlier = [] }: Disk): Stored[] => [stored, ...earlier];
+export const disksAfterCrash = ({ stored, earlier = [] }: NodeDisk): Stored[] => [stored, ...earlier];
 
 type DiskEffect = Extract<Effect, { kind: "store" | "sync" }>;
 

@@ -6,16 +6,16 @@ import { type Host, HostError } from "../hosts/host.ts";
 import { checkedRun } from "./checked-run.ts";
 import { differentFields, fieldsAfter } from "./description.ts";
 import { differenceOf } from "./difference.ts";
-import { type CallReport, type NumberedOutcome, reportOf } from "./outcome.ts";
-import { asInput, type Delivery, type Local, printDelivery } from "./values.ts";
+import { type CallReport, callReportOf, type NumberedOutcome } from "./outcome.ts";
+import { asInput, type Delivery, type LocalState, printDelivery } from "./values.ts";
 
 /** The inputs of a node, from its start. */
 type History = readonly Delivery[];
 type Pair<T> = readonly [T, T];
 
 /** Two histories that lead to one local state, and what the node then did with one input. */
-export interface Mismatch {
-  readonly local: Local;
+export interface OutcomeMismatch {
+  readonly local: LocalState;
   readonly histories: Pair<History>;
   readonly input: Delivery;
   readonly outcomes: Pair<NumberedOutcome>;
@@ -29,7 +29,7 @@ interface Runner {
 /** How often each history is repeated before the dump is blamed. A call that fails may take seconds, and is repeated once. */
 const REPEATS = 64;
 
-export function mismatchError(nodes: Runner, mismatch: Mismatch): HostError {
+export function mismatchError(nodes: Runner, mismatch: OutcomeMismatch): HostError {
   const { local, histories, input, outcomes } = mismatch;
   const who = showOwner(local._host.node);
   const varying = isSame(...histories) ? { history: histories[0], outcomes } : findVariation(nodes, mismatch);
@@ -52,15 +52,15 @@ export const blameEarlierNode = (node: number, failure: string): HostError =>
 /** What the real node does with an input after a history that leads to `local`. */
 export function reportAfter(
   { host, count }: Runner,
-  { local, input }: Pick<Mismatch, "local" | "input">,
+  { local, input }: Pick<OutcomeMismatch, "local" | "input">,
   history: History,
 ): CallReport {
-  return reportOf(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));
+  return callReportOf(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));
 }
 
 function findVariation(
   nodes: Runner,
-  mismatch: Mismatch,
+  mismatch: OutcomeMismatch,
 ): { readonly history: History; readonly outcomes: Pair<NumberedOutcome> } | undefined {
   for (const [i, history] of mismatch.histories.entries()) {
     const first = mismatch.outcomes[i]!;
@@ -88,7 +88,7 @@ function dumpDifference({ host }: Runner, history: History): string {
 }
 
 /** Leaves out inputs for as long as the histories have one dump and different outcomes. */
-function shrunk(nodes: Runner, mismatch: Mismatch): Mismatch {
+function shrunk(nodes: Runner, mismatch: OutcomeMismatch): OutcomeMismatch {
   const resultOf = (history: History): object => ({
     ...checkedRun(nodes.host, history.map(asInput), nodes.count),
     effects: [],
@@ -117,7 +117,7 @@ function* shorter([one, other]: Pair<History>): Generator<Pair<History>> {
   }
 }
 
-function blameDump({ host }: Runner, { local, histories, input, outcomes }: Mismatch): string {
+function blameDump({ host }: Runner, { local, histories, input, outcomes }: OutcomeMismatch): string {
   const compare = (part: "dump" | "node", more: History): string | undefined => {
     const [one, other] = histories.map((history) => fieldsAfter(host, [...history, ...more], part));
     return differentFields(one!, other!);

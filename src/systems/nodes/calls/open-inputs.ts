@@ -11,13 +11,13 @@ const lineOf = (input: OpenInput): string | number => (input.kind === "job" ? in
 export const isOpenInput = (input: Input): input is OpenInput =>
   input.kind === "job" || input.kind === "sendFailed";
 
-export const firstIn = (
+export const firstOpenInput = (
   open: readonly OpenInput[] | undefined,
   line: string | number,
 ): OpenInput | undefined => open?.find((one) => lineOf(one) === line);
 
 /** What is open after a call. It is sorted by line, since no order holds between two lines. */
-export function openAfter(
+export function openInputsAfter(
   before: readonly OpenInput[],
   input: Input,
   effects: readonly Effect[],

@@ -2,14 +2,14 @@
 
 import { isSame } from "../../../modelling/schema/plain/same.ts";
 import { type Effect, type Input, type Points, RESUME, type TimerUses } from "../hosts/host.ts";
-import { type Result, sha256Of } from "./checked-run.ts";
-import { type Disk, diskAfter, isOnDisk } from "./disk.ts";
-import { firstIn, type OpenInput, openAfter } from "./open-inputs.ts";
-import { type Delivery, faultOf, type Local, type Machine } from "./values.ts";
+import { type CanonicalOutcome, sha256Of } from "./checked-run.ts";
+import { diskAfter, isOnDisk, type NodeDisk } from "./disk.ts";
+import { firstOpenInput, type OpenInput, openInputsAfter } from "./open-inputs.ts";
+import { type Delivery, type HostState, inputFaultOf, type LocalState } from "./values.ts";
 
 /** The next local state and the effects of a call. A send has the form of the input that its receiver will get. */
 export interface NumberedOutcome {
-  readonly next: Local;
+  readonly next: LocalState;
   readonly effects: readonly (Extract<Delivery, { kind: "message" }> | Exclude<Effect, { kind: "send" }>)[];
   /** Where the same input can have a fault; absent if nowhere. */
   readonly points?: Points;
@@ -24,21 +24,21 @@ export interface CallReport {
 }
 
 /** Whether two outcomes count as equal. Any two failures do: their texts may hold times or addresses, and the node does nothing more. */
-export const areAlike = (one: NumberedOutcome, other: NumberedOutcome): boolean =>
+export const areSameOutcome = (one: NumberedOutcome, other: NumberedOutcome): boolean =>
   [one, other].every(({ next }) => next._host.failure !== undefined) || isSame(one, other);
 
-export const reportOf = (before: Local, input: Input, result: Result): CallReport => ({
+export const callReportOf = (before: LocalState, input: Input, result: CanonicalOutcome): CallReport => ({
   outcome: outcomeOf(before, input, result),
   timers: "failure" in result ? undefined : result.timers,
   lost: "failure" in result ? undefined : result.lost,
 });
 
-function outcomeOf({ _host: before }: Local, input: Input, result: Result): NumberedOutcome {
+function outcomeOf({ _host: before }: LocalState, input: Input, result: CanonicalOutcome): NumberedOutcome {
   const { node } = before;
   if ("failure" in result)
     return { next: { _host: { node, stored: {}, failure: result.failure } }, effects: [] };
   const all = [...result.effects, ...resumptionOf(input)];
-  let disk: Disk = diskAfter(before, []);
+  let disk: NodeDisk = diskAfter(before, []);
   const effects = all.flatMap((effect): NumberedOutcome["effects"] => {
     if (effect.kind === "send") {
       const { kind: _kind, canFail: _canFail, ...sent } = effect;
@@ -52,7 +52,7 @@ function outcomeOf({ _host: before }: Local, input: Input, result: Result): Numb
     return [isSame(was.stored, disk.stored) ? { kind: "sync" } : effect];
   });
   const identity = result.digest ?? sha256Of((before.identity ?? "") + JSON.stringify(input));
-  const open = openAfter(before.open ?? [], input, all);
+  const open = openInputsAfter(before.open ?? [], input, all);
   const sincePause = sincePauseAfter(before, input, { identity, open });
   const _host = {
     node,
@@ -66,7 +66,7 @@ function outcomeOf({ _host: before }: Local, input: Input, result: Result): Numb
 
 /** A paused thread goes on as a job, so schedules, crashes and the test of recovery treat it like any other work that waits. */
 function resumptionOf(input: Input): Effect[] {
-  const fault = faultOf(input);
+  const fault = inputFaultOf(input);
   return fault?.kind === "pause" ? [{ kind: "job", queue: RESUME, job: fault.point }] : [];
 }
 
@@ -75,12 +75,12 @@ function resumptionOf(input: Input): Effect[] {
  * known by its state before the pause, and by the inputs that have changed its dump since.
  */
 function sincePauseAfter(
-  before: Machine,
+  before: HostState,
   input: Input,
   after: { readonly identity: string; readonly open: readonly OpenInput[] },
 ): string | undefined {
-  const pauses = faultOf(input)?.kind === "pause";
-  if (!pauses && (before.sincePause === undefined || !firstIn(after.open, RESUME))) return undefined;
+  const pauses = inputFaultOf(input)?.kind === "pause";
+  if (!pauses && (before.sincePause === undefined || !firstOpenInput(after.open, RESUME))) return undefined;
   const resumes = input.kind === "job" && input.queue === RESUME;
   if (!pauses && !resumes && after.identity === before.identity) return before.sincePause;
   return sha256Of(JSON.stringify([before.identity, before.sincePause, input]));

@@ -1,10 +1,10 @@
 /** Outcomes that the instances of one thread share, so that a search at other bounds need not repeat the calls of earlier ones. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { foreignCalls } from "../../../modelling/model/foreign-code.ts";
 import type { Host, Json, PointFault } from "../hosts/host.ts";
 import type { CallReport } from "./outcome.ts";
-import { asInput, type Delivery, type Local } from "./values.ts";
+import { asInput, type Delivery, type LocalState } from "./values.ts";
 
 /** When a thread has so many outcomes, it drops them all. */
 const MAX_OUTCOMES = 2 ** 18;
@@ -17,22 +17,22 @@ const outcomes = new Map<Host, Map<string, Map<string, string>>>();
 let size = 0;
 
 /** Returns a known outcome of a call, or else runs it. */
-export type Recall = (local: Local, input: Delivery, run: () => CallReport) => CallReport;
+export type RecallOrRun = (local: LocalState, input: Delivery, run: () => CallReport) => CallReport;
 
 export function sharedCalls(nodes: {
   readonly host: Host;
   readonly count: number;
   readonly settings: Json;
   readonly pointFaults: readonly PointFault[];
-}): Recall {
+}): RecallOrRun {
   const setup = JSON.stringify([nodes.count, nodes.settings, nodes.pointFaults]);
   return (local, input, run) => {
     if (size > MAX_OUTCOMES) {
       outcomes.clear();
       size = 0;
     }
-    const ofHost = entry(outcomes, nodes.host, () => new Map());
-    const known = entry(ofHost, setup, () => new Map<string, string>());
+    const ofHost = getOrCreate(outcomes, nodes.host, () => new Map());
+    const known = getOrCreate(ofHost, setup, () => new Map<string, string>());
     const key = JSON.stringify([local._host, asInput(input)]);
     const text = known.get(key);
     foreignCalls.onCall(0);

@@ -3,20 +3,23 @@
  * there. A request does: entries that differ would count as equal.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { isSame, isSameData } from "../../../modelling/schema/plain/same.ts";
-import { lengthOf } from "../../../specifications/refine/observation.ts";
+import { logLength } from "../../../specifications/refine/observation.ts";
 import { HostError, type Input, type Json } from "../hosts/host.ts";
-import type { Result, Unread } from "./checked-run.ts";
+import type { CanonicalOutcome, ExtraEntryFields } from "./checked-run.ts";
 import { printJson } from "./print-json.ts";
-import type { Local } from "./values.ts";
+import type { LocalState } from "./values.ts";
 
 export class UnreadFields {
   /** The names of those that this thread has seen. */
   readonly names = new Set<string>();
   readonly #requests: readonly Json[];
   /** By a local state and the entries that a request appends to it, the first such request and its unread fields. */
-  readonly #appended = new Map<string, { readonly request: Json; readonly unread: readonly Unread[] }>();
+  readonly #appended = new Map<
+    string,
+    { readonly request: Json; readonly unread: readonly ExtraEntryFields[] }
+  >();
 
   /** @param requests all that clients may ask */
   constructor(requests: readonly Json[]) {
@@ -24,7 +27,7 @@ export class UnreadFields {
   }
 
   /** Takes the result of a call.  @throws HostError if an unread field holds a request */
-  check(before: Local, input: Input, result: Result): void {
+  check(before: LocalState, input: Input, result: CanonicalOutcome): void {
     if ("failure" in result || result.unread === undefined) return;
     const { unread, observed } = result;
     const { log = [], applied, compacted = 0 } = observed;
@@ -36,9 +39,9 @@ export class UnreadFields {
           refuse(`a log entry has ${name} and no value, so it would count as a no-op`, name);
       }
     if (input.kind !== "request") return;
-    const first = Math.max(0, lengthOf(before) - compacted);
+    const first = Math.max(0, logLength(before) - compacted);
     const own = { request: input.request, unread: unread.slice(first) };
-    const other = entry(this.#appended, JSON.stringify([before, log.slice(first)]), () => own);
+    const other = getOrCreate(this.#appended, JSON.stringify([before, log.slice(first)]), () => own);
     const name = firstDifferent(other.unread, own.unread);
     if (name === undefined || isSameData(other.request, own.request)) return;
     const both = [other.request, own.request].map(printJson).sort().join(" and ");
@@ -52,7 +55,10 @@ function refuse(what: string, name: string): never {
   );
 }
 
-function firstDifferent(some: readonly Unread[], others: readonly Unread[]): string | undefined {
+function firstDifferent(
+  some: readonly ExtraEntryFields[],
+  others: readonly ExtraEntryFields[],
+): string | undefined {
   return some.flatMap((one, i) =>
     Object.keys({ ...one, ...others[i] }).filter((name) => !isSame(one[name], others[i]![name])),
   )[0];

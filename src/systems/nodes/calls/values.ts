@@ -1,6 +1,6 @@
 /** The values that a system of black-box nodes numbers as they appear, and how traces print them. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { InternedType } from "../../../modelling/schema/types/interned.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
@@ -8,7 +8,7 @@ import { membersOf, showMembers } from "../../../specifications/refine/members.t
 import type { Observation } from "../../../specifications/refine/observation.ts";
 import { showEntries } from "../../../specifications/refine/observed.ts";
 import type { Input, Json } from "../hosts/host.ts";
-import type { Disk } from "./disk.ts";
+import type { NodeDisk } from "./disk.ts";
 import type { OpenInput } from "./open-inputs.ts";
 import { printJson } from "./print-json.ts";
 
@@ -16,10 +16,10 @@ import { printJson } from "./print-json.ts";
 export const MAX_VALUES = 2 ** 24;
 
 /** The state of one node: its observation, and what identifies it. */
-export type Local = Observation & { readonly _host: Machine };
+export type LocalState = Observation & { readonly _host: HostState };
 
 /** What the host knows of a node. It is up if it has an identity; otherwise it has failed for good, or is down and awaits its start. */
-export interface Machine extends Disk {
+export interface HostState extends NodeDisk {
   readonly node: number;
   /** SHA-256 of its dump, or of its inputs so far. */
   readonly identity?: string;
@@ -33,7 +33,7 @@ export interface Machine extends Disk {
 /** An input of a node. One that travels through the network names its receiver. */
 export type Delivery = Input & { readonly to?: number; readonly text?: string };
 
-export class LocalType extends InternedType<Local> {
+export class LocalType extends InternedType<LocalState> {
   /** The journal of calls is no part of any state. It is kept here because threads share a type's values, and checkpoints save them. */
   readonly journal = new Journal();
 
@@ -65,7 +65,7 @@ export const deliveryType = (): InternedType<Delivery> =>
   new InternedType<Delivery>({ kind: "timer", name: "" }, MAX_VALUES, printDelivery);
 
 /** What the observer sees of a node; `undefined` if it is down or has failed. */
-export function observationOf(local: Local): Observation | undefined {
+export function observationOf(local: LocalState): Observation | undefined {
   if (local._host.identity === undefined) return undefined;
   const { term, leads, log, compacted, committed, applied, acceptedIn, proposedIn, proposedLog } = local;
   const members = membersOf(local);
@@ -86,14 +86,14 @@ const asInputs = new WeakMap<Delivery, Input>();
 
 /** The input as its host gets it: the same object each time, so that hosts can cache by it. */
 export function asInput(delivery: Delivery): Input {
-  return entry(asInputs, delivery, () => {
+  return getOrCreate(asInputs, delivery, () => {
     const { to: _to, text: _text, ...input } = delivery;
     return input as Input;
   });
 }
 
 /** Prints a local state, as in `term 2; leads; log [2:no-op]; committed 1`. A trace shows which of these parts a step changes. */
-export function printLocal({ _host, leads, log, ...fields }: Local): string {
+export function printLocal({ _host, leads, log, ...fields }: LocalState): string {
   if (_host.failure !== undefined) return "failed";
   if (_host.identity === undefined) return "down";
   const { term, ...others } = fields as { readonly [name: string]: Json };
@@ -116,11 +116,11 @@ export function printLocal({ _host, leads, log, ...fields }: Local): string {
 
 /** Prints an input, as in `n1→n2 vote{term: 1}`. */
 export function printDelivery(delivery: Delivery): string {
-  const fault = faultOf(delivery);
+  const fault = inputFaultOf(delivery);
   return printPlainDelivery(delivery) + (fault ? ` with ${fault.kind} at ${fault.point}` : "");
 }
 
-export const faultOf = (input: Input): Exclude<Input, { kind: "start" }>["fault"] =>
+export const inputFaultOf = (input: Input): Exclude<Input, { kind: "start" }>["fault"] =>
   input.kind === "start" ? undefined : input.fault;
 
 function printPlainDelivery(delivery: Delivery): string {

@@ -1,13 +1,13 @@
 /** Names the fields that make a search long. Statistics, times and random ids have many values, and seldom matter. */
 
-import { entry } from "../../../base/entry.ts";
-import type { Calls } from "./calls.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { fieldsAfter } from "./description.ts";
+import type { NodeCalls } from "./node-calls.ts";
 
 const [SAMPLED_STATES, NAMED_FIELDS] = [150, 5];
 
 /** A sentence about a sample of one node's local states; `undefined` if the host names no fields. */
-export function variedFields(calls: Calls): string | undefined {
+export function variedFields(calls: NodeCalls): string | undefined {
   const { host, locals, inputs } = calls.nodes;
   const states = [...calls.known.keys()].filter((local) => {
     const { node, identity } = locals.decode(local)._host;
@@ -19,7 +19,7 @@ export function variedFields(calls: Calls): string | undefined {
   for (const local of sample) {
     const history = calls.historyOf(local).map((input) => inputs.decode(input));
     for (const [path, value] of fieldsAfter(host, history, "dump"))
-      entry(values, path, () => new Set()).add(value);
+      getOrCreate(values, path, () => new Set()).add(value);
   }
   // The items of a list or a map count as one field, with the values of the item that has most.
   const counts = new Map<string, number>();

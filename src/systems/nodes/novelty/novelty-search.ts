@@ -8,7 +8,7 @@
 
 import type { NovelStep } from "../../../modelling/model/black-box.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { type Cluster, kindsOf, NETWORK_FAULTS } from "../steps/cluster.ts";
+import { actionInputKinds, type Cluster, NETWORK_FAULTS } from "../steps/cluster.ts";
 import { PackedCluster } from "../steps/packed-cluster.ts";
 import { FREE } from "../steps/preparation.ts";
 import { nodeFaultsOf, stepsAt } from "../steps/site-steps.ts";
@@ -42,7 +42,7 @@ export class NoveltySearch {
     this.#cluster = cluster;
     this.#packed = new PackedCluster(instance, cluster);
     this.#novelty = new Novelty(cluster);
-    this.#names = new Map(kindsOf(cluster.rules).map(([name, kind]) => [kind, name]));
+    this.#names = new Map(actionInputKinds(cluster.rules).map(([name, kind]) => [kind, name]));
     this.#actions = new Map(instance.transitions.map(({ name }, i) => [name, i]));
   }
 

@@ -5,7 +5,7 @@
  */
 
 import { hashText } from "../../../base/hash-text.ts";
-import { mixHash } from "../../../search/explore/reduce/images.ts";
+import { mixHash } from "../../../search/explore/reduce/permuted-states.ts";
 import { observationOf } from "../calls/values.ts";
 import { type Cluster, REQUESTS } from "../steps/cluster.ts";
 import { MemoTable } from "../steps/memo-table.ts";

@@ -4,18 +4,18 @@ import { Random } from "../../../base/random.ts";
 import type { Stepper } from "../../../modelling/model/black-box.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { NamedStep } from "../../../modelling/model/plain.ts";
-import type { Actions } from "../steps/actions.ts";
 import type { Cluster } from "../steps/cluster.ts";
+import type { ClusterActions } from "../steps/cluster-actions.ts";
 import { PackedCluster } from "../steps/packed-cluster.ts";
 import { Scenario } from "./scenario.ts";
 
 export class ClusterStepper implements Stepper {
   readonly #transitions: Instance["transitions"];
   readonly #cluster: Cluster;
-  readonly #actions: Actions;
+  readonly #actions: ClusterActions;
   readonly #packed: PackedCluster;
 
-  constructor(instance: Instance, cluster: Cluster, actions: Actions) {
+  constructor(instance: Instance, cluster: Cluster, actions: ClusterActions) {
     this.#transitions = instance.transitions;
     this.#cluster = cluster;
     this.#actions = actions;

@@ -6,10 +6,10 @@
 import type { Random } from "../../../base/random.ts";
 import { majorityOf } from "../../../specifications/refine/members.ts";
 import { type Cluster, RESTART } from "../steps/cluster.ts";
-import { REACHES, type Reach, type Reign, type Style } from "./style.ts";
+import { REACHES, type Reach, type Reign, type ScenarioStyle } from "./scenario-style.ts";
 
 /** An input that a node can get now. */
-export interface Offer {
+export interface AvailableInput {
   readonly at: number;
   readonly kind: number;
   readonly input: number;
@@ -24,7 +24,7 @@ export interface Partition {
 }
 
 export interface Episode {
-  readonly offer: Offer;
+  readonly offer: AvailableInput;
   readonly partition: Partition;
   /** The partition from the moment at which the node is elected or commits. */
   readonly afterSuccess: Partition;
@@ -46,7 +46,7 @@ const ANY_CHOICE_ONCE_IN = 4;
 export class Episodes {
   readonly #cluster: Cluster;
   readonly #random: Random;
-  readonly #style: Style;
+  readonly #style: ScenarioStyle;
   readonly #nodes: readonly number[];
   /** The kind of requests, if there are any, and the kinds of the timers but the first, in the order of preference. */
   readonly #requests: readonly number[];
@@ -59,7 +59,7 @@ export class Episodes {
   /** By kind, the position of the latest input among those that were offered. */
   readonly #lastChoices = new Map<number, number>();
 
-  constructor(cluster: Cluster, random: Random, style: Style) {
+  constructor(cluster: Cluster, random: Random, style: ScenarioStyle) {
     this.#cluster = cluster;
     this.#random = random;
     this.#style = style;
@@ -132,7 +132,7 @@ export class Episodes {
     return [...this.#timers, ...this.#requests];
   }
 
-  #episode(offer: Offer, partition: Partition, afterSuccess: Partition): Episode {
+  #episode(offer: AvailableInput, partition: Partition, afterSuccess: Partition): Episode {
     const whole = { offer, partition, afterSuccess, hops: Infinity };
     this.#taken++;
     if (!this.#random.chance(this.#style.haste)) return whole;
@@ -151,7 +151,7 @@ export class Episodes {
   }
 
   /** The first input that a node does not ignore. */
-  #offer(kinds: readonly number[], nodes: readonly number[]): Offer | undefined {
+  #offer(kinds: readonly number[], nodes: readonly number[]): AvailableInput | undefined {
     const [cluster, random] = [this.#cluster, this.#random];
     for (const kind of kinds.filter((kind) => kind < cluster.rules.budgets.length))
       for (const at of nodes) {

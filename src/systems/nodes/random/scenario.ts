@@ -3,23 +3,23 @@
  * partition lets it. The other messages are held back, and some of them come late. Steps that are drawn one by one would rarely get
  * through three elections with work between them.
  *
- * `style.ts` draws the style of a run, `episodes.ts` draws its episodes in that style, and this file plays them as steps.
+ * `scenario-style.ts` draws the style of a run, `episodes.ts` draws its episodes in that style, and this file plays them as steps.
  * `cluster-stepper.ts` takes these steps on packed states.
  */
 
 import type { Random } from "../../../base/random.ts";
 import type { StepLabel } from "../../../modelling/model/plain.ts";
 import { committedCount } from "../../../specifications/refine/observation.ts";
-import type { RememberedCall } from "../calls/calls.ts";
+import type { RememberedCall } from "../calls/node-calls.ts";
 import { POINT_FAULTS, type PointFault, RESUME } from "../hosts/host.ts";
-import { choiceOf, crashPointBetween, crashPointOf } from "../steps/actions.ts";
-import { type Cluster, kindsOf, type NetworkFault, RECEIVE, RESTART } from "../steps/cluster.ts";
-import type { NodeMove } from "../steps/moves.ts";
-import { ELECTION, type Episode, Episodes, type Offer, type Partition } from "./episodes.ts";
-import { drawStyle, type Style } from "./style.ts";
+import { actionInputKinds, type Cluster, type NetworkFault, RECEIVE, RESTART } from "../steps/cluster.ts";
+import { choiceOf, crashPointBetween, crashPointOf } from "../steps/cluster-actions.ts";
+import type { NodeMove } from "../steps/node-moves.ts";
+import { type AvailableInput, ELECTION, type Episode, Episodes, type Partition } from "./episodes.ts";
+import { drawScenarioStyle, type ScenarioStyle } from "./scenario-style.ts";
 
-type Step = Pick<StepLabel, "action" | "choice">;
-type Steps = Generator<Step, void>;
+type ScenarioStep = Pick<StepLabel, "action" | "choice">;
+type Steps = Generator<ScenarioStep, void>;
 
 interface Sent {
   readonly to: number;
@@ -41,7 +41,7 @@ export class Scenario {
   readonly #cluster: Cluster;
   readonly #random: Random;
   readonly #isLeft: (fault: string) => boolean;
-  readonly #style: Style;
+  readonly #style: ScenarioStyle;
   readonly #nodes: readonly number[];
   /** By the kinds of input. */
   readonly #actions: ReadonlyMap<number, string>;
@@ -59,8 +59,8 @@ export class Scenario {
     this.#isLeft = isLeft;
     this.#nodes = [...cluster.locals.keys()];
     this.#pausedFor = this.#nodes.map(() => 0);
-    this.#style = drawStyle(random);
-    this.#actions = new Map(kindsOf(cluster.rules).map(([name, kind]) => [kind, name]));
+    this.#style = drawScenarioStyle(random);
+    this.#actions = new Map(actionInputKinds(cluster.rules).map(([name, kind]) => [kind, name]));
     this.#partition = { group: this.#nodes, waits: () => false };
   }
 
@@ -113,7 +113,7 @@ export class Scenario {
   }
 
   /** A job or a restart. */
-  #nextChore(): Offer | undefined {
+  #nextChore(): AvailableInput | undefined {
     const { waits } = this.#partition;
     for (let kind = RESTART; this.#actions.has(kind); kind--)
       for (const at of this.#nodes) {
@@ -166,7 +166,7 @@ export class Scenario {
   }
 
   /** The call may have a fault. */
-  *#give({ at, kind, input: number }: Offer, hop: number): Steps {
+  *#give({ at, kind, input: number }: AvailableInput, hop: number): Steps {
     const { moves, locals, calls } = this.#cluster;
     const [action, options] = [this.#actions.get(kind)!, moves.of(locals[at]!, number)];
     const input = calls.nodes.inputs.decode(number);
@@ -215,7 +215,7 @@ export class Scenario {
     yield this.#fault("resend", message);
   }
 
-  #fault(action: NetworkFault, message: number): Step {
+  #fault(action: NetworkFault, message: number): ScenarioStep {
     return { action, choice: { message: this.#cluster.calls.nodes.inputs.decode(message) } };
   }
 

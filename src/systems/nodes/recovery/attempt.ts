@@ -1,12 +1,12 @@
 /** One attempt to recover: leaders keep alive and get a request, and the others time out in a given order. */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { isSame } from "../../../modelling/schema/plain/same.ts";
 import { membersOf } from "../../../specifications/refine/members.ts";
-import { committedCount, lengthOf } from "../../../specifications/refine/observation.ts";
-import type { Local } from "../calls/values.ts";
-import type { Start } from "./calm-cluster.ts";
-import { BEATS, CalmRun, type Means, type Turn } from "./calm-run.ts";
+import { committedCount, logLength } from "../../../specifications/refine/observation.ts";
+import type { LocalState } from "../calls/values.ts";
+import type { RecoveryStart } from "./calm-cluster.ts";
+import { CalmRun, HEARTBEATS_PER_ROUND, type RecoveryContext, type RecoveryTurn } from "./calm-run.ts";
 import { mayDecide } from "./spared-nodes.ts";
 
 /** A leader that all its members hear gets so many rounds in a row. */
@@ -15,7 +15,7 @@ const MAX_STEADY = 20;
 /** The requests that a leader has taken in its term. One that leaves no trace does not count. */
 interface Asked {
   /** The leader before the first. */
-  readonly before: Local;
+  readonly before: LocalState;
   readonly ids: number[];
 }
 
@@ -43,7 +43,7 @@ export class RecoveryAttempt extends CalmRun {
   readonly #asked = new Map<string, Asked>();
   #nextId: number;
 
-  constructor(test: Means, start: Start) {
+  constructor(test: RecoveryContext, start: RecoveryStart) {
     super(test, start);
     this.#nextId = test.plan.firstId;
   }
@@ -67,7 +67,8 @@ export class RecoveryAttempt extends CalmRun {
       this.rounds.push([]);
       cluster.led.clear();
       this.stillJoint = undefined;
-      for (let beat = 0; beat < BEATS; beat++) if (inTurn.some((at) => this.#serves(at))) return true;
+      for (let beat = 0; beat < HEARTBEATS_PER_ROUND; beat++)
+        if (inTurn.some((at) => this.#serves(at))) return true;
       this.#steady = cluster.up.some((at) => this.#isHeardByAll(at)) ? this.#steady + 1 : 0;
       if (this.#steady === 0) this.#timeOutUnlessLed(timeouts[timeout++]!);
       else this.#lookForCycle();
@@ -78,7 +79,7 @@ export class RecoveryAttempt extends CalmRun {
   }
 
   /** The rounds that would have followed along the cycle, had it not ended the attempt. */
-  get savedRounds(): Turn[][] {
+  get savedRounds(): RecoveryTurn[][] {
     const lap = this.cycle ? this.rounds.slice(this.cycle.from) : [];
     return Array.from({ length: this.cycle ? MAX_STEADY - this.#steady : 0 }, (_, i) => lap[i % lap.length]!);
   }
@@ -86,7 +87,7 @@ export class RecoveryAttempt extends CalmRun {
   #lookForCycle(): void {
     if (this.#steady === 1) this.#situations.clear();
     const { key } = this.cluster;
-    const from = entry(this.#situations, `${this.#nextId} ${key}`, () => this.rounds.length);
+    const from = getOrCreate(this.#situations, `${this.#nextId} ${key}`, () => this.rounds.length);
     if (from < this.rounds.length) this.cycle = { from, key };
   }
 
@@ -139,12 +140,12 @@ export class RecoveryAttempt extends CalmRun {
     const [before, id] = [this.cluster.localOf(at), this.#nextId];
     const given = this.give(at, this.stimuli.request(id));
     if (given.length === 1 && this.cluster.localOf(at) === before) return;
-    entry(this.#asked, reign, () => ({ before, ids: [] })).ids.push(id);
+    getOrCreate(this.#asked, reign, () => ({ before, ids: [] })).ids.push(id);
     this.#nextId++;
   }
 
   /** Where a leader has appended one of these requests. One without a log shows that only by its answer and its counts. */
-  #indexOf(leader: Local, asked: Asked | undefined): number | undefined {
+  #indexOf(leader: LocalState, asked: Asked | undefined): number | undefined {
     if (asked === undefined) return undefined;
     const { log, compacted = 0, committed = 0 } = leader;
     const { before, ids } = asked;
@@ -154,22 +155,23 @@ export class RecoveryAttempt extends CalmRun {
       const isStalled = counts && reportedCount(leader) <= reportedCount(before);
       return !isStalled && ids.some((id) => this.cluster.answered.has(id)) ? committed : undefined;
     }
-    const after = lengthOf(before);
+    const after = logLength(before);
     if (compacted > after) return compacted;
     const found = log.findIndex(({ value = null }, i) => value !== null && compacted + i >= after);
     return found < 0 ? undefined : compacted + found + 1;
   }
 }
 
-export const showsCommits = ({ committed, applied }: Local): boolean => (committed ?? applied) !== undefined;
+export const showsCommits = ({ committed, applied }: LocalState): boolean =>
+  (committed ?? applied) !== undefined;
 
-const appliedListLength = ({ applied }: Local): number => (Array.isArray(applied) ? applied.length : 0);
+const appliedListLength = ({ applied }: LocalState): number => (Array.isArray(applied) ? applied.length : 0);
 
-const reportedCount = ({ committed = 0, applied }: Local): number =>
+const reportedCount = ({ committed = 0, applied }: LocalState): number =>
   Math.max(committed, typeof applied === "number" ? applied : 0);
 
 /** Whether a node lacks the entry that its leader has at an index, as far as both show it. */
-function lacksEntry({ log, compacted = 0 }: Local, { leader, index }: Goal): boolean {
+function lacksEntry({ log, compacted = 0 }: LocalState, { leader, index }: Goal): boolean {
   const wanted = leader.log?.[index - 1 - (leader.compacted ?? 0)];
   if (log === undefined || wanted === undefined || compacted >= index) return false;
   return !isSame(log[index - 1 - compacted], wanted);
@@ -177,14 +179,14 @@ function lacksEntry({ log, compacted = 0 }: Local, { leader, index }: Goal): boo
 
 /** A request in a leader's log. */
 interface Goal {
-  readonly leader: Local;
+  readonly leader: LocalState;
   readonly index: number;
   /** How many applied values the leader listed before it got the request. */
   readonly appliedBefore: number;
 }
 
 /** Whether a node has committed and applied a request, as far as its observation tells. */
-function hasReached(node: Local, goal: Goal): boolean {
+function hasReached(node: LocalState, goal: Goal): boolean {
   const { leader, index, appliedBefore } = goal;
   if (lacksEntry(node, goal)) return false;
   if (!showsCommits(leader)) return committedCount(node) >= index;

@@ -1,15 +1,15 @@
 /** A cluster after its last fault: the nodes that are up get all messages in order, and finish all jobs. */
 
 import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { firstIn } from "../calls/open-inputs.ts";
-import type { Delivery, Local } from "../calls/values.ts";
+import { firstOpenInput } from "../calls/open-inputs.ts";
+import type { Delivery, LocalState } from "../calls/values.ts";
 import type { TrialNode, TrialNodes } from "./trial-nodes.ts";
 
 /** So many inputs for each node may follow from one timer or request. The others wait, for some nodes never fall silent. */
 const MAX_FOLLOWING = 100;
 
 /** Where a recovery begins. */
-export interface Start {
+export interface RecoveryStart {
   /** By node; `undefined` if it is down for good. */
   readonly nodes: readonly (TrialNode | undefined)[];
   /** The messages under way; `undefined` if they are lost. */
@@ -36,7 +36,7 @@ export class CalmCluster {
   readonly #nodes: (TrialNode | undefined)[];
   #due: CalmInput[] = [];
 
-  constructor(known: TrialNodes, { nodes, messages }: Start) {
+  constructor(known: TrialNodes, { nodes, messages }: RecoveryStart) {
     this.#known = known;
     this.#nodes = [...nodes];
     this.up = nodes.flatMap((node, at) => (node === undefined ? [] : at));
@@ -51,7 +51,7 @@ export class CalmCluster {
   }
 
   /** By node; `undefined` if it is down for good. */
-  get locals(): (Local | undefined)[] {
+  get locals(): (LocalState | undefined)[] {
     return this.#nodes.map((node) => node?.local);
   }
 
@@ -65,7 +65,7 @@ export class CalmCluster {
     return JSON.stringify([this.#nodes.map((node) => node?.id), this.#due, this.answered.size]);
   }
 
-  localOf(at: number): Local {
+  localOf(at: number): LocalState {
     return this.#nodes[at]!.local;
   }
 
@@ -88,7 +88,9 @@ export class CalmCluster {
   /** A node that is down gets nothing, and only its latest send to a peer can fail. */
   #isStill({ at, input }: CalmInput): boolean {
     if (this.#nodes[at] === undefined) return false;
-    return input.kind !== "sendFailed" || isSame(firstIn(this.localOf(at)._host.open, input.peer), input);
+    return (
+      input.kind !== "sendFailed" || isSame(firstOpenInput(this.localOf(at)._host.open, input.peer), input)
+    );
   }
 
   #give({ at, input }: CalmInput): void {
@@ -106,7 +108,7 @@ export class CalmCluster {
     for (const id of answered) this.answered.add(id);
     for (const one of caused) {
       const to = one.to ?? at;
-      const failure = this.#nodes[to] === undefined && firstIn(_host.open, to);
+      const failure = this.#nodes[to] === undefined && firstOpenInput(_host.open, to);
       this.#due.push(failure ? { at, input: this.#known.inputOf(failure) } : { at: to, input: one });
     }
   }

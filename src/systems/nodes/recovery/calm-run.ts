@@ -2,13 +2,13 @@
 
 import { membersOf, votersOf } from "../../../specifications/refine/members.ts";
 import { type Delivery, observationOf } from "../calls/values.ts";
-import { CalmCluster, type CalmInput, type Start } from "./calm-cluster.ts";
-import type { Plan } from "./plan.ts";
-import { canSpare } from "./spared-nodes.ts";
+import { CalmCluster, type CalmInput, type RecoveryStart } from "./calm-cluster.ts";
+import type { RecoveryPlan } from "./plan.ts";
+import { hasLiveQuorums } from "./spared-nodes.ts";
 import type { TrialNodes } from "./trial-nodes.ts";
 
 /** How often a leader's timers fire in a round, before another node times out. */
-export const BEATS = 3;
+export const HEARTBEATS_PER_ROUND = 3;
 
 /** The timers and requests of the tests, each as one object. */
 export interface Stimuli {
@@ -19,14 +19,14 @@ export interface Stimuli {
 }
 
 /** What all runs of a model share. */
-export interface Means {
+export interface RecoveryContext {
   readonly known: TrialNodes;
-  readonly plan: Plan;
+  readonly plan: RecoveryPlan;
   readonly stimuli: Stimuli;
 }
 
 /** A timer or a request, and all inputs that the nodes got until the next one. Among them is the stimulus itself. */
-export interface Turn {
+export interface RecoveryTurn {
   readonly stimulus: CalmInput;
   readonly given: readonly CalmInput[];
 }
@@ -35,18 +35,18 @@ export class CalmRun {
   readonly cluster: CalmCluster;
   /** The inputs that were due at the start, and those that followed from them. */
   readonly opening: CalmInput[] = [];
-  readonly rounds: Turn[][] = [];
-  protected readonly plan: Plan;
+  readonly rounds: RecoveryTurn[][] = [];
+  protected readonly plan: RecoveryPlan;
   protected readonly stimuli: Stimuli;
 
-  constructor({ known, plan, stimuli }: Means, start: Start) {
+  constructor({ known, plan, stimuli }: RecoveryContext, start: RecoveryStart) {
     this.cluster = new CalmCluster(known, start);
     this.plan = plan;
     this.stimuli = stimuli;
   }
 
   /** All inputs that a node has got, and those that it would get in some further rounds. */
-  inputsOf(node: number, further: readonly Turn[][]): Delivery[] {
+  inputsOf(node: number, further: readonly RecoveryTurn[][]): Delivery[] {
     const later = [...this.rounds, ...further].flat().flatMap(({ given }) => given);
     return [...this.opening, ...later].flatMap(({ at, input }) => (at === node ? input : []));
   }
@@ -55,7 +55,7 @@ export class CalmRun {
   protected lacksQuorum(): boolean {
     const { locals } = this.cluster;
     if (!locals.includes(undefined) || locals.some((local) => local && !observationOf(local))) return false;
-    return !canSpare(locals, this.plan.needed);
+    return !hasLiveQuorums(locals, this.plan.needed);
   }
 
   /** The other members that are up, as a node sees them. */

@@ -3,7 +3,7 @@
  * term that deposes every leader. Here all timers run equally fast: the node that has waited longest times out next.
  */
 
-import { BEATS, CalmRun } from "./calm-run.ts";
+import { CalmRun, HEARTBEATS_PER_ROUND } from "./calm-run.ts";
 
 /** So many lost leaders are a violation, unless they are catching up with the highest term. */
 const MAX_LOST = 10;
@@ -35,7 +35,7 @@ export class LeaderWatch extends CalmRun {
       const hasLost = (): boolean => cluster.deposed.length > lostBefore;
       this.rounds.push([]);
       cluster.reached.clear();
-      for (let beat = 0; beat < BEATS; beat++) for (const at of cluster.up) this.keepAlive(at);
+      for (let beat = 0; beat < HEARTBEATS_PER_ROUND; beat++) for (const at of cluster.up) this.keepAlive(at);
       if (!hasLost() && cluster.up.some((at) => this.#staysInOffice(at))) return false;
       this.#timeOutNext();
       if (cluster.failed !== undefined || this.lacksQuorum()) return false;

@@ -2,7 +2,7 @@
 
 import type { Json } from "../hosts/host.ts";
 
-export interface Plan {
+export interface RecoveryPlan {
   readonly elects: readonly string[];
   readonly keepsAlive: readonly string[];
   /** The timers that have a leader leave a joint configuration; `undefined` if a change of members need not end. */

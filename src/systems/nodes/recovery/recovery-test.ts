@@ -8,17 +8,17 @@
  * `stuck-text.ts` tells what they keep doing.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Answer } from "../../../modelling/model/property.ts";
-import type { Calls } from "../calls/calls.ts";
+import type { NodeCalls } from "../calls/node-calls.ts";
 import type { Delivery } from "../calls/values.ts";
 import { HostError } from "../hosts/host.ts";
-import type { Draft } from "../steps/state.ts";
+import type { ClusterDraft } from "../steps/state.ts";
 import { RecoveryAttempt, showsCommits } from "./attempt.ts";
-import type { CalmCluster, Start } from "./calm-cluster.ts";
-import type { CalmRun, Stimuli, Turn } from "./calm-run.ts";
+import type { CalmCluster, RecoveryStart } from "./calm-cluster.ts";
+import type { CalmRun, RecoveryTurn, Stimuli } from "./calm-run.ts";
 import { LeaderWatch } from "./leader-watch.ts";
-import type { Plan } from "./plan.ts";
+import type { RecoveryPlan } from "./plan.ts";
 import { failureText, lostLeadersText, stuckText } from "./stuck-text.ts";
 import { TrialNodes } from "./trial-nodes.ts";
 
@@ -26,16 +26,16 @@ import { TrialNodes } from "./trial-nodes.ts";
 const [MAX_NODES, MAX_ANSWERS] = [2 ** 18, 2 ** 22];
 
 export class RecoveryTest {
-  readonly #calls: () => Calls;
-  readonly #plan: Plan;
+  readonly #calls: () => NodeCalls;
+  readonly #plan: RecoveryPlan;
   #memory: Memory | undefined;
 
-  constructor(calls: () => Calls, plan: Plan) {
+  constructor(calls: () => NodeCalls, plan: RecoveryPlan) {
     this.#calls = calls;
     this.#plan = plan;
   }
 
-  answerFor(state: Draft): Answer {
+  answerFor(state: ClusterDraft): Answer {
     const calls = this.#calls();
     if (this.#memory?.calls !== calls || this.#memory.isFull) this.#memory = new Memory(calls, this.#plan);
     const { locals } = calls.nodes;
@@ -48,9 +48,9 @@ export class RecoveryTest {
 }
 
 class Memory {
-  readonly calls: Calls;
+  readonly calls: NodeCalls;
   readonly known: TrialNodes;
-  readonly plan: Plan;
+  readonly plan: RecoveryPlan;
   readonly stimuli: Stimuli;
   /** The sets of nodes that may be down, the small ones first. */
   readonly #downs: readonly (readonly number[])[];
@@ -59,7 +59,7 @@ class Memory {
   /** The keys of the cycles that the real nodes have gone round at length. */
   readonly #confirmedCycles = new Set<string>();
 
-  constructor(calls: Calls, plan: Plan) {
+  constructor(calls: NodeCalls, plan: RecoveryPlan) {
     const known = new TrialNodes(calls);
     const timer = (name: string): Delivery => known.inputOf({ kind: "timer", name });
     const requests = new Map<number, Delivery>();
@@ -70,7 +70,7 @@ class Memory {
       elects: plan.elects.map(timer),
       keepsAlive: plan.keepsAlive.map(timer),
       leavesJoint: plan.leavesJoint?.map(timer),
-      request: (id) => entry(requests, id, () => ({ kind: "request", id, request: plan.request(id) })),
+      request: (id) => getOrCreate(requests, id, () => ({ kind: "request", id, request: plan.request(id) })),
     };
     this.#downs = properSubsets(calls.nodes.count);
   }
@@ -81,14 +81,14 @@ class Memory {
 
   answerFor(locals: readonly number[], messages: readonly Delivery[] | undefined): Answer {
     const network = messages?.map((message) => this.calls.nodes.inputs.numberOf(message)).join() ?? "";
-    return entry(this.#answers, `all ${locals.join()} ${network}`, () => {
+    return getOrCreate(this.#answers, `all ${locals.join()} ${network}`, () => {
       const all = locals.map((local) => this.known.nodeOf(local));
       const failed = all.flatMap(({ local }, at) => (local._host.failure === undefined ? [] : at));
       for (const down of this.#downs) {
         if (!failed.every((at) => down.includes(at))) continue;
         const nodes = all.map((node, at) => (down.includes(at) ? undefined : node));
         const key = `${nodes.map((node) => node?.id).join()} ${network}`;
-        const answer = entry(this.#answers, key, () => this.#test({ nodes, messages }, down));
+        const answer = getOrCreate(this.#answers, key, () => this.#test({ nodes, messages }, down));
         if (answer !== true) return answer;
       }
       return true;
@@ -96,7 +96,7 @@ class Memory {
   }
 
   /** Of several leaders, each beats first in one test. */
-  #test(start: Start, down: readonly number[]): Answer {
+  #test(start: RecoveryStart, down: readonly number[]): Answer {
     const leaders = start.nodes.flatMap((node, at) => (node?.local.leads ? at : []));
     for (const first of [0, ...leaders.slice(1)]) {
       const answer = this.#testFrom(first, start, down);
@@ -106,7 +106,7 @@ class Memory {
   }
 
   /** The cluster passes if it keeps a leader with any node's timer due first. */
-  #watchLeaders(start: Start, down: readonly number[]): Answer {
+  #watchLeaders(start: RecoveryStart, down: readonly number[]): Answer {
     let shown: LeaderWatch | undefined;
     for (const order of rotationsOf(upIn(start))) {
       const watch = new LeaderWatch(this, start);
@@ -118,7 +118,7 @@ class Memory {
     return failureText(shown!, down) ?? lostLeadersText(shown!, down);
   }
 
-  #testFrom(first: number, start: Start, down: readonly number[]): Answer {
+  #testFrom(first: number, start: RecoveryStart, down: readonly number[]): Answer {
     const failures: RecoveryAttempt[] = [];
     for (const timeouts of timeoutOrders(upIn(start))) {
       const attempt = new RecoveryAttempt(this, start);
@@ -136,7 +136,7 @@ class Memory {
   }
 
   /** Repeats a run on the real nodes. */
-  #confirm(run: CalmRun, { nodes }: Start, further: readonly Turn[][]): void {
+  #confirm(run: CalmRun, { nodes }: RecoveryStart, further: readonly RecoveryTurn[][]): void {
     for (const at of run.cluster.up) this.known.confirm(nodes[at]!, run.inputsOf(at, further));
   }
 }
@@ -150,7 +150,7 @@ function requireCommitsShown(cluster: CalmCluster): void {
     );
 }
 
-const upIn = ({ nodes }: Start): number[] => nodes.flatMap((node, at) => (node ? at : []));
+const upIn = ({ nodes }: RecoveryStart): number[] => nodes.flatMap((node, at) => (node ? at : []));
 
 const rotationsOf = (nodes: readonly number[]): number[][] =>
   nodes.map((_, i) => [...nodes.slice(i), ...nodes.slice(0, i)]);

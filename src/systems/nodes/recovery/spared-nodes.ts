@@ -1,7 +1,7 @@
 /** Decides whether the voters can spare the nodes that are down. Nodes may disagree about who the voters are. */
 
 import { isQuorum, type Members, membersOf, votersOf } from "../../../specifications/refine/members.ts";
-import { committedCount, lengthOf, type Observation } from "../../../specifications/refine/observation.ts";
+import { committedCount, logLength, type Observation } from "../../../specifications/refine/observation.ts";
 
 /** By node; `undefined` if it is down. */
 type Nodes = readonly (Observation | undefined)[];
@@ -17,7 +17,7 @@ interface View {
  * Whether a configuration that may still decide has a quorum among the nodes that are up, and no such configuration lacks one.
  * @param needed how many of so many voters are a quorum
  */
-export function canSpare(nodes: Nodes, needed: (voters: number) => number): boolean {
+export function hasLiveQuorums(nodes: Nodes, needed: (voters: number) => number): boolean {
   const deciding = decidingViews(nodes);
   const isUp = (at: number): boolean => nodes[at] !== undefined;
   return deciding.length > 0 && deciding.every(({ members }) => isQuorum(members, isUp, needed));
@@ -39,7 +39,7 @@ function decidingViews(nodes: Nodes): View[] {
 
 /** Whether a node has an older log or fewer commits than another, and is ahead in neither. */
 function lagsBehind({ seen: one }: View, { seen: other }: View): boolean {
-  const lengths = lengthOf(other) - lengthOf(one);
+  const lengths = logLength(other) - logLength(one);
   const [last, otherLast] = [one.log?.at(-1), other.log?.at(-1)];
   const logs = (last && otherLast && otherLast.term - last.term) || lengths;
   const commits = committedCount(other) - committedCount(one);

@@ -5,7 +5,7 @@ import { membersOf, showMembers } from "../../../specifications/refine/members.t
 import { printDelivery, printLocal } from "../calls/values.ts";
 import type { RecoveryAttempt } from "./attempt.ts";
 import type { CalmCluster, CalmInput } from "./calm-cluster.ts";
-import type { CalmRun, Turn } from "./calm-run.ts";
+import type { CalmRun, RecoveryTurn } from "./calm-run.ts";
 
 /** The most inputs that a line lists. */
 const MAX_LISTED = 6;
@@ -98,7 +98,7 @@ const nameOf = ({ at, input }: CalmInput): string =>
   `${showOwner(at)} ${input.kind === "timer" ? input.name : input.kind}`;
 
 /** `n1 heartbeat: n1→n2 ping; n2→n1 pong`, without the inputs of the loop. */
-function lineOf({ stimulus, given }: Turn, loop: readonly CalmInput[] = []): string {
+function lineOf({ stimulus, given }: RecoveryTurn, loop: readonly CalmInput[] = []): string {
   const following = given.filter((one) => one !== stimulus && !loop.some((other) => areEqual(one, other)));
   return `  ${nameOf(stimulus)}: ${listOf(following) || (loop.length > 0 ? "nothing new" : "reaches nobody")}`;
 }

@@ -3,14 +3,14 @@
  * whose calls are all tested after the search and saved in checkpoints.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
 import { isSame } from "../../../modelling/schema/plain/same.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
-import { type Calls, startInput } from "../calls/calls.ts";
 import { mismatchError, reportAfter } from "../calls/mismatch.ts";
-import { areAlike, type CallReport, type NumberedOutcome } from "../calls/outcome.ts";
-import { type Delivery, type Local, printDelivery } from "../calls/values.ts";
+import { type NodeCalls, startInput } from "../calls/node-calls.ts";
+import { areSameOutcome, type CallReport, type NumberedOutcome } from "../calls/outcome.ts";
+import { type Delivery, type LocalState, printDelivery } from "../calls/values.ts";
 import { HostError } from "../hosts/host.ts";
 
 /** Each comparison sends a whole history to the host. Nodes that never fall silent get thousands of inputs, and repeat a few calls. */
@@ -19,7 +19,7 @@ const MAX_COMPARED = 500;
 /** A local state. Equal ones are one object. */
 export interface TrialNode {
   readonly id: number;
-  readonly local: Local;
+  readonly local: LocalState;
   /** The last of the inputs that first led here. */
   readonly history: Link | undefined;
   readonly calls: Map<Delivery, TrialCall>;
@@ -39,13 +39,13 @@ export interface TrialCall {
 }
 
 export class TrialNodes {
-  readonly #calls: Calls;
+  readonly #calls: NodeCalls;
   readonly #nodes = new Map<string, TrialNode>();
   readonly #ofSearch = new Map<number, TrialNode>();
   readonly #inputs = new Map<string, Delivery>();
   readonly #sameInputs = new WeakMap<Delivery, Delivery>();
 
-  constructor(calls: Calls) {
+  constructor(calls: NodeCalls) {
     this.#calls = calls;
   }
 
@@ -55,7 +55,7 @@ export class TrialNodes {
 
   /** A local state of the search. */
   nodeOf(number: number): TrialNode {
-    return entry(this.#ofSearch, number, () => {
+    return getOrCreate(this.#ofSearch, number, () => {
       const calls = this.#calls;
       const { locals, inputs } = calls.nodes;
       calls.catchUp();
@@ -67,7 +67,9 @@ export class TrialNodes {
 
   /** The one object for all inputs that equal this. */
   inputOf(input: Delivery): Delivery {
-    return entry(this.#sameInputs, input, () => entry(this.#inputs, JSON.stringify(input), () => input));
+    return getOrCreate(this.#sameInputs, input, () =>
+      getOrCreate(this.#inputs, JSON.stringify(input), () => input),
+    );
   }
 
   startOf({ local }: TrialNode): Delivery {
@@ -120,7 +122,7 @@ export class TrialNodes {
       this.#run(node, histories[0], input).outcome,
       this.#run(node, history, input).outcome,
     ] as const;
-    if (areAlike(...outcomes)) return;
+    if (areSameOutcome(...outcomes)) return;
     if (history.length <= MAX_COMPARED)
       throw mismatchError(this.#calls.nodes, { local: node.local, histories, input, outcomes });
     // To shorten such a history would take minutes.
@@ -147,9 +149,14 @@ export class TrialNodes {
     return call;
   }
 
-  #intern(local: Local, history: Link | undefined): TrialNode {
+  #intern(local: LocalState, history: Link | undefined): TrialNode {
     const id = this.#nodes.size;
-    return entry(this.#nodes, JSON.stringify(local._host), () => ({ id, local, history, calls: new Map() }));
+    return getOrCreate(this.#nodes, JSON.stringify(local._host), () => ({
+      id,
+      local,
+      history,
+      calls: new Map(),
+    }));
   }
 }
 

@@ -1,8 +1,8 @@
 /**
- * The steps of a system of black-box nodes, on a state of numbers. A step gives one input to one node, or is a fault. `moves.ts`
+ * The steps of a system of black-box nodes, on a state of numbers. A step gives one input to one node, or is a fault. `node-moves.ts`
  * derives the node's *move* from a remembered call, and `Cluster` applies it to the inboxes, the requests and the observer.
  *
- * The steps exist in two forms, which must agree. An action of `actions.ts` loads a state into a `Cluster`, lets it `give` one input,
+ * The steps exist in two forms, which must agree. An action of `cluster-actions.ts` loads a state into a `Cluster`, lets it `give` one input,
  * and reads the result. The search runs the faster code of `packed-steps.ts`, which calls the parts of `give` itself.
  */
 
@@ -11,14 +11,14 @@ import type { InboxType } from "../../../modelling/schema/types/inbox.ts";
 import type { InternedType } from "../../../modelling/schema/types/interned.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import type { Observed } from "../../../specifications/refine/observed.ts";
-import { type Calls, numberIn } from "../calls/calls.ts";
-import { firstIn } from "../calls/open-inputs.ts";
+import { internValue, type NodeCalls } from "../calls/node-calls.ts";
+import { firstOpenInput } from "../calls/open-inputs.ts";
 import type { Delivery } from "../calls/values.ts";
 import type { Json, PointFault } from "../hosts/host.ts";
 import { MemoTable } from "./memo-table.ts";
-import { Moves, NO_ANSWERS, type NodeMove } from "./moves.ts";
 import { Network, type NetworkKind } from "./network.ts";
-import { NO_SIGHT, type ObserverRules, ObserverTable } from "./observer-table.ts";
+import { NO_ANSWERS, type NodeMove, NodeMoves } from "./node-moves.ts";
+import { NO_OBSERVATION, type ObserverRules, ObserverTable } from "./observer-table.ts";
 import { FREE, phaseOf, type Script } from "./preparation.ts";
 import { type Requests, withAnswers, withRequest } from "./requests.ts";
 import type { ScheduleType } from "./schedule.ts";
@@ -73,7 +73,10 @@ export const isRestricted = ({ deviations, inputs, script }: ClusterRules): bool
 export const [RECEIVE, RESTART] = [-1, -2];
 
 /** The names of the actions, each with its kind of input, from the least kind on. The kinds of the queues lie below {@link RESTART}. */
-export function kindsOf({ queues, budgets }: ClusterRules): (readonly [name: string, kind: number])[] {
+export function actionInputKinds({
+  queues,
+  budgets,
+}: ClusterRules): (readonly [name: string, kind: number])[] {
   const names = [...queues, "restart", "receive", ...budgets.map(([name]) => name)];
   return names.map((name, i) => [name, RESTART - queues.length + i]);
 }
@@ -103,8 +106,8 @@ export class Cluster {
   readonly inboxes: number;
   readonly used: number;
   readonly schedule: number;
-  readonly calls: Calls;
-  readonly moves: Moves;
+  readonly calls: NodeCalls;
+  readonly moves: NodeMoves;
   readonly rules: ClusterRules;
   /** How far the current state has got in the script of a prepared start; see {@link enter}. */
   phase = FREE;
@@ -126,7 +129,7 @@ export class Cluster {
   );
 
   /** @param drops whether steps drop the messages that their receivers ignore */
-  constructor(calls: Calls, rules: ClusterRules, drops: boolean) {
+  constructor(calls: NodeCalls, rules: ClusterRules, drops: boolean) {
     const { count, inputs } = calls.nodes;
     const { budgets, types } = rules;
     this.calls = calls;
@@ -137,27 +140,31 @@ export class Cluster {
     this.state = new Int32Array(this.schedule + (types.schedule ? 1 : 0));
     this.locals = this.state.subarray(LOCALS, this.inboxes);
     this.#observer = new ObserverTable(types.ado, calls.nodes.locals, rules);
-    this.moves = new Moves(calls, this.#observer, rules);
+    this.moves = new NodeMoves(calls, this.#observer, rules);
     this.rules = rules;
     this.#network = new Network(rules.network, types.inbox);
     this.#drops = drops;
     this.#isSymmetric = rules.isSymmetric && calls.asymmetry === undefined;
     this.#request = budgets.filter(([name]) => name !== "request").length;
-    this.#sendFailed = kindsOf(rules).find(([name]) => rules.hasFailingSends && name === "sendFailed")?.[1];
+    this.#sendFailed = actionInputKinds(rules).find(
+      ([name]) => rules.hasFailingSends && name === "sendFailed",
+    )?.[1];
     const offered = (name: string, used: number): Delivery[] =>
       name === "request"
         ? rules.requests[used]!.map((request) => ({ kind: "request", id: used + 1, request }))
         : [{ kind: "timer", name }];
     this.#offers = budgets.map(([name, most]) =>
-      Array.from({ length: most }, (_, used) => offered(name, used).map((input) => numberIn(inputs, input))),
+      Array.from({ length: most }, (_, used) =>
+        offered(name, used).map((input) => internValue(inputs, input)),
+      ),
     );
     this.#requested = new MemoTable((requests, input) => {
       const { request } = inputs.decode(input) as { readonly request: Json };
-      return numberIn(types.requests, withRequest(types.requests.decode(requests), request));
+      return internValue(types.requests, withRequest(types.requests.decode(requests), request));
     });
     this.#answered = new MemoTable((requests, answers) => {
       const [before, given] = [types.requests.decode(requests), this.moves.answers[answers]!];
-      const after = numberIn(types.requests, withAnswers(before, given));
+      const after = internValue(types.requests, withAnswers(before, given));
       return given.every(({ id }) => before[id - 1] !== undefined) ? after : ~after;
     });
   }
@@ -178,7 +185,7 @@ export class Cluster {
       this.give(at, {
         kind: RESTART,
         input: 0,
-        move: { ...move, sight: at === this.nodes - 1 ? sight : NO_SIGHT },
+        move: { ...move, sight: at === this.nodes - 1 ? sight : NO_OBSERVATION },
       });
     const early = moves.findIndex(({ answers }) => answers !== NO_ANSWERS);
     if (early >= 0) this.state[ADO] = this.withStrayAnswer(this.state[ADO]!, early);
@@ -189,7 +196,7 @@ export class Cluster {
   enter(isPrepared: boolean): void {
     this.phase = FREE;
     if (isPrepared) return;
-    const kinds = kindsOf(this.rules).filter(([, kind]) => kind < 0);
+    const kinds = actionInputKinds(this.rules).filter(([, kind]) => kind < 0);
     const isBusy = (at: number): boolean =>
       kinds.some(([, kind]) => this.offers(at, kind).some((input) => this.#changesState(at, kind, input)));
     this.phase = phaseOf(this.rules.script, this.#usedInAll(), ![...this.locals.keys()].some(isBusy));
@@ -325,7 +332,7 @@ export class Cluster {
   resends(to: number): number[] {
     const requests = this.rules.types.requests.decode(this.state[REQUESTS]!);
     return requests.map(({ request }, i) =>
-      numberIn(this.calls.nodes.inputs, { kind: "request", id: i + 1, request, to }),
+      internValue(this.calls.nodes.inputs, { kind: "request", id: i + 1, request, to }),
     );
   }
 
@@ -356,7 +363,9 @@ export class Cluster {
   #openInputs(local: number, lines: readonly (string | number)[]): number[] {
     const { locals, inputs } = this.calls.nodes;
     const { open } = locals.decode(local)._host;
-    return lines.flatMap((line) => firstIn(open, line) ?? []).map((input) => numberIn(inputs, input));
+    return lines
+      .flatMap((line) => firstOpenInput(open, line) ?? [])
+      .map((input) => internValue(inputs, input));
   }
 
   #restartOf(local: number): readonly number[] {

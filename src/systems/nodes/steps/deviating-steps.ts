@@ -2,7 +2,7 @@
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
-import { type Cluster, type ConsumedInput, kindsOf, NETWORK_FAULTS, RESTART } from "./cluster.ts";
+import { actionInputKinds, type Cluster, type ConsumedInput, NETWORK_FAULTS, RESTART } from "./cluster.ts";
 import type { Deviations } from "./deviations.ts";
 import { PackedCluster } from "./packed-cluster.ts";
 import { faultyMoves, type NodeFault, nodeFaultsOf } from "./site-steps.ts";
@@ -14,7 +14,7 @@ const UNTOLD: readonly string[] = [];
 export class DeviatingSteps implements PackedSteps {
   readonly #cluster: Cluster;
   readonly #deviations: Deviations;
-  readonly #kinds: ReturnType<typeof kindsOf>;
+  readonly #kinds: ReturnType<typeof actionInputKinds>;
   readonly #transitions: ReadonlyMap<string, number>;
   readonly #packed: PackedCluster;
   /** The cluster's state before each step. */
@@ -25,7 +25,7 @@ export class DeviatingSteps implements PackedSteps {
   constructor(instance: Instance, cluster: Cluster, deviations: Deviations) {
     this.#cluster = cluster;
     this.#deviations = deviations;
-    this.#kinds = kindsOf(cluster.rules);
+    this.#kinds = actionInputKinds(cluster.rules);
     this.#transitions = new Map(instance.transitions.map(({ name }, i) => [name, i]));
     this.#packed = new PackedCluster(instance, cluster);
     this.#source = cluster.state.slice();

@@ -4,23 +4,23 @@
  * cluster.
  */
 
-import { entry } from "../../../base/entry.ts";
 import { remarkOn } from "../../../base/explanations/remarks.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { BoundsError } from "../../../modelling/model/model.ts";
-import { numberIn } from "../calls/calls.ts";
+import { internValue } from "../calls/node-calls.ts";
 import type { OpenInput } from "../calls/open-inputs.ts";
 import { RESUME } from "../hosts/host.ts";
 import {
+  actionInputKinds,
   type Cluster,
   type ClusterRules,
   type ConsumedInput,
-  kindsOf,
   type NetworkFault,
   RECEIVE,
   RESTART,
 } from "./cluster.ts";
 import { MemoTable } from "./memo-table.ts";
-import type { NodeMove } from "./moves.ts";
+import type { NodeMove } from "./node-moves.ts";
 import { FREE } from "./preparation.ts";
 import type { Schedule, ScheduleType } from "./schedule.ts";
 
@@ -29,7 +29,7 @@ export const DEVIATIONS: readonly string[] = ["delay", "isolate", "heal"];
 
 /** @throws BoundsError if the harness has taken the name of a deviation */
 export function requireFreeNames(model: string, rules: ClusterRules): void {
-  const [taken] = kindsOf(rules).find(([name]) => DEVIATIONS.includes(name)) ?? [];
+  const [taken] = actionInputKinds(rules).find(([name]) => DEVIATIONS.includes(name)) ?? [];
   if (taken !== undefined)
     throw new BoundsError(`${model}: deviations has an action ${taken}: rename the harness's`);
 }
@@ -64,7 +64,7 @@ export class Deviations {
   /** A job with its node, as it stands in a schedule. */
   readonly #placed = new MemoTable((at, job) => {
     const { inputs } = this.#cluster.calls.nodes;
-    return numberIn(inputs, { ...inputs.decode(job), to: at });
+    return internValue(inputs, { ...inputs.decode(job), to: at });
   });
   readonly #after = new MemoTable((schedule, change, step) =>
     this.#scheduleAfter(schedule, this.#changes[change]!, step >>> 1, step & 1),
@@ -246,7 +246,7 @@ export class Deviations {
   }
 
   #changeOf(at: number, move: NodeMove): number {
-    return entry(this.#ofMoves, move, () => {
+    return getOrCreate(this.#ofMoves, move, () => {
       const { inputs, locals } = this.#cluster.calls.nodes;
       const { pointFaults } = this.#cluster.rules;
       const effects = move.parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? []);
@@ -255,7 +255,7 @@ export class Deviations {
           if (typeof one === "number") return one;
           // A paused thread is held back from the beginning, or every pause would need a deviation to have an effect.
           const isHeld = one.kind === "job" && one.queue === RESUME && pointFaults.includes("pause");
-          return one.kind === "job" && !isHeld ? this.#placed.at(at, numberIn(inputs, one)) : [];
+          return one.kind === "job" && !isHeld ? this.#placed.at(at, internValue(inputs, one)) : [];
         });
       const jobs = { at, open: numbersOf(locals.decode(move.local)._host.open ?? []) };
       return this.#numberOf({
@@ -266,11 +266,11 @@ export class Deviations {
   }
 
   #numberOf(change: Change): number {
-    return entry(this.#changeNumbers, JSON.stringify(change), () => this.#changes.push(change) - 1);
+    return getOrCreate(this.#changeNumbers, JSON.stringify(change), () => this.#changes.push(change) - 1);
   }
 
   #decode(schedule: number): Schedule<number> {
-    return entry(this.#schedules, schedule, () => this.#type.numbered(schedule));
+    return getOrCreate(this.#schedules, schedule, () => this.#type.numbered(schedule));
   }
 }
 

@@ -4,20 +4,20 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
 import type { Scalar } from "../../../modelling/schema/drafts/type.ts";
 import type { CellsPlace } from "../../../modelling/schema/types/array.ts";
-import { part, type RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { fieldAddress, type RecordPlace } from "../../../modelling/schema/types/record.ts";
 import type { Cluster } from "./cluster.ts";
 
 /** Where a number lies. In generated code, `word` may be an expression. */
-export interface Field<Word = number> {
+export interface BitLocation<Word = number> {
   readonly word: Word;
   readonly shift: number;
   readonly mask: number;
 }
 
 /** A field of the state; or, with `inner`, an element of that array or a field of that record. */
-export function fieldAt({ root, address }: Instance, name: string, inner?: number | string): Field {
-  const [type, at] = [new Map(root.fields).get(name)!, part(address, name)];
-  const field = ({ word, shift }: BitPosition, { bits }: Scalar<unknown>): Field => ({
+export function fieldAt({ root, address }: Instance, name: string, inner?: number | string): BitLocation {
+  const [type, at] = [new Map(root.fields).get(name)!, fieldAddress(address, name)];
+  const field = ({ word, shift }: BitPosition, { bits }: Scalar<unknown>): BitLocation => ({
     word,
     shift,
     mask: 2 ** bits - 1,
@@ -28,12 +28,12 @@ export function fieldAt({ root, address }: Instance, name: string, inner?: numbe
     return field(cells.positionOf(at, inner), cells.item);
   }
   const fields = new Map((type as RecordPlace<object, unknown>).fields);
-  return field(part(at, inner) as BitPosition, fields.get(inner) as Scalar<unknown>);
+  return field(fieldAddress(at, inner) as BitPosition, fields.get(inner) as Scalar<unknown>);
 }
 
 /** Where each slot of a cluster's state lies. */
-export function slotsOf(instance: Instance, { locals, rules }: Cluster): Field[] {
-  const cells = (name: string): Field[] => [...locals.keys()].map((at) => fieldAt(instance, name, at));
+export function slotLocationsOf(instance: Instance, { locals, rules }: Cluster): BitLocation[] {
+  const cells = (name: string): BitLocation[] => [...locals.keys()].map((at) => fieldAt(instance, name, at));
   return [
     fieldAt(instance, "ado"),
     fieldAt(instance, "requests"),
@@ -44,9 +44,9 @@ export function slotsOf(instance: Instance, { locals, rules }: Cluster): Field[]
   ];
 }
 
-export const readField = (words: Int32Array, { word, shift, mask }: Field): number =>
+export const readField = (words: Int32Array, { word, shift, mask }: BitLocation): number =>
   (words[word]! >>> shift) & mask;
 
-export function writeField(words: Int32Array, { word, shift, mask }: Field, number: number): void {
+export function writeField(words: Int32Array, { word, shift, mask }: BitLocation, number: number): void {
   words[word] = (words[word]! & ~(mask << shift)) | (number << shift);
 }

@@ -3,21 +3,25 @@
  * what it sees of one step.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { InternedType } from "../../../modelling/schema/types/interned.ts";
 import { type Observed, withObjection } from "../../../specifications/refine/observed.ts";
 import {
+  checkCommitQuorum,
   holdsLog,
   isHeldByQuorum,
-  withQuorumChecked,
 } from "../../../specifications/refine/observed-commits.ts";
-import { mayBeExcused, observe, type Sight } from "../../../specifications/refine/observer.ts";
-import { numberIn } from "../calls/calls.ts";
+import {
+  advanceObserver,
+  mayBeExcused,
+  type StepObservation,
+} from "../../../specifications/refine/observer.ts";
+import { internValue } from "../calls/node-calls.ts";
 import { type LocalType, observationOf } from "../calls/values.ts";
 import { MemoTable } from "./memo-table.ts";
 
 /** The number of the sight of a step that changes no observation. */
-export const NO_SIGHT = 0;
+export const NO_OBSERVATION = 0;
 
 /** Fewer nodes than before may hold what is committed. */
 const IN_DOUBT = 1;
@@ -34,17 +38,17 @@ export class ObserverTable {
   readonly #type: InternedType<Observed>;
   readonly #locals: LocalType;
   readonly #rules: ObserverRules;
-  readonly #sights: Sight[] = [];
+  readonly #sights: StepObservation[] = [];
   readonly #numbers = new Map<string, number>();
   /** Four times the next observer, plus {@link IN_DOUBT} and {@link EXCUSABLE} where they apply. */
   readonly #after = new MemoTable((ado, number, heldByAll) => {
     const [before, sight] = [this.#type.decode(ado), this.#sights[number]!];
-    const after = observe(before, sight, { ...this.#rules, isHeldByAll: heldByAll === 1 });
+    const after = advanceObserver(before, sight, { ...this.#rules, isHeldByAll: heldByAll === 1 });
     const { committed } = after;
     const isInDoubt =
       committed !== before.committed || sight.nodes.some(([, seen]) => !holdsLog(seen, committed));
     const flags = (isInDoubt ? IN_DOUBT : 0) | (mayBeExcused(before, after) ? EXCUSABLE : 0);
-    return 4 * numberIn(this.#type, after) + flags;
+    return 4 * internValue(this.#type, after) + flags;
   });
   readonly #holds = new MemoTable((ado, local) =>
     Number(holdsLog(observationOf(this.#locals.decode(local)), this.#type.decode(ado).committed)),
@@ -61,8 +65,8 @@ export class ObserverTable {
     this.numberOf({ nodes: [], wrong: {} });
   }
 
-  numberOf(sight: Sight): number {
-    return entry(this.#numbers, JSON.stringify(sight), () => this.#sights.push(sight) - 1);
+  numberOf(sight: StepObservation): number {
+    return getOrCreate(this.#numbers, JSON.stringify(sight), () => this.#sights.push(sight) - 1);
   }
 
   /** The sight of several steps at once. */
@@ -92,10 +96,10 @@ export class ObserverTable {
   #withQuorumChecked(ado: number, locals: Int32Array): number {
     if (this.#isHeld.at(ado, this.#holders(ado, locals), locals.length) === 1) return ado;
     const seen = Array.from(locals, (local) => observationOf(this.#locals.decode(local)));
-    return numberIn(this.#type, withQuorumChecked(this.#type.decode(ado), seen, this.#rules.quorum));
+    return internValue(this.#type, checkCommitQuorum(this.#type.decode(ado), seen, this.#rules.quorum));
   }
 
   objecting(ado: number, property: string, why: string): number {
-    return numberIn(this.#type, withObjection(this.#type.decode(ado), property, why));
+    return internValue(this.#type, withObjection(this.#type.decode(ado), property, why));
   }
 }

@@ -2,7 +2,7 @@
 
 import type { Domain } from "../../../modelling/schema/domain.ts";
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import { Chosen } from "../../../modelling/schema/received.ts";
+import { ComputedDomain } from "../../../modelling/schema/received.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 
 export function offeredDomain<D, V>(parts: {
@@ -12,7 +12,7 @@ export function offeredDomain<D, V>(parts: {
   /** The network, if the values are messages in it. */
   readonly within?: AnyType;
 }): Domain<V> {
-  const chosen = new Chosen(parts.choose, parts.print);
+  const chosen = new ComputedDomain(parts.choose, parts.print);
   return {
     within: parts.within,
     type: undefined,

@@ -2,22 +2,22 @@
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Cluster } from "./cluster.ts";
-import { type Field, fieldAt, readField, slotsOf, writeField } from "./fields.ts";
+import { type BitLocation, fieldAt, readField, slotLocationsOf, writeField } from "./fields.ts";
 import { FREE } from "./preparation.ts";
 
 export class PackedCluster {
   readonly #budgets: Instance["budgets"];
   readonly #cluster: Cluster;
-  readonly #slots: readonly Field[];
-  readonly #prepared: Field | undefined;
+  readonly #slots: readonly BitLocation[];
+  readonly #prepared: BitLocation | undefined;
   /** The counts of the faults that have a budget. */
-  readonly #spent: ReadonlyMap<string, Field>;
+  readonly #spent: ReadonlyMap<string, BitLocation>;
   #loaded!: Int32Array;
 
   constructor(instance: Instance, cluster: Cluster) {
     this.#budgets = instance.budgets;
     this.#cluster = cluster;
-    this.#slots = slotsOf(instance, cluster);
+    this.#slots = slotLocationsOf(instance, cluster);
     this.#prepared = cluster.rules.script.length > 0 ? fieldAt(instance, "prepared") : undefined;
     const faults = Object.keys(instance.budgets).filter((name) => instance.budgets[name]! > 0);
     this.#spent = new Map(faults.map((name) => [name, fieldAt(instance, "spent", name)]));

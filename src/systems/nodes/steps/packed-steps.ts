@@ -1,18 +1,18 @@
 /**
  * Takes all steps of a packed state for the search, without a draft. It does what `Cluster.give` does for each step in the lists of
- * `site-steps.ts`; `actions.ts` has the same steps as bodies. The code is generated, so the places of all numbers are constants.
+ * `site-steps.ts`; `cluster-actions.ts` has the same steps as bodies. The code is generated, so the places of all numbers are constants.
  */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
-import { ADO, type Cluster, kindsOf, NETWORK_FAULTS, RESTART } from "./cluster.ts";
-import { type Field, fieldAt, slotsOf } from "./fields.ts";
-import { NO_ANSWERS } from "./moves.ts";
-import { NO_SIGHT } from "./observer-table.ts";
+import { ADO, actionInputKinds, type Cluster, NETWORK_FAULTS, RESTART } from "./cluster.ts";
+import { type BitLocation, fieldAt, slotLocationsOf } from "./fields.ts";
+import { NO_ANSWERS } from "./node-moves.ts";
+import { NO_OBSERVATION } from "./observer-table.ts";
 import { FREE } from "./preparation.ts";
 import { nodeFaultsOf, type SiteSteps } from "./site-steps.ts";
 
-type SourceField = Field<number | string>;
+type SourceField = BitLocation<number | string>;
 
 export function generateSteps(instance: Instance, cluster: Cluster, lists: SiteSteps): PackedSteps {
   const source = new StepsSource(instance, cluster).all();
@@ -38,14 +38,14 @@ class StepsSource {
   }
 
   all(): string {
-    const slots = slotsOf(this.#instance, this.#cluster);
+    const slots = slotLocationsOf(this.#instance, this.#cluster);
     const faultsLeft = this.#faults.map((fault, bit) => `(${this.#sourceOfIsLeft(fault)} ? ${2 ** bit} : 0)`);
-    return `const untold = [], transitions = [${kindsOf(this.#cluster.rules).map(([name]) => this.#transitionOf(name))}];
+    return `const untold = [], transitions = [${actionInputKinds(this.#cluster.rules).map(([name]) => this.#transitionOf(name))}];
       ${this.#sourceOfTakeListed()}
       return (before, after, take) => {
         ${slots.map((field, slot) => `state[${slot}] = ${read("before", field)};`).join("\n")}
         cluster.enter(${this.#hasScript ? `${read("before", this.#field("prepared"))} === 1` : true});
-        const budgets = ${2 ** faultsLeft.length} * cluster.budgetsLeft() + ${faultsLeft.join(" + ")}, unseen = cluster.observed(${NO_SIGHT});
+        const budgets = ${2 ** faultsLeft.length} * cluster.budgetsLeft() + ${faultsLeft.join(" + ")}, unseen = cluster.observed(${NO_OBSERVATION});
         for (let at = 0; at < ${this.#nodes.length}; at++)
           takeListed(at, lists.startOf(locals[at], state[${this.#cluster.inboxes} + at], budgets), unseen, after, take);
         ${NETWORK_FAULTS.map((fault) => this.#sourceOfFault(fault)).join("\n")}
@@ -73,7 +73,7 @@ class StepsSource {
           ${write(inbox, `cluster.inboxWith(locals[to], ${read("after", inbox)}, list[next++])`)}
         }
         const sight = list[next++], input = list[next++], answers = list[next++];
-        let ado = sight === ${NO_SIGHT} ? unseen : cluster.observed(sight);
+        let ado = sight === ${NO_OBSERVATION} ? unseen : cluster.observed(sight);
         locals[at] = local;
         if (kind >= 0 || answers !== ${NO_ANSWERS}) {
           let requests = cluster.requestsAfter(kind, input, answers);
@@ -124,7 +124,7 @@ class StepsSource {
     return this.#instance.transitions.findIndex((one) => one.name === name);
   }
 
-  #field(name: string, inner?: number | string): Field {
+  #field(name: string, inner?: number | string): BitLocation {
     return fieldAt(this.#instance, name, inner);
   }
 

@@ -24,7 +24,7 @@ export const scriptRemark = (script: Script): string =>
     script: script.map(([input, node]) => `${input} at ${showOwner(node)}`).join(", then "),
   });
 
-export const NEVER_PREPARED =
+export const NEVER_PREPARED_MESSAGE =
   "no run gets through the script of prepared=1, because the nodes never get quiet or its node is down: leave out prepared";
 
 /** @param inputs the total of a run, or 0  @throws BoundsError if the bounds leave no room for the script */

@@ -4,9 +4,9 @@ import type { Answer } from "../../../modelling/model/property.ts";
 import { isSame } from "../../../modelling/schema/plain/same.ts";
 import { InternedType } from "../../../modelling/schema/types/interned.ts";
 import {
-  callText,
+  type CallSpelling,
+  clientCallText,
   explainAnswer,
-  type Spelling,
 } from "../../../specifications/history/linearizability/explain-answer.ts";
 import { linearize } from "../../../specifications/history/linearizability/linearize.ts";
 import type { CompleteOperation, Operation } from "../../../specifications/history/operations/history.ts";
@@ -44,13 +44,13 @@ export function withRequest(requests: Requests, request: Json): Requests {
   return [...requests, { request, after, results: [] }];
 }
 
-export interface Answered {
+export interface RequestAnswer {
   readonly id: number;
   readonly result: Json;
 }
 
 /** It passes over the answers to requests that no client has made. Only the first two different results of each are kept. */
-export function withAnswers(before: Requests, answers: readonly Answered[]): Requests {
+export function withAnswers(before: Requests, answers: readonly RequestAnswer[]): Requests {
   const requests = [...before];
   for (const { id, result } of answers) {
     const asked = requests[id - 1];
@@ -78,7 +78,7 @@ export function areLinearizable(requests: Requests, object: SequentialObject<unk
   );
 }
 
-const SPELLING: Spelling = { argumentsOf: ({ args }) => args.map(canonicalText), result: canonicalText };
+const SPELLING: CallSpelling = { argumentsOf: ({ args }) => args.map(canonicalText), result: canonicalText };
 
 /** The sentences for the first answer that is not linearizable. `states` are the requests in each state of a run that ends so. */
 export function explainRequests(
@@ -91,7 +91,7 @@ export function explainRequests(
   if (twice >= 0) {
     const [first, second] = after[twice]!.results.map(canonicalText);
     return [
-      `${callText(operationOf(after, twice + 1), SPELLING)} returned ${first}, and then also ${second}.`,
+      `${clientCallText(operationOf(after, twice + 1), SPELLING)} returned ${first}, and then also ${second}.`,
       "A request must take effect once and have one answer, even if it arrives again (linearizable).",
     ];
   }

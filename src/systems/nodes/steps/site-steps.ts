@@ -5,9 +5,16 @@
 
 import { growWords } from "../../../search/explore/steps/words.ts";
 import type { PointFault } from "../hosts/host.ts";
-import { type Cluster, type ClusterRules, type ConsumedInput, kindsOf, LOCALS, RESTART } from "./cluster.ts";
+import {
+  actionInputKinds,
+  type Cluster,
+  type ClusterRules,
+  type ConsumedInput,
+  LOCALS,
+  RESTART,
+} from "./cluster.ts";
 import { MemoTable } from "./memo-table.ts";
-import type { NodeMove } from "./moves.ts";
+import type { NodeMove } from "./node-moves.ts";
 
 /** The lists are only a cache. To limit its memory, all are dropped when they hold more numbers than this. */
 const MAX_NUMBERS = 2 ** 25;
@@ -55,7 +62,7 @@ export class SiteSteps {
 
 function listOf(cluster: Cluster, at: number, faults: readonly NodeFault[]): number[] {
   const inbox = cluster.state[cluster.inboxes + at]!;
-  const kinds = kindsOf(cluster.rules).map(([, kind]) => kind);
+  const kinds = actionInputKinds(cluster.rules).map(([, kind]) => kind);
   const steps = stepsAt(cluster, at, kinds, faults);
   const numbers = [steps.length];
   for (const step of steps) {

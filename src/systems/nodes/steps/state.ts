@@ -6,15 +6,15 @@ import { counters } from "../../../modelling/schema/types/counters.ts";
 import { RangeType } from "../../../modelling/schema/types/values.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import type { Observed } from "../../../specifications/refine/observed.ts";
-import type { Nodes } from "../calls/calls.ts";
-import type { Delivery, Local } from "../calls/values.ts";
+import type { NodeSetup } from "../calls/node-calls.ts";
+import type { Delivery, LocalState } from "../calls/values.ts";
 import { ADO, type Cluster, type ClusterRules, LOCALS, REQUESTS } from "./cluster.ts";
 import { FREE } from "./preparation.ts";
 import type { Requests } from "./requests.ts";
 import type { Schedule } from "./schedule.ts";
 
-export interface Draft {
-  readonly nodes: Cells<Local>;
+export interface ClusterDraft {
+  readonly nodes: Cells<LocalState>;
   /** The messages on their way to each node. */
   readonly network: Cells<readonly Delivery[]>;
   requests: Requests;
@@ -34,7 +34,7 @@ class Receivers extends RangeType {
   }
 }
 
-export function fieldsOf({ count, locals }: Nodes, { types, allBudgets, script }: ClusterRules) {
+export function clusterFieldsOf({ count, locals }: NodeSetup, { types, allBudgets, script }: ClusterRules) {
   return {
     nodes: array(node(count), locals),
     network: array(new Receivers(0, count - 1), types.inbox),
@@ -47,7 +47,7 @@ export function fieldsOf({ count, locals }: Nodes, { types, allBudgets, script }
 }
 
 /** Puts the state of a draft into a cluster.  @returns the cluster */
-export function loadDraft(cluster: Cluster, draft: Draft): Cluster {
+export function loadDraft(cluster: Cluster, draft: ClusterDraft): Cluster {
   const { state, rules, calls } = cluster;
   state[ADO] = rules.types.ado.numberOf(draft.ado);
   state[REQUESTS] = rules.types.requests.numberOf(draft.requests);
@@ -63,7 +63,7 @@ export function loadDraft(cluster: Cluster, draft: Draft): Cluster {
 
 export function storeDraft(
   { state, rules, calls, nodes, inboxes, used, schedule, phase }: Cluster,
-  draft: Draft,
+  draft: ClusterDraft,
 ): void {
   if (rules.script.length > 0 && phase === FREE) draft.prepared = true;
   draft.ado = rules.types.ado.decode(state[ADO]!);

@@ -1,16 +1,20 @@
 /** Tells what a node writes in a step, and what a crash loses. A step's label only counts effects, since replays go by it. */
 
 import { isSame } from "../../../modelling/schema/plain/same.ts";
-import type { Nodes, RememberedCall } from "../calls/calls.ts";
-import { type Disk, diskAfter, remainsOf } from "../calls/disk.ts";
-import { openAfter } from "../calls/open-inputs.ts";
+import { diskAfter, disksAfterCrash, type NodeDisk } from "../calls/disk.ts";
+import type { NodeSetup, RememberedCall } from "../calls/node-calls.ts";
+import { openInputsAfter } from "../calls/open-inputs.ts";
 import { printJson } from "../calls/print-json.ts";
-import { type Local, printDelivery } from "../calls/values.ts";
+import { type LocalState, printDelivery } from "../calls/values.ts";
 import type { Stored } from "../hosts/host.ts";
-import type { NodeMove } from "./moves.ts";
+import type { NodeMove } from "./node-moves.ts";
 
 /** Lines such as `written: vote = 2`, in the order of the effects.  @param before the node that moves */
-export function notesOn({ inputs }: Nodes, before: Local, { parts, lostWrites }: NodeMove): string[] {
+export function notesOn(
+  { inputs }: NodeSetup,
+  before: LocalState,
+  { parts, lostWrites }: NodeMove,
+): string[] {
   const notes: string[] = [];
   const lost = (effect: RememberedCall["effects"][number], stored: Stored): string => {
     if (typeof effect === "number") return `lost message: ${printDelivery(inputs.decode(effect))}`;
@@ -19,13 +23,13 @@ export function notesOn({ inputs }: Nodes, before: Local, { parts, lostWrites }:
     if (effect.kind === "job") return `lost job: ${printDelivery(effect)}`;
     return `lost answer: c${effect.id} = ${printJson(effect.result)}`;
   };
-  let disk: Disk = before._host;
+  let disk: NodeDisk = before._host;
   let { open = [] } = before._host;
   for (const part of parts) {
     if (part === undefined) {
       const jobs = open.filter(({ kind }) => kind === "job");
       notes.push(...jobs.map((job) => `lost job: ${printDelivery(job)}`));
-      const stored = remainsOf(disk)[lostWrites]!;
+      const stored = disksAfterCrash(disk)[lostWrites]!;
       const deleted = Object.fromEntries(Object.keys(stored).map((key) => [key, null]));
       if (lostWrites > 0)
         notes.push(`lost for lack of a sync: ${printWrite(stored, { ...deleted, ...disk.stored })}`);
@@ -34,7 +38,7 @@ export function notesOn({ inputs }: Nodes, before: Local, { parts, lostWrites }:
       continue;
     }
     const done = part.call.effects.slice(0, part.effects).filter((effect) => typeof effect !== "number");
-    open = openAfter(open, inputs.decode(part.call.input), done);
+    open = openInputsAfter(open, inputs.decode(part.call.input), done);
     let wanted = disk;
     for (const [i, effect] of part.call.effects.entries()) {
       if (i >= part.effects) notes.push(lost(effect, wanted.stored));

@@ -6,24 +6,24 @@ import { isSame } from "../../../modelling/schema/plain/same.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import { NO_TERM } from "../../../specifications/refine/ballot-report.ts";
 import { membersOf, showMembers } from "../../../specifications/refine/members.ts";
-import { type Entry, lengthOf } from "../../../specifications/refine/observation.ts";
-import { methodOf, showEntry } from "../../../specifications/refine/observed.ts";
-import type { Nodes, RememberedCall } from "../calls/calls.ts";
+import { type Entry, logLength } from "../../../specifications/refine/observation.ts";
+import { methodOfEntry, showEntry } from "../../../specifications/refine/observed.ts";
+import type { NodeSetup, RememberedCall } from "../calls/node-calls.ts";
 import { printJson } from "../calls/print-json.ts";
-import { type Delivery, faultOf, type Local } from "../calls/values.ts";
+import { type Delivery, inputFaultOf, type LocalState } from "../calls/values.ts";
 import { type Json, RESUME } from "../hosts/host.ts";
-import type { NodeMove } from "./moves.ts";
+import type { NodeMove } from "./node-moves.ts";
 
 /** A node before and after its move. */
 export interface MovedNode {
   readonly at: number;
   readonly move: NodeMove;
-  readonly before: Local;
-  readonly after: Local;
+  readonly before: LocalState;
+  readonly after: LocalState;
 }
 
 export function summaryOfMove(
-  nodes: Nodes,
+  nodes: NodeSetup,
   { at, move, before, after }: MovedNode,
   canCrash: boolean,
 ): StepSummary {
@@ -33,7 +33,7 @@ export function summaryOfMove(
     nodes.pointFaults.includes("pause") && "queue" in one && one.queue === RESUME;
   const input =
     given?.kind === "job" && isResumption(given) ? `resume at ${given.job}` : given && inputWords(given);
-  const fault = given && faultOf(given);
+  const fault = given && inputFaultOf(given);
   const hasCrashed = move.parts.includes(undefined);
   const done = move.parts
     .flatMap((part) => part?.call.effects.slice(0, part.effects) ?? [])
@@ -116,7 +116,7 @@ function callWords(value: Json): string {
   return `${method}(${given.map(printJson).join(", ")})`;
 }
 
-function changeWords(before: Local, after: Local): string[] {
+function changeWords(before: LocalState, after: LocalState): string[] {
   if (after._host.failure !== undefined) return ["fails"];
   if (after._host.identity === undefined) return ["is down"];
   const { _host, term, leads, log: _log, compacted = 0, committed = 0, ...others } = after;
@@ -144,11 +144,11 @@ const termWords = (before: number, after: number): string =>
   after < before ? `term falls from ${before} to ${after}` : `term ${after}`;
 
 /** The entries that are dropped from the end of a log, and those that are appended. A snapshot drops none. */
-function logWords(before: Local, after: Local): string[] {
-  const from = (node: Local, index: number): readonly Entry[] =>
+function logWords(before: LocalState, after: LocalState): string[] {
+  const from = (node: LocalState, index: number): readonly Entry[] =>
     (node.log ?? []).slice(Math.max(0, index - (node.compacted ?? 0)));
   const [was, is] = [before, after].map((node) => node.compacted ?? 0) as [number, number];
-  const start = Math.min(Math.max(was, is), lengthOf(after));
+  const start = Math.min(Math.max(was, is), logLength(after));
   const [old, now] = [from(before, start), from(after, start)];
   const differsAt = old.findIndex((entry, i) => !isSame(entry, now[i]));
   const kept = differsAt < 0 ? old.length : differsAt;
@@ -157,7 +157,7 @@ function logWords(before: Local, after: Local): string[] {
     const texts = entries.map((entry) =>
       entry.term < NO_TERM
         ? showEntry(entry)
-        : callWords(methodOf(entry)) +
+        : callWords(methodOfEntry(entry)) +
           ([NO_TERM, after.term].includes(entry.term) ? "" : ` of term ${entry.term}`),
     );
     const place = entries.length === 1 ? first : `${first}–${first + entries.length - 1}`;
@@ -171,7 +171,11 @@ function logWords(before: Local, after: Local): string[] {
 }
 
 /** What leaves the node. Writes matter only where it can crash. */
-function outputWords({ inputs }: Nodes, effects: RememberedCall["effects"], hasWrites: boolean): string[] {
+function outputWords(
+  { inputs }: NodeSetup,
+  effects: RememberedCall["effects"],
+  hasWrites: boolean,
+): string[] {
   const keys = new Set<string>();
   const unsynced = new Set<string>();
   const sent = new Set<string>();

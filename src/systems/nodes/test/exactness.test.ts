@@ -2,12 +2,12 @@
 
 import { expect, test } from "vitest";
 import { check } from "../../../app/embed/check.ts";
-import { assume } from "../../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../../base/explanations/assumptions.ts";
 import { sha256Of } from "../calls/checked-run.ts";
-import { contrast } from "../calls/difference.ts";
+import { differenceText } from "../calls/difference.ts";
 import { lostInParsing, parseExactly, printExactly } from "../hosts/exact-json.ts";
-import { Wire } from "../hosts/javascript/wire.ts";
-import { textValue, Values } from "../hosts/wasm/values.ts";
+import { WireCodec } from "../hosts/javascript/wire.ts";
+import { textValue, ValueHandles } from "../hosts/wasm/value-handles.ts";
 import { type Effect, type Host, type NodeOptions, nodeModel } from "../nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
 
@@ -51,7 +51,9 @@ test("dumps that differ in a lone surrogate have different digests", () => {
 
 test("two long texts are shown at the place where they differ", () => {
   const start = "x".repeat(200);
-  expect(contrast("id", `${start}1`, `${start}2`)).toMatch(/^id is …x{20}1 one time and …x{20}2 the other$/);
+  expect(differenceText("id", `${start}1`, `${start}2`)).toMatch(
+    /^id is …x{20}1 one time and …x{20}2 the other$/,
+  );
 });
 
 test("the verdict names a field that a property has misspelt", async () => {
@@ -68,7 +70,7 @@ test("the verdict names a field that a property has misspelt", async () => {
 });
 
 test("a string from C keeps bytes that are not UTF-8", () => {
-  const values = new Values();
+  const values = new ValueHandles();
   for (const bytes of [Buffer.of(97, 200), Buffer.of(201), Buffer.from("é💀")])
     expect(values.bytes(values.add(textValue(bytes)))).toEqual(bytes);
 });
@@ -79,7 +81,7 @@ test("the encoding of messages names what it leaves out", () => {
       return 1;
     }
   }
-  const wire = new Wire();
+  const wire = new WireCodec();
   wire.display(new Status(), "it");
   wire.encode([Object.assign([1], { first: 5 }), new Error("a", { cause: 1 }), Buffer.of(1)], "it");
   wire.encode({ vote: undefined }, "it");
@@ -98,13 +100,13 @@ test("the encoding of messages names the private fields of a class without inser
       return other + this.#amount;
     }
   }
-  const wire = new Wire();
+  const wire = new WireCodec();
   wire.display(new Put(), "it");
   expect([...wire.lost]).toEqual(["Put.(private fields)"]);
 });
 
 test("the encoding of messages names a real error that arrives as a listed class of that name", () => {
-  const wire = new Wire([{ name: "Error", prototype: {} }]);
+  const wire = new WireCodec([{ name: "Error", prototype: {} }]);
   wire.encode(new Error("no"), "it");
   expect([...wire.lost]).toEqual(["the class Error"]);
 });
@@ -117,7 +119,7 @@ test("the verdict names what JSON has lost, a dump that comes late, and snapshot
   const host: Host = {
     ...plain,
     run: (inputs) => ({ ...plain.run(inputs), lost: ["vote.term"] }),
-    prepare: () => ({ digest: "", files: [], assumptions: [assume("whole-dump")] }),
+    prepare: () => ({ digest: "", files: [], assumptions: [assumptionText("whole-dump")] }),
   };
   const { remarks } = await run(host, {
     without: ["refines-ado", "agreement", "committed-on-quorum", "log-match"],
@@ -190,7 +192,7 @@ test("the verdict names the values that the model's own properties get in anothe
   const host = hostOf({
     step: (_, __, effects) =>
       void effects.push({ kind: "answer", id: 1, result: parseExactly("[9007199254740993]") }),
-    observe: () => new Wire().display({ holders: new Set([1, 2]) }, "it") as object,
+    observe: () => new WireCodec().display({ holders: new Set([1, 2]) }, "it") as object,
   });
   const { remarks } = await run(host, {
     properties: ({ always }) => ({ some: always((s) => s.nodes.values().length > 0) }),

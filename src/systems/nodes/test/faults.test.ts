@@ -2,12 +2,12 @@
 
 import { describe, expect, test } from "vitest";
 import { check } from "../../../app/embed/check.ts";
-import { assume } from "../../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../../base/explanations/assumptions.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import { simulate } from "../../../search/simulate/simulate.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { diskAfter, remainsOf } from "../calls/disk.ts";
+import { diskAfter, disksAfterCrash } from "../calls/disk.ts";
 import { type Effect, type NodeOptions, nodeModel } from "../nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
 
@@ -80,7 +80,7 @@ describe("a crash", () => {
   test("keeps a write that was synced, and the verdict says in what order writes are lost", async () => {
     const { verdict, remarks } = await check(writing("write sync answer"));
     expect(verdict).toBe("holds");
-    expect(remarks?.join()).toContain(assume("ordered-writes"));
+    expect(remarks?.join()).toContain(assumptionText("ordered-writes"));
   });
 
   test("loses writes in random runs too", async () => {
@@ -102,7 +102,9 @@ describe("a crash", () => {
       [1, 0],
     ],
   ])("leaves, after %j, one of the counts %j", ([effects, counts]) => {
-    expect(remainsOf(diskAfter({ stored: { count: 0 } }, effects)).map(({ count }) => count)).toEqual(counts);
+    expect(disksAfterCrash(diskAfter({ stored: { count: 0 } }, effects)).map(({ count }) => count)).toEqual(
+      counts,
+    );
   });
 });
 

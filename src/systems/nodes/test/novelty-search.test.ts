@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
-import { type Instance, instantiate, pack } from "../../../modelling/model/instance.ts";
-import { initialStates, stepsOf } from "../../../modelling/model/plain.ts";
+import { type Instance, instantiate, packState } from "../../../modelling/model/instance.ts";
+import { initialStates, stepsOfTransition } from "../../../modelling/model/plain.ts";
 import { randomNodes } from "./fixtures/random-nodes.ts";
 import { searchWhole } from "./fixtures/searches.ts";
 import { smallRaft } from "./fixtures/small-raft.ts";
 
 const novelStepsOf = (instance: Instance) =>
-  blackBoxOf(instance)!.novelSteps(instance, pack(instance, initialStates(instance)[0]!));
+  blackBoxOf(instance)!.novelSteps(instance, packState(instance, initialStates(instance)[0]!));
 
 const plainOf = ({ root, address }: Instance, state: Int32Array): object => root.load(state, address);
 
@@ -16,12 +16,12 @@ test("each step of a novelty search is a step of the model, from a state that it
   const taken = new Set<string>();
   const property = fc.property(randomNodes, (model) => {
     const instance = instantiate(model);
-    const reached = new Set([pack(instance, initialStates(instance)[0]!).join()]);
+    const reached = new Set([packState(instance, initialStates(instance)[0]!).join()]);
     for (const { action, before, after } of novelStepsOf(instance)!) {
       const transition = instance.transitions[action]!;
-      const enabled = [...stepsOf(instance, transition, plainOf(instance, before))];
+      const enabled = [...stepsOfTransition(instance, transition, plainOf(instance, before))];
       expect(reached.has(before.join())).toBe(true);
-      expect(enabled.map((step) => pack(instance, step.after).join())).toContain(after.join());
+      expect(enabled.map((step) => packState(instance, step.after).join())).toContain(after.join());
       taken.add(transition.name);
       if (reached.add(after.join()).size > 100) break;
     }

@@ -5,8 +5,8 @@ import { describe, expect, test } from "vitest";
 import { check } from "../../../app/embed/check.ts";
 import { asObservation } from "../../../specifications/refine/observation.ts";
 import { NOTHING_OBSERVED, type Observed } from "../../../specifications/refine/observed.ts";
-import { withQuorumChecked } from "../../../specifications/refine/observed-commits.ts";
-import { observe } from "../../../specifications/refine/observer.ts";
+import { checkCommitQuorum } from "../../../specifications/refine/observed-commits.ts";
+import { advanceObserver } from "../../../specifications/refine/observer.ts";
 import { type Effect, type Input, nodeModel } from "../nodes.ts";
 import { plainHost } from "./fixtures/plain-host.ts";
 import { type Defect, type KINDS, smallPaxos } from "./fixtures/small-paxos.ts";
@@ -36,7 +36,7 @@ function observerAfter(kind: Kind, choices: readonly number[]): Observed {
     for (const one of effects)
       if (one.kind === "send") network.push([one.to, { kind: "message", from: at, message: one.message }]);
     seen[at] = asObservation(library.observe(nodes[at]!), 3);
-    observed = withQuorumChecked(observe(observed, { nodes: [[at, seen[at]]] }), seen, () => 2);
+    observed = checkCommitQuorum(advanceObserver(observed, { nodes: [[at, seen[at]]] }), seen, () => 2);
     if (Object.keys(observed.wrong).length > 0) break;
   }
   return observed;

@@ -4,7 +4,7 @@ import { majorityOf } from "../../../specifications/refine/members.ts";
 import type { Observation } from "../../../specifications/refine/observation.ts";
 import type { Host } from "../hosts/host.ts";
 import { nodeModel } from "../node-model.ts";
-import { canSpare } from "../recovery/spared-nodes.ts";
+import { hasLiveQuorums } from "../recovery/spared-nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
 
 interface Replica {
@@ -300,9 +300,9 @@ test("the latest voters decide which nodes may be down during recovery", () => {
     members: { voters },
   });
   // n2 has not heard that n3 was added.
-  expect(canSpare([undefined, knowing(1, [0, 1]), knowing(2, [0, 1, 2])], majorityOf)).toBe(true);
+  expect(hasLiveQuorums([undefined, knowing(1, [0, 1]), knowing(2, [0, 1, 2])], majorityOf)).toBe(true);
   // Only the removed n1 knows that n3 is the last voter.
-  expect(canSpare([knowing(3, [2]), knowing(1, [0, 1, 2]), undefined], majorityOf)).toBe(false);
+  expect(hasLiveQuorums([knowing(3, [2]), knowing(1, [0, 1, 2]), undefined], majorityOf)).toBe(false);
   // n3 holds its addition, but has not acted on it.
-  expect(canSpare([undefined, knowing(1, [0, 1]), knowing(2, [])], majorityOf)).toBe(false);
+  expect(hasLiveQuorums([undefined, knowing(1, [0, 1]), knowing(2, [])], majorityOf)).toBe(false);
 });

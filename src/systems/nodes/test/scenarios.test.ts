@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
-import { instantiate, pack } from "../../../modelling/model/instance.ts";
+import { instantiate, packState } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
-import { initialStates, stepsOf } from "../../../modelling/model/plain.ts";
+import { initialStates, stepsOfTransition } from "../../../modelling/model/plain.ts";
 import { isSame } from "../../../modelling/schema/plain/same.ts";
 import { simulate } from "../../../search/simulate/simulate.ts";
 import { defaultStrategy } from "../../../search/simulate/strategy.ts";
@@ -22,14 +22,14 @@ test("each step of a scenario is a step of the model, and leads to the same stat
     const instance = instantiate(model);
     const stepper = blackBoxOf(instance)!.stepper(instance);
     let plain = initialStates(instance)[0]!;
-    const [state, after] = [pack(instance, plain), new Int32Array(instance.words)];
+    const [state, after] = [packState(instance, plain), new Int32Array(instance.words)];
     for (const step of stepper.scenario(state, seed)) {
-      const enabled = [...stepsOf(instance, instance.transitions[step.action]!, plain)];
+      const enabled = [...stepsOfTransition(instance, instance.transitions[step.action]!, plain)];
       const same = enabled.find(({ label }) => isSame(label.choice, step.choice));
       expect(stepper.take(step, state, after)).toBe(same !== undefined);
       if (same === undefined) continue;
       plain = same.after;
-      expect(after).toEqual(pack(instance, plain));
+      expect(after).toEqual(packState(instance, plain));
       state.set(after);
       taken++;
     }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { following } from "../../../search/explore/paths/find-paths.ts";
-import { finish } from "../../../search/explore/paths/interruptible.ts";
+import { replayStates } from "../../../search/explore/paths/find-paths.ts";
+import { runToCompletion } from "../../../search/explore/paths/interruptible.ts";
 import { simulate } from "../../../search/simulate/simulate.ts";
 import { nodeModel } from "../nodes.ts";
 import { failingHost } from "./fixtures/plain-host.ts";
@@ -34,7 +34,7 @@ test("random runs find a crash within a call, shrink the run, and repeat it by i
   const again = await simulated("sends-first", violation!.run + 1, violation!.run);
   expect(again.violation).toEqual(violation);
   const other = instantiate(again.instance.model);
-  expect(finish(following(other, violation!.states, violation!.actions)).steps).toHaveLength(
+  expect(runToCompletion(replayStates(other, violation!.states, violation!.actions)).steps).toHaveLength(
     violation!.actions.length,
   );
 });
@@ -44,5 +44,5 @@ test("another instance can replay a run that ends in a failure whose text contai
   const failing = nodeModel({ name: "failing", about: "", host, nodes: 2, timers: { tick: 1 } });
   const options = { properties: ["no-trap"], strategy: "mixed", steps: 5, seed: 1, from: 0, to: 1 } as const;
   const { states, actions } = (await simulate(instantiate(failing), options)).violation!;
-  expect(finish(following(instantiate(failing), states, actions)).steps).toHaveLength(1);
+  expect(runToCompletion(replayStates(instantiate(failing), states, actions)).steps).toHaveLength(1);
 });

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import type { Nodes } from "../calls/calls.ts";
-import type { Local } from "../calls/values.ts";
-import type { NodeMove } from "../steps/moves.ts";
+import type { NodeSetup } from "../calls/node-calls.ts";
+import type { LocalState } from "../calls/values.ts";
+import type { NodeMove } from "../steps/node-moves.ts";
 import { summaryOfMove } from "../steps/step-summary.ts";
 
 const crash = { parts: [undefined] } as unknown as NodeMove;
-const node = (observed: object): Local => ({
+const node = (observed: object): LocalState => ({
   term: 2,
   ...observed,
   _host: { node: 0, stored: {}, identity: "up" },
@@ -40,5 +40,5 @@ test.each([
   ],
 ])("the summary of a step tells that a log %s", (_, before, after, effects) => {
   const moved = { at: 0, move: crash, before: node(before), after: node(after) };
-  expect(summaryOfMove({} as Nodes, moved, true)).toEqual({ actor: "n1", cause: "crash", effects });
+  expect(summaryOfMove({} as NodeSetup, moved, true)).toEqual({ actor: "n1", cause: "crash", effects });
 });

@@ -1,13 +1,13 @@
 /** Finds behaviour in the calls of a search that the properties cannot judge. The verdict lists each such blind spot as an assumption. */
 
-import { assume, assumeOf } from "../../../base/explanations/assumptions.ts";
+import { assumptionsAbout, assumptionText } from "../../../base/explanations/assumptions.ts";
 import { isSameData } from "../../../modelling/schema/plain/same.ts";
 import { membersOf } from "../../../specifications/refine/members.ts";
-import { committedCount, lengthOf } from "../../../specifications/refine/observation.ts";
+import { committedCount, logLength } from "../../../specifications/refine/observation.ts";
 import { NO_OP } from "../../../specifications/refine/observed.ts";
-import type { Calls, RememberedCall } from "../calls/calls.ts";
 import { isOnDisk } from "../calls/disk.ts";
-import type { Local } from "../calls/values.ts";
+import type { NodeCalls, RememberedCall } from "../calls/node-calls.ts";
+import type { LocalState } from "../calls/values.ts";
 import type { ClusterRules } from "../steps/cluster.ts";
 import { unansweredMethods } from "./unanswered-methods.ts";
 
@@ -20,8 +20,8 @@ interface Readers {
 
 /** The assumptions for the blind spots of a search, each as a clause. */
 export function blindSpots(
-  calls: Calls,
-  reached: readonly Local[],
+  calls: NodeCalls,
+  reached: readonly LocalState[],
   rules: ClusterRules,
   readers: Readers,
 ): string[] {
@@ -30,7 +30,7 @@ export function blindSpots(
   const all = [...calls.all()];
   const allEffects = [...new Set(all.flatMap(({ effects }) => effects))];
   const hasStore = allEffects.some((effect) => typeof effect !== "number" && effect.kind === "store");
-  const stepOf = ({ local, next, effects }: RememberedCall): Step => ({
+  const stepOf = ({ local, next, effects }: RememberedCall): DecodedCall => ({
     before: locals.decode(local),
     after: locals.decode(next),
     effects,
@@ -38,48 +38,54 @@ export function blindSpots(
   const doMembersDiffer = haveDifferentMembers(reached);
   const changes = (doMembersDiffer ? all : []).map(stepOf).filter(changesMembers);
   return [
-    ...(doMembersDiffer ? [assume("former-leaders")] : []),
-    ...assumeOf("unanswered-methods", readers.hasObject ? unansweredMethods(calls, rules.requests) : []),
-    ...(reached.some(hidesApplied) ? [assume("applied-log")] : []),
+    ...(doMembersDiffer ? [assumptionText("former-leaders")] : []),
+    ...assumptionsAbout(
+      "unanswered-methods",
+      readers.hasObject ? unansweredMethods(calls, rules.requests) : [],
+    ),
+    ...(reached.some(hidesApplied) ? [assumptionText("applied-log")] : []),
     ...(!reached.some(hidesApplied) && reached.some(({ compacted }) => compacted)
-      ? [assume("compaction")]
+      ? [assumptionText("compaction")]
       : []),
-    ...(reached.some(listsFewerThanCompacted) ? [assume("whole-snapshot")] : []),
-    ...(commitsOnlyNoOps(reached) ? [assume("no-value-committed")] : []),
+    ...(reached.some(listsFewerThanCompacted) ? [assumptionText("whole-snapshot")] : []),
+    ...(commitsOnlyNoOps(reached) ? [assumptionText("no-value-committed")] : []),
     ...([NO_OP, null].every((value) => reached.some((one) => hasInLog(one, value)))
-      ? [assume("no-op-value", { value: NO_OP })]
+      ? [assumptionText("no-op-value", { value: NO_OP })]
       : []),
     ...(changes.some((one) => stepsDown(one) || isUncheckedChange(one) || (canCrash && one.after.leads))
-      ? [assume("member-changes")]
+      ? [assumptionText("member-changes")]
       : []),
-    ...(changesWhenOvertaken(changes, reached) ? [assume("deposed-leaders")] : []),
-    ...(canCrash && all.some((call) => tellsEarly(stepOf(call), rules)) ? [assume("early-answers")] : []),
-    ...(!canCrash && hasStore ? [assume("reading-back")] : []),
-    ...(!hasFailingSends && reached.some(awaitsFailure) ? [assume("failing-sends")] : []),
-    ...assumeOf("stand-ins", standInsOf(calls, reached, allEffects, readers)),
+    ...(changesWhenOvertaken(changes, reached) ? [assumptionText("deposed-leaders")] : []),
+    ...(canCrash && all.some((call) => tellsEarly(stepOf(call), rules))
+      ? [assumptionText("early-answers")]
+      : []),
+    ...(!canCrash && hasStore ? [assumptionText("reading-back")] : []),
+    ...(!hasFailingSends && reached.some(awaitsFailure) ? [assumptionText("failing-sends")] : []),
+    ...assumptionsAbout("stand-ins", standInsOf(calls, reached, allEffects, readers)),
   ];
 }
 
 /** A number that grows when a node commits or applies. */
-function progressOf(local: Local): number {
+function progressOf(local: LocalState): number {
   const { applied = 0 } = local;
   return committedCount(local) + (typeof applied === "number" ? applied : applied.length);
 }
 
-const awaitsFailure = ({ _host: { open = [] } }: Local): boolean =>
+const awaitsFailure = ({ _host: { open = [] } }: LocalState): boolean =>
   open.some(({ kind }) => kind === "sendFailed");
 
-const hasInLog = ({ log = [] }: Local, sought: unknown): boolean =>
+const hasInLog = ({ log = [] }: LocalState, sought: unknown): boolean =>
   log.some(({ value = null }) => value === sought);
 
-const hidesApplied = (local: Local): boolean => !Array.isArray(local.applied) && progressOf(local) > 0;
+const hidesApplied = (local: LocalState): boolean => !Array.isArray(local.applied) && progressOf(local) > 0;
 
-const listsFewerThanCompacted = ({ applied, compacted = 0 }: Local): boolean =>
+const listsFewerThanCompacted = ({ applied, compacted = 0 }: LocalState): boolean =>
   Array.isArray(applied) && applied.length < compacted;
 
 /** Whether nodes commit and hold values, but no commit reaches one. A snapshot might hide it. */
-function commitsOnlyNoOps(reached: readonly Local[]): boolean {
-  const firstValueOf = ({ log = [] }: Local): number => log.findIndex(({ value = null }) => value !== null);
+function commitsOnlyNoOps(reached: readonly LocalState[]): boolean {
+  const firstValueOf = ({ log = [] }: LocalState): number =>
+    log.findIndex(({ value = null }) => value !== null);
   const holders = reached.filter((one) => firstValueOf(one) >= 0);
   return (
     !reached.some(({ compacted }) => compacted) &&
@@ -89,46 +95,46 @@ function commitsOnlyNoOps(reached: readonly Local[]): boolean {
 }
 
 /** A call, with its numbers decoded. */
-interface Step extends Pick<RememberedCall, "effects"> {
-  readonly before: Local;
-  readonly after: Local;
+interface DecodedCall extends Pick<RememberedCall, "effects"> {
+  readonly before: LocalState;
+  readonly after: LocalState;
 }
 
-function haveDifferentMembers(reached: readonly Local[]): boolean {
+function haveDifferentMembers(reached: readonly LocalState[]): boolean {
   const all = reached.flatMap((local) => membersOf(local) ?? []);
   return all.some((members) => !isSameData(members, all[0]));
 }
 
 /** Whether a call changes the members. A node that starts as a leader with uncommitted entries may have a change among them. */
-const changesMembers = ({ before, after }: Step): boolean =>
-  (membersOf(before) !== undefined || (after.leads === true && lengthOf(after) > committedCount(after))) &&
+const changesMembers = ({ before, after }: DecodedCall): boolean =>
+  (membersOf(before) !== undefined || (after.leads === true && logLength(after) > committedCount(after))) &&
   !isSameData(membersOf(before), membersOf(after));
 
 /** Whether a leader steps down. The observer cannot tell that from a leader that is deposed and gets other members from its successor. */
-const stepsDown = ({ before, after }: Step): boolean => before.leads === true && !after.leads;
+const stepsDown = ({ before, after }: DecodedCall): boolean => before.leads === true && !after.leads;
 
 /**
  * Whether the observer cannot check a leader's change of members. It knows the place of a change in the log only if that is the one new
  * entry, and it cannot tell whether a commit in the same call came before the change.
  */
-const isUncheckedChange = ({ before, after }: Step): boolean =>
+const isUncheckedChange = ({ before, after }: DecodedCall): boolean =>
   after.leads === true &&
   (!membersOf(before) ||
-    lengthOf(after) !== lengthOf(before) + 1 ||
+    logLength(after) !== logLength(before) + 1 ||
     committedCount(after) > committedCount(before));
 
 /**
  * Whether a leader changes members at an index that a later term has committed. The observer takes a change for committed once any node
  * has committed that many entries, even of another branch.
  */
-function changesWhenOvertaken(changes: readonly Step[], reached: readonly Local[]): boolean {
+function changesWhenOvertaken(changes: readonly DecodedCall[], reached: readonly LocalState[]): boolean {
   const maxByTerm = new Map<number, number>();
   for (const one of changes.length > 0 ? reached : [])
     maxByTerm.set(one.term ?? 1, Math.max(maxByTerm.get(one.term ?? 1) ?? 0, committedCount(one)));
   return changes.some(
     ({ after }) =>
       after.leads &&
-      [...maxByTerm].some(([term, most]) => term > (after.term ?? 1) && most >= lengthOf(after)),
+      [...maxByTerm].some(([term, most]) => term > (after.term ?? 1) && most >= logLength(after)),
   );
 }
 
@@ -136,7 +142,7 @@ function changesWhenOvertaken(changes: readonly Step[], reached: readonly Local[
  * Whether a call reveals a commit or a new leader at a point after which a crash can still interrupt it. The observer does not see the
  * commit of an interrupted call, nor a leader that has only answered.
  */
-function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: ClusterRules): boolean {
+function tellsEarly({ before, after, effects }: DecodedCall, { isEveryMessageDue }: ClusterRules): boolean {
   const commits = progressOf(after) > progressOf(before);
   const takesLead = after.leads && (!before.leads || before.term !== after.term);
   if (!commits && !takesLead) return false;
@@ -153,8 +159,8 @@ function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: Clu
  * whose key begins with `$`.
  */
 function standInsOf(
-  calls: Calls,
-  reached: readonly Local[],
+  calls: NodeCalls,
+  reached: readonly LocalState[],
   effects: RememberedCall["effects"],
   readers: Readers,
 ): string[] {

@@ -6,15 +6,15 @@
  * a pair of local states, and their sends to one receiver are paired in order.
  */
 
-import { entry } from "../../../base/entry.ts";
-import { without } from "../../../base/without.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { multisetDifference } from "../../../base/without.ts";
 import { randomBelow } from "../../../search/explore/steps/sample.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
-import { type Calls, numberIn, type RememberedCall } from "../calls/calls.ts";
-import { firstIn, isOpenInput } from "../calls/open-inputs.ts";
-import { type Local, printDelivery } from "../calls/values.ts";
-import { downAfter } from "../steps/moves.ts";
-import { Likeness, type LikenessOptions } from "./likeness.ts";
+import { internValue, type NodeCalls, type RememberedCall } from "../calls/node-calls.ts";
+import { firstOpenInput, isOpenInput } from "../calls/open-inputs.ts";
+import { type LocalState, printDelivery } from "../calls/values.ts";
+import { stateAfterCrash } from "../steps/node-moves.ts";
+import { RotationComparer, type RotationOptions } from "./rotation-comparer.ts";
 import { FEW_CALLS } from "./verify-calls.ts";
 
 /** These limit the cost of the test: the calls that it adds to the search's, and the pairs that it compares. Early calls come first. */
@@ -23,10 +23,10 @@ const MAX_PAIRS = 200_000;
 /** The limit on the images of one local state. An image that counts an input which its original ignores would have endless copies. */
 const MAX_IMAGES = 64;
 
-export interface SymmetryRules extends Pick<LikenessOptions, "canCrash" | "ordersSends" | "requests"> {
+export interface SymmetryRules extends Pick<RotationOptions, "canCrash" | "ordersSends" | "requests"> {
   /** The names of the model's own properties that a step satisfies, if it has such properties. They can read any field. */
   readonly satisfiedBy:
-    | ((before: readonly Local[], after: readonly Local[]) => readonly string[])
+    | ((before: readonly LocalState[], after: readonly LocalState[]) => readonly string[])
     | undefined;
 }
 
@@ -35,12 +35,12 @@ export interface SymmetryRules extends Pick<LikenessOptions, "canCrash" | "order
  * @param all the calls of a complete search
  */
 export function* findAsymmetry(
-  calls: Calls,
+  calls: NodeCalls,
   all: readonly RememberedCall[],
   rules: SymmetryRules,
 ): Generator<void, string | undefined> {
   const departures = new Map<number, RememberedCall[]>();
-  for (const call of all) entry(departures, call.local, () => []).push(call);
+  for (const call of all) getOrCreate(departures, call.local, () => []).push(call);
   const { count } = calls.nodes;
   const most = all.length <= FEW_CALLS ? MAX_NEW_CALLS.few : MAX_NEW_CALLS.many;
   for (let by = 1; by < count; by++) {
@@ -55,10 +55,10 @@ export function* findAsymmetry(
 const PROPERTY_TESTS = 2000;
 
 class Rotation {
-  readonly #calls: Calls;
+  readonly #calls: NodeCalls;
   readonly #departures: ReadonlyMap<number, readonly RememberedCall[]>;
   readonly #rules: SymmetryRules;
-  readonly #likeness: Likeness;
+  readonly #likeness: RotationComparer;
   /** The images of each local state. A dump may tell apart what behaves alike, so there can be several. */
   readonly #locals = new Map<number, Set<number>>();
   readonly #messages = new Map<number, number>();
@@ -68,7 +68,7 @@ class Rotation {
   readonly #waiting = new Map<number, (readonly [RememberedCall, number])[]>();
 
   constructor(
-    calls: Calls,
+    calls: NodeCalls,
     departures: ReadonlyMap<number, readonly RememberedCall[]>,
     by: number,
     rules: SymmetryRules,
@@ -77,7 +77,7 @@ class Rotation {
     this.#departures = departures;
     this.#rules = rules;
     const readsAll = rules.satisfiedBy !== undefined;
-    this.#likeness = new Likeness(calls.nodes, { ...rules, by, readsAll });
+    this.#likeness = new RotationComparer(calls.nodes, { ...rules, by, readsAll });
     for (let node = 0; node < calls.nodes.count; node++)
       this.#pair(calls.down(node, {}), calls.down(this.#likeness.imageOf(node), {}));
   }
@@ -88,7 +88,7 @@ class Rotation {
       if (i === MAX_PAIRS) break;
       const input = this.#imageOfInput(call.input, local);
       if (input === undefined) {
-        entry(this.#waiting, call.input, () => []).push([call, local]);
+        getOrCreate(this.#waiting, call.input, () => []).push([call, local]);
         continue;
       }
       if (!this.#calls.known.get(local)?.has(input)) {
@@ -108,12 +108,12 @@ class Rotation {
     const { satisfiedBy } = this.#rules;
     if (satisfiedBy === undefined) return undefined;
     const { locals, count } = this.#calls.nodes;
-    const original = (local: number): Local => locals.decode(local);
-    const image = (local: number): Local => locals.decode([...this.#locals.get(local)!][0]!);
+    const original = (local: number): LocalState => locals.decode(local);
+    const image = (local: number): LocalState => locals.decode([...this.#locals.get(local)!][0]!);
     const byNode = Array.from({ length: count }, (_, at) =>
       [...this.#locals.keys()].filter((local) => original(local)._host.node === at),
     );
-    const inOrder = (nodes: Local[]): Local[] => nodes.sort((a, b) => a._host.node - b._host.node);
+    const inOrder = (nodes: LocalState[]): LocalState[] => nodes.sort((a, b) => a._host.node - b._host.node);
     const below = randomBelow();
     for (let left = PROPERTY_TESTS; left > 0; left--) {
       const before = byNode.map((some) => some[below(some.length)]!);
@@ -123,7 +123,7 @@ class Rotation {
       const [one, other] = [original, image].map((side) =>
         satisfiedBy(inOrder(before.map(side)), inOrder(after.map(side))),
       );
-      const [name] = [...without(one!, other!), ...without(other!, one!)];
+      const [name] = [...multisetDifference(one!, other!), ...multisetDifference(other!, one!)];
       if (name !== undefined) return `the property ${name} does not treat all nodes alike`;
     }
     return undefined;
@@ -136,12 +136,12 @@ class Rotation {
     if (given.kind === "message") return this.#messages.get(input);
     if (isOpenInput(given)) {
       const line = given.kind === "job" ? given.queue : this.#likeness.imageOf(given.peer);
-      const image = firstIn(this.#calls.nodes.locals.decode(local)._host.open, line);
-      return image && numberIn(inputs, image);
+      const image = firstOpenInput(this.#calls.nodes.locals.decode(local)._host.open, line);
+      return image && internValue(inputs, image);
     }
     return given.to === undefined
       ? input
-      : numberIn(inputs, { ...given, to: this.#likeness.imageOf(given.to) });
+      : internValue(inputs, { ...given, to: this.#likeness.imageOf(given.to) });
   }
 
   #learn(call: RememberedCall, image: RememberedCall): void {
@@ -155,7 +155,7 @@ class Rotation {
     const [downs, imageDowns] = [call, image].map((one) =>
       one.effects.flatMap((effect, i) =>
         typeof effect !== "number" && effect.kind === "store"
-          ? downAfter(this.#calls, one.local, { call: one, effects: i + 1 })
+          ? stateAfterCrash(this.#calls, one.local, { call: one, effects: i + 1 })
           : [],
       ),
     );
@@ -163,7 +163,7 @@ class Rotation {
   }
 
   #pair(local: number, image: number): void {
-    const images = entry(this.#locals, local, () => new Set());
+    const images = getOrCreate(this.#locals, local, () => new Set());
     if (images.has(image) || images.size === MAX_IMAGES) return;
     images.add(image);
     for (const call of this.#departures.get(local) ?? []) this.#queue.push([call, image]);

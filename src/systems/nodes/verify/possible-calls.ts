@@ -1,13 +1,16 @@
 /** Which calls of a search remain if clients make fewer requests. */
 
-import type { Calls, RememberedCall } from "../calls/calls.ts";
+import type { NodeCalls, RememberedCall } from "../calls/node-calls.ts";
 import { isOpenInput } from "../calls/open-inputs.ts";
 import type { Input } from "../hosts/host.ts";
 
 type RequestInput = Extract<Input, { kind: "request" }>;
 
 /** The calls that can happen before any crash, with only the requests that are allowed. */
-export function possibleCalls(calls: Calls, isAllowed: (request: RequestInput) => boolean): RememberedCall[] {
+export function possibleCalls(
+  calls: NodeCalls,
+  isAllowed: (request: RequestInput) => boolean,
+): RememberedCall[] {
   const [locals, sent, found] = [new Set<number>(), new Set<number>(), new Set<RememberedCall>()];
   const isPossible = ({ local, input }: RememberedCall): boolean => {
     const given = calls.nodes.inputs.decode(input);

@@ -2,19 +2,19 @@
 
 import { membersOf } from "../../../specifications/refine/members.ts";
 import { committedCount } from "../../../specifications/refine/observation.ts";
-import type { Calls } from "../calls/calls.ts";
-import { type Local, observationOf } from "../calls/values.ts";
+import type { NodeCalls } from "../calls/node-calls.ts";
+import { type LocalState, observationOf } from "../calls/values.ts";
 
 /** Their names, after a search.  @param properties the names of the model's built-in properties */
 export function unobservedFields(
-  calls: Calls,
-  reached: readonly Local[],
+  calls: NodeCalls,
+  reached: readonly LocalState[],
   properties: readonly string[],
 ): string[] {
   const { locals, inputs } = calls.nodes;
   const made = [...calls.all()];
   const all = reached.filter(isRunning);
-  const isNever = (name: keyof Local): boolean => all.every((one) => one[name] === undefined);
+  const isNever = (name: keyof LocalState): boolean => all.every((one) => one[name] === undefined);
   // A field such as `role` or `decided` may be meant for a property.
   const own = [...new Set(all.flatMap(ownFieldsOf))];
   const isMereElection =
@@ -23,7 +23,7 @@ export function unobservedFields(
     all.every((one) => isBlank(one.log) && isBlank(one.applied) && committedCount(one) === 0) &&
     made.every(({ input }) => inputs.decode(input).kind !== "request");
   // Go shows a field that the harness has not filled in as 0, false or an empty list.
-  const mayBeMissing = (name: keyof Local): boolean =>
+  const mayBeMissing = (name: keyof LocalState): boolean =>
     !isMereElection && all.every((one) => isBlank(one[name]));
   const losesTerm = made.some(({ local, next }) => {
     const after = locals.decode(next);
@@ -67,24 +67,24 @@ export function unobservedFields(
 
 const LIKE_MEMBERS = /member|voter|learner|peers|^conf(ig|_?state|$)/i;
 
-const isRunning = ({ _host }: Local): boolean => _host.identity !== undefined;
+const isRunning = ({ _host }: LocalState): boolean => _host.identity !== undefined;
 
 const isBlank = (value: unknown): boolean => (Array.isArray(value) ? value.length === 0 : !value);
 
-function ownFieldsOf(local: Local): string[] {
+function ownFieldsOf(local: LocalState): string[] {
   const read = observationOf(local)!;
   return Object.keys(local).filter((name) => name !== "_host" && !(name in read));
 }
 
 /** Whether a node has committed a value, and its list of applied ones is empty. */
-function hasUnappliedValue(local: Local): boolean {
+function hasUnappliedValue(local: LocalState): boolean {
   const { log = [], compacted = 0, applied } = local;
   if (!Array.isArray(applied) || applied.length > 0) return false;
   return log.slice(0, committedCount(local) - compacted).some(({ value }) => value !== null);
 }
 
 /** Many encoders write an empty list as `null`, or leave it out. */
-function commitsWithoutLog(local: Local): boolean {
+function commitsWithoutLog(local: LocalState): boolean {
   const { log, applied = 0, compacted = 0 } = local;
   const appliedCount = typeof applied === "number" ? applied : applied.length;
   return log === undefined && Math.max(committedCount(local), appliedCount) > compacted;

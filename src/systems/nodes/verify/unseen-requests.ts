@@ -1,13 +1,13 @@
 /** Finds out whether the observations ever show what a client has asked. If not, all logs are equal for lack of content. */
 
-import type { Calls, RememberedCall } from "../calls/calls.ts";
+import type { NodeCalls, RememberedCall } from "../calls/node-calls.ts";
 import { isEmpty } from "../calls/unread-fields.ts";
-import type { Local } from "../calls/values.ts";
+import type { LocalState } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 import { possibleCalls } from "./possible-calls.ts";
 
 /** Why a complete search with requests is vacuous; `undefined` if it is not, or if the nodes show no entries. */
-export function whyRequestsAreUnseen(calls: Calls, reached: readonly Local[]): string | undefined {
+export function whyRequestsAreUnseen(calls: NodeCalls, reached: readonly LocalState[]): string | undefined {
   const values = reached.flatMap(valuesOf);
   if (values.length === 0) return reached.some(listsOnlyApplied) ? NOTHING_APPLIED : undefined;
   const unasked = calls.localsAfter(possibleCalls(calls, () => false));
@@ -22,7 +22,7 @@ export function whyRequestsAreUnseen(calls: Calls, reached: readonly Local[]): s
 }
 
 /** Whether nodes have entries, and none with a value. */
-export function showsOnlyNoOps(reached: readonly Local[]): boolean {
+export function showsOnlyNoOps(reached: readonly LocalState[]): boolean {
   const values = reached.flatMap(valuesOf);
   return values.length > 0 && values.every((value) => value === null);
 }
@@ -30,14 +30,15 @@ export function showsOnlyNoOps(reached: readonly Local[]): boolean {
 const NOTHING_APPLIED = "no node is ever observed to apply a value, so wrong values would pass";
 
 /** For nodes with a log, `refines-ado` asks for a commit. */
-const listsOnlyApplied = ({ log, applied }: Local): boolean => log === undefined && Array.isArray(applied);
+const listsOnlyApplied = ({ log, applied }: LocalState): boolean =>
+  log === undefined && Array.isArray(applied);
 
-function valuesOf({ log = [], applied }: Local): Json[] {
+function valuesOf({ log = [], applied }: LocalState): Json[] {
   return [...log.map(({ value = null }) => value), ...(Array.isArray(applied) ? applied : [])];
 }
 
 /** Whether different requests each add an entry with a value. If there is only one value, it then does not show the request. */
-function appendAlike({ nodes: { inputs, locals } }: Calls, all: readonly RememberedCall[]): boolean {
+function appendAlike({ nodes: { inputs, locals } }: NodeCalls, all: readonly RememberedCall[]): boolean {
   const count = (local: number): number =>
     locals.decode(local).log?.filter(({ value = null }) => value !== null).length ?? 0;
   const requests = all.flatMap(({ local, input, next }) => {

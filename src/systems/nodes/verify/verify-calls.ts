@@ -7,9 +7,9 @@
  * that `account.ts` can report it.
  */
 
-import { entry } from "../../../base/entry.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { randomBelow } from "../../../search/explore/steps/sample.ts";
-import type { Calls, RememberedCall } from "../calls/calls.ts";
+import type { NodeCalls, RememberedCall } from "../calls/node-calls.ts";
 import type { Json } from "../hosts/host.ts";
 
 /** A search with at most this many calls gets the thorough tests. With more, these would take longer than the search. */
@@ -49,7 +49,7 @@ interface Repeats {
  * @throws HostError if a call has another outcome
  */
 export function* verifyCalls(
-  calls: Calls,
+  calls: NodeCalls,
   all: readonly RememberedCall[],
   { maxTimes, keepsMessages }: Repeats,
 ): Generator<void, void> {
@@ -87,17 +87,17 @@ function* withoutRepeats(tests: Iterable<Test>): Generator<Test> {
  * that state. Idle inputs are suspect, because an input that only changes a field missing from the dump looks idle.
  */
 class CallGraph {
-  readonly #calls: Calls;
+  readonly #calls: NodeCalls;
   readonly #all: readonly RememberedCall[];
   readonly #departures = new Map<number, RememberedCall[]>();
   readonly #arrivals = new Map<number, RememberedCall[]>();
 
-  constructor(calls: Calls, all: readonly RememberedCall[]) {
+  constructor(calls: NodeCalls, all: readonly RememberedCall[]) {
     this.#calls = calls;
     this.#all = all;
     for (const call of all) {
-      entry(this.#departures, call.local, () => []).push(call);
-      if (!isIdle(call)) entry(this.#arrivals, call.next, () => []).push(call);
+      getOrCreate(this.#departures, call.local, () => []).push(call);
+      if (!isIdle(call)) getOrCreate(this.#arrivals, call.next, () => []).push(call);
     }
   }
 
@@ -198,7 +198,7 @@ class CallGraph {
   /** Each call `times` times, but at most `most` in all. Every kind of call has an equal share, so rare branches are tested too. */
   *#spread(some: readonly RememberedCall[], times: number, most: number): Generator<RememberedCall> {
     const byKind = new Map<string, RememberedCall[]>();
-    for (const call of some) entry(byKind, this.#kindOf(call), () => []).push(call);
+    for (const call of some) getOrCreate(byKind, this.#kindOf(call), () => []).push(call);
     let left = most;
     const kinds = [...byKind.values()].sort((a, b) => a.length - b.length);
     for (const [i, kind] of kinds.entries()) {

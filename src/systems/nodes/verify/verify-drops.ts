@@ -1,9 +1,9 @@
 /** Checks, after a complete search, that dropped messages stay ignored. */
 
-import { withAncestors } from "../../../base/ancestors.ts";
-import { entry } from "../../../base/entry.ts";
-import { type Calls, isIgnored } from "../calls/calls.ts";
-import { faultOf } from "../calls/values.ts";
+import { addAncestors } from "../../../base/ancestors.ts";
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { isIgnored, type NodeCalls } from "../calls/node-calls.ts";
+import { inputFaultOf } from "../calls/values.ts";
 
 /** The local states that a node can reach from one in a step, crashes included. */
 export type Successors = (local: number) => readonly number[];
@@ -16,7 +16,7 @@ export type Successors = (local: number) => readonly number[];
  * @returns whether all messages were rightly dropped
  */
 export function* verifyDrops(
-  calls: Calls,
+  calls: NodeCalls,
   successors: Successors,
   ignoring: Map<string, boolean>,
 ): Generator<void, boolean> {
@@ -28,34 +28,35 @@ export function* verifyDrops(
     const needing = new Set<number>();
     for (const local of reached) {
       yield;
-      if (!entry(ignoring, `${local} ${message}`, () => ignores(calls, local, message))) needing.add(local);
+      if (!getOrCreate(ignoring, `${local} ${message}`, () => ignores(calls, local, message)))
+        needing.add(local);
       else
-        for (const next of entry(edges, local, () => successors(local))) {
+        for (const next of getOrCreate(edges, local, () => successors(local))) {
           reached.add(next);
-          entry(before, next, () => []).push(local);
+          getOrCreate(before, next, () => []).push(local);
         }
     }
     if (needing.size === 0) continue;
-    calls.keep(message, [...withAncestors(needing, before)]);
+    calls.keep(message, [...addAncestors(needing, before)]);
     isSound = false;
   }
   return isSound;
 }
 
-function droppersByMessage(calls: Calls): Map<number, number[]> {
+function droppersByMessage(calls: NodeCalls): Map<number, number[]> {
   const droppers = new Map<number, number[]>();
   for (const call of calls.all()) {
     const { local, input } = call;
     const given = calls.nodes.inputs.decode(input);
-    const isMessage = given.to !== undefined && faultOf(given) === undefined;
+    const isMessage = given.to !== undefined && inputFaultOf(given) === undefined;
     if (isMessage && isIgnored(call) && !calls.isKept(local, input))
-      entry(droppers, input, () => []).push(local);
+      getOrCreate(droppers, input, () => []).push(local);
   }
   return droppers;
 }
 
 /** Whether a local state ignores an input. A new call is not remembered, since it would add a successor for the next check to cover. */
-function ignores(calls: Calls, local: number, input: number): boolean {
+function ignores(calls: NodeCalls, local: number, input: number): boolean {
   if (calls.nodes.locals.decode(local)._host.identity === undefined) return true;
   const known = calls.known.get(local)?.get(input);
   return known

@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testForAll } from "../../../test/fixtures/for-all.ts";
-import { gravest } from "../../judge/exit-codes.ts";
+import { gravestExitCode } from "../../judge/exit-codes.ts";
 import { blankProof } from "../../judge/proof.ts";
 import { bareFailure, type Run } from "../../judge/run.ts";
 import { bareRun } from "../../judge/test/fixtures/run.ts";
-import { certify, differenceOf, isSameRun } from "../certificate.ts";
+import { certificateDifference, certify, isSameRun } from "../certificate.ts";
 import { complaintsOf } from "../complaints.ts";
 import { applyGates, type GateFailure } from "../gates.ts";
 import { unexpectedResults } from "../mutants.ts";
-import { outcomeCode } from "../outcome.ts";
+import { outcomeExitCode } from "../outcome.ts";
 
 const holding: Run = {
   ...bareRun,
@@ -50,7 +50,7 @@ test("a mutant whose search was cut off is not unexpected, unless it survived at
 
 test("of several exit codes, the gravest counts", () => {
   const codes = [0, 2, 3, 1, 64, 70];
-  for (const [i, code] of codes.entries()) expect(gravest(codes.slice(0, i + 1))).toBe(code);
+  for (const [i, code] of codes.entries()) expect(gravestExitCode(codes.slice(0, i + 1))).toBe(code);
 });
 
 describe("the exit code of an outcome", () => {
@@ -68,7 +68,7 @@ describe("the exit code of an outcome", () => {
     [3, [cut, holding], [gate], [cut]],
     [3, [cut, vacuous], [], []],
   ])("is %d", ([code, runs, failures, mutants]) => {
-    expect(outcomeCode({ runs, failures, mutants: mutants.map(mutant) })).toBe(code);
+    expect(outcomeExitCode({ runs, failures, mutants: mutants.map(mutant) })).toBe(code);
   });
 
   const runs = fc.array(fc.constantFrom(holding, refuted, violated, cut, vacuous, failed), { maxLength: 5 });
@@ -80,7 +80,7 @@ describe("the exit code of an outcome", () => {
         failures.length === 0 &&
         some.every((run) => run === holding || run === refuted) &&
         others.every((run) => !["inconclusive"].includes(run.verdict));
-      expect(outcomeCode(parts) === 0).toBe(isFair);
+      expect(outcomeExitCode(parts) === 0).toBe(isFair);
       const outcome = {
         ...parts,
         tool: { name: "", version: "" },
@@ -136,10 +136,12 @@ describe("a certificate", () => {
       certify({ ...holding, proof: { ...blankProof(scope), leftOut } }, provenance);
     const odd = without("lamp.ts:2:5: nodes % 2 === 0");
     expect(odd.proof).toMatchObject({ leftOut: ["lamp.ts:2:5: nodes % 2 === 0"] });
-    expect(differenceOf(odd, without("models/lamp.ts:9:3: nodes % 2 === 0"))).toBeUndefined();
-    expect(differenceOf(odd, without("lamp.ts:2:5: nodes > 3"))).toContain("other sizes");
-    expect(differenceOf(without(), odd)).toContain("other sizes");
-    expect(differenceOf({ ...without(), tool: { name: "muchado", version: "0.1.0" } }, odd)).toBeUndefined();
+    expect(certificateDifference(odd, without("models/lamp.ts:9:3: nodes % 2 === 0"))).toBeUndefined();
+    expect(certificateDifference(odd, without("lamp.ts:2:5: nodes > 3"))).toContain("other sizes");
+    expect(certificateDifference(without(), odd)).toContain("other sizes");
+    expect(
+      certificateDifference({ ...without(), tool: { name: "muchado", version: "0.1.0" } }, odd),
+    ).toBeUndefined();
   });
 
   test("is valid for the same model with the same figures, whatever the duration and the version", () => {
@@ -147,16 +149,16 @@ describe("a certificate", () => {
       { ...holding, seconds: 9, workers: 8 },
       { ...provenance, tool: { name: "", version: "2" } },
     );
-    expect(differenceOf(kept, later)).toBeUndefined();
+    expect(certificateDifference(kept, later)).toBeUndefined();
     expect(isSameRun(kept, later)).toBe(true);
   });
 
   test("is not valid for a model that has changed, nor for other figures", () => {
-    expect(differenceOf(kept, { ...kept, digest: "sha256:2" })).toMatch(/^the model has changed/);
-    expect(differenceOf(kept, { ...kept, depth: 6 })).toMatch(
+    expect(certificateDifference(kept, { ...kept, digest: "sha256:2" })).toMatch(/^the model has changed/);
+    expect(certificateDifference(kept, { ...kept, depth: 6 })).toMatch(
       /^the certificate has depth 5, and there are 6/,
     );
-    expect(differenceOf(kept, { ...kept, exact: false })).toMatch(/^the certified search was exact/);
+    expect(certificateDifference(kept, { ...kept, exact: false })).toMatch(/^the certified search was exact/);
   });
 
   test("covers one choice of bounds, faults, properties and reductions", () => {

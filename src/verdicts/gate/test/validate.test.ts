@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type Config, defineConfig } from "../config.ts";
-import { findProblem, pathText } from "../validate.ts";
+import { findConfigProblem, pathText } from "../validate.ts";
 
 /** Everything that the types allow. */
 const full = defineConfig({
@@ -55,15 +55,15 @@ const full = defineConfig({
 } satisfies Required<Config>);
 
 const told = (config: unknown): string => {
-  const problem = findProblem(config);
+  const problem = findConfigProblem(config);
   return problem === undefined ? "" : `${pathText(problem.path)}: ${problem.message}`;
 };
 
 describe("a configuration", () => {
   test("may have every field of its type", () => {
-    expect(findProblem(full)).toBeUndefined();
-    expect(findProblem({ ...full, mutants: true, certificates: false })).toBeUndefined();
-    expect(findProblem({})).toBeUndefined();
+    expect(findConfigProblem(full)).toBeUndefined();
+    expect(findConfigProblem({ ...full, mutants: true, certificates: false })).toBeUndefined();
+    expect(findConfigProblem({})).toBeUndefined();
   });
 
   test.for<[unknown, string | RegExp]>([

@@ -3,7 +3,7 @@ import { instantiate } from "../../../modelling/model/instance.ts";
 import { model } from "../../../modelling/model/model.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, node, option, range, record } from "../../../modelling/schema/schema.ts";
-import { idsAskedAsTruth } from "../ids-as-truth.ts";
+import { idTruthinessWarnings } from "../ids-as-truth.ts";
 
 const fields = {
   leader: option(node(3)),
@@ -20,7 +20,7 @@ function saidOf(text: string): string[] {
     system: () => system(fields, () => ({ actions: {} })),
   });
   const instance = instantiate(written);
-  return idsAskedAsTruth({ ...instance, model: { ...written, system: new Function(text) as never } });
+  return idTruthinessWarnings({ ...instance, model: { ...written, system: new Function(text) as never } });
 }
 
 test.each([

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { explore } from "../../../search/explore/explore.ts";
-import { finishUnless, Interrupted } from "../../../search/explore/paths/interruptible.ts";
+import { Interrupted, runUntilAborted } from "../../../search/explore/paths/interruptible.ts";
 import { longWay } from "../../../search/explore/test/fixtures/long-way.ts";
 import { simulate } from "../../../search/simulate/simulate.ts";
 import { judge, judgeInterruptibly } from "../judge.ts";
@@ -68,6 +68,6 @@ describe("a trace of thousands of steps", () => {
       for (;;) yield;
     };
     setTimeout(() => controller.abort("time"), 1);
-    await expect(finishUnless(endless(), controller.signal)).rejects.toMatchObject({ limit: "time" });
+    await expect(runUntilAborted(endless(), controller.signal)).rejects.toMatchObject({ limit: "time" });
   });
 });

@@ -1,26 +1,29 @@
 import { expect, test } from "vitest";
 import type { Choice } from "../axes.ts";
 import { Frontier } from "../frontier.ts";
-import type { Report, Turn } from "../turn.ts";
+import type { SweepTurn, TurnReport } from "../turn.ts";
 import { axis, LIBRARY, modelSpace } from "./fixtures/spaces.ts";
 
 const [NODES, CRASH] = [axis("nodes", "size", [1, 2, 3]), axis("crash", "budget", [0, 1, 2])];
-const COMPLETE: Report = { ending: "complete", states: 1, work: 0 };
+const COMPLETE: TurnReport = { ending: "complete", states: 1, work: 0 };
 
 /** The turns until no candidate is left, or 200 of them. */
-function turnsOf(frontier: Frontier, reportOn: (turn: Turn) => Partial<Report> = () => ({})): Turn[] {
-  const turns: Turn[] = [];
+function turnsOf(
+  frontier: Frontier,
+  reportOn: (turn: SweepTurn) => Partial<TurnReport> = () => ({}),
+): SweepTurn[] {
+  const turns: SweepTurn[] = [];
   for (let turn = frontier.next(); turn && turns.push(turn) < 200; turn = frontier.next())
     frontier.settle(turn, { ...COMPLETE, ...reportOn(turn) });
   return turns;
 }
 
-const textsOf = (turns: readonly Turn[]): string[] => turns.map(({ choice }) => choice.join());
+const textsOf = (turns: readonly SweepTurn[]): string[] => turns.map(({ choice }) => choice.join());
 
 /** A search that needs the work that `costOf` gives. */
 const costing =
   (costOf: (choice: Choice) => number) =>
-  ({ choice, work }: Turn): Partial<Report> =>
+  ({ choice, work }: SweepTurn): Partial<TurnReport> =>
     costOf(choice) > work ? { ending: "cut", work } : { work: costOf(choice) };
 
 test("a sweep begins with the least bounds of a model, and with the defaults of a library", () => {
@@ -63,20 +66,21 @@ test("a sweep tries variants below and above the default", () => {
 
 test("a sweep retries a cut search with a longer slice, and favours the defaults until they end", () => {
   const frontier = new Frontier(modelSpace([NODES, axis("crash", "budget", [0, 1, 255])]));
-  const turns: Turn[] = [];
+  const turns: SweepTurn[] = [];
   while (!frontier.hasCompletedDefaults) {
     const turn = frontier.next()!;
     turns.push(turn);
     frontier.settle(turn, { ...COMPLETE, ...costing(([nodes, crash]) => 10 ** (nodes! + crash! - 1))(turn) });
   }
   const ofDefaults = turns.filter(({ choice }) => choice.join() === "2,1");
-  const workOf = (some: Turn[]): number => some.reduce((sum, { work }) => sum + work, 0);
+  const workOf = (some: SweepTurn[]): number => some.reduce((sum, { work }) => sum + work, 0);
   expect(ofDefaults.map(({ work }) => work)).toEqual([0.5, 2, 8, 32, 128]);
   expect(workOf(ofDefaults)).toBeGreaterThan(workOf(turns) / 2);
 });
 
 test("a sweep leaves out larger budgets of a choice that has failed, but not other sizes", () => {
-  const fails = ({ choice }: Turn): Partial<Report> => (choice.join() === "1,0" ? { ending: "failed" } : {});
+  const fails = ({ choice }: SweepTurn): Partial<TurnReport> =>
+    choice.join() === "1,0" ? { ending: "failed" } : {};
   const texts = textsOf(turnsOf(new Frontier(modelSpace([NODES, CRASH])), fails));
   expect(texts.filter((text) => text.startsWith("1,"))).toEqual(["1,0"]);
   expect(texts).toContain("3,2");

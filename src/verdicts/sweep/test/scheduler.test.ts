@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { Random } from "../../../base/random.ts";
-import { assignmentsOf, type Space } from "../axes.ts";
+import { assignmentsOf, type SweepSpace } from "../axes.ts";
 import { Scheduler } from "../scheduler.ts";
 import { Swarm } from "../swarm.ts";
-import type { Method, Turn } from "../turn.ts";
+import type { SearchMethod, SweepTurn } from "../turn.ts";
 import { axis, LIBRARY, modelSpace } from "./fixtures/spaces.ts";
 
 /** The turns of so much work, if each uses up its slice. */
-function turnsOf(space: Space, { seed = 1, work = 300, recalled = "" } = {}): Turn[] {
-  const [scheduler, turns] = [new Scheduler(space, seed), [] as Turn[]];
+function turnsOf(space: SweepSpace, { seed = 1, work = 300, recalled = "" } = {}): SweepTurn[] {
+  const [scheduler, turns] = [new Scheduler(space, seed), [] as SweepTurn[]];
   while (scheduler.spent < work) {
     const turn = scheduler.next()!;
     turns.push(turn);
@@ -17,10 +17,10 @@ function turnsOf(space: Space, { seed = 1, work = 300, recalled = "" } = {}): Tu
   return turns;
 }
 
-const workOf = (turns: readonly Turn[], method: Method): number =>
+const workOf = (turns: readonly SweepTurn[], method: SearchMethod): number =>
   turns.reduce((sum, turn) => sum + (turn.method === method ? turn.work : 0), 0);
 
-function valuesOf({ choice }: Turn): { readonly [name: string]: number } {
+function valuesOf({ choice }: SweepTurn): { readonly [name: string]: number } {
   const { bounds, faults } = assignmentsOf(LIBRARY.axes, choice);
   return { ...bounds, ...faults };
 }
@@ -62,7 +62,7 @@ test("a sweep tries each option alone at the default size, with all inputs and t
 test("nodes with a role get more work than any option alone", () => {
   const workWith = (name: string): number => {
     const others = [...LIBRARY.options, ...LIBRARY.roles].filter((axis) => axis.name !== name);
-    const isAlone = (turn: Turn) =>
+    const isAlone = (turn: SweepTurn) =>
       valuesOf(turn)[name] && others.every((axis) => !valuesOf(turn)[axis.name]);
     return workOf(turnsOf(LIBRARY).filter(isAlone), "novelty");
   };
@@ -132,7 +132,7 @@ test("every turn of a sweep keeps within the ranges of the bounds", () => {
   const axes = LIBRARY.axes.map((one) =>
     one.kind === "variant" ? one : { ...one, min: one.usual, max: one.usual + 1 },
   );
-  const isOutside = ({ choice }: Turn): boolean =>
+  const isOutside = ({ choice }: SweepTurn): boolean =>
     axes.some(({ min, max }, i) => choice[i]! < min || choice[i]! > max);
   expect(turnsOf({ ...LIBRARY, axes }, { work: 20 }).filter(isOutside)).toEqual([]);
 });

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
-import { initialStates, isSameState, type PlainStep, steps } from "../../../modelling/model/plain.ts";
-import { finish } from "../../../search/explore/paths/interruptible.ts";
+import { enabledSteps, initialStates, isSameState, type PlainStep } from "../../../modelling/model/plain.ts";
+import { runToCompletion } from "../../../search/explore/paths/interruptible.ts";
 import { theoremIn } from "../../../systems/language/test/fixtures/client-symmetry.ts";
 import { formedProgram, program, withLateRequest } from "../../../systems/language/test/fixtures/programs.ts";
 import { callRows, type SummarizedStep } from "../call-rows.ts";
@@ -18,7 +18,7 @@ function pathOf<Choice>(
   const first = initialStates(instance)[0]!;
   const taken: PlainStep[] = [];
   for (const choice of choices) {
-    const step = pick([...steps(instance, taken.at(-1)?.after ?? first)], choice);
+    const step = pick([...enabledSteps(instance, taken.at(-1)?.after ?? first)], choice);
     if (step === undefined) break;
     taken.push(step);
   }
@@ -36,7 +36,10 @@ function rowsAfterGathering(objectOfSecond: string, labels: readonly string[]): 
     enabled.find(({ label }) => label.text.includes(text)),
   );
   expect(path.steps).toHaveLength(labels.length);
-  const trace = describePath(instance, finish(gatherCalls(instance, path, instance.properties[0]![1])));
+  const trace = describePath(
+    instance,
+    runToCompletion(gatherCalls(instance, path, instance.properties[0]![1])),
+  );
   return callRows(trace.steps as readonly SummarizedStep[], { endsRow: () => false }).map(
     ({ first, last, cause }) => `${first}–${last} ${cause}`,
   );
@@ -82,11 +85,11 @@ test("a gathered random run is a run of the program, with the same length and th
     (text, numbers) => {
       const instance = instantiate(theoremIn(text));
       const path = pathOf(instance, numbers, (enabled, number) => enabled[number % enabled.length]);
-      const gathered = finish(gatherCalls(instance, path, instance.properties[0]![1]));
+      const gathered = runToCompletion(gatherCalls(instance, path, instance.properties[0]![1]));
       expect(gathered.steps).toHaveLength(path.steps.length);
       expect(gathered.steps.at(-1)?.after).toEqual(path.steps.at(-1)?.after);
       for (const [i, { label, after }] of gathered.steps.entries()) {
-        const enabled = [...steps(instance, gathered.steps[i - 1]?.after ?? path.first)];
+        const enabled = [...enabledSteps(instance, gathered.steps[i - 1]?.after ?? path.first)];
         expect(enabled.some((step) => step.label.text === label.text && isSameState(step.after, after))).toBe(
           true,
         );
@@ -108,7 +111,9 @@ test("the row of a late request says that it commits an earlier call too", () =>
   const { first, steps: taken } = pathOf(instance, labels, (enabled, text) =>
     enabled.find(({ label }) => text.test(label.text)),
   );
-  const arrivals = [...steps(instance, taken.at(-1)!.after)].filter(({ label }) => label.action === "arrive");
+  const arrivals = [...enabledSteps(instance, taken.at(-1)!.after)].filter(
+    ({ label }) => label.action === "arrive",
+  );
   const effects = arrivals.map(
     (arrival) => describePath(instance, { first, steps: [...taken, arrival] }).steps.at(-1)!.summary!.effects,
   );

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
 import { model } from "../../../modelling/model/model.ts";
-import { draftOf, Stage, steps } from "../../../modelling/model/plain.ts";
+import { enabledSteps, plainDraftOf, ReusableDraft } from "../../../modelling/model/plain.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { equal } from "../../../modelling/schema/equal.ts";
 import { range, record } from "../../../modelling/schema/schema.ts";
 import { explore } from "../../../search/explore/explore.ts";
-import { View } from "../../../search/explore/steps/view.ts";
+import { PackedView } from "../../../search/explore/steps/packed-view.ts";
 import { watchedDraft } from "../watched-draft.ts";
 
 const idle = { initial: () => undefined, explain: () => ({ why: "it moved" }), events: [], print: () => [] };
@@ -27,9 +27,9 @@ const state = instance.root.initial;
 type Counting = { readonly spent: { [fault: string]: number } };
 
 const DRAFTS: [string, (of: Instance) => unknown][] = [
-  ["packed", (of) => new View(of).draft],
-  ["plain", (of) => draftOf(of, { state: of.root.initial })],
-  ["strict", (of) => new Stage(of, {}).show(of.root.initial)],
+  ["packed", (of) => new PackedView(of).draft],
+  ["plain", (of) => plainDraftOf(of, { state: of.root.initial })],
+  ["strict", (of) => new ReusableDraft(of, {}).show(of.root.initial)],
   ["watched", (of) => watchedDraft(of, { state: of.root.initial }, {})],
 ];
 
@@ -57,7 +57,7 @@ test.each(DRAFTS)("A %s draft has the counts of faults, but not among its keys",
 
 test("A fault that changes no field leaves the state equal for properties, and is still counted", () => {
   expect(explore(instance, { maxBytes: 2 ** 22 })).toMatchObject({ states: 2, violations: [] });
-  expect([...steps(instance, state)].map(({ after }) => after)).toEqual([
+  expect([...enabledSteps(instance, state)].map(({ after }) => after)).toEqual([
     { purse: { spent: 0 }, spent: { crash: 1 } },
   ]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withOvertakings } from "../summarize-steps.ts";
+import { markOvertakenMessages } from "../summarize-steps.ts";
 import type { TraceStep } from "../trace.ts";
 
 const bare = { action: "", choice: {}, label: "", state: {}, view: null, changes: [], events: [] };
@@ -12,7 +12,7 @@ const receive = (n: number): TraceStep => ({
 
 test("only a message that a later one has overtaken says when it was sent", () => {
   const causes = (...steps: TraceStep[]) =>
-    withOvertakings(steps).flatMap(({ summary }) => summary?.cause ?? []);
+    markOvertakenMessages(steps).flatMap(({ summary }) => summary?.cause ?? []);
   expect(causes(send(1), send(2), receive(1), receive(2))).toEqual(["append from n1", "append from n1"]);
   expect(causes(send(1), send(2), receive(2), receive(1))).toEqual([
     "append from n1",

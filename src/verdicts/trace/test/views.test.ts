@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { model, type State } from "../../../modelling/model/model.ts";
-import { draftOf } from "../../../modelling/model/plain.ts";
+import { plainDraftOf } from "../../../modelling/model/plain.ts";
 import { type Refines, type Specification, viewIn } from "../../../modelling/model/property.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { equal } from "../../../modelling/schema/equal.ts";
 import { array, flag, list, node, range, record, set } from "../../../modelling/schema/schema.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { findSymmetry } from "../../../search/explore/reduce/interchangeable.ts";
-import { View } from "../../../search/explore/steps/view.ts";
+import { PackedView } from "../../../search/explore/steps/packed-view.ts";
 import { smrSpecification } from "../../../specifications/ado/smr.ts";
 import { matchesBranch } from "../../../specifications/refine/refines-ado.ts";
 import { replay } from "../replay.ts";
@@ -51,7 +51,7 @@ const viewed = <A>(view: (s: Draft) => A, parts: Partial<Specification<A>> = {})
 function firstViews(view: (s: Draft) => unknown): (() => unknown)[] {
   const instance = instantiate(viewed(view));
   const property = instance.properties[0]![1] as Refines<unknown, unknown>;
-  const drafts = [new View(instance).draft, draftOf(instance, { state: instance.root.initial })];
+  const drafts = [new PackedView(instance).draft, plainDraftOf(instance, { state: instance.root.initial })];
   return drafts.map((draft) => () => viewIn(property, draft));
 }
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { draftOf } from "../../../modelling/model/plain.ts";
+import { plainDraftOf } from "../../../modelling/model/plain.ts";
 import type { DraftOf } from "../../../modelling/schema/drafts/type.ts";
 import {
   array,
@@ -27,7 +27,7 @@ describe("a watched draft", () => {
     const property = fc.property(stateAndOperations, ([{ type }, operations]) => {
       const instance = { root: type } as unknown as Instance;
       const [plain, watched] = [{ state: type.initial }, { state: type.initial }];
-      const draft = draftOf(instance, plain);
+      const draft = plainDraftOf(instance, plain);
       const watching = watchedDraft(instance, watched, {});
       for (const operation of operations) {
         const { result, error } = { result: undefined, error: undefined, ...outcome(operation, watching) };

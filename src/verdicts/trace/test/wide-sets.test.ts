@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { instantiate, pack } from "../../../modelling/model/instance.ts";
+import { instantiate, packState } from "../../../modelling/model/instance.ts";
 import { model } from "../../../modelling/model/model.ts";
-import { initialStates, steps } from "../../../modelling/model/plain.ts";
+import { enabledSteps, initialStates } from "../../../modelling/model/plain.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { elementOf } from "../../../modelling/schema/received.ts";
 import { range, set } from "../../../modelling/schema/schema.ts";
@@ -32,10 +32,10 @@ const picking = model({
 test("A parameter ranges over a wide set in the order of the domain, in packed and plain states", () => {
   const instance = instantiate(picking);
   const [first] = initialStates(instance);
-  const packed = new EnabledSteps(instance).of(pack(instance, first!));
+  const packed = new EnabledSteps(instance).of(packState(instance, first!));
   const expected = [1, 5, 9].map((picked) => ({ all: [1, 5, 9], picked }));
   expect(packed.map(({ after }) => instance.root.load(after, instance.address))).toEqual(expected);
-  expect([...steps(instance, first!)].map(({ after }) => after)).toEqual(expected);
+  expect([...enabledSteps(instance, first!)].map(({ after }) => after)).toEqual(expected);
 });
 
 test("A trace replays without a difference if it lists a wide set in another order, as earlier versions did", () => {

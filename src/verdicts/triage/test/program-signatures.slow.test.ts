@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { folder } from "../../../app/cli/test/fixtures/command.ts";
 import { type CheckOptions, check } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { finish } from "../../../search/explore/paths/interruptible.ts";
+import { runToCompletion } from "../../../search/explore/paths/interruptible.ts";
 import { theoremIn } from "../../../systems/language/test/fixtures/client-symmetry.ts";
 import { isAmong, type Signature } from "../signature.ts";
 import { trailOf } from "../trail.ts";
@@ -86,7 +86,7 @@ describe("a race in one procedure of a program", () => {
       const states = [trace!.first, ...trace!.steps].map(({ state }) => state);
       const actions = trace!.steps.map(({ action }) => action);
       const triage = new Triage(instance, ["always"], []);
-      return finish(triage.addRun(trailOf(instance, states, actions), "always"))?.signature;
+      return runToCompletion(triage.addRun(trailOf(instance, states, actions), "always"))?.signature;
     });
     expect(signed).toEqual(signatures);
   });

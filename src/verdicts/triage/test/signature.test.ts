@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { testForAll } from "../../../test/fixtures/for-all.ts";
-import { exceptionIn, idOf, isAmong, propertyOfId, reasonIn } from "../signature.ts";
+import { exceptionIn, isAmong, propertyOfId, reasonIn, violationId } from "../signature.ts";
 
 test.for([
   ["n1 failed: Error: no entry 7 at log.ts:12", "n3 failed: Error: no entry 19 at log.ts:40"],
@@ -57,5 +57,5 @@ const anyText = fc.string({ unit: fc.constantFrom(...'[]{}()":;., \n-0xn1aé') }
 testForAll([anyText, anyText], { seed: 1 })("any text gives a signature of one line", (property, why) => {
   const signature = { property, ...reasonIn(why), exception: exceptionIn(why).exception };
   expect(`${signature.reason}${signature.exception}`).not.toContain("\n");
-  expect(propertyOfId(idOf(signature))).toBe(property);
+  expect(propertyOfId(violationId(signature))).toBe(property);
 });

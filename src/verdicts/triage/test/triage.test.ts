@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { check, model, range, system } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { explore } from "../../../search/explore/explore.ts";
-import { finish } from "../../../search/explore/paths/interruptible.ts";
+import { runToCompletion } from "../../../search/explore/paths/interruptible.ts";
 import { smallRaft } from "../../../systems/nodes/test/fixtures/small-raft.ts";
 import { judge } from "../../judge/judge.ts";
 import { exitCodeOf, type Run } from "../../judge/run.ts";
@@ -41,7 +41,7 @@ function sorted(
   const exploration = explore(instance, { pastViolations: true, maxBytes: 2 ** 28 });
   const circumstances = { target: "", repeat: "", workers: 1, seconds: 0 };
   const run = judge(instance, exploration, { ...circumstances, properties: instance.defaultProperties });
-  return finish(sortViolations({ instance, exploration }, run, { known: { signatures }, maxBytes }));
+  return runToCompletion(sortViolations({ instance, exploration }, run, { known: { signatures }, maxBytes }));
 }
 
 describe("the violations of a model", () => {

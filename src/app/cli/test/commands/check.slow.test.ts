@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { Document } from "../../../../verdicts/judge/document.ts";
+import type { ResultsDocument } from "../../../../verdicts/judge/document.ts";
 import {
   counting,
   expectRefused,
@@ -12,7 +12,7 @@ import {
   telling,
 } from "../fixtures/command.ts";
 
-const answerOf = (stdout: string): Document => JSON.parse(stdout) as Document;
+const answerOf = (stdout: string): ResultsDocument => JSON.parse(stdout) as ResultsDocument;
 
 describe.concurrent("muchado check", () => {
   test("checks a watched file again when it is saved, and tells what is wrong with it meanwhile", async () => {
@@ -75,7 +75,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
     const words = ["paxos", "--reduce", "symmetry,order", "--workers", "2", "--json"];
     const { exitCode, stdout } = await muchado(["check", ...words], { cwd: folder({}) });
     expect(exitCode).toBe(0);
-    const [run] = (JSON.parse(stdout) as Document).runs;
+    const [run] = (JSON.parse(stdout) as ResultsDocument).runs;
     expect(run).toMatchObject({ verdict: "holds", reductions: ["symmetry", "order"], states: 275 });
   });
 
@@ -139,7 +139,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
   test("does one run after another where there is not memory enough for two", async () => {
     const words = ["check", "two-phase-commit", "ado", "--max-memory", "1M", "--workers", "2", "--json"];
     const { exitCode, stdout } = await muchado(words, { cwd: folder({}) });
-    const { runs } = JSON.parse(stdout) as Document;
+    const { runs } = JSON.parse(stdout) as ResultsDocument;
     expect(runs.map(({ verdict, workers }) => [verdict, workers])).toEqual([
       ["holds", 2],
       ["holds", 2],

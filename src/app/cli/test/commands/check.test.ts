@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { Document } from "../../../../verdicts/judge/document.ts";
+import type { ResultsDocument } from "../../../../verdicts/judge/document.ts";
 import { decodeTrace } from "../../../../verdicts/trace/trace-bytes.ts";
 import { counting, folder, muchado, telling } from "../fixtures/command.ts";
 
-const answerOf = (stdout: string): Document => JSON.parse(stdout) as Document;
+const answerOf = (stdout: string): ResultsDocument => JSON.parse(stdout) as ResultsDocument;
 
 describe.concurrent("muchado check", () => {
   test("exits with 0 and says within which bounds a model holds", async () => {

@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { schemaErrors } from "../../../../reports/test/fixtures/schemas.ts";
-import type { Document } from "../../../../verdicts/judge/document.ts";
+import type { ResultsDocument } from "../../../../verdicts/judge/document.ts";
 import { counting, expectRefused, folder, interruptAt, muchado, PATIENCE } from "../fixtures/command.ts";
 import { keptIn } from "../fixtures/kept.ts";
 
-function documentOf(stdout: string): Document {
-  const document = JSON.parse(stdout) as Document;
+function documentOf(stdout: string): ResultsDocument {
+  const document = JSON.parse(stdout) as ResultsDocument;
   expect(schemaErrors("check", document)).toBeNull();
   return document;
 }

@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { type Command, type CommandInfo, commands } from "../../options/flags.ts";
-import { helpAsked, helpText } from "../../options/help.ts";
+import type { CommandDeclaration } from "../../options/command-declaration.ts";
+import { type Command, commands } from "../../options/flags.ts";
+import { helpText, requestedHelp } from "../../options/help.ts";
 
 describe("the help", () => {
-  test.each<[string, ReturnType<typeof helpAsked>]>([
+  test.each<[string, ReturnType<typeof requestedHelp>]>([
     ["--help", "all"],
     ["-h", "all"],
     ["help", "all"],
@@ -16,10 +17,10 @@ describe("the help", () => {
     ["check a -- --help", undefined],
     ["", undefined],
   ])("is asked for by %j: %s", (words, asked) => {
-    expect(helpAsked(words.split(" ").filter((word) => word !== ""))).toBe(asked);
+    expect(requestedHelp(words.split(" ").filter((word) => word !== ""))).toBe(asked);
   });
 
-  test.each(Object.entries<CommandInfo>(commands))(
+  test.each(Object.entries<CommandDeclaration>(commands))(
     "describes %s, however narrow the terminal",
     (name, { options }) => {
       expect(helpText("all", 100)).toContain(`\n  ${name} `);

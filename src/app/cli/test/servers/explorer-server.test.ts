@@ -4,7 +4,7 @@ import { instantiate } from "../../../../modelling/model/instance.ts";
 import { Explorer } from "../../../../reports/page/explorer.ts";
 import { documentsOf, pinging } from "../../../../verdicts/trace/test/fixtures/documents.ts";
 import { encodeTrace } from "../../../../verdicts/trace/trace-bytes.ts";
-import { type ExplorerServer, isFromHere, serveExplorer } from "../../servers/explorer-server.ts";
+import { type ExplorerServer, isSameOrigin, serveExplorer } from "../../servers/explorer-server.ts";
 
 const origin = { tool: { name: "muchado", version: "0" }, target: "pinging", repeat: "" };
 let server: ExplorerServer;
@@ -79,7 +79,7 @@ describe("the explorer's server", () => {
 
   test("accepts a Host header without a port only on port 80", () => {
     const asked = { url: "/moves", headers: { host: "localhost", origin: "http://localhost" } };
-    expect([80, 8080].map((port) => isFromHere(asked, port))).toEqual([true, false]);
+    expect([80, 8080].map((port) => isSameOrigin(asked, port))).toEqual([true, false]);
   });
 
   test("lets its own page in under both names of this machine", async () => {

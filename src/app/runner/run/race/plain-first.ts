@@ -15,7 +15,7 @@ import type { Resources } from "../run-context.ts";
 /** The processor time that the plain search has alone. Preparing the reductions of a small protocol takes about as long. */
 export const HEAD_START_SECONDS = 5;
 /** A plain search that gives way still works in one of so many time slices, since it may be nearer to a violation. */
-export const SLICES_A_TURN = 10;
+export const SLICES_PER_TURN = 10;
 
 export interface RaceOptions {
   searchPlainly(resources: Resources): Promise<Run>;
@@ -31,7 +31,7 @@ export interface RaceOptions {
 }
 
 /** The result of the search that ends first, unless that has run out of states or memory. Both have ended when it resolves. */
-export function plainFirst(options: RaceOptions): Promise<Run> {
+export function raceSearches(options: RaceOptions): Promise<Run> {
   return new Race(options).run();
 }
 
@@ -93,7 +93,7 @@ class Race {
 
   async #searchPlainly(): Promise<Run> {
     const own = this.#resourcesOf(this.#plain);
-    const isHeld = (): boolean => this.#givesWay && ++this.#slices % SLICES_A_TURN !== 0;
+    const isHeld = (): boolean => this.#givesWay && ++this.#slices % SLICES_PER_TURN !== 0;
     const run = await this.#options.searchPlainly({ ...own, isHeld });
     this.#finish(this.#plain, run);
     const goesOn = this.#winner === undefined && !this.#options.resources.signal.aborted;

@@ -2,13 +2,13 @@
 
 import { guarded } from "../../../../modelling/model/audit/audit.ts";
 import { buildModel } from "../../../../search/explore/threads/model-task.ts";
-import { payingReducers } from "../../plan/paying-reductions.ts";
+import { worthwhileReducers } from "../../plan/paying-reductions.ts";
 import { serveTask } from "../../process/task-thread.ts";
 import type { PreparationReply, PreparationTask } from "./reduced-plan.ts";
 
 void serveTask(async function* (task: PreparationTask): AsyncGenerator<PreparationReply> {
   const instance = await buildModel(task);
   yield { kind: "loaded" };
-  const reducers = guarded(() => payingReducers(instance, task.properties));
+  const reducers = guarded(() => worthwhileReducers(instance, task.properties));
   yield { kind: "prepared", reducers, accessPatterns: instance.accessPatterns };
 });

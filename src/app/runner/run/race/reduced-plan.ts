@@ -3,11 +3,11 @@
 import { type Instance, instantiate } from "../../../../modelling/model/instance.ts";
 import { type ModelTask, modelTask } from "../../../../search/explore/threads/model-task.ts";
 import { reductionsOf } from "../../../../verdicts/judge/reductions.ts";
-import type { Plan } from "../../plan/plan-model.ts";
+import type { RunPlan } from "../../plan/plan-model.ts";
 import type { Reducers } from "../../plan/reductions.ts";
 import { runTask } from "../../process/task-thread.ts";
 
-export interface PreparationTask extends ModelTask, Pick<Plan, "properties"> {}
+export interface PreparationTask extends ModelTask, Pick<RunPlan, "properties"> {}
 
 export type PreparationReply =
   | { readonly kind: "loaded" }
@@ -19,7 +19,7 @@ const WORKER = new URL("./preparation-worker.js", import.meta.url);
  * `plan` with the reductions that pay; `undefined` if there are none, or if `signal` ends the preparation.
  * @throws Error if the model's code ends the thread, or never returns
  */
-export async function reducedPlan(plan: Plan, signal: AbortSignal): Promise<Plan | undefined> {
+export async function reducedPlan(plan: RunPlan, signal: AbortSignal): Promise<RunPlan | undefined> {
   const { model, bounds, budgets } = plan.instance;
   // A search notes in its instance what it learns, so two searches cannot share one.
   const instance = instantiate(model, bounds, budgets);

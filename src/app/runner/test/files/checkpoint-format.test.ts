@@ -5,10 +5,10 @@ import { describe, expect, test } from "vitest";
 import type { Snapshot } from "../../../../search/explore/checkpoints/snapshot.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { folder } from "../../../cli/test/fixtures/command.ts";
-import { CheckpointReader, type Identity, writeCheckpoint } from "../../files/checkpoint-format.ts";
+import { CheckpointReader, type SearchIdentity, writeCheckpoint } from "../../files/checkpoint-format.ts";
 import { UsageError } from "../../process/usage-error.ts";
 
-const identity: Identity = {
+const identity: SearchIdentity = {
   version: "1.2.3",
   model: "made up",
   code: "c0de",

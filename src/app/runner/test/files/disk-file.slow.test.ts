@@ -2,7 +2,7 @@ import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { isLong } from "../../../../test/fixtures/tiers.ts";
-import type { Document } from "../../../../verdicts/judge/document.ts";
+import type { ResultsDocument } from "../../../../verdicts/judge/document.ts";
 import {
   counting,
   expectRefused,
@@ -29,7 +29,8 @@ describe("check --disk", () => {
   const check = ["check", "model.ts", "--quiet"];
   const onDisk = [...check, "--disk", "states", "--max-memory", "1M", "--checkpoint", "here"];
   const answerOf = ({ stdout }: Outcome): object => {
-    const { verdict, states, transitions, depth, properties } = (JSON.parse(stdout) as Document).runs[0]!;
+    const { verdict, states, transitions, depth, properties } = (JSON.parse(stdout) as ResultsDocument)
+      .runs[0]!;
     return { verdict, states, transitions, depth, properties };
   };
   let inMemory: object;

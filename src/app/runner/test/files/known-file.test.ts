@@ -5,14 +5,14 @@ import { Worker } from "node:worker_threads";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { KnownViolation } from "../../../../verdicts/gate/known-violations.ts";
-import { idOf } from "../../../../verdicts/triage/signature.ts";
+import { violationId } from "../../../../verdicts/triage/signature.ts";
 import { project } from "../../../cli/test/fixtures/command.ts";
 import { KnownFile } from "../../files/known-file.ts";
 import { UsageError } from "../../process/usage-error.ts";
 
 function entryOf(action: string, target = "paxos"): KnownViolation {
   const signature = { property: "safe", needs: [action] };
-  return { target, id: idOf(signature), signature, why: "", bounds: {}, faults: {} };
+  return { target, id: violationId(signature), signature, why: "", bounds: {}, faults: {} };
 }
 
 const [a, b, c] = [entryOf("a"), entryOf("b"), entryOf("c")];

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { painter } from "../../../../reports/text/paint.ts";
 import { parseHistory } from "../../../../specifications/history/formats/history-file.ts";
-import { type Comparison, judgeOf } from "../../histories/history-judge.ts";
+import { type ConsistencyCriterion, judgeOf } from "../../histories/history-judge.ts";
 
 /** The report on a history, in one line. */
 async function reportOn(
-  comparison: Comparison,
+  comparison: ConsistencyCriterion,
   lines: readonly string[],
   maxConfigurations = 5000,
 ): Promise<string> {
@@ -23,12 +23,12 @@ async function reportOn(
   return judged.print(about, { width: 80, paint: painter(false) }).replace(/\s+/g, " ");
 }
 
-const builtIn = (name: string): Comparison => ({
+const builtIn = (name: string): ConsistencyCriterion => ({
   kind: "object",
   name,
   specification: { kind: "built-in", name },
 });
-const strict: Comparison = { kind: "isolation", level: "strict-serializable" };
+const strict: ConsistencyCriterion = { kind: "isolation", level: "strict-serializable" };
 const call = (f: string, value: string, end: string): string =>
   `{:process 0 :type :invoke :f :${f} :value ${value}}\n{:process 0 :type :${end} :value ${value}}`;
 const appendOnly = [call("txn", "[[:append 1 0]]", "ok"), call("txn", "[[:append 1 1] [:r 1 nil]]", "fail")];
@@ -77,7 +77,7 @@ const text = `ADO Store {
   method create(k : int) { this.revision := this.revision + 1; this.at[k] := this.revision; return this.revision; }
   method list() { return this.at; }
 }`;
-const store: Comparison = {
+const store: ConsistencyCriterion = {
   kind: "object",
   name: "store.ado",
   specification: { kind: "program", file: "store.ado", text, imported: new Map(), ado: undefined },

@@ -4,7 +4,7 @@ import { instantiate } from "../../../../modelling/model/instance.ts";
 import { loadModel } from "../../../../modelling/model/load.ts";
 import { theoremsOf } from "../../../../systems/language/load.ts";
 import type { Certificate } from "../../../../verdicts/gate/certificate.ts";
-import type { Identity } from "../../files/checkpoint-format.ts";
+import type { SearchIdentity } from "../../files/checkpoint-format.ts";
 import { recognizeFormat4 } from "../../old-formats/checkpoint-4.ts";
 import { oldFormatsOf } from "../../old-formats/old-formats.ts";
 import type { PlannedRun } from "../../plan/plan.ts";
@@ -25,7 +25,7 @@ test("stored files with a host's former digest are of the model, and those with 
   const stored = [await digestWith("former"), await digestWith("other")];
   const compute = vi.fn(() => ["former"]);
   offerFormerDigests("today", compute);
-  const now = { code: await digestWith("today"), version: "0.2.0" } as Identity;
+  const now = { code: await digestWith("today"), version: "0.2.0" } as SearchIdentity;
   const plan = { origin, instance } as PlannedRun;
   await recognizeFormat4(plan, now, now);
   expect(compute).not.toHaveBeenCalled();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { addressOf } from "../../queue/address.ts";
+import { parseQueueAddress } from "../../queue/address.ts";
 
 test.each([
   ["redis://:se%same@host", "write %25 for %"],
@@ -12,12 +12,14 @@ test.each([
   ["user:sesame@host:6379", "it takes the address"],
   ["http://:se/same@host", "it takes the address"],
 ])("the queue address %s is refused, and no part of its password is shown", (text, words) => {
-  expect(() => addressOf("--queue", text)).toThrow(words);
-  expect(() => addressOf("--queue", text)).not.toThrow(/same|:12/);
+  expect(() => parseQueueAddress("--queue", text)).toThrow(words);
+  expect(() => parseQueueAddress("--queue", text)).not.toThrow(/same|:12/);
 });
 
 test("the name of a server has its database and its prefix, and no password", () => {
-  expect(addressOf("--queue", "rediss://me:se@sa%25me@host:1/2?keyPrefix=a&password=same")).toMatchObject({
+  expect(
+    parseQueueAddress("--queue", "rediss://me:se@sa%25me@host:1/2?keyPrefix=a&password=same"),
+  ).toMatchObject({
     name: "rediss://host:1/2?keyPrefix=a",
     database: 2,
     prefix: "amuchado",

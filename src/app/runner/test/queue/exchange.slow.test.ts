@@ -1,6 +1,6 @@
 import { Redis } from "ioredis";
 import { expect, test } from "vitest";
-import { Exchange } from "../../queue/exchange.ts";
+import { RedisExchange } from "../../queue/exchange.ts";
 import { describeWithRedis, startRedis } from "../fixtures/redis.ts";
 
 describeWithRedis("an exchange", () => {
@@ -10,7 +10,7 @@ describeWithRedis("an exchange", () => {
       prefix: "muchado",
       connectOnce: () => new Redis(redis.url, { retryStrategy: () => null }),
     };
-    const [leading, joining] = [new Exchange(server, "0", 1), new Exchange(server, "0", 1)];
+    const [leading, joining] = [new RedisExchange(server, "0", 1), new RedisExchange(server, "0", 1)];
     const coordinator = await leading.coordinate();
     const { link } = (await joining.claimPartition())!;
     // These are more than an inbox takes before its senders wait.

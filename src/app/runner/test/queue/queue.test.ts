@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { loadCatalog } from "../../../../../models/catalog.ts";
-import { noAccessPatterns } from "../../../../modelling/schema/drafts/replaced.ts";
+import { noAccessPatterns } from "../../../../modelling/schema/drafts/replaced-parts.ts";
 import { counting, expectRefused, folder } from "../../../cli/test/fixtures/command.ts";
-import { readTool } from "../../process/tool.ts";
-import { type Announcement, planAnnounced, readAnnouncement } from "../../queue/announcement.ts";
+import { readToolVersion } from "../../process/tool-version.ts";
+import { type Announcement, planAnnouncedRun, readAnnouncement } from "../../queue/announcement.ts";
 import { stranger } from "../fixtures/stranger.ts";
 
 const cwd = folder({ "model.ts": counting() });
@@ -29,7 +29,7 @@ describe.concurrent("a queue", () => {
 describe("a worker", () => {
   const announcement: Announcement = {
     id: "0-1",
-    version: readTool().version,
+    version: readToolVersion().version,
     target: "two-phase-commit",
     digest: "that of another model",
     bounds: {},
@@ -54,7 +54,7 @@ describe("a worker", () => {
     ["a file anywhere", { target: "/model.ts" }, /outside of the worker's folder/],
     ["an installed package", { target: "node_modules/vitest/index.js" }, /outside of the worker's folder/],
   ])("refuses a simulation with %s", async (_, change, message) => {
-    await expect(planAnnounced({ ...announcement, ...change }, loadCatalog)).rejects.toThrow(message);
+    await expect(planAnnouncedRun({ ...announcement, ...change }, loadCatalog)).rejects.toThrow(message);
   });
 
   test("ignores a message that is not an announcement", () => {

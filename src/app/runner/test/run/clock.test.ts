@@ -1,12 +1,12 @@
 import { getEventListeners } from "node:events";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { startTraceClock, withGrace } from "../../run/clock.ts";
+import { delayAbort, startTraceClock } from "../../run/clock.ts";
 
 test("a signal has one listener, however many runs wait for it with a grace period", () => {
   vi.useFakeTimers({ toFake: ["setTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
   const controller = new AbortController();
-  const signals = Array.from({ length: 20 }, () => withGrace(controller.signal));
+  const signals = Array.from({ length: 20 }, () => delayAbort(controller.signal));
   expect(getEventListeners(controller.signal, "abort")).toHaveLength(1);
 
   controller.abort("time");

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { Progress } from "../../../../search/explore/explore.ts";
 import type { Run } from "../../../../verdicts/judge/run.ts";
 import { NO_PROGRESS } from "../../run/progress.ts";
-import { HEAD_START_SECONDS, plainFirst, SLICES_A_TURN } from "../../run/race/plain-first.ts";
+import { HEAD_START_SECONDS, raceSearches, SLICES_PER_TURN } from "../../run/race/plain-first.ts";
 import { type Resources, wholeMachine } from "../../run/run-context.ts";
 
 const MAX_BYTES = 100;
@@ -65,7 +65,7 @@ function startRace() {
   const clock = { seconds: 0 };
   const ending = new AbortController();
   const shownDepths: number[] = [];
-  const result = plainFirst({
+  const result = raceSearches({
     searchPlainly: (resources) => plain.start(resources) as Promise<Run>,
     searchReduced: reduced.start,
     resources: wholeMachine(ending.signal, NO_PROGRESS.begin("")),
@@ -75,7 +75,7 @@ function startRace() {
   });
   /** In how many time slices of a turn the plain search works. */
   const plainSlices = (): number =>
-    Array.from({ length: SLICES_A_TURN }).filter(() => !plain.resources.isHeld!()).length;
+    Array.from({ length: SLICES_PER_TURN }).filter(() => !plain.resources.isHeld!()).length;
   return { plain, reduced, clock, ending, shownDepths, result, plainSlices };
 }
 
@@ -92,7 +92,7 @@ describe("in the race of a plain and a reduced search, the time", () => {
     const { plain, reduced, clock, result, plainSlices } = startRace();
     clock.seconds = HEAD_START_SECONDS - 0.1;
     await plain.reach(5);
-    expect(plainSlices()).toBe(SLICES_A_TURN);
+    expect(plainSlices()).toBe(SLICES_PER_TURN);
     await plain.end();
     expect(await result).toMatchObject({
       target: "plain",
@@ -112,21 +112,21 @@ describe("in the race of a plain and a reduced search, the time", () => {
       1,
       1,
       false,
-      SLICES_A_TURN,
+      SLICES_PER_TURN,
     ]);
   });
 
   test("goes to the reduced search while it is deeper, as does the progress line", async () => {
     const { plain, reduced, plainSlices, shownDepths } = await evenRace();
     await reduced.reach(10);
-    expect(plainSlices()).toBe(SLICES_A_TURN);
+    expect(plainSlices()).toBe(SLICES_PER_TURN);
     await reduced.reach(11);
     await plain.reach(10);
     expect(plainSlices()).toBe(1);
     // It has begun again with other rules.
     await reduced.reach(2);
     await plain.reach(12);
-    expect(plainSlices()).toBe(SLICES_A_TURN);
+    expect(plainSlices()).toBe(SLICES_PER_TURN);
     expect(shownDepths).toEqual([10, 11, 12]);
   });
 
@@ -135,7 +135,7 @@ describe("in the race of a plain and a reduced search, the time", () => {
     clock.seconds = HEAD_START_SECONDS;
     await plain.reach(5);
     await reduced.findNoReduction();
-    expect(plainSlices()).toBe(SLICES_A_TURN);
+    expect(plainSlices()).toBe(SLICES_PER_TURN);
     await plain.end();
     expect((await result).reductionAdvice).toBe("not reduced: no reduction suits this run");
   });
@@ -166,7 +166,7 @@ describe("the result of the race of a plain and a reduced search", () => {
       const late = await evenRace();
       await late.reduced.reach(11);
       await late.reduced.end({ verdict: "inconclusive", limit });
-      expect(late.plainSlices()).toBe(SLICES_A_TURN);
+      expect(late.plainSlices()).toBe(SLICES_PER_TURN);
       await late.plain.end();
       expect(await late.result).toMatchObject({ target: "plain", verdict: "holds" });
     },

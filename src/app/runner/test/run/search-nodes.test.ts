@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { BlackBox } from "../../../../modelling/model/black-box.ts";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { explore } from "../../../../search/explore/explore.ts";
-import { finish, type Interruptible } from "../../../../search/explore/paths/interruptible.ts";
+import { type Interruptible, runToCompletion } from "../../../../search/explore/paths/interruptible.ts";
 import { counters } from "../../../../search/explore/test/fixtures/counters.ts";
 import { judge } from "../../../../verdicts/judge/judge.ts";
 import { NO_PROGRESS } from "../../run/progress.ts";
@@ -14,7 +14,7 @@ test("A repeated search that a limit stops says how far the first one came", asy
   const context = {
     plan: { instance },
     resources: { line: NO_PROGRESS.begin("") },
-    finish: async (work: Interruptible<unknown>) => finish(work),
+    finish: async (work: Interruptible<unknown>) => runToCompletion(work),
   };
   const refuting = {
     *verify(): Interruptible<boolean> {

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import type { Mistake } from "../../../../systems/nodes/test/fixtures/small-raft.ts";
-import type { Method } from "../../../../verdicts/sweep/turn.ts";
+import type { SearchMethod } from "../../../../verdicts/sweep/turn.ts";
 import scout from "../../sweep/scout-worker.ts";
 
 const module = new URL("../../../../search/explore/test/fixtures/crowd.js", import.meta.url).href;
 
-const scouted = (bounds: { counters: number; bad?: number }, method: Method, work = 600) =>
+const scouted = (bounds: { counters: number; bad?: number }, method: SearchMethod, work = 600) =>
   scout({
     reference: { module, export: "default" },
     bounds,

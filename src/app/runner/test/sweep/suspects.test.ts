@@ -6,14 +6,14 @@ import { blankRun } from "../../../../verdicts/judge/blank-run.ts";
 import { lacksAnswer } from "../../../../verdicts/judge/run.ts";
 import type { Violation } from "../../../../verdicts/judge/violations.ts";
 import type { Axis, Choice } from "../../../../verdicts/sweep/axes.ts";
-import { leastPlaceOf, Narrowing } from "../../sweep/narrowing.ts";
-import { searchNovel } from "../../sweep/novelty-scout.ts";
-import { Slice } from "../../sweep/slice.ts";
+import { leastBoundsOf, SuspectNarrower } from "../../sweep/narrowing.ts";
+import { runNoveltySearch } from "../../sweep/novelty-scout.ts";
+import { WorkSlice } from "../../sweep/slice.ts";
 
 const UNLIMITED = {
   cheap: [],
   costly: [],
-  slice: new Slice({ method: "novelty", work: Infinity }),
+  slice: new WorkSlice({ method: "novelty", work: Infinity }),
   maxBytes: Infinity,
 };
 const BLANK = blankRun(instantiate(smallRaft()), {
@@ -33,7 +33,7 @@ test.for(["cheap", "costly"])("a novelty search suspects the state in which a %s
       }),
     }),
   });
-  const result = searchNovel(instantiate(model), { ...UNLIMITED, [cost]: ["throws"] });
+  const result = runNoveltySearch(instantiate(model), { ...UNLIMITED, [cost]: ["throws"] });
   expect(result).toEqual({ ending: "suspect", state: expect.any(Int32Array) });
 });
 
@@ -42,14 +42,14 @@ test("the triage of a violation may overrun a time slice, and its work counts", 
     for (let piece = 0; piece < 100; piece++) yield;
     return "sorted";
   }
-  const slice = () => new Slice({ method: "novelty", work: 0.01 });
+  const slice = () => new WorkSlice({ method: "novelty", work: 0.01 });
   expect(slice().finish(sorting())).toBeUndefined();
   const overrun = slice();
   expect([overrun.overrun(sorting()), overrun.work]).toEqual(["sorted", expect.closeTo(0.1)]);
 });
 
 test("a novelty search keeps to its memory limit", () => {
-  expect(searchNovel(instantiate(smallRaft()), { ...UNLIMITED, maxBytes: 10_000 })!.ending).toBe("cut");
+  expect(runNoveltySearch(instantiate(smallRaft()), { ...UNLIMITED, maxBytes: 10_000 })!.ending).toBe("cut");
 });
 
 test("budgets fall to what a run has used, even if it needs a feature whose timer never fires", async () => {
@@ -59,7 +59,7 @@ test("budgets fall to what a run has used, even if it needs a feature whose time
     { name: "transfer", kind: "feature", isFault: false, min: 0, max: 9, usual: 0 },
   ];
   const isViolated = ([election, lease]: Choice): boolean => election! > 0 && lease! > 0;
-  const narrowing = new Narrowing(axes, async ({ choice }) =>
+  const narrowing = new SuspectNarrower(axes, async ({ choice }) =>
     isViolated(choice) ? { ending: "suspect", work: 0 } : undefined,
   );
   const used = { election: 1, lease: 0, transfer: 0 };
@@ -80,7 +80,7 @@ test("an accepted violation gets the budgets that its trace has used, and keeps 
     faults: { crash: 4 },
     trace,
   } as unknown as Violation;
-  expect(leastPlaceOf(axes, violation)).toEqual({ bounds: { election: 2, lease: 1 }, faults: { crash: 1 } });
+  expect(leastBoundsOf(axes, violation)).toEqual({ bounds: { election: 2, lease: 1 }, faults: { crash: 1 } });
 });
 
 test("a sweep without a row tells a lack of time from vacuous choices", () => {

@@ -7,7 +7,7 @@ import revisions from "../../../../../models/revisions.json" with { type: "json"
 import { NAMED_MODELS_FOLDER, specifierOf } from "../../../../modelling/model/bundling/bundled-models.ts";
 import { folder, project } from "../../../cli/test/fixtures/command.ts";
 import { openModule } from "../../targets/model-file.ts";
-import { codeOf } from "../../targets/module-code.ts";
+import { readModuleCode } from "../../targets/module-code.ts";
 
 const names = readdirSync(NAMED_MODELS_FOLDER).flatMap((file) =>
   file.endsWith(".js") ? basename(file, ".js") : [],
@@ -18,7 +18,7 @@ test("A model file imports each bundled protocol by its name, and its digest has
   const lines = names.map((name, i) => `export { default as m${i} } from "muchado/models/${name}";`);
   const found = await openModule(join(folder({ "all.ts": lines.join("\n") }), "all.ts"));
   expect(found.map(({ model }) => model.name).sort()).toEqual(names.toSorted());
-  const { externals } = await codeOf(found[0]!.origin.module);
+  const { externals } = await readModuleCode(found[0]!.origin.module);
   expect(externals).toContain(`muchado/models/raft@${revisions.raft.revision}`);
 });
 

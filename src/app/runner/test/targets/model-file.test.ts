@@ -6,7 +6,7 @@ import { instantiate } from "../../../../modelling/model/instance.ts";
 import { loadModel } from "../../../../modelling/model/load.ts";
 import { folder } from "../../../cli/test/fixtures/command.ts";
 import { openModule } from "../../targets/model-file.ts";
-import { codeOf } from "../../targets/module-code.ts";
+import { readModuleCode } from "../../targets/module-code.ts";
 
 /** A model file and what it imports, in a folder of their own. */
 function place(files: { readonly [name: string]: string }): string {
@@ -63,7 +63,7 @@ import "./plugin.js";
 export default { ...${lamp}, ...options };`,
   });
   expect((await openModule(path))[0]!.model.name).toBe("plugged");
-  const { files } = await codeOf(pathToFileURL(path).href);
+  const { files } = await readModuleCode(pathToFileURL(path).href);
   expect([...files.keys()]).toContainEqual(expect.stringMatching(/plugin\.js$/));
 });
 

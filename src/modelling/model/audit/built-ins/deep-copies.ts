@@ -5,7 +5,7 @@
 
 import { elementsOf } from "../../../schema/drafts/collection.ts";
 import { isHashConsed } from "../../../schema/plain/hash-consing.ts";
-import { type AnyFunction, loadedModule, type Patch, watch } from "./patch.ts";
+import { type AnyFunction, guardSwitch, loadedModule, type Patch } from "./patch.ts";
 
 /** `value`, with the parts of a state in it as plain objects and arrays. */
 function plain(value: unknown, opensCollections: boolean, seen = new Map<object, unknown>()): unknown {
@@ -25,20 +25,20 @@ function plain(value: unknown, opensCollections: boolean, seen = new Map<object,
 
 const comparingPlainly = (compare: AnyFunction): AnyFunction =>
   function (a: unknown, b: unknown, ...others: unknown[]) {
-    const pair = watch.isOn ? [plain(a, true), plain(b, true)] : [a, b];
+    const pair = guardSwitch.isOn ? [plain(a, true), plain(b, true)] : [a, b];
     return compare.call(this, ...pair, ...others);
   };
 
-export const cloning = (): Patch[] => [
+export const clonePatches = (): Patch[] => [
   [
     globalThis,
     "structuredClone",
     // A collection refuses to be cloned, with a message of its own.
-    (clone) => (value, options) => clone(watch.isOn ? plain(value, false) : value, options),
+    (clone) => (value, options) => clone(guardSwitch.isOn ? plain(value, false) : value, options),
   ],
 ];
 
-export function deepComparisons(): Patch[] {
+export function deepEqualPatches(): Patch[] {
   const assert = loadedModule("assert") as typeof import("node:assert") | undefined;
   const strict = ["deepStrictEqual", "notDeepStrictEqual"];
   const of = (owner: object | undefined, names: readonly string[]): Patch[] =>

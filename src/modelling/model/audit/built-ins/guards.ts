@@ -4,16 +4,16 @@
  */
 
 import { alarm } from "../../../schema/drafts/alarm.ts";
-import { cloning, deepComparisons } from "./deep-copies.ts";
+import { clonePatches, deepEqualPatches } from "./deep-copies.ts";
 import {
-  impureExports,
-  impureGlobals,
-  keptByLibraries,
+  impureExportPatches,
+  impureGlobalPatches,
+  libraryCapturedPatches,
   notePromises,
   refuseGlobalCrypto,
 } from "./impure-calls.ts";
-import { lostResults } from "./lost-results.ts";
-import { applyPatches, watch } from "./patch.ts";
+import { lostResultPatches } from "./lost-results.ts";
+import { applyPatches, guardSwitch } from "./patch.ts";
 
 let isGuarded = false;
 
@@ -22,7 +22,7 @@ let isGuarded = false;
  * of `node:vm` skips `finally` blocks, so it belongs inside of `code`.
  */
 export function guarded<T>(code: () => T): T {
-  const before = { isGuarded, isOn: watch.isOn, isMuted: alarm.isMuted };
+  const before = { isGuarded, isOn: guardSwitch.isOn, isMuted: alarm.isMuted };
   const undoings = isGuarded ? [] : installGuards();
   isGuarded = true;
   try {
@@ -30,29 +30,35 @@ export function guarded<T>(code: () => T): T {
   } finally {
     for (const undo of undoings) undo();
     isGuarded = before.isGuarded;
-    watch.isOn = before.isOn;
+    guardSwitch.isOn = before.isOn;
     alarm.isMuted = before.isMuted;
   }
 }
 
 /** @returns the functions that remove them */
 function installGuards(): (() => void)[] {
-  const patches = [impureGlobals, impureExports, lostResults, cloning, deepComparisons].flatMap((of) => of());
+  const patches = [
+    impureGlobalPatches,
+    impureExportPatches,
+    lostResultPatches,
+    clonePatches,
+    deepEqualPatches,
+  ].flatMap((of) => of());
   return [applyPatches(patches, true), refuseGlobalCrypto(), notePromises()];
 }
 
 /** Runs code that calls the model.  @throws what the model threw, or the error that it swallowed */
 export function watching<T>(code: () => T): T {
   if (!isGuarded) return guarded(() => watching(code));
-  const [wasOn, earlier] = [watch.isOn, alarm.error];
-  watch.isOn = true;
+  const [wasOn, earlier] = [guardSwitch.isOn, alarm.error];
+  guardSwitch.isOn = true;
   alarm.error = undefined;
   try {
     const answer = code();
     if (alarm.error !== undefined) throw alarm.error;
     return answer;
   } finally {
-    watch.isOn = wasOn;
+    guardSwitch.isOn = wasOn;
     alarm.error = earlier;
   }
 }
@@ -61,6 +67,6 @@ let hasPrepared = false;
 
 /** Call this on one of Muchado's own threads before a model file loads, so that its libraries capture the guarded functions. */
 export function prepareLibraries(): void {
-  if (!hasPrepared) applyPatches(keptByLibraries(), false);
+  if (!hasPrepared) applyPatches(libraryCapturedPatches(), false);
   hasPrepared = true;
 }

@@ -2,8 +2,8 @@
 
 import { promiseHooks } from "node:v8";
 import { alarm } from "../../../schema/drafts/alarm.ts";
-import { Misread } from "../../../schema/drafts/errors.ts";
-import { type AnyFunction, loadedModule, type Patch, watch } from "./patch.ts";
+import { StateMisuse } from "../../../schema/drafts/errors.ts";
+import { type AnyFunction, guardSwitch, loadedModule, type Patch } from "./patch.ts";
 
 const CLOCK = "reads a clock: keep the time in a field, and let an action advance it";
 const CHANCE = "draws at random: make the choice a parameter of the action, so that every value is tried";
@@ -13,39 +13,39 @@ const PROMISE =
 
 /** Milliseconds on a clock that the engine may read while it watches model code. */
 export function now(): number {
-  const { isOn } = watch;
-  watch.isOn = false;
+  const { isOn } = guardSwitch;
+  guardSwitch.isOn = false;
   const time = performance.now();
-  watch.isOn = isOn;
+  guardSwitch.isOn = isOn;
   return time;
 }
 
 /** @param owner how the model's author names the object that has the function */
 function refusing(object: object, owner: string, name: string, why: string): Patch {
   const apply = (original: AnyFunction, self: unknown, given: unknown[]): unknown => {
-    if (watch.isOn) throw new Misread(`${owner}${name}() ${why}`);
+    if (guardSwitch.isOn) throw new StateMisuse(`${owner}${name}() ${why}`);
     return original.apply(self, given);
   };
   return [object, name, (original) => new Proxy(original, { apply })];
 }
 
 /** The functions that libraries such as lodash capture when they load. */
-export const keptByLibraries = (): Patch[] => [
+export const libraryCapturedPatches = (): Patch[] => [
   refusing(Math, "Math.", "random", CHANCE),
   refusing(Date, "Date.", "now", CLOCK),
 ];
 
-export function impureGlobals(): Patch[] {
+export function impureGlobalPatches(): Patch[] {
   const clock = (): never => {
-    throw new Misread(`new Date() ${CLOCK}`);
+    throw new StateMisuse(`new Date() ${CLOCK}`);
   };
   const date: ProxyHandler<AnyFunction> = {
-    apply: (original) => (watch.isOn ? clock() : original()),
+    apply: (original) => (guardSwitch.isOn ? clock() : original()),
     construct: (original, given, target) =>
-      watch.isOn && given.length === 0 ? clock() : Reflect.construct(original, given, target),
+      guardSwitch.isOn && given.length === 0 ? clock() : Reflect.construct(original, given, target),
   };
   return [
-    ...keptByLibraries(),
+    ...libraryCapturedPatches(),
     [globalThis, "Date", (original) => new Proxy(original, date)],
     refusing(performance, "performance.", "now", CLOCK),
     refusing(process.hrtime, "process.hrtime.", "bigint", CLOCK),
@@ -56,7 +56,7 @@ export function impureGlobals(): Patch[] {
   ];
 }
 
-export function impureExports(): Patch[] {
+export function impureExportPatches(): Patch[] {
   const crypto = loadedModule("crypto") as typeof import("node:crypto") | undefined;
   if (crypto === undefined) return [];
   return [
@@ -72,7 +72,7 @@ export function refuseGlobalCrypto(): () => void {
   const own = Object.getOwnPropertyDescriptor(globalThis, "crypto");
   if (own?.get === undefined) return () => {};
   const get = (): unknown => {
-    if (watch.isOn) throw new Misread(`crypto ${CHANCE}`);
+    if (guardSwitch.isOn) throw new StateMisuse(`crypto ${CHANCE}`);
     return own.get!.call(globalThis);
   };
   Reflect.defineProperty(globalThis, "crypto", { ...own, get });
@@ -83,6 +83,6 @@ export function refuseGlobalCrypto(): () => void {
 export function notePromises(): () => void {
   return promiseHooks.onInit(() => {
     // The hook cannot throw, so the caller of the model code does.
-    if (watch.isOn) alarm.error ??= new Misread(PROMISE);
+    if (guardSwitch.isOn) alarm.error ??= new StateMisuse(PROMISE);
   }) as () => void;
 }

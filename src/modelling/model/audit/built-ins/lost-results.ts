@@ -3,16 +3,16 @@
  * passes. `flat` and `flatMap` open only arrays, and keep a whole list or set as one element.
  */
 
-import { entry } from "../../../../base/entry.ts";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { hasBlockBody } from "../../../../base/javascript/function-source.ts";
 import { flatteningError } from "../../../schema/drafts/collection.ts";
-import { Misread } from "../../../schema/drafts/errors.ts";
-import { type AnyFunction, type Patch, watch } from "./patch.ts";
+import { StateMisuse } from "../../../schema/drafts/errors.ts";
+import { type AnyFunction, guardSwitch, type Patch } from "./patch.ts";
 
 const FOR_EACH =
   "forEach does nothing with what its function returns: write every(…) or some(…), or a loop, for (const … of …)";
 
-export const lostResults = (): Patch[] => [
+export const lostResultPatches = (): Patch[] => [
   ...[Array, Set, Map].map(({ prototype }): Patch => [prototype, "forEach", heedingAnswers]),
   [Array.prototype, "flat", refusingCollections],
   [Array.prototype, "flatMap", refusingMappedCollections],
@@ -20,11 +20,11 @@ export const lostResults = (): Patch[] => [
 
 function heedingAnswers(forEach: AnyFunction): AnyFunction {
   return function (call: AnyFunction, self: unknown) {
-    if (!watch.isOn || typeof call !== "function") return forEach.call(this, call, self);
+    if (!guardSwitch.isOn || typeof call !== "function") return forEach.call(this, call, self);
     return forEach.call(this, (value: unknown, key: unknown, all: unknown) => {
       const answer: unknown = call.call(self, value, key, all);
       if ((typeof answer === "boolean" || typeof answer === "string") && hasStatements(call))
-        throw new Misread(FOR_EACH);
+        throw new StateMisuse(FOR_EACH);
     });
   };
 }
@@ -34,19 +34,19 @@ const withStatements = new Map<string, boolean>();
 /** Whether a function's returns are explicit. `(x) => (all &&= x)` returns a value only by accident. */
 function hasStatements(call: AnyFunction): boolean {
   const text = Function.prototype.toString.call(call);
-  return entry(withStatements, text, () => text.endsWith("}") && hasBlockBody(call));
+  return getOrCreate(withStatements, text, () => text.endsWith("}") && hasBlockBody(call));
 }
 
 function refusingCollections(flat: AnyFunction): AnyFunction {
   return function (depth = 1) {
-    if (watch.isOn) requireOpens(this, depth + 1);
+    if (guardSwitch.isOn) requireOpens(this, depth + 1);
     return flat.call(this, depth);
   };
 }
 
 function refusingMappedCollections(flatMap: AnyFunction): AnyFunction {
   return function (map: AnyFunction, self: unknown) {
-    if (!watch.isOn || typeof map !== "function") return flatMap.call(this, map, self);
+    if (!guardSwitch.isOn || typeof map !== "function") return flatMap.call(this, map, self);
     return flatMap.call(this, (value: unknown, index: number, all: unknown) => {
       const mapped: unknown = map.call(self, value, index, all);
       requireOpens(mapped, 1);

@@ -9,7 +9,7 @@ export type AnyFunction = (this: any, ...given: any[]) => any;
 export type Patch = readonly [owner: object, name: string, replace: (original: AnyFunction) => AnyFunction];
 
 /** Whether model code may be running. Replacements behave like their originals at all other times. */
-export const watch = { isOn: false };
+export const guardSwitch = { isOn: false };
 
 /** Applies patches.  @returns the function that undoes them */
 export function applyPatches(patches: readonly Patch[], areOfModules: boolean): () => void {
@@ -36,12 +36,12 @@ export function loadedModule(name: string): object | undefined {
 }
 
 /** Runs code that is not the model's, such as a host of foreign code, with the traps off. */
-export function unwatched<T>(code: () => T): T {
-  const { isOn } = watch;
-  watch.isOn = false;
+export function runUnguarded<T>(code: () => T): T {
+  const { isOn } = guardSwitch;
+  guardSwitch.isOn = false;
   try {
     return code();
   } finally {
-    watch.isOn = isOn;
+    guardSwitch.isOn = isOn;
   }
 }

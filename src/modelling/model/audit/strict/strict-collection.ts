@@ -2,12 +2,12 @@
 
 import { inspect } from "node:util";
 import { requireTest } from "../../../schema/drafts/callbacks.ts";
-import { type CollectionDraft, refusal } from "../../../schema/drafts/collection.ts";
-import { Misread } from "../../../schema/drafts/errors.ts";
+import { type CollectionDraft, fieldwiseUseError } from "../../../schema/drafts/collection.ts";
+import { StateMisuse } from "../../../schema/drafts/errors.ts";
 import type { AnyType } from "../../../schema/drafts/type.ts";
 import { SetPlace } from "../../../schema/types/set.ts";
-import type { Observer } from "./observer.ts";
-import type { Method, StrictValues } from "./strict-values.ts";
+import type { DraftObserver } from "./draft-observer.ts";
+import type { AnyMethod, StrictValues } from "./strict-values.ts";
 
 const WRITING = new Set(["add", "send", "push", "set", "delete", "take", "clear", "shift", "truncate"]);
 /** Methods that take a predicate, with the result that ends their loop. */
@@ -22,11 +22,11 @@ export function strictCollection(
   type: AnyType,
   draft: CollectionDraft,
   values: StrictValues,
-  observer: Observer,
+  observer: DraftObserver,
 ): object {
   const path = draft.$path;
   const refuse = (): never => {
-    throw refusal(path);
+    throw fieldwiseUseError(path);
   };
   function* iterate(): Generator<unknown> {
     const isBag = type instanceof SetPlace && type.isBag;
@@ -37,10 +37,10 @@ export function strictCollection(
     if (name === Symbol.iterator) return iterate;
     const value: unknown = draft[name as never];
     if (typeof value !== "function" || typeof name === "symbol") return values.of(value);
-    const method = values.method(draft, value as Method, WRITING.has(name) ? path : undefined);
+    const method = values.method(draft, value as AnyMethod, WRITING.has(name) ? path : undefined);
     if (name === "add") return (...given: unknown[]) => method(...given) && view;
     if (!(type instanceof SetPlace && ASKING.has(name))) return method;
-    return (test: Method, ...further: unknown[]) => {
+    return (test: AnyMethod, ...further: unknown[]) => {
       // The draft gets a wrapper of the test, which hides its parameters.
       requireTest(test, path);
       return method(type.isReadAtOnce ? test : unchanging(draft, test, ASKING.get(name)), ...further);
@@ -50,7 +50,7 @@ export function strictCollection(
     observer.writing?.(path);
     if (Reflect.set(draft, name, value)) return true;
     const advice = name === "length" ? "truncate(…)" : "its methods";
-    throw new Misread(`${path}.${String(name)} cannot be assigned: write ${advice}`);
+    throw new StateMisuse(`${path}.${String(name)} cannot be assigned: write ${advice}`);
   };
   // `console.log` looks past a proxy at its target, and asks that for index 0.
   const target = { [inspect.custom]: () => draft.values() };
@@ -79,7 +79,7 @@ function* unchangedAhead(bag: CollectionDraft): Generator<unknown> {
 }
 
 /** Wraps `test` so that it may change the set only when it returns `last`, which ends the loop. */
-function unchanging(draft: CollectionDraft, test: Method, last: boolean | undefined): Method {
+function unchanging(draft: CollectionDraft, test: AnyMethod, last: boolean | undefined): AnyMethod {
   const all = draft.values();
   return (element) => {
     const answer = test(element);
@@ -90,5 +90,7 @@ function unchanging(draft: CollectionDraft, test: Method, last: boolean | undefi
 
 function requireSame({ $path: path }: CollectionDraft, before: unknown[], now: unknown[]): void {
   if (before.length !== now.length || before.some((element, i) => element !== now[i]))
-    throw new Misread(`${path} changed during a loop over it: loop over ${path}.values(), which is a copy`);
+    throw new StateMisuse(
+      `${path} changed during a loop over it: loop over ${path}.values(), which is a copy`,
+    );
 }

@@ -3,36 +3,36 @@
  * writes that sloppy-mode code would lose. It is slow, so only the audit uses it.
  */
 
-import { muted } from "../../../schema/drafts/alarm.ts";
+import { runMuted } from "../../../schema/drafts/alarm.ts";
 import type { CollectionDraft } from "../../../schema/drafts/collection.ts";
-import { join, Misread, OutOfRange } from "../../../schema/drafts/errors.ts";
+import { join, OutOfRange, StateMisuse } from "../../../schema/drafts/errors.ts";
 import { type AnyType, Scalar } from "../../../schema/drafts/type.ts";
 import { isAskedByLibraries, unknownField } from "../../../schema/drafts/unknown-names.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../../../schema/types/array.ts";
 import { noElementZeroMessage } from "../../../schema/types/array-elements.ts";
 import { RecordPlace } from "../../../schema/types/record.ts";
-import type { MutablePart, Observer } from "./observer.ts";
+import type { DraftObserver, MutablePart } from "./draft-observer.ts";
 import { strictCollection } from "./strict-collection.ts";
-import { type Method, StrictValues } from "./strict-values.ts";
+import { type AnyMethod, StrictValues } from "./strict-values.ts";
 
 /** An index, or what a faulty calculation of one gives. */
 const INDEX = /^(-?\d.*|NaN|null|undefined)$/;
 
 /** Code writes at an index that an array lacks, or takes `undefined` for the name of a field. */
-export class WrongIndex extends Misread {}
+export class WrongIndex extends StateMisuse {}
 
 /** A strict view of the plain `draft` of a whole state.  @throws Misread from code that misuses the view */
-export function strictDraft<D>(root: AnyType, draft: D, observer: Observer = {}): D {
+export function strictDraft<D>(root: AnyType, draft: D, observer: DraftObserver = {}): D {
   return new StrictViews(new StrictValues(root, observer), observer).of(root, draft as object, "") as D;
 }
 
 class StrictViews {
   readonly #values: StrictValues;
-  readonly #observer: Observer;
+  readonly #observer: DraftObserver;
   /** By their drafts, so that a part is one object however often it is read. */
   readonly #parts = new WeakMap<object, MutablePart>();
 
-  constructor(values: StrictValues, observer: Observer) {
+  constructor(values: StrictValues, observer: DraftObserver) {
     this.#values = values;
     this.#observer = observer;
   }
@@ -77,7 +77,7 @@ class StrictViews {
     const fields = new Map(type.fields);
     const unknown = (name: string): Error =>
       name === "undefined"
-        ? new WrongIndex(muted(() => unknownField(path, name, type.keys)).message)
+        ? new WrongIndex(runMuted(() => unknownField(path, name, type.keys)).message)
         : unknownField(path, name, type.keys);
     return new Proxy(draft, {
       get: (target, name) => {
@@ -94,7 +94,7 @@ class StrictViews {
         return this.#assign(target, name, value, join(path, String(name)));
       },
       deleteProperty(_, name) {
-        throw new Misread(
+        throw new StateMisuse(
           `${join(path, String(name))} cannot be deleted: make it an option, and assign null`,
         );
       },
@@ -109,12 +109,12 @@ class StrictViews {
     const { index } = type;
     const element = type instanceof RowsPlace ? type.row : type.item;
     const fromZero = (): void => {
-      if (type instanceof CellsPlace && index.low > 0) throw new Misread(noElementZeroMessage(path));
+      if (type instanceof CellsPlace && index.low > 0) throw new StateMisuse(noElementZeroMessage(path));
     };
     const outside = (name: string): OutOfRange =>
       new OutOfRange(`${path}.index`, name === "null" ? null : Number(name), index.domain);
     const resized = (): never => {
-      throw new Misread(`${path} is an array of fixed length: assign its elements, or make it a list`);
+      throw new StateMisuse(`${path} is an array of fixed length: assign its elements, or make it a list`);
     };
     return new Proxy(draft, {
       get: (target, name) => {
@@ -125,9 +125,9 @@ class StrictViews {
           return this.#inner(element, value, path, true);
         if (INDEX.test(name)) this.#observer.missing?.(() => outside(name));
         else if (typeof value === "function" && Object.hasOwn(target, name))
-          return this.#values.method(target, value as Method, name === "set" ? path : undefined);
+          return this.#values.method(target, value as AnyMethod, name === "set" ? path : undefined);
         else if (!(name in target) && !isAskedByLibraries(name))
-          throw new Misread(
+          throw new StateMisuse(
             `${name} is not a field of ${path}, which is an array${name === "get" ? `: write ${path}[i]` : ""}`,
           );
         return value;
@@ -136,8 +136,8 @@ class StrictViews {
         if (name === "length") return value === (target as unknown[]).length || resized();
         if (typeof name === "string" && !Object.hasOwn(target, name))
           throw INDEX.test(name)
-            ? new WrongIndex(muted(() => outside(name)).message)
-            : new Misread(`${path}.${name} is no element of the array`);
+            ? new WrongIndex(runMuted(() => outside(name)).message)
+            : new StateMisuse(`${path}.${name} is no element of the array`);
         return this.#assign(target, name, value, elementPath(path, index, Number(name) - index.low));
       },
       deleteProperty: resized,

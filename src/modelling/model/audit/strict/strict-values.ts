@@ -3,15 +3,15 @@
  * a write, which sloppy-mode code would lose without an error.
  */
 
-import { Misread, noField } from "../../../schema/drafts/errors.ts";
+import { noSuchFieldError, StateMisuse } from "../../../schema/drafts/errors.ts";
 import type { AnyType } from "../../../schema/drafts/type.ts";
 import { isAskedByLibraries } from "../../../schema/drafts/unknown-names.ts";
 import { typesIn } from "../../../schema/parts.ts";
 import { hasOptionalFields, isHashConsed } from "../../../schema/plain/hash-consing.ts";
 import { RecordValueType } from "../../../schema/types/record-values.ts";
-import type { Observer } from "./observer.ts";
+import type { DraftObserver } from "./draft-observer.ts";
 
-export type Method = (...given: unknown[]) => unknown;
+export type AnyMethod = (...given: unknown[]) => unknown;
 
 /** The one view of each value, and the value of each view. */
 interface Views {
@@ -42,9 +42,9 @@ let current: StrictValues | undefined;
 
 export class StrictValues {
   readonly #shared: Views;
-  readonly #observer: Observer;
+  readonly #observer: DraftObserver;
 
-  constructor(root: AnyType, observer: Observer = {}) {
+  constructor(root: AnyType, observer: DraftObserver = {}) {
     this.#shared = viewsOf(root);
     this.#observer = observer;
   }
@@ -70,7 +70,7 @@ export class StrictValues {
    * Wraps a method of a part of the state, so that it returns views and passes views to its callbacks.
    * @param written the path of the part, if the method changes it
    */
-  method(target: object, method: Method, written: string | undefined): Method {
+  method(target: object, method: AnyMethod, written: string | undefined): AnyMethod {
     const show = (given: unknown): unknown =>
       typeof given === "function"
         ? (...shown: unknown[]) => given(...shown.map((value) => this.of(value)))
@@ -116,7 +116,7 @@ export class StrictValues {
   #requireOptional(value: object, name: string): void {
     if (Array.isArray(value)) {
       if (isAskedByLibraries(name) || /^(\d|NaN$|null$|undefined$)/.test(name)) return;
-      throw new Misread(
+      throw new StateMisuse(
         `${name} is not a field of a sequence or subset, which is an array: it has length and the methods of arrays`,
       );
     }
@@ -125,12 +125,12 @@ export class StrictValues {
     const isMessage = "type" in value;
     if (isMessage && this.#shared.ofMessages.has(name)) return;
     const fields = Object.keys(value).filter((field) => !isMessage || field !== "type");
-    throw noField("", name, isMessage ? `message ${value.type}` : "the record", fields);
+    throw noSuchFieldError("", name, isMessage ? `message ${value.type}` : "the record", fields);
   }
 }
 
 function immutable(value: object, name: string | symbol): never {
-  throw new Misread(
+  throw new StateMisuse(
     Array.isArray(value)
       ? "a sequence or subset cannot be changed: assign a new one, such as [...old, x], or declare a list"
       : `${String(name)} belongs to a value, which cannot be changed: assign a new one, such as { ...old, ${String(name)}: x }`,

@@ -3,14 +3,14 @@
 import { expect, test } from "vitest";
 import * as muchado from "../../../../index.ts";
 import { compiledSystem } from "../../../../systems/compiled/compiled-system.ts";
-import { muted } from "../../../schema/drafts/alarm.ts";
+import { runMuted } from "../../../schema/drafts/alarm.ts";
 import { auditStates } from "../../audit/audit.ts";
 import { vocabulary } from "../../vocabulary.ts";
 
 /** Evaluates code that the types would not allow. */
 function evaluate<T>(code: string): T {
   const words = { ...muchado, ...vocabulary, compiledSystem, compiled, parts };
-  return muted(() => new Function(...Object.keys(words), `return ${code};`)(...Object.values(words)));
+  return runMuted(() => new Function(...Object.keys(words), `return ${code};`)(...Object.values(words)));
 }
 
 /** Instantiates a system with the action `go`, and these parts. */
@@ -33,7 +33,7 @@ function audit(parts: string): void {
     `() => system(${fields}, () => ({ actions: {}, ${parts} }))`,
   );
   const instance = muchado.instantiate({ name: "idiom", about: "one idiom", bounds: {}, system });
-  muted(() => auditStates(instance, [instance.root.initial], instance.properties));
+  runMuted(() => auditStates(instance, [instance.root.initial], instance.properties));
 }
 
 test.each([

@@ -22,7 +22,7 @@ import {
 import { forget } from "../../../schema/types/record.ts";
 import { instantiate } from "../../instance.ts";
 import { model, type Parts, type State, type Vocabulary } from "../../model.ts";
-import { steps } from "../../plain.ts";
+import { enabledSteps } from "../../plain.ts";
 import { system } from "../../vocabulary.ts";
 
 /** Calls a function with arguments that its type does not allow. */
@@ -107,7 +107,7 @@ test("A crash resets volatile fields in every type, on packed and on plain state
       properties: { kept: always((s) => !equal(s.node, { part: holding(lost)[i] })) },
     }));
     expect([i, explore(instance).violations.length]).toEqual([i, 1]);
-    const [crash] = steps(instance, { node: { part: holding(full)[i] }, spent: { crash: 0 } });
+    const [crash] = enabledSteps(instance, { node: { part: holding(full)[i] }, spent: { crash: 0 } });
     expect(crash!.after).toMatchObject({ node: { part: holding(lost)[i] } });
   }
 });

@@ -5,7 +5,7 @@ import { auditStates } from "../../audit/audit.ts";
 import { probesOfFile } from "../../audit/sensors.ts";
 import { instantiate } from "../../instance.ts";
 import { model, type State } from "../../model.ts";
-import { steps } from "../../plain.ts";
+import { enabledSteps } from "../../plain.ts";
 import { system } from "../../vocabulary.ts";
 
 const state = { a: record({ x: range(0, 3) }), b: record({ x: range(0, 3) }), ready: range(0, 1) };
@@ -141,7 +141,7 @@ test("A sequence can be searched for its own last item after it is stored", () =
 function auditTwoLevels(build: Parameters<typeof model>[0]["system"]): void {
   const instance = instantiate(model({ name: "levels", about: "a few states", bounds: {}, system: build }));
   const { initial } = instance.root;
-  const next = Array.from(steps(instance, initial), ({ after }) => after);
+  const next = Array.from(enabledSteps(instance, initial), ({ after }) => after);
   auditStates(instance, [initial, ...next], instance.properties);
 }
 

@@ -4,7 +4,7 @@ import { array, messages, option, range, record, set } from "../../../schema/sch
 import { auditStates } from "../../audit/audit.ts";
 import { instantiate } from "../../instance.ts";
 import { model, type State } from "../../model.ts";
-import { steps } from "../../plain.ts";
+import { enabledSteps } from "../../plain.ts";
 import { system } from "../../vocabulary.ts";
 
 const votes = range(0, 2);
@@ -44,7 +44,7 @@ function told(look: Body): (string | undefined)[] {
           })),
       }),
     );
-    const [{ after }] = steps(instance, instance.root.initial) as unknown as [{ after: object }];
+    const [{ after }] = enabledSteps(instance, instance.root.initial) as unknown as [{ after: object }];
     try {
       auditStates(instance, [after], instance.properties);
       return undefined;

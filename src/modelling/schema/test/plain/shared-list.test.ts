@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testForAll } from "../../../../test/fixtures/for-all.ts";
-import { SharedLists, sharedPart, sharedStart } from "../../plain/shared-list.ts";
+import { SharedLists, sharedPart, sharedPrefixLength } from "../../plain/shared-list.ts";
 
 /** Makes a list of one that was there before, in ways that models have. */
 const changes: readonly ((list: readonly number[], item: number) => readonly number[])[] = [
@@ -40,7 +40,7 @@ describe("a list that shares its items", () => {
     const versions = [lists.of(["a"])];
     for (let i = 0; i < 100; i++) versions.push(lists.of(versions.at(-1)!.concat(`m${i}`)));
     expect(new Set(versions.map((list) => sharedPart(list)!.trunk)).size).toBe(1);
-    expect(sharedStart(versions[50]!, versions[80]!)).toBe(51);
+    expect(sharedPrefixLength(versions[50]!, versions[80]!)).toBe(51);
     expect(sharedPart(lists.of([...versions[50]!, "m50"]))!.trunk).toBe(sharedPart(versions[50]!)!.trunk);
   });
 
@@ -49,7 +49,7 @@ describe("a list that shares its items", () => {
     const long = lists.of(Array.from({ length: 1000 }, (_, i) => i));
     const other = lists.of(long.slice(0, 700)).concat(-1);
     expect([other.length, other.at(-1), long[700]]).toEqual([701, -1, 700]);
-    expect(sharedStart(long, other)).toBe(512);
+    expect(sharedPrefixLength(long, other)).toBe(512);
     expect([...other.concat(long[701]!)]).toEqual([...[...long].slice(0, 700), -1, 701]);
   });
 

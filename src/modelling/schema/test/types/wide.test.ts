@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
-import { boundlessly } from "../../drafts/boundless.ts";
+import { withBoundlessTypes } from "../../drafts/boundless.ts";
 import type { DraftOf, Scalar } from "../../drafts/type.ts";
 import { bags, channels, node, option, range, record, sequence, set, subset } from "../../schema.ts";
 import type { ListPlace } from "../../types/list.ts";
@@ -42,7 +42,7 @@ describe.each(families)("%s", (_, make) => {
   );
 
   test.each(sizes)("values are compared as their codes are, in a domain that is %s", (_, high, length) => {
-    const types = [make(high, length), boundlessly(() => make(high, length))];
+    const types = [make(high, length), withBoundlessTypes(() => make(high, length))];
     const property = fc.property(some, (values) => {
       for (const type of types)
         for (const a of values)
@@ -94,7 +94,7 @@ test("A subset keeps elements apart whose codes are the same number", () => {
 
 test("A boundless subset of many nodes keeps its elements", () => {
   const nodes = Array.from({ length: 60 }, (_, i) => i + 40);
-  expect(boundlessly(() => subset(node(100))).taken(nodes.toReversed(), "")).toEqual(nodes);
+  expect(withBoundlessTypes(() => subset(node(100))).taken(nodes.toReversed(), "")).toEqual(nodes);
 });
 
 test("Subsets are counted exactly where the count is a safe integer", () => {

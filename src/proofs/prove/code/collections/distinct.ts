@@ -1,21 +1,21 @@
 /** How many different numbers or strings an array has. */
 
-import { define } from "../../logic/definitions.ts";
+import { defineSymbols } from "../../logic/definitions.ts";
 import { allEqual, and, atMost, equals, not, or } from "../../logic/formulas.ts";
 import { exists, forall } from "../../logic/quantifiers.ts";
-import { isIn, setOf, size } from "../../logic/sizes.ts";
+import { isIn, setComprehension, setSize } from "../../logic/sizes.ts";
 import { minus, plus } from "../../logic/sums.ts";
-import { type Term, TRUE, variable, ZERO } from "../../logic/term.ts";
-import { countOf, renamed, type Segment, variablesOf } from "../../values/segment.ts";
+import { freshVariable, type Term, TRUE, ZERO } from "../../logic/term.ts";
+import { itemCount, renamed, type Segment, variablesOf } from "../../values/segment.ts";
 
 /** The solver learns that it is the size of a set, and the length unless two items are equal.  @param given has terms of one sort */
-export function distinctIn(given: readonly Segment[]): Term {
+export function countDistinct(given: readonly Segment[]): Term {
   // A count leaves out what lies beyond a span, and the facts must also be true after an error has put something there.
   const segments = given.map((segment) => {
     const spans = segment.binders.map(({ variable, span }) => (span ? isIn(variable, span) : TRUE));
     return { ...segment, guard: and(segment.guard, ...spans) };
   });
-  const element = variable((segments[0]!.item as Term).sort);
+  const element = freshVariable((segments[0]!.item as Term).sort);
   const isItem = or(
     ...segments
       .map(renamed)
@@ -23,11 +23,11 @@ export function distinctIn(given: readonly Segment[]): Term {
         and(one.when, exists(variablesOf(one), and(one.guard, equals(one.item as Term, element)))),
       ),
   );
-  const length = plus(...segments.map(countOf));
+  const length = plus(...segments.map(itemCount));
   // To the solver, a string is a number.
-  const surplus = minus(length, size(setOf(element, isItem, undefined)));
+  const surplus = minus(length, setSize(setComprehension(element, isItem, undefined)));
   const hasRepeat = repeatIn(segments);
-  const [repeats] = define(
+  const [repeats] = defineSymbols(
     { name: "repeats", terms: [surplus, hasRepeat], own: [] },
     (declare, parameters) => {
       const own = declare("Int", (world) => world.value(surplus));

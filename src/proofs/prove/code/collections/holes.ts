@@ -2,24 +2,24 @@
 
 import { type Term, ZERO } from "../../logic/term.ts";
 import { assignItem, withoutHoles } from "../../loops/item-writes.ts";
-import { BuiltIn, instanceOf, methods } from "../../values/built-in.ts";
-import type { Callable } from "../../values/callable.ts";
-import { noteExtent, refuse } from "../../values/execution.ts";
-import { asRead, HOLE, List, type Listed } from "../../values/list.ts";
+import { BuiltInFunction, builtInMethods, receiverOfClass } from "../../values/built-in.ts";
+import type { SymbolicFunction } from "../../values/callable.ts";
+import { noteExtent, refuseToProve } from "../../values/execution.ts";
+import { HOLE, holeToUndefined, type IterableObject, SymbolicArray } from "../../values/list.ts";
 import { interval } from "../../values/segment.ts";
 import { SingleUse } from "../../values/single-use.ts";
-import { casesOf, integer, Opaque, type Value } from "../../values/value.ts";
+import { casesOf, integerTermOf, Opaque, type Value } from "../../values/value.ts";
 import { arrayMethod, readArray } from "../array-methods.ts";
 
-export function positions(length: Term): List {
+export function indexList(length: Term): SymbolicArray {
   noteExtent(length);
-  return new List(interval({ low: ZERO, high: length }));
+  return new SymbolicArray(interval({ low: ZERO, high: length }));
 }
 
-export class Holes extends Opaque implements Listed {
+export class SparseArray extends Opaque implements IterableObject {
   readonly isArray = true;
   readonly #length: Term;
-  readonly #list: List;
+  readonly #list: SymbolicArray;
   readonly #use = new SingleUse(
     "a proof needs new Array(…) to be filled in one way: with fill, or item by item",
   );
@@ -28,11 +28,11 @@ export class Holes extends Opaque implements Listed {
   constructor(length: Term) {
     super("an array with holes");
     this.#length = length;
-    this.#list = positions(length).positioned(() => HOLE);
+    this.#list = indexList(length).positioned(() => HOLE);
     this.#list.isSparse = true;
   }
 
-  #byItems(): List {
+  #byItems(): SymbolicArray {
     if (this.#way === "whole") this.#use.refuse();
     this.#way = "by items";
     return this.#list;
@@ -47,22 +47,25 @@ export class Holes extends Opaque implements Listed {
 
   override write(key: Term, value: Value): void {
     // As an item, a method could be called on the holes without being asked for by name.
-    if (casesOf(value).some((one) => one.value instanceof BuiltIn))
-      refuse("a proof cannot follow a built-in function in new Array(…)");
-    assignItem(this.#byItems(), integer(key), value);
+    if (casesOf(value).some((one) => one.value instanceof BuiltInFunction))
+      refuseToProve("a proof cannot follow a built-in function in new Array(…)");
+    assignItem(this.#byItems(), integerTermOf(key), value);
   }
 
   /** A loop takes a hole for `undefined`. */
-  items(): List {
-    const segments = this.#byItems().segments.map((segment) => ({ ...segment, item: asRead(segment.item) }));
-    const items = new List(segments).frozen().showing(this.#list);
+  items(): SymbolicArray {
+    const segments = this.#byItems().segments.map((segment) => ({
+      ...segment,
+      item: holeToUndefined(segment.item),
+    }));
+    const items = new SymbolicArray(segments).frozen().showing(this.#list);
     items.draft = this;
     return items;
   }
 
-  override contents(): List {
+  override contents(): SymbolicArray {
     this.#list.noteCopy();
-    return new List(withoutHoles(this.#byItems())).contents();
+    return new SymbolicArray(withoutHoles(this.#byItems())).contents();
   }
 
   override replaced(): never {
@@ -70,15 +73,18 @@ export class Holes extends Opaque implements Listed {
   }
 
   /** What is made of the result stands for this array from now on. */
-  positions(): List {
+  positions(): SymbolicArray {
     if (this.#way === "by items") this.#use.refuse();
     this.#way = "whole";
     this.#use.take();
-    return positions(this.#length);
+    return indexList(this.#length);
   }
 }
 
-const OF_HOLES = methods("new Array(…)", instanceOf(Holes), {
+const OF_HOLES = builtInMethods("new Array(…)", receiverOfClass(SparseArray), {
   fill: ["value", (holes, value) => holes.positions().positioned(() => value)],
-  keys: ["", (holes) => (arrayMethod("keys") as Callable).call(holes.positions(), List.of([]))],
+  keys: [
+    "",
+    (holes) => (arrayMethod("keys") as SymbolicFunction).call(holes.positions(), SymbolicArray.of([])),
+  ],
 });

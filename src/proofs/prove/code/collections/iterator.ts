@@ -1,26 +1,26 @@
 /** What `keys`, `values` and `entries` return. */
 
-import type { List, Listed } from "../../values/list.ts";
+import type { IterableObject, SymbolicArray } from "../../values/list.ts";
 import { SingleUse } from "../../values/single-use.ts";
-import { Thing } from "../../values/value.ts";
-import { joined } from "../lists.ts";
+import { SymbolicObject } from "../../values/value.ts";
+import { concatLists } from "../lists.ts";
 
 /** An iterator, which reads its source only when it is used, and is empty after that. */
-export class ItemIterator extends Thing implements Listed {
+export class ItemIterator extends SymbolicObject implements IterableObject {
   readonly noun = "an iterator";
-  readonly #source: Listed;
-  readonly #make: (list: List) => List;
+  readonly #source: IterableObject;
+  readonly #make: (list: SymbolicArray) => SymbolicArray;
   readonly #use = new SingleUse(
     "a proof can go through an iterator only once, and at once: write [...it] to keep its items",
   );
 
-  constructor(source: Listed, make: (list: List) => List) {
+  constructor(source: IterableObject, make: (list: SymbolicArray) => SymbolicArray) {
     super();
     this.#source = source;
     this.#make = make;
   }
 
-  items(): List {
+  items(): SymbolicArray {
     this.#use.take();
     const list = this.#source.items();
     return this.#make(list).showing(list);
@@ -32,6 +32,6 @@ export class ItemIterator extends Thing implements Listed {
 
   /** Its items may be parts of the state, so an assignment must read them all before it writes. */
   override contents(): ItemIterator {
-    return new ItemIterator(joined(this.items()).contents(), joined);
+    return new ItemIterator(concatLists(this.items()).contents(), concatLists);
   }
 }

@@ -3,91 +3,94 @@
 import { not } from "../../logic/formulas.ts";
 import type { Term } from "../../logic/term.ts";
 import { iterate } from "../../loops/iterate.ts";
-import { instanceOf, lookUp, methods } from "../../values/built-in.ts";
-import { identical } from "../../values/equality.ts";
-import { refuse } from "../../values/execution.ts";
-import { List, type Listed } from "../../values/list.ts";
-import { Fields } from "../../values/record.ts";
-import { single } from "../../values/segment.ts";
-import { merge, Thing, type Value } from "../../values/value.ts";
+import { builtInMethods, lookUpBuiltIn, receiverOfClass } from "../../values/built-in.ts";
+import { strictEquals } from "../../values/equality.ts";
+import { refuseToProve } from "../../values/execution.ts";
+import { type IterableObject, SymbolicArray } from "../../values/list.ts";
+import { SymbolicRecord } from "../../values/record.ts";
+import { singleItemSegment } from "../../values/segment.ts";
+import { mergeValues, SymbolicObject, type Value } from "../../values/value.ts";
 import { forEach } from "../array-methods.ts";
-import { filtered, joined, mapped, passesSome } from "../lists.ts";
-import { field } from "../members.ts";
+import { concatLists, filterList, mapList, someItemPasses } from "../lists.ts";
+import { readNamedMember } from "../members.ts";
 import { ItemIterator } from "./iterator.ts";
 import { LocalSet } from "./local-set.ts";
 
-const hasKey = (key: Value) => (entry: Value) => identical(field(entry, "key"), key);
+const hasKey = (key: Value) => (entry: Value) => strictEquals(readNamedMember(entry, "key"), key);
 
-export class LocalMap extends Thing implements Listed {
+export class LocalMap extends SymbolicObject implements IterableObject {
   readonly noun = "a Map";
   /** All that was set, as records of a key and a value. The first with a key gives its position, and the last its value. */
-  readonly #entries: List;
+  readonly #entries: SymbolicArray;
 
-  constructor(entries: List) {
+  constructor(entries: SymbolicArray) {
     super();
     this.#entries = entries;
   }
 
-  static entry = (key: Value, value: Value): Fields => Fields.of({ key, value });
+  static entry = (key: Value, value: Value): SymbolicRecord => SymbolicRecord.of({ key, value });
 
-  override replaced(): Thing {
-    return refuse("a proof cannot keep a Map in an array or return it from a loop");
+  override replaced(): SymbolicObject {
+    return refuseToProve("a proof cannot keep a Map in an array or return it from a loop");
   }
 
   override contents(): Value {
-    return refuse("a proof cannot use a Map whole: write [...it]");
+    return refuseToProve("a proof cannot use a Map whole: write [...it]");
   }
 
   get #keys(): LocalSet {
-    return new LocalSet(mapped(this.#entries, (entry) => field(entry, "key")));
+    return new LocalSet(mapList(this.#entries, (entry) => readNamedMember(entry, "key")));
   }
 
-  items(): List {
-    return mapped(this.#keys.items(), (key) => List.of([key, this.get(key)])).showing(this.#entries);
+  items(): SymbolicArray {
+    return mapList(this.#keys.items(), (key) => SymbolicArray.of([key, this.get(key)])).showing(
+      this.#entries,
+    );
   }
 
   get(key: Value): Value {
     const last = iterate(this.#entries.reversed(), (entry) => ({
       when: hasKey(key)(entry),
-      value: field(entry, "value"),
+      value: readNamedMember(entry, "value"),
     }));
-    return merge(last.when, last.value, undefined);
+    return mergeValues(last.when, last.value, undefined);
   }
 
   has(key: Value): Term {
-    return passesSome(this.#entries, hasKey(key));
+    return someItemPasses(this.#entries, hasKey(key));
   }
 
   set(key: Value, value: Value): this {
-    this.#entries.append([single(LocalMap.entry(key, value))]);
+    this.#entries.append([singleItemSegment(LocalMap.entry(key, value))]);
     return this;
   }
 
   clear(): void {
-    this.#entries.overwrite(List.of([]));
+    this.#entries.overwrite(SymbolicArray.of([]));
   }
 
   delete(key: Value): Term {
     const wasThere = this.has(key);
-    this.#entries.overwrite(filtered(this.#entries, (entry) => not(hasKey(key)(entry))));
+    this.#entries.overwrite(filterList(this.#entries, (entry) => not(hasKey(key)(entry))));
     return wasThere;
   }
 
   override read(key: Term): Value {
-    return key.literal === "size" ? this.#keys.read(key) : lookUp(METHODS, key.literal);
+    return key.literal === "size" ? this.#keys.read(key) : lookUpBuiltIn(METHODS, key.literal);
   }
 }
 
 const column = (at: number) => (map: LocalMap) =>
-  new ItemIterator(map, (pairs) => mapped(pairs, (pair) => (pair as List).fixedItems()[at]));
+  new ItemIterator(map, (pairs) => mapList(pairs, (pair) => (pair as SymbolicArray).fixedItems()[at]));
 
-const METHODS = methods("a Map", instanceOf(LocalMap), {
+const METHODS = builtInMethods("a Map", receiverOfClass(LocalMap), {
   clear: ["...ignored", (map) => map.clear()],
   delete: ["value ...ignored", (map, key) => map.delete(key)],
-  entries: ["", (map) => new ItemIterator(map, joined)],
+  entries: ["", (map) => new ItemIterator(map, concatLists)],
   forEach: [
     "callback",
-    (map, code) => forEach(map.items(), code, (pair) => [...(pair as List).fixedItems().reverse(), map]),
+    (map, code) =>
+      forEach(map.items(), code, (pair) => [...(pair as SymbolicArray).fixedItems().reverse(), map]),
   ],
   get: ["value ...ignored", (map, key) => map.get(key)],
   has: ["value ...ignored", (map, key) => map.has(key)],

@@ -1,42 +1,50 @@
 /** `toSorted`. JavaScript's sort is stable, and its result is only defined if the comparison is consistent. */
 
-import { allEqual, and, atMost, below, equals, ite, not, or, precedes } from "../../logic/formulas.ts";
+import { allEqual, and, atMost, equals, ite, lessThan, not, or, precedes } from "../../logic/formulas.ts";
 import { substitution } from "../../logic/quantifiers.ts";
-import { linear, minus, plus, sum, times } from "../../logic/sums.ts";
+import { linearForm, minus, plus, times, weightedSum } from "../../logic/sums.ts";
 import { FALSE, literal, ONE, type Term, ZERO } from "../../logic/term.ts";
-import { asOne } from "../../loops/effects.ts";
-import { Callable, call } from "../../values/callable.ts";
+import { mergeSegments } from "../../loops/effects.ts";
+import { call, SymbolicFunction } from "../../values/callable.ts";
 import { noteUnwatched, operationsIn } from "../../values/concrete.ts";
-import { captureNotes, execution, hazard, noteDifficulty, refuse, where } from "../../values/execution.ts";
+import {
+  captureNotes,
+  execution,
+  noteDifficulty,
+  noteHazard,
+  refuseToProve,
+  runWhere,
+} from "../../values/execution.ts";
 import { withoutEffects } from "../../values/journal.ts";
-import { List } from "../../values/list.ts";
-import { existsFor, renamed, type Segment, single, variablesOf } from "../../values/segment.ts";
+import { SymbolicArray } from "../../values/list.ts";
+import { existsFor, renamed, type Segment, singleItemSegment, variablesOf } from "../../values/segment.ts";
 import { allItems } from "../../values/shapes.ts";
-import { firstOf, holdsOf, integer, type Value } from "../../values/value.ts";
+import { firstMatchingValue, holdsForCase, integerTermOf, type Value } from "../../values/value.ts";
 import { comparisonOfTexts } from "./text-order.ts";
 
 const INCONSISTENT =
   "a proof needs a comparison here that orders by some numbers, as in a.term - b.term || a.id - b.id";
 
-export function sorted(list: List, comparison?: Value): List {
+export function sortList(list: SymbolicArray, comparison?: Value): SymbolicArray {
   const compare = comparison === undefined ? comparisonOfTexts(list) : comparison;
-  if (holdsOf(compare, (one) => literal(!(one instanceof Callable))) !== FALSE) refuse(INCONSISTENT);
+  if (holdsForCase(compare, (one) => literal(!(one instanceof SymbolicFunction))) !== FALSE)
+    refuseToProve(INCONSISTENT);
   const { segments } = list;
-  const isDefined = (item: Value): Term => holdsOf(item, (one) => literal(one !== undefined));
-  hazard("limit", not(allItems(list, isDefined)), "a proof cannot sort an array with undefined in it");
-  return new List(
+  const isDefined = (item: Value): Term => holdsForCase(item, (one) => literal(one !== undefined));
+  noteHazard("limit", not(allItems(list, isDefined)), "a proof cannot sort an array with undefined in it");
+  return new SymbolicArray(
     segments.every(({ binders }) => binders.length === 0)
       ? sortByRanks(segments, compare)
-      : [sortByKeys(asOne(segments), compare)],
+      : [sortByKeys(mergeSegments(segments), compare)],
   );
 }
 
 /** The answer for two items, of which `are` says that they exist. JavaScript need not ask for it, so an error is only a limit. */
 function compareItems(compare: Value, [a, b]: readonly [Segment, Segment], are: Term): Term {
   const { place } = execution;
-  const ask = (): Term => integer(call(compare, a.item, b.item));
+  const ask = (): Term => integerTermOf(call(compare, a.item, b.item));
   const { result, hazards, watchpoints } = captureNotes(() =>
-    where(are, () => withoutEffects(ask, "a proof needs a comparison that changes nothing"), ZERO),
+    runWhere(are, () => withoutEffects(ask, "a proof needs a comparison that changes nothing"), ZERO),
   );
   const forSomePair = (condition: Term): Term => existsFor([a, b].flatMap(variablesOf), condition);
   noteUnwatched(operationsIn(watchpoints));
@@ -56,22 +64,22 @@ function sortByRanks(items: readonly Segment[], compare: Value): Segment[] {
   const areTwo = (i: number, j: number): Term => and(literal(i !== j), items[i]!.when, items[j]!.when);
   const answers = items.map((a, i) => items.map((b, j) => compareItems(compare, [a, b], areTwo(i, j))));
   const isBefore = (i: number, j: number): Term =>
-    and(areTwo(i, j), (i < j ? atMost : below)(answers[i]![j]!, ZERO));
+    and(areTwo(i, j), (i < j ? atMost : lessThan)(answers[i]![j]!, ZERO));
   const ranks = items.map((_, j) => plus(...items.map((_, i) => ite(isBefore(i, j), ONE, ZERO))));
   const conflicts = items.flatMap((_, i) =>
     items.map((_, j) => {
-      const isMirrored = equals(below(answers[i]![j]!, ZERO), below(ZERO, answers[j]![i]!));
+      const isMirrored = equals(lessThan(answers[i]![j]!, ZERO), lessThan(ZERO, answers[j]![i]!));
       return and(areTwo(i, j), or(not(isMirrored), equals(ranks[i]!, ranks[j]!)));
     }),
   );
-  hazard("limit", or(...conflicts), INCONSISTENT);
-  const { length } = new List(items);
+  noteHazard("limit", or(...conflicts), INCONSISTENT);
+  const { length } = new SymbolicArray(items);
   return items.map((_, position) => {
     const choices = items.map(({ when, item }, i) => ({
       when: and(when, equals(ranks[i]!, literal(position))),
       value: item,
     }));
-    return single(firstOf(choices), below(literal(position), length));
+    return singleItemSegment(firstMatchingValue(choices), lessThan(literal(position), length));
   });
 }
 
@@ -85,18 +93,18 @@ function sortByKeys(items: Segment, compare: Value): Segment {
   const keys = [...new Set(keysIn(answer, (part) => part.mentions(ours) && !part.mentions(theirs)))];
   const others = keys.map(substitution(ours, theirs));
   const agrees = and(
-    equals(below(answer, ZERO), precedes(keys, others)),
-    equals(below(ZERO, answer), precedes(others, keys)),
+    equals(lessThan(answer, ZERO), precedes(keys, others)),
+    equals(lessThan(ZERO, answer), precedes(others, keys)),
   );
-  hazard("limit", existsFor([...ours, ...theirs], and(areTwo, not(agrees))), INCONSISTENT);
+  noteHazard("limit", existsFor([...ours, ...theirs], and(areTwo, not(agrees))), INCONSISTENT);
   return { ...items, order: [...keys, ...items.order], whole: undefined };
 }
 
 /** Guesses the keys of the first item from an answer. */
 function keysIn(answer: Term, isOfFirst: (part: Term) => boolean): Term[] {
   const ownPart = (difference: Term): Term[] => {
-    const parts = [...linear(difference).parts].filter(([part]) => isOfFirst(part));
-    return parts.length === 0 ? [] : [sum(parts, 0)];
+    const parts = [...linearForm(difference).parts].filter(([part]) => isOfFirst(part));
+    return parts.length === 0 ? [] : [weightedSum(parts, 0)];
   };
   if (answer.operator !== "ite") return ownPart(answer);
   const [test, yes, no] = answer.operands as [Term, Term, Term];

@@ -1,15 +1,15 @@
 /** The order of `sort()` without a comparison. It compares the texts of items, so 10 comes before 9. */
 
-import { and, atMost, below, equals, implies, ite } from "../../logic/formulas.ts";
+import { and, atMost, equals, implies, ite, lessThan } from "../../logic/formulas.ts";
 import { forall } from "../../logic/quantifiers.ts";
-import { minus, valuesOf } from "../../logic/sums.ts";
-import { literal, type Sort, Term, variable, ZERO } from "../../logic/term.ts";
-import { type Callable, native } from "../../values/callable.ts";
-import { execution, noteDifficulty, refuse } from "../../values/execution.ts";
-import type { List } from "../../values/list.ts";
-import { byValue } from "../../values/numbers.ts";
-import { positions } from "../../values/positions.ts";
-import { casesOf, distribute, integer, type Single, type Value } from "../../values/value.ts";
+import { minus, possibleValues } from "../../logic/sums.ts";
+import { freshVariable, literal, type Sort, Term, ZERO } from "../../logic/term.ts";
+import { nativeFunction, type SymbolicFunction } from "../../values/callable.ts";
+import { execution, noteDifficulty, refuseToProve } from "../../values/execution.ts";
+import type { SymbolicArray } from "../../values/list.ts";
+import { splitByValue } from "../../values/numbers.ts";
+import { positionFunction } from "../../values/positions.ts";
+import { casesOf, integerTermOf, mapCases, type SingleValue, type Value } from "../../values/value.ts";
 
 /** The least whole number that is out of order as a text. */
 const TEN = 10;
@@ -18,26 +18,26 @@ const UNORDERED =
   "a proof can follow sort() only on numbers alone, on strings alone, or on items with few values: give it a comparison, as in a.term - b.term";
 
 /** A comparison that orders the items of `list` as `sort()` does. */
-export function comparisonOfTexts(list: List): Callable {
+export function comparisonOfTexts(list: SymbolicArray): SymbolicFunction {
   const items = list.segments.flatMap(({ item }) => casesOf(item).map(({ value }) => value));
   const defined = items.filter((one) => one !== undefined);
   const keyOf = keyAmongFew(defined) ?? keyBySort(defined);
   // Another hazard excludes `undefined`.
   const key = (item: Value): Term =>
-    integer(distribute(item, (one) => (one === undefined ? ZERO : keyOf(one))));
-  return native((a, b) => minus(key(a), key(b)));
+    integerTermOf(mapCases(item, (one) => (one === undefined ? ZERO : keyOf(one))));
+  return nativeFunction((a, b) => minus(key(a), key(b)));
 }
 
-type Key = (item: Single) => Value;
+type Key = (item: SingleValue) => Value;
 
 /** The texts that an item can have, if they are few. */
-function textsOf(item: Single): string[] | undefined {
+function textsOf(item: SingleValue): string[] | undefined {
   if (!(item instanceof Term)) return item === null ? ["null"] : undefined;
-  return item.sort === "Bool" ? ["false", "true"] : valuesOf(item)?.map((one) => String(one.literal));
+  return item.sort === "Bool" ? ["false", "true"] : possibleValues(item)?.map((one) => String(one.literal));
 }
 
 /** The rank of an item among all texts that the items can have; `undefined` unless those are few. */
-function keyAmongFew(items: readonly Single[]): Key | undefined {
+function keyAmongFew(items: readonly SingleValue[]): Key | undefined {
   const all = items.map(textsOf);
   if (all.includes(undefined)) return undefined;
   const texts = [...new Set(all.flat())].sort();
@@ -45,13 +45,13 @@ function keyAmongFew(items: readonly Single[]): Key | undefined {
   return (item) => {
     if (!(item instanceof Term)) return rankOf(item);
     if (item.sort === "Bool") return ite(item, rankOf(true), rankOf(false));
-    return byValue(item, (value) => rankOf(value.literal)) ?? refuse(UNORDERED);
+    return splitByValue(item, (value) => rankOf(value.literal)) ?? refuseToProve(UNORDERED);
   };
 }
 
-function keyBySort(items: readonly Single[]): Key {
+function keyBySort(items: readonly SingleValue[]): Key {
   const [sort, ...others] = new Set(items.map((item) => (item instanceof Term ? item.sort : "")));
-  const positionOf = (others.length === 0 && POSITIONS.get(sort!)) || refuse(UNORDERED);
+  const positionOf = (others.length === 0 && POSITIONS.get(sort!)) || refuseToProve(UNORDERED);
   noteDifficulty("sort");
   // The check of the translation, and the search for a counterexample, then try a size with numbers of two digits.
   if (sort === "Int") execution.constants.add(TEN);
@@ -60,16 +60,18 @@ function keyBySort(items: readonly Single[]): Key {
 
 /** The position of a value in the order of texts. The solver knows that no two have the same, and that single digits are in order. */
 function positionsOfTexts(sort: Sort): (value: Term) => Term {
-  const positionOf = positions(sort, (_, value) =>
+  const positionOf = positionFunction(sort, (_, value) =>
     String(value)
       .split("")
       .map((unit) => unit.charCodeAt(0)),
   );
-  const [a, b] = [variable(sort), variable(sort)];
+  const [a, b] = [freshVariable(sort), freshVariable(sort)];
   const [first, second] = [positionOf(a), positionOf(b)];
   const facts = [implies(equals(first, second), equals(a, b))];
   if (sort === "Int")
-    facts.push(implies(and(atMost(ZERO, a), below(a, b), below(b, literal(TEN))), below(first, second)));
+    facts.push(
+      implies(and(atMost(ZERO, a), lessThan(a, b), lessThan(b, literal(TEN))), lessThan(first, second)),
+    );
   first.details.symbol!.state(forall([a, b], and(...facts), [[first, second]]));
   return positionOf;
 }

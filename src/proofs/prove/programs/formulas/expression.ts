@@ -1,39 +1,43 @@
 /** Evaluates a program's expressions on symbolic values. It mirrors `systems/language/compile/evaluate.ts`. */
 import { TENTATIVE } from "../../../../systems/language/abstraction/tables.ts";
-import type { Term as Expression, PathStep, WorldTerm } from "../../../../systems/language/compile/code.ts";
+import type {
+  Term as Expression,
+  PathStep,
+  WorldTerm,
+} from "../../../../systems/language/compile/control-flow-graph.ts";
 import { hashOf, isFail, isKind, type Value } from "../../../../systems/language/compile/values.ts";
 import type { Span } from "../../../../systems/language/syntax/ast.ts";
-import { and, atMost, below, equals, implies, not, or } from "../../logic/formulas.ts";
+import { and, atMost, equals, implies, lessThan, not, or } from "../../logic/formulas.ts";
 import { forall } from "../../logic/quantifiers.ts";
 import { minus, plus, quotient, times } from "../../logic/sums.ts";
-import { compareTerms, FALSE, literal, type Term, TRUE, variable, ZERO } from "../../logic/term.ts";
-import type { Setting } from "./setting.ts";
-import { formOf, hasMap, shapeWith } from "./shape.ts";
+import { compareTerms, FALSE, freshVariable, literal, type Term, TRUE, ZERO } from "../../logic/term.ts";
+import type { ProgramSetting } from "./setting.ts";
+import { formNameOf, hasMap, shapeWith } from "./shape.ts";
 import {
-  type Case,
-  choose,
   chooseAmong,
-  compound,
-  constant,
-  EMPTY,
+  compoundValue,
+  EMPTY_MAP,
+  type FormCase,
   hasForm,
+  ifThenElse,
   isTrue,
   lacksForm,
   mapIn,
   mapValue,
   NO_VALUE,
-  numberIn,
-  type Symbolic,
-  same,
-  scalar,
-  shapeOf,
+  numberTermOf,
+  type SymbolicValue,
+  scalarValue,
+  shapeOfSymbolic,
+  symbolicConstant,
   truthValue,
-  tuple,
-  withEntry,
+  tupleValue,
+  valuesEqual,
+  withMapEntry,
 } from "./symbolic.ts";
 
 /** A run-time error, and when it happens. Values mean nothing after it, so a proof must exclude each. */
-export interface Hazard {
+export interface ProgramHazard {
   readonly when: Term;
   readonly span: Span;
   readonly message: string;
@@ -42,7 +46,8 @@ export interface Hazard {
 }
 
 /** That none of some hazards happens. */
-export const noneOf = (hazards: readonly Hazard[] = []): Term => not(or(...hazards.map(({ when }) => when)));
+export const noHazardHappens = (hazards: readonly ProgramHazard[] = []): Term =>
+  not(or(...hazards.map(({ when }) => when)));
 
 /** The program has code that a proof cannot follow. */
 export class Refusal extends Error {
@@ -57,25 +62,25 @@ export class Refusal extends Error {
   }
 }
 
-export interface Context {
-  readonly setting: Setting;
+export interface ExpressionContext {
+  readonly setting: ProgramSetting;
   readonly me: Term;
-  readonly request?: Symbolic | undefined;
+  readonly request?: SymbolicValue | undefined;
   /** Evaluates the parts of a predicate that look at the whole system. */
-  readonly world?: (evaluation: Evaluation, expression: Expression & WorldTerm) => Symbolic;
+  readonly world?: (evaluation: Evaluation, expression: Expression & WorldTerm) => SymbolicValue;
   /** Collects them. */
-  readonly hazards: Hazard[];
+  readonly hazards: ProgramHazard[];
 }
 
 type Of<Kind> = Expression & { readonly kind: Kind };
 
 /** Evaluates expressions in one frame, on one path through the code. */
 export class Evaluation {
-  readonly context: Context;
-  readonly frame: readonly Symbolic[];
+  readonly context: ExpressionContext;
+  readonly frame: readonly SymbolicValue[];
   readonly #path: Term;
 
-  constructor(context: Context, frame: readonly Symbolic[], path = TRUE) {
+  constructor(context: ExpressionContext, frame: readonly SymbolicValue[], path = TRUE) {
     this.context = context;
     this.frame = frame;
     this.#path = path;
@@ -91,9 +96,9 @@ export class Evaluation {
   }
 
   /** @throws Refusal */
-  value(expression: Expression): Symbolic {
+  value(expression: Expression): SymbolicValue {
     const value = this.copy(expression);
-    if (and(this.#path, hasForm(value, formOf(TENTATIVE))) === FALSE) return value;
+    if (and(this.#path, hasForm(value, formNameOf(TENTATIVE))) === FALSE) return value;
     throw new Refusal(
       expression.span,
       "a proof cannot follow the answer of a pull or an invocation, which is tentative",
@@ -102,12 +107,12 @@ export class Evaluation {
   }
 
   /** The value of an expression that is only assigned, or compared with FAIL. It may be a tentative answer. */
-  copy(expression: Expression): Symbolic {
+  copy(expression: Expression): SymbolicValue {
     const { setting, me, request, world } = this.context;
     switch (expression.kind) {
       case "literal": {
         const open = expression.origin && setting.termFor(expression.origin);
-        return open ? scalar(open) : constant(expression.value);
+        return open ? scalarValue(open) : symbolicConstant(expression.value);
       }
       case "slot":
         return this.without(
@@ -117,20 +122,20 @@ export class Evaluation {
           `\`${expression.name}\` has no value yet`,
         );
       case "me":
-        return scalar(me);
+        return scalarValue(me);
       case "request":
         this.failIf(literal(request === undefined), expression.span, "`request` means nothing here");
         return request ?? NO_VALUE;
       case "some":
-        return compound({ kind: "some", value: null }, [this.plain(expression.value)]);
+        return compoundValue({ kind: "some", value: null }, [this.plain(expression.value)]);
       case "tuple":
-        return tuple(expression.elements.map((element) => this.plain(element)));
+        return tupleValue(expression.elements.map((element) => this.plain(element)));
       case "list":
         return this.#list(expression);
       case "record": {
         const fields = Object.fromEntries(expression.fields.map(([name]) => [name, null]));
         const parts = expression.fields.map(([, field]) => this.plain(field));
-        return compound({ kind: "record", name: expression.name, fields }, parts);
+        return compoundValue({ kind: "record", name: expression.name, fields }, parts);
       }
       case "field":
       case "component":
@@ -141,7 +146,7 @@ export class Evaluation {
       case "unary":
         return expression.operator === "!"
           ? truthValue(not(this.truth(expression.operand)))
-          : scalar(times(this.number(expression.operand), -1));
+          : scalarValue(times(this.number(expression.operand), -1));
       case "binary":
         return this.#binary(expression);
       case "apply":
@@ -160,10 +165,10 @@ export class Evaluation {
   number(expression: Expression): Term {
     const value = this.value(expression);
     this.failIf(lacksForm(value, "number"), expression.span, "this is not a number");
-    return numberIn(value);
+    return numberTermOf(value);
   }
 
-  plain(expression: Expression): Symbolic {
+  plain(expression: Expression): SymbolicValue {
     return this.without(
       this.value(expression),
       "FAIL",
@@ -173,7 +178,7 @@ export class Evaluation {
   }
 
   /** A value that must not have some form. */
-  without(value: Symbolic, form: string, span: Span, message: string): Symbolic {
+  without(value: SymbolicValue, form: string, span: Span, message: string): SymbolicValue {
     if (!value.has(form)) return value;
     this.failIf(hasForm(value, form), span, message);
     const others = [...value].filter(([name]) => name !== form);
@@ -181,22 +186,27 @@ export class Evaluation {
   }
 
   /** `whole` with the part at `path` replaced. */
-  replace(whole: Symbolic, [step, ...rest]: readonly PathStep[], value: Symbolic, span: Span): Symbolic {
+  replace(
+    whole: SymbolicValue,
+    [step, ...rest]: readonly PathStep[],
+    value: SymbolicValue,
+    span: Span,
+  ): SymbolicValue {
     if (step === undefined) return value;
     const isWritten = step.kind === "entry" && rest.length === 0;
     if (isWritten) this.failIf(lacksForm(whole, "map"), span, NO_PART);
     const part = isWritten ? value : this.replace(this.#part(whole, step, span), rest, value, span);
-    if (step.kind === "entry") return withEntry(mapIn(whole), this.#key(step.key), part);
-    const cases = [...whole].flatMap(([form, one]): [string, Case][] => {
+    if (step.kind === "entry") return withMapEntry(mapIn(whole), this.#key(step.key), part);
+    const cases = [...whole].flatMap(([form, one]): [string, FormCase][] => {
       const at = positionOf(step, one.example);
       return at < 0 ? [] : [[form, { ...one, parts: one.parts.with(at, part) }]];
     });
     return new Map(cases);
   }
 
-  #key(expression: Expression): Symbolic {
+  #key(expression: Expression): SymbolicValue {
     const key = this.plain(expression);
-    if (!hasMap(shapeOf(key))) return key;
+    if (!hasMap(shapeOfSymbolic(key))) return key;
     throw new Refusal(
       expression.span,
       "a proof cannot follow a key that has a list or a map",
@@ -204,7 +214,7 @@ export class Evaluation {
     );
   }
 
-  #part(whole: Symbolic, step: PathStep, span: Span): Symbolic {
+  #part(whole: SymbolicValue, step: PathStep, span: Span): SymbolicValue {
     if (step.kind !== "entry") {
       const fitting = [...whole].filter(([, { example }]) => positionOf(step, example) >= 0);
       this.failIf(lacksForm(whole, ...fitting.map(([form]) => form)), span, NO_PART);
@@ -214,39 +224,40 @@ export class Evaluation {
     }
     const [map, key] = [mapIn(whole), this.#key(step.key)];
     this.failIf(lacksForm(whole, "map"), span, NO_PART);
-    if (!isKind(step.absent, "unset")) return choose(map.has(key), map.get(key), constant(step.absent));
+    if (!isKind(step.absent, "unset"))
+      return ifThenElse(map.has(key), map.get(key), symbolicConstant(step.absent));
     this.failIf(not(map.has(key)), span, "this entry was never written, and has no default");
     return map.get(key);
   }
 
-  #list({ elements, family }: Of<"tuple" | "list">): Symbolic {
+  #list({ elements, family }: Of<"tuple" | "list">): SymbolicValue {
     if (family === undefined)
       return elements.reduce(
-        (list, one, i) => withEntry(mapIn(list), constant(i), this.plain(one)),
-        mapValue(EMPTY),
+        (list, one, i) => withMapEntry(mapIn(list), symbolicConstant(i), this.plain(one)),
+        mapValue(EMPTY_MAP),
       );
     const { first, size } = this.context.setting.extentOf(family);
     return mapValue({
       keys: shapeWith(0),
       entries: shapeWith(0),
       size,
-      has: (key) => and(hasForm(key, "number"), isWithin(numberIn(key), ZERO, size)),
-      get: (key) => scalar(plus(first, numberIn(key))),
+      has: (key) => and(hasForm(key, "number"), isInRange(numberTermOf(key), ZERO, size)),
+      get: (key) => scalarValue(plus(first, numberTermOf(key))),
     });
   }
 
   /** In a list, the position of an entry is its key. */
-  #nth({ of, position, span }: Of<"nth">): Symbolic {
+  #nth({ of, position, span }: Of<"nth">): SymbolicValue {
     const [list, at] = [this.value(of), this.number(position)];
     const map = mapIn(list);
     this.failIf(
-      or(lacksForm(list, "map"), not(isWithin(at, ZERO, map.size))),
+      or(lacksForm(list, "map"), not(isInRange(at, ZERO, map.size))),
       span,
       "this is no list to go through",
     );
     if (of.kind !== "list") {
-      const key = variable("Int");
-      const hasNoGaps = forall([key], equals(map.has(scalar(key)), isWithin(key, ZERO, map.size)));
+      const key = freshVariable("Int");
+      const hasNoGaps = forall([key], equals(map.has(scalarValue(key)), isInRange(key, ZERO, map.size)));
       const isList = [...map.keys.keys()].every((form) => form === "number") ? hasNoGaps : FALSE;
       this.failIf(
         not(isList),
@@ -255,14 +266,14 @@ export class Evaluation {
         "count with `for i in 0..N`, up to a constant",
       );
     }
-    return map.get(scalar(at));
+    return map.get(scalarValue(at));
   }
 
-  #binary({ operator, left, right, span }: Of<"binary">): Symbolic {
+  #binary({ operator, left, right, span }: Of<"binary">): SymbolicValue {
     if (operator === "==" || operator === "!=") {
       const isFailTest = [left, right].some((side) => side.kind === "literal" && isFail(side.value));
       const [a, b] = [left, right].map((side) => (isFailTest ? this.copy(side) : this.value(side)));
-      return truthValue(operator === "==" ? same(a!, b!) : not(same(a!, b!)));
+      return truthValue(operator === "==" ? valuesEqual(a!, b!) : not(valuesEqual(a!, b!)));
     }
     if (operator === "&&" || operator === "||" || operator === "==>") {
       const first = this.truth(left);
@@ -273,22 +284,22 @@ export class Evaluation {
     const [a, b] = [this.number(left), this.number(right)];
     switch (operator) {
       case "<":
-        return truthValue(below(a, b));
+        return truthValue(lessThan(a, b));
       case "<=":
         return truthValue(atMost(a, b));
       case ">":
-        return truthValue(below(b, a));
+        return truthValue(lessThan(b, a));
       case ">=":
         return truthValue(atMost(b, a));
       case "+":
-        return scalar(plus(a, b));
+        return scalarValue(plus(a, b));
       case "-":
-        return scalar(minus(a, b));
+        return scalarValue(minus(a, b));
       case "*":
-        return scalar(this.#product(a, b));
+        return scalarValue(this.#product(a, b));
       default:
         this.failIf(equals(b, ZERO), span, "this is divided by 0");
-        return scalar(operator === "/" ? this.#quotient(a, b) : this.#remainder(a, b));
+        return scalarValue(operator === "/" ? this.#quotient(a, b) : this.#remainder(a, b));
     }
   }
 
@@ -320,7 +331,7 @@ export class Evaluation {
   #remainder(a: Term, b: Term): Term {
     if (b.operator === "literal") return minus(a, times(this.#quotient(a, b), b.literal as number));
     const fact = (rest: Term): Term =>
-      implies(below(ZERO, rest.operands[1]!), isWithin(rest, ZERO, rest.operands[1]!));
+      implies(lessThan(ZERO, rest.operands[1]!), isInRange(rest, ZERO, rest.operands[1]!));
     return this.#nonlinear("%", [a, b], (x, y) => (y === 0 ? 0 : x - y * Math.floor(x / y)), fact);
   }
 
@@ -339,10 +350,10 @@ export class Evaluation {
     });
   }
 
-  #builtIn({ builtIn, argument, span }: Of<"apply">): Symbolic {
+  #builtIn({ builtIn, argument, span }: Of<"apply">): SymbolicValue {
     if (builtIn === "assert") {
       this.failIf(not(this.truth(argument)), span, "this assertion is false");
-      return constant(true);
+      return symbolicConstant(true);
     }
     const value = this.plain(argument);
     if (builtIn === "the") {
@@ -351,11 +362,11 @@ export class Evaluation {
     }
     if (builtIn === "len") this.failIf(lacksForm(value, "string", "map"), span, "this has no length");
     return chooseAmong(
-      [...value.values()].map((one) => [one.when, scalar(this.#measure(builtIn, one, span))]),
+      [...value.values()].map((one) => [one.when, scalarValue(this.#measure(builtIn, one, span))]),
     );
   }
 
-  #measure(builtIn: "hash" | "len", { example, parts, scalar: term, map }: Case, span: Span): Term {
+  #measure(builtIn: "hash" | "len", { example, parts, scalar: term, map }: FormCase, span: Span): Term {
     if (typeof example === "string") return this.context.setting.vocabulary.ofString(builtIn, term!);
     if (builtIn === "len") return map?.size ?? ZERO;
     if (map === undefined && parts.length === 0) return term ?? literal(hashOf(example));
@@ -369,8 +380,8 @@ export class Evaluation {
 
 const NO_PART = "this has no such part";
 
-export const isWithin = (number: Term, from: Term, to: Term): Term =>
-  and(atMost(from, number), below(number, to));
+export const isInRange = (number: Term, from: Term, to: Term): Term =>
+  and(atMost(from, number), lessThan(number, to));
 
 /** Where a field or a component lies among the parts of a value; -1 if it has none. */
 function positionOf(step: Exclude<PathStep, { kind: "entry" }>, example: Value): number {

@@ -1,33 +1,36 @@
 /** Claims and invariants as formulas. This mirrors `systems/language/abstraction/conjuncts.ts`: a predicate that runs into an error is false. */
 import type { Conjunct } from "../../../../systems/language/abstraction/abstract-program.ts";
 import * as tables from "../../../../systems/language/abstraction/tables.ts";
-import type { Term as Expression, WorldTerm } from "../../../../systems/language/compile/code.ts";
+import type {
+  Term as Expression,
+  WorldTerm,
+} from "../../../../systems/language/compile/control-flow-graph.ts";
 import { and, implies, not, or } from "../../logic/formulas.ts";
 import { exists, forall } from "../../logic/quantifiers.ts";
-import { FALSE, type Term, TRUE, variable, ZERO } from "../../logic/term.ts";
-import { Evaluation, type Hazard, isWithin, noneOf } from "./expression.ts";
+import { FALSE, freshVariable, type Term, TRUE, ZERO } from "../../logic/term.ts";
+import { Evaluation, isInRange, noHazardHappens, type ProgramHazard } from "./expression.ts";
 import {
   chooseAmong,
-  constant,
   hasForm,
   isTrue,
   lacksForm,
   mapIn,
   NO_VALUE,
-  numberIn,
-  type Pattern,
+  numberTermOf,
   patternsOf,
-  type Symbolic,
-  scalar,
+  type SymbolicValue,
+  scalarValue,
+  symbolicConstant,
   truthValue,
-  tuple,
+  tupleValue,
+  type ValuePattern,
 } from "./symbolic.ts";
-import type { Call, SymbolicState } from "./symbolic-state.ts";
+import type { SymbolicCall, SymbolicState } from "./symbolic-state.ts";
 
 type Of<Kind> = Expression & { readonly kind: Kind };
 
 /** Whether a conjunct is about the client or the invocation with this number. */
-export function concerns({ holder, place }: Conjunct, state: SymbolicState, index: Term): Term {
+export function conjunctConcerns({ holder, place }: Conjunct, state: SymbolicState, index: Term): Term {
   if (holder === undefined) return TRUE;
   const isThere = state.isAt(holder, index, place);
   const isStuck =
@@ -35,33 +38,33 @@ export function concerns({ holder, place }: Conjunct, state: SymbolicState, inde
   return and(isThere, not(isStuck));
 }
 
-/** Whether a conjunct holds for the client or the invocation with this number, where it {@link concerns} that.  @throws Refusal */
-export function holdsFor({ term, holder, place }: Conjunct, state: SymbolicState, index: Term): Term {
+/** Whether a conjunct holds for the client or the invocation with this number, where it {@link conjunctConcerns} that.  @throws Refusal */
+export function conjunctHoldsFor({ term, holder, place }: Conjunct, state: SymbolicState, index: Term): Term {
   const { setting } = state;
   const call = holder && place && state.waiting(holder, index, place);
   const frame = call?.frame ?? (holder ? state.getAll(tables.variableTables(setting.program), index) : []);
   const view = new View(state, call);
-  const hazards: Hazard[] = [];
+  const hazards: ProgramHazard[] = [];
   const context = { setting, me: call?.me ?? index, hazards, world: view.value.bind(view) };
-  return and(new Evaluation(context, frame).truth(term), noneOf(hazards));
+  return and(new Evaluation(context, frame).truth(term), noHazardHappens(hazards));
 }
 
 /** Some of the values that a quantifier ranges over. */
-interface Members extends Pattern {
+interface Members extends ValuePattern {
   readonly when: Term;
 }
 
 /** A state, perhaps through the eyes of a call that waits. */
 class View {
   readonly #state: SymbolicState;
-  readonly #call: Call | undefined;
+  readonly #call: SymbolicCall | undefined;
 
-  constructor(state: SymbolicState, call: Call | undefined) {
+  constructor(state: SymbolicState, call: SymbolicCall | undefined) {
     this.#state = state;
     this.#call = call;
   }
 
-  value(evaluation: Evaluation, expression: Expression & WorldTerm): Symbolic {
+  value(evaluation: Evaluation, expression: Expression & WorldTerm): SymbolicValue {
     const state = this.#state;
     const { setting } = state;
     switch (expression.kind) {
@@ -95,7 +98,7 @@ class View {
     }
   }
 
-  #ghost(evaluation: Evaluation, { name, label, operands, span }: Of<"ghost">): Symbolic {
+  #ghost(evaluation: Evaluation, { name, label, operands, span }: Of<"ghost">): SymbolicValue {
     const [state, call] = [this.#state, this.#call!];
     const { program } = state.setting;
     const { me } = evaluation.context;
@@ -109,11 +112,11 @@ class View {
       case "unheard":
         return state.get(tables.unheardTable(call.place), me);
       case "request":
-        return tuple([scalar(me), evaluation.frame[program.requestSlot] ?? constant(0)]);
+        return tupleValue([scalarValue(me), evaluation.frame[program.requestSlot] ?? symbolicConstant(0)]);
       case "calls":
         return call?.calls ?? state.get(tables.callsTable("client"), me);
       case "specification":
-        return tuple(state.getAll(tables.specificationTables(program), ZERO));
+        return tupleValue(state.getAll(tables.specificationTables(program), ZERO));
       case "has":
         return truthValue(and(hasForm(first, "map"), mapIn(first).has(second)));
       case "issued":
@@ -122,11 +125,11 @@ class View {
         evaluation.failIf(not(issued.has(first)), span, "this was never issued");
         return issued.get(first);
       case "invocation":
-        return this.#partOfInvocation(numberIn(first), label!);
+        return this.#partOfInvocation(numberTermOf(first), label!);
     }
   }
 
-  #partOfInvocation(invocation: Term, name: string): Symbolic {
+  #partOfInvocation(invocation: Term, name: string): SymbolicValue {
     const state = this.#state;
     return state.ofInvocation(invocation, (call) => {
       const { ado, operation } = call.place;
@@ -134,8 +137,8 @@ class View {
       const { slots, owned } = type.methods.get((operation as { method: string }).method)!;
       const { object, given, request } = state.requestOf(call);
       const builtIn = new Map([
-        ["object", scalar(object)],
-        ["by", scalar(call.me)],
+        ["object", scalarValue(object)],
+        ["by", scalarValue(call.me)],
         ["request", request],
         ["pushable", state.get(tables.IS_PUSHABLE, invocation)],
       ]);
@@ -147,15 +150,15 @@ class View {
    * In a range or a list, the interpreter stops at the first member that decides. Here an error at a later member counts too, so such a
    * predicate may be false although it holds, but never the reverse.
    */
-  #quantified(outer: Evaluation, { quantifier, slot, domain, body, span }: Of<"quantifier">): Symbolic {
+  #quantified(outer: Evaluation, { quantifier, slot, domain, body, span }: Of<"quantifier">): SymbolicValue {
     const parts = this.#membersOf(outer, domain).map(({ variables, value, when }) => {
-      const hazards: Hazard[] = [];
+      const hazards: ProgramHazard[] = [];
       const frame = Object.assign([...outer.frame], { [slot]: value });
       const truth = new Evaluation({ ...outer.context, hazards }, frame, when).truth(body);
-      const decides = and(when, quantifier === "exists" ? truth : not(truth), noneOf(hazards));
+      const decides = and(when, quantifier === "exists" ? truth : not(truth), noHazardHappens(hazards));
       return {
         isDecided: exists(variables, decides),
-        fails: not(forall(variables, implies(when, noneOf(hazards)))),
+        fails: not(forall(variables, implies(when, noHazardHappens(hazards)))),
       };
     });
     const isDecided = or(...parts.map((part) => part.isDecided));
@@ -170,13 +173,13 @@ class View {
 
   #membersOf(evaluation: Evaluation, domain: Of<"quantifier">["domain"]): Members[] {
     const state = this.#state;
-    const unknown = variable(domain.kind === "string" ? "Name" : "Int");
-    const where = (when: Term): Members[] => [{ variables: [unknown], value: scalar(unknown), when }];
+    const unknown = freshVariable(domain.kind === "string" ? "Name" : "Int");
+    const where = (when: Term): Members[] => [{ variables: [unknown], value: scalarValue(unknown), when }];
     switch (domain.kind) {
       case "clients":
         return where(state.setting.isClient(unknown));
       case "range":
-        return where(isWithin(unknown, evaluation.number(domain.from), evaluation.number(domain.to)));
+        return where(isInRange(unknown, evaluation.number(domain.from), evaluation.number(domain.to)));
       case "members": {
         const { list } = domain;
         if (list.kind !== "list") {
@@ -191,11 +194,17 @@ class View {
         if (list.family === undefined)
           return list.elements.map((one) => ({ variables: [], value: evaluation.plain(one), when: TRUE }));
         const { first, end } = state.setting.extentOf(list.family);
-        return where(isWithin(unknown, first, end));
+        return where(isInRange(unknown, first, end));
       }
       case "request": {
-        const count = variable("Int");
-        return [{ variables: [unknown, count], value: tuple([scalar(unknown), scalar(count)]), when: TRUE }];
+        const count = freshVariable("Int");
+        return [
+          {
+            variables: [unknown, count],
+            value: tupleValue([scalarValue(unknown), scalarValue(count)]),
+            when: TRUE,
+          },
+        ];
       }
       case "pending": {
         const places = state.setting.program.places.filter(

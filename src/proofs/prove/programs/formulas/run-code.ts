@@ -3,23 +3,26 @@
  * same instruction are merged, and the earliest instruction runs first, so a loop ends before the code behind it runs.
  */
 import { TENTATIVE } from "../../../../systems/language/abstraction/tables.ts";
-import type { Code, Instruction } from "../../../../systems/language/compile/code.ts";
+import type {
+  ControlFlowGraph,
+  Instruction,
+} from "../../../../systems/language/compile/control-flow-graph.ts";
 import { MAX_INSTRUCTIONS, spanNear } from "../../../../systems/language/compile/run-procedure.ts";
-import { unset } from "../../../../systems/language/compile/values.ts";
+import { unsetValue } from "../../../../systems/language/compile/values.ts";
 import { and, conjunctsOf, not, or } from "../../logic/formulas.ts";
 import { FALSE, type Term, TRUE } from "../../logic/term.ts";
-import { type Context, Evaluation } from "./expression.ts";
-import { assuming, choose, constant, type Symbolic } from "./symbolic.ts";
+import { Evaluation, type ExpressionContext } from "./expression.ts";
+import { ifThenElse, type SymbolicValue, simplifyAssuming, symbolicConstant } from "./symbolic.ts";
 
-export interface Path {
+export interface CodePath {
   readonly when: Term;
-  readonly frame: readonly Symbolic[];
+  readonly frame: readonly SymbolicValue[];
 }
 
-export interface Stops {
+export interface CodeStops {
   /** By the index of the operation at which the code waits. */
-  readonly waiting: ReadonlyMap<number, Path>;
-  readonly returned: (Path & { readonly value: Symbolic }) | undefined;
+  readonly waiting: ReadonlyMap<number, CodePath>;
+  readonly returned: (CodePath & { readonly value: SymbolicValue }) | undefined;
 }
 
 /** How often a loop is followed whose end depends on the state. */
@@ -29,40 +32,45 @@ const TOO_LONG = `a proof follows a loop that calls no object for ${MAX_ROUNDS} 
 
 /** The frame with which a call of some code begins. */
 export function firstFrame(
-  { slots }: Code,
-  owned: readonly Symbolic[],
-  given: readonly Symbolic[],
-): Symbolic[] {
-  const none = constant(unset);
+  { slots }: ControlFlowGraph,
+  owned: readonly SymbolicValue[],
+  given: readonly SymbolicValue[],
+): SymbolicValue[] {
+  const none = symbolicConstant(unsetValue);
   return slots.map((_, slot) => owned[slot] ?? given[slot - owned.length] ?? none);
 }
 
 /** Runs from an instruction to the next operations and returns. In an atomic program, pulls succeed at once. */
-export function runCode(code: Code, from: number, start: Path, context: Context): Stops {
+export function runCode(
+  code: ControlFlowGraph,
+  from: number,
+  start: CodePath,
+  context: ExpressionContext,
+): CodeStops {
   const running = new Running(code, context);
   running.arrive(from, start);
   return running.finish();
 }
 
 class Running {
-  readonly #code: Code;
-  readonly #context: Context;
-  readonly #ready = new Map<number, Path>();
-  readonly #waiting = new Map<number, Path>();
+  readonly #code: ControlFlowGraph;
+  readonly #context: ExpressionContext;
+  readonly #ready = new Map<number, CodePath>();
+  readonly #waiting = new Map<number, CodePath>();
   /** For the first instruction of each loop: the condition of its latest round, and how many rounds had a new one. */
   readonly #loops = new Map<number, { readonly when: Term; readonly rounds: number }>();
-  #returned: Stops["returned"];
+  #returned: CodeStops["returned"];
 
-  constructor(code: Code, context: Context) {
+  constructor(code: ControlFlowGraph, context: ExpressionContext) {
     this.#code = code;
     this.#context = context;
   }
 
-  arrive(at: number, path: Path, paths = this.#ready): void {
+  arrive(at: number, path: CodePath, paths = this.#ready): void {
     if (path.when !== FALSE) paths.set(at, merged(path, paths.get(at)));
   }
 
-  finish(): Stops {
+  finish(): CodeStops {
     for (let count = 1; this.#ready.size > 0; count++) {
       const at = Math.min(...this.#ready.keys());
       const path = this.#ready.get(at)!;
@@ -73,7 +81,7 @@ class Running {
     return { waiting: this.#waiting, returned: this.#returned };
   }
 
-  #run(at: number, instruction: Instruction, path: Path): void {
+  #run(at: number, instruction: Instruction, path: CodePath): void {
     const { when, frame } = path;
     const evaluation = new Evaluation(this.#context, frame, when);
     switch (instruction.kind) {
@@ -102,18 +110,18 @@ class Running {
         const earlier = this.#returned;
         this.#returned = {
           ...merged(path, earlier),
-          value: earlier ? choose(when, value, earlier.value) : value,
+          value: earlier ? ifThenElse(when, value, earlier.value) : value,
         };
         break;
       }
       default:
         if (instruction.kind === "pull" && this.#context.setting.program.isAtomic)
-          this.arrive(at + 1, { when, frame: frame.with(instruction.result, constant(TENTATIVE)) });
+          this.arrive(at + 1, { when, frame: frame.with(instruction.result, symbolicConstant(TENTATIVE)) });
         else this.arrive(at, path, this.#waiting);
     }
   }
 
-  #jump(from: number, to: number, path: Path): void {
+  #jump(from: number, to: number, path: CodePath): void {
     if (to <= from && path.when !== FALSE) {
       const latest = this.#loops.get(to);
       const rounds = (latest?.rounds ?? 0) + Number(latest?.when !== path.when);
@@ -126,7 +134,7 @@ class Running {
     this.arrive(to, path);
   }
 
-  #giveUp(at: number, { when }: Path, message: string): void {
+  #giveUp(at: number, { when }: CodePath, message: string): void {
     this.#context.hazards.push({
       when,
       span: spanNear(this.#code, at),
@@ -136,17 +144,17 @@ class Running {
   }
 }
 
-function narrowed(path: Path, condition: Term): Path {
+function narrowed(path: CodePath, condition: Term): CodePath {
   if (condition === TRUE) return path;
   const when = and(path.when, condition);
-  return { when, frame: when === FALSE ? [] : path.frame.map((value) => assuming(when, value)) };
+  return { when, frame: when === FALSE ? [] : path.frame.map((value) => simplifyAssuming(when, value)) };
 }
 
-function merged(path: Path, other: Path | undefined): Path {
+function merged(path: CodePath, other: CodePath | undefined): CodePath {
   if (other === undefined) return path;
   return {
     when: either(path.when, other.when),
-    frame: path.frame.map((value, slot) => choose(path.when, value, other.frame[slot]!)),
+    frame: path.frame.map((value, slot) => ifThenElse(path.when, value, other.frame[slot]!)),
   };
 }
 

@@ -2,48 +2,48 @@
 
 import type {
   AbstractProgram,
-  Group,
-  Holder,
+  ObjectGroup,
+  WaiterKind,
 } from "../../../../systems/language/abstraction/abstract-program.ts";
-import type { Sizes } from "../../../../systems/language/abstraction/sizes.ts";
-import type { Origin } from "../../../../systems/language/compile/code.ts";
-import { and, atMost, below, not } from "../../logic/formulas.ts";
-import { plus, shifted } from "../../logic/sums.ts";
-import { constant, literal, ONE, type Term, TRUE, ZERO } from "../../logic/term.ts";
-import { type Situation, Vocabulary } from "./vocabulary.ts";
+import type { ProgramSizes } from "../../../../systems/language/abstraction/sizes.ts";
+import type { LiteralOrigin } from "../../../../systems/language/compile/control-flow-graph.ts";
+import { and, atMost, lessThan, not } from "../../logic/formulas.ts";
+import { plus, plusConstant } from "../../logic/sums.ts";
+import { freshConstant, literal, ONE, type Term, TRUE, ZERO } from "../../logic/term.ts";
+import { type ConcreteSituation, SymbolTable } from "./vocabulary.ts";
 
 /** The objects of a group have the numbers from `first` to before `end`. */
-export interface Extent {
-  readonly group: Group;
+export interface GroupExtent {
+  readonly group: ObjectGroup;
   readonly first: Term;
   readonly size: Term;
   readonly end: Term;
 }
 
-export class Setting {
+export class ProgramSetting {
   readonly program: AbstractProgram;
-  readonly vocabulary = new Vocabulary();
+  readonly vocabulary = new SymbolTable();
   readonly clients: Term;
   /** The sizes that stay open, by name. */
   readonly open: ReadonlyMap<string, Term>;
   /** That each of those is at least its least. */
   readonly premise: Term;
-  readonly #extents: Extent[] = [];
+  readonly #extents: GroupExtent[] = [];
 
   /** The client that takes a step, and the invocation that the step commits. */
   readonly me = this.number("me", ({ move }) => move!.me);
   readonly invocation = this.number("invocation", ({ move }) => move!.invocation);
   /** Any other client, and any invocation that the step does not add. */
-  readonly bystanders: { readonly [holder in Holder]: Term } = {
-    client: constant("other", "Int"),
-    sent: constant("older", "Int"),
+  readonly bystanders: { readonly [holder in WaiterKind]: Term } = {
+    client: freshConstant("other", "Int"),
+    sent: freshConstant("older", "Int"),
   };
 
-  constructor(program: AbstractProgram, { least, clients }: Sizes) {
+  constructor(program: AbstractProgram, { least, clients }: ProgramSizes) {
     this.program = program;
     const sizeIn =
       (name: string) =>
-      ({ state }: Situation) =>
+      ({ state }: ConcreteSituation) =>
         name === "clients" ? state.clients.length : (state.program.sources.constants.get(name) as number);
     this.open = new Map([...least.keys()].map((name) => [name, this.number(`size ${name}`, sizeIn(name))]));
     this.premise = and(...[...least].map(([name, value]) => atMost(literal(value), this.open.get(name)!)));
@@ -55,7 +55,7 @@ export class Setting {
     }
   }
 
-  number(name: string, meaning: (situation: Situation) => number): Term {
+  number(name: string, meaning: (situation: ConcreteSituation) => number): Term {
     return this.vocabulary.apply(name, "Int", [], { roles: [], meaning });
   }
 
@@ -63,22 +63,22 @@ export class Setting {
     return and(atMost(ONE, number), atMost(number, this.clients));
   }
 
-  extentOf(name: string): Extent {
+  extentOf(name: string): GroupExtent {
     return this.#extents.find(({ group }) => group.name === name)!;
   }
 
   /** The term for a literal of the code, if that may depend on a size. */
-  termFor(origin: Origin): Term | undefined {
+  termFor(origin: LiteralOrigin): Term | undefined {
     if (origin.kind === "constant") return origin.name === "clients" ? undefined : this.open.get(origin.name);
     if (origin.kind === "size") return this.extentOf(origin.family).size;
     const { first, end } = this.extentOf(origin.name);
-    return origin.member === "last" ? shifted(end, -1) : shifted(first, origin.member - 1);
+    return origin.member === "last" ? plusConstant(end, -1) : plusConstant(first, origin.member - 1);
   }
 
   /** The groups to which an object of some ADO may belong, each with its condition, and the object's index in the group's tables. */
-  groupsOf(ado: string | undefined, object: Term): { group: Group; when: Term; index: Term }[] {
+  groupsOf(ado: string | undefined, object: Term): { group: ObjectGroup; when: Term; index: Term }[] {
     const own = this.#extents.filter(({ group }) => ado === undefined || group.type.name === ado);
-    const isBefore = own.map(({ end }, i) => (i === own.length - 1 ? TRUE : below(object, end)));
+    const isBefore = own.map(({ end }, i) => (i === own.length - 1 ? TRUE : lessThan(object, end)));
     return own.map(({ group, first }, i) => ({
       group,
       when: and(isBefore[i]!, ...isBefore.slice(0, i).map(not)),

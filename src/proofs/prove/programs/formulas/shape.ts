@@ -2,25 +2,28 @@
  * A *shape* lists the forms that the values in some place can have: a number or None, say, or a map from numbers to strings. The
  * program's types would not do, since a local may hold FAIL, or the answers of different methods.
  */
-import type { AbstractProgram, Callable } from "../../../../systems/language/abstraction/abstract-program.ts";
+import type {
+  AbstractProgram,
+  CallableProcedure,
+} from "../../../../systems/language/abstraction/abstract-program.ts";
 import { emptyMap, isKind, nothingValue, type Value } from "../../../../systems/language/compile/values.ts";
 import type { TypedProgram } from "../../../../systems/language/types/typed.ts";
-import { int, type Type } from "../../../../systems/language/types/types.ts";
+import { intType, type Type } from "../../../../systems/language/types/types.ts";
 
-/** By {@link formOf}. */
-export type Shape = ReadonlyMap<string, Form>;
+/** By {@link formNameOf}. */
+export type ValueShape = ReadonlyMap<string, ValueForm>;
 
-export interface Form {
+export interface ValueForm {
   /** Any value of this form. */
   readonly example: Value;
-  /** Those of {@link partsOf}; for a map, its keys and its entries. */
-  readonly parts: readonly Shape[];
+  /** Those of {@link componentsOfValue}; for a map, its keys and its entries. */
+  readonly parts: readonly ValueShape[];
 }
 
-export const NO_SHAPE: Shape = new Map();
+export const NO_SHAPE: ValueShape = new Map();
 
 /** Names what is outermost in a value. All numbers have one form, and so have all strings, and all maps. */
-export function formOf(value: Value): string {
+export function formNameOf(value: Value): string {
   if (value === null) return "None";
   if (typeof value === "boolean") return String(value);
   if (typeof value !== "object") return typeof value;
@@ -30,7 +33,7 @@ export function formOf(value: Value): string {
 }
 
 /** The components of a tuple, the fields of a record, or what `Some` holds. */
-export function partsOf(value: Value): readonly Value[] {
+export function componentsOfValue(value: Value): readonly Value[] {
   if (Array.isArray(value)) return value;
   if (isKind(value, "record")) return Object.values(value.fields);
   return isKind(value, "some") ? [value.value] : [];
@@ -45,36 +48,36 @@ export function withParts(example: Value, parts: readonly Value[]): Value {
   return { ...example, fields: Object.fromEntries(fields) };
 }
 
-export const shapeWith = (example: Value, ...parts: readonly Shape[]): Shape =>
-  new Map([[formOf(example), { example, parts }]]);
+export const shapeWith = (example: Value, ...parts: readonly ValueShape[]): ValueShape =>
+  new Map([[formNameOf(example), { example, parts }]]);
 
 /** The shape that has the forms of all. The forms of earlier ones come first. */
-export function union(shapes: readonly Shape[]): Shape {
-  const all = new Map<string, Form>();
+export function shapeUnion(shapes: readonly ValueShape[]): ValueShape {
+  const all = new Map<string, ValueForm>();
   for (const [name, form] of shapes.flatMap((shape) => [...shape])) {
-    const parts = all.get(name)?.parts.map((part, i) => union([part, form.parts[i]!])) ?? form.parts;
+    const parts = all.get(name)?.parts.map((part, i) => shapeUnion([part, form.parts[i]!])) ?? form.parts;
     all.set(name, { example: form.example, parts });
   }
   return all;
 }
 
 /** Equal for equal shapes whose forms are in the same order. */
-export const shapeText = (shape: Shape): string =>
+export const shapeText = (shape: ValueShape): string =>
   [...shape].map(([name, { parts }]) => `${name}(${parts.map(shapeText).join()})`).join("|");
 
-export const depthOf = (shape: Shape): number =>
-  1 + Math.max(0, ...[...shape.values()].flatMap(({ parts }) => parts.map(depthOf)));
+export const shapeDepth = (shape: ValueShape): number =>
+  1 + Math.max(0, ...[...shape.values()].flatMap(({ parts }) => parts.map(shapeDepth)));
 
-export const hasMap = (shape: Shape): boolean =>
+export const hasMap = (shape: ValueShape): boolean =>
   shape.has("map") || [...shape.values()].some(({ parts }) => parts.some(hasMap));
 
 /** Whether some part of a shape has no value at all. */
-export const hasGap = (shape: Shape): boolean =>
+export const hasGap = (shape: ValueShape): boolean =>
   shape.size === 0 || [...shape.values()].some(({ parts }) => parts.some(hasGap));
 
 /** The shape of all values of a type. It has a gap where the type is open, or where a record lies within one of its own kind. */
-function shapeOfType(typed: TypedProgram, type: Type, outer: readonly string[] = []): Shape {
-  const compound = (example: Value, types: readonly Type[], records = outer): Shape =>
+function shapeOfType(typed: TypedProgram, type: Type, outer: readonly string[] = []): ValueShape {
+  const compound = (example: Value, types: readonly Type[], records = outer): ValueShape =>
     shapeWith(example, ...types.map((part) => shapeOfType(typed, part, records)));
   const known = typed.unifier.look(type);
   switch (known.kind) {
@@ -84,15 +87,15 @@ function shapeOfType(typed: TypedProgram, type: Type, outer: readonly string[] =
     case "string":
       return shapeWith("");
     case "bool":
-      return union([shapeWith(false), shapeWith(true)]);
+      return shapeUnion([shapeWith(false), shapeWith(true)]);
     case "nothing":
       return shapeWith(nothingValue);
     case "enumeration": {
       const { members } = typed.names.enumerations.get(known.name)!;
-      return union(members.map(({ text }) => shapeWith({ kind: "member", name: text })));
+      return shapeUnion(members.map(({ text }) => shapeWith({ kind: "member", name: text })));
     }
     case "option":
-      return union([shapeWith(null), compound({ kind: "some", value: null }, [known.of])]);
+      return shapeUnion([shapeWith(null), compound({ kind: "some", value: null }, [known.of])]);
     case "tuple":
       return compound(
         known.elements.map(() => null),
@@ -100,7 +103,7 @@ function shapeOfType(typed: TypedProgram, type: Type, outer: readonly string[] =
       );
     case "map":
       return compound(emptyMap, [
-        typed.unifier.look(known.key).kind === "variable" ? int : known.key,
+        typed.unifier.look(known.key).kind === "variable" ? intType : known.key,
         known.value,
       ]);
     case "record": {
@@ -119,5 +122,8 @@ function shapeOfType(typed: TypedProgram, type: Type, outer: readonly string[] =
 }
 
 /** A client may pass any value of a type that the workload passes. */
-export const shapesOfParameters = ({ sources }: AbstractProgram, { parameters }: Callable): Shape[] =>
-  parameters.map(({ types }) => union(types.map((type) => shapeOfType(sources.typed, type))));
+export const shapesOfParameters = (
+  { sources }: AbstractProgram,
+  { parameters }: CallableProcedure,
+): ValueShape[] =>
+  parameters.map(({ types }) => shapeUnion(types.map((type) => shapeOfType(sources.typed, type))));

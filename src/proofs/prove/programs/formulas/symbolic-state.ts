@@ -1,81 +1,81 @@
 /** A state of an abstract program as terms. It mirrors `systems/language/abstraction/state.ts`. */
-import { entry } from "../../../../base/entry.ts";
-import type { Holder, Place } from "../../../../systems/language/abstraction/abstract-program.ts";
-import type { State, Waiting } from "../../../../systems/language/abstraction/state.ts";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
+import type { WaiterKind, WaitPoint } from "../../../../systems/language/abstraction/abstract-program.ts";
+import type { AbstractState, WaitingCall } from "../../../../systems/language/abstraction/state.ts";
 import * as tables from "../../../../systems/language/abstraction/tables.ts";
-import type { Operation } from "../../../../systems/language/compile/code.ts";
-import { emptyMap, unset, type Value } from "../../../../systems/language/compile/values.ts";
+import type { AdoInstruction } from "../../../../systems/language/compile/control-flow-graph.ts";
+import { emptyMap, unsetValue, type Value } from "../../../../systems/language/compile/values.ts";
 import { and, atMost, equals } from "../../logic/formulas.ts";
 import { FALSE, ONE, type Term, TRUE, ZERO } from "../../logic/term.ts";
-import { Evaluation, type Hazard } from "./expression.ts";
-import type { Setting } from "./setting.ts";
-import { formOf, NO_SHAPE, type Shape, union } from "./shape.ts";
+import { Evaluation, type ProgramHazard } from "./expression.ts";
+import type { ProgramSetting } from "./setting.ts";
+import { formNameOf, NO_SHAPE, shapeUnion, type ValueShape } from "./shape.ts";
 import {
-  choose,
   chooseAmong,
-  constant,
   hasForm,
+  ifThenElse,
   isTrue,
   NO_VALUE,
-  numberIn,
-  type Symbolic,
-  scalar,
-  shapeOf,
+  numberTermOf,
+  type SymbolicValue,
+  scalarValue,
+  shapeOfSymbolic,
+  symbolicConstant,
   truthValue,
 } from "./symbolic.ts";
 
 type Table = tables.Table;
 
 /** The value of a table at each index. */
-type Column = (index: Term) => Symbolic;
+type Column = (index: Term) => SymbolicValue;
 
-export type Call = Waiting<Term, Symbolic>;
+export type SymbolicCall = WaitingCall<Term, SymbolicValue>;
 
 /** An operation with its operands evaluated. */
-export interface Request {
+export interface SymbolicRequest {
   readonly object: Term;
-  readonly given: readonly Symbolic[];
-  readonly request: Symbolic | undefined;
+  readonly given: readonly SymbolicValue[];
+  readonly request: SymbolicValue | undefined;
 }
 
-const UNSET = constant(unset);
+const UNSET = symbolicConstant(unsetValue);
 
 export class SymbolicState {
-  readonly setting: Setting;
+  readonly setting: ProgramSetting;
   /** The shapes of what has been written to each table. */
-  readonly written: [Table, Shape][] = [];
+  readonly written: [Table, ValueShape][] = [];
   readonly #columns = new Map<Table, Column>();
-  readonly #earlier: (table: Table, index: Term) => Symbolic;
+  readonly #earlier: (table: Table, index: Term) => SymbolicValue;
 
-  private constructor(setting: Setting, earlier: (table: Table, index: Term) => Symbolic) {
+  private constructor(setting: ProgramSetting, earlier: (table: Table, index: Term) => SymbolicValue) {
     this.setting = setting;
     this.#earlier = earlier;
   }
 
   /** Stands for every state whose tables have these shapes. */
-  static arbitrary(setting: Setting, shapes: ReadonlyMap<Table, Shape>): SymbolicState {
+  static arbitrary(setting: ProgramSetting, shapes: ReadonlyMap<Table, ValueShape>): SymbolicState {
     const state = new SymbolicState(setting, (table, index) =>
       unknownAt(setting, table, index, shapes.get(table) ?? NO_SHAPE),
     );
     state.#update(tables.IS_PENDING, (index, isPending) => {
       const isSent = and(atMost(ONE, index), atMost(index, state.count));
       return truthValue(
-        and(isTrue(isPending), isSent, setting.isClient(numberIn(state.get(tables.SENDER, index)))),
+        and(isTrue(isPending), isSent, setting.isClient(numberTermOf(state.get(tables.SENDER, index)))),
       );
     });
     return state;
   }
 
   /** Stands for every first state. */
-  static first(setting: Setting): SymbolicState {
+  static first(setting: ProgramSetting): SymbolicState {
     const { program } = setting;
     const state = new SymbolicState(setting, () => NO_VALUE);
     const fill = (table: Table, values: readonly Value[]): void => {
-      const shape = union(values.map((value) => shapeOf(constant(value))));
+      const shape = shapeUnion(values.map((value) => shapeOfSymbolic(symbolicConstant(value))));
       state.written.push([table, shape]);
       // A field that begins as `any` has a choice of truth values or members.
       state.#update(table, (index) =>
-        shape.size > 1 ? unknownAt(setting, table, index, shape) : constant(values[0]!),
+        shape.size > 1 ? unknownAt(setting, table, index, shape) : symbolicConstant(values[0]!),
       );
     };
     for (const group of program.groups)
@@ -100,29 +100,34 @@ export class SymbolicState {
     return new SymbolicState(this.setting, (table, index) => this.get(table, index));
   }
 
-  get(table: Table | undefined, index: Term): Symbolic {
+  get(table: Table | undefined, index: Term): SymbolicValue {
     return table === undefined ? UNSET : this.#column(table)(index);
   }
 
-  getAll(some: readonly (Table | undefined)[], index: Term): Symbolic[] {
+  getAll(some: readonly (Table | undefined)[], index: Term): SymbolicValue[] {
     return some.map((table) => this.get(table, index));
   }
 
-  set(table: Table, index: Term, value: Symbolic, when = TRUE): void {
+  set(table: Table, index: Term, value: SymbolicValue, when = TRUE): void {
     if (value !== this.get(table, index))
       this.setWhere(table, (other) => and(when, this.#isSame(index, other)), value);
-    else this.written.push([table, shapeOf(value)]);
+    else this.written.push([table, shapeOfSymbolic(value)]);
   }
 
-  setAll(some: readonly (Table | undefined)[], index: Term, values: readonly Symbolic[], when = TRUE): void {
+  setAll(
+    some: readonly (Table | undefined)[],
+    index: Term,
+    values: readonly SymbolicValue[],
+    when = TRUE,
+  ): void {
     if (when === FALSE) return;
     for (const [i, table] of some.entries())
       if (table !== undefined) this.set(table, index, values[i]!, when);
   }
 
-  setWhere(table: Table, isChanged: (index: Term) => Term, value: Symbolic): void {
-    this.written.push([table, shapeOf(value)]);
-    this.#update(table, (index, old) => choose(isChanged(index), value, old));
+  setWhere(table: Table, isChanged: (index: Term) => Term, value: SymbolicValue): void {
+    this.written.push([table, shapeOfSymbolic(value)]);
+    this.#update(table, (index, old) => ifThenElse(isChanged(index), value, old));
   }
 
   #isSame(index: Term, other: Term): Term {
@@ -130,10 +135,10 @@ export class SymbolicState {
   }
 
   #column(table: Table): Column {
-    return entry(this.#columns, table, () => remembering((index) => this.#earlier(table, index)));
+    return getOrCreate(this.#columns, table, () => remembering((index) => this.#earlier(table, index)));
   }
 
-  #update(table: Table, change: (index: Term, old: Symbolic) => Symbolic): void {
+  #update(table: Table, change: (index: Term, old: SymbolicValue) => SymbolicValue): void {
     const old = this.#column(table);
     this.#columns.set(
       table,
@@ -143,7 +148,7 @@ export class SymbolicState {
 
   /** How many invocations there have been. */
   get count(): Term {
-    return numberIn(this.get(tables.SENT, ZERO));
+    return numberTermOf(this.get(tables.SENT, ZERO));
   }
 
   isPending(invocation: Term): Term {
@@ -159,23 +164,23 @@ export class SymbolicState {
   }
 
   /** Whether a client waits at a place, or a pending invocation was made there. Without a place: whether a client is in no call. */
-  isAt(holder: Holder, index: Term, place: Place | undefined): Term {
+  isAt(holder: WaiterKind, index: Term, place: WaitPoint | undefined): Term {
     const exists = holder === "client" ? this.setting.isClient(index) : this.isPending(index);
     return and(exists, this.hasPlace(holder, index, place));
   }
 
-  hasPlace(holder: Holder, index: Term, place: Place | undefined): Term {
+  hasPlace(holder: WaiterKind, index: Term, place: WaitPoint | undefined): Term {
     return hasForm(
       this.get(tables.placeTable(holder), index),
-      formOf(place ? tables.placeValue(place) : tables.IDLE),
+      formNameOf(place ? tables.placeValue(place) : tables.IDLE),
     );
   }
 
   /** It means something only where the holder is at that place. */
-  waiting(holder: Holder, index: Term, place: Place): Call {
+  waiting(holder: WaiterKind, index: Term, place: WaitPoint): SymbolicCall {
     return {
       place,
-      me: holder === "client" ? index : numberIn(this.get(tables.SENDER, index)),
+      me: holder === "client" ? index : numberTermOf(this.get(tables.SENDER, index)),
       frame: this.getAll(tables.frameTables(holder, place), index),
       calls: this.get(tables.callsTable(holder), index),
       answer: this.get(tables.answerTable(holder, place), index),
@@ -183,9 +188,9 @@ export class SymbolicState {
   }
 
   /** The operands of a pending invocation have been evaluated without an error before, so its hazards are not collected. */
-  requestOf({ place, me, frame }: Call, hazards: Hazard[] = []): Request {
+  requestOf({ place, me, frame }: SymbolicCall, hazards: ProgramHazard[] = []): SymbolicRequest {
     const evaluation = new Evaluation({ setting: this.setting, me, hazards }, frame);
-    const operation: Operation = place.operation;
+    const operation: AdoInstruction = place.operation;
     const object = evaluation.number(operation.object);
     if (operation.kind !== "invoke") return { object, given: [], request: undefined };
     const given = operation.arguments.map((argument) => evaluation.plain(argument));
@@ -193,7 +198,7 @@ export class SymbolicState {
   }
 
   /** Something of a pending invocation that depends on where it was made. `take` leaves out the places where it cannot have been. */
-  ofInvocation(invocation: Term, take: (call: Call) => Symbolic | undefined): Symbolic {
+  ofInvocation(invocation: Term, take: (call: SymbolicCall) => SymbolicValue | undefined): SymbolicValue {
     const options = this.setting.program.places.map((place) => {
       const when = this.hasPlace("sent", invocation, place);
       return [when, (when !== FALSE && take(this.waiting("sent", invocation, place))) || NO_VALUE] as const;
@@ -202,19 +207,24 @@ export class SymbolicState {
   }
 
   objectOf(invocation: Term): Term {
-    return numberIn(this.ofInvocation(invocation, (call) => scalar(this.requestOf(call).object)));
+    return numberTermOf(this.ofInvocation(invocation, (call) => scalarValue(this.requestOf(call).object)));
   }
 }
 
 function remembering(column: Column): Column {
-  const known = new Map<Term, Symbolic>();
-  return (index) => entry(known, index, () => column(index));
+  const known = new Map<Term, SymbolicValue>();
+  return (index) => getOrCreate(known, index, () => column(index));
 }
 
 /** A holder is at one place at a time, so the tables of all places share their symbols. */
-function unknownAt({ vocabulary }: Setting, table: Table, index: Term, shape: Shape): Symbolic {
+function unknownAt(
+  { vocabulary }: ProgramSetting,
+  table: Table,
+  index: Term,
+  shape: ValueShape,
+): SymbolicValue {
   const [name, role] = [tables.withoutPlace(table), tables.subjectOf(table)];
-  const find = (state: State, at: number): Value | undefined =>
+  const find = (state: AbstractState, at: number): Value | undefined =>
     state.cells.find(([other, i]) => i === at && tables.withoutPlace(other) === name)?.[2];
   return vocabulary.read(
     { name, indices: [index], roles: [role], find: ({ state }, [at]) => find(state, at as number) },

@@ -1,58 +1,65 @@
 /** The steps of an abstract program as formulas. This mirrors `systems/language/abstraction/machine.ts`, which explains them. */
-import type { Callable, Place } from "../../../../systems/language/abstraction/abstract-program.ts";
-import { leavesCopies, restOfAttempt, type Step } from "../../../../systems/language/abstraction/steps.ts";
+import type {
+  CallableProcedure,
+  WaitPoint,
+} from "../../../../systems/language/abstraction/abstract-program.ts";
+import {
+  type AbstractStep,
+  leavesCopies,
+  restOfAttempt,
+} from "../../../../systems/language/abstraction/steps.ts";
 import * as tables from "../../../../systems/language/abstraction/tables.ts";
 import { writeProbe } from "../../../../systems/language/abstraction/write-probe.ts";
 import { writesFields } from "../../../../systems/language/compile/specification.ts";
-import { fail, unset } from "../../../../systems/language/compile/values.ts";
+import { failValue, unsetValue } from "../../../../systems/language/compile/values.ts";
 import { and, atMost, equals, ite, not, or } from "../../logic/formulas.ts";
-import { shifted } from "../../logic/sums.ts";
+import { plusConstant } from "../../logic/sums.ts";
 import { FALSE, literal, type Term, TRUE, ZERO } from "../../logic/term.ts";
-import { type Hazard, noneOf } from "./expression.ts";
-import { firstFrame, type Path, runCode, type Stops } from "./run-code.ts";
-import { shapesOfParameters } from "./shape.ts";
+import { argumentsOf, isAllowed, isPushable } from "./enabling.ts";
+import { noHazardHappens, type ProgramHazard } from "./expression.ts";
+import { type CodePath, type CodeStops, firstFrame, runCode } from "./run-code.ts";
 import {
-  assuming,
-  choose,
   chooseAmong,
-  constant,
   hasForm,
+  ifThenElse,
   isTrue,
   mapIn,
   NO_VALUE,
-  numberIn,
-  type Symbolic,
-  same,
-  scalar,
-  tuple,
-  withEntry,
+  numberTermOf,
+  type SymbolicValue,
+  scalarValue,
+  simplifyAssuming,
+  symbolicConstant,
+  tupleValue,
+  valuesEqual,
+  withMapEntry,
 } from "./symbolic.ts";
-import type { Call, Request, SymbolicState } from "./symbolic-state.ts";
+import type { SymbolicCall, SymbolicRequest, SymbolicState } from "./symbolic-state.ts";
 
 /** A step that `setting.me` takes, with `setting.invocation`. */
-export interface Transition {
-  readonly step: Step;
+export interface SymbolicTransition {
+  readonly step: AbstractStep;
   readonly isEnabled: Term;
   readonly after: SymbolicState;
-  readonly hazards: readonly Hazard[];
+  readonly hazards: readonly ProgramHazard[];
   /** The arguments of a call that begins. */
-  readonly given: readonly Symbolic[];
+  readonly given: readonly SymbolicValue[];
   /** What the method answers, if the step commits one. */
-  readonly answer: Symbolic | undefined;
-  readonly ending: Ending | undefined;
+  readonly answer: SymbolicValue | undefined;
+  readonly ending: CallEnding | undefined;
 }
 
 /** The end of the client's call. */
-export interface Ending {
+export interface CallEnding {
   readonly when: Term;
-  readonly value: Symbolic;
-  readonly specified: Symbolic;
+  readonly value: SymbolicValue;
+  readonly specified: SymbolicValue;
   /** That the call ends, and the specification does not explain its answer. */
   readonly isWrong: Term;
 }
 
 /** `undefined` if the step is plainly never enabled.  @throws Refusal */
-export function transitionOf(before: SymbolicState, step: Step): Transition | undefined {
+export function transitionOf(before: SymbolicState, step: AbstractStep): SymbolicTransition | undefined {
   const given = step.kind === "begin" ? argumentsOf(before, step.procedure) : [];
   const isEnabled = isAllowed(before, step, given);
   if (isEnabled === FALSE) return undefined;
@@ -62,61 +69,25 @@ export function transitionOf(before: SymbolicState, step: Step): Transition | un
   return { step, isEnabled, after, hazards, given, answer, ending };
 }
 
-function argumentsOf({ setting: { program, vocabulary } }: SymbolicState, procedure: Callable): Symbolic[] {
-  return shapesOfParameters(program, procedure).map((shape, i) =>
-    vocabulary.read(
-      { name: `argument ${i}`, indices: [], roles: [], find: ({ move }) => move!.arguments[i] },
-      shape,
-    ),
-  );
-}
+const [YES, NO, FAIL] = [true, false, failValue].map(symbolicConstant) as [
+  SymbolicValue,
+  SymbolicValue,
+  SymbolicValue,
+];
 
-function isAllowed(state: SymbolicState, step: Step, given: readonly Symbolic[]): Term {
-  const { me, invocation } = state.setting;
-  const isAlive = state.isAlive(me);
-  if (step.kind === "crash") return isAlive;
-  if (step.kind === "begin") {
-    const fresh = given.filter((_, i) => step.procedure.parameters[i]!.isFresh);
-    const isUsed = (value: Symbolic, i: number): Term =>
-      or(
-        mapIn(state.get(tables.ISSUED, ZERO)).has(value),
-        ...fresh.slice(0, i).map((other) => same(other, value)),
-      );
-    return and(isAlive, state.isAt("client", me, undefined), not(or(...fresh.map(isUsed))));
-  }
-  const isSent = "sent" in step ? state.isAt("sent", invocation, step.sent) : TRUE;
-  if (step.kind === "commit") return isSent;
-  const isThere = and(isSent, state.isAt("client", me, step.place));
-  if (isThere === FALSE) return FALSE;
-  if (step.kind === "push") return and(isThere, isAlive, isPushable(state, step.place, invocation));
-  const isUnheard = step.kind === "fail" ? FALSE : isTrue(state.get(tables.unheardTable(step.place), me));
-  return and(isThere, not(isUnheard), step.kind === "unheard" || step.kind === "retry" ? TRUE : isAlive);
-}
+const counted = (count: SymbolicValue, change: number): SymbolicValue =>
+  scalarValue(plusConstant(numberTermOf(count), change));
 
-/** Whether the client that waits at a place has made an invocation on the same object, since it pulled that. */
-function isPushable(state: SymbolicState, place: Place, invocation: Term): Term {
-  const { me } = state.setting;
-  return and(
-    isTrue(state.get(tables.IS_PUSHABLE, invocation)),
-    equals(numberIn(state.get(tables.SENDER, invocation)), me),
-    equals(state.objectOf(invocation), state.requestOf(state.waiting("client", me, place)).object),
-  );
-}
-
-const [YES, NO, FAIL] = [true, false, fail].map(constant) as [Symbolic, Symbolic, Symbolic];
-
-const counted = (count: Symbolic, change: number): Symbolic => scalar(shifted(numberIn(count), change));
-
-const pathsOf = ({ waiting, returned }: Stops): Path[] => [
+const pathsOf = ({ waiting, returned }: CodeStops): CodePath[] => [
   ...waiting.values(),
   ...(returned ? [returned] : []),
 ];
 
 class Stepping {
   readonly after: SymbolicState;
-  readonly hazards: Hazard[] = [];
-  answer: Symbolic | undefined;
-  ending: Ending | undefined;
+  readonly hazards: ProgramHazard[] = [];
+  answer: SymbolicValue | undefined;
+  ending: CallEnding | undefined;
   readonly #before: SymbolicState;
 
   constructor(before: SymbolicState) {
@@ -124,7 +95,7 @@ class Stepping {
     this.after = before.next();
   }
 
-  take(step: Step, given: readonly Symbolic[]): void {
+  take(step: AbstractStep, given: readonly SymbolicValue[]): void {
     const { me } = this.after.setting;
     if (step.kind === "crash") this.after.set(tables.CRASHED, me, YES);
     else if (step.kind === "begin") this.#begin(step.procedure, given);
@@ -132,7 +103,7 @@ class Stepping {
     else this.#takeWaiting(step, this.#before.waiting("client", me, step.place));
   }
 
-  #takeWaiting(step: Step & { place: unknown }, call: Call): void {
+  #takeWaiting(step: AbstractStep & { place: unknown }, call: SymbolicCall): void {
     const [before, { place, me }] = [this.#before, call];
     const { program } = before.setting;
     const request = before.requestOf(call, this.hazards);
@@ -158,7 +129,7 @@ class Stepping {
         break;
       case "delay": {
         const { invoke, push } = restOfAttempt(program, place);
-        const { frame } = this.#resume(call, constant(tables.TENTATIVE), this.hazards).waiting.get(
+        const { frame } = this.#resume(call, symbolicConstant(tables.TENTATIVE), this.hazards).waiting.get(
           invoke.at,
         )!;
         before.requestOf({ ...call, place: invoke, frame }, this.hazards);
@@ -175,22 +146,31 @@ class Stepping {
         break;
       default:
         if (place.operation.kind === "invoke")
-          this.#send(call, step.kind === "abandon" ? FAIL : constant(tables.TENTATIVE));
+          this.#send(call, step.kind === "abandon" ? FAIL : symbolicConstant(tables.TENTATIVE));
         else {
           this.after.setWhere(tables.IS_PUSHABLE, (one) => isPushable(before, place, one), NO);
-          this.#goOn(call, constant(tables.TENTATIVE));
+          this.#goOn(call, symbolicConstant(tables.TENTATIVE));
         }
     }
   }
 
-  #begin(procedure: Callable, given: readonly Symbolic[]): void {
+  #begin(procedure: CallableProcedure, given: readonly SymbolicValue[]): void {
     const { after, hazards } = this;
     const { setting } = after;
     const { me } = setting;
     for (const value of given.filter((_, i) => procedure.parameters[i]!.isFresh))
-      after.set(tables.ISSUED, ZERO, withEntry(mapIn(after.get(tables.ISSUED, ZERO)), value, scalar(me)));
+      after.set(
+        tables.ISSUED,
+        ZERO,
+        withMapEntry(mapIn(after.get(tables.ISSUED, ZERO)), value, scalarValue(me)),
+      );
     const frame = firstFrame(procedure.code, after.getAll(tables.variableTables(setting.program), me), given);
-    const call = { me, frame, calls: after.get(tables.callsTable("client"), me), answer: constant(unset) };
+    const call = {
+      me,
+      frame,
+      calls: after.get(tables.callsTable("client"), me),
+      answer: symbolicConstant(unsetValue),
+    };
     this.#settle(
       procedure,
       call,
@@ -198,7 +178,7 @@ class Stepping {
     );
   }
 
-  #countRequests({ me, frame }: Call, change: number): void {
+  #countRequests({ me, frame }: SymbolicCall, change: number): void {
     const { program } = this.after.setting;
     this.after.set(
       tables.variableTables(program)[program.requestSlot]!,
@@ -207,7 +187,7 @@ class Stepping {
     );
   }
 
-  #send(call: Call, answer: Symbolic): void {
+  #send(call: SymbolicCall, answer: SymbolicValue): void {
     const { isAtomic, hasLateRequests } = this.after.setting.program;
     this.#goOn(call, answer);
     const { when = FALSE, value = NO_VALUE, specified = NO_VALUE } = this.ending ?? {};
@@ -216,13 +196,13 @@ class Stepping {
   }
 
   #leavePending(
-    { place, me, frame, calls }: Call,
+    { place, me, frame, calls }: SymbolicCall,
     { isLate, isOpen = FALSE }: { isLate: boolean; isOpen?: Term },
   ): void {
     const { after } = this;
     const { isAtomic, hasLateRequests } = after.setting.program;
-    const number = shifted(after.count, 1);
-    after.set(tables.SENT, ZERO, scalar(number));
+    const number = plusConstant(after.count, 1);
+    after.set(tables.SENT, ZERO, scalarValue(number));
     after.setAll(tables.frameTables("sent", place), number, frame);
     after.setAll(
       [
@@ -233,13 +213,23 @@ class Stepping {
         tables.callsTable("sent"),
       ],
       number,
-      [YES, constant(!isAtomic && !isLate), scalar(me), constant(tables.placeValue(place)), calls],
+      [
+        YES,
+        symbolicConstant(!isAtomic && !isLate),
+        scalarValue(me),
+        symbolicConstant(tables.placeValue(place)),
+        calls,
+      ],
     );
-    after.set(tables.answerTable("sent", place), number, choose(isOpen, constant(unset), FAIL));
-    if (hasLateRequests) after.set(tables.IS_LATE, number, constant(isLate));
+    after.set(
+      tables.answerTable("sent", place),
+      number,
+      ifThenElse(isOpen, symbolicConstant(unsetValue), FAIL),
+    );
+    if (hasLateRequests) after.set(tables.IS_LATE, number, symbolicConstant(isLate));
   }
 
-  #commitPending(sent: Place): Symbolic {
+  #commitPending(sent: WaitPoint): SymbolicValue {
     const before = this.#before;
     const { invocation, program } = before.setting;
     const call = before.waiting("sent", invocation, sent);
@@ -260,7 +250,10 @@ class Stepping {
     this.after.setWhere(tables.IS_PENDING, isDropped, NO);
   }
 
-  #commit({ place: { ado, operation }, me }: Call, { object, given, request }: Request): Symbolic {
+  #commit(
+    { place: { ado, operation }, me }: SymbolicCall,
+    { object, given, request }: SymbolicRequest,
+  ): SymbolicValue {
     const { after, hazards } = this;
     const { setting } = after;
     const answers = setting.groupsOf(ado, object).map(({ group, when, index }) => {
@@ -278,23 +271,26 @@ class Stepping {
   }
 
   /** The client does not run the code that follows, so an error there only keeps the call from taking effect. */
-  #commitUnheard(call: Call, request: Request): Symbolic {
+  #commitUnheard(call: SymbolicCall, request: SymbolicRequest): SymbolicValue {
     const answer = this.#commit(call, request);
     const { procedure } = call.place;
     if (procedure.method === undefined || !writesFields(procedure.method)) return call.answer;
-    const hazards: Hazard[] = [];
+    const hazards: ProgramHazard[] = [];
     const stops = this.#resume(call, answer, hazards);
     this.hazards.push(...hazards.filter(({ remedy }) => remedy !== undefined));
     return this.#takeEffectIfDue(
       procedure,
       call,
       stops,
-      and(this.#wouldWrite(call, request), noneOf(hazards)),
+      and(this.#wouldWrite(call, request), noHazardHappens(hazards)),
     );
   }
 
   /** It is about the state before the step. The method itself has each hazard that its probe has. */
-  #wouldWrite({ place: { ado, operation }, me }: Call, { object, given, request }: Request): Term {
+  #wouldWrite(
+    { place: { ado, operation }, me }: SymbolicCall,
+    { object, given, request }: SymbolicRequest,
+  ): Term {
     const { setting } = this.#before;
     const writes = setting.groupsOf(ado, object).map(({ group, when, index }) => {
       const probe = writeProbe(group.type.methods.get((operation as { method: string }).method)!);
@@ -305,15 +301,15 @@ class Stepping {
     return or(...writes);
   }
 
-  #goOn(call: Call, answer: Symbolic): void {
+  #goOn(call: SymbolicCall, answer: SymbolicValue): void {
     this.#settle(call.place.procedure, call, this.#resume(call, answer, this.hazards));
   }
 
-  #resume({ place, me, frame }: Call, answer: Symbolic, hazards: Hazard[]): Stops {
+  #resume({ place, me, frame }: SymbolicCall, answer: SymbolicValue, hazards: ProgramHazard[]): CodeStops {
     const { setting } = this.after;
     const { code } = place.procedure;
     const at = setting.program.isAtomic ? place.at + 1 : place.at;
-    const { result } = code.instructions[at] as Place["operation"];
+    const { result } = code.instructions[at] as WaitPoint["operation"];
     return runCode(
       code,
       at + 1,
@@ -322,7 +318,7 @@ class Stepping {
     );
   }
 
-  #settle(procedure: Callable, call: Omit<Call, "place">, stops: Stops): void {
+  #settle(procedure: CallableProcedure, call: Omit<SymbolicCall, "place">, stops: CodeStops): void {
     const { after } = this;
     const { program } = after.setting;
     const { me, calls } = call;
@@ -332,10 +328,10 @@ class Stepping {
       const { owned } = procedure.code;
       after.setAll(tables.frameTables("client", place).slice(owned), me, frame.slice(owned));
       after.setAll([tables.answerTable("client", place), tables.unheardTable(place)], me, [
-        assuming(when, answer),
+        simplifyAssuming(when, answer),
         NO,
       ]);
-      return [when, constant(tables.placeValue(place))] as const;
+      return [when, symbolicConstant(tables.placeValue(place))] as const;
     });
     const variables = program.application.variables.map((_, slot) =>
       slot === program.effectSlot
@@ -344,7 +340,11 @@ class Stepping {
     );
     const { when = FALSE, value = NO_VALUE } = stops.returned ?? {};
     after.setAll(tables.variableTables(program), me, variables);
-    after.set(tables.placeTable("client"), me, chooseAmong([...places, [when, constant(tables.IDLE)]]));
+    after.set(
+      tables.placeTable("client"),
+      me,
+      chooseAmong([...places, [when, symbolicConstant(tables.IDLE)]]),
+    );
     after.setAll([tables.callsTable("client")], me, [counted(calls, 1)], when);
     if (when === FALSE) return;
     const isWrong = procedure.method
@@ -354,11 +354,11 @@ class Stepping {
   }
 
   #takeEffectIfDue(
-    { code, method }: Callable,
-    call: Omit<Call, "place">,
-    stops: Stops,
+    { code, method }: CallableProcedure,
+    call: Omit<SymbolicCall, "place">,
+    stops: CodeStops,
     mayBe: Term,
-  ): Symbolic {
+  ): SymbolicValue {
     if (method === undefined) return call.answer;
     const { after, hazards } = this;
     const { setting } = after;
@@ -375,15 +375,19 @@ class Stepping {
       after.getAll(fields, ZERO),
       call.frame.slice(code.owned, code.owned + code.parameters),
     );
-    const request = tuple([scalar(call.me), call.calls]);
+    const request = tupleValue([scalarValue(call.me), call.calls]);
     const done = runCode(method, 0, { when, frame }, { setting, me: call.me, request, hazards }).returned;
     if (done === undefined) return call.answer;
     after.setAll(fields, ZERO, done.frame, when);
-    return choose(when, done.value, call.answer);
+    return ifThenElse(when, done.value, call.answer);
   }
 }
 
-function isExplained(value: Symbolic, answer: Symbolic, changesState: boolean): Term {
+function isExplained(value: SymbolicValue, answer: SymbolicValue, changesState: boolean): Term {
   const hasLeftNoTrace = changesState ? hasForm(answer, "unset") : TRUE;
-  return ite(hasForm(value, "aborted"), hasLeftNoTrace, or(hasForm(value, "FAIL"), same(value, answer)));
+  return ite(
+    hasForm(value, "aborted"),
+    hasLeftNoTrace,
+    or(hasForm(value, "FAIL"), valuesEqual(value, answer)),
+  );
 }

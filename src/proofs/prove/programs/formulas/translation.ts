@@ -1,62 +1,62 @@
 /** Translates an abstract program: finds the shapes of its tables, and gives the formulas of its steps and conjuncts. */
-import { entry } from "../../../../base/entry.ts";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
 import {
   type AbstractProgram,
+  assignsToSlot,
   type Conjunct,
-  writes,
 } from "../../../../systems/language/abstraction/abstract-program.ts";
-import type { Sizes } from "../../../../systems/language/abstraction/sizes.ts";
-import { spanOf, stepsOf } from "../../../../systems/language/abstraction/steps.ts";
+import type { ProgramSizes } from "../../../../systems/language/abstraction/sizes.ts";
+import { abstractStepsOf, spanOf } from "../../../../systems/language/abstraction/steps.ts";
 import type { Table } from "../../../../systems/language/abstraction/tables.ts";
 import { and, atMost, equals, implies, not } from "../../logic/formulas.ts";
 import { forall } from "../../logic/quantifiers.ts";
-import { shifted } from "../../logic/sums.ts";
-import { FALSE, type Term, TRUE, variable, ZERO } from "../../logic/term.ts";
+import { plusConstant } from "../../logic/sums.ts";
+import { FALSE, freshVariable, type Term, TRUE, ZERO } from "../../logic/term.ts";
 import { Refusal } from "./expression.ts";
-import { concerns, holdsFor } from "./predicate.ts";
-import { Setting } from "./setting.ts";
+import { conjunctConcerns, conjunctHoldsFor } from "./predicate.ts";
+import { ProgramSetting } from "./setting.ts";
 import {
-  depthOf,
   hasGap,
   hasMap,
   NO_SHAPE,
-  type Shape,
+  shapeDepth,
   shapesOfParameters,
   shapeText,
-  union,
+  shapeUnion,
+  type ValueShape,
 } from "./shape.ts";
 import { SymbolicState } from "./symbolic-state.ts";
-import { type Transition, transitionOf } from "./transition.ts";
+import { type SymbolicTransition, transitionOf } from "./transition.ts";
 
 /** A value that is nested more deeply is taken to grow without end. */
 const MAX_DEPTH = 12;
 
 /** What a step must establish for a conjunct, and for which client or invocation. */
-export interface Goal {
+export interface ConjunctGoal {
   readonly formula: Term;
   readonly index: Term;
 }
 
-export class Translation {
-  readonly setting: Setting;
+export class ProgramTranslation {
+  readonly setting: ProgramSetting;
   readonly first: SymbolicState;
   /** The state before each step. */
   readonly before: SymbolicState;
-  readonly transitions: readonly Transition[];
+  readonly transitions: readonly SymbolicTransition[];
   readonly #hypotheses = new Map<Conjunct, Term>();
-  readonly #goals = new Map<Transition | undefined, Map<Conjunct, Goal[]>>();
+  readonly #goals = new Map<SymbolicTransition | undefined, Map<Conjunct, ConjunctGoal[]>>();
 
   /**
    * The shapes begin as those of the first states, and grow by what steps write, until no step adds to them. So they cover every
    * reachable state.
    * @throws Refusal
    */
-  constructor(program: AbstractProgram, sizes: Sizes) {
+  constructor(program: AbstractProgram, sizes: ProgramSizes) {
     requirePlainParameters(program);
-    this.setting = new Setting(program, sizes);
+    this.setting = new ProgramSetting(program, sizes);
     this.first = SymbolicState.first(this.setting);
-    const shapes = new Map<Table, Shape>(this.first.written);
-    const steps = stepsOf(program);
+    const shapes = new Map<Table, ValueShape>(this.first.written);
+    const steps = abstractStepsOf(program);
     do {
       const before = SymbolicState.arbitrary(this.setting, new Map(shapes));
       this.before = before;
@@ -65,7 +65,7 @@ export class Translation {
   }
 
   /** What holds of the state before a step besides the conjuncts, and enables the step. Without a step: of the first states. */
-  premiseOf(transition: Transition | undefined): Term {
+  premiseOf(transition: SymbolicTransition | undefined): Term {
     const { setting, before } = this;
     if (transition === undefined) return setting.premise;
     const { step, isEnabled } = transition;
@@ -83,33 +83,34 @@ export class Translation {
   }
 
   /** The client that takes a step, and the invocation that it may add. */
-  get #actors(): Setting["bystanders"] {
-    return { client: this.setting.me, sent: shifted(this.before.count, 1) };
+  get #actors(): ProgramSetting["bystanders"] {
+    return { client: this.setting.me, sent: plusConstant(this.before.count, 1) };
   }
 
   /** That a conjunct holds before a step.  @throws Refusal */
   hypothesis(conjunct: Conjunct): Term {
-    return entry(this.#hypotheses, conjunct, () => {
-      const index = variable("Int");
+    return getOrCreate(this.#hypotheses, conjunct, () => {
+      const index = freshVariable("Int");
       return forall([index], formulaFor(conjunct, this.before, index));
     });
   }
 
   /** What shows that a step keeps a conjunct, or that the first states have it. It leaves out what is evident.  @throws Refusal */
-  goals(transition: Transition | undefined, conjunct: Conjunct): readonly Goal[] {
+  goals(transition: SymbolicTransition | undefined, conjunct: Conjunct): readonly ConjunctGoal[] {
     const { before, setting } = this;
     const { holder } = conjunct;
     const after = transition?.after ?? this.first;
     const isUnchanged = (index: Term): boolean =>
       transition !== undefined &&
-      and(concerns(conjunct, after, index), not(concerns(conjunct, before, index))) === FALSE &&
-      holdsFor(conjunct, after, index) === holdsFor(conjunct, before, index);
-    return entry(
-      entry(this.#goals, transition, () => new Map()),
+      and(conjunctConcerns(conjunct, after, index), not(conjunctConcerns(conjunct, before, index))) ===
+        FALSE &&
+      conjunctHoldsFor(conjunct, after, index) === conjunctHoldsFor(conjunct, before, index);
+    return getOrCreate(
+      getOrCreate(this.#goals, transition, () => new Map()),
       conjunct,
       () =>
         (holder === undefined ? [ZERO] : [this.#actors[holder], setting.bystanders[holder]])
-          .filter((index) => concerns(conjunct, after, index) !== FALSE && !isUnchanged(index))
+          .filter((index) => conjunctConcerns(conjunct, after, index) !== FALSE && !isUnchanged(index))
           .map((index) => ({ index, formula: formulaFor(conjunct, after, index) }))
           .filter(({ formula }) => formula !== TRUE),
     );
@@ -117,18 +118,18 @@ export class Translation {
 }
 
 function formulaFor(conjunct: Conjunct, state: SymbolicState, index: Term): Term {
-  const isConcerned = concerns(conjunct, state, index);
-  return isConcerned === FALSE ? TRUE : implies(isConcerned, holdsFor(conjunct, state, index));
+  const isConcerned = conjunctConcerns(conjunct, state, index);
+  return isConcerned === FALSE ? TRUE : implies(isConcerned, conjunctHoldsFor(conjunct, state, index));
 }
 
 /** Adds what a step writes to the shapes.  @returns whether they have grown */
-function widen(shapes: Map<Table, Shape>, { step, after }: Transition): boolean {
+function widen(shapes: Map<Table, ValueShape>, { step, after }: SymbolicTransition): boolean {
   const grown = after.written.filter(([table, written]) => {
     const old = shapes.get(table) ?? NO_SHAPE;
-    shapes.set(table, union([old, written]));
+    shapes.set(table, shapeUnion([old, written]));
     return shapeText(shapes.get(table)!) !== shapeText(old);
   });
-  if (grown.some(([, shape]) => depthOf(shape) > MAX_DEPTH))
+  if (grown.some(([, shape]) => shapeDepth(shape) > MAX_DEPTH))
     throw new Refusal(
       spanOf(step)!,
       "a proof cannot follow values that are nested ever more deeply",
@@ -154,7 +155,7 @@ function requirePlainParameters(program: AbstractProgram): void {
           `${name} has a list or a map, so it cannot be fresh`,
           "pass a fresh number beside it",
         );
-      if (method !== undefined && writes(code, code.owned + i))
+      if (method !== undefined && assignsToSlot(code, code.owned + i))
         throw new Refusal(
           span,
           `the specification needs ${name} as it was passed, but ${code.name} assigns to it`,

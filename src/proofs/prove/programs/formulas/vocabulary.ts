@@ -2,26 +2,33 @@
  * The function symbols of a program's formulas. An unknown value of some shape is written with a symbol for its form, and one for each
  * number or string in it. Their arguments say whose value it is, and under which keys it lies in maps.
  */
-import { entry } from "../../../../base/entry.ts";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
 import type { ConcreteMove } from "../../../../systems/language/abstraction/machine.ts";
-import type { State } from "../../../../systems/language/abstraction/state.ts";
+import type { AbstractState } from "../../../../systems/language/abstraction/state.ts";
 import { hashOf, isKind, type Value } from "../../../../systems/language/compile/values.ts";
 import type { Literal } from "../../logic/data.ts";
 import { and, atMost, equals, ite, not, or } from "../../logic/formulas.ts";
 import { FALSE, FunctionSymbol, literal, type Sort, type Term, TRUE, ZERO } from "../../logic/term.ts";
-import { type Form, formOf, partsOf, type Shape, shapeText } from "./shape.ts";
-import { type Case, constant, hasForm, mapValue, NO_VALUE, type Symbolic } from "./symbolic.ts";
+import { componentsOfValue, formNameOf, shapeText, type ValueForm, type ValueShape } from "./shape.ts";
+import {
+  type FormCase,
+  hasForm,
+  mapValue,
+  NO_VALUE,
+  type SymbolicValue,
+  symbolicConstant,
+} from "./symbolic.ts";
 
 /** What gives each symbol a value: a concrete state, and perhaps a move from it. */
-export interface Situation {
-  readonly state: State;
+export interface ConcreteSituation {
+  readonly state: AbstractState;
   readonly move?: ConcreteMove;
 }
 
-export interface Sense {
+export interface SymbolSense {
   /** For each argument, a name for what it stands for, such as `client`. A quantifier is tried at the arguments with the same name. */
   readonly roles: readonly string[];
-  meaning(situation: Situation, given: readonly Literal[]): Literal;
+  meaning(situation: ConcreteSituation, given: readonly Literal[]): Literal;
   /** Set if its value is the number of a form, and no number of the program. */
   readonly isForm?: boolean;
   /** What is true of each application. */
@@ -31,12 +38,12 @@ export interface Sense {
 }
 
 /** An unknown value. */
-export interface Unknown {
+export interface UnknownValue {
   readonly name: string;
   readonly indices: readonly Term[];
   readonly roles: readonly string[];
   /** Its value in a situation, if it has one there. */
-  find(situation: Situation, given: readonly Literal[]): Value | undefined;
+  find(situation: ConcreteSituation, given: readonly Literal[]): Value | undefined;
 }
 
 const blankOf = (sort: Sort): Term => (sort === "Int" ? ZERO : literal(""));
@@ -53,14 +60,14 @@ const OF_STRINGS = {
   },
 };
 
-export class Vocabulary {
+export class SymbolTable {
   readonly #symbols = new Map<string, FunctionSymbol>();
-  readonly #senses = new Map<FunctionSymbol, Sense>();
+  readonly #senses = new Map<FunctionSymbol, SymbolSense>();
   readonly #formNumbers = new Map<string, number>();
 
   /** Applies the symbol of that name, which is made when it is first needed. */
-  apply(name: string, range: Sort, operands: readonly Term[], sense: Sense): Term {
-    const symbol = entry(
+  apply(name: string, range: Sort, operands: readonly Term[], sense: SymbolSense): Term {
+    const symbol = getOrCreate(
       this.#symbols,
       name,
       () =>
@@ -70,12 +77,12 @@ export class Vocabulary {
           range,
         ),
     );
-    entry(this.#senses, symbol, () => sense);
+    getOrCreate(this.#senses, symbol, () => sense);
     return symbol.of(...operands);
   }
 
   /** `undefined` for the constants that a query makes for itself. */
-  senseOf(symbol: FunctionSymbol): Sense | undefined {
+  senseOf(symbol: FunctionSymbol): SymbolSense | undefined {
     return this.#senses.get(symbol);
   }
 
@@ -103,7 +110,7 @@ export class Vocabulary {
   }
 
   /** Stands for any value of a shape. */
-  read(unknown: Unknown, shape: Shape): Symbolic {
+  read(unknown: UnknownValue, shape: ValueShape): SymbolicValue {
     const conditions = [...shape.keys()]
       .slice(0, -1)
       .map((form) => this.#isOfForm(unknown, form, shape.size));
@@ -113,9 +120,10 @@ export class Vocabulary {
     );
   }
 
-  #isOfForm(unknown: Unknown, form: string, forms: number): Term {
-    const numberOf = (one: string): number => entry(this.#formNumbers, one, () => this.#formNumbers.size);
-    const formIn = (value: Value | undefined): string => (value === undefined ? "" : formOf(value));
+  #isOfForm(unknown: UnknownValue, form: string, forms: number): Term {
+    const numberOf = (one: string): number =>
+      getOrCreate(this.#formNumbers, one, () => this.#formNumbers.size);
+    const formIn = (value: Value | undefined): string => (value === undefined ? "" : formNameOf(value));
     return forms === 2
       ? this.#about(unknown, `is ${form}`, "Bool", (value) => formIn(value) === form)
       : equals(
@@ -125,11 +133,11 @@ export class Vocabulary {
   }
 
   #about(
-    unknown: Unknown,
+    unknown: UnknownValue,
     aspect: string,
     range: Sort,
     take: (value: Value | undefined) => Literal,
-    more: Partial<Sense> = {},
+    more: Partial<SymbolSense> = {},
   ): Term {
     const { name, indices, roles, find } = unknown;
     return this.apply(`${name} ${aspect}`, range, indices, {
@@ -139,10 +147,11 @@ export class Vocabulary {
     });
   }
 
-  #content(unknown: Unknown, { example, parts }: Form): Omit<Case, "when"> {
-    const form = formOf(example);
+  #content(unknown: UnknownValue, { example, parts }: ValueForm): Omit<FormCase, "when"> {
+    const form = formNameOf(example);
     if (form === "map") return this.#map(unknown, parts[0]!, parts[1]!).get("map")!;
-    const fits = (value: Value | undefined): value is Value => value !== undefined && formOf(value) === form;
+    const fits = (value: Value | undefined): value is Value =>
+      value !== undefined && formNameOf(value) === form;
     if (form === "number" || form === "string") {
       const take = (value: Value | undefined) => (fits(value) ? value : example) as Literal;
       return {
@@ -151,29 +160,29 @@ export class Vocabulary {
         scalar: this.#about(unknown, form, form === "number" ? "Int" : "Name", take),
       };
     }
-    const partAt = (i: number): Unknown => ({
+    const partAt = (i: number): UnknownValue => ({
       ...unknown,
       name: `${unknown.name} ${form}.${i}`,
       find(...at) {
         const whole = unknown.find(...at);
-        return fits(whole) ? partsOf(whole)[i] : undefined;
+        return fits(whole) ? componentsOfValue(whole)[i] : undefined;
       },
     });
     return { example, parts: parts.map((part, i) => this.read(partAt(i), part)) };
   }
 
-  #map(unknown: Unknown, keys: Shape, entries: Shape): Symbolic {
+  #map(unknown: UnknownValue, keys: ValueShape, entries: ValueShape): SymbolicValue {
     const name = `${unknown.name} [${shapeText(keys)}]`;
     const own = unknown.indices.length;
     const entriesIn = (value: Value | undefined) =>
       value !== undefined && isKind(value, "map") ? value.entries : [];
-    const entryAt = (terms: readonly Term[]): Unknown => ({
+    const entryAt = (terms: readonly Term[]): UnknownValue => ({
       name,
       indices: [...unknown.indices, ...terms],
       roles: [...unknown.roles, ...terms.map((_, i) => `key ${i} of ${name}`)],
       find: (situation, given) =>
         entriesIn(unknown.find(situation, given)).find(([key]) =>
-          flatten(constant(key), keys).terms.every((term, i) => term.literal === given[own + i]),
+          flatten(symbolicConstant(key), keys).terms.every((term, i) => term.literal === given[own + i]),
         )?.[1],
     });
     const size = { fact: isNatural, print: () => `len(${unknown.name.replace(/^(object|specified) /, "")})` };
@@ -199,7 +208,10 @@ export class Vocabulary {
 }
 
 /** Writes a key as arguments of a symbol. Keys that fit the shape are equal exactly if their terms are. */
-function flatten(key: Symbolic, shape: Shape): { readonly fits: Term; readonly terms: readonly Term[] } {
+function flatten(
+  key: SymbolicValue,
+  shape: ValueShape,
+): { readonly fits: Term; readonly terms: readonly Term[] } {
   const forms = [...shape].map(([form, { example, parts }]) => {
     const own = key.get(form);
     const when = hasForm(key, form);

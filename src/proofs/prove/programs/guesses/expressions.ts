@@ -1,11 +1,14 @@
 /** Builds the expressions of guesses, and prints them for a person. */
 
-import type { AbstractProgram, Group } from "../../../../systems/language/abstraction/abstract-program.ts";
+import type {
+  AbstractProgram,
+  ObjectGroup,
+} from "../../../../systems/language/abstraction/abstract-program.ts";
 import {
   type Term as Expression,
   type Ghost,
   termsWithin,
-} from "../../../../systems/language/compile/code.ts";
+} from "../../../../systems/language/compile/control-flow-graph.ts";
 import { printValue, type Value } from "../../../../systems/language/compile/values.ts";
 import type { BinaryOperator } from "../../../../systems/language/syntax/ast.ts";
 
@@ -17,7 +20,11 @@ export const slotOf = (slot: number, name: string): Expression => ({ kind: "slot
 
 export const ME: Expression = { kind: "me", span };
 
-export const binary = (left: Expression, operator: BinaryOperator, right: Expression): Expression => ({
+export const binaryExpression = (
+  left: Expression,
+  operator: BinaryOperator,
+  right: Expression,
+): Expression => ({
   kind: "binary",
   operator,
   left,
@@ -25,14 +32,14 @@ export const binary = (left: Expression, operator: BinaryOperator, right: Expres
   span,
 });
 
-export const ghost = (name: Ghost, ...operands: Expression[]): Expression => ({
+export const ghostExpression = (name: Ghost, ...operands: Expression[]): Expression => ({
   kind: "ghost",
   name,
   operands,
   span,
 });
 
-export const builtIn = (name: "len" | "the", argument: Expression): Expression => ({
+export const builtInCall = (name: "len" | "the", argument: Expression): Expression => ({
   kind: "apply",
   builtIn: name,
   argument,
@@ -48,7 +55,7 @@ export const componentOf = (of: Expression, index: number): Expression => ({
 
 export const fieldOf = (of: Expression, name: string): Expression => ({ kind: "field", of, name, span });
 
-export const entryOf = (of: Expression, key: Expression, absent: Value): Expression => ({
+export const mapEntryExpression = (of: Expression, key: Expression, absent: Value): Expression => ({
   kind: "entry",
   of,
   key,
@@ -66,7 +73,7 @@ export const objectField = (object: Expression, ado: string, index: number): Exp
   span,
 });
 
-export const objectOf = ({ name, first }: Group): Expression => ({
+export const objectLiteral = ({ name, first }: ObjectGroup): Expression => ({
   kind: "literal",
   value: first,
   origin: { kind: "object", name, member: 1 },
@@ -116,7 +123,7 @@ const OPPOSITES: { readonly [operator: string]: BinaryOperator } = {
   "<=": ">",
 };
 
-export function negated(test: Expression): Expression {
+export function negationOf(test: Expression): Expression {
   if (test.kind === "unary" && test.operator === "!") return test.operand;
   const opposite = test.kind === "binary" ? OPPOSITES[test.operator] : undefined;
   return opposite && test.kind === "binary"
@@ -125,11 +132,11 @@ export function negated(test: Expression): Expression {
 }
 
 /** Equal for expressions that differ only in where they stand. */
-export const identityOf = (expression: Expression): string =>
+export const expressionKey = (expression: Expression): string =>
   JSON.stringify(expression, (name, value) => (name === "span" ? undefined : value));
 
-export const distinct = (expressions: readonly Expression[]): Expression[] => [
-  ...new Map(expressions.map((one) => [identityOf(one), one])).values(),
+export const distinctExpressions = (expressions: readonly Expression[]): Expression[] => [
+  ...new Map(expressions.map((one) => [expressionKey(one), one])).values(),
 ];
 
 /** It may name what no invariant can: the compiler's own locals, which begin with `#`, and the ghosts that only guesses read. */

@@ -5,34 +5,34 @@ import {
   type Term as Expression,
   partsOfTerm,
   termsWithin,
-} from "../../../../systems/language/compile/code.ts";
+} from "../../../../systems/language/compile/control-flow-graph.ts";
 import { isKind, type MapValue, sameValue, type Value } from "../../../../systems/language/compile/values.ts";
-import { formOf, partsOf } from "../formulas/shape.ts";
+import { componentsOfValue, formNameOf } from "../formulas/shape.ts";
 import {
-  binary,
-  builtIn,
+  binaryExpression,
+  builtInCall,
   componentOf,
-  distinct,
-  entryOf,
+  distinctExpressions,
+  expressionKey,
   fieldOf,
   forEvery,
-  ghost,
-  identityOf,
+  ghostExpression,
   literalOf,
   ME,
-  negated,
+  mapEntryExpression,
+  negationOf,
   tupleOf,
 } from "./expressions.ts";
-import type { Material } from "./material.ts";
+import type { GuessMaterial } from "./material.ts";
 
 /** An expression with its value in each sample; `undefined` where it has an error. */
-export interface Quantity {
+export interface SampledExpression {
   readonly expression: Expression;
   readonly values: readonly (Value | undefined)[];
 }
 
 /** A predicate, with a bit for each sample in which it holds. */
-export interface Fact {
+export interface SampledPredicate {
   readonly expression: Expression;
   readonly samples: bigint;
 }
@@ -42,41 +42,44 @@ const bitsWhere = <T>(items: readonly T[], holds: (item: T, i: number) => boolea
 
 /** The parts of a value that an expression may take. */
 function stepsInto(expression: Expression, example: Value): Expression[] {
-  if (isKind(example, "some")) return [builtIn("the", expression)];
+  if (isKind(example, "some")) return [builtInCall("the", expression)];
   if (isKind(example, "record")) return Object.keys(example.fields).map((name) => fieldOf(expression, name));
-  return partsOf(example).map((_, i) => componentOf(expression, i));
+  return componentsOfValue(example).map((_, i) => componentOf(expression, i));
 }
 
-export class Facts {
+export class SampledPredicates {
   readonly everywhere: bigint;
   /** The facts that may be conditions of others. */
-  readonly tests: Fact[] = [];
+  readonly tests: SampledPredicate[] = [];
   readonly #samples: readonly Viewpoint[];
-  readonly #material: Material;
-  readonly #quantities = new Map<string, Quantity>();
+  readonly #material: GuessMaterial;
+  readonly #quantities = new Map<string, SampledExpression>();
   /** Of those, the ones that have a sort. */
-  readonly #scalars: Quantity[];
+  readonly #scalars: SampledExpression[];
 
-  constructor(samples: readonly Viewpoint[], material: Material) {
+  constructor(samples: readonly Viewpoint[], material: GuessMaterial) {
     this.#samples = samples;
     this.#material = material;
     this.everywhere = bitsWhere(samples, () => true);
     for (const expression of material.expressions) this.#measure(expression);
     const quantities = [...this.#quantities.values()];
     // Tests imply each other anyway.
-    const isTest = (one: Quantity): boolean =>
+    const isTest = (one: SampledExpression): boolean =>
       sortOf(one) === "boolean" && ["binary", "unary", "literal"].includes(one.expression.kind);
     this.#scalars = quantities.filter((one) => sortOf(one) !== undefined && !isTest(one));
     for (const quantity of quantities) this.tests.push(...this.#testsOf(quantity));
-    const keys = distinct(material.expressions.flatMap((one) => (one.kind === "entry" ? one.key : [])));
+    const keys = distinctExpressions(
+      material.expressions.flatMap((one) => (one.kind === "entry" ? one.key : [])),
+    );
     const isFixed = (key: Expression): boolean =>
       termsWithin(key).every(({ kind }) => kind === "literal" || kind === "apply");
     for (const key of keys.filter((one) => !isFixed(one)))
-      for (const fixed of keys.filter(isFixed)) this.tests.push(...this.#both(binary(key, "==", fixed)));
+      for (const fixed of keys.filter(isFixed))
+        this.tests.push(...this.#both(binaryExpression(key, "==", fixed)));
   }
 
   #measure(expression: Expression): void {
-    const identity = identityOf(expression);
+    const identity = expressionKey(expression);
     if (this.#quantities.has(identity)) return;
     const values = this.#samples.map((sample) => sample.value(expression));
     if (values.some((value) => value !== undefined && sameValue(value, TENTATIVE))) return;
@@ -86,15 +89,15 @@ export class Facts {
       for (const part of stepsInto(expression, example)) this.#measure(part);
   }
 
-  #fact(expression: Expression): Fact {
+  #fact(expression: Expression): SampledPredicate {
     return { expression, samples: bitsWhere(this.#samples, (sample) => sample.holds(expression)) };
   }
 
-  #both(test: Expression): Fact[] {
-    return [test, negated(test)].map((one) => this.#fact(one));
+  #both(test: Expression): SampledPredicate[] {
+    return [test, negationOf(test)].map((one) => this.#fact(one));
   }
 
-  #testsOf({ expression, values }: Quantity): Fact[] {
+  #testsOf({ expression, values }: SampledExpression): SampledPredicate[] {
     if (expression.kind === "literal") return [];
     const examples = examplesIn(values);
     if (examples.length > 0 && examples.every((value) => typeof value === "boolean"))
@@ -107,16 +110,19 @@ export class Facts {
           : [],
     );
     const isBuilt = expression.kind === "some";
-    const tests = isBuilt ? [] : distinct(atoms.map((atom) => binary(expression, "==", literalOf(atom))));
+    const tests = isBuilt
+      ? []
+      : distinctExpressions(atoms.map((atom) => binaryExpression(expression, "==", literalOf(atom))));
     // A map that is read by request remembers which requests it has served.
     const isByRequest = expression.kind === "entry" && isRequest(expression.key) && atoms.length === 0;
-    return [...tests, ...(isByRequest ? [ghost("has", expression.of, expression.key)] : [])].flatMap((test) =>
-      this.#both(test),
-    );
+    return [
+      ...tests,
+      ...(isByRequest ? [ghostExpression("has", expression.of, expression.key)] : []),
+    ].flatMap((test) => this.#both(test));
   }
 
   /** Equations between quantities. Of those that are always equal, the first stands for all in equations that hold only sometimes. */
-  equations(): Fact[] {
+  equations(): SampledPredicate[] {
     return pairsOf(this.#scalars).flatMap(([one, other]) => {
       if (sortOf(one) !== sortOf(other) || (isLiteral(one) && isLiteral(other))) return [];
       const equation = compared(one, "==", other, sameValue);
@@ -126,7 +132,7 @@ export class Facts {
     });
   }
 
-  inequalities(): Fact[] {
+  inequalities(): SampledPredicate[] {
     return pairsOf(this.#amounts.filter((one) => this.#isFirst(one))).flatMap(([one, other]) => {
       if (isLiteral(one) && isLiteral(other)) return [];
       const orders = [
@@ -141,37 +147,37 @@ export class Facts {
   }
 
   /** The constants of the search are often equal by chance, so each stands for itself. */
-  #isFirst(quantity: Quantity): boolean {
-    const isSame = (other: Quantity): boolean =>
+  #isFirst(quantity: SampledExpression): boolean {
+    const isSame = (other: SampledExpression): boolean =>
       !isLiteral(other) &&
       other.values.every((value, i) => value !== undefined && value === quantity.values[i]);
     return isLiteral(quantity) || (this.#scalars.find(isSame) ?? quantity) === quantity;
   }
 
   /** The numbers whose order may matter. That of clients, objects, hashes and the lengths of strings does not. */
-  get #amounts(): Quantity[] {
+  get #amounts(): SampledExpression[] {
     const objects = new Set(
       this.#material.expressions.flatMap((one) =>
-        one.kind === "object-field" ? identityOf(one.object) : [],
+        one.kind === "object-field" ? expressionKey(one.object) : [],
       ),
     );
     return this.#scalars.filter((quantity) => {
       const { expression } = quantity;
-      if (sortOf(quantity) !== "number" || objects.has(identityOf(expression))) return false;
+      if (sortOf(quantity) !== "number" || objects.has(expressionKey(expression))) return false;
       if (expression.kind === "literal") return expression.value !== 1;
       if (expression.kind === "ghost") return expression.name !== "issuer";
       if (expression.kind !== "apply") return !["me", "nth", "binary", "unary"].includes(expression.kind);
       const isOfMap = this.#quantities
-        .get(identityOf(expression.argument))
+        .get(expressionKey(expression.argument))
         ?.values.some((value) => isKind(value ?? null, "map"));
       return expression.builtIn === "the" || (expression.builtIn === "len" && isOfMap);
     });
   }
 
   /** That two maps agree at all keys, or at all but one that the scene names. */
-  couplings(): Fact[] {
+  couplings(): SampledPredicate[] {
     const maps = this.#maps();
-    const keys = distinct(
+    const keys = distinctExpressions(
       this.#material.expressions.flatMap((one) =>
         one.kind === "entry" && one.key.kind !== "literal" ? one.key : [],
       ),
@@ -183,16 +189,20 @@ export class Facts {
       );
       return pairs.flatMap(([a, b]) => {
         const agree = (key: Expression): Expression =>
-          guarded([a, b], key, binary(b.at(key), "==", a.at(key)));
+          guarded([a, b], key, binaryExpression(b.at(key), "==", a.at(key)));
         const all = this.#fact(forEvery(one.kind, agree));
         const own =
           all.samples === this.everywhere
             ? []
-            : keys.filter((key) => sortOf(this.#quantities.get(identityOf(key))) === FORMS[one.kind]);
+            : keys.filter((key) => sortOf(this.#quantities.get(expressionKey(key))) === FORMS[one.kind]);
         return [
           all,
           ...own.map((except) =>
-            this.#fact(forEvery(one.kind, (key) => binary(binary(key, "!=", except), "==>", agree(key)))),
+            this.#fact(
+              forEvery(one.kind, (key) =>
+                binaryExpression(binaryExpression(key, "!=", except), "==>", agree(key)),
+              ),
+            ),
           ),
         ];
       });
@@ -200,24 +210,31 @@ export class Facts {
   }
 
   /** That a map is a list, or that its keys or its entries lie within some bounds. */
-  boundsOfMaps(): Fact[] {
+  boundsOfMaps(): SampledPredicate[] {
     const limits = this.#amounts.map(({ expression }) => expression);
     const within = (number: Expression): Expression[] =>
       limits.flatMap((limit) =>
-        (["<", "<=", ">=", ">"] as const).map((operator) => binary(number, operator, limit)),
+        (["<", "<=", ">=", ">"] as const).map((operator) => binaryExpression(number, operator, limit)),
       );
     return this.#maps().flatMap(({ map, kind, leaves }) => {
       const bodies = (key: Expression): Expression[] => {
-        const has = ghost("has", map, key);
-        const isListed = binary(binary(literalOf(0), "<=", key), "&&", binary(key, "<", builtIn("len", map)));
+        const has = ghostExpression("has", map, key);
+        const isListed = binaryExpression(
+          binaryExpression(literalOf(0), "<=", key),
+          "&&",
+          binaryExpression(key, "<", builtInCall("len", map)),
+        );
         const ofKeys =
           kind === "int"
-            ? [binary(has, "==", isListed), ...within(key).map((test) => binary(has, "==>", test))]
+            ? [
+                binaryExpression(has, "==", isListed),
+                ...within(key).map((test) => binaryExpression(has, "==>", test)),
+              ]
             : [];
         const ofEntries = leaves
           .filter(({ sort }) => sort === "number")
           .flatMap((leaf) =>
-            within(leaf.at(key)).map((test) => binary(has, "==>", guarded([leaf], key, test))),
+            within(leaf.at(key)).map((test) => binaryExpression(has, "==>", guarded([leaf], key, test))),
           );
         return [...ofKeys, ...ofEntries];
       };
@@ -226,41 +243,41 @@ export class Facts {
   }
 
   /** That no map has served a request that the client has yet to make. */
-  futureRequests(): Fact[] {
+  futureRequests(): SampledPredicate[] {
     const reads = this.#material.reads.filter(({ key }) => isRequest(key));
     const facts = reads.flatMap(({ of, key }) =>
       ([">", ">="] as const).map((operator) =>
         forEvery("int", (count) =>
-          binary(
-            binary(count, operator, partsOfTerm(key)[1]!),
+          binaryExpression(
+            binaryExpression(count, operator, partsOfTerm(key)[1]!),
             "==>",
-            negated(ghost("has", of, tupleOf(ME, count))),
+            negationOf(ghostExpression("has", of, tupleOf(ME, count))),
           ),
         ),
       ),
     );
-    return distinct(facts).map((one) => this.#fact(one));
+    return distinctExpressions(facts).map((one) => this.#fact(one));
   }
 
   /** What the claim and the invariants say under some condition may hold in this scene without it. */
-  conclusions(): Fact[] {
+  conclusions(): SampledPredicate[] {
     return this.#material.conclusions.map((one) => this.#fact(one));
   }
 
   /** Where each of some predicates holds. */
-  measured(predicates: readonly Expression[]): Fact[] {
+  measured(predicates: readonly Expression[]): SampledPredicate[] {
     return predicates.map((one) => this.#fact(one));
   }
 
   /** The fields that are maps from numbers or strings. */
   #maps(): { map: Expression; kind: "int" | "string"; leaves: Leaf[] }[] {
-    const reads = new Map(this.#material.reads.map((read) => [identityOf(read.of), read]));
+    const reads = new Map(this.#material.reads.map((read) => [expressionKey(read.of), read]));
     return [...reads.values()].flatMap(({ of: map, absent }) => {
       const entries = this.#samples.flatMap((sample) => (sample.value(map) as MapValue).entries ?? []);
       const kind = (["int", "string"] as const).find(
-        (one) => entries.length > 0 && entries.every(([key]) => formOf(key) === FORMS[one]),
+        (one) => entries.length > 0 && entries.every(([key]) => formNameOf(key) === FORMS[one]),
       );
-      const whole: Leaf = { sort: "", at: (key) => entryOf(map, key, absent), needs: () => [] };
+      const whole: Leaf = { sort: "", at: (key) => mapEntryExpression(map, key, absent), needs: () => [] };
       return kind
         ? {
             map,
@@ -291,15 +308,15 @@ function leavesOf(whole: Leaf, values: readonly Value[]): Leaf[] {
   if (sort !== undefined) return [{ ...whole, sort }];
   return examples.flatMap((example) => {
     const isOption = isKind(example, "some");
-    const own = values.filter((value) => formOf(value) === formOf(example));
-    const parts = partsOf(example).flatMap((_, i) => {
+    const own = values.filter((value) => formNameOf(value) === formNameOf(example));
+    const parts = componentsOfValue(example).flatMap((_, i) => {
       const needs = (key: Expression): Expression[] => [
         ...whole.needs(key),
-        ...(isOption ? [binary(whole.at(key), "!=", literalOf(null))] : []),
+        ...(isOption ? [binaryExpression(whole.at(key), "!=", literalOf(null))] : []),
       ];
       return leavesOf(
         { sort: "", at: (key) => stepsInto(whole.at(key), example)[i]!, needs },
-        own.map((value) => partsOf(value)[i]!),
+        own.map((value) => componentsOfValue(value)[i]!),
       );
     });
     return isOption ? [{ ...whole, sort: "option" }, ...parts] : parts;
@@ -307,17 +324,19 @@ function leavesOf(whole: Leaf, values: readonly Value[]): Leaf[] {
 }
 
 const guarded = (leaves: readonly Leaf[], key: Expression, body: Expression): Expression =>
-  leaves.flatMap(({ needs }) => needs(key)).reduceRight((rest, need) => binary(need, "==>", rest), body);
+  leaves
+    .flatMap(({ needs }) => needs(key))
+    .reduceRight((rest, need) => binaryExpression(need, "==>", rest), body);
 
 /** One value of each form. */
 const examplesIn = (values: readonly (Value | undefined)[]): Value[] => [
   ...new Map(
-    values.flatMap((value) => (value === undefined ? [] : [[formOf(value), value] as const])),
+    values.flatMap((value) => (value === undefined ? [] : [[formNameOf(value), value] as const])),
   ).values(),
 ];
 
 /** Whether a quantity only has numbers, strings, truth values, or members of enumerations. */
-function sortOf(quantity: Pick<Quantity, "values"> | undefined): string | undefined {
+function sortOf(quantity: Pick<SampledExpression, "values"> | undefined): string | undefined {
   const sorts = new Set(
     examplesIn(quantity?.values ?? []).map((value) => (isKind(value, "member") ? "member" : typeof value)),
   );
@@ -327,18 +346,18 @@ function sortOf(quantity: Pick<Quantity, "values"> | undefined): string | undefi
 const isRequest = (key: Expression): boolean =>
   key.kind === "tuple" && key.elements.length === 2 && key.elements[0]!.kind === "me";
 
-const isLiteral = ({ expression }: Quantity): boolean => expression.kind === "literal";
+const isLiteral = ({ expression }: SampledExpression): boolean => expression.kind === "literal";
 
 const pairsOf = <T>(items: readonly T[]): [T, T][] =>
   items.flatMap((later, i) => items.slice(0, i).map((one): [T, T] => [one, later]));
 
 const compared = (
-  left: Quantity,
+  left: SampledExpression,
   operator: "==" | "<" | "<=",
-  right: Quantity,
+  right: SampledExpression,
   test: (a: Value, b: Value) => boolean,
-): Fact => ({
-  expression: binary(left.expression, operator, right.expression),
+): SampledPredicate => ({
+  expression: binaryExpression(left.expression, operator, right.expression),
   samples: bitsWhere(
     left.values,
     (a, i) => a !== undefined && right.values[i] !== undefined && test(a, right.values[i]),

@@ -3,16 +3,26 @@
  * one that holds wherever some test does. Nothing rests on a guess until `induction.ts` has proved it.
  */
 
-import { entry } from "../../../../base/entry.ts";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
 import type { Random } from "../../../../base/random.ts";
 import type { AbstractProgram, Conjunct } from "../../../../systems/language/abstraction/abstract-program.ts";
 import { Viewpoint } from "../../../../systems/language/abstraction/conjuncts.ts";
-import { placeText } from "../../../../systems/language/abstraction/describe.ts";
-import type { State } from "../../../../systems/language/abstraction/state.ts";
-import { type Term as Expression, termsWithin } from "../../../../systems/language/compile/code.ts";
-import { binary, distinct, expressionText, identityOf, literalOf, negated } from "./expressions.ts";
-import { type Fact, Facts } from "./facts.ts";
-import { materialFor, type Scene } from "./material.ts";
+import { waitPointText } from "../../../../systems/language/abstraction/describe.ts";
+import type { AbstractState } from "../../../../systems/language/abstraction/state.ts";
+import {
+  type Term as Expression,
+  termsWithin,
+} from "../../../../systems/language/compile/control-flow-graph.ts";
+import {
+  binaryExpression,
+  distinctExpressions,
+  expressionKey,
+  expressionText,
+  literalOf,
+  negationOf,
+} from "./expressions.ts";
+import { type SampledPredicate, SampledPredicates } from "./facts.ts";
+import { type GuessScope, materialFor } from "./material.ts";
 import { claimsAboutPending } from "./pending.ts";
 
 /** The most samples of a scene. */
@@ -35,9 +45,9 @@ export class Guesser {
   }
 
   /** Each scene keeps a uniform sample of what it has seen. */
-  note(state: State): void {
+  note(state: AbstractState): void {
     for (const viewpoint of Viewpoint.allOf(state)) {
-      const samples = entry(this.#samples, keyOf(viewpoint), () => ({ some: [], seen: 0 }));
+      const samples = getOrCreate(this.#samples, keyOf(viewpoint), () => ({ some: [], seen: 0 }));
       const at = samples.seen < MAX_SAMPLES ? samples.seen : this.#random.below(samples.seen + 1);
       if (at < MAX_SAMPLES) samples.some[at] = viewpoint;
       samples.seen++;
@@ -47,7 +57,7 @@ export class Guesser {
   guesses(): Conjunct[] {
     const { places, invariants } = this.#program;
     const global = this.#guessesIn({}, new Set());
-    const known = new Set(global.map(({ term }) => identityOf(term)));
+    const known = new Set(global.map(({ term }) => expressionKey(term)));
     const idle = this.#guessesIn({ holder: "client" }, known);
     // What relates a client's variables to an object between calls may also hold in the calls that do not read them.
     const lasting = idle.map(({ term }) => term).filter(relatesClientToObject);
@@ -61,7 +71,11 @@ export class Guesser {
   }
 
   /** @param known what is guessed of every state  @param suggested is guessed too, if it holds in all samples */
-  #guessesIn(scene: Scene, known: ReadonlySet<string>, suggested: readonly Expression[] = []): Conjunct[] {
+  #guessesIn(
+    scene: GuessScope,
+    known: ReadonlySet<string>,
+    suggested: readonly Expression[] = [],
+  ): Conjunct[] {
     const samples = this.#samples.get(keyOf(scene))?.some ?? [];
     const conjunct = (term: Expression): Conjunct => ({
       ...scene,
@@ -71,7 +85,7 @@ export class Guesser {
     const material = materialFor(this.#program, scene);
     if (samples.length === 0)
       return [literalOf(false), ...material.expressions.filter(isEquation)].map(conjunct);
-    const facts = new Facts(samples, material);
+    const facts = new SampledPredicates(samples, material);
     const ofPending = facts.measured(scene.holder ? claimsAboutPending(this.#program, scene) : []);
     const quantified =
       scene.holder === "sent"
@@ -83,35 +97,35 @@ export class Guesser {
               : facts.boundsOfMaps()),
           ];
     const all = [...facts.tests, ...quantified, ...facts.equations(), ...facts.inequalities()].filter(
-      ({ expression }) => !known.has(identityOf(expression)),
+      ({ expression }) => !known.has(expressionKey(expression)),
     );
     const [always, sometimes] = [true, false].map((is) =>
       all.filter((fact) => (fact.samples === facts.everywhere) === is),
-    ) as [Fact[], Fact[]];
+    ) as [SampledPredicate[], SampledPredicate[]];
     const tests = facts.tests.filter(
       (test) => test.samples !== facts.everywhere && countOf(test.samples) >= MIN_SUPPORT,
     );
     // An invocation outlives most of what its client has seen. But a late one is often harmless only because of what has happened since.
     const isUnconditional = scene.holder === "sent" && !this.#program.hasLateRequests;
     const conditional = (isUnconditional ? [] : sometimes).flatMap((fact) =>
-      weakestFor(fact, tests).map((test) => binary(test.expression, "==>", fact.expression)),
+      weakestFor(fact, tests).map((test) => binaryExpression(test.expression, "==>", fact.expression)),
     );
     const terms = [
       ...always.map(({ expression }) => expression),
-      ...conditional.filter((one) => !known.has(identityOf(one))),
+      ...conditional.filter((one) => !known.has(expressionKey(one))),
     ];
     const confirmed = suggested.filter((one) => samples.every((sample) => sample.holds(one)));
-    return distinct([...withoutRepeats(terms).slice(0, MAX.guesses), ...confirmed]).map(conjunct);
+    return distinctExpressions([...withoutRepeats(terms).slice(0, MAX.guesses), ...confirmed]).map(conjunct);
   }
 
-  #sceneText({ holder, place }: Scene): string {
+  #sceneText({ holder, place }: GuessScope): string {
     if (holder === undefined) return "";
     if (place === undefined) return "between calls: ";
-    return `${holder === "sent" ? "pending from" : "at"} ${placeText(this.#program, place)}: `;
+    return `${holder === "sent" ? "pending from" : "at"} ${waitPointText(this.#program, place)}: `;
   }
 }
 
-const keyOf = ({ holder, place }: Scene): string => `${holder} ${place?.id}`;
+const keyOf = ({ holder, place }: GuessScope): string => `${holder} ${place?.id}`;
 
 const countOf = (bits: bigint): number => bits.toString(2).replaceAll("0", "").length;
 
@@ -121,10 +135,11 @@ const isEquation = (expression: Expression): boolean =>
 const relatesClientToObject = (expression: Expression): boolean =>
   ["slot", "object-field"].every((kind) => termsWithin(expression).some((part) => part.kind === kind));
 
-const isSubset = (some: Fact, others: Fact): boolean => (some.samples & ~others.samples) === 0n;
+const isSubset = (some: SampledPredicate, others: SampledPredicate): boolean =>
+  (some.samples & ~others.samples) === 0n;
 
 /** The tests that imply a fact in the samples, without those that imply another such test. */
-function weakestFor(fact: Fact, tests: readonly Fact[]): Fact[] {
+function weakestFor(fact: SampledPredicate, tests: readonly SampledPredicate[]): SampledPredicate[] {
   const enough = tests.filter((test) => test !== fact && isSubset(test, fact));
   return enough
     .filter((test) => !enough.some((other) => other.samples !== test.samples && isSubset(test, other)))
@@ -135,10 +150,10 @@ function weakestFor(fact: Fact, tests: readonly Fact[]): Fact[] {
 function withoutRepeats(terms: readonly Expression[]): Expression[] {
   const seen = new Set<string>();
   return terms.filter((term) => {
-    if (seen.has(identityOf(term))) return false;
-    seen.add(identityOf(term));
+    if (seen.has(expressionKey(term))) return false;
+    seen.add(expressionKey(term));
     if (term.kind === "binary" && term.operator === "==>")
-      seen.add(identityOf(binary(negated(term.right), "==>", negated(term.left))));
+      seen.add(expressionKey(binaryExpression(negationOf(term.right), "==>", negationOf(term.left))));
     return true;
   });
 }

@@ -5,40 +5,40 @@
 
 import type {
   AbstractProgram,
-  Callable,
+  CallableProcedure,
   Conjunct,
-  Place,
+  WaitPoint,
 } from "../../../../systems/language/abstraction/abstract-program.ts";
-import { requiredOf } from "../../../../systems/language/abstraction/mistakes.ts";
+import { requiredConjuncts } from "../../../../systems/language/abstraction/mistakes.ts";
 import {
-  type Code,
+  type ControlFlowGraph,
   type Term as Expression,
   type Instruction,
   partsOfTerm,
   termsOf,
   termsWithin,
-} from "../../../../systems/language/compile/code.ts";
+} from "../../../../systems/language/compile/control-flow-graph.ts";
 import {
-  binary,
+  binaryExpression,
   componentOf,
-  distinct,
-  entryOf,
+  distinctExpressions,
+  expressionKey,
   fieldOf,
-  ghost,
-  identityOf,
+  ghostExpression,
   literalOf,
   ME,
+  mapEntryExpression,
   objectField,
-  objectOf,
+  objectLiteral,
   slotOf,
   specifiedField,
   tupleOf,
 } from "./expressions.ts";
 
 /** Where a guess is to hold. */
-export type Scene = Pick<Conjunct, "holder" | "place">;
+export type GuessScope = Pick<Conjunct, "holder" | "place">;
 
-export interface Material {
+export interface GuessMaterial {
   /** The expressions that have a meaning in the scene, with all their parts. */
   readonly expressions: readonly Expression[];
   /** Every read of a map that is a field of a single object or of the specification, in any scene. */
@@ -47,7 +47,7 @@ export interface Material {
   readonly conclusions: readonly Expression[];
 }
 
-export function materialFor(program: AbstractProgram, { holder, place }: Scene): Material {
+export function materialFor(program: AbstractProgram, { holder, place }: GuessScope): GuessMaterial {
   const procedures = place ? [place.procedure] : program.procedures;
   const hasValue = (slot: number): boolean =>
     holder !== undefined &&
@@ -63,7 +63,7 @@ export function materialFor(program: AbstractProgram, { holder, place }: Scene):
     termsWithin(part).every(({ kind }) => kind !== "slot"),
   );
   const names = place?.procedure.code.slots ?? program.application.variables.map(({ name }) => name);
-  const fields = new Set(fieldsOf(program).map(identityOf));
+  const fields = new Set(fieldsOf(program).map(expressionKey));
   const everywhere = program.procedures
     .flatMap((procedure) => computedIn(program, procedure))
     .flatMap(termsWithin);
@@ -75,17 +75,19 @@ export function materialFor(program: AbstractProgram, { holder, place }: Scene):
     ...claimed,
     // The length of a map matters only if some code takes it.
     ...everywhere.filter(
-      (one) => one.kind === "apply" && one.builtIn === "len" && fields.has(identityOf(one.argument)),
+      (one) => one.kind === "apply" && one.builtIn === "len" && fields.has(expressionKey(one.argument)),
     ),
     literalOf(0),
     ...procedures.flatMap((procedure) => computedIn(program, procedure)),
   ];
   return {
-    expressions: distinct(all.flatMap(termsWithin).filter(isOwn)).filter(
+    expressions: distinctExpressions(all.flatMap(termsWithin).filter(isOwn)).filter(
       (one) => one.kind !== "ghost" || one.name !== "specification",
     ),
-    conclusions: requiredOf(program).flatMap(({ holder, term }) => (holder ? [] : conclusionsOf(term))),
-    reads: everywhere.filter((one) => one.kind === "entry").filter(({ of }) => fields.has(identityOf(of))),
+    conclusions: requiredConjuncts(program).flatMap(({ holder, term }) =>
+      holder ? [] : conclusionsOf(term),
+    ),
+    reads: everywhere.filter((one) => one.kind === "entry").filter(({ of }) => fields.has(expressionKey(of))),
   };
 }
 
@@ -99,16 +101,16 @@ function conclusionsOf(predicate: Expression, isConditional = false): Expression
   return conclusionsOf(predicate.body).map((body) => ({ ...predicate, body }));
 }
 
-function ghostsAt({ specification, isAtomic }: AbstractProgram, place: Place | undefined): Expression[] {
+function ghostsAt({ specification, isAtomic }: AbstractProgram, place: WaitPoint | undefined): Expression[] {
   if (place === undefined) return [];
   return [
-    ...(specification ? [ghost("done"), ghost("answer")] : []),
-    ...(isAtomic && place.form === "?" ? [ghost("unheard")] : []),
-    ...freshParametersAt(place).map((value) => binary(ghost("issuer", value), "==", ME)),
+    ...(specification ? [ghostExpression("done"), ghostExpression("answer")] : []),
+    ...(isAtomic && place.form === "?" ? [ghostExpression("unheard")] : []),
+    ...freshParametersAt(place).map((value) => binaryExpression(ghostExpression("issuer", value), "==", ME)),
   ];
 }
 
-export function freshParametersAt(place: Place | undefined): Expression[] {
+export function freshParametersAt(place: WaitPoint | undefined): Expression[] {
   if (place === undefined) return [];
   const { code, parameters } = place.procedure;
   return parameters.flatMap(({ isFresh }, i) =>
@@ -120,14 +122,14 @@ function fieldsOf({ groups, specification }: AbstractProgram): Expression[] {
   const singles = groups.filter(({ count }) => count === undefined);
   return [
     ...singles.flatMap((group) =>
-      group.type.fields.map((_, i) => objectField(objectOf(group), group.type.name, i)),
+      group.type.fields.map((_, i) => objectField(objectLiteral(group), group.type.name, i)),
     ),
     ...(specification?.fields.map((_, i) => specifiedField(specification.name, i)) ?? []),
   ];
 }
 
 /** What a procedure computes, and what its methods and its specification do, in the procedure's own slots. */
-function computedIn(program: AbstractProgram, procedure: Callable): Expression[] {
+function computedIn(program: AbstractProgram, procedure: CallableProcedure): Expression[] {
   const { code, method } = procedure;
   const invoked = program.places.flatMap(({ procedure: own, operation, ado }) => {
     if (own !== procedure || operation.kind !== "invoke") return [];
@@ -140,7 +142,7 @@ function computedIn(program: AbstractProgram, procedure: Callable): Expression[]
         : type.name === ado,
     );
     return groups.flatMap((group) => {
-      const own = group.count === undefined && isNamed ? objectOf(group) : object;
+      const own = group.count === undefined && isNamed ? objectLiteral(group) : object;
       const fields = group.type.fields.map((_, i) => objectField(own, ado, i));
       const method = group.type.methods.get(operation.method)!;
       return [...fields, ...asSeenByCaller(method, [...fields, ...operation.arguments], operation.request)];
@@ -155,16 +157,18 @@ function computedIn(program: AbstractProgram, procedure: Callable): Expression[]
       ...definitionIn(instruction, code),
     ]),
     ...invoked,
-    ...(method ? asSeenByCaller(method, [...specified, ...parameters], tupleOf(ME, ghost("calls"))) : []),
+    ...(method
+      ? asSeenByCaller(method, [...specified, ...parameters], tupleOf(ME, ghostExpression("calls")))
+      : []),
   ];
 }
 
 /** What an instruction reads, and the part that it writes. */
-function expressionsOf(instruction: Instruction, { slots }: Code): readonly Expression[] {
+function expressionsOf(instruction: Instruction, { slots }: ControlFlowGraph): readonly Expression[] {
   if (instruction.kind !== "set") return termsOf(instruction);
   const target = instruction.path.reduce(
     (whole, step) => {
-      if (step.kind === "entry") return entryOf(whole, step.key, step.absent);
+      if (step.kind === "entry") return mapEntryExpression(whole, step.key, step.absent);
       return step.kind === "field" ? fieldOf(whole, step.name) : componentOf(whole, step.index);
     },
     slotOf(instruction.slot, slots[instruction.slot]!),
@@ -173,15 +177,15 @@ function expressionsOf(instruction: Instruction, { slots }: Code): readonly Expr
 }
 
 /** After `x := e`, `x == e` may go on holding. */
-function definitionIn(instruction: Instruction, code: Code): Expression[] {
+function definitionIn(instruction: Instruction, code: ControlFlowGraph): Expression[] {
   if (instruction.kind !== "set") return [];
   const [target, value] = expressionsOf(instruction, code) as [Expression, Expression];
-  return value.kind === "literal" ? [] : [binary(target, "==", value)];
+  return value.kind === "literal" ? [] : [binaryExpression(target, "==", value)];
 }
 
 /** The expressions of a method, with `slots` for its fields and parameters. A local that is assigned once stands for its value. */
 function asSeenByCaller(
-  method: Code,
+  method: ControlFlowGraph,
   slots: readonly Expression[],
   request: Expression | undefined,
 ): Expression[] {

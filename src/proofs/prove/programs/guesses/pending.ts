@@ -1,10 +1,17 @@
 /** Lists what may be true of all pending invocations, as a client or another invocation sees them. */
 import type { AbstractProgram } from "../../../../systems/language/abstraction/abstract-program.ts";
-import { stepsOf } from "../../../../systems/language/abstraction/steps.ts";
-import type { Term as Expression } from "../../../../systems/language/compile/code.ts";
+import { abstractStepsOf } from "../../../../systems/language/abstraction/steps.ts";
+import type { Term as Expression } from "../../../../systems/language/compile/control-flow-graph.ts";
 import { writesFields } from "../../../../systems/language/compile/specification.ts";
-import { binary, componentOf, distinct, forEveryPending, ME, slotOf } from "./expressions.ts";
-import { freshParametersAt, type Scene } from "./material.ts";
+import {
+  binaryExpression,
+  componentOf,
+  distinctExpressions,
+  forEveryPending,
+  ME,
+  slotOf,
+} from "./expressions.ts";
+import { freshParametersAt, type GuessScope } from "./material.ts";
 
 /** A method whose invocations can stay pending. */
 interface SentMethod {
@@ -14,15 +21,15 @@ interface SentMethod {
   readonly isWriting: boolean;
 }
 
-export function claimsAboutPending(program: AbstractProgram, scene: Scene): Expression[] {
+export function claimsAboutPending(program: AbstractProgram, scene: GuessScope): Expression[] {
   const methods = sentMethods(program);
   const isOfClient = scene.holder === "client";
   const nonePending = methods.map(({ name }) =>
-    forEveryPending(name, (part) => binary(part("by"), "!=", ME)),
+    forEveryPending(name, (part) => binaryExpression(part("by"), "!=", ME)),
   );
   // With bare operations, places and invocations are too many for these.
   const writing = methods.filter(({ isWriting }) => isWriting && program.isAtomic);
-  return distinct([
+  return distinctExpressions([
     ...(isOfClient ? nonePending : []),
     ...writing.flatMap((method) => withOtherArguments(method, scene)),
     ...(isOfClient ? writing.flatMap((method) => withOlderNumbers(method, program)) : []),
@@ -30,9 +37,11 @@ export function claimsAboutPending(program: AbstractProgram, scene: Scene): Expr
 }
 
 /** That no pending invocation has one of the call's fresh arguments. */
-const withOtherArguments = ({ name, parameters }: SentMethod, { place }: Scene): Expression[] =>
+const withOtherArguments = ({ name, parameters }: SentMethod, { place }: GuessScope): Expression[] =>
   freshParametersAt(place).flatMap((fresh) =>
-    parameters.map((parameter) => forEveryPending(name, (part) => binary(part(parameter), "!=", fresh))),
+    parameters.map((parameter) =>
+      forEveryPending(name, (part) => binaryExpression(part(parameter), "!=", fresh)),
+    ),
   );
 
 /** That the client's pending invocations carry no number beyond one of its counters, such as that of a session or of its requests. */
@@ -48,10 +57,10 @@ function withOlderNumbers(
       (["<", "<="] as const).map((operator) =>
         forEveryPending(name, (part) => {
           const number = isOfRequests ? componentOf(part(label), 1) : part(label);
-          return binary(
-            binary(part("by"), "==", ME),
+          return binaryExpression(
+            binaryExpression(part("by"), "==", ME),
             "==>",
-            binary(number, operator, slotOf(slot, variable.name)),
+            binaryExpression(number, operator, slotOf(slot, variable.name)),
           );
         }),
       ),
@@ -60,7 +69,7 @@ function withOlderNumbers(
 }
 
 function sentMethods(program: AbstractProgram): SentMethod[] {
-  return stepsOf(program).flatMap((step) => {
+  return abstractStepsOf(program).flatMap((step) => {
     if (step.kind !== "commit" || step.sent.operation.kind !== "invoke") return [];
     const { ado, operation } = step.sent;
     const code = program.groups.find(({ type }) => type.name === ado)!.type.methods.get(operation.method)!;

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from "vitest";
 import { isLong } from "../../../../test/fixtures/tiers.ts";
-import { shifted } from "../../logic/sums.ts";
+import { plusConstant } from "../../logic/sums.ts";
 import { Misreading } from "../../programs/comparison.ts";
 import { Evaluation } from "../../programs/formulas/expression.ts";
 import { bundledTheorem, bySolverAlone, proofOf, theoremIn } from "../fixtures/programs.ts";
@@ -131,7 +131,7 @@ test("formulas that differ from the interpreter prove nothing", async () => {
     this: Evaluation,
     expression,
   ) {
-    return shifted(
+    return plusConstant(
       number.call(this, expression),
       Number(expression.kind === "slot" && expression.name === "x"),
     );

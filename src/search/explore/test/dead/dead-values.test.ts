@@ -9,7 +9,7 @@ import { received } from "../../../../modelling/schema/received.ts";
 import { array, bags, node, oneOf, option, range, record, set } from "../../../../modelling/schema/schema.ts";
 import type { Run } from "../../../../verdicts/judge/run.ts";
 import { findDeadValues, NoDeadValues } from "../../dead/find-dead-values.ts";
-import { isHarmless } from "../../dead/watched-call.ts";
+import { isSideEffectFree } from "../../dead/watched-call.ts";
 import { explore } from "../../explore.ts";
 import { findSymmetry } from "../../reduce/interchangeable.ts";
 import { compareOnRandomModels, essence } from "../fixtures/dead.ts";
@@ -210,5 +210,13 @@ test("a query's predicate is tried on dead messages only if its source shows tha
     (one: Message) => (sum >>= one.to),
     ((one: Message) => one.to).bind(null),
   ];
-  expect([...harmless, ...others].map(isHarmless)).toEqual([true, true, false, false, false, false, false]);
+  expect([...harmless, ...others].map(isSideEffectFree)).toEqual([
+    true,
+    true,
+    false,
+    false,
+    false,
+    false,
+    false,
+  ]);
 });

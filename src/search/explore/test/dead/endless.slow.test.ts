@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { folder, muchado, PATIENCE } from "../../../../app/cli/test/fixtures/command.ts";
-import { checkInHand } from "../../../../app/runner/check-in-hand.ts";
+import { checkOnThisThread } from "../../../../app/runner/check-on-this-thread.ts";
 import { model } from "../../../../modelling/model/model.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
 import { flag, range } from "../../../../modelling/schema/schema.ts";
@@ -82,7 +82,10 @@ async function expectToHoldInHand(isEarly: boolean): Promise<void> {
     properties: { full: always((s) => !s.isCut || s.length > 1490) },
   }));
   const subject = model({ name: "batches", about: "a log is cut", bounds: {}, system: () => made });
-  expect(await checkInHand(subject, { reduce: "dead" })).toMatchObject({ verdict: "holds", failure: null });
+  expect(await checkOnThisThread(subject, { reduce: "dead" })).toMatchObject({
+    verdict: "holds",
+    failure: null,
+  });
 }
 
 describe("a loop that never ends once a dead value is reset", () => {

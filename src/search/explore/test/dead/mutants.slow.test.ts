@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadCatalog } from "../../../../../models/catalog.ts";
-import { payingReducers } from "../../../../app/runner/plan/paying-reductions.ts";
+import { worthwhileReducers } from "../../../../app/runner/plan/paying-reductions.ts";
 import { allowedReducers, type Reducers } from "../../../../app/runner/plan/reductions.ts";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../../test/fixtures/tiers.ts";
@@ -31,7 +31,7 @@ test.each(tried)(
     const alone = allowedReducers(instance, properties, ["dead"], { earlier: { groups, order: undefined } });
     const runWith = (reducers: Reducers) => runOf(instance, explore(instance, { ...reducers, auditWork: 0 }));
     expect(essence(runWith(alone))).toEqual(expected);
-    const paying = runWith(payingReducers(instance, properties, { hasCheckpoints: true }));
+    const paying = runWith(worthwhileReducers(instance, properties, { hasCheckpoints: true }));
     if (model.name === ASYMMETRIC)
       expect(paying.failure?.message).toMatch(/not interchangeable: becomeLeader/);
     else expect(essence(paying)).toEqual(expected);

@@ -2,13 +2,13 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { fold, reserveFolding, unfold } from "../../kernel/folding.ts";
-import { countTuples, growPlaces, type Tuples } from "../../kernel/tuples.ts";
+import { countTuples, growTupleSlots, type TupleDictionary } from "../../kernel/tuple-dictionary.ts";
 
 const never = (): boolean => false;
 
 /** Has dictionaries grow as a search does. */
-const growing = (tuples: readonly Tuples[]) => (): boolean =>
-  tuples.every((store) => growPlaces(store, Infinity));
+const growing = (tuples: readonly TupleDictionary[]) => (): boolean =>
+  tuples.every((store) => growTupleSlots(store, Infinity));
 
 /** States of one length that have much in common. */
 const alike = fc.integer({ min: 1, max: 70 }).chain((words) => {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { instantiate, pack } from "../../../../modelling/model/instance.ts";
+import { instantiate, packState } from "../../../../modelling/model/instance.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { searchPlainly } from "../../plain-search.ts";
 import { PairMemo, StateMemo } from "../../steps/memo.ts";
@@ -26,12 +26,12 @@ describe("a memoized answer of a property", () => {
       const { states } = searchPlainly(instance);
       const shuffled = states.map((_, i) => states[(i * 7919 + from) % states.length]!.state);
       for (const state of shuffled) {
-        expect(memo.answer(pack(instance, state))).toBe(ask(plan, plan.bad, look(instance, state)));
+        expect(memo.answer(packState(instance, state))).toBe(ask(plan, plan.bad, look(instance, state)));
       }
       // Answers are forgotten while the mask still grows: only after another round are all of them kept.
-      for (const state of shuffled) memo.answer(pack(instance, state));
+      for (const state of shuffled) memo.answer(packState(instance, state));
       const askedSoFar = asked;
-      for (const state of shuffled) memo.answer(pack(instance, state));
+      for (const state of shuffled) memo.answer(packState(instance, state));
       expect(asked).toBe(askedSoFar);
     });
     fc.assert(property, { numRuns: scaled(10) });
@@ -47,7 +47,7 @@ describe("a memoized answer of a property", () => {
       const memo = new PairMemo(instance, both);
       for (const { before, after } of searchPlainly(instance).edges.slice(0, 500)) {
         const [ours, theirs] = [before.state, after];
-        expect(memo.answer(pack(instance, ours), pack(instance, theirs))).toBe(
+        expect(memo.answer(packState(instance, ours), packState(instance, theirs))).toBe(
           both(look(instance, ours), look(instance, theirs)),
         );
       }
@@ -64,8 +64,10 @@ describe("a memoized answer of a property", () => {
       for (const { before, after } of searchPlainly(instance).edges.slice(0, 300)) {
         const [was, is] = [before.state, after];
         const answers = [asked(look(instance, was)), asked(look(instance, is))] as const;
-        expect(single.answer(pack(instance, is))).toBe(answers[1]);
-        expect(pair.answer(pack(instance, was), pack(instance, is))).toBe(10 * answers[0] + answers[1]);
+        expect(single.answer(packState(instance, is))).toBe(answers[1]);
+        expect(pair.answer(packState(instance, was), packState(instance, is))).toBe(
+          10 * answers[0] + answers[1],
+        );
       }
     });
     fc.assert(property, { numRuns: 20 });
@@ -76,10 +78,10 @@ describe("a memoized answer of a property", () => {
       const instance = instantiate(planned(plan));
       const memo = new StateMemo(instance, (draft) => ask(plan, plan.bad, draft));
       const { states } = searchPlainly(instance);
-      for (const { state } of states) memo.classOf(pack(instance, state));
+      for (const { state } of states) memo.classOf(packState(instance, state));
       const answers = new Map<number, number>();
       for (const { state } of states) {
-        const id = memo.classOf(pack(instance, state));
+        const id = memo.classOf(packState(instance, state));
         const answer = ask(plan, plan.bad, look(instance, state));
         expect(answers.get(id) ?? answer).toBe(answer);
         answers.set(id, answer);

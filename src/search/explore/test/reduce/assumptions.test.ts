@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import paxos from "../../../../../models/protocols/paxos.ts";
-import { checkInHand } from "../../../../app/runner/check-in-hand.ts";
+import { checkOnThisThread } from "../../../../app/runner/check-on-this-thread.ts";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import {
   type Model,
@@ -136,14 +136,14 @@ describe("a reduced search", () => {
   test.each(["reads", "keeps"] as const)(
     "sees that one node %s a value that is dead in the others",
     async (slip) => {
-      expect(await checkInHand(notes(slip, 300), { reduce: "symmetry,dead" })).toMatchObject({
+      expect(await checkOnThisThread(notes(slip, 300), { reduce: "symmetry,dead" })).toMatchObject({
         verdict: "violated",
       });
     },
   );
 
   test("sees a misnamed field that only a late image of a state writes", async () => {
-    const run = await checkInHand(notes("misnames", 3000), { reduce: "symmetry,dead" });
+    const run = await checkOnThisThread(notes("misnames", 3000), { reduce: "symmetry,dead" });
     expect(run.failure?.message).toContain("colour");
   });
 
@@ -179,7 +179,7 @@ describe("a reduced search", () => {
       },
       properties: { few: always((s) => s.counts.values().filter((count) => count > 1).length < 2) },
     }));
-    const run = await checkInHand(hiding, { reduce: "symmetry" });
+    const run = await checkOnThisThread(hiding, { reduce: "symmetry" });
     expect(run).toMatchObject({ verdict: "violated", failure: null, reductions: [] });
     expect(run.reductionAdvice).toMatch(/a trace of the reduced search is no run of the model/);
   });

@@ -5,7 +5,7 @@ import raft from "../../../../../models/protocols/raft.ts";
 import raftReconfiguration from "../../../../../models/protocols/raft-reconfiguration.ts";
 import singlePaxos from "../../../../../models/protocols/single-paxos.ts";
 import twoPhaseCommit from "../../../../../models/protocols/two-phase-commit.ts";
-import { entry } from "../../../../base/entry.ts";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { type Instance, instantiate } from "../../../../modelling/model/instance.ts";
 import type { Model } from "../../../../modelling/model/model.ts";
 import { isLong } from "../../../../test/fixtures/tiers.ts";
@@ -49,7 +49,7 @@ test("symmetry accepts none of 50 rare asymmetries that are planted in the bundl
   const tried = seeds.filter((seed) => isLong || seed % (3 * SETTINGS.length) === 0);
   const passed = tried.filter((seed) => {
     const setting = SETTINGS[seed % SETTINGS.length]!;
-    const { groups, planter } = entry(planters, setting, () => {
+    const { groups, planter } = getOrCreate(planters, setting, () => {
       const instance = instantiate(setting.model, setting.bounds);
       const groups = findRoles(instance);
       return { groups, planter: new Planter(instance, groups) };

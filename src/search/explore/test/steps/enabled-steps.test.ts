@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { instantiate, pack } from "../../../../modelling/model/instance.ts";
+import { instantiate, packState } from "../../../../modelling/model/instance.ts";
 import { model } from "../../../../modelling/model/model.ts";
-import { steps as plainSteps } from "../../../../modelling/model/plain.ts";
+import { enabledSteps as plainSteps } from "../../../../modelling/model/plain.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
 import { range } from "../../../../modelling/schema/schema.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
@@ -22,9 +22,9 @@ describe("the enabled steps of any state of any model", () => {
         const plain = [...plainSteps(instance, state)].map(({ label, after }) => ({
           action: names.indexOf(label.action),
           choice: label.choice,
-          after: [...pack(instance, after)],
+          after: [...packState(instance, after)],
         }));
-        steps.before.set(pack(instance, state));
+        steps.before.set(packState(instance, state));
         steps.list();
         const listed = Array.from({ length: steps.count }, (_, i) => {
           const after = steps.after.slice(i * words, (i + 1) * words);

@@ -1,7 +1,7 @@
 /** Bodies that replace parts of the state, against the same bodies on ordinary objects. */
 
 import { describe, expect, test } from "vitest";
-import { checkInHand } from "../../../../app/runner/check-in-hand.ts";
+import { checkOnThisThread } from "../../../../app/runner/check-on-this-thread.ts";
 import { type Instance, instantiate, instantiateInHand } from "../../../../modelling/model/instance.ts";
 import { model, type State } from "../../../../modelling/model/model.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
@@ -277,7 +277,7 @@ test.each([
         }),
       },
     }));
-  const { states, warnings = [] } = await checkInHand(
+  const { states, warnings = [] } = await checkOnThisThread(
     model({ name: "late", about: "", bounds: {}, system: build }),
     { maxBytes },
   );

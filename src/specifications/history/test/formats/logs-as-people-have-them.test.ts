@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { parseHistory } from "../../formats/history-file.ts";
 import { linearize } from "../../linearizability/linearize.ts";
-import { builtInSpecifications, startingWith } from "../../objects/specifications.ts";
+import { builtInSpecifications, withInitialValue } from "../../objects/specifications.ts";
 import type { Value } from "../../operations/value.ts";
 
 function judged(name: string, lines: readonly string[], initial?: Value): string {
   const known = builtInSpecifications.find((specification) => specification.name === name)!;
-  const { recording, object } = initial === undefined ? known : startingWith(known, initial);
+  const { recording, object } = initial === undefined ? known : withInitialValue(known, initial);
   return linearize(parseHistory(lines.join("\n"), { file: "log", recording }).history, object).kind;
 }
 

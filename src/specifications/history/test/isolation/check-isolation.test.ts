@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { checkIsolation, type Isolation } from "../../isolation/check-isolation.ts";
+import { checkIsolation, type IsolationResult } from "../../isolation/check-isolation.ts";
 import { type IsolationLevel, isolationLevels } from "../../isolation/isolation-level.ts";
 import { isAllowed } from "../fixtures/definition.ts";
 import { randomTransactions } from "../fixtures/random-transactions.ts";
@@ -139,7 +139,7 @@ describe("an isolation check of small random histories agrees with the definitio
   });
 });
 
-function conflictsOf(answer: Isolation) {
+function conflictsOf(answer: IsolationResult) {
   return answer.kind === "violated" ? answer.conflicts : [];
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { explainAnswer, type Spelling } from "../../linearizability/explain-answer.ts";
+import { type CallSpelling, explainAnswer } from "../../linearizability/explain-answer.ts";
 import { nondeterministic } from "../../objects/nondeterministic.ts";
 import { queue } from "../../objects/queue.ts";
 import { register } from "../../objects/register.ts";
@@ -7,7 +7,7 @@ import type { CompleteOperation } from "../../operations/history.ts";
 import type { SequentialObject } from "../../operations/sequential-object.ts";
 import { canonicalText, type Value } from "../../operations/value.ts";
 
-const spelling: Spelling = { argumentsOf: ({ args }) => args.map(canonicalText), result: canonicalText };
+const spelling: CallSpelling = { argumentsOf: ({ args }) => args.map(canonicalText), result: canonicalText };
 
 type Call = [invoked: number, returned: number, call: [string, ...Value[]], result: Value];
 

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { guidedSearch } from "../../linearizability/guided-search.ts";
-import { defaultLimits, linearize } from "../../linearizability/linearize.ts";
+import { defaultLinearizeLimits, linearize } from "../../linearizability/linearize.ts";
 import { refutationOf } from "../../linearizability/replay.ts";
-import { searchOrder } from "../../linearizability/search.ts";
+import { compareForSearch } from "../../linearizability/search.ts";
 import type { Operation } from "../../operations/history.ts";
 import type { SequentialObject } from "../../operations/sequential-object.ts";
 import { isLinearizableByForce, objects, plain } from "../fixtures/agreement.ts";
@@ -13,8 +13,8 @@ test("the guided search finds only orders that brute force allows, also for the 
   const { object, histories } = objects[0]!;
   const seen = { found: 0, cut: 0, none: 0 };
   const agrees = fc.property(histories, (history) => {
-    const operations = history.toSorted(searchOrder);
-    const outcome = guidedSearch(operations, object as SequentialObject<unknown>, defaultLimits);
+    const operations = history.toSorted(compareForSearch);
+    const outcome = guidedSearch(operations, object as SequentialObject<unknown>, defaultLinearizeLimits);
     seen[outcome.kind]++;
     if (outcome.kind === "found") expect(refutationOf(outcome.order, operations, object)).toBeUndefined();
     const end = outcome.kind === "found" ? Number.POSITIVE_INFINITY : outcome.furthest;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LinearizedSet, scramble } from "../../linearizability/linearized-set.ts";
-import { StepTable, UNKNOWN } from "../../linearizability/step-table.ts";
+import { StepTable, UNKNOWN_STEP } from "../../linearizability/step-table.ts";
 import { stateFactor, VisitedConfigurations } from "../../linearizability/visited-configurations.ts";
 
 const completeCount = 70;
@@ -116,7 +116,7 @@ describe("the table of steps", () => {
     for (let state = 0; state < 3000; state++) steps.add(state, state % 7, state - 1);
     for (let state = 0; state < 3000; state++) {
       expect(steps.get(state, state % 7)).toBe(state - 1);
-      expect(steps.get(state, 7)).toBe(UNKNOWN);
+      expect(steps.get(state, 7)).toBe(UNKNOWN_STEP);
     }
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { mismatchText } from "../../../../reports/histories/call-text.ts";
+import { answerMismatchText } from "../../../../reports/histories/call-text.ts";
 import { explain } from "../../linearizability/explain.ts";
 import { linearize } from "../../linearizability/linearize.ts";
-import { setOf } from "../../objects/value-set.ts";
+import { canonicalSet } from "../../objects/value-set.ts";
 import type { CompleteOperation } from "../../operations/history.ts";
 import { collectionHistory, compareWithSearch, KINDS, objectOf } from "../fixtures/collections.ts";
 import { choicesOf } from "../fixtures/random-history.ts";
@@ -80,7 +80,7 @@ test("a copy of a queue with other methods is not taken for a queue", () => {
 
 test("a wrong read of a large set is told by the members that differ", () => {
   const members = Array.from({ length: 100 }, (_, i) => i);
-  expect(mismatchText(setOf(members), setOf(members.with(7, 500)))).toBe(
+  expect(answerMismatchText(canonicalSet(members), canonicalSet(members.with(7, 500)))).toBe(
     "would answer with [7] and without [500]",
   );
 });

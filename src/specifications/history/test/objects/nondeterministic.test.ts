@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mismatchText } from "../../../../reports/histories/call-text.ts";
+import { answerMismatchText } from "../../../../reports/histories/call-text.ts";
 import { explain } from "../../linearizability/explain.ts";
 import { linearize } from "../../linearizability/linearize.ts";
 import { nondeterministic } from "../../objects/nondeterministic.ts";
@@ -48,7 +48,7 @@ test("a wrong answer of a nondeterministic object is reported with all possible 
   const history = historyOf("put 1", "put 2", "take → 3");
   const verdict = linearize(history, bag);
   if (verdict.kind !== "not-linearizable") throw new Error(verdict.kind);
-  expect(explain(history, bag, verdict).attempts.map(({ answer }) => mismatchText(answer, 3))).toEqual([
+  expect(explain(history, bag, verdict).attempts.map(({ answer }) => answerMismatchText(answer, 3))).toEqual([
     "would answer 1 or 2, not 3",
   ]);
 });

@@ -5,14 +5,14 @@ import { parseHistory } from "../../formats/history-file.ts";
 import { valueOfWord } from "../../formats/value-text.ts";
 import { linearize } from "../../linearizability/linearize.ts";
 import { InternedMaps } from "../../objects/interned-maps.ts";
-import { builtInSpecifications, startingWith } from "../../objects/specifications.ts";
+import { builtInSpecifications, withInitialValue } from "../../objects/specifications.ts";
 import type { Value } from "../../operations/value.ts";
 import { choicesOf, randomHistory } from "../fixtures/random-history.ts";
 
 /** The verdict on events written `process type f value`, one after another. */
 function judged(name: string, events: readonly string[], initial?: string): string {
   const known = builtInSpecifications.find((specification) => specification.name === name)!;
-  const specification = initial === undefined ? known : startingWith(known, valueOfWord(initial));
+  const specification = initial === undefined ? known : withInitialValue(known, valueOfWord(initial));
   const lines = events.map((event) => {
     const [process, type, f, ...value] = event.split(" ");
     return `{:process ${process}, :type :${type}, :f :${f}, :value ${value.join(" ") || "nil"}}`;

@@ -3,7 +3,7 @@ import { linearize } from "../../linearizability/linearize.ts";
 import { keyValueStore } from "../../objects/key-value-store.ts";
 import { register } from "../../objects/register.ts";
 import type { History } from "../../operations/history.ts";
-import { firstUnwritten } from "../../operations/origins.ts";
+import { firstUnwrittenAnswer } from "../../operations/origins.ts";
 import type { Value } from "../../operations/value.ts";
 import { type Choose, choicesOf, randomHistory } from "../fixtures/random-history.ts";
 
@@ -37,9 +37,9 @@ test("a read is blamed for a value that nobody wrote only if the object could no
         choose,
         call,
       });
-      expect(firstUnwritten(made, object as never)).toBeUndefined();
+      expect(firstUnwrittenAnswer(made, object as never)).toBeUndefined();
       const wrong = withAnother(made, choose(made.length), choose(12));
-      if (firstUnwritten(wrong, object as never) === undefined) continue;
+      if (firstUnwrittenAnswer(wrong, object as never) === undefined) continue;
       found++;
       expect(linearize(wrong, object as never).kind).toBe("not-linearizable");
     }

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { canonicalText, isSame, type Value } from "../../operations/value.ts";
+import { canonicalText, isSameValue, type Value } from "../../operations/value.ts";
 
 const values = fc.jsonValue() as fc.Arbitrary<Value>;
 
@@ -26,8 +26,8 @@ describe("the canonical text of a value", () => {
   test("is shared exactly by values that are the same", () => {
     fc.assert(
       fc.property(values, values, (a, b) => {
-        expect(isSame(a, b)).toBe(canonicalText(a) === canonicalText(b));
-        expect(isSame(a, structuredClone(a))).toBe(true);
+        expect(isSameValue(a, b)).toBe(canonicalText(a) === canonicalText(b));
+        expect(isSameValue(a, structuredClone(a))).toBe(true);
       }),
     );
   });

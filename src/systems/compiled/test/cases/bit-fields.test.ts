@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { model } from "../../../../modelling/model/model.ts";
-import { initialStates, steps } from "../../../../modelling/model/plain.ts";
+import { enabledSteps, initialStates } from "../../../../modelling/model/plain.ts";
 import {
   flag,
   messages,
@@ -49,7 +49,7 @@ function stateAfter(...labels: string[]): unknown {
   const instance = instantiate(mixed());
   const [first] = initialStates(instance);
   return labels.reduce(
-    (state, text) => [...steps(instance, state)].find(({ label }) => label.text === text)!.after,
+    (state, text) => [...enabledSteps(instance, state)].find(({ label }) => label.text === text)!.after,
     first!,
   );
 }

@@ -4,15 +4,15 @@
  */
 
 import { describe, expect, test } from "vitest";
-import { entry } from "../../../../base/entry.ts";
-import { product } from "../../../../base/product.ts";
+import { cartesianProduct } from "../../../../base/cartesian-product.ts";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { sampleOf } from "../../../../test/fixtures/tiers.ts";
 import { abstractProgram } from "../../abstraction/abstract-program.ts";
-import { viewOf } from "../../abstraction/conjuncts.ts";
+import { predicateViewOf } from "../../abstraction/conjuncts.ts";
 import { callsOfWorkload } from "../../abstraction/explore.ts";
-import { movesIn, take } from "../../abstraction/machine.ts";
-import { State } from "../../abstraction/state.ts";
-import { type Step, stepsOf } from "../../abstraction/steps.ts";
+import { movesIn, takeMove } from "../../abstraction/machine.ts";
+import { AbstractState } from "../../abstraction/state.ts";
+import { type AbstractStep, abstractStepsOf } from "../../abstraction/steps.ts";
 import * as tables from "../../abstraction/tables.ts";
 import { type CompiledTheorem, compileTheorem } from "../../compile/compile-theorem.ts";
 import type { PredicateView } from "../../compile/evaluate.ts";
@@ -63,38 +63,42 @@ const canLeadTo = (earlier: PredicateView, later: PredicateView): boolean =>
 /** Whether the machine, with those of its steps that `isTaken`, can go through the states of each run of the ADO in their order. */
 function isCovered(
   theorem: CompiledTheorem,
-  { isTaken = (_: Step): boolean => true, hasLateRequests = theorem.bounds.late > 0 } = {},
+  { isTaken = (_: AbstractStep): boolean => true, hasLateRequests = theorem.bounds.late > 0 } = {},
 ): boolean {
   const program = abstractProgram(theorem.sources(), { hasLateRequests });
-  const steps = stepsOf(program).filter(isTaken);
+  const steps = abstractStepsOf(program).filter(isTaken);
   // A machine that retries has no end, so it is cut off where the ADO has long run out of times and of late requests.
   const limit = theorem.bounds.times! + 1 + Math.max(1, theorem.bounds.late);
-  const isSmall = (state: State): boolean =>
+  const isSmall = (state: AbstractState): boolean =>
     [
       state.get(tables.SENT, 0),
-      ...viewOf(state).clients.map(({ variables }) => variables[program.requestSlot]),
+      ...predicateViewOf(state).clients.map(({ variables }) => variables[program.requestSlot]),
     ].every((count) => (count as number) <= limit);
-  const [interned, successors] = [new Map<string, State>(), new Map<State, State[]>()];
-  const successorsOf = (state: State): State[] =>
-    entry(successors, state, () =>
+  const [interned, successors] = [
+    new Map<string, AbstractState>(),
+    new Map<AbstractState, AbstractState[]>(),
+  ];
+  const successorsOf = (state: AbstractState): AbstractState[] =>
+    getOrCreate(successors, state, () =>
       movesIn(state, steps, callsOfWorkload(theorem, state))
-        .flatMap((move) => take(state, move)?.state ?? [])
+        .flatMap((move) => takeMove(state, move)?.state ?? [])
         .filter(isSmall)
-        .map((after) => entry(interned, after.key, () => after)),
+        .map((after) => getOrCreate(interned, after.key, () => after)),
     );
   /** The machine's states after some run, and the same for each longer run that has been asked for. */
   interface Belief {
-    readonly states: readonly State[];
+    readonly states: readonly AbstractState[];
     readonly next: Map<string, Belief>;
   }
   const beliefs = new Map<string, Belief>();
   const follow = ({ states, next }: Belief, world: PredicateView): Belief =>
-    entry(next, textOf(world), () => {
+    getOrCreate(next, textOf(world), () => {
       const reached = new Set(states);
       for (const state of reached)
-        for (const after of successorsOf(state)) if (canLeadTo(viewOf(after), world)) reached.add(after);
-      const fitting = [...reached].filter((state) => textOf(viewOf(state)) === textOf(world));
-      return entry(
+        for (const after of successorsOf(state))
+          if (canLeadTo(predicateViewOf(after), world)) reached.add(after);
+      const fitting = [...reached].filter((state) => textOf(predicateViewOf(state)) === textOf(world));
+      return getOrCreate(
         beliefs,
         fitting
           .map(({ key }) => key)
@@ -105,7 +109,7 @@ function isCovered(
     });
   const { worlds, graph } = worldsByForce(theorem);
   const queue: [number, Belief][] = [
-    [0, { states: [State.first(program, 2, ([fields]) => fields!)], next: new Map() }],
+    [0, { states: [AbstractState.first(program, 2, ([fields]) => fields!)], next: new Map() }],
   ];
   const seen = worlds.map(() => new Set<Belief>());
   for (const [at, earlier] of queue) {
@@ -124,7 +128,7 @@ const FORMS = ["?", "!", "!!", "+"];
 const call = (form: string, value: number): string => `a := log.add(${value})${form}; note(a);`;
 const [PULL, PUSH] = ["if (log.pull() == FAIL) { note(-1); }", "a := log.push(); note(a);"];
 
-test.for(sampleOf(product([FORMS, FORMS, FORMS]), 9))(
+test.for(sampleOf(cartesianProduct([FORMS, FORMS, FORMS]), 9))(
   "the machine of atomic calls covers %s and then %s, beside %s",
   ([one, next, other]) => {
     expect(
@@ -140,12 +144,11 @@ const BARE = [
   `log.add(1); ${PUSH} ${call("?", 2)} ${PUSH}`,
 ];
 
-test.for(sampleOf(product([BARE, [`${PULL} log.add(3); ${PUSH}`, `${PULL} ${PUSH}`, call("!!", 3)]]), 5))(
-  "the machine of pending invocations covers %s, beside %s",
-  ([first, second]) => {
-    expect(isCovered(theoremOf(first!, second!, timesFor(first! + second)))).toBe(true);
-  },
-);
+test.for(
+  sampleOf(cartesianProduct([BARE, [`${PULL} log.add(3); ${PUSH}`, `${PULL} ${PUSH}`, call("!!", 3)]]), 5),
+)("the machine of pending invocations covers %s, beside %s", ([first, second]) => {
+  expect(isCovered(theoremOf(first!, second!, timesFor(first! + second)))).toBe(true);
+});
 
 test.for([
   ["commit", call("?", 1), call("!", 3)],
@@ -167,7 +170,7 @@ describe("with late requests", () => {
     expect(isCovered(theoremOf(request + OWN, "", 2, "late = 2"))).toBe(true);
   });
 
-  test.for(sampleOf(product([REQUESTS, FORMS]), 4))(
+  test.for(sampleOf(cartesianProduct([REQUESTS, FORMS]), 4))(
     "atomic calls cover a late %s and a crash, beside %s",
     ([request, other]) => {
       expect(isCovered(theoremOf(request!, call(other!, 3), 2, "late = 1, crashes = 1"))).toBe(true);
@@ -183,7 +186,7 @@ describe("with late requests", () => {
     expect(isCovered(theoremOf(first, "", 2, "late = 1, lost = 1"))).toBe(true);
   });
 
-  test.for(product([REQUESTS, [OWN, BARE_CALL]]))(
+  test.for(cartesianProduct([REQUESTS, [OWN, BARE_CALL]]))(
     "a machine without late requests would miss runs of %s and then %s",
     ([request, next]) => {
       const theorem = theoremOf(request! + next, "", 2, "late = 1");

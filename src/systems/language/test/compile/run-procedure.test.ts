@@ -3,13 +3,20 @@ import { describe, expect, it } from "vitest";
 import { compileProcedures } from "../../compile/flow.ts";
 import {
   beginCall,
-  type Request,
-  type Rest,
+  type OperationRequest,
   requestAt,
-  resume,
+  resumeCall,
   runMethod,
+  type StopPoint,
 } from "../../compile/run-procedure.ts";
-import { compareValues, fail, printValue, sameValue, type Value, withEntry } from "../../compile/values.ts";
+import {
+  compareValues,
+  failValue,
+  printValue,
+  sameValue,
+  type Value,
+  withEntry,
+} from "../../compile/values.ts";
 import { readProgram } from "../../read-program.ts";
 import { typedProgram } from "../fixtures/typed-program.ts";
 
@@ -121,17 +128,17 @@ describe("a method", () => {
 
 describe("a client that runs a procedure", () => {
   const code = (name: string) => application.procedures.get(name)!;
-  const waiting = (rest: Rest) => {
+  const waiting = (rest: StopPoint) => {
     if (rest.kind !== "waiting") throw new Error(`the client ${rest.kind}`);
     return rest;
   };
 
   it("pauses before each operation and goes on with its answer", () => {
-    const asked: (Request | { kind: "fault" })[] = [];
+    const asked: (OperationRequest | { kind: "fault" })[] = [];
     let rest = beginCall(code("p"), variables, ["a"], { me: 2 });
     for (const given of [null, [], 3]) {
       asked.push(requestAt(code("p"), waiting(rest), { me: 2 }));
-      rest = resume(code("p"), waiting(rest), given, { me: 2 });
+      rest = resumeCall(code("p"), waiting(rest), given, { me: 2 });
     }
     expect(asked.map((one) => one.kind)).toEqual(["pull", "invoke", "push"]);
     expect(rest).toEqual({ kind: "returned", value: 3, owned: [5, 0] });
@@ -145,7 +152,7 @@ describe("a client that runs a procedure", () => {
 
   it("cannot compute with FAIL", () => {
     const rest = waiting(beginCall(code("q"), variables, [], {}));
-    expect(resume(code("q"), rest, fail, {})).toMatchObject({
+    expect(resumeCall(code("q"), rest, failValue, {})).toMatchObject({
       kind: "fault",
       message: "this is FAIL, not a number",
       hint: "test for FAIL first",

@@ -4,7 +4,7 @@ import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { parseProgram } from "../../parser/parse.ts";
 import { readProgram } from "../../read-program.ts";
 import { formatError } from "../../syntax/errors.ts";
-import { signs, words } from "../../syntax/tokens.ts";
+import { reservedWords, signs } from "../../syntax/tokens.ts";
 
 /** The programs of the talk, letter by letter where the talk prints them; what it leaves out is filled in. */
 const talk = `
@@ -111,7 +111,7 @@ describe("the parser survives", () => {
   it("any words of the language in any order", () => {
     const inTheorems = ["implements", "returns", "always", "over", "given", "each", "client", "then"];
     const word = fc.constantFrom(
-      ...words,
+      ...reservedWords,
       ...signs,
       ...inTheorems,
       "x",

@@ -13,7 +13,7 @@ import type {
   Statement,
   TypeExpression,
 } from "../../syntax/ast.ts";
-import { RETURNING } from "../../syntax/ast.ts";
+import { RETURN_CLAIMS } from "../../syntax/ast.ts";
 import { formatError } from "../../syntax/errors.ts";
 import { printProgram, sameTree } from "../../syntax/print.ts";
 
@@ -229,7 +229,7 @@ const declaration: fc.Arbitrary<Declaration> = fc.oneof(
       fc.constantFrom("holds" as const, "violated" as const),
       fc.oneof(
         fc.record({ kind: fc.constant("implements" as const), subject, specification: name }),
-        fc.record({ kind: fc.constantFrom("returns" as const, ...RETURNING), subject }),
+        fc.record({ kind: fc.constantFrom("returns" as const, ...RETURN_CLAIMS), subject }),
         fc.record({
           kind: fc.constantFrom("always" as const, "never" as const, "sometimes" as const),
           subject,

@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { overOf } from "../../../../../models/catalog.ts";
 import { instantiate } from "../../../../modelling/model/instance.ts";
-import { initialStates, steps } from "../../../../modelling/model/plain.ts";
+import { enabledSteps, initialStates } from "../../../../modelling/model/plain.ts";
 import { explore } from "../../../../search/explore/explore.ts";
 import { judge } from "../../../../verdicts/judge/judge.ts";
 import { theoremsOf } from "../../load.ts";
@@ -77,7 +77,7 @@ describe("a late request", () => {
     const read = theoremsOf("test.ado", source);
     const instance = instantiate(("entries" in read ? read.entries : [])[0]!.model);
     const take = (state: object, text: RegExp): object =>
-      [...steps(instance, state)].find(({ label }) => text.test(label.text))!.after;
+      [...enabledSteps(instance, state)].find(({ label }) => text.test(label.text))!.after;
     const crashed = [/c1: set/, /on its way/, /c1 crashes/].reduce(take, initialStates(instance)[0]!);
     expect(take(crashed, /c1's f.set\(\) arrives late/)).toMatchObject({
       objects: { f: { committed: [true, false] } },

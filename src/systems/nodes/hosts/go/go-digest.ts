@@ -7,13 +7,13 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { isStrayFile, portableDigest } from "../../../../base/toolchain/source-digest.ts";
 import { digestOf } from "../process/toolchain.ts";
-import { filesOf, isEditable, type Module, OWN_MODULE, type Package } from "./go-packages.ts";
+import { type GoModule, type GoPackage, goFilesOf, isEditable, OWN_MODULE } from "./go-packages.ts";
 import type { GoTool } from "./go-tool.ts";
 
 type Lookup = Pick<GoTool, "find" | "manifest">;
 
 /** @param built the packages that this platform builds, the harness last */
-export function digestOfPackages(go: Lookup, built: readonly Package[]): string {
+export function digestOfPackages(go: Lookup, built: readonly GoPackage[]): string {
   const packages = localPackages(go, built);
   const sources = packages.map((one) => `${one.ImportPath} ${digestOfPackage(one)}`).sort();
   const mains = new Set(packages.flatMap(({ Module: one }) => (one?.Main && one.GoMod) || []));
@@ -28,16 +28,17 @@ export function digestOfPackages(go: Lookup, built: readonly Package[]): string 
 }
 
 /** Muchado's own package is part of the engine, which digests do not cover. */
-const isOwn = (one: Package): boolean => one.Module?.Path === OWN_MODULE;
+const isOwn = (one: GoPackage): boolean => one.Module?.Path === OWN_MODULE;
 
 /** Whether its files are in the user's checkout: it is editable, in `vendor`, or outside of any module. */
-const isLocal = (one: Package): boolean => !isOwn(one) && (isEditable(one) || one.Module?.Dir === undefined);
+const isLocal = (one: GoPackage): boolean =>
+  !isOwn(one) && (isEditable(one) || one.Module?.Dir === undefined);
 
 /** The local packages that the harness imports on any platform. */
-function localPackages(go: Lookup, built: readonly Package[]): Package[] {
+function localPackages(go: Lookup, built: readonly GoPackage[]): GoPackage[] {
   const packages = built.filter(isLocal);
   const known = new Set(built.map((one) => one.ImportPath));
-  let unread = packages.flatMap((one) => sourcesOf(one).filter((file) => !filesOf(one).includes(file)));
+  let unread = packages.flatMap((one) => sourcesOf(one).filter((file) => !goFilesOf(one).includes(file)));
   while (unread.length > 0) {
     const paths = [...new Set(unread.flatMap(importsIn))].filter((path) => !known.has(path));
     for (const path of paths) known.add(path);
@@ -48,9 +49,9 @@ function localPackages(go: Lookup, built: readonly Package[]): Package[] {
   return packages;
 }
 
-function digestOfPackage(one: Package): string {
+function digestOfPackage(one: GoPackage): string {
   const embedded = new Set(one.EmbedFiles?.map((name) => join(one.Dir, name)));
-  const files = [...filesOf(one), ...sourcesOf(one)].filter((file) => !isStrayFile(file));
+  const files = [...goFilesOf(one), ...sourcesOf(one)].filter((file) => !isStrayFile(file));
   const language = /^\d+\.\d+/.exec(one.Module?.GoVersion ?? "")?.[0];
   return portableDigest(one.Dir, files, language ?? null, { embedded });
 }
@@ -59,7 +60,7 @@ const SOURCE =
   /^(?![._]).*(?<!_test)\.(go|c|cc|cpp|cxx|m|h|hh|hpp|hxx|f|F|for|f90|s|S|sx|swig|swigcxx|syso)$/;
 
 /** The files of a package that some platform may build. */
-function sourcesOf({ Dir: folder }: Package): string[] {
+function sourcesOf({ Dir: folder }: GoPackage): string[] {
   return readdirSync(folder)
     .filter((name) => SOURCE.test(name))
     .map((name) => join(folder, name))
@@ -95,7 +96,7 @@ function requirementsIn(go: Lookup, file: string): { version: string; sum: strin
   });
 }
 
-const versionOf = ({ Path, Version, Replace }: Module): string =>
+const versionOf = ({ Path, Version, Replace }: GoModule): string =>
   `${Path}@${Version}${Replace === undefined ? "" : ` => ${Replace.Path}@${Replace.Version}`}`;
 
 /** What the releases had for Muchado's own package. */
@@ -112,13 +113,13 @@ const KEPT_DIGESTS = new Map([
  * The lists of digests that the releases may have had for these packages, of just the files that this platform builds. The
  * second is for a harness whose line `go 1.26` has become `go 1.26.0` since.
  */
-export function formerDigestsOfPackages(built: readonly Package[]): string[][] {
-  const digestWith = (one: Package, version: string | undefined): string => {
+export function formerDigestsOfPackages(built: readonly GoPackage[]): string[][] {
+  const digestWith = (one: GoPackage, version: string | undefined): string => {
     if (one.ImportPath === OWN_MODULE) return RELEASED_OWN_DIGEST;
-    const digest = digestOf(one.Dir, filesOf(one), [one.ImportPath, version]);
+    const digest = digestOf(one.Dir, goFilesOf(one), [one.ImportPath, version]);
     return KEPT_DIGESTS.get(digest) ?? digest;
   };
-  const shortVersionOf = ({ Module: module }: Package): string | undefined =>
+  const shortVersionOf = ({ Module: module }: GoPackage): string | undefined =>
     module?.Main ? module.GoVersion?.replace(/(?<=\.\d+)\.0$/, "") : module?.GoVersion;
   return [
     built.map((one) => digestWith(one, one.Module?.GoVersion)),

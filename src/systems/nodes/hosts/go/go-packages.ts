@@ -22,17 +22,17 @@ export const PACKAGE_FIELDS = [
 ];
 
 /** As `go list` prints it. */
-export type Package = { readonly [list in (typeof FILE_LISTS)[number]]?: readonly string[] } & {
+export type GoPackage = { readonly [list in (typeof FILE_LISTS)[number]]?: readonly string[] } & {
   readonly ImportPath: string;
   readonly Name: string;
   readonly Dir: string;
   readonly Standard?: boolean;
   readonly CgoLDFLAGS?: readonly string[];
-  readonly Module?: Module;
+  readonly Module?: GoModule;
 };
 
 /** A module in a folder `vendor` has neither `Dir` nor `GoMod`. */
-export interface Module {
+export interface GoModule {
   readonly Path: string;
   readonly Version?: string;
   readonly Main?: boolean;
@@ -44,20 +44,20 @@ export interface Module {
 
 export const OWN_MODULE = "muchado/node";
 
-export const filesOf = (one: Package): string[] =>
+export const goFilesOf = (one: GoPackage): string[] =>
   FILE_LISTS.flatMap((list) => one[list] ?? []).map((file) => join(one.Dir, file));
 
-export const usesC = (one: Package): boolean =>
+export const usesC = (one: GoPackage): boolean =>
   [one.CgoFiles, one.SwigFiles, one.SwigCXXFiles].some((files) => files !== undefined);
 
 /** Whether it is the user's own code, and not a downloaded module. */
-export function isEditable({ Module: module }: Package): boolean {
+export function isEditable({ Module: module }: GoPackage): boolean {
   if (module === undefined || module.Path === OWN_MODULE) return false;
   return module.Main === true || (module.Replace !== undefined && module.Replace.Version === undefined);
 }
 
 /** The libraries of C that a package links, as far as it says where they are. */
-export function librariesOf({ CgoLDFLAGS: flags = [], Dir: folder }: Package): string[] {
+export function librariesOf({ CgoLDFLAGS: flags = [], Dir: folder }: GoPackage): string[] {
   const after = (option: string): string[] =>
     flags.flatMap((flag, i) => (flag.startsWith(option) ? [flag.slice(2) || (flags[i + 1] ?? "")] : []));
   const paths = flags.filter(isLibrary).map((path) => resolve(folder, path));
@@ -67,19 +67,19 @@ export function librariesOf({ CgoLDFLAGS: flags = [], Dir: folder }: Package): s
 }
 
 /** @param root the folder that the paths of `replace` start from */
-export function watchedFilesOf(one: Package, root: string): string[] {
+export function watchedFilesOf(one: GoPackage, root: string): string[] {
   const original = originalOf(one, root);
-  const originals = original ? filesOf({ ...one, Dir: original }) : [];
-  return [...filesOf(one), ...originals, one.Module?.GoMod ?? join(root, "vendor", "modules.txt")];
+  const originals = original ? goFilesOf({ ...one, Dir: original }) : [];
+  return [...goFilesOf(one), ...originals, one.Module?.GoMod ?? join(root, "vendor", "modules.txt")];
 }
 
 /** Go builds the copies in `vendor` without a look at the folders that they were made of. @throws HostError if one differs */
-export function refuseStaleVendor(packages: readonly Package[], root: string): void {
+export function refuseStaleVendor(packages: readonly GoPackage[], root: string): void {
   for (const one of packages) {
     const original = originalOf(one, root);
     if (original === undefined) continue;
     const sources = readdirSync(original).filter((name) => /^[^._].*(?<!_test)\.go$/.test(name));
-    const copied = filesOf(one).map((file) => relative(one.Dir, file));
+    const copied = goFilesOf(one).map((file) => relative(one.Dir, file));
     const stale = [...copied, ...sources].find((name) => {
       const [now, copy] = [original, one.Dir].map((folder) => textAt(join(folder, name)));
       return now !== copy && (copy !== undefined || !/^\/\/go:build ignore\b/m.test(now!));
@@ -95,7 +95,7 @@ const textAt = (path: string): string | undefined =>
   existsSync(path) ? readFileSync(path, "latin1") : undefined;
 
 /** The folder that a vendored package was copied from, if `replace` names one and it is there. */
-function originalOf({ Module: module, ImportPath: path }: Package, root: string): string | undefined {
+function originalOf({ Module: module, ImportPath: path }: GoPackage, root: string): string | undefined {
   if (module?.Replace === undefined || (module.Replace.Version ?? module.Dir) !== undefined) return undefined;
   const original = join(resolve(root, module.Replace.Path), path.slice(module.Path.length));
   return existsSync(original) ? original : undefined;

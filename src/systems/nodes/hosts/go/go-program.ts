@@ -8,22 +8,22 @@
 import { randomUUID } from "node:crypto";
 import { copyFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { assume } from "../../../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { cacheFolder, readCached, writeCached } from "../../../../base/toolchain/cache.ts";
 import { portableDigest } from "../../../../base/toolchain/source-digest.ts";
 import type { Replacement } from "../../../../base/toolchain/sources.ts";
 import { offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import type { Host } from "../host.ts";
-import { type Executable, keep, keptPath } from "../process/executables.ts";
-import { type Built, ProgramHost } from "../process/program-host.ts";
+import { cachedExecutablePath, cacheExecutable, type Executable } from "../process/executables.ts";
+import { type BuiltProgram, ProgramHost } from "../process/program-host.ts";
 import { digestOf, folderAt, oncePerRun, textsAfterReplacements } from "../process/toolchain.ts";
 import { digestOfPackages, formerDigestsOfPackages } from "./go-digest.ts";
 import {
-  filesOf,
+  type GoPackage,
+  goFilesOf,
   isEditable,
   librariesOf,
-  type Package,
   refuseStaleVendor,
   usesC,
   watchedFilesOf,
@@ -71,23 +71,27 @@ function requireFlags(flags: unknown): void {
   if (own !== undefined) throw new TypeError(`flags cannot have ${own}, which Muchado sets itself`);
 }
 
-const ASSUMPTIONS = [assume("go-globals"), assume("go-hidden-state"), assume("go-background")];
+const ASSUMPTIONS = [
+  assumptionText("go-globals"),
+  assumptionText("go-hidden-state"),
+  assumptionText("go-background"),
+];
 const ASSUMPTIONS_OF_GOROUTINES = [
-  assume("goroutine-globals"),
-  assume("goroutine-locals"),
-  assume("goroutine-calls-fail-together"),
-  assume("goroutine-replies"),
-  assume("goroutine-call-failures"),
-  assume("goroutine-sharing"),
-  assume("goroutine-clocks"),
-  assume("goroutine-blocking"),
-  assume("goroutine-order"),
-  assume("goroutine-timers"),
-  assume("goroutine-timer-order"),
-  assume("goroutine-stuck"),
+  assumptionText("goroutine-globals"),
+  assumptionText("goroutine-locals"),
+  assumptionText("goroutine-calls-fail-together"),
+  assumptionText("goroutine-replies"),
+  assumptionText("goroutine-call-failures"),
+  assumptionText("goroutine-sharing"),
+  assumptionText("goroutine-clocks"),
+  assumptionText("goroutine-blocking"),
+  assumptionText("goroutine-order"),
+  assumptionText("goroutine-timers"),
+  assumptionText("goroutine-timer-order"),
+  assumptionText("goroutine-stuck"),
 ];
 
-function buildExecutable(options: GoProgramOptions): Built {
+function buildExecutable(options: GoProgramOptions): BuiltProgram {
   const { replace = [], assumptions = [], flags = [], goroutines = false } = options;
   const folder = folderAt(options.folder);
   const go = new GoTool(folder, { flags, tags: goroutines ? [GOROUTINES_TAG] : [] });
@@ -95,7 +99,7 @@ function buildExecutable(options: GoProgramOptions): Built {
   refuseStaleVendor(packages, go.moduleFolder);
   const editable = packages.filter(isEditable);
   const libraries = packages.flatMap(librariesOf);
-  const replaced = [...textsAfterReplacements(editable.flatMap(filesOf), replace)];
+  const replaced = [...textsAfterReplacements(editable.flatMap(goFilesOf), replace)];
   const changesOtherCode = replaced.some(([file]) => !file.endsWith(".go"));
   const texts = [...replaced, ...(goroutines ? runtimeTexts(go) : [])];
   const { path, digest: executableDigest } = build(go, packages, new Map(texts));
@@ -116,19 +120,19 @@ function buildExecutable(options: GoProgramOptions): Built {
     files: [...new Set([...watched, ...libraries])],
     assumptions: [
       ...(goroutines ? ASSUMPTIONS_OF_GOROUTINES : ASSUMPTIONS),
-      assume("go-dump"),
-      assume("go-build"),
-      assume("go-json"),
-      ...(packages.some(usesC) ? [assume("go-c-memory")] : []),
-      ...(changesOtherCode ? [assume("go-included-files")] : []),
-      ...go.lostReplacements(packages).map((module) => assume("go-lost-replace", { module })),
+      assumptionText("go-dump"),
+      assumptionText("go-build"),
+      assumptionText("go-json"),
+      ...(packages.some(usesC) ? [assumptionText("go-c-memory")] : []),
+      ...(changesOtherCode ? [assumptionText("go-included-files")] : []),
+      ...go.lostReplacements(packages).map((module) => assumptionText("go-lost-replace", { module })),
       ...assumptions,
     ],
   };
 }
 
 /** Has Go decide what to rebuild, except for C and assembly: Go notices neither a changed library nor a header in another folder. */
-function build(go: GoTool, packages: readonly Package[], texts: ReadonlyMap<string, string>): Executable {
+function build(go: GoTool, packages: readonly GoPackage[], texts: ReadonlyMap<string, string>): Executable {
   const scratch = mkdtempSync(join(cacheFolder(), "go-"));
   try {
     const made = join(scratch, "harness");
@@ -141,7 +145,7 @@ function build(go: GoTool, packages: readonly Package[], texts: ReadonlyMap<stri
     // The build id would tell the fresh files apart.
     const linking = mustLink ? [`-ldflags=${go.linkerFlags} -buildid=`] : [];
     go.run("build", "-buildvcs=false", ...go.flags, "-overlay", overlay, ...linking, "-o", made, ".");
-    const executable = keep(made);
+    const executable = cacheExecutable(made);
     writeCached(latest, executable.digest);
     return executable;
   } finally {
@@ -152,12 +156,12 @@ function build(go: GoTool, packages: readonly Package[], texts: ReadonlyMap<stri
 /** Copies the executable whose digest a cached file has, if there is one. */
 function restore(name: string, to: string): void {
   const digest = readCached(name)?.toString();
-  const path = digest && keptPath(digest);
+  const path = digest && cachedExecutablePath(digest);
   if (path && existsSync(path)) copyFileSync(path, to);
 }
 
 /** A file without code that Go has never seen, so that it compiles the package again. */
-const freshFileOf = (one: Package): [string, string] => [
+const freshFileOf = (one: GoPackage): [string, string] => [
   join(one.Dir, "muchado-fresh.go"),
   `package ${one.Name} // ${randomUUID()}\n`,
 ];

@@ -6,7 +6,7 @@ import { canWrite, toolCache } from "../../../../base/toolchain/cache.ts";
 import { packageFolder } from "../../../../modelling/model/stack.ts";
 import { HostError } from "../host.ts";
 import { digestOf, isDeniedAccess, runTool } from "../process/toolchain.ts";
-import { isEditable, type Module, PACKAGE_FIELDS, type Package } from "./go-packages.ts";
+import { type GoModule, type GoPackage, isEditable, PACKAGE_FIELDS } from "./go-packages.ts";
 
 const SETTINGS = ["GOMOD", "GOWORK", "GOFLAGS", "GOCACHE", "GOHOSTOS", "GOHOSTARCH"] as const;
 type Settings = { readonly [name in (typeof SETTINGS)[number]]: string };
@@ -19,14 +19,14 @@ interface Workspace {
 
 /** As `go mod edit -json` prints it. */
 interface Manifest {
-  readonly Module: Module;
-  readonly Require?: readonly Module[] | null;
+  readonly Module: GoModule;
+  readonly Require?: readonly GoModule[] | null;
   readonly Replace?: readonly ReplaceLine[] | null;
 }
 
 interface ReplaceLine {
-  readonly Old: Pick<Module, "Path" | "Version">;
-  readonly New: Pick<Module, "Path" | "Version">;
+  readonly Old: Pick<GoModule, "Path" | "Version">;
+  readonly New: Pick<GoModule, "Path" | "Version">;
 }
 
 /** The user's flags, and the tags that Muchado adds to the user's own. */
@@ -127,7 +127,7 @@ export class GoTool {
   }
 
   /** All that the harness imports, except the standard library, and then the harness. Downloads what is missing. */
-  packages(): Package[] {
+  packages(): GoPackage[] {
     const list = (): string =>
       this.run("list", ...this.flags, "-deps", `-json=${PACKAGE_FIELDS.join()}`, ".");
     let printed: string;
@@ -142,13 +142,13 @@ export class GoTool {
       Object.assign(this.#env, { GOPATH: path, GOMODCACHE: join(path, "pkg", "mod"), GOFLAGS: flags });
       printed = list();
     }
-    const packages = objectsIn<Package>(printed).filter((one) => !one.Standard);
+    const packages = objectsIn<GoPackage>(printed).filter((one) => !one.Standard);
     if (this.#passedWorkspace !== undefined) this.#refuseOtherCopies(packages, this.#passedWorkspace);
     return packages;
   }
 
   /** Those of these packages that are on this machine, even if this platform builds none of their files. Downloads nothing. */
-  find(paths: readonly string[]): Package[] {
+  find(paths: readonly string[]): GoPackage[] {
     const command = [
       this.#command,
       "list",
@@ -160,11 +160,11 @@ export class GoTool {
     ];
     const env = { ...this.#env, GOPROXY: "off", GONOPROXY: "none" };
     const printed = runTool({ command, folder: this.folder, env, advice: ADVICE });
-    return objectsIn<Package>(printed).filter((one) => !one.Standard && one.Dir && existsSync(one.Dir));
+    return objectsIn<GoPackage>(printed).filter((one) => !one.Standard && one.Dir && existsSync(one.Dir));
   }
 
   /** The modules that a library replaces and its harness does not. Go heeds only the `replace` lines of a main module. */
-  lostReplacements(packages: readonly Package[]): string[] {
+  lostReplacements(packages: readonly GoPackage[]): string[] {
     const libraries = packages.filter((one) => isEditable(one) && !one.Module!.Main);
     const originals = packages.flatMap(({ Module: one }) => (one && !one.Main && !one.Replace ? one : []));
     const isBuilt = ({ Old }: ReplaceLine): boolean =>
@@ -175,13 +175,13 @@ export class GoTool {
   }
 
   /** Without its workspace, a harness could get a published version in place of the code that the user works on. */
-  #refuseOtherCopies(packages: readonly Package[], work: string): void {
+  #refuseOtherCopies(packages: readonly GoPackage[], work: string): void {
     const replaced = (this.#workspace(work).Replace ?? []).map(({ Old }) => Old.Path);
     const members = this.#foldersOf(work).map((folder) => ({
       folder,
       path: this.manifest(join(folder, "go.mod")).Module.Path,
     }));
-    const isOther = ({ Path, Dir, Replace }: Module): boolean => {
+    const isOther = ({ Path, Dir, Replace }: GoModule): boolean => {
       const taken = realPathOf(Dir ?? resolve(this.moduleFolder, Replace?.Path ?? "vendor"));
       return replaced.includes(Path) || members.some(({ path, folder }) => path === Path && folder !== taken);
     };

@@ -2,19 +2,19 @@
 
 import { cpSync, existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, delimiter, dirname, join, resolve } from "node:path";
-import { sourceAt } from "../../../../base/toolchain/sources.ts";
+import { sourcePathOf } from "../../../../base/toolchain/sources.ts";
 import { HostError } from "../host.ts";
 import { buildOnce, digestOf } from "../process/toolchain.ts";
 import { classPathOf } from "./jar.ts";
 
-export interface KeptEntry {
+export interface CachedClassPathEntry {
   readonly path: string;
   readonly digest: string;
   readonly isJar: boolean;
 }
 
 /** Copies a jar or a folder of classes into the cache. */
-export function keepEntry(entry: string): KeptEntry {
+export function cacheClassPathEntry(entry: string): CachedClassPathEntry {
   const isJar = statSync(entry).isFile();
   const digest = digestOf(dirname(entry), filesBelow(entry), "class path");
   const name = basename(entry);
@@ -26,7 +26,7 @@ export function keepEntry(entry: string): KeptEntry {
  * The jars and folders that a user's class path stands for, in the order in which `java` would search them.
  * @throws HostError for an entry that is missing, unless it is among several in one text: Gradle lists folders that it has not made
  */
-export function entriesOf(classPath: readonly (string | URL)[], folder: string): string[] {
+export function classPathEntries(classPath: readonly (string | URL)[], folder: string): string[] {
   const found = new Set<string>();
   const add = (entry: string): void => {
     if (found.has(entry) || !existsSync(entry)) return;
@@ -61,7 +61,7 @@ function jarsIn(folder: string): string[] {
 const isUrl = (given: string | URL): boolean => String(given).startsWith("file:");
 
 export const pathOf = (given: string | URL, folder: string): string =>
-  isUrl(given) ? sourceAt(given) : resolve(folder, String(given));
+  isUrl(given) ? sourcePathOf(given) : resolve(folder, String(given));
 
 /** A file, or all files below a folder, sorted. No name is left out by itself, since a package may be called `target`. */
 export function filesBelow(path: string, isLeftOut: (path: string) => boolean = () => false): string[] {

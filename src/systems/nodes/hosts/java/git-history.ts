@@ -12,7 +12,7 @@ export function workTreeOf(folder: string): string | undefined {
 }
 
 /** Git sets these for its hooks, and they would lead every command back to the user's repository. */
-export const OUTSIDE_HOOK: NodeJS.ProcessEnv = {
+export const ENV_WITHOUT_GIT_HOOK: NodeJS.ProcessEnv = {
   GIT_DIR: undefined,
   GIT_COMMON_DIR: undefined,
   GIT_INDEX_FILE: undefined,
@@ -24,7 +24,8 @@ export const OUTSIDE_HOOK: NodeJS.ProcessEnv = {
  * would let a plugin install hooks there that name the copy.
  */
 export function cloneHistory(workTree: string, folder: string): void {
-  const git = (...words: string[]) => runTool({ command: ["git", ...words], folder, env: OUTSIDE_HOOK });
+  const git = (...words: string[]) =>
+    runTool({ command: ["git", ...words], folder, env: ENV_WITHOUT_GIT_HOOK });
   try {
     git("clone", "--quiet", "--shared", "--no-checkout", workTree, ".");
     git("read-tree", "HEAD");

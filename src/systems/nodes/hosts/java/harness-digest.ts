@@ -10,7 +10,7 @@ import {
   withLineFeeds,
 } from "../../../../base/toolchain/source-digest.ts";
 import type { Replacement } from "../../../../base/toolchain/sources.ts";
-import { filesBelow, type KeptEntry } from "./class-path.ts";
+import { type CachedClassPathEntry, filesBelow } from "./class-path.ts";
 import { filesInJar } from "./jar.ts";
 
 /** All that a user has put into a harness. */
@@ -19,9 +19,9 @@ export interface HarnessParts {
   /** Those of the harness and of its Maven project. */
   readonly sources: readonly string[];
   /** The entries of `classPath`, which each machine may build for itself. */
-  readonly given: readonly KeptEntry[];
+  readonly given: readonly CachedClassPathEntry[];
   /** The jars from Maven's repository. */
-  readonly published: readonly KeptEntry[];
+  readonly published: readonly CachedClassPathEntry[];
   readonly main: string;
   readonly jvmOptions: readonly string[];
   readonly replace: readonly Replacement[];
@@ -49,7 +49,7 @@ export function harnessDigest(parts: HarnessParts, kit: string): string {
 }
 
 /** The digest of the files in a jar or a folder. The bytes of a jar also tell when and where it was packed. */
-function contentsDigest({ path, digest, isJar }: KeptEntry, kit: string): string {
+function contentsDigest({ path, digest, isJar }: CachedClassPathEntry, kit: string): string {
   const name = `classes-${sha256(digest + kit)}`;
   const known = readCached(name)?.toString();
   if (known) return known;

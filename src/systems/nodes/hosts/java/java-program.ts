@@ -7,7 +7,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, delimiter, join } from "node:path";
-import { assume } from "../../../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { isStrayFile } from "../../../../base/toolchain/source-digest.ts";
 import type { Replacement } from "../../../../base/toolchain/sources.ts";
 import { offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
@@ -15,9 +15,9 @@ import { packageFolder } from "../../../../modelling/model/stack.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError } from "../host.ts";
 import { requireCommand } from "../process/program.ts";
-import { type Built, ProgramHost } from "../process/program-host.ts";
+import { type BuiltProgram, ProgramHost } from "../process/program-host.ts";
 import { digestOf, folderAt, oncePerRun, runTool, textsAfterReplacements } from "../process/toolchain.ts";
-import { entriesOf, filesBelow, keepEntry, pathOf } from "./class-path.ts";
+import { cacheClassPathEntry, classPathEntries, filesBelow, pathOf } from "./class-path.ts";
 import { formerDigest } from "./former-digest.ts";
 import { harnessDigest } from "./harness-digest.ts";
 import { Jdk } from "./jdk.ts";
@@ -76,18 +76,18 @@ const PATCH = join(packageFolder, "harness", "java-base");
 const LAUNCHER = join(packageFolder, "harness", "java-launcher", "muchado", "Launcher.java");
 
 const ASSUMPTIONS = [
-  assume("java-statics"),
-  assume("java-identity"),
-  assume("whole-dump"),
-  assume("java-chance"),
-  assume("java-tasks"),
-  assume("java-waiting"),
-  assume("java-json"),
-  assume("java-timer-order"),
-  assume("java-futures"),
+  assumptionText("java-statics"),
+  assumptionText("java-identity"),
+  assumptionText("whole-dump"),
+  assumptionText("java-chance"),
+  assumptionText("java-tasks"),
+  assumptionText("java-waiting"),
+  assumptionText("java-json"),
+  assumptionText("java-timer-order"),
+  assumptionText("java-futures"),
 ];
 
-function buildProgram(options: JavaProgramOptions): Built {
+function buildProgram(options: JavaProgramOptions): BuiltProgram {
   const { main, build, replace = [], jvmOptions = [], assumptions = [] } = options;
   const folder = folderAt(options.folder);
   const jdk = new Jdk(folder);
@@ -97,8 +97,11 @@ function buildProgram(options: JavaProgramOptions): Built {
   const project = projectOf(folder, options.pom, sources);
   const files = [...sources, ...(project?.sources ?? [])];
   const texts = textsAfterReplacements(replace.length > 0 ? files.filter(isSource) : [], replace);
-  const given = entriesOf([options.classPath ?? []].flat(), folder);
-  const [ofUser, ofMaven] = [given.map(keepEntry), project?.build(jdk, texts).map(keepEntry) ?? []];
+  const given = classPathEntries([options.classPath ?? []].flat(), folder);
+  const [ofUser, ofMaven] = [
+    given.map(cacheClassPathEntry),
+    project?.build(jdk, texts).map(cacheClassPathEntry) ?? [],
+  ];
   const libraries = [...ofUser, ...ofMaven].map(({ path }) => path);
 
   const kit = jdk.compile(filesBelow(KIT).filter(isJava), [], texts);

@@ -6,8 +6,8 @@ import { cacheFolder, readCached, writeCached } from "../../../../base/toolchain
 import { isStrayFile } from "../../../../base/toolchain/source-digest.ts";
 import { HostError } from "../host.ts";
 import { digestOf, runTool } from "../process/toolchain.ts";
-import { filesBelow, keepEntry } from "./class-path.ts";
-import { cloneHistory, OUTSIDE_HOOK, workTreeOf } from "./git-history.ts";
+import { cacheClassPathEntry, filesBelow } from "./class-path.ts";
+import { cloneHistory, ENV_WITHOUT_GIT_HOOK, workTreeOf } from "./git-history.ts";
 import type { Jdk } from "./jdk.ts";
 
 const LIST_CLASS_PATH = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
@@ -83,7 +83,9 @@ export class MavenProject {
       else this.#run(copyOf(this.#root), "compile");
       const listed = readFileSync(join(module, LIST), "utf8").split(delimiter);
       const entries = [join(module, "target", "classes"), ...listed].filter((entry) => existsSync(entry));
-      return entries.map((entry) => (entry.startsWith(scratch + sep) ? keepEntry(entry).path : entry));
+      return entries.map((entry) =>
+        entry.startsWith(scratch + sep) ? cacheClassPathEntry(entry).path : entry,
+      );
     } catch (error) {
       throw error instanceof HostError ? new HostError(error.message.replaceAll(scratch, original)) : error;
     } finally {
@@ -112,7 +114,7 @@ export class MavenProject {
     const choice = dirname(pom) === "." ? ["--file", pom] : ["--projects", dirname(pom), "--also-make"];
     const goals = [phase, LIST_CLASS_PATH, `-Dmdep.outputFile=${LIST}`];
     const command = ["mvn", "--batch-mode", "--quiet", ...choice, ...goals];
-    runTool({ command, folder, env: OUTSIDE_HOOK, advice: ADVICE });
+    runTool({ command, folder, env: ENV_WITHOUT_GIT_HOOK, advice: ADVICE });
   }
 }
 

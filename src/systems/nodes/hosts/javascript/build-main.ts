@@ -1,23 +1,24 @@
-/** The process that bundles a harness into its folder, loads it once, and prints a {@link Building}. */
+/** The process that bundles a harness into its folder, loads it once, and prints a {@link BuildOutput}. */
 
+import { createHash } from "node:crypto";
 import { statSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import { writeAtomically } from "../../../../base/atomic-write.ts";
-import { portableDigest } from "../../../../base/toolchain/source-digest.ts";
+import { portableBytes, portableDigest } from "../../../../base/toolchain/source-digest.ts";
 import { WriteError } from "../../../../base/write-error.ts";
 import { bundleModule, bundleProblem } from "../../../../modelling/model/bundling/bundle-module.ts";
 import { manifestIn } from "../../../../modelling/model/bundling/manifest.ts";
 import { HostError } from "../host.ts";
 import { digestOf } from "../process/toolchain.ts";
-import { reveal } from "./graph/reveal.ts";
+import { insertIntrospection } from "./graph/insert-introspection.ts";
 import { loadHarness } from "./load-harness.ts";
-import { type Building, bundleOf, HARNESS_FILE, type Setup } from "./setup.ts";
+import { type BuildOutput, bundleOf, HARNESS_FILE, type ProcessSetup } from "./setup.ts";
 
 /** The real function is saved here, because loading the harness replaces it. */
 const write = writeSync;
-const setup = JSON.parse(process.argv[2]!) as Setup;
+const setup = JSON.parse(process.argv[2]!) as ProcessSetup;
 
-async function build(): Promise<Building> {
+async function build(): Promise<BuildOutput> {
   const sought = new Set<string>();
   await writeBundle(sought);
   const { harness, modules } = await loadHarness(setup);
@@ -28,12 +29,26 @@ async function build(): Promise<Building> {
   const installed = used.filter((file) => packageOf(file) !== undefined);
   const packages = [...new Set(installed.map((file) => packageOf(file)!))].map(versionOf).sort();
   const choices = [packages, setup.random ?? null];
-  const digest = portableDigest(dirname(setup.harness), files, choices);
-  const formerDigest = digestOf(dirname(setup.harness), files, choices);
+  const replaced = withReleasedEnginePath(files);
+  const digest = portableDigest(dirname(setup.harness), files, choices, { replaced });
+  const hashes = new Map(
+    [...replaced].map(([file, text]) => [file, createHash("sha256").update(text).digest("hex")]),
+  );
+  const formerDigest = digestOf(dirname(setup.harness), files, choices, hashes);
   // A patch keeps a package's version. Where a package lies depends on the installer, so that is left out.
   const contents = installed.map((file) => digestOf(packageOf(file)!, [file], null)).sort();
   const bytes = contents.length > 0 && { executableDigest: digestOf("", [], contents) };
   return { digest, formerDigest, ...bytes, files, hasDump: harness.dump !== undefined };
+}
+
+/** The bundled harnesses import the engine by a path, which was another in 0.2.0. Their digests keep that one, so that stored files fit. */
+function withReleasedEnginePath(files: readonly string[]): Map<string, string> {
+  const texts = files.flatMap((file) => {
+    const text = portableBytes(file).toString();
+    const released = text.replaceAll("../src/systems/nodes/nodes.", "../src/nodes/nodes.");
+    return released === text ? [] : [[file, released] as const];
+  });
+  return new Map(texts);
 }
 
 async function writeBundle(files: Set<string>): Promise<void> {
@@ -43,7 +58,7 @@ async function writeBundle(files: Set<string>): Promise<void> {
     files,
     keepsConsole: true,
   });
-  const revealed = reveal({ code, mappings: map.mappings }, HARNESS_FILE);
+  const revealed = insertIntrospection({ code, mappings: map.mappings }, HARNESS_FILE);
   writeAtomically(bundleOf(setup), revealed.code);
   writeAtomically(`${bundleOf(setup)}.map`, JSON.stringify({ ...map, mappings: revealed.mappings }));
 }
@@ -56,7 +71,7 @@ function versionOf(folder: string): string {
   return manifest === undefined ? "" : `${manifest.name}@${manifest.version}`;
 }
 
-function explain(error: unknown): Building {
+function explain(error: unknown): BuildOutput {
   if (error instanceof WriteError) return { unwritten: error.failure };
   const problem = error instanceof HostError ? error.message : bundleProblem(setup.harness, error);
   if (problem === undefined) throw error;

@@ -3,27 +3,27 @@
 import { readSync, writeSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { HostError, type Input, type Outcome } from "../host.ts";
-import { Blame } from "./blame.ts";
+import { ExceptionBlamer } from "./exception-blamer.ts";
 import { Dumps } from "./graph/dumps.ts";
 import { ModuleObjects } from "./graph/module-objects.ts";
 import { ModuleState } from "./graph/module-state.ts";
 import { loadHarness } from "./load-harness.ts";
-import type { Start } from "./node-env.ts";
-import { Places, type ScriptPosition } from "./places.ts";
-import { type ProcessContext, RunningNode, type Trouble } from "./running-node.ts";
-import type { Describing, Setup } from "./setup.ts";
+import type { StartInput } from "./node-env.ts";
+import { type NodeProblem, type ProcessContext, RunningNode } from "./running-node.ts";
+import type { DescribeRequest, ProcessSetup } from "./setup.ts";
+import { type ScriptPosition, SourceLocator } from "./source-locator.ts";
 import type { WatchdogState } from "./watchdog-worker.ts";
-import { Wire } from "./wire.ts";
+import { WireCodec } from "./wire.ts";
 import { watchOtherIo } from "./world/refuse-io.ts";
-import { replace } from "./world/world.ts";
+import { replaceProperties } from "./world/world.ts";
 
 /** The real functions are saved here, because the host later replaces them for the nodes. */
 const [write, exit] = [writeSync, process.exit.bind(process)];
 /** The number of replays in which all asynchronous work is watched for real I/O, which nearly always shows in the first ones. */
 const WATCHED_REPLAYS = 50;
 
-const setup = JSON.parse(process.argv[2]!) as Setup;
-const places = new Places(setup);
+const setup = JSON.parse(process.argv[2]!) as ProcessSetup;
+const places = new SourceLocator(setup);
 
 async function serve(): Promise<void> {
   const calls = startWatchdog();
@@ -32,8 +32,8 @@ async function serve(): Promise<void> {
   const shared = {
     harness,
     places,
-    blame: new Blame(setup, places, files.length > 0),
-    wire: new Wire(harness.classes),
+    blame: new ExceptionBlamer(setup, places, files.length > 0),
+    wire: new WireCodec(harness.classes),
     dumps: new Dumps(modules.origins),
     modules,
     moduleObjects: new ModuleObjects(["node", harness]),
@@ -57,10 +57,10 @@ async function replay(
   line: string,
   done: string | undefined,
   shared: ProcessContext,
-): Promise<Outcome | Trouble> {
-  const inputs: (Input | Describing)[] =
+): Promise<Outcome | NodeProblem> {
+  const inputs: (Input | DescribeRequest)[] =
     done === undefined ? JSON.parse(line).inputs : JSON.parse(`[${line.slice(done.length - 1, -1)}`);
-  const node = done === undefined ? new RunningNode(inputs[0] as Start, shared) : RunningNode.latest!;
+  const node = done === undefined ? new RunningNode(inputs[0] as StartInput, shared) : RunningNode.latest!;
   for (const input of inputs) {
     if (node.trouble !== undefined) break;
     if (input.kind === "describe") return { effects: [], observed: {}, dump: node.describe(input.part) };
@@ -107,7 +107,7 @@ function catchFailures(): void {
   };
   // Nodes cannot add listeners to the process, since those would keep every node from being collected.
   const ignore = (): unknown => process;
-  replace(process, { exit: exitNode, on: ignore, once: ignore, addListener: ignore });
+  replaceProperties(process, { exit: exitNode, on: ignore, once: ignore, addListener: ignore });
 }
 
 /** Starts the thread that detects endless calls.  @returns a counter to increment when a call begins and when it ends */

@@ -9,15 +9,21 @@
 import { existsSync, mkdtempSync, readFileSync, realpathSync, writeSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { assume } from "../../../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { temporaryFolder } from "../../../../base/toolchain/temporary-folder.ts";
 import { WriteError } from "../../../../base/write-error.ts";
 import { offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError, type Input, type Outcome } from "../host.ts";
-import { type Built, ProgramHost } from "../process/program-host.ts";
+import { type BuiltProgram, ProgramHost } from "../process/program-host.ts";
 import { oncePerRun, runTool } from "../process/toolchain.ts";
-import { type Building, bundleOf, type Describing, HIDDEN, type Setup } from "./setup.ts";
+import {
+  type BuildOutput,
+  bundleOf,
+  type DescribeRequest,
+  HIDDEN_DUMP_PREFIX,
+  type ProcessSetup,
+} from "./setup.ts";
 
 /** The options of `javascript`. */
 export interface JavaScriptOptions {
@@ -27,7 +33,7 @@ export interface JavaScriptOptions {
   readonly random?: number;
 }
 
-interface BuiltHarness extends Built {
+interface BuiltHarness extends BuiltProgram {
   /** Whether any thread has told the user of hidden state. */
   readonly hasTold: Int32Array;
 }
@@ -68,15 +74,16 @@ export function javascript(file: string | URL, options: JavaScriptOptions = {}):
     endProcess: () => host.endProcess(),
     succeedsAlone: (inputs) => host.succeedsAlone(inputs),
     describe(inputs, part = "dump") {
-      const asked: Describing = { kind: "describe", part };
+      const asked: DescribeRequest = { kind: "describe", part };
       const outcome = runOn(host, [...inputs, asked as never]);
       return "dump" in outcome ? outcome.dump : undefined;
     },
     run(inputs) {
       const outcome = runOn(host, inputs);
-      if (!("dump" in outcome) || !outcome.dump?.startsWith(HIDDEN)) return outcome;
+      if (!("dump" in outcome) || !outcome.dump?.startsWith(HIDDEN_DUMP_PREFIX)) return outcome;
       const { dump, ...rest } = outcome;
-      if (Atomics.exchange(built.hasTold, 0, 1) === 0) writeSync(2, noteOf(dump.slice(HIDDEN.length)));
+      if (Atomics.exchange(built.hasTold, 0, 1) === 0)
+        writeSync(2, noteOf(dump.slice(HIDDEN_DUMP_PREFIX.length)));
       return rest;
     },
   };
@@ -115,7 +122,7 @@ function harnessFolder(): string {
   return mkdtempSync(join(parent, "harness-"));
 }
 
-function build(setup: Setup): BuiltHarness {
+function build(setup: ProcessSetup): BuiltHarness {
   const builder = fileURLToPath(new URL("./build-main.js", import.meta.url));
   const printed = runTool({
     command: [process.execPath, builder, JSON.stringify(setup)],
@@ -126,7 +133,7 @@ function build(setup: Setup): BuiltHarness {
     throw new HostError(
       `${basename(setup.harness)} does not finish loading; it must neither exit nor await a timer`,
     );
-  const building: Building = JSON.parse(printed.slice(printed.lastIndexOf("\n")));
+  const building: BuildOutput = JSON.parse(printed.slice(printed.lastIndexOf("\n")));
   if ("problem" in building) throw new HostError(building.problem);
   if ("unwritten" in building) throw new WriteError(building.unwritten);
   const { hasDump, formerDigest, ...code } = building;
@@ -138,16 +145,16 @@ function build(setup: Setup): BuiltHarness {
     env: ENVIRONMENT,
     ...code,
     assumptions: [
-      assume(hasDump ? "js-dump" : "js-state"),
-      assume("js-loading"),
-      assume("js-chance"),
-      assume("js-microtasks"),
-      assume("js-time"),
-      assume("js-timers"),
-      assume("js-runtime"),
-      assume("js-storage"),
-      assume("js-waiting"),
-      ...(LOADS_BY_CALLS.test(readFileSync(bundleOf(setup), "utf8")) ? [assume("js-bundling")] : []),
+      assumptionText(hasDump ? "js-dump" : "js-state"),
+      assumptionText("js-loading"),
+      assumptionText("js-chance"),
+      assumptionText("js-microtasks"),
+      assumptionText("js-time"),
+      assumptionText("js-timers"),
+      assumptionText("js-runtime"),
+      assumptionText("js-storage"),
+      assumptionText("js-waiting"),
+      ...(LOADS_BY_CALLS.test(readFileSync(bundleOf(setup), "utf8")) ? [assumptionText("js-bundling")] : []),
     ],
     hasTold: new Int32Array(new SharedArrayBuffer(4)),
   };

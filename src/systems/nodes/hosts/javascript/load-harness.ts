@@ -6,18 +6,18 @@ import { basename, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { isEngineFile, packageFolder } from "../../../../modelling/model/stack.ts";
 import { HostError } from "../host.ts";
-import { drainMicrotasks, installIntrospection, modules, noteExports } from "./graph/introspection.ts";
-import { keepNotes } from "./graph/notes.ts";
+import { drainMicrotasks, installIntrospection, loadedModules, noteExports } from "./graph/introspection.ts";
+import { trackHiddenReferences } from "./graph/notes.ts";
 import { asHarness, type Harness } from "./harness.ts";
-import { Places } from "./places.ts";
 import { portableName, type RevealedFiles, revealFile } from "./reveal-file.ts";
-import { bundleOf, type Setup } from "./setup.ts";
+import { bundleOf, type ProcessSetup } from "./setup.ts";
+import { SourceLocator } from "./source-locator.ts";
 import { dropOutput, guardIo, type OnIo } from "./world/refuse-io.ts";
 import { replaceRandomness } from "./world/replace-randomness.ts";
 import { replaceTime } from "./world/replace-time.ts";
 import { current } from "./world/world.ts";
 
-export interface Loaded {
+export interface LoadedHarness {
   readonly harness: Harness<unknown>;
   /** The files that were required, and the packages' files that the bundle imports. */
   readonly modules: readonly string[];
@@ -27,17 +27,17 @@ export interface Loaded {
  * @param onIo is absent in the process that builds the harness, which runs no node
  * @throws HostError
  */
-export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
+export async function loadHarness(setup: ProcessSetup, onIo?: OnIo): Promise<LoadedHarness> {
   const revealed = { harness: setup.harness, folder: setup.folder, mayWrite: onIo === undefined };
   const urls = readFileSync(bundleOf(setup), "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
   const imported = urls.map((url) => fileURLToPath(url)).filter((file) => !isEngineFile(file));
   dropOutput();
   // The thread of the hook takes long to start.
-  modules.beforeImport = () => {
-    delete modules.beforeImport;
+  loadedModules.beforeImport = () => {
+    delete loadedModules.beforeImport;
     register(new URL("./load-hook.js", import.meta.url), { data: revealed });
   };
-  if (imported.length > 0) modules.beforeImport();
+  if (imported.length > 0) loadedModules.beforeImport();
   const required = revealRequired(revealed);
   noteRequiredData(revealed);
   replaceTime();
@@ -45,7 +45,7 @@ export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
   if (onIo !== undefined) guardIo(onIo);
   syncBuiltinESMExports();
   installIntrospection();
-  const endLoading = keepNotes();
+  const endLoading = trackHiddenReferences();
   const file = basename(setup.harness);
   const exports = await import(pathToFileURL(bundleOf(setup)).href).catch((error: unknown) => {
     const missing = /^Cannot find (?:module|package) '((?:@[^/]+\/)?\w[^/':]*)['/]/.exec(
@@ -53,7 +53,7 @@ export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
     )?.[1];
     if (missing !== undefined)
       throw new HostError(`${file} needs the package ${missing}: run \`npm install ${missing}\``);
-    throw new HostError(`${file} could not be loaded: ${new Places(setup).describe(error)}`);
+    throw new HostError(`${file} could not be loaded: ${new SourceLocator(setup).describe(error)}`);
   });
   if (onIo !== undefined) await finishLoading();
   endLoading();
@@ -92,11 +92,11 @@ function revealRequired(revealed: RevealedFiles): readonly string[] {
     files.push(file);
     const name = portableName(file, revealed);
     let result: unknown;
-    modules.loading.push(this);
+    loadedModules.loading.push(this);
     try {
       result = compile.call(this, revealFile(code, name, revealed), file, ...rest);
     } finally {
-      modules.loading.pop();
+      loadedModules.loading.pop();
     }
     noteExports(name, this.exports);
     return result;

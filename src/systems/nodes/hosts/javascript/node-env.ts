@@ -2,19 +2,19 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { thrownText } from "../../../../modelling/model/thrown.ts";
-import { show } from "../../../../modelling/schema/drafts/errors.ts";
+import { showValue } from "../../../../modelling/schema/drafts/errors.ts";
 import { isSame } from "../../../../modelling/schema/plain/same.ts";
 import type { Effect, Input, Json, Stored } from "../host.ts";
 import type { Env, Harness } from "./harness.ts";
-import { Unsendable, type Wire } from "./wire.ts";
-import type { Clock } from "./world/clock.ts";
+import { Unsendable, type WireCodec } from "./wire.ts";
+import type { VirtualClock } from "./world/clock.ts";
 
-export type Start = Extract<Input, { kind: "start" }>;
+export type StartInput = Extract<Input, { kind: "start" }>;
 
 export interface NodeContext {
   readonly harness: Harness<unknown>;
-  readonly wire: Wire;
-  readonly clock: Clock;
+  readonly wire: WireCodec;
+  readonly clock: VirtualClock;
   /** Takes an effect. */
   readonly emit: (effect: Effect) => void;
   /** Passes a point of the fault `fail`. */
@@ -39,7 +39,7 @@ const DISK = "disk";
  */
 const STARTS = "$starts";
 
-export const startsIn = (stored: Stored): number => Number(stored[STARTS] ?? 0);
+export const startCountIn = (stored: Stored): number => Number(stored[STARTS] ?? 0);
 
 const WITH_EFFECTS = [
   "send",
@@ -72,10 +72,10 @@ export class NodeEnv {
   #calls = 0;
   #hasWrittenUnsynced = false;
 
-  constructor({ node, nodes, stored, settings }: Start, around: NodeContext) {
+  constructor({ node, nodes, stored, settings }: StartInput, around: NodeContext) {
     this.#around = around;
     this.#stored = Object.assign(Object.create(null), stored);
-    this.#earlierStarts = startsIn(stored);
+    this.#earlierStarts = startCountIn(stored);
     const peers = Array.from({ length: nodes }, (_, id) => id).filter((id) => id !== node);
     this.#first = { peers, settings };
     const { wire, clock } = around;
@@ -106,7 +106,7 @@ export class NodeEnv {
       },
       advance(milliseconds: number) {
         if (!(milliseconds >= 0 && milliseconds < Infinity))
-          around.refuse(`env.advance takes milliseconds, and got ${show(milliseconds)}`);
+          around.refuse(`env.advance takes milliseconds, and got ${showValue(milliseconds)}`);
         clock.ahead += milliseconds;
       },
     };
@@ -161,7 +161,7 @@ export class NodeEnv {
       },
       later: (queue, job) => {
         if (typeof queue !== "string")
-          refuse(`env.later takes the name of a queue first, and got ${show(queue)}`);
+          refuse(`env.later takes the name of a queue first, and got ${showValue(queue)}`);
         if (harness.work === undefined)
           refuse("the node uses env.later, but the harness has no `work(node, job, queue, env)`");
         emit({ kind: "job", queue, job: this.#encode(job, "job") });
@@ -181,7 +181,7 @@ export class NodeEnv {
       fails: (name) =>
         typeof name === "string"
           ? fails(name)
-          : refuse(`env.fails takes the name of a write, and got ${show(name)}`),
+          : refuse(`env.fails takes the name of a write, and got ${showValue(name)}`),
     };
   }
 
@@ -221,7 +221,7 @@ export class NodeEnv {
   countStart(hasUsedWorld: boolean): Effect[] {
     // This store syncs. After an unsynced write, it would save that write from a crash, so it comes before the first.
     const isNeeded = hasUsedWorld || this.#calls > 0 || this.#hasWrittenUnsynced;
-    if (!isNeeded || startsIn(this.#stored) > this.#earlierStarts) return [];
+    if (!isNeeded || startCountIn(this.#stored) > this.#earlierStarts) return [];
     const values = { [STARTS]: this.#earlierStarts + 1 };
     Object.assign(this.#stored, values);
     return [{ kind: "store", values }];
@@ -264,7 +264,7 @@ export class NodeEnv {
   #sending(to: number, message: Json, shown: unknown, title?: string): Extract<Effect, { kind: "send" }> {
     const { harness, wire, refuse } = this.#around;
     if (!Number.isInteger(to) || to < 0 || to >= this.env.nodes)
-      refuse(`a message goes to ${show(to)}, but nodes are the numbers from 0 to ${this.env.nodes - 1}`);
+      refuse(`a message goes to ${showValue(to)}, but nodes are the numbers from 0 to ${this.env.nodes - 1}`);
     let text = harness.text?.(shown);
     if (title !== undefined) text = `${title} ${text ?? JSON.stringify(wire.display(shown, "request"))}`;
     return { kind: "send", to, message, ...(text !== undefined && { text: String(text) }) };
@@ -279,7 +279,7 @@ export class NodeEnv {
 
   #encodeValues(given: Env["stored"], method: keyof Env): Stored {
     if (typeof given !== "object" || given === null || Symbol.iterator in given)
-      this.#around.refuse(`env.${method} takes an object such as { term: 2 }, and got ${show(given)}`);
+      this.#around.refuse(`env.${method} takes an object such as { term: 2 }, and got ${showValue(given)}`);
     const entries = this.#around.wire
       .entriesOf(given)
       .map(([key, value]) => [key, this.#encode(value ?? null, key)] as const);

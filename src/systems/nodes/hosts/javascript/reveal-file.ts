@@ -3,10 +3,10 @@
 import { createHash } from "node:crypto";
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { reveal } from "./graph/reveal.ts";
-import type { Setup } from "./setup.ts";
+import { insertIntrospection } from "./graph/insert-introspection.ts";
+import type { ProcessSetup } from "./setup.ts";
 
-export interface RevealedFiles extends Pick<Setup, "harness" | "folder"> {
+export interface RevealedFiles extends Pick<ProcessSetup, "harness" | "folder"> {
   /** Only the process that builds the harness has the folder to itself. */
   readonly mayWrite: boolean;
 }
@@ -19,7 +19,7 @@ export function revealFile(code: string, name: string, files: RevealedFiles): st
   const id = idOf(code, name, files);
   const kept = join(files.folder, id);
   if (existsSync(kept)) return readFileSync(kept, "utf8");
-  const revealed = reveal({ code, mappings: "" }, id).code;
+  const revealed = insertIntrospection({ code, mappings: "" }, id).code;
   if (files.mayWrite) writeFileSync(kept, revealed);
   return revealed;
 }

@@ -3,31 +3,31 @@
 import { didYouMean } from "../../../../base/suggestion.ts";
 import { FailPoints } from "../fail-points.ts";
 import type { Effect, Input, Outcome } from "../host.ts";
-import type { Blame } from "./blame.ts";
+import type { ExceptionBlamer } from "./exception-blamer.ts";
 import type { Dumps } from "./graph/dumps.ts";
 import { drainMicrotasks, withoutInsertions } from "./graph/introspection.ts";
 import type { ModuleObjects } from "./graph/module-objects.ts";
 import type { ModuleState } from "./graph/module-state.ts";
 import type { Harness } from "./harness.ts";
-import { NodeEnv, type Start, startsIn } from "./node-env.ts";
-import type { Places } from "./places.ts";
-import { type Describing, HIDDEN } from "./setup.ts";
-import { Unsendable, type Wire } from "./wire.ts";
-import { current, World } from "./world/world.ts";
+import { NodeEnv, type StartInput, startCountIn } from "./node-env.ts";
+import { type DescribeRequest, HIDDEN_DUMP_PREFIX } from "./setup.ts";
+import type { SourceLocator } from "./source-locator.ts";
+import { Unsendable, type WireCodec } from "./wire.ts";
+import { current, NodeWorld } from "./world/world.ts";
 
 /** What the nodes of a process share. */
 export interface ProcessContext {
   readonly harness: Harness<unknown>;
-  readonly wire: Wire;
-  readonly places: Places;
-  readonly blame: Blame;
+  readonly wire: WireCodec;
+  readonly places: SourceLocator;
+  readonly blame: ExceptionBlamer;
   readonly dumps: Dumps;
   readonly modules: ModuleState;
   readonly moduleObjects: ModuleObjects;
 }
 
 /** A failure of the node, or a mistake of the harness. */
-export type Trouble = ({ readonly failure: string } | { readonly error: string }) & {
+export type NodeProblem = ({ readonly failure: string } | { readonly error: string }) & {
   readonly exits?: boolean;
 };
 
@@ -39,9 +39,9 @@ export class RunningNode {
   static latest: RunningNode | undefined;
 
   /** The first thing that went wrong. The node takes no input after it. */
-  trouble: Trouble | undefined;
+  trouble: NodeProblem | undefined;
   readonly #shared: ProcessContext;
-  readonly #world: World;
+  readonly #world: NodeWorld;
   readonly #env: NodeEnv;
   #node: unknown;
   #observed: unknown;
@@ -49,10 +49,10 @@ export class RunningNode {
   #effects: Effect[] = [];
   #points = new FailPoints();
 
-  constructor(start: Start, shared: ProcessContext) {
+  constructor(start: StartInput, shared: ProcessContext) {
     this.#shared = shared;
     shared.modules.restore();
-    this.#world = current.world = new World(start.node, startsIn(start.stored));
+    this.#world = current.world = new NodeWorld(start.node, startCountIn(start.stored));
     const emit = (effect: Effect): void => {
       if (RunningNode.latest === this) this.#effects.push(effect);
       else
@@ -96,7 +96,7 @@ export class RunningNode {
   }
 
   /** What the last call did. */
-  async outcome(): Promise<Outcome | Trouble> {
+  async outcome(): Promise<Outcome | NodeProblem> {
     // The process exits if an immediate is left: a scheduler such as Bluebird's would wait for it in all later nodes.
     if (this.trouble !== undefined)
       return { ...this.trouble, exits: this.#world.clock.immediates.length > 0 };
@@ -114,7 +114,9 @@ export class RunningNode {
       this.trouble ?? {
         effects: this.#effects,
         observed: this.#observed as object,
-        ...(dump !== undefined && { dump: typeof dump === "string" ? dump : HIDDEN + dump.message }),
+        ...(dump !== undefined && {
+          dump: typeof dump === "string" ? dump : HIDDEN_DUMP_PREFIX + dump.message,
+        }),
         ...(wire.lost.size > 0 && { lost: [...wire.lost] }),
         ...this.#points.listed,
       }
@@ -122,7 +124,7 @@ export class RunningNode {
   }
 
   /** Its state as lines of `path = value`: what its dump covers, or all of it. */
-  describe(part: Describing["part"]): string {
+  describe(part: DescribeRequest["part"]): string {
     const { harness, dumps } = this.#shared;
     const [roots, given] = this.#graph(harness.dump ? part : "node");
     // `env` is left out, because the host adds it to every dump, so no harness could forget it.
@@ -130,7 +132,7 @@ export class RunningNode {
   }
 
   /** The roots of its state, and the names of the objects that are not to be walked. */
-  #graph(part: Describing["part"]): [roots: object, given: ReadonlyMap<unknown, string>] {
+  #graph(part: DescribeRequest["part"]): [roots: object, given: ReadonlyMap<unknown, string>] {
     const { modules } = this.#shared;
     const graph =
       part === "dump"
@@ -159,7 +161,7 @@ export class RunningNode {
     throw new Error(problem);
   }
 
-  #handle(input: Exclude<Input, Start>): unknown {
+  #handle(input: Exclude<Input, StartInput>): unknown {
     const { harness, wire } = this.#shared;
     const [node, { env }] = [this.#node, this.#env];
     switch (input.kind) {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { WriteFailure } from "../../../../base/write-error.ts";
 
 /** The argument of each process. */
-export interface Setup {
+export interface ProcessSetup {
   /** The path of the harness. */
   readonly harness: string;
   /** A temporary folder with its bundle, and with the files of packages as `reveal.ts` has rewritten them. */
@@ -14,13 +14,13 @@ export interface Setup {
 }
 
 /** Its source map is beside it. */
-export const bundleOf = ({ folder }: Pick<Setup, "folder">): string => join(folder, "harness.mjs");
+export const bundleOf = ({ folder }: Pick<ProcessSetup, "folder">): string => join(folder, "harness.mjs");
 
 /** The id of the bundle among the files that `reveal.ts` rewrites. */
 export const HARNESS_FILE = "harness";
 
 /** What the process that builds a harness prints. */
-export type Building =
+export type BuildOutput =
   | { readonly problem: string }
   | { readonly unwritten: WriteFailure }
   | {
@@ -34,10 +34,10 @@ export type Building =
     };
 
 /** Asks a child, as the last of a line's inputs, to reply with a description in place of the dump. */
-export interface Describing {
+export interface DescribeRequest {
   readonly kind: "describe";
   readonly part: "dump" | "node";
 }
 
 /** A dump that begins like this is none: the rest says what hides the state. */
-export const HIDDEN = "hidden: ";
+export const HIDDEN_DUMP_PREFIX = "hidden: ";

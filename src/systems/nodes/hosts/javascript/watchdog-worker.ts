@@ -4,7 +4,7 @@ import { type Debugger, Session } from "node:inspector";
 import { setTimeout as wait } from "node:timers/promises";
 import { workerData } from "node:worker_threads";
 import { type Inspector, postSafely } from "../../../../search/explore/calls/follow-call.ts";
-import type { ScriptPosition } from "./places.ts";
+import type { ScriptPosition } from "./source-locator.ts";
 
 export interface WatchdogState {
   /** It grows when a call begins and when it ends, so it is odd during a call. */

@@ -1,13 +1,13 @@
 /** Converts JavaScript's values to JSON and back. What JSON lacks becomes an object with one key, as in `{"$Map":[[1,2]]}`. */
 
 import { types } from "node:util";
-import { entry } from "../../../../base/entry.ts";
-import { OBSERVED } from "../../../../specifications/refine/observation.ts";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
+import { OBSERVATION_FIELDS } from "../../../../specifications/refine/observation.ts";
 import type { Json } from "../host.ts";
-import { sourceOf } from "./graph/constants.ts";
+import { functionSourceOf } from "./graph/constant-names.ts";
 import { stampsOn } from "./graph/introspection.ts";
-import { hidesPrivates } from "./graph/kinds.ts";
 import { holdersOf } from "./graph/notes.ts";
+import { hidesPrivates } from "./graph/object-kinds.ts";
 
 type Class = { readonly name: string; readonly prototype: object };
 
@@ -22,7 +22,7 @@ const errorNamed = (name: string): ErrorConstructor => ERRORS[name as keyof type
 
 const areFields = (json: Json | undefined): boolean => typeof json === "object" && !Array.isArray(json);
 
-export class Wire {
+export class WireCodec {
   /** What has been left out since this was last cleared, as `Class.field`. */
   readonly lost = new Set<string>();
   readonly #classes: readonly Class[];
@@ -142,7 +142,7 @@ export class Wire {
     const name = ownClassOf(value);
     if (name === undefined) return json;
     const prototype = Object.getPrototypeOf(value);
-    const first = entry(this.#displayed, JSON.stringify(json), () => ({ name, prototype }));
+    const first = getOrCreate(this.#displayed, JSON.stringify(json), () => ({ name, prototype }));
     if (first.prototype !== prototype)
       for (const one of [first.name, name]) this.lost.add(`the class ${one}`);
     return json;
@@ -195,7 +195,7 @@ export class Wire {
 const isNumberOfObservation = (keys: Position["keys"]): boolean =>
   keys[0] === "paxos"
     ? keys[1] !== "log" && keys[3] !== "value"
-    : OBSERVED.includes(String(keys.at(-1))) &&
+    : OBSERVATION_FIELDS.includes(String(keys.at(-1))) &&
       (keys.length === 1 || (keys.length === 3 && keys[0] === "log"));
 
 /** Converts the fields that are not `undefined`. */
@@ -245,10 +245,10 @@ const unseenPrivates = new WeakMap<object, boolean>();
 /** Whether any class in a chain of prototypes hides private fields. */
 function hasUnseenPrivates(prototype: object | null): boolean {
   if (prototype === null) return false;
-  return entry(unseenPrivates, prototype, () => {
+  return getOrCreate(unseenPrivates, prototype, () => {
     const owner: unknown = Object.getOwnPropertyDescriptor(prototype, "constructor")?.value;
     return (
-      (typeof owner === "function" && hidesPrivates(sourceOf(owner))) ||
+      (typeof owner === "function" && hidesPrivates(functionSourceOf(owner))) ||
       hasUnseenPrivates(Object.getPrototypeOf(prototype))
     );
   });

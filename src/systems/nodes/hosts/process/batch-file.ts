@@ -4,7 +4,7 @@ import { statSync } from "node:fs";
 import { win32 } from "node:path";
 import { HostError } from "../host.ts";
 
-export interface Invocation {
+export interface CommandCall {
   readonly command: readonly string[];
   readonly folder: string;
   /** Added to Muchado's own environment. */
@@ -12,13 +12,13 @@ export interface Invocation {
 }
 
 /** What decides how a command is started. */
-export interface Machine {
+export interface CommandPlatform {
   readonly platform: string;
   readonly env: NodeJS.ProcessEnv;
   isFile(path: string): boolean;
 }
 
-const THIS_MACHINE: Machine = {
+const THIS_MACHINE: CommandPlatform = {
   platform: process.platform,
   env: process.env,
   isFile: (path) => statSync(path, { throwIfNoEntry: false })?.isFile() ?? false,
@@ -31,7 +31,7 @@ const THIS_MACHINE: Machine = {
  * no `%name%` within the value of a variable. `/v:off` does the same for `!name!`, and quotes protect all other signs.
  * @throws HostError for an argument with a line break, which `cmd.exe` cannot pass on
  */
-export function throughShellIfBatch(call: Invocation, machine = THIS_MACHINE): Invocation {
+export function throughShellIfBatch(call: CommandCall, machine = THIS_MACHINE): CommandCall {
   const [program, ...words] = call.command;
   const batchFile = machine.platform === "win32" ? batchFileOf(program!, call.folder, machine) : undefined;
   if (batchFile === undefined) return call;
@@ -45,7 +45,7 @@ export function throughShellIfBatch(call: Invocation, machine = THIS_MACHINE): I
 }
 
 /** The batch file that a name stands for. An executable of that name comes first, since Node starts it without a shell. */
-function batchFileOf(program: string, folder: string, machine: Machine): string | undefined {
+function batchFileOf(program: string, folder: string, machine: CommandPlatform): string | undefined {
   const searched = /[\\/]/.test(program) ? [] : (variableOf(machine, "PATH") ?? "").split(win32.delimiter);
   const paths = ["", ...searched].map((place) => win32.resolve(folder, place.replaceAll('"', ""), program));
   const find = (...endings: string[]): string | undefined =>
@@ -55,7 +55,7 @@ function batchFileOf(program: string, folder: string, machine: Machine): string 
 }
 
 /** Windows ignores the case of a variable's name, but the environment of a worker thread does not. */
-const variableOf = ({ env }: Machine, name: string): string | undefined =>
+const variableOf = ({ env }: CommandPlatform, name: string): string | undefined =>
   Object.entries(env).find(([key]) => key.toUpperCase() === name)?.[1];
 
 /** A quote is doubled, since `cmd.exe` would take `\"` for the end. Programs halve the backslashes before a quote. */

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { writeAtomically } from "../../../../base/atomic-write.ts";
-import { buildOnce, keptFolder } from "./toolchain.ts";
+import { buildOnce, cachedBuildFolder } from "./toolchain.ts";
 
 export interface Executable {
   readonly path: string;
@@ -15,7 +15,7 @@ export interface Executable {
 const NAME = process.platform === "win32" ? "harness.exe" : "harness";
 
 /** Copies what a toolchain has built into the cache. */
-export function keep(built: string): Executable {
+export function cacheExecutable(built: string): Executable {
   const bytes = readFileSync(built);
   const digest = createHash("sha256").update(bytes).digest("hex");
   const folder = buildOnce(digest, (out) => writeAtomically(join(out, NAME), bytes, { mode: 0o700 }));
@@ -23,7 +23,7 @@ export function keep(built: string): Executable {
 }
 
 /** Where the executable with this digest is, unless it has been removed. */
-export const keptPath = (digest: string): string => join(keptFolder(digest), NAME);
+export const cachedExecutablePath = (digest: string): string => join(cachedBuildFolder(digest), NAME);
 
 const LIBRARY_FILES = ["lib*.a", "lib*.so", "lib*.dylib", "*.lib"];
 

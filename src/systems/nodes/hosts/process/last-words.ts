@@ -9,7 +9,7 @@ const PLACE = /([\w-]+\.[a-z]\w*)(?::|", line )(\d+)/i;
 const RUNTIME = /\/src\/runtime\/|\/rustc\/|\bnode:/;
 
 /** The last lines, indented, to end a message with. */
-export function tailOf(stderr: string): string {
+export function stderrTail(stderr: string): string {
   const lines = linesOf(stderr).slice(-SHOWN_LINES);
   return lines.length === 0 ? "" : `\n${lines.map((line) => `  ${line}`).join("\n")}`;
 }

@@ -5,18 +5,18 @@
  * failure of the node. `program.ts` makes such a host from a command, and `toolchain.ts` has what the builders of programs share.
  */
 
-import { entry } from "../../../../base/entry.ts";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { brokerAddress } from "../../../../base/toolchain/processes/broker.ts";
-import type { Launch, ProcessExit } from "../../../../base/toolchain/processes/broker-process.ts";
+import type { LaunchRequest, ProcessExit } from "../../../../base/toolchain/processes/broker-process.ts";
 import { RunningProgram } from "../../../../base/toolchain/processes/running-program.ts";
 import { foreignExecutables } from "../../../../modelling/model/foreign-code.ts";
 import { lostInParsing, parseExactly, printExactly } from "../exact-json.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { linesOfDump } from "./dump-lines.ts";
-import { causeIn, tailOf } from "./last-words.ts";
+import { causeIn, stderrTail } from "./last-words.ts";
 
 /** A program that is ready to run. */
-export interface Built extends Prepared, Pick<Launch, "needsSocket"> {
+export interface BuiltProgram extends Prepared, Pick<LaunchRequest, "needsSocket"> {
   readonly command: readonly string[];
   /** Its working directory. */
   readonly folder: string;
@@ -40,9 +40,9 @@ const SET_UP_ONCE =
 
 export class ProgramHost implements Host {
   omissions: readonly string[] = [];
-  readonly #build: () => Built;
+  readonly #build: () => BuiltProgram;
   readonly #callSeconds: number;
-  #built: Built | undefined;
+  #built: BuiltProgram | undefined;
   #running: RunningProgram | undefined;
   /** Whether the program has said that it takes `describe`. */
   #describes = false;
@@ -57,7 +57,7 @@ export class ProgramHost implements Host {
    * The program finds `callSeconds` in its environment as `MUCHADO_CALL_SECONDS`, for a watchdog of its own.
    * @param build is called once in each thread that uses the host, and should start no process if its work has been done
    */
-  constructor(build: () => Built, callSeconds = CALL_SECONDS) {
+  constructor(build: () => BuiltProgram, callSeconds = CALL_SECONDS) {
     if (!(callSeconds > 0)) throw new RangeError(`callSeconds is ${callSeconds}, and must be above 0`);
     this.#build = build;
     this.#callSeconds = callSeconds;
@@ -166,9 +166,9 @@ export class ProgramHost implements Host {
       const heard = this.#ask(warmUp, seconds);
       if (heard === undefined) {
         const advice = "It must end each reply with a newline and flush stdout";
-        this.#refuse(`was silent for ${seconds} s${when}. ${advice}${tailOf(this.#running!.kill())}`);
+        this.#refuse(`was silent for ${seconds} s${when}. ${advice}${stderrTail(this.#running!.kill())}`);
       }
-      if (typeof heard !== "string") this.#refuse(`${heard.how}${when}${tailOf(heard.stderr)}`);
+      if (typeof heard !== "string") this.#refuse(`${heard.how}${when}${stderrTail(heard.stderr)}`);
       const reply = this.#parse(heard);
       if (hasStartedNode && "failure" in reply)
         this.#refuse(`starts one node, and fails on the next: ${reply.failure}. ${SET_UP_ONCE}`);
@@ -245,7 +245,7 @@ const texts = new WeakMap<Input, string>();
 
 /** Each input comes again in all later calls of its node, so its text is kept. */
 const lineOf = (inputs: readonly Input[]): string =>
-  `{"inputs":[${inputs.map((input) => entry(texts, input, () => printExactly(input))).join()}]}`;
+  `{"inputs":[${inputs.map((input) => getOrCreate(texts, input, () => printExactly(input))).join()}]}`;
 
 const warmUpOf = (start: Input): string => printExactly({ inputs: [{ ...start, stored: {} }] });
 

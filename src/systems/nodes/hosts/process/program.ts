@@ -2,13 +2,13 @@
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, isAbsolute, resolve, sep } from "node:path";
-import { assume } from "../../../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { isStrayFile, portableDigest } from "../../../../base/toolchain/source-digest.ts";
-import { builtAt, sourceAt } from "../../../../base/toolchain/sources.ts";
+import { builtPathOf, sourcePathOf } from "../../../../base/toolchain/sources.ts";
 import { offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError } from "../host.ts";
-import { type Built, ProgramHost } from "./program-host.ts";
+import { type BuiltProgram, ProgramHost } from "./program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./toolchain.ts";
 
 /** The options of `program`. */
@@ -32,7 +32,7 @@ export function program(options: ProgramOptions): Host {
   requireOptions("program", options, ["command", "folder", "build", "callSeconds", "assumptions", "files"]);
   requireCommand(options.command, "command");
   if (options.build !== undefined) requireCommand(options.build, "build");
-  const build = (): Built => ({ ...buildProgram(options), needsSocket: true });
+  const build = (): BuiltProgram => ({ ...buildProgram(options), needsSocket: true });
   return new ProgramHost(() => oncePerRun(["program", options], build), options.callSeconds);
 }
 
@@ -43,9 +43,9 @@ export function requireCommand(given: unknown, option: string): void {
     throw new TypeError(`${option} must list a program and its arguments, such as ["python3", "node.py"]`);
 }
 
-function buildProgram({ command, build, assumptions = [], ...options }: ProgramOptions): Built {
+function buildProgram({ command, build, assumptions = [], ...options }: ProgramOptions): BuiltProgram {
   const words = [...command, ...(build ?? [])];
-  const locate = runsJavaScript(command) ? builtAt : sourceAt;
+  const locate = runsJavaScript(command) ? builtPathOf : sourcePathOf;
   const folder = folderAt(options.folder ?? ".", locate);
   const listed = options.files ?? [];
   const changedAt = (file: string): number => statSync(file).mtimeMs;
@@ -66,18 +66,18 @@ function buildProgram({ command, build, assumptions = [], ...options }: ProgramO
     shortWords.map((word) => (sep === "/" ? word : word.replaceAll(sep, "/").replace(/\.exe$/, ""))),
   );
   offerFormerDigests(digest, () => [
-    digestOf(folder, [...new Set([...named, ...listedFiles(listed, folder, builtAt)])], shortWords),
+    digestOf(folder, [...new Set([...named, ...listedFiles(listed, folder, builtPathOf)])], shortWords),
   ]);
   const executableDigest = digestOf(folder, sources, shortWords);
   // Watching what the build writes would start it again and again.
   const files = sources.filter((file) => !outputs.includes(file));
   const assumed = [
-    assume("whole-dump"),
-    assume("current-build"),
-    assume("program-globals"),
-    assume("program-replies"),
-    assume("program-json"),
-    ...(build === undefined ? [] : [assume("program-build")]),
+    assumptionText("whole-dump"),
+    assumptionText("current-build"),
+    assumptionText("program-globals"),
+    assumptionText("program-replies"),
+    assumptionText("program-json"),
+    ...(build === undefined ? [] : [assumptionText("program-build")]),
     ...assumptions,
   ];
   return { command, folder, digest, executableDigest, files, assumptions: [...new Set(assumed)] };
@@ -102,7 +102,11 @@ function namedFiles(words: readonly string[], folder: string): string[] {
   return paths.filter((path) => existsSync(path) && statSync(path).isFile());
 }
 
-function listedFiles(files: readonly (string | URL)[], folder: string, locate: typeof sourceAt): string[] {
+function listedFiles(
+  files: readonly (string | URL)[],
+  folder: string,
+  locate: typeof sourcePathOf,
+): string[] {
   return files.flatMap((file) => {
     const path = String(file).startsWith("file:") ? locate(file) : resolve(folder, String(file));
     if (!existsSync(path)) throw new HostError(`${path} is among the harness's files, and does not exist`);

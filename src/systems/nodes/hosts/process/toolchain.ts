@@ -16,13 +16,13 @@ import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { isLeadingThread } from "../../../../base/leading-thread.ts";
 import { cachedFolder, protectFiles } from "../../../../base/toolchain/cache.ts";
 import { NOT_FOUND, runToEnd } from "../../../../base/toolchain/processes/run-to-end.ts";
-import { type Replacement, replaceIn, sourceAt } from "../../../../base/toolchain/sources.ts";
+import { type Replacement, replaceIn, sourcePathOf } from "../../../../base/toolchain/sources.ts";
 import { HostError } from "../host.ts";
-import { type Invocation, throughShellIfBatch } from "./batch-file.ts";
-import { tailOf } from "./last-words.ts";
+import { type CommandCall, throughShellIfBatch } from "./batch-file.ts";
+import { stderrTail } from "./last-words.ts";
 
 /** The path of a folder that a user has named. @throws HostError if there is none */
-export function folderAt(given: string | URL, locate = sourceAt): string {
+export function folderAt(given: string | URL, locate = sourcePathOf): string {
   const folder = locate(given);
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     throw new HostError(`the folder of the harness, ${folder}, does not exist`);
@@ -82,7 +82,7 @@ export function textsAfterReplacements(
  * or runs twice at once does no harm, and what it builds must not depend on its own path.
  */
 export function buildOnce(digest: string, build: (folder: string) => void): string {
-  const kept = keptFolder(digest);
+  const kept = cachedBuildFolder(digest);
   if (existsSync(kept)) return kept;
   const own = mkdtempSync(`${kept}.`);
   try {
@@ -98,7 +98,7 @@ export function buildOnce(digest: string, build: (folder: string) => void): stri
 }
 
 /** The folder that `buildOnce` fills for a digest. */
-export const keptFolder = (digest: string): string =>
+export const cachedBuildFolder = (digest: string): string =>
   cachedFolder(`${digest}-${process.platform}-${process.arch}`);
 
 /** Calls `make` on the leading thread. Worker threads that begin later get a copy of the result for the same `key`, which is JSON. */
@@ -108,7 +108,7 @@ export function oncePerRun<Result extends object>(key: unknown, make: () => Resu
   return getEnvironmentData(name) as Result;
 }
 
-export interface ToolCall extends Invocation {
+export interface ToolCall extends CommandCall {
   /** What to do if the tool is missing: "install Go from https://go.dev/dl". */
   readonly advice?: string;
 }
@@ -124,7 +124,7 @@ export function runTool({ advice = "install it, or add it to PATH", ...call }: T
   if (isSuccess) return stdout;
   if (how === NOT_FOUND)
     throw new HostError(`the harness is built with \`${command[0]}\`, which was not found: ${advice}`);
-  const why = tailOf(`${stdout}\n${stderr}`) || ` \`${command[0]}\` ${how}`;
+  const why = stderrTail(`${stdout}\n${stderr}`) || ` \`${command[0]}\` ${how}`;
   throw new HostError(`the harness in ${folder} could not be built:${why}`);
 }
 

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { writeAtomically } from "../../../../base/atomic-write.ts";
 import { cacheFolder, readCached, writeCached } from "../../../../base/toolchain/cache.ts";
 import { HostError } from "../host.ts";
-import { buildOnce, digestOf, keptFolder } from "../process/toolchain.ts";
+import { buildOnce, cachedBuildFolder, digestOf } from "../process/toolchain.ts";
 import type { Interpreter } from "./interpreter.ts";
 import { originsIn } from "./origins.ts";
 import { type Requirements, readRequirements } from "./requirements.ts";
@@ -25,12 +25,12 @@ export interface Installation {
 const PACKAGES = "site-packages";
 
 /** @throws HostError if pip fails */
-export function install(interpreter: Interpreter, file: string): Installation {
+export function installRequirements(interpreter: Interpreter, file: string): Installation {
   const requirements = readRequirements(file, interpreter.folder);
   const { files, lines, archives, isOpen } = requirements;
   const name = `pip-${digestOf("", [], [lines, archives, interpreter.version])}.txt`;
   const known = isOpen ? undefined : readCached(name)?.toString();
-  const kept = known && join(keptFolder(known), PACKAGES);
+  const kept = known && join(cachedBuildFolder(known), PACKAGES);
   if (kept && existsSync(kept)) return { packages: kept, files };
 
   const scratch = mkdtempSync(join(cacheFolder(), "pip-"));

@@ -2,7 +2,7 @@
 
 import { existsSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { sourceAt } from "../../../../base/toolchain/sources.ts";
+import { sourcePathOf } from "../../../../base/toolchain/sources.ts";
 import { HostError } from "../host.ts";
 import { runTool } from "../process/toolchain.ts";
 
@@ -53,7 +53,7 @@ export class Interpreter {
 
 function commandOf(folder: string, given: string | URL | undefined): string {
   if (given !== undefined) {
-    const chosen = String(given).startsWith("file:") ? sourceAt(given) : String(given);
+    const chosen = String(given).startsWith("file:") ? sourcePathOf(given) : String(given);
     const path = resolve(folder, chosen);
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) return pythonIn(path);
     return /[\\/]/.test(chosen) ? path : chosen;

@@ -3,11 +3,11 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { entry } from "../../../../base/entry.ts";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { HostError } from "../host.ts";
 
 /** Of a package that comes from a folder, a repository or an archive, and not from an index. */
-export interface Origin {
+export interface PackageOrigin {
   /** The package's folder `.dist-info`. */
   readonly metadata: string;
   readonly url: string;
@@ -18,7 +18,7 @@ export interface Origin {
 }
 
 /** @param packages a folder such as `site-packages` */
-export function originsIn(packages: string): Origin[] {
+export function originsIn(packages: string): PackageOrigin[] {
   return readdirSync(packages).flatMap((name) => {
     const metadata = join(packages, name);
     const file = join(metadata, "direct_url.json");
@@ -27,24 +27,26 @@ export function originsIn(packages: string): Origin[] {
 }
 
 /** An installed file, and the file in the user's project that it was copied from. */
-export interface Copy {
+export interface InstalledCopy {
   readonly path: string;
   readonly original: string;
 }
 
 /** @param installed each with its path within its package, as in `raft/log.py` */
-export function copiesAmong(installed: readonly { readonly name: string; readonly path: string }[]): Copy[] {
+export function copiesAmong(
+  installed: readonly { readonly name: string; readonly path: string }[],
+): InstalledCopy[] {
   const projects = new Map<string, Map<string, string>>();
   return installed.flatMap(({ name, path }) => {
     const packages = path.slice(0, -name.length);
-    const project = entry(projects, packages, () => projectsByFile(packages)).get(name);
+    const project = getOrCreate(projects, packages, () => projectsByFile(packages)).get(name);
     const original = project && originalIn(project, name);
     return original ? { path, original } : [];
   });
 }
 
 /** @throws HostError if the original has been edited since it was copied */
-export function refuseStaleCopy({ path, original }: Copy): void {
+export function refuseStaleCopy({ path, original }: InstalledCopy): void {
   // The contents alone do not tell, since a build may rewrite a file, for instance to put in the version.
   const isEdited = statSync(original).ctimeMs > statSync(path).ctimeMs;
   if (isEdited && !readFileSync(original).equals(readFileSync(path)))

@@ -9,13 +9,13 @@
 import { readFileSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { writeAtomically } from "../../../../base/atomic-write.ts";
-import { assume } from "../../../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { portableBytes, portableDigest } from "../../../../base/toolchain/source-digest.ts";
-import { type Replacement, sourceAt } from "../../../../base/toolchain/sources.ts";
+import { type Replacement, sourcePathOf } from "../../../../base/toolchain/sources.ts";
 import { packageFolder } from "../../../../modelling/model/stack.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError } from "../host.ts";
-import { type Built, ProgramHost } from "../process/program-host.ts";
+import { type BuiltProgram, ProgramHost } from "../process/program-host.ts";
 import {
   buildOnce,
   digestOf,
@@ -24,7 +24,7 @@ import {
   oncePerRun,
   textsAfterReplacements,
 } from "../process/toolchain.ts";
-import { install } from "./install.ts";
+import { installRequirements } from "./install.ts";
 import { ENVIRONMENT, Interpreter } from "./interpreter.ts";
 import { copiesAmong, refuseStaleCopy } from "./origins.ts";
 
@@ -73,12 +73,12 @@ const KIT = join(packageFolder, "harness", "python");
 const LAUNCH = join(KIT, "launch.py");
 
 const ASSUMPTIONS = [
-  assume("python-globals"),
-  assume("python-identity"),
-  assume("whole-dump"),
-  assume("python-chance"),
-  assume("python-json"),
-  assume("python-exceptions"),
+  assumptionText("python-globals"),
+  assumptionText("python-identity"),
+  assumptionText("whole-dump"),
+  assumptionText("python-chance"),
+  assumptionText("python-json"),
+  assumptionText("python-exceptions"),
 ];
 
 /** A file of the harness's code, as the kit lists it. */
@@ -91,7 +91,7 @@ interface CodeFile {
 }
 
 /** What the kit needs to load a harness. */
-interface Plan {
+interface HarnessLoadPlan {
   readonly main: string;
   /** The folders to import from. */
   readonly path: readonly string[];
@@ -99,14 +99,14 @@ interface Plan {
   readonly installed: readonly string[];
 }
 
-function prepareHarness(options: PythonOptions): Built {
+function prepareHarness(options: PythonOptions): BuiltProgram {
   const { sources = [], requirements, replace = [], assumptions = [] } = options;
   const folder = folderAt(options.folder);
   const main = realpathSync(existing("file", options.main ?? "main.py", folder));
   const interpreter = new Interpreter(folder, options.interpreter);
   const required = requirements === undefined ? [] : [existing("file", requirements, folder)];
   const path = [dirname(main), ...sources.map((source) => existing("folder", source, folder))];
-  const installations = required.map((file) => install(interpreter, file));
+  const installations = required.map((file) => installRequirements(interpreter, file));
   const plan = { main, path, installed: installations.map(({ packages }) => packages) };
 
   const code = listCode(interpreter, plan);
@@ -147,14 +147,14 @@ const isPython = ({ name }: CodeFile): boolean => name.endsWith(".py");
 const isOwn = (file: CodeFile): boolean => isPython(file) && !file.isInstalled;
 const pathsOf = (files: readonly CodeFile[]): string[] => files.map(({ path }) => path);
 
-function listCode(interpreter: Interpreter, plan: Plan): CodeFile[] {
+function listCode(interpreter: Interpreter, plan: HarnessLoadPlan): CodeFile[] {
   const listed = interpreter.run([LAUNCH, "list", JSON.stringify(plan)]);
   if (listed === "") throw new HostError(`the harness ${plan.main} exits while it loads`);
   return (JSON.parse(listed) as CodeFile[]).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** Writes a plan into the cache, with the texts of the user's files and of those that `replace` changes. Returns its path. */
-function keepPlan(plan: Plan, code: readonly CodeFile[], replace: readonly Replacement[]): string {
+function keepPlan(plan: HarnessLoadPlan, code: readonly CodeFile[], replace: readonly Replacement[]): string {
   const replaced = textsAfterReplacements(replace.length > 0 ? pathsOf(code.filter(isPython)) : [], replace);
   const texts = [...pathsOf(code.filter(isOwn)), ...replaced.keys()].map((file) => [
     file,
@@ -172,7 +172,7 @@ function digestOfCode(files: readonly CodeFile[], more: unknown): string {
 }
 
 function existing(kind: "file" | "folder", given: string | URL, folder: string): string {
-  const path = String(given).startsWith("file:") ? sourceAt(given) : resolve(folder, String(given));
+  const path = String(given).startsWith("file:") ? sourcePathOf(given) : resolve(folder, String(given));
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats?.isDirectory() !== (kind === "folder"))
     throw new HostError(`the harness needs the ${kind} ${path}, and there is none`);

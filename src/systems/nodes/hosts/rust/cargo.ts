@@ -25,7 +25,7 @@ export interface Artifact {
 }
 
 /** As `cargo metadata` prints it, whatever the platform. */
-export interface Package {
+export interface CargoPackage {
   readonly manifest_path: string;
   readonly targets: readonly Artifact["target"][];
   readonly dependencies: readonly {
@@ -36,7 +36,7 @@ export interface Package {
 }
 
 /** A package that a build may use. */
-export interface ResolvedPackage extends Package {
+export interface ResolvedPackage extends CargoPackage {
   readonly name: string;
   readonly version: string;
   /** Its registry or repository; `null` for a folder. */
@@ -119,7 +119,7 @@ export class Cargo {
   }
 
   /** The packages of the workspace that a manifest belongs to. It downloads nothing. */
-  packagesAt(manifest: string): Package[] {
+  packagesAt(manifest: string): CargoPackage[] {
     try {
       return JSON.parse(
         this.run("metadata", "--no-deps", "--format-version=1", `--manifest-path=${manifest}`),

@@ -6,7 +6,7 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { didYouMean } from "../../../../base/suggestion.ts";
-import { show } from "../../../../modelling/schema/drafts/errors.ts";
+import { showValue } from "../../../../modelling/schema/drafts/errors.ts";
 import { HostError } from "../host.ts";
 import { buildOnce, digestOf, filesAt } from "../process/toolchain.ts";
 import type { Cargo, ResolvedPackage } from "./cargo.ts";
@@ -23,7 +23,7 @@ export function requireDerivedDebug(given: unknown): void {
     Array.isArray(names) && names.every((name) => typeof name === "string");
   if (Object(given) !== given || Array.isArray(given) || !Object.values(given as object).every(isNames))
     throw new TypeError(
-      `deriveDebug is ${show(given)}, and must list the structs of each crate, as in { paxos: ["Replica"] }`,
+      `deriveDebug is ${showValue(given)}, and must list the structs of each crate, as in { paxos: ["Replica"] }`,
     );
 }
 

@@ -7,7 +7,7 @@ import { dirname, join, sep } from "node:path";
 import { isStrayFile, portableDigest } from "../../../../base/toolchain/source-digest.ts";
 import { offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
 import { digestOf, filesAt } from "../process/toolchain.ts";
-import type { Artifact, Cargo, Package } from "./cargo.ts";
+import type { Artifact, Cargo, CargoPackage } from "./cargo.ts";
 
 /** What Cargo has built on this platform. */
 export interface BuiltCrate {
@@ -49,12 +49,12 @@ export function digestOfCrate(cargo: Pick<Cargo, "packagesAt">, built: BuiltCrat
 }
 
 /** The packages of these crates, and those in folders that they depend on for any platform. */
-function packagesFrom(cargo: Pick<Cargo, "packagesAt">, crates: BuiltCrate["locals"]): Package[] {
+function packagesFrom(cargo: Pick<Cargo, "packagesAt">, crates: BuiltCrate["locals"]): CargoPackage[] {
   const manifests = new Set(crates.map((one) => one.manifest_path));
-  const known: Package[] = [];
-  const found: Package[] = [];
+  const known: CargoPackage[] = [];
+  const found: CargoPackage[] = [];
   for (const manifest of manifests) {
-    const isIt = (one: Package): boolean => one.manifest_path === manifest;
+    const isIt = (one: CargoPackage): boolean => one.manifest_path === manifest;
     if (!known.some(isIt)) known.push(...cargo.packagesAt(manifest));
     const one = known.find(isIt);
     if (one === undefined) continue;

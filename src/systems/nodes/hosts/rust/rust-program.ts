@@ -8,11 +8,11 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { writeAtomically } from "../../../../base/atomic-write.ts";
-import { assume } from "../../../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError } from "../host.ts";
-import { isLibrary, keep } from "../process/executables.ts";
-import { type Built, ProgramHost } from "../process/program-host.ts";
+import { cacheExecutable, isLibrary } from "../process/executables.ts";
+import { type BuiltProgram, ProgramHost } from "../process/program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun } from "../process/toolchain.ts";
 import { type Artifact, Cargo } from "./cargo.ts";
 import { copiesWithDebug, type DerivedDebug, requireDerivedDebug } from "./derive-debug.ts";
@@ -54,7 +54,7 @@ function build({
   deriveDebug = {},
   assumptions = [],
   ...options
-}: RustProgramOptions): Built {
+}: RustProgramOptions): BuiltProgram {
   const folder = folderAt(options.folder);
   if (!existsSync(join(folder, "Cargo.toml"))) throw new HostError(`${folder} has no Cargo.toml`);
   const derived = Object.entries(deriveDebug).map((one) => JSON.stringify(one));
@@ -78,7 +78,7 @@ function build({
   });
 
   const executable = onlyExecutable(artifacts, folder);
-  const { path, digest: executableDigest } = keep(executable);
+  const { path, digest: executableDigest } = cacheExecutable(executable);
   const locals = artifacts.filter((one) => isLocal(one) && !isGenerated(one.manifest_path));
   const inputs = [...sourcesOf(executable, folder), ...libraries];
   const sources = inputs.filter((file) => !isGenerated(file));
@@ -101,13 +101,13 @@ function build({
     executableDigest,
     files,
     assumptions: [
-      assume("whole-dump"),
-      assume("rust-state"),
-      assume("rust-dump-edits"),
-      assume("rust-release"),
-      assume("rust-json"),
-      assume("rust-panics"),
-      assume("rust-build"),
+      assumptionText("whole-dump"),
+      assumptionText("rust-state"),
+      assumptionText("rust-dump-edits"),
+      assumptionText("rust-release"),
+      assumptionText("rust-json"),
+      assumptionText("rust-panics"),
+      assumptionText("rust-build"),
       ...assumptions,
     ],
   };

@@ -3,7 +3,7 @@
 import { Halt } from "../../../compiled/trap.ts";
 import { FailPoints } from "../fail-points.ts";
 import type { Effect, Input, Json } from "../host.ts";
-import { Values } from "./values.ts";
+import { ValueHandles } from "./value-handles.ts";
 
 /** The part of a node's state that is outside its memory. */
 export interface ExternalState {
@@ -19,7 +19,7 @@ interface Shared {
 }
 
 export class WasmCall {
-  readonly values: Values;
+  readonly values: ValueHandles;
   readonly effects: Effect[] = [];
   readonly points: FailPoints;
   readonly fields: { [name: string]: Json } = {};
@@ -36,7 +36,7 @@ export class WasmCall {
   readonly #memory: () => ArrayBuffer;
 
   constructor({ memory, lost }: Shared, { node, elapsedMilliseconds }: ExternalState, input?: Input) {
-    this.values = new Values({ isObserving: input === undefined });
+    this.values = new ValueHandles({ isObserving: input === undefined });
     this.#memory = memory;
     this.lost = lost;
     this.node = node;

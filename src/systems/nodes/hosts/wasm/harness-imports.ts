@@ -5,7 +5,7 @@ import { Halt } from "../../../compiled/trap.ts";
 import { lostInParsing, parseExactly } from "../exact-json.ts";
 import { type Effect, HostError, type Input, type Json, type Stored } from "../host.ts";
 import type { Imports, WasmCall } from "./call.ts";
-import { bytesValue, hasBytes, textValue } from "./values.ts";
+import { bytesValue, hasBytes, textValue } from "./value-handles.ts";
 
 /** C converts an integer of 64 bits to a double without a word. */
 const ROUNDED = "the last digits of numbers beyond 2^53 (muchado_json would keep them)";

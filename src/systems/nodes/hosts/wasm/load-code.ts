@@ -1,8 +1,8 @@
 /** Gets the module of a harness: compiles its sources with the runtime in `harness/c`, or reads it. */
 
 import { readFileSync } from "node:fs";
-import { assume } from "../../../../base/explanations/assumptions.ts";
-import { CompileError, sourceAt } from "../../../../base/toolchain/sources.ts";
+import { assumptionText } from "../../../../base/explanations/assumptions.ts";
+import { CompileError, sourcePathOf } from "../../../../base/toolchain/sources.ts";
 import { foreignExecutables, formerDigestsOf } from "../../../../modelling/model/foreign-code.ts";
 import {
   codeDigest,
@@ -14,7 +14,7 @@ import {
 import { HostError } from "../host.ts";
 
 /** C or C++ sources, or a `.wasm` file as its bytes, URL or path. */
-export type Code = Sources | Uint8Array | URL | string;
+export type WasmSource = Sources | Uint8Array | URL | string;
 
 export interface LoadedCode {
   readonly module: Uint8Array;
@@ -29,15 +29,15 @@ const lacksAssertions = ({ defines = {}, options = [] }: Sources, texts: readonl
   texts.some((text) => /^[\ufeff \t]*#[ \t]*define[ \t]+NDEBUG\b/m.test(text));
 
 /** @throws HostError if the file cannot be read, the sources do not compile, or there is no compiler */
-export function loadCode(code: Code): LoadedCode {
+export function loadCode(code: WasmSource): LoadedCode {
   if (code instanceof Uint8Array)
     return {
       module: code,
       digest: codeDigest(code),
       files: [],
-      assumptions: [assume("current-build"), assume("wasm-linked")],
+      assumptions: [assumptionText("current-build"), assumptionText("wasm-linked")],
     };
-  if (typeof code === "string" || "href" in code) return readModule(sourceAt(code));
+  if (typeof code === "string" || "href" in code) return readModule(sourcePathOf(code));
   try {
     const files = sourceFiles(code);
     const texts = [
@@ -54,8 +54,8 @@ export function loadCode(code: Code): LoadedCode {
       digest,
       files,
       assumptions: [
-        assume("wasm-sources"),
-        ...(lacksAssertions(code, texts) ? [assume("wasm-assertions")] : []),
+        assumptionText("wasm-sources"),
+        ...(lacksAssertions(code, texts) ? [assumptionText("wasm-assertions")] : []),
       ],
     };
   } catch (error) {

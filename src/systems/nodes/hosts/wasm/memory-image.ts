@@ -1,6 +1,6 @@
 /** Describes a memory by the words in which it differs from the module's first one. */
 
-import type { Stack } from "../../../compiled/memory/stack.ts";
+import type { StackRange } from "../../../compiled/memory/stack.ts";
 
 /** Blocks of this size are compared natively, and only those that differ word by word. */
 const BLOCK = 4096;
@@ -9,9 +9,9 @@ const ZEROS = Buffer.alloc(BLOCK);
 export class MemoryImage {
   readonly #first: Buffer;
   readonly #words: Int32Array;
-  readonly #stack: Stack;
+  readonly #stack: StackRange;
 
-  constructor(first: ArrayBuffer, stack: Stack) {
+  constructor(first: ArrayBuffer, stack: StackRange) {
     this.#first = Buffer.from(first.slice(0));
     this.#words = new Int32Array(this.#first.buffer);
     this.#stack = stack;

@@ -1,31 +1,31 @@
 /** Runs the functions of a module from any snapshot of its memory. */
 
-import { OtherDwarf } from "../../../compiled/debug/debug-entries.ts";
+import { UnsupportedDwarf } from "../../../compiled/debug/debug-entries.ts";
 import { codeStart, type DebugInfo, debugInfoOf } from "../../../compiled/debug/debug-info.ts";
 import { PAGE } from "../../../compiled/memory/heap.ts";
 import {
   makesFrames,
   NO_STACK,
-  namesPointer,
+  namesStackPointer,
   refuseNull,
-  type Stack,
+  type StackRange,
   stackOf,
 } from "../../../compiled/memory/stack.ts";
 import { TRACED_FRAMES, trapOf, withLinesOfChecks } from "../../../compiled/trap.ts";
 import {
-  EVENT,
-  EXPORTED,
+  ADDED_EXPORTS,
+  HOOK_EVENT,
   type InstrumentedCode,
   installHook,
-  instrument,
+  instrumentWasm,
 } from "../../../compiled/wasm/instrument.ts";
-import { type Outline, outlineOf } from "../../../compiled/wasm/outline.ts";
+import { type ModuleOutline, outlineOf } from "../../../compiled/wasm/outline.ts";
 import { isRuntimeFile } from "./load-code.ts";
 import { MemoryImage } from "./memory-image.ts";
-import { watchingAll } from "./stale-pointers.ts";
+import { pointerWatchRoles } from "./stale-pointers.ts";
 
 /** The state of a module between two calls. */
-export interface Snapshot {
+export interface SandboxSnapshot {
   readonly pages: number;
   readonly globals: readonly (number | bigint)[];
   readonly changes: Int32Array;
@@ -55,11 +55,11 @@ const MAX_INSTANCES = 8;
 
 export class Sandbox {
   /** The module before any of its code has run. */
-  readonly first: Snapshot;
+  readonly first: SandboxSnapshot;
   /** What snapshots leave out. */
-  readonly stack: Stack = NO_STACK;
+  readonly stack: StackRange = NO_STACK;
   readonly #original: Uint8Array;
-  readonly #outline: Outline;
+  readonly #outline: ModuleOutline;
   readonly #instrumented: InstrumentedCode;
   readonly #module: WebAssembly.Module;
   readonly #imports: { [module: string]: { [name: string]: WasmFunction } } = {};
@@ -75,8 +75,8 @@ export class Sandbox {
     this.#original = module;
     this.#outline = outlineOf(module);
     this.#watcher = watcher;
-    const allocator = watcher ? watchingAll(this.#outline.functionNames) : new Map();
-    this.#instrumented = instrument(module, this.#outline, allocator);
+    const allocator = watcher ? pointerWatchRoles(this.#outline.functionNames) : new Map();
+    this.#instrumented = instrumentWasm(module, this.#outline, allocator);
     this.#module = new WebAssembly.Module(this.#instrumented.module);
     for (const { module: from, name } of WebAssembly.Module.imports(this.#module))
       this.#imports[from] = { ...this.#imports[from], [name]: link(from, name) };
@@ -87,7 +87,7 @@ export class Sandbox {
   }
 
   /** Empty if the module does not tell where its stack ends. Variables that begin as zeros may lie right below it, unnamed. */
-  #certainStack(): Stack {
+  #certainStack(): StackRange {
     const [{ exports }, outline] = [this.#current, this.#outline];
     if (!this.#namesStack && !makesFrames(this.#original, outline)) return NO_STACK;
     // Asyncify suspends functions between inputs, and their frames stay on the stack.
@@ -109,7 +109,7 @@ export class Sandbox {
   }
 
   get #namesStack(): boolean {
-    return namesPointer({ exports: this.#current.exports, outline: this.#outline });
+    return namesStackPointer({ exports: this.#current.exports, outline: this.#outline });
   }
 
   /** It is detached when the memory grows. */
@@ -131,7 +131,7 @@ export class Sandbox {
     return Object.values(this.#imports).some((functions) => name in functions);
   }
 
-  snapshot(): Snapshot {
+  snapshot(): SandboxSnapshot {
     return {
       pages: this.memory.byteLength / PAGE,
       globals: this.#current.globals.map(({ value }) => value as number | bigint),
@@ -140,7 +140,7 @@ export class Sandbox {
   }
 
   /** @param rounds how often all loops together may go round from now on */
-  restore({ pages, globals, changes }: Snapshot, rounds: number): void {
+  restore({ pages, globals, changes }: SandboxSnapshot, rounds: number): void {
     const fitting = this.#instances.find(({ memory }) => memory.buffer.byteLength === pages * PAGE);
     this.#current = fitting ?? this.#instantiate();
     if (!fitting) this.#current.memory.grow(pages - this.memory.byteLength / PAGE);
@@ -185,16 +185,16 @@ export class Sandbox {
     if (!(memory instanceof WebAssembly.Memory))
       throw new TypeError("the module does not export its memory: export it under the name `memory`");
     installHook(exports, (first, offset, event) => {
-      if (event === EVENT.size) return memory.buffer.byteLength / PAGE;
-      if (event === EVENT.grow) return tryToGrow(memory, first >>> 0);
-      if (event === EVENT.freeing) this.#watcher!.freeing(first);
-      else if (event > EVENT.storing) this.#watcher!.storing(first + offset, event - EVENT.storing);
+      if (event === HOOK_EVENT.size) return memory.buffer.byteLength / PAGE;
+      if (event === HOOK_EVENT.grow) return tryToGrow(memory, first >>> 0);
+      if (event === HOOK_EVENT.freeing) this.#watcher!.freeing(first);
+      else if (event > HOOK_EVENT.storing) this.#watcher!.storing(first + offset, event - HOOK_EVENT.storing);
       else refuseNull(this.stack);
       return first;
     });
     const global = (name: string) => exports[name] as WebAssembly.Global;
-    const globals = this.#outline.mutableGlobals.map(({ index }) => global(EXPORTED.global(index)));
-    const instance = { exports, memory, globals, rounds: global(EXPORTED.rounds) };
+    const globals = this.#outline.mutableGlobals.map(({ index }) => global(ADDED_EXPORTS.global(index)));
+    const instance = { exports, memory, globals, rounds: global(ADDED_EXPORTS.rounds) };
     this.#instances = [instance, ...this.#instances].slice(0, MAX_INSTANCES);
     return instance;
   }
@@ -215,7 +215,7 @@ function readableDebugInfo(module: Uint8Array): DebugInfo | undefined {
     const info = debugInfoOf(module);
     return info && withLinesOfChecks(info);
   } catch (error) {
-    if (error instanceof OtherDwarf) return undefined;
+    if (error instanceof UnsupportedDwarf) return undefined;
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 /** Reads a module's memory by the types of its source: from the static variables, along all typed pointers. */
 
 import { createHash } from "node:crypto";
-import { entry } from "../../../../base/entry.ts";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { type CType, isCNumber } from "../../../compiled/debug/c-type.ts";
 import type { DebugInfo, DebugVariable } from "../../../compiled/debug/debug-info.ts";
 import { Omissions, structDefinition } from "./omissions.ts";
@@ -202,7 +202,7 @@ function textOf(bytes: Buffer, type: CType): string {
 /** Notes a struct in `visited`, by its address. One without a name cannot point to itself, and neither can another type. */
 function isFirstVisit({ address, type }: Part, visited: Map<number, Set<string>>): boolean {
   if (type.kind !== "struct" || type.name === "") return true;
-  const names = entry(visited, address, () => new Set());
+  const names = getOrCreate(visited, address, () => new Set());
   const isFirst = !names.has(type.name);
   names.add(type.name);
   return isFirst;

@@ -1,22 +1,22 @@
 /** A module as a node: a function from a state and an input to the next state and the effects. */
 
 import { createHash } from "node:crypto";
-import { assume, assumeOf } from "../../../../base/explanations/assumptions.ts";
+import { assumptionsAbout, assumptionText } from "../../../../base/explanations/assumptions.ts";
 import type { Observation } from "../../../../specifications/refine/observation.ts";
 import { Halt } from "../../../compiled/trap.ts";
-import { EXPORTED } from "../../../compiled/wasm/instrument.ts";
+import { ADDED_EXPORTS } from "../../../compiled/wasm/instrument.ts";
 import { HostError, type Input } from "../host.ts";
 import { linesOfDump } from "../process/dump-lines.ts";
 import { type ExternalState, type Imports, WasmCall } from "./call.ts";
 import { HARNESS_IMPORTS } from "./harness-imports.ts";
-import { type HeapWatcher, Sandbox, type Snapshot, type WasmFunction } from "./sandbox.ts";
+import { type HeapWatcher, Sandbox, type SandboxSnapshot, type WasmFunction } from "./sandbox.ts";
 import { StalePointers } from "./stale-pointers.ts";
 import { systemImport } from "./system-imports.ts";
 import { TypedMemory } from "./typed-memory.ts";
-import type { Values } from "./values.ts";
+import type { ValueHandles } from "./value-handles.ts";
 
 export interface WasmState extends ExternalState {
-  readonly snapshot: Snapshot;
+  readonly snapshot: SandboxSnapshot;
   /** The addresses of words that still point to where a block was freed. They are sought only if something is omitted. */
   readonly stale: readonly number[];
   /** SHA-256 of all the rest. */
@@ -76,24 +76,30 @@ export class WasmNode {
   /** What a snapshot holds. */
   get assumptionOfState(): string {
     const { bottom, top } = this.#sandbox.stack;
-    return top > bottom ? assume("wasm-state-and-stack", { bottom, top }) : assume("wasm-state");
+    return top > bottom
+      ? assumptionText("wasm-state-and-stack", { bottom, top })
+      : assumptionText("wasm-state");
   }
 
   get assumptions(): string[] {
     const sandbox = this.#sandbox;
     return [
-      sandbox.exports(FINGERPRINT) && assume("wasm-fingerprint"),
-      sandbox.exports(FINGERPRINT) && sandbox.imports("advance_clock") && assume("wasm-fingerprint-clock"),
-      ...assumeOf("wasm-omitted", this.#omit),
-      this.#omit.length > 0 && assume("wasm-omitted-names"),
-      this.#omit.length > 0 && assume("wasm-omitted-pointers"),
-      this.#omit.some((name) => name.includes("[]")) && assume("wasm-omitted-arrays"),
-      sandbox.imports("clock_time_get") && assume("wasm-clock"),
-      sandbox.imports("clock_time_get") && sandbox.imports("advance_clock") && assume("wasm-clock-restart"),
-      assume("wasm-chance"),
-      sandbox.isStackGuessed && assume("wasm-stack-pointer"),
-      sandbox.exports("_start") && assume("wasm-main"),
-      this.#mayMissConstructors && assume("wasm-constructors"),
+      sandbox.exports(FINGERPRINT) && assumptionText("wasm-fingerprint"),
+      sandbox.exports(FINGERPRINT) &&
+        sandbox.imports("advance_clock") &&
+        assumptionText("wasm-fingerprint-clock"),
+      ...assumptionsAbout("wasm-omitted", this.#omit),
+      this.#omit.length > 0 && assumptionText("wasm-omitted-names"),
+      this.#omit.length > 0 && assumptionText("wasm-omitted-pointers"),
+      this.#omit.some((name) => name.includes("[]")) && assumptionText("wasm-omitted-arrays"),
+      sandbox.imports("clock_time_get") && assumptionText("wasm-clock"),
+      sandbox.imports("clock_time_get") &&
+        sandbox.imports("advance_clock") &&
+        assumptionText("wasm-clock-restart"),
+      assumptionText("wasm-chance"),
+      sandbox.isStackGuessed && assumptionText("wasm-stack-pointer"),
+      sandbox.exports("_start") && assumptionText("wasm-main"),
+      this.#mayMissConstructors && assumptionText("wasm-constructors"),
     ].filter((assumption) => assumption !== false);
   }
 
@@ -157,7 +163,7 @@ export class WasmNode {
 
   /** `_initialize` runs the constructors. Without it, a module that exports them leaves that to its host. */
   #initialize(): void {
-    this.#sandbox.call(EXPORTED.start);
+    this.#sandbox.call(ADDED_EXPORTS.start);
     this.#sandbox.call(this.#sandbox.exports("_initialize") ? "_initialize" : CONSTRUCTORS);
   }
 
@@ -222,7 +228,7 @@ const digestOf = ({ node, elapsedMilliseconds, snapshot, stale }: Omit<WasmState
     .update(snapshot.changes)
     .digest("base64");
 
-function argumentsOf(input: Input, values: Values): number[] {
+function argumentsOf(input: Input, values: ValueHandles): number[] {
   switch (input.kind) {
     case "start":
       return [input.node, input.nodes];

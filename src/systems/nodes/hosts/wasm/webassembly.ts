@@ -5,19 +5,19 @@
  * `known-states.ts` keeps the states that were seen, so that a call needs no replay.
  */
 
-import { assume } from "../../../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { assumptionsOfRust } from "../../../compiled/assumptions.ts";
 import { Trap } from "../../../compiled/trap.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { type KnownState, KnownStates } from "./known-states.ts";
-import { type Code, loadCode } from "./load-code.ts";
+import { loadCode, type WasmSource } from "./load-code.ts";
 import { WasmNode } from "./wasm-node.ts";
 
 /** The options of `webassembly`. */
 export interface WebAssemblyOptions {
   /** The harness with its library: C or C++ sources, which can include `muchado.h`, or a `.wasm` file. */
-  readonly code: Code;
+  readonly code: WasmSource;
   /**
    * When a call counts as endless; 5 unless given. Each second stands for 20 million rounds of loops, so the verdict does
    * not depend on the speed of the machine.
@@ -57,10 +57,10 @@ export function webassembly(options: WebAssemblyOptions): Host {
     const node = new WasmNode(module, Math.min(MAX_ROUNDS, Math.ceil(callSeconds * ROUNDS_PER_SECOND)), omit);
     const assumptions = [
       ...node.assumptions,
-      assume("wasm-system"),
-      assume("wasm-memory"),
+      assumptionText("wasm-system"),
+      assumptionText("wasm-memory"),
       node.assumptionOfState,
-      assume("wasm-target"),
+      assumptionText("wasm-target"),
       ...assumptionsOfRust(module),
       ...ofCode,
     ];

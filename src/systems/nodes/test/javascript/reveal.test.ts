@@ -1,7 +1,7 @@
 import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
+import { insertIntrospection } from "../../hosts/javascript/graph/insert-introspection.ts";
 import { withoutInsertions } from "../../hosts/javascript/graph/introspection.ts";
-import { reveal } from "../../hosts/javascript/graph/reveal.ts";
 
 test.for([
   "(a => b => ({ a, b }))(1)(2)",
@@ -11,7 +11,7 @@ test.for([
   "(x => { with ({ x: 2 }) return (() => x)() })(1)",
   "(x => (() => /a/)().source + (() => x)() // end\n)(1)",
 ])("%s computes the same with the inserted code, on the same lines", (code) => {
-  const revealed = reveal({ code, mappings: "" }, "file").code;
+  const revealed = insertIntrospection({ code, mappings: "" }, "file").code;
   const $muchado = { isAsking: false, stamp() {}, captured: "c", fields: "f", staticFields: "s" };
   expect(revealed).not.toBe(code);
   expect(JSON.stringify(runInNewContext(revealed, { $muchado }))).toBe(JSON.stringify(runInNewContext(code)));
@@ -20,5 +20,5 @@ test.for([
 
 test("an error message can quote code without the inserted code", () => {
   const code = "(function (a, b) { return function () { return a + b++; }; })";
-  expect(withoutInsertions(reveal({ code, mappings: "" }, "file").code)).toBe(code);
+  expect(withoutInsertions(insertIntrospection({ code, mappings: "" }, "file").code)).toBe(code);
 });

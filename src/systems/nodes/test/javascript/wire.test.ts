@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Wire } from "../../hosts/javascript/wire.ts";
+import { WireCodec } from "../../hosts/javascript/wire.ts";
 
 class Ask {
   readonly terms = new Set([1]);
@@ -9,7 +9,7 @@ class NotLeader extends Error {}
 class Clock extends Map<number, number> {}
 class Log extends Array<number> {}
 
-const wire = new Wire([Ask, NotLeader, Clock, Log]);
+const wire = new WireCodec([Ask, NotLeader, Clock, Log]);
 
 test.for<unknown>([
   { plain: [1, "a", null, true] },
@@ -33,11 +33,13 @@ test("a value that is not data is refused with its path", () => {
   loop.next = [loop];
   expect(() => wire.encode(loop, "it")).toThrow("it.next[0] contains itself");
   expect(() => wire.encode({ a: Promise.resolve() }, "it")).toThrow("it.a is a promise; await it first");
-  expect(() => new Wire().encode(new Ask(), "it")).toThrow("it is an instance of Ask; list `classes: [Ask]`");
+  expect(() => new WireCodec().encode(new Ask(), "it")).toThrow(
+    "it is an instance of Ask; list `classes: [Ask]`",
+  );
 });
 
 test("a class is named if a message loses it, or if nothing else tells two shown values apart", () => {
-  const plain = new Wire();
+  const plain = new WireCodec();
   plain.encode([new NotLeader(), new RangeError(), new Map(), new Date(), Buffer.of(1)], "it");
   plain.display([new Ask(), new Ask(), { terms: new Set([1]) }], "it");
   expect([...plain.lost]).toEqual(["the class NotLeader"]);
@@ -52,7 +54,7 @@ test("two classes of one name, and the properties of a buffer, are named as lost
         return kind;
       }
     };
-  const plain = new Wire();
+  const plain = new WireCodec();
   plain.display([new (commandOf("lock"))(), new (commandOf("unlock"))()], "it");
   plain.encode(Object.assign(Buffer.of(1), { term: 2 }), "it");
   expect([...plain.lost]).toEqual(["the class Command", "Buffer.term"]);
@@ -64,7 +66,7 @@ test("a subclass of a collection loses its own getters when it is encoded", () =
       return 1;
     }
   }
-  const plain = new Wire();
+  const plain = new WireCodec();
   plain.display([new Writes(), new Map(), Buffer.of(1)], "it");
   expect([...plain.lost]).toEqual(["Writes.client"]);
 });
@@ -87,13 +89,13 @@ test.for([
   ["display", Object(1), "Number.(contents)"],
   ["display", new Set([1]).values(), expect.stringContaining("(contents)")],
 ] as const)("the method %s names what it loses of %o", ([how, value, loss]) => {
-  const wire = new Wire();
+  const wire = new WireCodec();
   wire[how]({ term: 1n, value }, "it");
   expect([...wire.lost]).toEqual([loss]);
 });
 
 test("a field named __proto__ stays a field when it is encoded and decoded", () => {
-  const [wire, text] = [new Wire(), '{"a":1,"__proto__":{"b":2}}'];
+  const [wire, text] = [new WireCodec(), '{"a":1,"__proto__":{"b":2}}'];
   expect(JSON.stringify(wire.decode(wire.encode(JSON.parse(text), "it")))).toBe(text);
 });
 
@@ -103,7 +105,7 @@ test("a listed class may be built in, or have the name of one that is", () => {
       key = "a";
     },
   };
-  const wire = new Wire([Map, Error, commands.Set]);
+  const wire = new WireCodec([Map, Error, commands.Set]);
   const message = [new Map([[1, 2]]), new Error("lost"), new Set([3]), new commands.Set()];
   expect(wire.decode(wire.encode(message, "it"))).toStrictEqual(message);
 });
@@ -114,11 +116,11 @@ test("a collection is encoded whole, whatever its iterator shows", () => {
       return new Map().entries();
     }
   }
-  expect(new Wire().display(new Live([["key", 1]]), "it")).toEqual({ $Map: [["key", 1]] });
+  expect(new WireCodec().display(new Live([["key", 1]]), "it")).toEqual({ $Map: [["key", 1]] });
 });
 
 test("a built-in error with another name loses its class", () => {
-  const wire = new Wire();
+  const wire = new WireCodec();
   for (const error of [new Error(), new RangeError()])
     wire.encode(Object.assign(error, { name: "Compacted" }), "it");
   expect([...wire.lost]).toEqual(["the class RangeError"]);

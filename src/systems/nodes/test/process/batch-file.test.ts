@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type Machine, throughShellIfBatch } from "../../hosts/process/batch-file.ts";
+import { type CommandPlatform, throughShellIfBatch } from "../../hosts/process/batch-file.ts";
 
 const FILES = [
   "C:\\my app\\gradlew",
@@ -9,7 +9,7 @@ const FILES = [
   "C:\\maven\\make.bat",
   "C:\\tools\\make.exe",
 ];
-const windows: Machine = {
+const windows: CommandPlatform = {
   platform: "win32",
   env: { Path: '"C:\\maven";C:\\tools', ComSpec: "C:\\Windows\\cmd.exe" },
   isFile: (path) => FILES.includes(path),

@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { folder } from "../../../../app/cli/test/fixtures/command.ts";
 import { packageFolder } from "../../../../modelling/model/stack.ts";
 import { digestOfPackages, formerDigestsOfPackages } from "../../hosts/go/go-digest.ts";
-import type { Package } from "../../hosts/go/go-packages.ts";
+import type { GoPackage } from "../../hosts/go/go-packages.ts";
 import { GoTool } from "../../hosts/go/go-tool.ts";
 import type { Files } from "./fixtures/project.ts";
 
@@ -35,7 +35,7 @@ function harnessOn(
   const sys = { Path: "example.com/sys", Version, Dir: root };
   const name = system === "linux" ? "unix" : "windows";
   const downloaded = { ImportPath: `example.com/sys/${name}`, Name: name, Dir: root, Module: sys };
-  const built: Package[] = system === "linux" ? [downloaded, main] : [downloaded, win, main];
+  const built: GoPackage[] = system === "linux" ? [downloaded, main] : [downloaded, win, main];
   const go = {
     find: (paths: readonly string[]) => (paths.includes(win.ImportPath) ? [win] : []),
     manifest: () => ({ Module, Require: [{ Path: sys.Path, Version: "v1.0.0" }] }),

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { assume } from "../../../../base/explanations/assumptions.ts";
+import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { checkedRun } from "../../calls/checked-run.ts";
 import { HostError } from "../../hosts/host.ts";
 import { linesOfDump } from "../../hosts/process/dump-lines.ts";
@@ -53,8 +53,8 @@ describe("a node's program", () => {
   test("adds its assumptions to the one about dumps", () => {
     const { assumptions } = program({ command, assumptions: ["the disk works"] }).prepare!();
     expect(assumptions).toEqual([
-      assume("whole-dump"),
-      assume("current-build"),
+      assumptionText("whole-dump"),
+      assumptionText("current-build"),
       expect.stringMatching(/^global variables/),
       expect.stringMatching(/^a call has done/),
       expect.stringMatching(/of its JSON is kept/),

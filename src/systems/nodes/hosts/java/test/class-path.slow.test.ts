@@ -3,14 +3,14 @@ import { delimiter, join, relative } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
 import { projectOf } from "../../../test/process/fixtures/project.ts";
-import { entriesOf } from "../class-path.ts";
+import { classPathEntries } from "../class-path.ts";
 import { lacksJava } from "./fixtures/java.ts";
 
 const FILES = { "my libs/b 1.jar": "", "my libs/A.JAR": "", "my libs/notes.txt": "", "classes/A.class": "" };
 const JARS = [join("my libs", "A.JAR"), join("my libs", "b 1.jar")];
 
 const entriesIn = (root: string, ...classPath: (string | URL)[]): string[] =>
-  entriesOf(classPath, root).map((entry) => relative(root, entry));
+  classPathEntries(classPath, root).map((entry) => relative(root, entry));
 
 describe("a class path", () => {
   test("may have wildcards, in paths and URLs", () => {

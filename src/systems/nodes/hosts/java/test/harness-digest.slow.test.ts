@@ -3,7 +3,7 @@ import { readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { type Files, projectOf } from "../../../test/process/fixtures/project.ts";
-import { keepEntry } from "../class-path.ts";
+import { cacheClassPathEntry } from "../class-path.ts";
 import { harnessDigest } from "../harness-digest.ts";
 import { MavenProject } from "../maven.ts";
 import { lacksJava } from "./fixtures/java.ts";
@@ -61,7 +61,10 @@ test.skipIf(lacksJava)("the digest of a class path covers its files, however the
     "changed/B.class": "a",
   });
   const digestOf = (entry: string): string =>
-    harnessDigest({ ...NOTHING, folder, given: [keepEntry(join(folder, entry))] }, join(folder, "kit"));
+    harnessDigest(
+      { ...NOTHING, folder, given: [cacheClassPathEntry(join(folder, entry))] },
+      join(folder, "kit"),
+    );
   utimesSync(join(folder, "laptop/A.class"), 0, 0);
   execFileSync("jar", ["-c0Mf", "../plain.jar", "B.class", "A.class"], { cwd: join(folder, "plain") });
   execFileSync("jar", ["-cMf", "laptop.jar", "-C", "laptop", "."], { cwd: folder });

@@ -1,7 +1,7 @@
 /** Finds the variables that each function and class of a file captures. */
 
 import type { AnyNode, Program } from "acorn";
-import { entry } from "../../../../../base/entry.ts";
+import { getOrCreate } from "../../../../../base/get-or-create.ts";
 import { closuresBetween, resolveNames, type Variable } from "../../../../../base/javascript/scopes.ts";
 
 /** A declared name, `this`, `arguments` or `new.target`. */
@@ -26,12 +26,12 @@ export function capturesIn(program: Program): Captures {
     for (const variable of use.candidates) {
       const closures = closuresBetween(use, variable);
       if (closures.length === 0) continue;
-      const captured = entry(known, variable, () => ({
+      const captured = getOrCreate(known, variable, () => ({
         name: variable.name,
         isAssigned: variable.uses.some(({ isAssignment }) => isAssignment),
       }));
       if (variable.scope.outer === undefined) topLevel.add(captured);
-      else for (const closure of closures) entry(byClosure, closure, () => new Set()).add(captured);
+      else for (const closure of closures) getOrCreate(byClosure, closure, () => new Set()).add(captured);
     }
   return { byClosure, topLevel };
 }

@@ -1,27 +1,27 @@
 /**
  * Makes the dumps of nodes from their object graphs.
  *
- * `graph-walk.ts` writes a graph as a text. Reflection cannot see captured variables and private fields, so `reveal.ts` inserts code
+ * `graph-walk.ts` writes a graph as a text. Reflection cannot see captured variables and private fields, so `insert-introspection.ts` inserts code
  * that tells them. The `module-*.ts` files keep the nodes of one process from sharing module-level state.
  */
 
 import { hash } from "node:crypto";
-import { Constants, type Origins } from "./constants.ts";
-import { GraphWalk, Hidden, type Knowledge } from "./graph-walk.ts";
-import { Kinds } from "./kinds.ts";
+import { ConstantNames, type ModuleObjectIds } from "./constant-names.ts";
+import { GraphWalk, type GraphWalkContext, HiddenStateError } from "./graph-walk.ts";
 import { noteLastingKeys } from "./notes.ts";
+import { ObjectKinds } from "./object-kinds.ts";
 
 /** The maker of dumps for one process. Construct it after the modules have loaded, and before any node exists. */
 export class Dumps {
   /** Whether the last dump has left a handler on a pending promise, whose rejection would then count as handled. */
   hasLeftHandler = false;
-  readonly #constants: Constants;
-  readonly #kinds: Kinds;
-  readonly #ofModules: Origins;
+  readonly #constants: ConstantNames;
+  readonly #kinds: ObjectKinds;
+  readonly #ofModules: ModuleObjectIds;
 
-  constructor(ofModules: Origins) {
-    this.#constants = new Constants(ofModules);
-    this.#kinds = new Kinds(this.#constants);
+  constructor(ofModules: ModuleObjectIds) {
+    this.#constants = new ConstantNames(ofModules);
+    this.#kinds = new ObjectKinds(this.#constants);
     this.#ofModules = ofModules;
     noteLastingKeys(
       (key) => typeof key === "symbol" || ofModules.has(key) || this.#constants.nameOf(key) !== undefined,
@@ -38,7 +38,10 @@ export class Dumps {
     return lines.join("\n");
   }
 
-  #knowledge(given: Knowledge["given"], settlementOf: Knowledge["settlementOf"]): Knowledge {
+  #knowledge(
+    given: GraphWalkContext["given"],
+    settlementOf: GraphWalkContext["settlementOf"],
+  ): GraphWalkContext {
     return {
       constants: this.#constants,
       kinds: this.#kinds,
@@ -52,7 +55,7 @@ export class Dumps {
    * A digest of all that `roots` lead to, or what hides a part of it.
    * @param given names the objects that are not to be walked
    */
-  async of(roots: object, given: ReadonlyMap<unknown, string>): Promise<string | Hidden> {
+  async of(roots: object, given: ReadonlyMap<unknown, string>): Promise<string | HiddenStateError> {
     const settlements = new Map<Promise<unknown>, unknown[]>();
     const settlementOf = (promise: Promise<unknown>): unknown[] => {
       if (!settlements.has(promise)) settlements.set(promise, watch(promise));
@@ -68,7 +71,7 @@ export class Dumps {
         await undefined;
       }
     } catch (error) {
-      if (error instanceof Hidden) return error;
+      if (error instanceof HiddenStateError) return error;
       throw error;
     } finally {
       this.hasLeftHandler = [...settlements.values()].some((settlement) => settlement.length === 0);

@@ -3,7 +3,13 @@
 import { Writable } from "node:stream";
 import { types } from "node:util";
 import { isContext } from "node:vm";
-import { type Constants, isNative, nameOf, type Origins, sourceOf } from "./constants.ts";
+import {
+  type ConstantNames,
+  functionNameOf,
+  functionSourceOf,
+  isNative,
+  type ModuleObjectIds,
+} from "./constant-names.ts";
 import { innerValues } from "./inspect.ts";
 import {
   type Accessor,
@@ -15,16 +21,16 @@ import {
   stampsOn,
   UNREADABLE,
 } from "./introspection.ts";
-import type { Kinds } from "./kinds.ts";
 import { holdersOf, isRenamed, lastingKeysOf, partsOfBound } from "./notes.ts";
+import type { ObjectKinds } from "./object-kinds.ts";
 
 /** Something in the graph whose state cannot be read. The message says what and where. */
-export class Hidden extends Error {}
+export class HiddenStateError extends Error {}
 
-export interface Knowledge {
-  readonly constants: Constants;
-  readonly kinds: Kinds;
-  readonly ofModules: Origins;
+export interface GraphWalkContext {
+  readonly constants: ConstantNames;
+  readonly kinds: ObjectKinds;
+  readonly ofModules: ModuleObjectIds;
   /** Objects of the host that have no state of their own, with their names. */
   readonly given: ReadonlyMap<unknown, string>;
   /** How a promise has settled: `[]` if it is pending. */
@@ -49,7 +55,7 @@ interface Visit {
 
 /** Objects are numbered and written breadth first. No code of the node runs: not even a getter. */
 export class GraphWalk {
-  readonly #knowledge: Knowledge;
+  readonly #knowledge: GraphWalkContext;
   readonly #numbers = new Map<object | symbol, number>();
   readonly #visits: Visit[] = [];
   readonly #restores: (() => void)[] = [];
@@ -58,7 +64,7 @@ export class GraphWalk {
   #text = "";
 
   /** @param lines if given, gets the graph as `path = value`, without what is hidden */
-  constructor(knowledge: Knowledge, lines?: string[]) {
+  constructor(knowledge: GraphWalkContext, lines?: string[]) {
     this.#knowledge = knowledge;
     this.#lines = lines;
   }
@@ -84,7 +90,7 @@ export class GraphWalk {
     try {
       this.#object(object);
     } catch (error) {
-      if (this.#lines === undefined || !(error instanceof Hidden)) throw error;
+      if (this.#lines === undefined || !(error instanceof HiddenStateError)) throw error;
     }
   }
 
@@ -191,10 +197,11 @@ export class GraphWalk {
   }
 
   #function(code: object): void {
-    const source = sourceOf(code);
+    const source = functionSourceOf(code);
     // Node binds some functions in a way that leaves no note.
     const bound =
-      partsOfBound(code) ?? (isNative(source) && nameOf(code).startsWith("bound ") && innerValues(code));
+      partsOfBound(code) ??
+      (isNative(source) && functionNameOf(code).startsWith("bound ") && innerValues(code));
     if (bound) {
       this.#list("bound", bound);
       return;
@@ -202,7 +209,7 @@ export class GraphWalk {
     const site = siteIn(source);
     const captured = site?.hasCaptures ? capturedBy(code) : [];
     if (site === undefined || captured === undefined) {
-      const isResolver = isNative(source) && nameOf(code) === "";
+      const isResolver = isNative(source) && functionNameOf(code) === "";
       this.#hide(isResolver ? "a function that settles a promise" : "a closure that cannot be read");
     }
     this.#list(
@@ -229,7 +236,7 @@ export class GraphWalk {
     this.#text += `${name}(`;
     let i = 0;
     for (const value of values) {
-      this.#value(value, this.#lines && (readers ? /#?[\w$]*$/.exec(sourceOf(readers[i]!))![0] : i));
+      this.#value(value, this.#lines && (readers ? /#?[\w$]*$/.exec(functionSourceOf(readers[i]!))![0] : i));
       i++;
     }
     this.#text += ")";
@@ -241,7 +248,7 @@ export class GraphWalk {
   }
 
   #hide(what: string): never {
-    throw new Hidden(`${what}, in ${keysTo(this.#current).map(String).join(".")}`);
+    throw new HiddenStateError(`${what}, in ${keysTo(this.#current).map(String).join(".")}`);
   }
 }
 

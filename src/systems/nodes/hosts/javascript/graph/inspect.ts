@@ -2,20 +2,20 @@
 
 import type { Runtime } from "node:inspector";
 import {
-  inspecting,
   objectGroup,
-  post,
-  valuesOf,
+  postToInspector,
+  remoteValuesOf,
+  withRemoteObject,
 } from "../../../../../search/explore/calls/own-inspector.ts";
 
 /** All functions that exist. It collects garbage first. */
 export function allFunctions(): readonly object[] {
-  return inspecting(Function.prototype, (prototypeObjectId) => {
-    const found = post<Runtime.QueryObjectsReturnType>("Runtime.queryObjects", {
+  return withRemoteObject(Function.prototype, (prototypeObjectId) => {
+    const found = postToInspector<Runtime.QueryObjectsReturnType>("Runtime.queryObjects", {
       prototypeObjectId,
       objectGroup,
     });
-    return valuesOf([found.objects])[0] as object[];
+    return remoteValuesOf([found.objects])[0] as object[];
   });
 }
 
@@ -24,10 +24,10 @@ export function innerValues(object: object): unknown[] {
   type Found = {
     readonly [kind in "privateProperties" | "internalProperties"]?: Runtime.InternalPropertyDescriptor[];
   };
-  return inspecting(object, (objectId) => {
-    const found = post<Found>("Runtime.getProperties", { objectId, ownProperties: true });
+  return withRemoteObject(object, (objectId) => {
+    const found = postToInspector<Found>("Runtime.getProperties", { objectId, ownProperties: true });
     const parts = found.internalProperties?.filter(({ name }) => /Target|Handler|Bound|Result/.test(name));
-    return valuesOf(
+    return remoteValuesOf(
       [...(found.privateProperties ?? []), ...(parts ?? [])].flatMap(({ value }) => value ?? []),
     );
   });

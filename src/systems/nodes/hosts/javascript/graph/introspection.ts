@@ -1,7 +1,7 @@
-/** Asks functions and classes for what they hide. `reveal.ts` has inserted the code that answers. */
+/** Asks functions and classes for what they hide. `insert-introspection.ts` has inserted the code that answers. */
 
-import { entry } from "../../../../../base/entry.ts";
-import { quietMap } from "./notes.ts";
+import { getOrCreate } from "../../../../../base/get-or-create.ts";
+import { untrackedWeakMap } from "./notes.ts";
 
 /** The global variable that the inserted code uses. */
 export const GLOBAL_NAME = "$muchado";
@@ -21,7 +21,7 @@ export function readSafely(read: () => unknown): unknown {
 }
 
 /** The place of a function or class in the code. */
-export interface Site {
+export interface ClosureSite {
   readonly id: string;
   readonly hasCaptures: boolean;
 }
@@ -34,7 +34,7 @@ const SITE = /\/\*\$(\w+:\d+)(\+?)\*\/\}$/;
 const LONGEST_SITE = 40;
 
 /** The site that the source of a function names; `undefined` for a function without inserted code. */
-export function siteIn(source: string): Site | undefined {
+export function siteIn(source: string): ClosureSite | undefined {
   const [, id, plus] = SITE.exec(source.slice(-LONGEST_SITE)) ?? [];
   return id === undefined ? undefined : { id, hasCaptures: plus === "+" };
 }
@@ -49,7 +49,7 @@ const INSERTED = /;if\(\$muchado\.isAsking\)return \$muchado\.tell\([^;]*;|\/\*\
 export const withoutInsertions = (message: string): string => message.replaceAll(INSERTED, "");
 
 /** The calls of `import()` that have not settled. */
-export const imports = new Set<Promise<unknown>>();
+export const pendingImports = new Set<Promise<unknown>>();
 
 /** The real `setImmediate` is saved here, because the host later replaces the global one. */
 const realImmediate = setImmediate;
@@ -58,13 +58,13 @@ const nextImmediate = (): Promise<void> => new Promise((resolve) => realImmediat
 /** Resolves when no microtask, no tick and no `import()` is left. */
 export async function drainMicrotasks(): Promise<void> {
   await nextImmediate();
-  while (imports.size > 0) await Promise.all(imports).then(nextImmediate);
+  while (pendingImports.size > 0) await Promise.all(pendingImports).then(nextImmediate);
 }
 
 function trackImport(module: Promise<unknown>): Promise<unknown> {
-  const forget = (): boolean => imports.delete(settled);
+  const forget = (): boolean => pendingImports.delete(settled);
   const settled = module.then(forget, forget);
-  imports.add(settled);
+  pendingImports.add(settled);
   // The host awaits another promise than the node gets, so that a rejection which the node ignores stays unhandled.
   return module.then();
 }
@@ -76,7 +76,7 @@ type TopLevel = readonly [file: string, variables: readonly Accessor[]];
 type Exported = readonly [file: string, exports: unknown];
 
 /** The files that have loaded, and who is told of the next. */
-export const modules: {
+export const loadedModules: {
   readonly loaded: TopLevel[];
   readonly exported: Exported[];
   /** The CommonJS files that have begun to load, and have not ended. */
@@ -87,8 +87,8 @@ export const modules: {
 } = { loaded: [], exported: [], loading: [] };
 
 export function noteExports(...exported: Exported): void {
-  modules.exported.push(exported);
-  modules.onExport?.(exported);
+  loadedModules.exported.push(exported);
+  loadedModules.onExport?.(exported);
 }
 
 let told: readonly Accessor[] | undefined;
@@ -96,27 +96,27 @@ let told: readonly Accessor[] | undefined;
 /** Gives readers of the private fields that one class declares. */
 type Stamp = (object: object) => readonly (() => unknown)[];
 
-const stamps = quietMap<Stamp[]>();
+const stamps = untrackedWeakMap<Stamp[]>();
 
 /** The stamps of an object, one for each class that gave it private fields. Such a class need not be among its prototypes. */
 export const stampsOn = (object: object): readonly Stamp[] => stamps.get(object) ?? [];
 
 const introspection = {
   stamp(object: object, stamp: Stamp): void {
-    entry(stamps, object, () => []).push(stamp);
+    getOrCreate(stamps, object, () => []).push(stamp);
   },
   isAsking: false,
   tell(...accessors: Accessor[]): void {
     told = accessors;
   },
   keep(file: string, ...variables: Accessor[]): void {
-    modules.loaded.push([file, variables]);
-    modules.onLoad?.(file, variables);
+    loadedModules.loaded.push([file, variables]);
+    loadedModules.onLoad?.(file, variables);
   },
   noteExports,
   /** @returns what takes the result of `import()` */
   beginImport(): typeof trackImport {
-    modules.beforeImport?.();
+    loadedModules.beforeImport?.();
     return trackImport;
   },
   captured: Symbol("captured"),

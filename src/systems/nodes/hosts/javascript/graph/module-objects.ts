@@ -1,21 +1,23 @@
 /** Notices when a node changes a module-level object, which all nodes of the process share. */
 
 import { HARNESS_FILE } from "../setup.ts";
-import { modules } from "./introspection.ts";
-import { COMPUTED, contentsOf, type Held, heldBy, ModuleWalk } from "./module-walk.ts";
+import { loadedModules } from "./introspection.ts";
+import { COMPUTED, contentsOf, ModuleWalk, type NamedValue, readNamedValue } from "./module-walk.ts";
 
 /** So many values are compared per call, on average. */
 const VALUES_PER_CALL = 500;
 
 /** Make it once the modules have loaded. It leaves out packages, whose caches a user could not remove. */
 export class ModuleObjects {
-  readonly #objects: readonly { readonly held: Held<object>; readonly first: readonly unknown[] }[];
+  readonly #objects: readonly { readonly held: NamedValue<object>; readonly first: readonly unknown[] }[];
   /** After how many calls the objects are compared again. */
   readonly #period: number;
   #calls = 0;
 
-  constructor(harness: Held) {
-    const roots = modules.loaded.flatMap(([file, all]) => (file === HARNESS_FILE ? all.map(heldBy) : []));
+  constructor(harness: NamedValue) {
+    const roots = loadedModules.loaded.flatMap(([file, all]) =>
+      file === HARNESS_FILE ? all.map(readNamedValue) : [],
+    );
     const { entered } = new ModuleWalk([...roots, harness], { file: HARNESS_FILE });
     this.#objects = entered.map((held) => ({ held, first: contentsOf(held[1]) }));
     const values = this.#objects.reduce((sum, { first }) => sum + first.length, 0);

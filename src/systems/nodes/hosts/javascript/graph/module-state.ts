@@ -1,9 +1,9 @@
 /** Gives each node its own values of the module-level variables that functions assign, such as a counter of ids. */
 
 import { types } from "node:util";
-import type { Origins } from "./constants.ts";
-import { type Accessor, modules, readSafely } from "./introspection.ts";
-import { type Held, heldBy, ModuleWalk, partsOfClosed } from "./module-walk.ts";
+import type { ModuleObjectIds } from "./constant-names.ts";
+import { type Accessor, loadedModules, readSafely } from "./introspection.ts";
+import { ModuleWalk, type NamedValue, partsOfOpaqueObject, readNamedValue } from "./module-walk.ts";
 import { NodeObjects } from "./node-objects.ts";
 import { holdersOf } from "./notes.ts";
 
@@ -28,27 +28,27 @@ export class ModuleState {
   /** Whether the harness has loaded. Later files come in any order, so they must not name what Node shares among them. */
   readonly #isLate: boolean = false;
 
-  constructor(harness: Held) {
-    const files = modules.loaded.toSorted(([a], [b]) => Number(a > b) - Number(a < b));
+  constructor(harness: NamedValue) {
+    const files = loadedModules.loaded.toSorted(([a], [b]) => Number(a > b) - Number(a < b));
     const topLevel = files.flatMap(([, accessors]) => accessors);
-    const walk = new ModuleWalk([...topLevel.map(heldBy), harness]);
+    const walk = new ModuleWalk([...topLevel.map(readNamedValue), harness]);
     this.#origins = new Map([...walk.paths.keys()].map((value, number) => [value, number]));
     this.#add("", [...topLevel, ...walk.captured]);
     this.#ofNode.update();
     this.#reachHidden(walk);
-    for (const exported of modules.exported) this.#reach(exported, exported[1]);
+    for (const exported of loadedModules.exported) this.#reach(exported, exported[1]);
     for (const key of Reflect.ownKeys(globalThis)) {
       const { value, enumerable } = Object.getOwnPropertyDescriptor(globalThis, key)!;
       if (enumerable) this.#reach([String(key), value]);
     }
     this.#isLate = true;
-    modules.onExport = (exported) => {
-      if (modules.loading.length === 0)
+    loadedModules.onExport = (exported) => {
+      if (loadedModules.loading.length === 0)
         for (const one of this.#unsettled.splice(0)) one.first = readSafely(one.read);
       this.#ofNode.update();
       this.#reach(exported, exported[1]);
     };
-    modules.onLoad = (file, accessors) => {
+    loadedModules.onLoad = (file, accessors) => {
       this.#ofNode.update();
       this.#add(file, accessors);
       for (const [i, [read]] of accessors.entries()) this.#reach([`${file}:${i}`, readSafely(read)]);
@@ -56,7 +56,7 @@ export class ModuleState {
   }
 
   /** It grows when a call loads a file. */
-  get origins(): Origins {
+  get origins(): ModuleObjectIds {
     return this.#origins;
   }
 
@@ -74,7 +74,7 @@ export class ModuleState {
    * Names what only a root leads to by the path from there. A count would depend on the order in which calls load files.
    * @param exports those of the file that has just loaded. Other files name their own, whichever of a cycle comes first
    */
-  #reach(root: Held, exports?: unknown): void {
+  #reach(root: NamedValue, exports?: unknown): void {
     const skips = (value: unknown): boolean =>
       this.#origins.has(value) ||
       isSharedSymbol(value) ||
@@ -89,7 +89,8 @@ export class ModuleState {
   /** Names what a walk has passed by: the parts of closed objects, and the values that weak maps have for its objects. */
   #reachHidden({ paths, closed }: ModuleWalk): void {
     for (const object of closed)
-      if (!this.#ofNode.has(object)) this.#reach([`in ${this.#origins.get(object)}`, partsOfClosed(object)]);
+      if (!this.#ofNode.has(object))
+        this.#reach([`in ${this.#origins.get(object)}`, partsOfOpaqueObject(object)]);
     for (const key of paths.keys() as Iterable<object>) {
       const values = [...holdersOf(key)].map((weak) => "get" in weak && weak.get(key));
       if (values.length > 0) this.#reach([`for ${this.#origins.get(key)}`, values]);
@@ -105,7 +106,7 @@ export class ModuleState {
       if (write === undefined) continue;
       const variable = { id: `${file}:${i}`, read, write, first: readSafely(read) };
       this.#variables.push(variable);
-      if (modules.loading.length > 0) this.#unsettled.push(variable);
+      if (loadedModules.loading.length > 0) this.#unsettled.push(variable);
     }
     // Files that calls load come in any order.
     this.#variables.sort((a, b) => Number(a.id > b.id) - Number(a.id < b.id));
@@ -113,7 +114,7 @@ export class ModuleState {
 }
 
 const isExports = (value: unknown): boolean =>
-  types.isModuleNamespaceObject(value) || modules.loading.some(({ exports }) => exports === value);
+  types.isModuleNamespaceObject(value) || loadedModules.loading.some(({ exports }) => exports === value);
 
 const WELL_KNOWN = new Set(Object.getOwnPropertyNames(Symbol).map((name) => Reflect.get(Symbol, name)));
 

@@ -1,16 +1,16 @@
 /** Finds the objects and the captured variables that module-level variables lead to. */
 
 import { types } from "node:util";
-import { factsOf } from "../../../../../search/explore/calls/own-inspector.ts";
+import { functionFactsOf } from "../../../../../search/explore/calls/own-inspector.ts";
 import { Timer } from "../world/clock.ts";
-import { sourceOf } from "./constants.ts";
+import { functionSourceOf } from "./constant-names.ts";
 import { innerValues } from "./inspect.ts";
 import { type Accessor, capturedBy, privateFields, readSafely, siteIn } from "./introspection.ts";
-import { PRIVATE_FIELD } from "./kinds.ts";
 import { partsOfBound } from "./notes.ts";
+import { PRIVATE_FIELD } from "./object-kinds.ts";
 
 /** A value, and the last variable on the way to it. */
-export type Held<Value = unknown> = readonly [variable: string, value: Value];
+export type NamedValue<Value = unknown> = readonly [variable: string, value: Value];
 
 /** The bundler imports `module.exports = function` through an object with the prototype of functions. */
 const CONTAINERS = new Set([
@@ -27,8 +27,8 @@ export class ModuleWalk {
   /** Every object and symbol that it has reached, with the indices of the parts that lead there. */
   readonly paths = new Map<unknown, string>();
   /** The objects that it has looked into. */
-  readonly entered: Held<object>[] = [];
-  /** The others: proxies, and the functions and instances of code without insertions. See {@link partsOfClosed}. */
+  readonly entered: NamedValue<object>[] = [];
+  /** The others: proxies, and the functions and instances of code without insertions. See {@link partsOfOpaqueObject}. */
   readonly closed: object[] = [];
   /** The variables that closures have captured, such as those of a CommonJS file in a bundle. */
   readonly captured: Accessor[] = [];
@@ -39,7 +39,7 @@ export class ModuleWalk {
    * @param only.skips tells what it neither lists nor looks into. Node's own keys are then left out too
    */
   constructor(
-    roots: readonly Held[],
+    roots: readonly NamedValue[],
     only: { readonly file?: string; readonly skips?: (value: unknown) => boolean } = {},
   ) {
     const { file, skips } = only;
@@ -58,11 +58,11 @@ export class ModuleWalk {
       }
       this.entered.push([variable, value as object]);
       const parts = (skips ? partsWithoutNodeKeys : partsOf)(value as object).map(
-        (part): Held => [variable, part],
+        (part): NamedValue => [variable, part],
       );
       for (const accessor of variablesOf(value as object)) {
         this.captured.push(accessor);
-        parts.push(heldBy(accessor));
+        parts.push(readNamedValue(accessor));
       }
       for (const [index, held] of parts.entries()) queue.push({ held, from: path, index });
     }
@@ -71,7 +71,8 @@ export class ModuleWalk {
   #enters(object: object): boolean {
     if (types.isProxy(object)) return false;
     if (types.isModuleNamespaceObject(object)) return this.#file === "";
-    const isOurs = (code: object): boolean => siteIn(sourceOf(code))?.id.startsWith(this.#file) ?? false;
+    const isOurs = (code: object): boolean =>
+      siteIn(functionSourceOf(code))?.id.startsWith(this.#file) ?? false;
     if (typeof object === "function") return partsOfBound(object) !== undefined || isOurs(object);
     const prototype = Object.getPrototypeOf(object);
     // Node puts a proxy there while the exports of a file in a cycle are unfinished.
@@ -80,7 +81,10 @@ export class ModuleWalk {
 }
 
 /** The name of the variable is in the source of its accessor. */
-export const heldBy = ([read]: Accessor): Held => [sourceOf(read).replace("()=>", ""), readSafely(read)];
+export const readNamedValue = ([read]: Accessor): NamedValue => [
+  functionSourceOf(read).replace("()=>", ""),
+  readSafely(read),
+];
 
 /** Stands for the value of a property that has a getter. */
 export const COMPUTED = Symbol("computed");
@@ -123,19 +127,20 @@ function partsOf(object: object): unknown[] {
 
 /** The instances of Node's classes share symbols as keys, which nothing exports. */
 function partsWithoutNodeKeys(object: object): unknown[] {
-  const isOurs = classesOf(object).every((owner) => siteIn(sourceOf(owner)) !== undefined);
+  const isOurs = classesOf(object).every((owner) => siteIn(functionSourceOf(owner)) !== undefined);
   const keys = isOurs ? 0 : Reflect.ownKeys(object).length;
   return partsOf(object).filter((_, i) => i % 2 === 1 || i >= 2 * keys);
 }
 
 /** What an object holds that a walk has not looked into. A timer would lead to a node. */
-export function partsOfClosed(object: object): unknown[] {
+export function partsOfOpaqueObject(object: object): unknown[] {
   if (types.isProxy(object)) return innerValues(object);
   if (ArrayBuffer.isView(object) || Object.getPrototypeOf(object) === Timer.prototype) return [];
   const hasSlots = types.isPromise(object) || Object.getPrototypeOf(object) === WeakRef.prototype;
-  const needsInspector = hasSlots || classesOf(object).some((owner) => PRIVATE_FIELD.test(sourceOf(owner)));
+  const needsInspector =
+    hasSlots || classesOf(object).some((owner) => PRIVATE_FIELD.test(functionSourceOf(owner)));
   // The last scope is that of a whole file.
-  const scopes = typeof object === "function" ? factsOf(object).scopes.slice(0, -1) : [];
+  const scopes = typeof object === "function" ? functionFactsOf(object).scopes.slice(0, -1) : [];
   return [
     ...(needsInspector ? innerValues(object) : []),
     ...scopes.flatMap(Object.values),
@@ -145,7 +150,7 @@ export function partsOfClosed(object: object): unknown[] {
 }
 
 function variablesOf(object: object): readonly Accessor[] {
-  const hasCaptures = typeof object === "function" && siteIn(sourceOf(object))?.hasCaptures;
+  const hasCaptures = typeof object === "function" && siteIn(functionSourceOf(object))?.hasCaptures;
   return (hasCaptures && capturedBy(object)) || [];
 }
 

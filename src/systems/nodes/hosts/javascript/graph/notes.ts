@@ -1,6 +1,6 @@
 /** Keeps notes of what built-in objects hide: the parts of bound functions, the entries of weak maps and sets, and new names of functions. */
 
-import { entry } from "../../../../../base/entry.ts";
+import { getOrCreate } from "../../../../../base/get-or-create.ts";
 import { replaceClass } from "../world/world.ts";
 import { bindOnceListeners } from "./once-listeners.ts";
 
@@ -8,13 +8,13 @@ type Weak = WeakMap<object, unknown> | WeakSet<object>;
 
 const { set } = WeakMap.prototype;
 /** A weak map of which no notes are kept. */
-export const quietMap = <Value>(): WeakMap<object, Value> => Object.assign(new WeakMap(), { set });
+export const untrackedWeakMap = <Value>(): WeakMap<object, Value> => Object.assign(new WeakMap(), { set });
 
-const boundParts = quietMap<readonly unknown[]>();
-const weakHolders = quietMap<Set<Weak>>();
-const weakNumbers = quietMap<number>();
-const lastingKeys = quietMap<Set<object>>();
-const renamed = quietMap<true>();
+const boundParts = untrackedWeakMap<readonly unknown[]>();
+const weakHolders = untrackedWeakMap<Set<Weak>>();
+const weakNumbers = untrackedWeakMap<number>();
+const lastingKeys = untrackedWeakMap<Set<object>>();
+const renamed = untrackedWeakMap<true>();
 let isLasting = (_key: object): boolean => false;
 
 /** The target, `this` and the arguments of a bound function. */
@@ -37,7 +37,7 @@ export const isRenamed = (code: object): boolean => renamed.has(code);
 export const numberOfWeak = (weak: object): number | undefined => weakNumbers.get(weak);
 
 /** @returns what to call once the modules have loaded */
-export function keepNotes(): () => void {
+export function trackHiddenReferences(): () => void {
   const { bind } = Function.prototype;
   Function.prototype.bind = function (...parts: [unknown, ...unknown[]]) {
     const bound = Reflect.apply(bind, this, parts);
@@ -77,8 +77,8 @@ function noteKeys(prototype: object, method: string): void {
   Reflect.set(prototype, method, function (this: Weak, key: object, value: unknown) {
     original.call(this, key, value);
     // A lasting key would lead to the weak maps of earlier nodes.
-    if (isLasting(key) && !weakNumbers.has(this)) entry(lastingKeys, this, () => new Set()).add(key);
-    else entry(weakHolders, key, () => new Set()).add(this);
+    if (isLasting(key) && !weakNumbers.has(this)) getOrCreate(lastingKeys, this, () => new Set()).add(key);
+    else getOrCreate(weakHolders, key, () => new Set()).add(this);
     return this;
   });
 }

@@ -5,7 +5,7 @@ const running = new Set<Timer>();
 
 /** What `setTimeout`, `setInterval` and `setImmediate` return. */
 export class Timer {
-  readonly clock: Clock;
+  readonly clock: VirtualClock;
   readonly run: (...given: unknown[]) => void;
   readonly given: readonly unknown[];
   readonly delay: number;
@@ -17,7 +17,7 @@ export class Timer {
   isReferenced = true;
 
   constructor(
-    clock: Clock,
+    clock: VirtualClock,
     { run, given, delay, repeats }: Pick<Timer, "run" | "given" | "delay" | "repeats">,
   ) {
     this.clock = clock;
@@ -66,7 +66,7 @@ export class Timer {
 }
 
 /** Time passes only when a timer fires or the harness advances it. A dump walks it, and private members would need the inspector. */
-export class Clock {
+export class VirtualClock {
   /** The pending timers, the earliest first. */
   readonly timers: Timer[] = [];
   /** Immediates, and timers without a delay: they run before the call ends. */

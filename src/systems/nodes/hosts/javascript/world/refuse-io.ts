@@ -3,8 +3,8 @@
 import { AsyncResource, createHook } from "node:async_hooks";
 import { createRequire } from "node:module";
 import { Readable, Writable } from "node:stream";
-import { imports } from "../graph/introspection.ts";
-import { replace } from "./world.ts";
+import { pendingImports } from "../graph/introspection.ts";
+import { replaceProperties } from "./world.ts";
 
 type Members = { [name: string]: unknown };
 
@@ -16,8 +16,9 @@ const require = createRequire(import.meta.url);
 /** stdin and stdout belong to the protocol. Call it before any thread starts: Node's own streams make them non-blocking. */
 export function dropOutput(): void {
   const sink = (): Writable => new Writable({ write: (_, __, done) => done() });
-  replace(process, { stdin: Readable.from([]), stdout: sink(), stderr: sink() });
-  for (const name of Object.keys(console)) if (/^[a-z]/.test(name)) replace(console, { [name]: () => {} });
+  replaceProperties(process, { stdin: Readable.from([]), stdout: sink(), stderr: sink() });
+  for (const name of Object.keys(console))
+    if (/^[a-z]/.test(name)) replaceProperties(console, { [name]: () => {} });
   const fs = require("node:fs") as Members;
   for (const name of ["write", "writeSync"]) {
     const original = fs[name] as () => unknown;
@@ -59,10 +60,13 @@ export function guardIo(onIo: OnIo): void {
   guard("dns.promises.", require("node:dns").promises, /^(lookup|resolve|reverse)/);
   guard("child_process.", require("node:child_process"), /^(spawn|exec|fork)/);
   guard("new ", threads, /^(Worker|\w+Channel)$/);
-  replace(globalThis, { MessageChannel: threads.MessageChannel, BroadcastChannel: threads.BroadcastChannel });
+  replaceProperties(globalThis, {
+    MessageChannel: threads.MessageChannel,
+    BroadcastChannel: threads.BroadcastChannel,
+  });
   guard("crypto.subtle.", Object.getPrototypeOf(crypto.subtle), /^(?!constructor$)/);
   guard("process.", process as unknown as Members, /^kill$/);
-  replace(globalThis, { fetch: () => onIo(new Error("fetch")) });
+  replaceProperties(globalThis, { fetch: () => onIo(new Error("fetch")) });
 }
 
 /** `import()` opens a message port. */
@@ -77,7 +81,8 @@ export function watchOtherIo(onIo: OnIo): () => void {
   const begun = new Map<number, Error>();
   const hook = createHook({
     init(id, type, _, resource) {
-      if (WITHIN_A_CALL.includes(type) || resource instanceof AsyncResource || imports.size > 0) return;
+      if (WITHIN_A_CALL.includes(type) || resource instanceof AsyncResource || pendingImports.size > 0)
+        return;
       begun.set(id, new Error(`asynchronous native code (${type})`));
     },
     before(id) {

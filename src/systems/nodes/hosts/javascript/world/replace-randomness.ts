@@ -1,7 +1,7 @@
 /** Makes `Math.random` and the random functions of `crypto` draw from the node that runs. */
 
 import { createRequire } from "node:module";
-import { current, replace } from "./world.ts";
+import { current, replaceProperties } from "./world.ts";
 
 const nodeCrypto: typeof import("node:crypto") = createRequire(import.meta.url)("node:crypto");
 const { randomInt: realRandomInt } = nodeCrypto;
@@ -10,10 +10,10 @@ const random = (): number => current.world.draw() / 2 ** 32;
 
 /** @param fixed what `Math.random()` always returns, if given */
 export function replaceRandomness(fixed: number | undefined): void {
-  replace(Math, { random: fixed === undefined ? random : () => fixed });
-  replace(crypto, { getRandomValues: fill, randomUUID });
+  replaceProperties(Math, { random: fixed === undefined ? random : () => fixed });
+  replaceProperties(crypto, { getRandomValues: fill, randomUUID });
   const randomBytes = withCallback((size: number) => fill(Buffer.alloc(size)));
-  replace(nodeCrypto, {
+  replaceProperties(nodeCrypto, {
     randomBytes,
     pseudoRandomBytes: randomBytes,
     randomFillSync: fill,
@@ -22,8 +22,8 @@ export function replaceRandomness(fixed: number | undefined): void {
     randomUUID,
   });
   // These differ from process to process. A pooled buffer also shares its memory with those of earlier nodes.
-  replace(process, { pid: 4242 });
-  replace(Buffer, { poolSize: 0, allocUnsafe: Buffer.alloc, allocUnsafeSlow: Buffer.alloc });
+  replaceProperties(process, { pid: 4242 });
+  replaceProperties(Buffer, { poolSize: 0, allocUnsafe: Buffer.alloc, allocUnsafeSlow: Buffer.alloc });
 }
 
 function fill<Target extends ArrayBufferView | ArrayBuffer>(

@@ -4,7 +4,7 @@ import timers from "node:timers";
 import timerPromises from "node:timers/promises";
 import { promisify } from "node:util";
 import { Timer } from "./clock.ts";
-import { current, replace, replaceClass } from "./world.ts";
+import { current, replaceClass, replaceProperties } from "./world.ts";
 
 type Run = (...given: unknown[]) => void;
 
@@ -22,14 +22,14 @@ export function replaceTime(): void {
     clearInterval: clear,
     clearImmediate: clear,
   };
-  replace(globalThis, functions);
-  replace(timers, functions);
-  replace(timerPromises, { setTimeout: sleep, setImmediate: pause, setInterval: ticks });
-  replace(timerPromises.scheduler, {
+  replaceProperties(globalThis, functions);
+  replaceProperties(timers, functions);
+  replaceProperties(timerPromises, { setTimeout: sleep, setImmediate: pause, setInterval: ticks });
+  replaceProperties(timerPromises.scheduler, {
     wait: (delay: number, options?: Options) => sleep(delay, undefined, options),
     yield: () => pause(),
   });
-  replace(AbortSignal, { timeout: abortLater });
+  replaceProperties(AbortSignal, { timeout: abortLater });
 }
 
 const elapsed = (): number => current.world.clock.read();
@@ -41,15 +41,15 @@ function replaceClocks(): void {
       Reflect.construct(target, given.length === 0 ? [now()] : given, newTarget),
     apply: (target) => new target(now()).toString(),
   });
-  replace(Date, { now });
-  replace(performance, { now: elapsed });
+  replaceProperties(Date, { now });
+  replaceProperties(performance, { now: elapsed });
   Object.defineProperty(performance, "timeOrigin", { get: () => now() - Math.floor(elapsed()) });
   const bigint = (): bigint => BigInt(Math.round(elapsed() * 1e6));
   const hrtime = ([seconds, nanoseconds] = [0, 0]): number[] => {
     const passed = Number(bigint()) - seconds! * 1e9 - nanoseconds!;
     return [Math.floor(passed / 1e9), passed % 1e9];
   };
-  replace(process, { hrtime: Object.assign(hrtime, { bigint }), uptime: () => elapsed() / 1000 });
+  replaceProperties(process, { hrtime: Object.assign(hrtime, { bigint }), uptime: () => elapsed() / 1000 });
 }
 
 /** Node fires a timer with a longer delay after one millisecond. */

@@ -6,13 +6,13 @@
  */
 
 import { EPOCH } from "../../epoch.ts";
-import { Clock } from "./clock.ts";
+import { VirtualClock } from "./clock.ts";
 
 /** How much later than the last one each start of a node is: 30 days, which is more than Node allows for a timer. */
 const RESTART_MILLISECONDS = 30 * 24 * 60 * 60 * 1000;
 
-export class World {
-  readonly clock = new Clock();
+export class NodeWorld {
+  readonly clock = new VirtualClock();
   /** The state of its random numbers. */
   seed: number;
   hasDrawn = false;
@@ -40,10 +40,10 @@ export class World {
 }
 
 /** While modules load, they have a world of their own, in which no time passes. */
-export const current = { world: new World(-1, 0) };
+export const current = { world: new NodeWorld(-1, 0) };
 
 /** Replaces properties, also those that have only a getter. */
-export function replace(target: object, values: { readonly [name: string]: unknown }): void {
+export function replaceProperties(target: object, values: { readonly [name: string]: unknown }): void {
   for (const [name, value] of Object.entries(values))
     Object.defineProperty(target, name, { value, configurable: true, writable: true });
 }
@@ -57,8 +57,8 @@ export function replaceClass<Class extends { readonly name: string; readonly pro
 ): void {
   const proxy = new Proxy(original, traps);
   originals.set(proxy, original);
-  replace(globalThis, { [original.name]: proxy });
-  replace(original.prototype, { constructor: proxy });
+  replaceProperties(globalThis, { [original.name]: proxy });
+  replaceProperties(original.prototype, { constructor: proxy });
 }
 
 /** The class for which a value stands, or else the value. */

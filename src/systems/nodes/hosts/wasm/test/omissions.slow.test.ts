@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { sourceAt } from "../../../../../base/toolchain/sources.ts";
+import { sourcePathOf } from "../../../../../base/toolchain/sources.ts";
 import type { Host, Input } from "../../host.ts";
 import { loadCode } from "../load-code.ts";
 import { webassembly } from "../webassembly.ts";
 
 const files = ["harness.c", "library.c"].map((name) =>
-  sourceAt(new URL(`fixtures/omitted/${name}`, import.meta.url)),
+  sourcePathOf(new URL(`fixtures/omitted/${name}`, import.meta.url)),
 );
 const { module: code } = loadCode({ files });
 

@@ -3,13 +3,13 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { sourceAt } from "../../../../../base/toolchain/sources.ts";
+import { sourcePathOf } from "../../../../../base/toolchain/sources.ts";
 import { isSkippedUnless } from "../../../../../test/fixtures/tools.ts";
 import { testHost, testWrites } from "../../../test/fixtures/host-suite.ts";
 import { type Effect, HostError, type Input } from "../../host.ts";
 import { webassembly } from "../webassembly.ts";
 
-const fixture = (name: string): string => sourceAt(new URL(`fixtures/${name}`, import.meta.url));
+const fixture = (name: string): string => sourcePathOf(new URL(`fixtures/${name}`, import.meta.url));
 const cpp = webassembly({ code: { files: [fixture("sum.cpp")], options: ["-std=c++20"] } });
 
 testWrites(() => webassembly({ code: { files: [fixture("writes.c")] } }));

@@ -1,0 +1,67 @@
+/** Checks a model in hand: an object of the caller's, which has no file that other threads could load. */
+
+import { inspect } from "node:util";
+import { noteInHand } from "../../modelling/model/audit/row-watch.ts";
+import type { Model } from "../../modelling/model/model.ts";
+import { DEFAULT_BYTES } from "../../search/explore/explore.ts";
+import type { Run } from "../../verdicts/judge/run.ts";
+import type { RunPlan, TimeoutGuard } from "./plan/plan-model.ts";
+import { planModel } from "./plan/plan-model.ts";
+import type { CheckOptions, ProofMode } from "./plan/request.ts";
+import { checkSettingsOf } from "./plan/request.ts";
+import { yieldToEventLoop } from "./process/event-loop.ts";
+import { releaseReservations } from "./process/release-memory.ts";
+import { UsageError } from "./process/usage-error.ts";
+import { carryOut } from "./run/carry-out.ts";
+import { runUntilOverdue } from "./run/overdue.ts";
+import { NO_PROGRESS } from "./run/progress.ts";
+import { wholeMachine } from "./run/run-context.ts";
+
+/** Settles when the latest check has ended. Checks run one after another, since they share the thread and the caches of the engine. */
+let latest: Promise<unknown> = Promise.resolve();
+
+/** @throws BoundsError, RangeError, NoSymmetry or NoOrder for options that the model cannot have */
+export function checkOnThisThread(model: Model, options: CheckOptions & ProofMode): Promise<Run> {
+  const run = latest.then(yieldToEventLoop).then(() => checkNow(model, options));
+  latest = run.then(
+    () => {},
+    () => {},
+  );
+  return run;
+}
+
+async function checkNow(model: Model, options: CheckOptions & ProofMode): Promise<Run> {
+  // Planning a proof starts the solver. A check starts nothing, and a collection would take longer than many checks do.
+  if (options.proving) await releaseReservations();
+  noteInHand(model);
+  try {
+    const { reduce = "none", maxBytes = DEFAULT_BYTES } = options;
+    const settings = checkSettingsOf({
+      ...options,
+      target: model.name,
+      reduce,
+      maxBytes,
+      ...(!options.proving && { workers: 1 }),
+    });
+    const guard: TimeoutGuard = (_, code) => runUntilOverdue(settings.limits, 0, code);
+    const planned = planModel({ name: model.name, model }, settings, guard);
+    const plan = { ...planned, repeat: repeatCall(planned, options) };
+    return await carryOut(plan, settings, wholeMachine(new AbortController().signal, NO_PROGRESS.begin("")));
+  } catch (error) {
+    throw error instanceof UsageError ? (error.cause ?? error) : error;
+  }
+}
+
+/** The call that repeats the run. It spells out bounds and budgets, so that it means the same when the defaults change. */
+function repeatCall(
+  { instance, proof }: Omit<RunPlan, "repeat">,
+  { bounds: _, faults, proving, isFresh: __, ...others }: CheckOptions & ProofMode,
+): string {
+  const spelt = proof
+    ? { bounds: proof.scope.fixed, faults, ...proving }
+    : { bounds: instance.bounds, faults: instance.budgets };
+  const all = Object.entries({ ...spelt, ...others });
+  const given = all.filter(([, value]) => value !== undefined && inspect(value) !== "{}");
+  const text = inspect(Object.fromEntries(given), { breakLength: Infinity, depth: Infinity });
+  return `${proof ? "prove" : "check"}(model, ${text})`;
+}

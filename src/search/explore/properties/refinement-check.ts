@@ -1,0 +1,133 @@
+/**
+ * Checks the steps of a search against a specification. It evaluates the specification once for each pair of abstract
+ * views.
+ */
+
+import type { Instance } from "../../../modelling/model/instance.ts";
+import { type Refines, type Specification, STUTTER, viewIn } from "../../../modelling/model/property.ts";
+import { checkFirstView, checkViewStep } from "../../../modelling/model/violation.ts";
+import { Interner } from "../steps/interner.ts";
+import { MAX_BYTES, StateMemo } from "../steps/memo.ts";
+import type { CallProperty } from "../steps/property-calls.ts";
+import type { CountEvent, Finding, OnFinding } from "./finding.ts";
+import type { EdgeCheck } from "./property-check.ts";
+
+/** The events with which the specification explains a pair of views; `undefined` if it cannot. */
+type Verdict = readonly string[] | undefined;
+
+export class RefinementCheck implements EdgeCheck {
+  readonly #views: StateMemo<unknown>;
+  readonly #specification: Specification<unknown>;
+  readonly #ask: CallProperty;
+  readonly #violated: OnFinding;
+  readonly #seen: CountEvent;
+  /** For each action, the event that the specification declares as its outcome, if any. */
+  readonly #outcomes: readonly (string | undefined)[];
+  #pairs = new Interner(2);
+  readonly #pair = new Int32Array(2);
+  #verdicts: Verdict[] = [];
+  readonly #firstDepth = new Map<string, number>();
+  #sourceClass = 0;
+  #growths = 0;
+
+  constructor(
+    instance: Instance,
+    property: Refines<unknown, unknown>,
+    masks: readonly Int32Array[],
+    { ask, violated, seen }: { ask: CallProperty; violated: OnFinding; seen: CountEvent },
+  ) {
+    const { specification } = property;
+    this.#views = new StateMemo(instance, (draft, words) => ask(() => viewIn(property, draft), words), masks);
+    this.#specification = specification;
+    this.#outcomes = instance.transitions.map(({ name }) => specification.outcomes?.[name]);
+    this.#ask = ask;
+    this.#violated = violated;
+    this.#seen = seen;
+  }
+
+  initial(state: Int32Array, depth: number): void {
+    if (depth > 0) return;
+    const view = this.#views.answer(state);
+    const wrong = this.#ask(() => checkFirstView(this.#specification, view), state);
+    if (wrong !== undefined) this.#violated({ depth, state: state.slice(), step: undefined });
+  }
+
+  forget(): void {
+    this.#views.forget();
+  }
+
+  source(state: Int32Array): void {
+    this.#sourceClass = this.#views.classOf(state);
+    this.#noticeGrowth();
+  }
+
+  edge(action: number, before: Int32Array, after: Int32Array, depth: number): void {
+    const afterClass = this.#views.classOf(after);
+    if (this.#noticeGrowth()) {
+      this.source(before);
+      this.edge(action, before, after, depth);
+      return;
+    }
+    if (afterClass === this.#sourceClass) return;
+    const verdict = this.#judge(before, after, afterClass);
+    if (verdict === STUTTER.events) return;
+    const outcome = this.#outcomes[action];
+    // In the end, `splitEventCounts` counts every step of the action as its outcome. This step is not one, so it is
+    // subtracted.
+    if (outcome !== undefined) this.#seen(outcome, -1);
+    if (verdict === undefined) {
+      this.#violated(findingOf(action, before, after, depth));
+      return;
+    }
+    for (const event of verdict) {
+      const isFirst = depth <= (this.#firstDepth.get(event) ?? Infinity);
+      if (isFirst) this.#firstDepth.set(event, depth);
+      this.#seen(event, 1, isFirst ? findingOf(action, before, after, depth) : undefined);
+    }
+  }
+
+  #judge(before: Int32Array, after: Int32Array, afterClass: number): Verdict {
+    if (this.#pairs.bytes > MAX_BYTES) this.#forgetPairs();
+    this.#pair[0] = this.#sourceClass;
+    this.#pair[1] = afterClass;
+    const known = this.#pairs.size;
+    const id = this.#pairs.intern(this.#pair);
+    if (id === known) {
+      const [was, is] = [this.#views.answer(before), this.#views.answer(after)];
+      this.#verdicts[id] = this.#ask(() => this.#explain(was, is), before, after);
+    }
+    return this.#verdicts[id];
+  }
+
+  #explain(before: unknown, after: unknown): Verdict {
+    const explanation = checkViewStep(this.#specification, before, after);
+    return "events" in explanation ? explanation.events : undefined;
+  }
+
+  /**
+   * Whether the classes were numbered anew, as happens when the view reads more bits. If so, it drops the cached
+   * verdicts.
+   */
+  #noticeGrowth(): boolean {
+    const grew = this.#growths !== this.#views.growths;
+    if (grew) {
+      this.#growths = this.#views.growths;
+      this.#forgetPairs();
+    }
+    return grew;
+  }
+
+  #forgetPairs(): void {
+    this.#pairs = new Interner(2);
+    this.#verdicts = [];
+  }
+}
+
+function findingOf(
+  action: number,
+  before: Int32Array,
+  after: Int32Array,
+  depth: number,
+): Omit<Finding, "property"> {
+  return { depth, state: before.slice(), step: { action, after: after.slice() } };
+}

@@ -1,0 +1,94 @@
+/** Compares the states that a trace has recorded with those of its replay. */
+
+import { multisetDifference } from "../../base/without.ts";
+import type { Instance } from "../../modelling/model/instance.ts";
+import { isSameState } from "../../modelling/model/plain.ts";
+import type { Property } from "../../modelling/model/property.ts";
+import { runMuted } from "../../modelling/schema/drafts/alarm.ts";
+import { type PrintedField, printedFields } from "../../modelling/schema/fields.ts";
+import { typesIn } from "../../modelling/schema/parts.ts";
+import { SetPlace } from "../../modelling/schema/types/set.ts";
+import { WideType } from "../../modelling/schema/types/wide.ts";
+import { linesOfView } from "./abstraction.ts";
+import { withoutReasons } from "./objections.ts";
+import type { DocumentedState } from "./trace.ts";
+
+/** The states of the trace as printed, which can be compared with those of another model. */
+export class RecordedStates {
+  readonly #instance: Instance;
+  readonly #property: Property<unknown>;
+  readonly #fields = new Map<string, PrintedField>();
+
+  constructor(instance: Instance, property: Property<unknown>) {
+    this.#instance = instance;
+    this.#property = property;
+  }
+
+  /** How a state differs from the recorded one, or `null`. Call it for each step in order, until one differs. */
+  compare(
+    step: number,
+    { fields, state, view }: DocumentedState,
+    now: object,
+  ): { step: number; fields: string[] } | null {
+    if (!isRecorded(this.#instance, state, now)) return { step, fields: this.differences(fields, now) };
+    for (const field of fields) this.#fields.set(field.path, field);
+    const seen = this.#viewDifferences(view, now);
+    return seen.length === 0 ? null : { step, fields: seen };
+  }
+
+  /** The lines of the abstract view that only the trace has, or only the current model. */
+  #viewDifferences(view: readonly string[] | null, now: object): string[] {
+    if (view === null || this.#property.kind !== "refines") return [];
+    return listDifferences("abstract", view, linesOfView(this.#instance, this.#property, now));
+  }
+
+  differences(changed: readonly PrintedField[], now: object): string[] {
+    for (const field of changed) this.#fields.set(field.path, field);
+    const current = new Map(printedFields(this.#instance.root, now).map((field) => [field.path, field]));
+    const paths = new Set([...this.#fields.keys(), ...current.keys()]);
+    return [...paths].flatMap((path) => differenceOf(path, this.#fields.get(path), current.get(path)));
+  }
+}
+
+function differenceOf(
+  path: string,
+  recorded: PrintedField | undefined,
+  now: PrintedField | undefined,
+): string[] {
+  if (JSON.stringify(recorded) === JSON.stringify(now)) return [];
+  if (recorded !== undefined && now !== undefined && "elements" in recorded && "elements" in now) {
+    return listDifferences(path, recorded.elements, now.elements);
+  }
+  return [`${path}: ${textOf(recorded)} in the trace, ${textOf(now)} now`];
+}
+
+/** Describes the symmetric difference of two lists. */
+function listDifferences(path: string, recorded: readonly string[], now: readonly string[]): string[] {
+  return [
+    ...multisetDifference(recorded, now).map((text) => `${path}: ${text} only in the trace`),
+    ...multisetDifference(now, recorded).map((text) => `${path}: ${text} only now`),
+  ];
+}
+
+function textOf(field: PrintedField | undefined): string {
+  if (field === undefined) return "nothing";
+  return "text" in field ? field.text : `{${field.elements.join(", ")}}`;
+}
+
+/** Whether a state is the recorded one. Traces of earlier versions list the elements of some sets in another order. */
+export function isRecorded(instance: Instance, recorded: object, state: object): boolean {
+  const isState = (one: object) =>
+    isSameState(withoutReasons(instance, one), withoutReasons(instance, state));
+  return isState(recorded) || isState(withSetsSorted(instance.root, recorded));
+}
+
+/** A recorded state with its sets in order; the state itself if it does not fit the type. */
+export function withSetsSorted(root: Instance["root"], recorded: object): object {
+  if (!typesIn(root).some((type) => type instanceof SetPlace && type.item instanceof WideType))
+    return recorded;
+  try {
+    return runMuted(() => root.from(recorded, ""));
+  } catch {
+    return recorded;
+  }
+}
