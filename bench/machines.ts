@@ -28,7 +28,8 @@ async function check(target: string, words: readonly string[]) {
 async function row(target: string): Promise<string[]> {
   const rounds = [];
   for (let round = 0; round < ROUNDS; round++) {
-    const [threads, processes] = [await check(target, ["--workers", "2"]), await check(target, oneOfTwo)];
+    const threads = await check(target, ["--workers", "2"]);
+    const processes = await check(target, oneOfTwo);
     if (threads.states !== processes.states || threads.transitions !== processes.transitions)
       throw new Error(`threads and processes count differently for ${target}`);
     rounds.push({ threads, processes });

@@ -27,7 +27,9 @@ export function recordedHistory(operations: number, seed: number): string {
   };
   let called = 0;
   const call = (client: number): Call => {
-    const [key, kind, text] = [choose(KEYS), choose(1000), `x ${client} ${called++} y`];
+    const key = choose(KEYS);
+    const kind = choose(1000);
+    const text = `x ${client} ${called++} y`;
     const f = kind < GETS ? "get" : kind < GETS + PUTS ? "put" : "append";
     const words = `:f :${f}, :key "${key}"`;
     const value = f === "get" ? "nil" : `"${text}"`;

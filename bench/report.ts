@@ -54,7 +54,8 @@ Load of the machine over the last quarter of an hour: ${loadavg()[2]!.toFixed(1)
 function figures(series: readonly Series[]): string {
   const steps = (the: Case): number => series.find((one) => one.the === the)!.results[0]!.transitions;
   const rows = series.map(({ the, contender, results }) => {
-    const [middle, first] = [(of: (result: Result) => number) => median(results.map(of)), results[0]!];
+    const middle = (of: (result: Result) => number) => median(results.map(of));
+    const first = results[0]!;
     const peaks = results.flatMap(({ peakBytes }) => peakBytes ?? []);
     const peak = peaks.length === 0 ? undefined : median(peaks);
     return [

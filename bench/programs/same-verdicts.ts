@@ -48,7 +48,8 @@ const overMultiPaxos = onAdo
       .replace(/, times = [^;]*/, ""),
   );
 
-const [ours, theirs] = [await deciderIn(root), await deciderIn(buildOf(process.argv[2] ?? "HEAD", say))];
+const ours = await deciderIn(root);
+const theirs = await deciderIn(buildOf(process.argv[2] ?? "HEAD", say));
 for (const [name, programs] of Object.entries({ "on the ADO": onAdo, "over Multi-Paxos": overMultiPaxos })) {
   const counts: { [answer: string]: number } = {};
   const differences: string[] = [];

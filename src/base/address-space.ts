@@ -4,8 +4,10 @@ import { readFileSync } from "node:fs";
 import { availableCores } from "./machine.ts";
 
 const GIBIBYTE = 2 ** 30;
-/** What stays free for this thread's heap and the small parts of a search, and for each thread that is yet to start. */
-const [SPARE_BYTES, THREAD_BYTES] = [GIBIBYTE, 0.75 * GIBIBYTE];
+/** What stays free for this thread's heap and the small parts of a search. */
+const SPARE_BYTES = GIBIBYTE;
+/** What stays free for each thread that is yet to start. */
+const THREAD_BYTES = 0.75 * GIBIBYTE;
 /** A search reserves its states, their table and its dictionaries whole: up to this many times the memory that it may use. */
 const RESERVED_PER_BYTE = 4;
 const MIN_BYTES = 2 ** 24;

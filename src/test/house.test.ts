@@ -7,7 +7,8 @@ import { engine, filesIn, importsOf, isTest, read, root, sources } from "./fixtu
 
 /** The packages that are loaded with a built file: what it and the files that it imports at once import. */
 function packagesWith(file: string): string[] {
-  const [files, packages] = [new Set([file]), new Set<string>()];
+  const files = new Set([file]);
+  const packages = new Set<string>();
   for (const importer of files) {
     const specifiers = read(importer).matchAll(/^(?:import|export)\b(?:[^;"]*?\bfrom)?\s*"([^"]+)"/gm);
     for (const [, specifier] of specifiers) {

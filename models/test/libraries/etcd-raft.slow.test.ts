@@ -31,7 +31,8 @@ describe.skipIf(lacksGo)("etcd's raft", () => {
   test.runIf(isLong)("reaches the same local states and views with and without dropping", () => {
     const instance = () => instantiate(etcdRaft, small.bounds, small.faults);
     const [one, other] = [instance(), instance()];
-    const [dropping, whole] = [searchDropping(one), searchWhole(other)];
+    const dropping = searchDropping(one);
+    const whole = searchWhole(other);
     expect(sightsIn(one, dropping)).toEqual(sightsIn(other, whole));
     expect(dropping.states).toBeLessThan(whole.states);
   });

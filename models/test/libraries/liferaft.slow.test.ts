@@ -20,7 +20,8 @@ test("liferaft commits two values at one index, as the manual shows", async () =
 
 test("liferaft commits two values at one index without Muchado, too, on LevelDB", async () => {
   const require = createRequire(import.meta.url);
-  const [Raft, Log] = [require("@markwylde/liferaft"), require("@markwylde/liferaft/log.js")];
+  const Raft = require("@markwylde/liferaft");
+  const Log = require("@markwylde/liferaft/log.js");
   const names = ["a", "b", "c"];
   const flying: { from: string; to: string; packet: { type: string; data?: unknown } }[] = [];
   const committed: { [name: string]: string[] } = { a: [], b: [], c: [] };

@@ -72,7 +72,10 @@ describe("a program over a protocol", () => {
 test("a pull over a protocol that fails out of turn is not reported as lacking a ballot", () => {
   const over = "vertical-paxos(ballots = 2, entries = 1)";
   const { remarks } = account("return o.inc()?;", over, "clients = 2, each inc(), fails = 0");
-  expect(remarks).toEqual([expect.stringMatching(/^steps that end a call: inc [1-9].* and [1-9]/)]);
+  expect(remarks).toEqual([
+    expect.stringMatching(/^steps that end a call: inc [1-9].* and [1-9]/),
+    expect.stringMatching(/^no request arrives late/),
+  ]);
 });
 
 test.each<[string, Parameters<typeof expectViolatedOver>[0]]>([

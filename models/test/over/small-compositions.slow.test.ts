@@ -80,7 +80,10 @@ describe("the report on the calls of a theorem over a protocol", () => {
   test("says how many calls end with an answer and how many with FAIL", () => {
     const { vacuous, remarks } = account("return o.inc()?;", one, "clients = 1, each inc(), fails = 0");
     expect(vacuous).toEqual([]);
-    expect(remarks).toEqual(["steps that end a call: inc 1 with an answer and 0 with FAIL"]);
+    expect(remarks).toEqual([
+      "steps that end a call: inc 1 with an answer and 0 with FAIL",
+      expect.stringMatching(/^no request arrives late/),
+    ]);
   });
 
   test.each([

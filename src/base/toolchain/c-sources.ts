@@ -54,7 +54,8 @@ function headersOf(path: string, names: Iterable<RegExpMatchArray>, searched: re
   const fileAt = (one: string): string | false => isFile(one) && realpathSync.native(one);
   return [...names].flatMap(([, sign, name]) =>
     (sign === "<" ? searched : [dirname(path), ...searched]).flatMap((folder) => {
-      const [header, real] = [resolve(folder, name!), name!.includes("..") && fileAt(folder + sep + name)];
+      const header = resolve(folder, name!);
+      const real = name!.includes("..") && fileAt(folder + sep + name);
       if (real && real !== fileAt(header))
         throw new CompileError(
           `${path} includes ${name} from behind a symbolic link: name the folder by its real path`,

@@ -117,7 +117,10 @@ export function cacheFolder(): string {
 }
 
 const PRIVATE_FOLDER = 0o700;
-const [GROUP_WRITES, OTHERS_WRITE, OPEN_TO_OTHERS, STICKY] = [0o020, 0o002, 0o077, 0o1000];
+const GROUP_WRITES = 0o020;
+const OTHERS_WRITE = 0o002;
+const OPEN_TO_OTHERS = 0o077;
+const STICKY = 0o1000;
 
 /** A usable folder, or a failure. `unsafe` is the path that another user can write, if that is the reason. */
 type Prepared = { readonly folder: string } | { readonly unsafe?: string };

@@ -147,7 +147,8 @@ export class ReusableDraft {
 
   /** Calls `look` while the draft shows `state`. */
   whileShowing<T>(state: object, look: () => T): T {
-    const [current, shown] = [this.state, this.#shown];
+    const current = this.state;
+    const shown = this.#shown;
     this.show(state);
     try {
       return look();

@@ -95,7 +95,8 @@ const firstWordOf = (part: string): string => /[a-z_]\w*/i.exec(part)?.[0] ?? pa
 
 /** Describes which printed parts were changed, removed and added; `undefined` if only their order differs. */
 function diffTexts(was: readonly string[], is: readonly string[], path: string): string[] | undefined {
-  const [gone, come] = [[] as string[], multisetDifference(is, was)];
+  const gone = [] as string[];
+  const come = multisetDifference(is, was);
   const changes: string[] = [];
   for (const part of multisetDifference(was, is)) {
     const at = come.findIndex((other) => firstWordOf(other) === firstWordOf(part));

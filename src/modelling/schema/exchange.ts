@@ -42,7 +42,8 @@ export function exchangeOf(ids: MovedIds, a: number, b: number): IdExchange {
   const moves: BitMove[] = [];
   const rewrites: IdExchange["rewrites"][number][] = [];
   for (const leaf of ids.leaves) {
-    const [target, values] = [ids.targetOf(leaf, image), ids.valuesOf(leaf)];
+    const target = ids.targetOf(leaf, image);
+    const values = ids.valuesOf(leaf);
     if (target !== leaf || values)
       move(leaf, target, values && getOrCreate(maps, values, () => mapOf(values, image)));
   }

@@ -85,7 +85,8 @@ class KeyBuilder {
 
   add(leaf: Leaf): void {
     const ids = this.#ids;
-    const [owners, values] = [ids.indicesOf(leaf).map((i) => leaf.indices[i]!.code), ids.valuesOf(leaf)];
+    const owners = ids.indicesOf(leaf).map((i) => leaf.indices[i]!.code);
+    const values = ids.valuesOf(leaf);
     // The leaves of the first id stand for those of the others.
     if (owners.some((id) => id > 0)) return;
     const own = (id: number): Leaf => ids.targetOf(leaf, transposition(ids.sort, 0, id));
@@ -277,7 +278,8 @@ function merge(pieces: IdKeys["pieces"]): IdKeys["pieces"] {
   const merged: (KeyBits | KeyDigest)[][] = pieces.map(() => []);
   for (const i of pieces[0]!.keys()) {
     const follows = pieces.every((key, id) => {
-      const [last, next] = [merged[id]!.at(-1), key[i]!];
+      const last = merged[id]!.at(-1);
+      const next = key[i]!;
       return last !== undefined && isPlain(last) && isPlain(next) && areAdjacent(last, next);
     });
     for (const [id, key] of merged.entries()) {

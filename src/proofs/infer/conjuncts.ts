@@ -29,10 +29,8 @@ export interface ConjunctWording {
 
 const MIN_WORDS = 2;
 /** Names for a variable whose own is taken. */
-const [INDICES, ELEMENTS] = [
-  ["i", "j", "k", "l", "m"],
-  ["other", "third", "fourth"],
-];
+const INDICES = ["i", "j", "k", "l", "m"];
+const ELEMENTS = ["other", "third", "fourth"];
 const RESERVED = ["s", "range", "Math", "await"];
 
 /** A deep clause stays alone, since the solver does better if it can leave that out. */

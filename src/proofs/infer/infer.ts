@@ -118,7 +118,9 @@ export class Inference {
 
   /** Does a part of the work.  @returns how it has ended, if it has */
   advance(): InferenceEnding | undefined {
-    const [{ reachable }, strengthening, start] = [this.#sampling, this.#strengthening, stepsTaken()];
+    const { reachable } = this.#sampling;
+    const strengthening = this.#strengthening;
+    const start = stepsTaken();
     try {
       if (this.#steps === 0 && this.#sampling.firstBreach(reachable.filter((_, i) => i % EARLY_SHARE === 0)))
         return this.#violated();
@@ -237,7 +239,8 @@ export class Inference {
 
   /** After a failure: keeps the clauses that are inductive without the model's own claims. */
   keepInductive(): void {
-    const [proofs, sizes] = [this.#proofs, this.#sampling.sizes];
+    const proofs = this.#proofs;
+    const sizes = this.#sampling.sizes;
     proofs.assumesModel = false;
     let clauses = this.#strengthening.graph.clauses.filter((clause) => !needsTree(clause));
     const isKept = (goal: Clause): boolean =>

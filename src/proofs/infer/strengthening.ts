@@ -241,8 +241,10 @@ export class Strengthening {
 
   /** Adds a clause against a counterexample, or else removes the goal. */
   #learn(goal: InductionGoal, counterexample: SampleCounterexample): Clause | undefined {
-    const [{ graph }, { before, after }] = [this, counterexample];
-    const [isTrusted, deadEnds] = [this.#trusted.has(goal), this.#openDeadEnds(goal)];
+    const { graph } = this;
+    const { before, after } = counterexample;
+    const isTrusted = this.#trusted.has(goal);
+    const deadEnds = this.#openDeadEnds(goal);
     const maxCost = isTrusted
       ? MAX_COST.trusted
       : Math.max(MAX_COST.onTrial, goal === "model" || goal.isDeep ? 0 : goal.cost);

@@ -303,7 +303,8 @@ export class Prover {
     check: TranslationCheck,
     all: AllSizesTranslation,
   ): Promise<InductionCounterexample | undefined> {
-    const [{ scope, pace }, [first]] = [this.#task, check.breaches];
+    const { scope, pace } = this.#task;
+    const [first] = check.breaches;
     if (first === undefined) return undefined;
     if (all.open.length === 0) {
       const place = entryFunctionOf(all.obligations.step(first.action));

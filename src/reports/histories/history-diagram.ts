@@ -53,7 +53,9 @@ export function diagramLines(
   });
   const widest = (column: number): number =>
     Math.max(HEAD[column]!.length, ...rows.map(({ cells }) => cells[column]!.length));
-  const [lineWidth, clientWidth, wanted] = [widest(0), widest(1), widest(2)];
+  const lineWidth = widest(0);
+  const clientWidth = widest(1);
+  const wanted = widest(2);
   const left = room - INDENT.length - lineWidth - clientWidth - moments.length - 1 - 3 * INDENT.length;
   const callWidth = Math.min(wanted, Math.max(MIN_CALL, left));
   const row = ([line, client, call, bar]: readonly string[]): string =>

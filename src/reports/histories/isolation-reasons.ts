@@ -44,7 +44,9 @@ export function problemOfAnomaly(anomaly: Anomaly): IsolationProblem {
   const { kind, key, value, other } = anomaly;
   const transactions = [...anomaly.transactions].sort((a, b) => a - b);
   const [first, second] = anomaly.transactions.map((index) => nameIn(transactions, index));
-  const [name, seen, part] = [keyText(key), `has ${readText(key, value)}`, readValueText(other)];
+  const name = keyText(key);
+  const seen = `has ${readText(key, value)}`;
+  const part = readValueText(other);
   const texts: { readonly [Kind in AnomalyKind]: string } = {
     "aborted-read": `${first} ${seen}, where ${part} was written by ${second}, which failed.`,
     "intermediate-read": `${first} ${seen}, where ${part} is not the last that ${second} wrote to ${name}.`,

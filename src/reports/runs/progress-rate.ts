@@ -49,7 +49,8 @@ export class ProgressRate {
   get secondsLeft(): number | undefined {
     const [first, second, third] = this.#known;
     if (first === undefined || second === undefined || third === undefined || !this.#latest) return undefined;
-    const [previous, current] = [second - first, third - second];
+    const previous = second - first;
+    const current = third - second;
     const { states, frontier } = this.#latest;
     const done = 1 - Math.min(frontier, current) / current;
     if (done < MIN_SHARE_OF_LEVEL) return undefined;

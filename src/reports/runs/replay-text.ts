@@ -41,7 +41,8 @@ function failingLines(
   heading: Heading,
 ): string[] {
   const { where, paint } = heading;
-  const [name, all] = [printable(property.name), trace.steps.length];
+  const name = printable(property.name);
+  const all = trace.steps.length;
   if (isWitness(property))
     return [`${paint.good("still a witness")} of ${name}: ${where}, after ${plural(all, "step")}`];
   const shown = shownReason(why, { trace }) ?? "";

@@ -56,11 +56,9 @@ export function stepLines(
   const rows = rowsOf(trace, excerpt);
   const widest = (text: (row: Row) => string, most = Infinity): number =>
     rows.reduce((width, row) => (text(row).length > most ? width : Math.max(width, text(row).length)), 0);
-  const [numbers, actors, places] = [
-    widest((row) => row.number),
-    widest((row) => row.actor),
-    widest((row) => row.place),
-  ];
+  const numbers = widest((row) => row.number);
+  const actors = widest((row) => row.actor);
+  const places = widest((row) => row.place);
   const width = options.width ?? (places > 0 ? CALL_WIDTH : undefined);
   const causes = widest((row) => row.cause, WIDEST_ALIGNED_CAUSE);
   return rows.flatMap((row) => {

@@ -39,7 +39,9 @@ export class FairnessRows {
     const [due, met] = [this.#due.items, this.#met.items];
     const top = this.#due.length - words;
     for (let i = 0; i < words; i++) {
-      const [at, below, weak] = [top + i, top - words + i, this.#weak[i]!];
+      const at = top + i;
+      const below = top - words + i;
+      const weak = this.#weak[i]!;
       due[below] = (due[below]! & due[at]! & weak) | ((due[below]! | due[at]!) & ~weak);
       met[below]! |= met[at]!;
     }

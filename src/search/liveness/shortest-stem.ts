@@ -48,7 +48,8 @@ export class ShortestStem {
   }
 
   *#nextLevel(): Interruptible<IntStack> {
-    const [level, depth] = [new IntStack(), this.#levels.length];
+    const level = new IntStack();
+    const depth = this.#levels.length;
     const { starts } = this.#pattern;
     const before = starts === "all" ? undefined : this.#levels.at(-1);
     for (let i = 0; i < (before?.length ?? 0); i++) {

@@ -96,7 +96,8 @@ export class StateGraph {
   depthOf(index: number): number {
     const { control, levels } = this.#memory;
     const block = Math.floor(index / BLOCK_STATES);
-    let [depth, above] = [0, control[ControlIndex.depth]! + 1];
+    let depth = 0;
+    let above = control[ControlIndex.depth]! + 1;
     while (above - depth > 1) {
       const middle = (depth + above) >>> 1;
       if (levels[middle]! <= block) depth = middle;

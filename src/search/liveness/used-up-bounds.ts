@@ -37,7 +37,8 @@ export class UsedUpBounds {
   on({ path, loopSteps }: Lasso): string | undefined {
     const from = path.steps.length - loopSteps;
     for (const { text, instance } of this.#larger) {
-      let [own, state] = [path.first, sameStart(this.#instance, instance, path.first)];
+      let own = path.first;
+      let state = sameStart(this.#instance, instance, path.first);
       for (let number = 0; state !== undefined; number++) {
         const cutOff = number < from ? undefined : this.#cutOff(own, instance, state);
         if (cutOff !== undefined) return `${text}, ${cutOff} could happen`;
@@ -79,7 +80,8 @@ export class UsedUpBounds {
  */
 function largerBy(smaller: Instance, name: string): Larger | undefined {
   const { model, bounds, budgets, root } = smaller;
-  const [bound, next] = [model.bounds[name]!, bounds[name]! + 1];
+  const bound = model.bounds[name]!;
+  const next = bounds[name]! + 1;
   if (bound.runsOut === false) return undefined;
   try {
     const wider = { ...model, bounds: { ...model.bounds, [name]: { ...bound, max: next } } };

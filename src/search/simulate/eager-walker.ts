@@ -60,7 +60,8 @@ export class EagerWalker extends Walker {
   /** Audits the states in which the code did something for the first time, and those of the last walk. */
   override audit(): void {
     const { words } = this.instance;
-    const [count, walked] = [this.length + 1, this.path().states];
+    const count = this.length + 1;
+    const walked = this.path().states;
     const states = [...spreadIndices(count)].map((i) => ({
       state: walked.subarray(i * words, (i + 1) * words),
       depth: i,

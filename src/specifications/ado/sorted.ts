@@ -43,7 +43,8 @@ export function replaySorted(rounds: AdoR): Ado21 | string {
     if (pushed === undefined) return refused(`push (${round},${committed})`);
     ado = pushed;
   }
-  const [log, expected] = [ado.persist.map(({ method }) => method), persist(rounds)];
+  const log = ado.persist.map(({ method }) => method);
+  const expected = persist(rounds);
   if (JSON.stringify(log) !== JSON.stringify(expected)) {
     return `ADO-21, rounds in order, commits ${JSON.stringify(log)} instead of ${JSON.stringify(expected)}`;
   }

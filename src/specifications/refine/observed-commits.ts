@@ -38,7 +38,8 @@ export function observeCommitted(before: Observed, node: number, committed: read
  * The log must include the compacted entries.
  */
 export function observeApplied(before: Observed, node: number, seen: Observation): Observed {
-  const [{ applied = 0, log }, { committed }] = [seen, before];
+  const { applied = 0, log } = seen;
+  const { committed } = before;
   const has = `${showOwner(node)} has applied`;
   if (typeof applied === "number") {
     if (log === undefined) return before;

@@ -51,10 +51,8 @@ export function systemWithHistory<D, F extends Fields>(
   const parts = history();
   requireOptions("history", parts, ["fields", "after", "invariant", "restsOn"]);
   const { state, init = { parameters: {}, body() {} }, actions, faults = {} } = system;
-  const [fields, after] = [
-    requireNamed("the fields of history", parts.fields),
-    requireNamed("after", parts.after),
-  ];
+  const fields = requireNamed("the fields of history", parts.fields);
+  const after = requireNamed("after", parts.after);
   if (state.keys.length < state.names.length)
     throw new TypeError("the model has history already: add all at once");
   requireNewNames("field", fields, state.names);

@@ -69,7 +69,8 @@ export function withObserver<D, Choices>(
 
   function update(state: D & HasObserver): void {
     if (known.size > MAX_KEPT) known.clear();
-    const [before, seen] = [state.ado, observations(state)];
+    const before = state.ado;
+    const seen = observations(state);
     state.ado = getOrCreate(known, JSON.stringify([before, seen]), () =>
       checkCommitQuorum(observeAll(asJson(before, "ado"), seen), seen, quorum),
     );

@@ -59,7 +59,8 @@ try {
   writeFileSync(out, result[made] as Uint8Array);
   for (const { command, out } of prints) {
     // The compiler prints a few bytes at a time.
-    let [printed, length] = [Buffer.alloc(0), 0];
+    let printed = Buffer.alloc(0);
+    let length = 0;
     const stdout = (bytes: Uint8Array | null): void => {
       if (bytes === null) return;
       if (length + bytes.length > printed.length)

@@ -135,7 +135,8 @@ export function compile(sources: Sources): CompiledCode {
   const compilation = compilationOf(sources);
   const { texts, command } = compilation;
   const name = cacheName(compilation);
-  const [keptModule, keptFindings] = [currentModule(name, command), readCached(`${name}.json`)];
+  const keptModule = currentModule(name, command);
+  const keptFindings = readCached(`${name}.json`);
   if (keptModule && keptFindings) return { module: keptModule, findings: JSON.parse(String(keptFindings)) };
   const given = { ...compilation, texts: { ...texts, [`${LIMITS_FOLDER}/stdint.h`]: LIMITS_TEXT } };
   const { module, trees } = compileWithClang(given) ?? compileWithPackage(given);

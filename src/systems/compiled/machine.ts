@@ -210,7 +210,9 @@ export class WasmMachine {
       );
     if (secondTrap) throw secondTrap;
     // Restore the padding, so that a change to it alone does not count as a step.
-    const [bytes, self, before] = [this.#bytes, this.self, this.#before];
+    const bytes = this.#bytes;
+    const self = this.self;
+    const before = this.#before;
     for (let i = 0; i < second.length; i++)
       bytes[self + i] = second[i]! | (bytes[before + i]! & ~this.#significant[i]!);
   }

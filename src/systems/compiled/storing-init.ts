@@ -36,7 +36,8 @@ function recordWrites(draft: Draft, type: AnyType, path: string, written: Set<st
   const view = (Array.isArray(draft) ? [] : {}) as Draft;
   for (const key of Reflect.ownKeys(draft)) {
     if (Object.hasOwn(view, key)) continue;
-    const [part, where] = [parts.get(String(key)), `${path}.${String(key)}`];
+    const part = parts.get(String(key));
+    const where = `${path}.${String(key)}`;
     Object.defineProperty(view, key, {
       enumerable: Object.prototype.propertyIsEnumerable.call(draft, key),
       get() {

@@ -41,7 +41,8 @@ export function misspeltFields(properties: Properties, reached: readonly LocalSt
 }
 
 function keysIn(reached: readonly LocalState[]): Set<string> {
-  const [keys, objects] = [new Set<string>(), new Set<object>(reached)];
+  const keys = new Set<string>();
+  const objects = new Set<object>(reached);
   for (const object of objects)
     for (const [key, value] of Object.entries(object)) {
       if (key === "_host") continue;

@@ -44,7 +44,9 @@ const TAKEN = ["receive", "request", "restart", "nodes", ...FAULTS];
 const OFF = { default: 0, isOptional: true };
 
 const NAME = /^[a-z]\w*$/i;
-const [MAX_NODES, MAX_TIMERS, MAX_BUDGET] = [16, 16, 255];
+const MAX_NODES = 16;
+const MAX_TIMERS = 16;
+const MAX_BUDGET = 255;
 
 /** @throws TypeError */
 export function checkNodeOptions(options: NodeOptions): void {

@@ -132,7 +132,8 @@ interface RunBounds {
 function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<ClusterDraft> {
   const { bounds, budgets, deviations } = run;
   const prepared = host.prepare?.();
-  const [locals, inputs] = [new LocalType(), deliveryType()];
+  const locals = new LocalType();
+  const inputs = deliveryType();
   const settings = asJson(
     atBounds((at) => callNamingOption(options, "settings", at), bounds) ?? {},
     "settings",
@@ -222,7 +223,8 @@ function registerNodes(
   rules: ClusterRules,
   given: RunFacts,
 ): void {
-  const [original, field] = [new OriginalSystem(clusterSystem), nodes.fields.nodes];
+  const original = new OriginalSystem(clusterSystem);
+  const field = nodes.fields.nodes;
   // A wrapper's steps may read any part of the state.
   const accountWith = (added: Properties) =>
     clusterAccountOf(nodes, rules, { ...given, own: { ...given.own, ...added }, read: new Set([ANY_FIELD]) });

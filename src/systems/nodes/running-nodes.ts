@@ -183,7 +183,8 @@ export class RunningNodes implements BlackBox {
   }
 
   adopt(state: object, from: BlackBox): object {
-    const [own, other] = [this.calls, (from as RunningNodes).calls];
+    const own = this.calls;
+    const other = (from as RunningNodes).calls;
     const { locals, inputs } = this.#nodes;
     const nodes = (state as { readonly nodes: readonly LocalState[] }).nodes.map((local) => {
       const [start, ...others] = other

@@ -87,14 +87,14 @@ export function extrapolateGrowth(
   /** Extrapolates along the i-th bound, using the effect that it had at a smaller j-th bound. */
   function across(here: BoundsPoint, i: number, j: number): Guess | undefined {
     const effect = (steps: number): { factor: number; steps: number } | undefined => {
-      const [more, less] = [
-        at(reduceBound(here, j, steps)),
-        at(reduceBound(reduceBound(here, i, 1), j, steps)),
-      ];
+      const more = at(reduceBound(here, j, steps));
+      const less = at(reduceBound(reduceBound(here, i, 1), j, steps));
       if (more === undefined || less === undefined) return undefined;
       return { factor: more.value / less.value, steps: Math.max(more.steps, less.steps) };
     };
-    const [from, now, before] = [at(reduceBound(here, i, 1)), effect(1), effect(2)];
+    const from = at(reduceBound(here, i, 1));
+    const now = effect(1);
+    const before = effect(2);
     if (from === undefined || now === undefined) return undefined;
     const factor = before === undefined ? now.factor : now.factor ** 2 / before.factor;
     return { value: from.value * factor, steps: Math.max(from.steps, now.steps) + 1 };

@@ -125,10 +125,8 @@ function inDeclaredOrder(
 function accountOf(instance: Instance, { ending, told, order }: Exploration): RunAccount | undefined {
   if (ending !== "complete" || order !== undefined) return undefined;
   const system = systemOf(instance);
-  const [own, foreign] = [
-    told[""] === 0 ? instance.account?.(told) : undefined,
-    system ? foreignAccountsIn(system) : [],
-  ];
+  const own = told[""] === 0 ? instance.account?.(told) : undefined;
+  const foreign = system ? foreignAccountsIn(system) : [];
   const all = (part: "vacuous" | "remarks"): string[] => [
     ...new Set([own, ...foreign].flatMap((one) => one?.[part] ?? [])),
   ];

@@ -60,7 +60,8 @@ export function includesRunsAt(
   const isIncluded = (name: string): boolean => {
     const { isRestriction, runsOut, isOptional } = model.bounds[name] ?? {};
     // A run leaves out what is off.
-    const [own, then] = [bounds[name] ?? 0, other.bounds[name] ?? 0];
+    const own = bounds[name] ?? 0;
+    const then = other.bounds[name] ?? 0;
     if (isRestriction) return own === 0 || (then > 0 && own >= then);
     // A feature that is switched on may make it another system.
     return runsOut && !(isOptional && then === 0) ? own >= then : own === then;

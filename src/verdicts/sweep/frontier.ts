@@ -64,10 +64,8 @@ export class Frontier {
   readonly #failed: Choice[] = [];
 
   constructor(space: SweepSpace) {
-    const [{ axes }, { minSlice, defaultsPriority: priority, starts }] = [
-      space,
-      space.isLibrary ? OF_LIBRARY : OF_MODEL,
-    ];
+    const { axes } = space;
+    const { minSlice, defaultsPriority: priority, starts } = space.isLibrary ? OF_LIBRARY : OF_MODEL;
     this.#space = space;
     this.#minSlice = minSlice;
     this.#defaults = {
@@ -110,7 +108,8 @@ export class Frontier {
   }
 
   settle({ choice, work: slice }: SweepTurn, report: TurnReport): void {
-    const [{ axes }, isCut] = [this.#space, report.ending === "cut"];
+    const { axes } = this.#space;
+    const isCut = report.ending === "cut";
     const work = Math.max(TINY_WORK, GROWTH * (isCut ? slice : report.work));
     if (report.ending === "failed") this.#failed.push(choice);
     if (isComplete(report))

@@ -116,7 +116,8 @@ export class Swarm {
 
   /** @param known the costly violations that the sweep goes past */
   next(known: readonly NeededActions[] = []): SweepTurn {
-    const [style, random] = [this.#style, this.#random];
+    const style = this.#style;
+    const random = this.#random;
     const workOf = ({ load, spent }: Series): number =>
       Math.min(style.maxWork, Math.max(load.minWork, spent));
     const meetsKnown = (load: Load): boolean => known.length > 0 && load.meetsKnown === true;
@@ -186,7 +187,8 @@ function roleSettings(roles: readonly Axis[]): Setting[] {
 }
 
 function choiceOf(space: SweepSpace, { step, raised, load }: Series, style: Style, random: Random): Choice {
-  const [raises, input] = [new Map(raised), random.pick(load.input)];
+  const raises = new Map(raised);
+  const input = random.pick(load.input);
   const wantedOf = (axis: Axis): number => {
     const { kind, usual } = axis;
     const raisedWith = (chance: number): number =>

@@ -248,7 +248,8 @@ function takeRecordedStep(instance: Instance, state: object, step: DocumentedSte
 }
 
 function parameterMismatch({ parameters }: Transition, { label }: DocumentedStep): Refusal | undefined {
-  const [given, known] = [parametersIn(label), parameters.map(([name]) => name)];
+  const given = parametersIn(label);
+  const known = parameters.map(([name]) => name);
   const missing = known.filter((name) => !given.includes(name));
   const unknown = given.filter((name) => !known.includes(name));
   return missing.length + unknown.length === 0

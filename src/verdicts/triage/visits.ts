@@ -10,7 +10,11 @@ import { growWords } from "../../search/explore/steps/words.ts";
 import type { Trail } from "./trail.ts";
 
 /** The words of a visit before those of its state. `EARLIER` is the previous visit of the same state, or −1. */
-const [PARENT, KIND, MARKS, EARLIER, STATE] = [0, 1, 2, 3, 4];
+const PARENT = 0;
+const KIND = 1;
+const MARKS = 2;
+const EARLIER = 3;
+const STATE = 4;
 /** Stands in the place of a run's marks once it has violated a property. Any other run to the state makes that visit needless. */
 const BEHIND = -1;
 /** Trails are kept for the names of their steps, but only this many, since they are on the heap. */

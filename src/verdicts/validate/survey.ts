@@ -37,7 +37,8 @@ export function* surveyLog(
   const answers = new AnswerHashes();
   const ticks = new Map<string, number>();
   const shuffled = new Set<string>();
-  let [events, others] = [0, 0];
+  let events = 0;
+  let others = 0;
   for (const event of log) {
     if ((events + others) % MANY === 0) {
       yield;

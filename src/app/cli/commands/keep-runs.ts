@@ -45,7 +45,8 @@ export async function keepRuns(
       repeat: `${repeat} --keep ${keep} --runs ${runs}`,
       seed,
     };
-    let [drawn, kept] = [0, 0];
+    let drawn = 0;
+    let kept = 0;
     for (const run of keptRuns(instance, { seed, runs, steps, keep: how })) {
       drawn++;
       await setImmediate();

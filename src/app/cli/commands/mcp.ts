@@ -73,7 +73,8 @@ export async function mcpCommand(): Promise<number> {
 /** Runs a tool. If the client asks for progress, it hears the seconds so far and the latest figures of the search. */
 async function call(tool: McpTool, fields: never, folder: string, request: Request): Promise<Answer> {
   const { signal, _meta: { progressToken } = {} } = request;
-  let [progress, message] = [0, "starting"];
+  let progress = 0;
+  let message = "starting";
   const timer = setInterval(() => {
     if (progressToken === undefined) return;
     const params = { progressToken, progress: ++progress, message };

@@ -15,7 +15,8 @@ const LINEARIZABLE = "linearizable";
 
 /** @throws UsageError */
 export async function readCriterion(typed: RawArguments): Promise<ConsistencyCriterion> {
-  const [name, given] = [typed.value("spec"), typed.value("consistency") ?? LINEARIZABLE];
+  const name = typed.value("spec");
+  const given = typed.value("consistency") ?? LINEARIZABLE;
   // Elle writes :read-committed, and SQL writes READ COMMITTED.
   const consistency = given.toLowerCase().replace(/^:/, "").replace(/[ _]/g, "-");
   if (consistency === LINEARIZABLE)

@@ -12,7 +12,9 @@ import type { RawArguments } from "./command-line.ts";
 export async function openKnownFile(
   typed: RawArguments,
 ): Promise<{ readonly known: KnownFile | undefined; readonly forgets: readonly string[] }> {
-  const [path, accepts, ids] = [typed.value("known"), typed.has("accept"), typed.values("forget")];
+  const path = typed.value("known");
+  const accepts = typed.has("accept");
+  const ids = typed.values("forget");
   if (typed.has("ignore-known")) {
     if (path !== undefined || accepts || ids.length > 0)
       throw new UsageError("--ignore-known reads no file: leave out --known, --accept and --forget");

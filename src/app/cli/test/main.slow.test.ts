@@ -73,7 +73,8 @@ test.skipIf(!existsSync("/dev/full"))("muchado says in one line that a disk is f
 });
 
 test("an installation that has run and is then moved knows its new path", () => {
-  const [root, parent] = [fileURLToPath(new URL("../../../../..", import.meta.url)), folder({})];
+  const root = fileURLToPath(new URL("../../../../..", import.meta.url));
+  const parent = folder({});
   const [first, moved] = [join(parent, "first"), join(parent, "moved")];
   for (const file of ["package.json", "bin", "lib/src/engine.cjs"])
     cpSync(join(root, file), join(first, file), { recursive: true });

@@ -41,7 +41,8 @@ function watchFiles(owner: object, name: string): void {
   const functions = owner as { [name: string]: (...given: unknown[]) => unknown };
   const original = functions[name]!;
   functions[name] = function watched(...given) {
-    const [caller, path] = [callerOf(watched), pathOf(String(given[0]))];
+    const caller = callerOf(watched);
+    const path = pathOf(String(given[0]));
     const result = original(...given);
     if (caller.startsWith("node:") || isEngineFile(pathOf(caller)) || SYSTEM_FILE.test(path)) return result;
     const note = (contents: unknown): unknown => {

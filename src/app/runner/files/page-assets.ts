@@ -15,7 +15,8 @@ const styles = new URL("../../../../../src/reports/page/client/", import.meta.ur
 
 /** @param script which of the pages' scripts. */
 export async function pageAssets(script: "trace-page" | "explorer-page"): Promise<PageAssets> {
-  const [code, style] = [new URL(`${script}.js`, client), new URL("page.css", client)];
+  const code = new URL(`${script}.js`, client);
+  const style = new URL("page.css", client);
   // In `lib` they are bundled already: after a large search there may be no memory left to start the bundler.
   if (existsSync(style))
     return { script: await readFile(code, "utf8"), style: await readFile(style, "utf8") };

@@ -163,7 +163,8 @@ function* linesIn(path: string, name: string): Generator<Buffer> {
   const file = openSync(path, "r");
   try {
     let rest: Buffer[] = [];
-    let [length, number] = [0, 1];
+    let length = 0;
+    let number = 1;
     for (;;) {
       const piece = Buffer.alloc(PIECE_BYTES);
       const read = readSync(file, piece);

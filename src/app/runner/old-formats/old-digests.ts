@@ -73,6 +73,7 @@ export async function hasOtherBundler({ identity, module }: ModelReference): Pro
 /** The files of a model that the digest of b0b7cbb left out. */
 export async function filesBeyondFirstDigest({ identity, module }: ModelReference): Promise<string[]> {
   if (identity !== undefined) return [];
-  const [all, covered] = [await readModuleCode(module), await readModuleCode(module, false)];
+  const all = await readModuleCode(module);
+  const covered = await readModuleCode(module, false);
   return [...all.files.keys()].filter((file) => !covered.files.has(file));
 }

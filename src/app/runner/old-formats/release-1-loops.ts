@@ -21,7 +21,8 @@ function withPlainEnds(code: ControlFlowGraph): ControlFlowGraph {
   const all = [...code.instructions];
   for (const [at, jump] of all.entries()) {
     if (jump.kind !== "jump" || jump.to >= at) continue;
-    const [test, increment] = [all[jump.to]!, all[at - 1]!];
+    const test = all[jump.to]!;
+    const increment = all[at - 1]!;
     if (test.kind === "branch" && increment.kind === "set" && increment.span === test.span)
       all[jump.to] = { ...test, otherwise: at + 1 };
   }

@@ -156,7 +156,8 @@ export class QueueServer {
 
   /** Counts the seconds in which a ping stays unanswered. Elapsed time would mislead: this process may have been busy. */
   #watchForSilence(): void {
-    let [isWaiting, silentSeconds] = [false, 0];
+    let isWaiting = false;
+    let silentSeconds = 0;
     const heard = (): void => {
       [isWaiting, silentSeconds] = [false, 0];
     };

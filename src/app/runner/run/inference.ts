@@ -167,7 +167,8 @@ class Rounds {
 
   /** @returns whether the prover has refuted the inferred conjuncts */
   #tellRefutation(inference: Inference, run: Run): boolean {
-    const [{ counterexample }, trace] = [run.proof!, this.#ownViolation(run)];
+    const { counterexample } = run.proof!;
+    const trace = this.#ownViolation(run);
     if (counterexample !== null) inference.refute(counterexample);
     else if (trace !== undefined) inference.admit((trace.steps.at(-1) ?? trace.first).state, run.bounds);
     return counterexample !== null || trace !== undefined;

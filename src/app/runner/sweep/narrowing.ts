@@ -71,7 +71,8 @@ export function leastBoundsOf(
   violation: Violation,
 ): Pick<Violation, "bounds" | "faults"> {
   const { bounds, faults, trace } = violation;
-  const [choice, usage] = [choiceOfAssignments(axes, bounds, faults), trace?.steps.at(-1)?.state];
+  const choice = choiceOfAssignments(axes, bounds, faults);
+  const usage = trace?.steps.at(-1)?.state;
   if (choice === undefined || usage === undefined) return { bounds, faults };
   const least = assignmentsOf(axes, keepingFeatures(axes, choice, fitToUsage(axes, choice, usage)));
   const lowered = (all: Assignments, to: Assignments): Assignments =>

@@ -100,11 +100,13 @@ function byCost(instance: Instance, properties: readonly string[]): { cheap: str
 }
 
 async function runAtRandom(instance: Instance, task: ScoutTask): Promise<RandomReport> {
-  const [{ seed = 0, known = [] }, slice] = [task, new WorkSlice(task)];
+  const { seed = 0, known = [] } = task;
+  const slice = new WorkSlice(task);
   // Some clusters stay stuck, and others are so in one state only.
   const isSparing = seed % 2 === 0;
   const { cheap, costly } = byCost(instance, task.properties);
-  let [runs, steps] = [0, 0];
+  let runs = 0;
+  let steps = 0;
   const options = {
     seed,
     steps: RANDOM_STEPS,

@@ -38,7 +38,8 @@ function sorted(
     const plan = build(axes.map((one) => one.usual + Number(one === axis)));
     return { properties: plan?.properties.length ?? 0, setup: plan && blackBoxOf(plan.instance)?.setup };
   };
-  const [usual, built] = [withOnly(), features.map(withOnly)];
+  const usual = withOnly();
+  const built = features.map(withOnly);
   const setups = [usual, ...built].map(({ setup }) => setup);
   const properties = features.filter((_, i) => built[i]!.properties > usual.properties);
   // If another choice has the same setup, the nodes are not told of this feature.

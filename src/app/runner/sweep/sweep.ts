@@ -135,7 +135,8 @@ class Sweeper {
   }
 
   async run(): Promise<Run> {
-    const [{ resources, scouts }, verdicts] = [this.#means, this.#verdicts];
+    const { resources, scouts } = this.#means;
+    const verdicts = this.#verdicts;
     const show = (): void => resources.line.showCount(this.#searched.size, "choice", this.#seconds);
     const progress = setInterval(show, PROGRESS_MILLISECONDS);
     const running = new Set<Promise<void>>();
@@ -300,20 +301,25 @@ class Sweeper {
   }
 
   #circumstances(): Circumstances {
-    const [{ target, properties }, repeat] = [this.#plan, this.#repeat];
+    const { target, properties } = this.#plan;
+    const repeat = this.#repeat;
     return { target, repeat, properties, seconds: this.#seconds, workers: this.#means.settings.workers };
   }
 
   /** The result of one check may have skipped more than the user has, and its command repeats only its own violations. */
   #asOfWholeSweep({ skipped: _, ...run }: Run): Run {
-    const [{ skipped }, repeat] = [this.#plan, this.#repeat];
+    const { skipped } = this.#plan;
+    const repeat = this.#repeat;
     const isOfSeveral = this.#findings.isAll && run.failure === null;
     return { ...run, ...(skipped && { skipped }), ...(isOfSeveral && { repeat }) };
   }
 
   #result(): Run {
-    const [{ rows }, { unconfirmed, worst }] = [this.#table, this.#verdicts];
-    const [seconds, searched, refusal] = [this.#seconds, [...this.#searched.values()], this.#refusal];
+    const { rows } = this.#table;
+    const { unconfirmed, worst } = this.#verdicts;
+    const seconds = this.#seconds;
+    const searched = [...this.#searched.values()];
+    const refusal = this.#refusal;
     const { movedDefaults } = this.#sweep;
     const sweep = {
       held: rows.map(({ assumptions: _, ...held }) => held),

@@ -82,7 +82,8 @@ export class SweepTable {
   due({ work, seconds, secondsLeft, threads }: SweepProgress): ScoutedChoice | undefined {
     // A slow machine or library takes more than a second for a unit of work.
     const pace = Math.max(1, (threads * seconds) / Math.max(1, work + this.#checkedWork));
-    const [left, last] = [secondsLeft / pace, (LAST_PART * (seconds + secondsLeft)) / pace];
+    const left = secondsLeft / pace;
+    const last = (LAST_PART * (seconds + secondsLeft)) / pace;
     const best = this.isEmpty
       ? (this.bestScouted(Math.min(left, 2 * last)) ?? this.bestScouted(left))
       : this.bestScouted(Math.min(left, last), MIN_WORTH);

@@ -126,7 +126,8 @@ export class SweepVerdicts {
 
   /** Checks what a scout has found, even if the time runs out meanwhile. */
   ofScout(found: SweepTurn, suspect: SuspectedViolation): Promise<ChoiceResult> {
-    const [turn, { isReduced, usage, lead }] = [retryTurn(found, suspect), suspect];
+    const turn = retryTurn(found, suspect);
+    const { isReduced, usage, lead } = suspect;
     this.#leads.set(turn.choice.join(), lead);
     if (!isReduced) return this.#pending(() => this.#checkSuspect(turn, usage));
     const share = { seconds: REDUCED_PATIENCE * Math.max(1, turn.work) };

@@ -112,7 +112,8 @@ function startOn(stdio: Socket, launch: LaunchRequest): ChildProcess {
 
 function follow(child: ChildProcess, { isTool }: LaunchRequest, notify: (ending: ProcessExit) => void): void {
   running.add(child);
-  let [stdout, stderr] = ["", ""];
+  let stdout = "";
+  let stderr = "";
   let failure: string | undefined;
   if (isTool)
     child.stdout?.setEncoding("utf8").on("data", (text) => {

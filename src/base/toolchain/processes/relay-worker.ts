@@ -93,7 +93,8 @@ async function reach(address: string): Promise<Socket> {
 }
 
 function converse(address: string, port: MessagePort, tell: (line: string) => void): Socket {
-  const [stdio, cutter] = [connect(address), new LineCutter()];
+  const stdio = connect(address);
+  const cutter = new LineCutter();
   let lines = 0;
   // The broker tells why a program has gone.
   stdio.on("error", () => {});

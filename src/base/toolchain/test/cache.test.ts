@@ -19,7 +19,10 @@ import { cachedFolder, cacheFolder, readCached, sendCacheNoticesTo, writeCached 
 const isRoot = process.geteuid?.() === 0;
 const STRANGER = 4321;
 
-let [home, temporary, usual, spare] = ["", "", "", ""];
+let home = "";
+let temporary = "";
+let usual = "";
+let spare = "";
 let notices: string[] = [];
 
 beforeEach(() => {

@@ -50,8 +50,10 @@ export const AUDIT_WORK = 200_000;
 /** The same for a model that is passed as an object, and so has no sensors: a few seconds. */
 export const AUDIT_WORK_WITHOUT_SENSORS = 3_000_000;
 
-/** A sample has at least this many states, unless they take this share of the work for a whole run. */
-const [MIN_STATES, MIN_SHARE] = [16, 0.01];
+/** A sample has at least this many states, unless they take `MIN_SHARE` of the work. */
+const MIN_STATES = 16;
+/** A share of the work for a whole run. */
+const MIN_SHARE = 0.01;
 
 /** In a run of more states, a step that stores objects is not repeated to see whether they are constants. */
 const MAX_REPEATING = 1024;
@@ -164,7 +166,8 @@ export class Audit {
   /** @returns whether it has audited all states, and not only a sample */
   #auditAll({ count, states, maxWork, sampleMilliseconds, isHurried }: VisitedStates): boolean {
     const audit = this.#begin();
-    const [deadline, before] = [now() + sampleMilliseconds, audit.work];
+    const deadline = now() + sampleMilliseconds;
+    const before = audit.work;
     let audited = 0;
     for (const reached of states()) {
       const work = audit.work - before;

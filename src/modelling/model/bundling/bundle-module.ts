@@ -136,7 +136,8 @@ const ownPlaces = (reading: Plugin): Plugin => ({
     build.onLoad({ filter: /\.[cm]?[jt]s$/i }, async ({ path }) => {
       const text = await readFile(path, "utf8");
       if (!/import\.meta\.|__dirname|__filename/.test(text)) return undefined;
-      const [file, folder] = [JSON.stringify(path), JSON.stringify(dirname(path))];
+      const file = JSON.stringify(path);
+      const folder = JSON.stringify(dirname(path));
       // Unlike `transform`, this reads the file's tsconfig.json.
       const transformed = build.esbuild.build({
         entryPoints: [path],

@@ -13,13 +13,15 @@ export type Insertion = readonly [offset: number, text: string];
 /** Inserts texts without line breaks, which are sorted by offset. */
 export function insert({ code, mappings }: MappedCode, insertions: readonly Insertion[]): MappedCode {
   const segments = decode(mappings);
-  let [next, lineStart] = [0, 0];
+  let next = 0;
+  let lineStart = 0;
   const lines = code.split("\n").map((line, number) => {
     const added: Insertion[] = [];
     for (; next < insertions.length && insertions[next]![0] <= lineStart + line.length; next++)
       added.push([insertions[next]![0] - lineStart, insertions[next]![1]]);
     lineStart += line.length + 1;
-    let [i, shift] = [0, 0];
+    let i = 0;
+    let shift = 0;
     for (const segment of segments[number] ?? []) {
       for (; i < added.length && added[i]![0] <= segment[0]; i++) shift += added[i]![1].length;
       segment[0] += shift;

@@ -1,7 +1,8 @@
 /** Sorts short lists of numbers by a slow comparison. The same lists and pairs come again and again, so it remembers both. */
 
 /** Each table has 2^bits slots, and a new entry replaces the one in its slot. */
-const [LIST_BITS, PAIR_BITS] = [12, 16];
+const LIST_BITS = 12;
+const PAIR_BITS = 16;
 const GOLDEN_RATIO = 0x9e3779b1;
 
 interface Sorted {

@@ -25,7 +25,8 @@ describe("the layout of any state", () => {
         packed.value = value;
         return packed.words.slice();
       };
-      const [overZeros, overOnes] = [storedOver(0), storedOver(-1)];
+      const overZeros = storedOver(0);
+      const overOnes = storedOver(-1);
       expect(overZeros.map((bits, i) => bits & ~packed.mask[i]!)).toEqual(overZeros.map(() => 0));
       expect(overOnes.map((bits, i) => bits & packed.mask[i]!)).toEqual(overZeros);
       expect(overOnes.map((bits, i) => bits | packed.mask[i]!)).toEqual(overZeros.map(() => -1));

@@ -334,7 +334,8 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
   }
 
   retargetSource(unit: CodeUnit, draft: string, address?: string): string {
-    const [i, isOpen] = [unit.fresh("i"), this.opensIn(unit)];
+    const i = unit.fresh("i");
+    const isOpen = this.opensIn(unit);
     const row = isOpen ? `${draft}.rows[${i}]` : `${draft}[${i} + ${this.index.low}]`;
     return `for (let ${i} = 0; ${i} < ${this.index.size}; ${i}++) { ${this.row.retargetSource(unit, row, address && `${address}[${i}]`)} }
       ${isOpen ? retargetOpenSource(draft, address) : ""}`;

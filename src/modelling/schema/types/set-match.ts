@@ -68,7 +68,8 @@ export function matchSource(unit: CodeUnit, item: Scalar<unknown>, { storage, ea
 function sourcesOf({ fields }: RecordValueType<object>) {
   return fields.map(([name, type], i) => {
     const key = JSON.stringify(name);
-    const [given, path] = [`fields[${key}]`, `join(this.$path, ${key})`];
+    const given = `fields[${key}]`;
+    const path = `join(this.$path, ${key})`;
     const isGiven = name in Object.prototype ? `Object.hasOwn(fields, ${key})` : `${key} in fields`;
     return { type, key, isGiven, given, path, sought: `sought${i}` };
   });

@@ -199,7 +199,8 @@ function choose(n: number, k: number): number {
   if (k > n) return 0;
   let count = 1;
   for (let i = 1; i <= Math.min(k, n - k); i++) {
-    const [factor, rest] = [n - i + 1, count % i];
+    const factor = n - i + 1;
+    const rest = count % i;
     count = rest > 0 ? ((count - rest) / i) * factor + (rest * factor) / i : (count / i) * factor;
   }
   return count;

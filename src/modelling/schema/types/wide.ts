@@ -82,7 +82,8 @@ export class WideType<V> extends InternedType<V> {
   /** Where the mixed-radix code of a value is still an exact number, it finds the value's number faster than its text does. */
   override encoderSource(unit: CodeUnit): string {
     if (this.of.size > Number.MAX_SAFE_INTEGER || hasInterned(this.of)) return super.encoderSource(unit);
-    const [known, type] = [unit.bind(new Map<number, number>(), "numbers"), unit.bind(this, "type")];
+    const known = unit.bind(new Map<number, number>(), "numbers");
+    const type = unit.bind(this, "type");
     return `const code = ${unit.encoder(this.of)}(value);
       if (code < 0) return -1;
       let number = ${known}.get(code);

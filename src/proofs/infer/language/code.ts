@@ -66,7 +66,10 @@ export function expressionCode(expression: ClauseExpression, style: CodeStyle): 
   }
 }
 
-const [PRIMARY, ARITHMETIC, COMPARISON, LOOSE] = [0, 1, 2, 3];
+const PRIMARY = 0;
+const ARITHMETIC = 1;
+const COMPARISON = 2;
+const LOOSE = 3;
 
 function loosenessOf(expression: ClauseExpression): number {
   if (expression.kind === "compare" || expression.kind === "matches") return COMPARISON;

@@ -37,7 +37,8 @@ export class CopiedDeclarations {
       if (value !== undefined) return this.#codeOfOuter(value, node, within);
       if (node.type === "Property" && node.shorthand && within.outerValue(node.value) !== undefined)
         return `${lastName(node.key)}: ${copied(node.value)}`;
-      let [code, at] = ["", node.start];
+      let code = "";
+      let at = node.start;
       for (const part of partsOf(node)) {
         const isBare = node.type === "ArrowFunctionExpression" && part.start === node.start;
         code += within.source.slice(at, part.start) + (isBare ? `(${copied(part)})` : copied(part));

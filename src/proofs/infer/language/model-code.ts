@@ -35,7 +35,8 @@ export function readModelCode(nearby: NearbySizes): ModelCode {
   const found = new ArithmeticCollector(nearby.free);
   for (const [i, own] of functionsAt(first).entries()) {
     const fixedCode = (node: AnyNode): string | undefined => {
-      const [value, name] = [own.outerValue(node), lastName(node)];
+      const value = own.outerValue(node);
+      const name = lastName(node);
       if (typeof value !== "number") return undefined;
       if (first.bounds[name] === value) return nearby.free.includes(name) ? boundCode(name) : String(value);
       const readings = nearby.instances.map(

@@ -24,7 +24,8 @@ export function modelFunctionsOf(instance: Instance): ModelFunction[] {
 
 /** The functions of the model that a value holds or closes over. */
 export function functionsIn(root: unknown): ModelFunction[] {
-  const [found, seen] = [[] as ModelFunction[], new Set<unknown>()];
+  const found = [] as ModelFunction[];
+  const seen = new Set<unknown>();
   const visit = (value: unknown, depth: number): void => {
     if (Object(value) !== value || seen.has(value) || depth > MAX_DEPTH) return;
     seen.add(value);

@@ -36,10 +36,8 @@ export function refinementOf(
       ? adoOptionsOf((own[name] as Refines<unknown, AdoView>).specification)
       : undefined;
   const property = properties.find(optionsOf);
-  const [needed, taken] = [
-    [...BRANCH_NAMES, "system"],
-    [...free, ...Object.keys(hints)],
-  ];
+  const needed = [...BRANCH_NAMES, "system"];
+  const taken = [...free, ...Object.keys(hints)];
   if (property === undefined || needed.some((name) => taken.includes(name))) return undefined;
   const functions = modelFunctionsOf(instance);
   const copies = new CopiedDeclarations(instance, free, [...needed, ...taken, "node", "range"]);

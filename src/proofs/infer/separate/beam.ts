@@ -79,7 +79,9 @@ class Sampler {
 
   /** A breadth-first search that keeps only some of each level. */
   beam(starts: readonly Int32Array[], width: number): void {
-    const [steps, random, seen] = [this.#steps, this.#random, new Set<number>()];
+    const steps = this.#steps;
+    const random = this.#random;
+    const seen = new Set<number>();
     let level: Candidate[] = starts.map((words) => ({ words, parent: undefined }));
     for (let depth = 0; depth < MAX_DEPTH && this.#found.size < MAX_LEVELS_OF_FULL_WIDTH * width; depth++) {
       // Each action gets its share of the next level, so that rare steps, such as a commit, are not crowded out.
@@ -124,7 +126,8 @@ class Sampler {
 
   /** Draws actions until one changes the current state. */
   #successor(habits: readonly Habit[]): Int32Array | undefined {
-    const [steps, random] = [this.#steps, this.#random];
+    const steps = this.#steps;
+    const random = this.#random;
     for (const { action, isOrderly } of random.order(habits, ({ weight }) => weight)) {
       this.#list(action);
       const own: number[] = [];

@@ -49,7 +49,8 @@ const arrayCode = ({ over }: VariableBinder): string => (over.kind === "domain" 
 /** The head of a loop, up to its body. */
 function loopCode(binder: VariableBinder): string {
   const { variable, position, tag } = binder;
-  const [array, index] = [`${variable.id}Array`, position?.id ?? `${variable.id}Index`];
+  const array = `${variable.id}Array`;
+  const index = position?.id ?? `${variable.id}Index`;
   return `for (let ${array} = ${arrayCode(binder)}, ${index} = 0; ${index} < ${array}.length; ${index}++) {
     const ${variable.id} = ${array}[${index}];
     ${tag === undefined ? "" : `if (${variable.id}.type !== ${JSON.stringify(tag)}) continue;`}`;

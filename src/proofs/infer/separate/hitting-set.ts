@@ -110,7 +110,8 @@ export class HittingSet {
   /** Removes the row that the fewest atoms hit. */
   #takeHardest(rows: AtomRow[], allowed: Int32Array): AtomRow {
     const bad = this.#bad.plain;
-    let [hardest, least] = [0, Infinity];
+    let hardest = 0;
+    let least = Infinity;
     for (let at = 0; at < rows.length && least > 0; at++) {
       const { plain } = rows[at]!;
       let count = 0;

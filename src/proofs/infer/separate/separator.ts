@@ -224,10 +224,10 @@ function literalsOf(table: AtomTable, bad: AtomRow, { atoms, members }: ChosenAt
   const plain = atoms.toSorted((a, b) => a - b).map((i) => falseIn(bad.plain, i, table.atoms[i]!.test));
   if (members === undefined) return plain;
   const { quantified } = table;
-  const [bits, rows] = [
-    quantified.bitsOf(bad),
-    table.refuting.flatMap((row) => (row.quantified ? [row.quantified] : [])).slice(-STRONGEST.rows),
-  ];
+  const bits = quantified.bitsOf(bad);
+  const rows = table.refuting
+    .flatMap((row) => (row.quantified ? [row.quantified] : []))
+    .slice(-STRONGEST.rows);
   const weaknessOf = (i: number): number =>
     rows.filter((own) => hasBit(own, i) !== hasBit(bits, i)).length + quantified.members[i]!.kind.rank;
   const scored = memberIndices(members)

@@ -88,7 +88,8 @@ export class CircuitQuery {
       if (operands === undefined || this.#defined.has(wire)) continue;
       this.#defined.add(wire);
       const parts = wire % 2 === 0 ? operands : operands.map(notWire);
-      const [unless, literals] = [this.#named(wire) ^ 1, parts.map((part) => this.#named(part))];
+      const unless = this.#named(wire) ^ 1;
+      const literals = parts.map((part) => this.#named(part));
       if (wire % 2 === 0) for (const literal of literals) this.#solver.add([unless, literal]);
       else this.#solver.add([unless, ...literals]);
       for (const part of parts) open.push(part);

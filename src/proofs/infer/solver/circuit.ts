@@ -5,7 +5,8 @@ import { tick } from "../../prove/logic/work.ts";
 
 export type Wire = number;
 
-export const [ON, OFF] = [0, 1];
+export const ON = 0;
+export const OFF = 1;
 
 export const notWire = (wire: Wire): Wire => wire ^ 1;
 

@@ -69,7 +69,8 @@ class Evaluation {
   wireOf(test: ClauseExpression): Wire {
     if (test.kind === "not") return notWire(this.wireOf(test.of));
     if (test.kind !== "and" && test.kind !== "or") return this.#dataOf(test).get(true) ?? OFF;
-    const [wires, decisive] = [[] as Wire[], test.kind === "and" ? OFF : ON];
+    const wires = [] as Wire[];
+    const decisive = test.kind === "and" ? OFF : ON;
     for (const part of test.parts) {
       wires.push(this.wireOf(part));
       if (wires.at(-1) === decisive) return decisive;
@@ -169,7 +170,9 @@ class Evaluation {
   }
 
   #quantified(quantifier: Quantifier): WiredData {
-    const [circuit, { kind, binder }, body] = [this.#circuit, quantifier, taggedBody(quantifier)];
+    const circuit = this.#circuit;
+    const { kind, binder } = quantifier;
+    const body = taggedBody(quantifier);
     const { variable, over, position } = binder;
     const items =
       over.kind === "domain"

@@ -163,7 +163,8 @@ export class FiniteInduction {
   #stateOf(store: Store): KnownState {
     const system = this.#system;
     const dataOf = (code: () => Value): WiredData => execute(true, () => this.#wires.dataOf(code())).result;
-    const [{ hints }, asked] = [systemOf(this.#instance)!, new Map<string, WiredData>()];
+    const { hints } = systemOf(this.#instance)!;
+    const asked = new Map<string, WiredData>();
     let view: Value;
     return getOrCreate(this.#states, store, () => ({
       data: dataOf(() => system.draft(store).contents()),

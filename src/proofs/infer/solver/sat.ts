@@ -79,7 +79,9 @@ export class SatSolver {
   solve(assumptions: readonly number[], conflicts: number, preferred: readonly number[] = []): SatAnswer {
     this.#backtrack(0);
     this.core = new Set();
-    let [met, restart, interval] = [0, FIRST_RESTART, FIRST_RESTART];
+    let met = 0;
+    let restart = FIRST_RESTART;
+    let interval = FIRST_RESTART;
     for (let next = 0; !this.#isContradictory; ) {
       const conflict = this.#propagate();
       if (conflict !== undefined) {
@@ -131,7 +133,8 @@ export class SatSolver {
 
   #backtrack(level: number): void {
     if (this.#starts.length <= level) return;
-    const [trail, start] = [this.#trail, this.#starts[level]!];
+    const trail = this.#trail;
+    const start = this.#starts[level]!;
     while (trail.length > start) {
       const literal = trail.pop()!;
       this.#values[literal] = this.#values[literal ^ 1] = 0;
@@ -188,12 +191,17 @@ export class SatSolver {
 
   /** Resolves a conflict until one literal of this level is left, keeps that clause, and goes back to where it implies the literal. */
   #learn(conflict: Clause): void {
-    const [levels, isSeen, level] = [this.#levels, this.#isSeen, this.#starts.length];
+    const levels = this.#levels;
+    const isSeen = this.#isSeen;
+    const level = this.#starts.length;
     this.#isContradictory = level === 0;
     if (this.#isContradictory) return;
     const arena = this.#arena;
     const earlier: number[] = [];
-    let [clause, pivot, open, at] = [conflict, -1, 0, this.#trail.length];
+    let clause = conflict;
+    let pivot = -1;
+    let open = 0;
+    let at = this.#trail.length;
     do {
       for (let i = 1; i <= arena[clause]!; i++) {
         const literal = arena[clause + i]!;
@@ -229,7 +237,8 @@ export class SatSolver {
 
   /** An assumption that is false, and those from which that follows. */
   #assumptionsAgainst(assumption: number): Set<number> {
-    const [core, reached] = [new Set([assumption]), new Set([assumption >> 1])];
+    const core = new Set([assumption]);
+    const reached = new Set([assumption >> 1]);
     for (const variable of reached) {
       if (this.#levels[variable] === 0) continue;
       const reason = this.#reasonOf(variable);

@@ -76,7 +76,8 @@ export class TermWires {
   }
 
   #wire(term: Term): Wire {
-    const [circuit, { operator, operands }] = [this.#circuit, term];
+    const circuit = this.#circuit;
+    const { operator, operands } = term;
     const related = (test: (a: Literal, b: Literal) => boolean): Wire =>
       circuit.related(this.#casesOf(operands[0]!), this.#casesOf(operands[1]!), test);
     if (operator === "not") return notWire(this.wireOf(operands[0]!));

@@ -61,7 +61,8 @@ test("each sampled state is one step away from its parent", () => {
 
 describe("a random clause", () => {
   test("means the same on plain data and as the code that is printed", () => {
-    const [random, outcomes] = [new Random(1), new Set<boolean>()];
+    const random = new Random(1);
+    const outcomes = new Set<boolean>();
     const samples = reachable.filter((sample) => sample.size === size);
     for (const clause of randomClauses(random, 300)) {
       const conjuncts = groupIntoConjuncts([clause], { signature, taken: [], isTyped: false });
@@ -85,7 +86,8 @@ describe("a random clause", () => {
   });
 
   test("means the same in the circuit, before and after a step", () => {
-    const [random, induction] = [new Random(2), new FiniteInduction(size.instance, proof)];
+    const random = new Random(2);
+    const induction = new FiniteInduction(size.instance, proof);
     let found = 0;
     for (const clause of randomClauses(random, 150)) {
       const { name } = random.pick(instance.transitions);

@@ -28,7 +28,8 @@ describe("the SAT solver", () => {
     const rounds = fc.array(fc.tuple(clauses, literals({ minLength: 0, maxLength: 4 })), { minLength: 4 });
     fc.assert(
       fc.property(rounds, (all) => {
-        const [solver, added] = [solverFor(VARIABLES), [] as number[][]];
+        const solver = solverFor(VARIABLES);
+        const added = [] as number[][];
         for (const [more, assumptions] of all) {
           for (const clause of more) solver.add(clause);
           added.push(...more);
@@ -46,10 +47,8 @@ describe("the SAT solver", () => {
   });
 
   test("gives up at its limit of conflicts, and with a higher one refutes seven pigeons in six holes", () => {
-    const [pigeons, holes] = [
-      [0, 1, 2, 3, 4, 5, 6],
-      [0, 1, 2, 3, 4, 5],
-    ];
+    const pigeons = [0, 1, 2, 3, 4, 5, 6];
+    const holes = [0, 1, 2, 3, 4, 5];
     const solver = solverFor(pigeons.length * holes.length);
     const sits = (pigeon: number, hole: number): number => 2 * (pigeon * holes.length + hole);
     for (const pigeon of pigeons) {

@@ -85,7 +85,8 @@ export function mismatchOf(
     for (const { keys, data } of own.values())
       if (tupleKey(at(part, keys).symbolic) !== tupleKey(data)) return at(part, keys);
   for (const [part, own] of after) {
-    const [{ leaf, type }, [term]] = [part, store.terms(part.leaf)];
+    const { leaf, type } = part;
+    const [term] = store.terms(part.leaf);
     if (type.form.kind !== "set") continue;
     const isHeld = type.form.isBag ? not(equals(term!, literal(0))) : term!;
     const members =

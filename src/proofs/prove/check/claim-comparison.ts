@@ -42,7 +42,8 @@ export class ClaimComparison {
   }
 
   #requireAllClaims(): void {
-    const [{ obligations, steps, implied, system }, plain] = [this.#translation, this.#plain];
+    const { obligations, steps, implied, system } = this.#translation;
+    const plain = this.#plain;
     const lack = (what: string): never => this.#scene.differ(entryFunctionOf(system.setup), what);
     const stated = new Map(obligations.before.map(([claim]) => [claim.name, claim]));
     const ofStates = [...plain.states.keys()].map(
@@ -81,8 +82,10 @@ export class ClaimComparison {
 
   /** The step is enabled, and has no error. */
   ofStep(action: string | undefined, after: object): void {
-    const [scene, { steps, obligations, scope }] = [this.#scene, this.#translation];
-    const [all, before] = [steps.get(action)!, action === undefined ? undefined : scene.state];
+    const scene = this.#scene;
+    const { steps, obligations, scope } = this.#translation;
+    const all = steps.get(action)!;
+    const before = action === undefined ? undefined : scene.state;
     const differ = (what: string): never => scene.differ(entryFunctionOf(obligations.step(action)), what);
     const answers: Answers = new Map();
     for (const one of all) {
@@ -131,7 +134,9 @@ export class ClaimComparison {
 
   /** What follows from the ADO's rules must hold whatever the conjuncts say, which few random states satisfy. */
   #requireConsequences(action: string | undefined, answers: Answers): void {
-    const [scene, { steps, obligations }, plain] = [this.#scene, this.#translation, this.#plain];
+    const scene = this.#scene;
+    const { steps, obligations } = this.#translation;
+    const plain = this.#plain;
     const isLawful =
       [...plain.theorems].every((name) => this.#before.get(name)) &&
       [...plain.steps.keys()].every((name) => answers.get(name));
@@ -174,7 +179,8 @@ export class ClaimComparison {
 
   /** Whether a goal fails although nobody would notice. The solver gets it in parts, with constants for its variables. */
   #isLost(obligation: Obligation): boolean {
-    const [{ world, findings }, { goal, isEvident, hypotheses }] = [this.#scene, obligation];
+    const { world, findings } = this.#scene;
+    const { goal, isEvident, hypotheses } = obligation;
     if (findings.compared.has(obligation) || world.holds(goal)) return false;
     if (isEvident) return goal === obligation.formula.term && hypotheses.every(({ term }) => term !== goal);
     const fails = (part: Term): boolean => world.holds(skolemize(not(part)));

@@ -64,7 +64,8 @@ export class StepComparison {
    * @returns the state after it, if there is one
    */
   step(action: string | undefined, picks: ParameterPicks): object | undefined {
-    const [{ scene, plain }, step] = [this, this.#translation.obligations.step(action)];
+    const { scene, plain } = this;
+    const step = this.#translation.obligations.step(action);
     const transition = plain.transition(action);
     scene.begin(() => `${transition.name}(…)`, hasLargePicks(transition, picks));
     const values = this.#choose(action, picks);
@@ -124,7 +125,8 @@ export class StepComparison {
 
   /** Gives the constants of a step their values.  @returns the real values, unless some parameter has none */
   #choose(action: string | undefined, picks: ParameterPicks): unknown[] | undefined {
-    const [{ scene }, step] = [this, this.#translation.obligations.step(action)];
+    const { scene } = this;
+    const step = this.#translation.obligations.step(action);
     const differ = (what: string): never => scene.differ(entryFunctionOf(step), what);
     const all = step.parameters.flatMap(({ constants }) => constants);
     scene.world.choose(
@@ -178,7 +180,8 @@ export class StepComparison {
     { within }: Domain<unknown>,
     pick: unknown,
   ): Offer[] | PredictedErrors {
-    const [{ scene }, { source, constants, when, value }] = [this, parameter];
+    const { scene } = this;
+    const { source, constants, when, value } = parameter;
     const troubleNow = (): PredictedErrors | undefined => {
       const trouble = scene.troubleIn(parameter);
       scene.note(parameter, trouble);

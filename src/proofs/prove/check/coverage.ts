@@ -84,7 +84,8 @@ export class BranchCoverage {
       if (watchpoint.kind !== "branch") return [];
       // A hypothesis leaves out the states in which its claim throws, so each such error needs a witness. Goals must exclude the others.
       if (watchpoint.of === "error" && origin !== "state") return [];
-      const [key, { place, outcome, of }] = [branchKey(watchpoint), watchpoint];
+      const key = branchKey(watchpoint);
+      const { place, outcome, of } = watchpoint;
       const way = getOrCreate(this.#ways, key, () => ({
         key,
         place,

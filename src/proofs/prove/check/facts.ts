@@ -70,7 +70,8 @@ export class FactTester {
   #seemsFalse(fact: TermNode, source: RandomValueSource): boolean {
     if (fact.operator === "and") return fact.operands.some((part) => this.#seemsFalse(part, source));
     if (fact.operator !== "forall") return source.world.evaluate(fact) === false;
-    const [body, all] = [fact.operands[0]!, fact.bound];
+    const body = fact.operands[0]!;
+    const all = fact.bound;
     return withBindings(all, [], () => {
       for (let open = all; open.length > 0; open = open.filter(({ datum }) => datum === undefined)) {
         const { variable, range } = narrowestVariable(source.world, open, body, false);

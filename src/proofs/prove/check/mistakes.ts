@@ -75,7 +75,8 @@ function spellingTest(instance: Instance): (absence: AbsentFieldRead) => boolean
   const { fields: parts, keys } = instance.root;
   const [root, ...ofParameters] = typesOf(instance);
   const withoutHistory = parts.flatMap(([name, type]) => (keys.includes(name) ? type : []));
-  const [all, own] = [recordsIn([root!, ...ofParameters]), recordsIn([...withoutHistory, ...ofParameters])];
+  const all = recordsIn([root!, ...ofParameters]);
+  const own = recordsIn([...withoutHistory, ...ofParameters]);
   return ({ name = "", isStored, fields }) => {
     const form = keyOf(fields);
     // Code that receives several types of message may ask for a field that only another one has. The model's code knows no history.

@@ -73,7 +73,8 @@ export class OperandComparison {
     run: (watched: Watched) => unknown,
     repeat?: Run["repeat"],
   ): void {
-    const [{ world, isRare }, runs] = [this.#scene, (this.#runs.get(watchpoints) ?? 0) + 1];
+    const { world, isRare } = this.#scene;
+    const runs = (this.#runs.get(watchpoints) ?? 0) + 1;
     this.#runs.set(watchpoints, runs);
     if (!isRare && !Number.isInteger(Math.log2(runs))) return;
     // A branch may need a large size, where a loop would use up the steps for all code after it.

@@ -46,11 +46,9 @@ function addRefinement(
   property: Refines<unknown, unknown>,
   instance: Instance,
 ): void {
-  const [{ specification }, stage, views] = [
-    property,
-    new ReusableDraft(instance),
-    new WeakMap<object, unknown[]>(),
-  ];
+  const { specification } = property;
+  const stage = new ReusableDraft(instance);
+  const views = new WeakMap<object, unknown[]>();
   const view = (state: object): unknown =>
     getOrCreate(views, state, () => [viewIn(property, stage.show(state))])[0];
   claims.steps.set(`${name}/view`, (_, after) => {

@@ -85,7 +85,8 @@ export class RandomValues {
 
   /** Data in which each number is the least or the greatest, and each list or set is empty or longer than a number in the code. */
   extreme(given: AnyType): unknown {
-    const [type, random] = [unwrapWide(given), this.#random];
+    const type = unwrapWide(given);
+    const random = this.#random;
     if (type instanceof RecordPlace)
       return Object.fromEntries(type.fields.map(([name, field]) => [name, this.extreme(field)]));
     if (type instanceof CellsPlace || type instanceof RowsPlace) {
@@ -130,7 +131,8 @@ export class RandomValues {
     }
     if (type instanceof CellsPlace || type instanceof RowsPlace) {
       // With many nodes, a state in which all differ passes no guard.
-      const [item, isSparse] = [itemOf(type), this.#random.oneIn(2)];
+      const item = itemOf(type);
+      const isSparse = this.#random.oneIn(2);
       const usual = this.#random.oneIn(2) ? item.initial : this.of(item);
       const isUsual = (): boolean => isSparse && !this.#random.oneIn(Math.ceil(type.index.size / 2));
       return Array.from({ length: type.index.size }, () => (isUsual() ? usual : this.of(item)));
@@ -161,7 +163,8 @@ export class RandomValues {
 
   /** Data that differs from `value` in one small part. */
   changed(given: AnyType, value: unknown): unknown {
-    const [type, random] = [unwrapWide(given), this.#random];
+    const type = unwrapWide(given);
+    const random = this.#random;
     if (random.oneIn(8)) return this.of(type);
     if ((type instanceof RecordPlace || type instanceof RecordValueType) && type.fields.length > 0) {
       const [name, field] = random.pick(type.fields);
@@ -170,7 +173,8 @@ export class RandomValues {
     if (type instanceof OptionType && value !== null) return this.changed(type.some, value);
     const hasLength = type instanceof ListPlace || type instanceof SequenceType || type instanceof SetPlace;
     if (!(hasLength || type instanceof CellsPlace || type instanceof RowsPlace)) return this.of(type);
-    const [items, item] = [value as readonly unknown[], itemOf(type)];
+    const items = value as readonly unknown[];
+    const item = itemOf(type);
     const hasRoom = hasLength && items.length + 1 <= (type instanceof SetPlace ? roomOf(type) : type.max);
     if (items.length === 0) return hasRoom ? [this.of(item)] : items;
     const at = this.number(0, items.length - 1);

@@ -76,7 +76,8 @@ export function sameSystemAt(
     differ("system builds the model, and the formulas say that it throws", refusal?.place);
   }
   requireSameParts(translation, built.value, world, differ);
-  const [system, all] = [operands.code.systemOf(like.model), { ...translation.scope.fixed, ...bounds }];
+  const system = operands.code.systemOf(like.model);
+  const all = { ...translation.scope.fixed, ...bounds };
   const real = () => withTypeMode("unpacked", () => system(all, like.budgets));
   const mismatch = operands.mismatchIn({ world, watchpoints: setup.watchpoints, real });
   if (mismatch !== undefined) differ(mismatch.what, mismatch.place);
@@ -89,7 +90,8 @@ export function requireOwnOrders(
   types: readonly AnyType[],
   code: readonly Pick<ExecutionNotes, "listings">[],
 ): void {
-  const [{ subset, record }, [listing]] = [findReorderings(types), code.flatMap(({ listings }) => listings)];
+  const { subset, record } = findReorderings(types);
+  const [listing] = code.flatMap(({ listings }) => listings);
   if (subset)
     throw new Unprovable(
       NOWHERE,

@@ -72,7 +72,8 @@ export class TranslationCheck {
   /** @param instance the model at the bounds of the search.  @param share the fraction of the usual effort to spend */
   constructor(translation: ModelTranslation, instance: Instance, share = 1) {
     const { system, obligations, steps } = translation;
-    const [coverage, actions] = [new BranchCoverage(), [...steps.keys()]];
+    const coverage = new BranchCoverage();
+    const actions = [...steps.keys()];
     const code: (readonly [CodeOrigin, CodeFormula])[] = [
       ["system", system.setup],
       ...obligations.before.map(([, formula]) => ["state", formula] as const),
@@ -211,7 +212,8 @@ export class TranslationCheck {
 
   /** The comparisons at one size; `undefined` if the model refuses these bounds, or is too large there.  @throws Difference */
   trialAt(bounds: Assignments): SizeTrial | undefined {
-    const [key, { translation, coverage }] = [JSON.stringify(bounds), this.#bench];
+    const key = JSON.stringify(bounds);
+    const { translation, coverage } = this.#bench;
     if (!this.#trials.has(key)) {
       const ifSmall = <T>(code: () => T) => withinSteps(MAX_STEPS_TO_BUILD, () => ifExact(code));
       const instance = ifSmall(() =>

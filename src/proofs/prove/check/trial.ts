@@ -158,7 +158,8 @@ export class SizeTrial {
   }
 
   #changesOf({ step }: StepSample): ((sample: StepSample) => StepSample)[] {
-    const [{ random }, values] = [this.#bench, this.#values];
+    const { random } = this.#bench;
+    const values = this.#values;
     const isInit = step !== undefined && step.action === undefined;
     const ofFields = (isInit ? [] : this.instance.root.fields).map(([name, type]) => (sample: StepSample) => {
       const value = random.oneIn(2) ? values.of(type) : values.changed(type, Reflect.get(sample.state, name));
@@ -184,7 +185,8 @@ export class SizeTrial {
 
   /** Makes a comparison, and then spends half as much work on facts. */
   #testing(facts: FactTester, sample: StepSample, compare: () => void): boolean {
-    const [{ scene }, start] = [this.comparison, stepsTaken()];
+    const { scene } = this.comparison;
+    const start = stepsTaken();
     const { random, translation, coverage, witnesses } = this.#bench;
     const code = sample.step ? translation.obligations.step(sample.step.action) : translation.system.setup;
     const isDone = withinSteps(MAX_STEPS, () => {
@@ -240,7 +242,8 @@ export class SizeTrial {
 
   /** Goes on with a random run, on the plain implementation alone. */
   #walk(): object {
-    const [{ random }, { root, transitions, init }] = [this.#bench, this.instance];
+    const { random } = this.#bench;
+    const { root, transitions, init } = this.instance;
     if (random.oneIn(4)) this.#reached = undefined;
     this.#reached ??= this.#enabledStep(root.initial, init)?.after;
     for (let left = random.below(LONGEST_WALK); left > 0 && this.#reached && transitions.length > 0; left--) {

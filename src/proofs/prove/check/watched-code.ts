@@ -29,7 +29,9 @@ export interface WatchedOperand {
 export type OperandWatcher = (operand: WatchedOperand, value: unknown, isWhole: boolean) => void;
 
 /** The names under which a copy calls its watcher. */
-const [OPERAND, FUNCTION, OWNER] = ["$$operand", "$$function", "$$owner"];
+const OPERAND = "$$operand";
+const FUNCTION = "$$function";
+const OWNER = "$$owner";
 
 /** Built-in methods that only call a function which they get. Other code may compare it, and must not get a copy. */
 const CALLING = /^(every|some|find\w*|filter|map|flatMap|forEach|reduce\w*|sort|toSorted|count|from)$/;

@@ -186,10 +186,8 @@ function evaluateLogical(operator: string, left: Value, { place, value: right }:
     return runBothBranches(noteCondition(isNullish(left), "the need for a default", place), right, () =>
       withoutNullish(left),
     );
-  const [isAnd, holds] = [
-    operator === "&&",
-    noteCondition(isTruthy(left), `the left side of ${operator}`, place),
-  ];
+  const isAnd = operator === "&&";
+  const holds = noteCondition(isTruthy(left), `the left side of ${operator}`, place);
   const kept = (): Value => mapCases(left, (one) => (valueKindOf(one) === "Bool" ? literal(!isAnd) : one));
   return isAnd ? runBothBranches(holds, right, kept) : runBothBranches(holds, kept, right);
 }

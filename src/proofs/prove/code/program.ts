@@ -244,7 +244,8 @@ class Closure extends SymbolicFunction {
   }
 
   call(self: Value, given: SymbolicArray): Value {
-    const [{ place }, { syntax, scope: outer, isAmbiguous }] = [execution, this.#defined];
+    const { place } = execution;
+    const { syntax, scope: outer, isAmbiguous } = this.#defined;
     const scope = new LexicalScope(outer);
     if (syntax.async || syntax.generator)
       refuseToProve("a proof cannot follow an async function or a generator");

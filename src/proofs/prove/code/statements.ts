@@ -76,7 +76,8 @@ function requireDistinctFunctions(owner: AnyNode, statements: readonly Statement
 
 /** Runs the body of a function.  @returns its result */
 export function runBody(body: BlockStatement, scope: LexicalScope): Value {
-  const [{ path }, jumps] = [execution, noJumps()];
+  const { path } = execution;
+  const jumps = noJumps();
   for (const pattern of getOrCreate(hoisted, body, () => requireDistinctFunctions(body, body.body)))
     scope.reserve(pattern);
   runAll(body.body, scope, jumps);
@@ -194,7 +195,9 @@ function runIf(node: IfStatement, scope: LexicalScope, jumps: Jumps): void {
 
 function runSwitch(node: SwitchStatement, scope: LexicalScope, jumps: Jumps): void {
   const { discriminant, cases } = node;
-  const [{ path }, value, breaks] = [execution, evaluateTest(node, discriminant, scope), [] as Term[]];
+  const { path } = execution;
+  const value = evaluateTest(node, discriminant, scope);
+  const breaks = [] as Term[];
   // What one case declares, another cannot rely on.
   const statements = cases.flatMap(({ consequent }) => consequent);
   reserve(statements, scope);
@@ -222,7 +225,8 @@ function runSwitch(node: SwitchStatement, scope: LexicalScope, jumps: Jumps): vo
 /** Runs a loop over an array. `pass` runs one iteration.  @returns whether it jumps out */
 function runOverItems(items: SymbolicArray, jumps: Jumps, pass: (item: Value, inner: Jumps) => void): Term {
   const { when, value } = iterateAsWritten(items, (item) => {
-    const [{ path }, inner] = [execution, noJumps()];
+    const { path } = execution;
+    const inner = noJumps();
     pass(item, inner);
     execution.path = path;
     const returns = inner.returns.map(({ when, value }) => ({ when: simplifyGiven(when, path), value }));
@@ -299,10 +303,14 @@ const MAX_ITERATIONS = { all: 10_000, uncertain: 24, uncertainIfFinite: 256 };
 
 /** Runs a loop one iteration after another, until no state is left on the path or its measure must take over. */
 function unroll(node: LoopStatement, first: LexicalScope, jumps: Jumps): void {
-  const [{ path }, breaks, returned] = [execution, [] as Term[], jumps.returns.length];
+  const { path } = execution;
+  const breaks = [] as Term[];
+  const returned = jumps.returns.length;
   /** The path at the start of each iteration. */
   const starts: Term[] = [];
-  let [scope, uncertain, isMeasured] = [first, 0, false];
+  let scope = first;
+  let uncertain = 0;
+  let isMeasured = false;
   for (let count = 0; execution.path !== FALSE; count++) {
     const before = execution.path;
     if (node.test && (count > 0 || node.type !== "DoWhileStatement")) {
@@ -317,7 +325,9 @@ function unroll(node: LoopStatement, first: LexicalScope, jumps: Jumps): void {
       }
       leaveUnless(node.test, scope, breaks);
     }
-    const [start, continues, jumped] = [execution.path, [] as Term[], breaks.length + jumps.returns.length];
+    const start = execution.path;
+    const continues = [] as Term[];
+    const jumped = breaks.length + jumps.returns.length;
     starts.push(start);
     run(node.body, scope, { returns: jumps.returns, breaks, continues });
     rejoin(start, jumped === breaks.length + jumps.returns.length ? [start] : [execution.path, ...continues]);

@@ -222,7 +222,8 @@ class Candidates {
     if (node.isClosed) return { datum: this.#evaluator.evaluate(node), except: EMPTY_RANGE };
     if (node.operator === "apply") return finite(0, this.#ofSupport(node));
     if (node.operator === "sum") {
-      let [datum, except] = [node.offset, EMPTY_RANGE];
+      let datum = node.offset;
+      let except = EMPTY_RANGE;
       for (const [i, operand] of node.operands.entries()) {
         const part = this.#usualOf(operand);
         if (part === undefined) return undefined;

@@ -57,12 +57,10 @@ export class SequenceTheory {
     });
     this.#isSame = new FunctionSymbol("same", [sort, sort], "Bool", (_, a, b) => isSameDatum(a, b));
 
-    const [a, b, i, n] = [
-      freshVariable(sort),
-      freshVariable(sort),
-      freshVariable("Int"),
-      freshVariable("Int"),
-    ];
+    const a = freshVariable(sort);
+    const b = freshVariable(sort);
+    const i = freshVariable("Int");
+    const n = freshVariable("Int");
     const item = sorts.map(freshVariable);
     const length = this.length(a);
     const isEmpty = equals(equals(length, ZERO), equals(a, this.empty));

@@ -53,7 +53,9 @@ export const isSetMember = (element: Term, set: Term): Term => MEMBER.of(element
 export const setSize = (set: Term): Term => SIZE.of(set);
 export const anchor = (set: Term): Term => ANCHOR.of(set);
 
-const [a, b, x] = [freshVariable("Set"), freshVariable("Set"), freshVariable("Int")];
+const a = freshVariable("Set");
+const b = freshVariable("Set");
+const x = freshVariable("Int");
 const TWO = literal(2);
 
 type Test = (element: Term) => Term;

@@ -27,7 +27,9 @@ export function theoryFor(
   level: number,
   factsOf = (symbol: FunctionSymbol): readonly Fact[] => symbol.facts,
 ): { readonly symbols: readonly FunctionSymbol[]; readonly facts: readonly Term[] } {
-  const [seen, symbols, facts] = [new Set<Term>(), new Set<FunctionSymbol>(), new Set<Term>()];
+  const seen = new Set<Term>();
+  const symbols = new Set<FunctionSymbol>();
+  const facts = new Set<Term>();
   const note = (roots: readonly Term[]): void => {
     for (const { details } of subterms(roots, seen)) if (details.symbol) symbols.add(details.symbol);
   };

@@ -82,7 +82,8 @@ function steady(
   { before, after, initial }: CarriedTerm,
   { segment, exit }: LoopContext,
 ): ClosedForm | undefined {
-  const [rising, own] = [denseSpan(segment), variablesOf(segment)[0]!];
+  const rising = denseSpan(segment);
+  const own = variablesOf(segment)[0]!;
   const span = rising ?? denseSpan(reverseSegment(segment));
   if (span === undefined) return undefined;
   const rank = rising ? minus(own, span.low) : minus(plusConstant(span.high, -1), own);

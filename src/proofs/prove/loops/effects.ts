@@ -32,7 +32,8 @@ export function findSharedState(
   pass: LoopPass,
   traced: readonly StateTable[],
 ): Holdable | StateTable | undefined {
-  const [binders, { reads, writes, pushes, exit }] = [variablesOf(segment), pass];
+  const binders = variablesOf(segment);
+  const { reads, writes, pushes, exit } = pass;
   const isRepeated = ({ when }: { readonly when: Term }): boolean => and(when, not(exit.when)) !== FALSE;
   for (const [{ list }, segments] of pushes)
     if (segments.some(isRepeated) && reads.some(({ target }) => target === list)) return list;
@@ -154,7 +155,8 @@ export function mergeSegments(segments: readonly Segment[]): Segment {
       firstMatchingValue(segments.map(({ when, item }) => ({ when, value: item }))),
       or(...segments.map(({ when }) => when)),
     );
-  const [place, all] = [freshVariable("Int"), segments.map(renamed)];
+  const place = freshVariable("Int");
+  const all = segments.map(renamed);
   const choices = all.map((one, i) => {
     const unused = all.flatMap((other) => (other === one ? [] : variablesOf(other)));
     const isChosen = and(equals(place, literal(i)), one.when);

@@ -33,7 +33,8 @@ interface Progress {
 export function foldLoop(items: Segment, pass: LoopPass): Fold {
   const segment = { ...items, when: TRUE, item: undefined, whole: undefined };
   const all = pass.carried.flatMap(({ cell, shape, variables }, at) => {
-    const [initial, normal] = [shape.flatten(cell.value), shape.flatten(shape.inflate(variables))];
+    const initial = shape.flatten(cell.value);
+    const normal = shape.flatten(shape.inflate(variables));
     return variables.map(
       (before, i): CarriedPart => ({
         before,

@@ -65,7 +65,8 @@ function writeAll(list: SymbolicArray, writing: Writing, mayGrow: boolean): void
   };
   list.journal?.writes.push(write);
   if (!mayGrow) return;
-  const [nothing, finish] = [() => {}, () => closeHoles(list)];
+  const nothing = () => {};
+  const finish = () => closeHoles(list);
   const growth = {
     target: list.extent,
     keys: [],

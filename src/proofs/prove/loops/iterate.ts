@@ -82,8 +82,10 @@ function loopOver(
   list: SymbolicArray,
   body: LoopBody,
 ): { readonly exit: EarlyExit; readonly counts: (() => Term)[] } {
-  const [exits, counts] = [[] as EarlyExit[], [] as (() => Term)[]];
-  const [{ place }, version] = [execution, list.version];
+  const exits = [] as EarlyExit[];
+  const counts = [] as (() => Term)[];
+  const { place } = execution;
+  const version = list.version;
   for (const segment of list.segments) {
     // A loop over constants makes no term, and a limit must stop it all the same.
     tick();
@@ -126,7 +128,8 @@ function summarize(
   body: LoopBody,
   found: Findings = { attempts: 0, tables: [], parameters: [] },
 ): Summary {
-  const [{ place }, { attempts, tables, parameters }] = [execution, found];
+  const { place } = execution;
+  const { attempts, tables, parameters } = found;
   const again = (more: Partial<Findings> = {}): Summary =>
     attempts < MAX_ATTEMPTS
       ? summarize(segment, body, { ...found, ...more, attempts: attempts + 1 })

@@ -94,7 +94,9 @@ class Recurrence {
 
   introduce(): DefinedSymbol[] {
     const place = this.#binders.map(({ sort }) => freshVariable(sort));
-    const [whole, partial, inner] = [this.#stage([]), this.#stage(place), this.#stage(place)];
+    const whole = this.#stage([]);
+    const partial = this.#stage(place);
+    const inner = this.#stage(place);
     const { segment, exit } = this.#given;
     const exits = and(segment.guard, this.#with(partial, exit));
     const first = atFirstItem({ ...segment, guard: exits });
@@ -175,7 +177,8 @@ class Recurrence {
   /** Where each item of a sequence comes from. */
   #ofItems(stage: Stage): Term[] {
     return stage.values.flatMap((sequence, i) => {
-      const [theory, position] = [theoryIfAny(sequence), freshVariable("Int")];
+      const theory = theoryIfAny(sequence);
+      const position = freshVariable("Int");
       if (theory === undefined || theory.sorts.length === 0) return [];
       const isThere = (whole: Term): Term => isIn(position, { low: ZERO, high: theory.length(whole) });
       const place = [...stage.place, position];
@@ -190,7 +193,9 @@ class Recurrence {
 
   /** That what `pick` shows of the values is as at first, or what some iteration has made of something else. */
   #origin(stage: Stage, pick: (terms: readonly Term[]) => Term[]): Term {
-    const [own, before, after] = [stage.loop.variables, pick(this.#before), pick(this.#after)];
+    const own = stage.loop.variables;
+    const before = pick(this.#before);
+    const after = pick(this.#after);
     const lastChange = ({ iterations, hasExited }: LoopRun, world: TermValues) => {
       const keyFor = (terms: readonly Term[]): string => tupleKey(terms.map((term) => world.value(term)));
       return (hasExited ? iterations.slice(0, -1) : iterations).findLast((data) =>
@@ -240,7 +245,8 @@ class Recurrence {
   #absorbs(): Term {
     const { guard, order } = this.#given.segment;
     const others = this.#binders.map(({ sort }) => freshVariable(sort));
-    const [other, next] = [substitution(this.#binders, others), substitution(this.#before, this.#after)];
+    const other = substitution(this.#binders, others);
+    const next = substitution(this.#before, this.#after);
     const stays = other(this.#isStable);
     const isPassed = and(other(guard), precedes(order.map(other), order), stays);
     return forall(

@@ -24,13 +24,16 @@ export function reduceSequence(
   const [first, ...more] = list.segments;
   if (first?.whole === undefined || first.whole.sort === "Set" || first.when !== TRUE || more.length > 0)
     return undefined;
-  const [segment, whole] = [renamed(first), first.whole];
-  const [theory, binders] = [theoryOf(whole), variablesOf(segment)];
+  const segment = renamed(first);
+  const whole = first.whole;
+  const theory = theoryOf(whole);
+  const binders = variablesOf(segment);
   // The function is stated for all items, and not just for those of this sequence.
   const parts = theory.at(whole, binders[0]!);
   const items = parts.map(({ sort }) => freshVariable(sort));
   const item = substituteInValue(segment.item, (term) => generalizeOverItem(term, parts, items));
-  const [total, { place }] = [new MutableCell(initial), execution];
+  const total = new MutableCell(initial);
+  const { place } = execution;
   const pass = generalPass({ ...segment, guard: TRUE, item }, (one) => {
     total.assign(step(total.value, one));
     return NO_EXIT;
@@ -46,7 +49,8 @@ export function reduceSequence(
   )
     return undefined;
   const { shape, variables } = carried;
-  const [start, next] = [shape.flatten(initial), shape.flatten(pass.cells.get(total)!.value)];
+  const start = shape.flatten(initial);
+  const next = shape.flatten(pass.cells.get(total)!.value);
   if (next.some((term) => term.mentions(binders))) return undefined;
   const loop = new SymbolicLoop(
     {
@@ -60,10 +64,8 @@ export function reduceSequence(
   const forSome = (term: Term): Term =>
     existsFor([...binders, ...variables], and(segment.guard, substitution(items, parts)(term)));
   for (const hazard of pass.hazards) {
-    const [when, surely] = [
-      forSome(hazard.when),
-      hazard.surely.mentions(variables) ? FALSE : forSome(hazard.surely),
-    ];
+    const when = forSome(hazard.when);
+    const surely = hazard.surely.mentions(variables) ? FALSE : forSome(hazard.surely);
     const happens = when === surely ? when : and(execution.path, loop.ever(hazard.happens));
     execution.hazards.push({ ...hazard, happens, when, surely });
   }
@@ -85,7 +87,8 @@ export function reduceSequence(
       );
       const sequence = freshVariable(theory.sort);
       const of = (argument: Term): Term[] => made.map((one) => one.of(argument));
-      const [ofNone, ofLonger] = [of(theory.empty), of(theory.append(sequence, items))];
+      const ofNone = of(theory.empty);
+      const ofLonger = of(theory.append(sequence, items));
       const facts = and(
         forall(
           parameters,

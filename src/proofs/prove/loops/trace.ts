@@ -82,7 +82,8 @@ export class TableTrace {
 
   /** The arguments at which a trace of a set is true, once the item is known. A loop over that set needs them. */
   #membersOf(i: number, world: TermValues, known: readonly (Datum | undefined)[]): Datum[][] | undefined {
-    const [variables, { keys }] = [this.#variables, this.table];
+    const variables = this.#variables;
+    const { keys } = this.table;
     const others = variables.filter((one) => !keys.includes(one));
     const data = others.map((one) => known[variables.indexOf(one)]);
     const item = `${i} ${data.map((one) => one !== undefined && tupleKey([one]))}`;
@@ -111,7 +112,9 @@ export class TableTrace {
 
   /** If no write lowers a number, or none raises it, it stays on that side of all that it has been. */
   #bounds(i: number, at: Term, value: Term): Lemma[] {
-    const [own, { guard, order }, binders] = [this.terms[i]!, this.#segment, variablesOf(this.#segment)];
+    const own = this.terms[i]!;
+    const { guard, order } = this.#segment;
+    const binders = variablesOf(this.#segment);
     if (own.sort !== "Int") return [];
     const others = binders.map(({ sort }) => freshVariable(sort));
     const other = substitution(binders, others);

@@ -77,7 +77,8 @@ export class InterpreterComparison {
 
   /** The formula of a claim may be false where a quantifier has an error that the interpreter does not reach. */
   #compareClaim(values: ConcreteValues, situation: ConcreteSituation): void {
-    const [{ claim }, own] = [this.#translation.setting.program, situation.state.program.claim];
+    const { claim } = this.#translation.setting.program;
+    const own = situation.state.program.claim;
     if (
       claim &&
       values.holds(this.#translation.hypothesis(claim)) &&

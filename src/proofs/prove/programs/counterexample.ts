@@ -146,7 +146,8 @@ class Model {
   /** It has only the clients, the members of families and the invocations that the query speaks of. */
   #state(isFirst: boolean): AbstractState {
     const { setting, first, before } = this.#translation;
-    const [values, symbolic] = [this.#values, isFirst ? first : before];
+    const values = this.#values;
+    const symbolic = isFirst ? first : before;
     const sizes = new Map([...setting.open].map(([name, size]) => [name, values.number(size)]));
     const state = new AbstractState(programAt(setting.program, sizes));
     const { program } = state;

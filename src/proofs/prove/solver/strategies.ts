@@ -43,7 +43,8 @@ const withoutQuorums = (hypothesis: Hypothesis, claim: string): boolean =>
 const isAboutNextState = ({ name, claim, isMinor }: Hypothesis): boolean => !isMinor && name !== claim?.name;
 const withAll = (): boolean => true;
 
-const [FEW, MANY] = [300_000, 1_500_000];
+const FEW = 300_000;
+const MANY = 1_500_000;
 
 export const PLAIN_STRATEGY: Strategy = { name: "plain", steps: FEW };
 

@@ -30,7 +30,8 @@ setFlagsFromString("--wasm-tiering-budget=200000000");
  */
 function rememberTableEntries(): void {
   const { prototype } = WebAssembly.Table;
-  const [{ get }, entries] = [prototype, [] as unknown[]];
+  const { get } = prototype;
+  const entries = [] as unknown[];
   prototype.get = function (index) {
     // An array with wide gaps becomes a hash table, which is hardly faster than the engine.
     while (entries.length <= index) entries.push(undefined);

@@ -51,7 +51,8 @@ export class MissedBranches {
    * @throws Difference
    */
   async seek(bounds: Assignments): Promise<string[]> {
-    const [check, { pace }] = [this.#check, this.#setting];
+    const check = this.#check;
+    const { pace } = this.#setting;
     const ways = check.missed
       .filter((way) => !way.isTakenInError || originsOf(way).length > 0)
       .sort((one, other) => PRIORITY[one.of] - PRIORITY[other.of]);
@@ -113,7 +114,9 @@ export class MissedBranches {
 
   /** Whether the check has not tried `size`, and the code cannot go this way at or below any size that it has tried. */
   async #needsTooLarge(way: CoveredBranch, size: Assignments): Promise<boolean> {
-    const [check, { system }, { scope }] = [this.#check, this.#all, this.#setting];
+    const check = this.#check;
+    const { system } = this.#all;
+    const { scope } = this.#setting;
     if (check.tried.some((one) => isSame(one, size))) return false;
     const isUpTo = (most: Assignments): Term =>
       and(...scope.free.map((name) => atMost(system.bounds.get(name)!, literal(most[name]!))));
@@ -123,7 +126,8 @@ export class MissedBranches {
   /** Asks for bounds at which the code goes one of some ways. */
   #ask(ways: readonly CoveredBranch[], ...conditions: readonly Term[]) {
     const visits = ways.flatMap((way) => way.visits);
-    const [{ system }, { scope, queries }] = [this.#all, this.#setting];
+    const { system } = this.#all;
+    const { scope, queries } = this.#setting;
     return queries.ask(
       [
         system.setup.term,

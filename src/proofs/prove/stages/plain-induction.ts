@@ -181,7 +181,8 @@ export class PlainInduction {
     { test, why, step, isOverflow }: Breach,
     obligation: string,
   ): InductionCounterexample {
-    const [[name, property], instance] = [test, this.#instance];
+    const [name, property] = test;
+    const instance = this.#instance;
     const path = { first, steps: step ? [step] : [] };
     const refinement = [test, ...this.#tests].find(([, { kind }]) => kind === "refines")?.[1];
     const described = () => {

@@ -12,7 +12,8 @@ export function shrinkState(
   state: object,
   test: (state: object) => boolean,
 ): object {
-  let [best, passed] = [state, 0];
+  let best = state;
+  let passed = 0;
   // The candidates before `passed` have failed, and come again only after all others.
   for (let hasShrunk = true; hasShrunk; passed = 0) {
     hasShrunk = false;
@@ -34,7 +35,8 @@ function* simpler(type: AnyType, value: unknown): Generator<unknown> {
     for (const [name, field] of type.fields)
       for (const one of simpler(field, record[name])) yield { ...record, [name]: one };
   } else if (type instanceof RowsPlace || type instanceof CellsPlace) {
-    const [items, element] = [value as unknown[], type instanceof RowsPlace ? type.row : type.item];
+    const items = value as unknown[];
+    const element = type instanceof RowsPlace ? type.row : type.item;
     for (const [i, item] of items.entries())
       for (const one of simpler(element, item)) yield items.with(i, one);
   } else yield* smaller(value);

@@ -75,7 +75,8 @@ export class SmallSize {
 
   /** @throws TooLarge, as its methods do */
   constructor(instance: Instance, setting: SmallSizeContext) {
-    const [{ model, bounds }, { scope }] = [instance, setting];
+    const { model, bounds } = instance;
+    const { scope } = setting;
     const slots = Math.max(MIN_SLOTS, ...scope.free.map((name) => Math.min(bounds[name]!, 9) + 1));
     this.#setting = setting;
     const system = this.#writeOut(

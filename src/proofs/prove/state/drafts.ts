@@ -200,7 +200,8 @@ class ArrayDraft extends SymbolicDraft {
 
   /** A real array has `undefined` below its first index. */
   override contents(): Value {
-    const [{ low }, elements] = [this.#form.index.span, this.elements().contents()];
+    const { low } = this.#form.index.span;
+    const elements = this.elements().contents();
     if (!this.isArray) return new Collection("list", elements);
     if (low.literal === undefined)
       refuseToProve(`a proof cannot use ${this.noun} whole, since its first index is not constant`);
@@ -209,7 +210,8 @@ class ArrayDraft extends SymbolicDraft {
   }
 
   fill(contents: Value): void {
-    const [items, { low, high }] = [itemsOf(contents), this.#form.index.span];
+    const items = itemsOf(contents);
+    const { low, high } = this.#form.index.span;
     const size = minus(high, low);
     const skipped = ite(equals(items.length, size), ZERO, greatest(low, ZERO));
     noteHazard(

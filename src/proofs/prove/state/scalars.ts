@@ -331,7 +331,8 @@ export function checkedTerms(
   const terms = scalar.shape.flatten(value);
   const isFull = scalar.isFull(terms);
   noteHazard("room", isFull, `${path} has no room for another item`);
-  const [fits, message] = [scalar.shape.fits(value), `${path} gets a value outside its type`];
+  const fits = scalar.shape.fits(value);
+  const message = `${path} gets a value outside its type`;
   noteHazard("throws", not(fits), message);
   const overflows = isSought ? undefined : path;
   noteHazard("throws", and(fits, not(or(isFull, scalar.allows(terms)))), message, { overflows });

@@ -101,7 +101,8 @@ export class SymbolicSetDraft extends SymbolicDraft {
   }
 
   add(value: Value): this {
-    const [{ scalar, isBag, capacity }, { part, store }] = [this.#form, this.position];
+    const { scalar, isBag, capacity } = this.#form;
+    const { part, store } = this.position;
     const element = checkedTerms(scalar, value, this.noun);
     this.#write(element, isBag ? plusConstant(this.leafTerms(element)[0]!, 1) : TRUE);
     if (part.slots === undefined) return this;

@@ -106,7 +106,8 @@ export class Store {
   }
 
   #hold<T>(leaf: StateLeaf, keys: TermTuple, code: () => T): T {
-    const [outer, cells] = [this.#held, this.read(leaf, keys).map((term) => new MutableCell(term))];
+    const outer = this.#held;
+    const cells = this.read(leaf, keys).map((term) => new MutableCell(term));
     this.#held = [...outer, { leaf, keys, cells }];
     let result: T;
     try {
@@ -140,7 +141,9 @@ export class Store {
 
   #writeAt(leaf: StateLeaf, at: Term, values: TermTuple, holdable: Holdable | undefined): void {
     if (!this.isWritable) refuseToProve("only the body of an action may change the state");
-    const [old, earlier, { path: when, place }] = [this.terms(leaf), this.written.get(leaf), execution];
+    const old = this.terms(leaf);
+    const earlier = this.written.get(leaf);
+    const { path: when, place } = execution;
     this.written.set(leaf, { when: or(earlier?.when ?? FALSE, when), place });
     this.#changed.set(
       leaf,

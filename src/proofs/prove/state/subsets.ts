@@ -98,7 +98,8 @@ const ifOfBounds = (size: Value): Term | undefined =>
 
 /** How many subsets there are with a size between two numbers. */
 function subsetsOf([elements, least, most]: number[]): number {
-  let [all, ofSize] = [0, 1];
+  let all = 0;
+  let ofSize = 1;
   for (let size = 0; size <= Math.min(most!, elements!); size++) {
     if (size >= least!) all += ofSize;
     ofSize *= (elements! - size) / (size + 1);

@@ -19,7 +19,8 @@ export const isTranslationLimit = ({ kind, isOfValues }: Hazard): boolean => kin
 export const disguiseState = (state: Store): Store =>
   new Store((leaf) =>
     arbitraryTerms(leaf).map((arbitrary, i) => {
-      const [term, { symbol }] = [state.terms(leaf)[i]!, arbitrary.details];
+      const term = state.terms(leaf)[i]!;
+      const { symbol } = arbitrary.details;
       // A generation has no symbol, and matters only to code that writes.
       return term === arbitrary || symbol === undefined ? arbitrary : symbolForTerm(term, leaf, symbol);
     }),

@@ -67,10 +67,8 @@ export function addHistory(system: Value, history: Value): Value {
     );
   const joined = (part: string): Value =>
     new SymbolicRecord([system, parts].flatMap((one) => entriesIn(readNamedMember(one, part))));
-  const [own, added] = [
-    asType(readNamedMember(system, "state")),
-    recordType(entriesIn(readNamedMember(parts, "fields"))),
-  ];
+  const own = asType(readNamedMember(system, "state"));
+  const added = recordType(entriesIn(readNamedMember(parts, "fields")));
   if (hasVolatile(added))
     refuseToProve("history cannot be volatile, since forget would change it: reset it under after");
   // The model has runs at such a size, and a proof would find no state there.

@@ -130,7 +130,8 @@ export class SymbolicSystem {
     });
     [this.#parts, this.root] = [result.parts, result.root];
     this.#rootOfModel = withoutHistory(this.root);
-    let [isBuilt, hazards] = [TRUE, [] as Hazard[]];
+    let isBuilt = TRUE;
+    const hazards = [] as Hazard[];
     for (const one of notes.hazards) {
       if (isRefusal(one)) {
         this.refusals.push(one);
@@ -221,15 +222,14 @@ export class SymbolicSystem {
   /** Any step of an action or fault from {@link arbitrary}; for `undefined`, any first state. */
   step(name: string | undefined): SymbolicStep {
     const before = name === undefined ? this.fresh : this.arbitrary;
-    const [after, parameters] = [before.copy(), [] as SymbolicParameter[]];
+    const after = before.copy();
+    const parameters = [] as SymbolicParameter[];
     const action = name === undefined ? this.#parts.get("init") : this.find(name, "actions", "faults");
     const formula = this.formula(() => {
       if (action === undefined) return TRUE;
       const values: [string, Value][] = [];
-      const [domains, { body, update }] = [
-        entriesIn(readNamedMember(action, "parameters")),
-        codeOfAction(action),
-      ];
+      const domains = entriesIn(readNamedMember(action, "parameters"));
+      const { body, update } = codeOfAction(action);
       // A search reads an action's parameters and code only once. What a getter has made for them outlives the step, so it must not change.
       seal();
       for (const [parameter, domain] of domains) {

@@ -109,7 +109,8 @@ test("every kind of axiom is true on small universes, whichever range is longer"
       [1, 2, 4],
     ]).entries()) {
       const { root, bounds } = instantiateUnpacked(model, { nodes: nodes!, clients: clients! }, {});
-      const [world, values] = [interpretationAt(all, bounds), new RandomValues(new Random(seed), [0, 1])];
+      const world = interpretationAt(all, bounds);
+      const values = new RandomValues(new Random(seed), [0, 1]);
       for (let i = 0; i < 6; i++) {
         const state = root.from(values.of(root), "");
         loadCells(world, stateCellsOf(world, all.system.root, state));

@@ -20,7 +20,9 @@ const pair = <T>(term: Term, value: Pair<T>["value"]): Pair<T> => ({ term, value
 const RANGE = [0, 1, 2];
 
 const { formula } = fc.letrec<{ number: Pair<number>; formula: Pair<boolean> }>((tie) => {
-  const [n, f, which] = [tie("number"), tie("formula"), fc.nat(2)];
+  const n = tie("number");
+  const f = tie("formula");
+  const which = fc.nat(2);
   const inRange = (i: number): Term => isIn(VARIABLES[i]!, { low: literal(0), high: literal(RANGE.length) });
   return {
     number: fc.oneof(
@@ -133,7 +135,8 @@ test.for([
 });
 
 test("a quantifier does not capture a field that is named like its variable", () => {
-  const [name, field] = [freshVariable("Name"), freshConstant("x0_0_Name", "Name")];
+  const name = freshVariable("Name");
+  const field = freshConstant("x0_0_Name", "Name");
   const { text } = writeQuery([forall([name], equals(name, field))], {});
   expect(text).toContain("(forall ((x0_0_Name$1 ");
   expect(text).not.toContain("(declare-fun x0_0_Name$1 ");

@@ -32,10 +32,8 @@ test.for([
 );
 
 test("the numbers in a constant name are known", async () => {
-  const [isNamed, isSame] = [
-    equals(nameOf(ours, "."), literal("u(12.-3")),
-    allEqual(ours, [12, -3].map(literal)),
-  ];
+  const isNamed = equals(nameOf(ours, "."), literal("u(12.-3"));
+  const isSame = allEqual(ours, [12, -3].map(literal));
   expect(await isImpossible(and(isNamed, not(isSame)))).toBe(true);
   expect(await isImpossible(and(isNamed, isSame))).toBe(false);
 });

@@ -39,7 +39,8 @@ function programSeeds(): number[] {
 
 test("no random program is misread, and no false one is proved", { timeout: 0 }, () =>
   withQueries(async (queries) => {
-    const [seeds, counts] = [programSeeds(), { refused: 0, open: 0, proved: 0 }];
+    const seeds = programSeeds();
+    const counts = { refused: 0, open: 0, proved: 0 };
     for (const program of randomPrograms(seeds)) {
       const repeat = `repeat with MUCHADO_TEST_PROGRAMS=${program.seed}\n${program.source}`;
       const outcome = await outcomeOf(program, queries).catch((cause) => {

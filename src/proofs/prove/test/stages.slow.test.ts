@@ -12,7 +12,8 @@ test("a proof names its stages, and seeks no counterexample to formulas that it 
     invariant: { low: (s) => s.a < 1, both: (s) => s.a + s.b < 2 }`;
   const instance = instantiate(modelFrom(sourceOf({ state: "a: id, b: id", parts })));
   await withQueries(async (queries) => {
-    const [setting, ask] = [settingOf(instance, queries), queries.ask.bind(queries)];
+    const setting = settingOf(instance, queries);
+    const ask = queries.ask.bind(queries);
     const pristineDigest = digestOfFormulas(instance.model, setting);
     const run = async () => {
       const { signal } = new AbortController();

@@ -6,7 +6,9 @@ const { signal } = new AbortController();
 test("the next solver gets the threads of the last one, unless that has left a script unanswered", async () => {
   // An option lasts as long as its thread.
   const ASK = "(get-option :smt.random_seed)";
-  const [first, second, third] = [findSolver()(1), findSolver()(1), findSolver()(1)];
+  const first = findSolver()(1);
+  const second = findSolver()(1);
+  const third = findSolver()(1);
   await first.run("(set-option :smt.random_seed 7)", signal);
   await first.close();
   expect(await second.run(ASK, signal)).toBe("7\n");

@@ -98,7 +98,8 @@ export abstract class ChangingItems extends Compound implements Holdable {
 
   #add(side: "first" | "last", segments: readonly Segment[]): void {
     if (!this.mayChange()) return;
-    const [{ journal }, path] = [this, pathSince(this.birth)];
+    const { journal } = this;
+    const path = pathSince(this.birth);
     const extended = (added: readonly Segment[]): Segment[] =>
       side === "last" ? [...this.all, ...added] : [...backwards(added), ...this.all];
     this.known.clear();
@@ -124,7 +125,8 @@ export abstract class ChangingItems extends Compound implements Holdable {
   }
 
   #become({ segments }: ChangingItems): void {
-    const [{ journal }, path] = [this, pathSince(this.birth)];
+    const { journal } = this;
+    const path = pathSince(this.birth);
     if (journal !== undefined) throw new Shared(journal, this);
     this.known.clear();
     if (this.#holder !== undefined) this.#holder.assign(this.copyWith(segments));

@@ -256,7 +256,8 @@ export class SymbolicArray extends ChangingItems implements IterableObject {
       if (binder === undefined) return { ...segment, when: and(segment.when, isKept()) };
       if (dense === undefined)
         return dropDeterminedBinders({ ...segment, guard: and(segment.guard, isKept()), whole: undefined });
-      const [skipped, kept] = [greatest(minus(low, start), ZERO), minus(high, start)];
+      const skipped = greatest(minus(low, start), ZERO);
+      const kept = minus(high, start);
       const span = { low: plus(dense.low, skipped), high: least(dense.high, plus(dense.low, kept)) };
       const whole =
         segment.whole && skipped === ZERO ? theoryOf(segment.whole).take(segment.whole, kept) : undefined;

@@ -237,7 +237,9 @@ const product = partlyKnown(
 
 // A product grows with one factor, by the other or more.
 {
-  const [less, more, factor] = [freshVariable("Int"), freshVariable("Int"), freshVariable("Int")];
+  const less = freshVariable("Int");
+  const more = freshVariable("Int");
+  const factor = freshVariable("Int");
   for (const of of [(one: Term) => product(one, factor), (one: Term) => product(factor, one)]) {
     const grows = implies(
       and(lessThan(less, more), atMost(ZERO, factor)),
@@ -325,7 +327,8 @@ function namedRemainder(a: Term, divisor: number): Term {
         "Int",
       ]);
       const base = freshVariable("Int");
-      const [whole, result] = [plusConstant(base, offset), own.of(base)];
+      const whole = plusConstant(base, offset);
+      const result = own.of(base);
       const isSmall = and(lessThan(literal(-divisor), result), lessThan(result, literal(divisor)));
       own.symbol.print = ([given]) => `(${operandText(plusConstant(given!, offset))} % ${divisor})`;
       own.symbol.values = literalsFrom(1 - divisor, divisor - 1);

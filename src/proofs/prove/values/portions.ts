@@ -16,7 +16,8 @@ export function itemsBefore(segment: Segment, place: readonly Term[]): Segment {
     guard: isIn(binders[0]!.variable, span),
     whole: undefined,
   });
-  const [rising, falling] = [denseSpan(segment), denseSpan(reverseSegment(segment))];
+  const rising = denseSpan(segment);
+  const falling = denseSpan(reverseSegment(segment));
   if (rising !== undefined) return over({ low: rising.low, high: place[0]! });
   if (falling !== undefined) return over({ low: plusConstant(place[0]!, 1), high: falling.high });
   const isEarlier = precedes(order, order.map(substitution(variablesOf(segment), place)));
@@ -29,7 +30,8 @@ export const earlierItems = (segment: Segment): Segment =>
 
 /** Replaces the binders with the values of the last item. If there is no item, those values fail the guard. */
 export function atLastItem(segment: Segment): Substitution {
-  const [rising, falling] = [denseSpan(segment), denseSpan(reverseSegment(segment))];
+  const rising = denseSpan(segment);
+  const falling = denseSpan(reverseSegment(segment));
   const end = rising ? plusConstant(rising.high, -1) : falling?.low;
   return end === undefined ? atFirstItem(reverseSegment(segment)) : substitution(variablesOf(segment), [end]);
 }

@@ -161,7 +161,8 @@ export function dropDeterminedBinders(given: Segment): Segment {
 
 /** The same items, with a guard that only says what depends on the binders. An interval under a condition stays an interval. */
 function hoistGuard(segment: Segment): Segment {
-  const [parts, own] = [conjunctsOf(segment.guard), variablesOf(segment)];
+  const parts = conjunctsOf(segment.guard);
+  const own = variablesOf(segment);
   const outer = parts.filter((part) => !part.mentions(own));
   if (outer.length === 0 || outer.length === parts.length) return segment;
   const guard = and(...parts.filter((part) => !outer.includes(part)));

@@ -147,7 +147,8 @@ export class Diagram {
   }
 
   #draw(): void {
-    const [story, layout] = [this.#story, this.#layout];
+    const story = this.#story;
+    const layout = this.#layout;
     if (story === undefined || layout === undefined) return;
     const { tops } = layout;
     const { scrollTop, clientHeight } = this.#isPrinted

@@ -124,7 +124,8 @@ export function textLines(lines: readonly string[]): HTMLElement {
 
 /** Lists the changes of a step. For black-box nodes it lists what is sent, written and lost, and no inbox or tree. */
 function changeLines(story: DisplayedPath, at: number): Child[][] {
-  const [all, step] = [differences(story, at), story.stepAt(at)];
+  const all = differences(story, at);
+  const step = story.stepAt(at);
   if (step === undefined || story.clusterAt(at) === undefined) return all.map(changeText);
   const line = (what: string, text: string): Child[] => [
     h("span", { class: what.startsWith("lost ") ? "loss" : "path" }, what),

@@ -79,7 +79,8 @@ describe("a search on several machines gives the counts, verdicts and traces of 
   test.runIf(isLong)("over a network that stalls, while the workers wait for it", async () => {
     // The last level begins before piece 60 and has some 200. Each machine goes on until 33 of its pieces are held.
     const held: (() => void)[] = [];
-    let [pieces, isOpen] = [0, false];
+    let pieces = 0;
+    let isOpen = false;
     const open = (): void => {
       isOpen = true;
       for (const release of held) release();

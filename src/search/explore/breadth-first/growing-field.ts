@@ -77,8 +77,11 @@ function growthOf(
   const isRising = known.every((size, i) => size > (known[i - 1] ?? -Infinity));
   if (!isRising) return [];
   const middle = known.length >> 1;
-  const [first, half, last] = [known[0]!, known[middle]!, known.at(-1)!];
-  const [early, late] = [(half - first) / middle, (last - half) / (known.length - 1 - middle)];
+  const first = known[0]!;
+  const half = known[middle]!;
+  const last = known.at(-1)!;
+  const early = (half - first) / middle;
+  const late = (last - half) / (known.length - 1 - middle);
   const prospect = end === null ? MIN_PROSPECT : (end - last) / (last - origin);
   if (late < STEADINESS * early || prospect < MIN_PROSPECT) return [];
   if (end === null && depths.at(-1)! < MIN_DEPTH_WITHOUT_END) return [];

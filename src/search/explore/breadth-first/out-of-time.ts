@@ -20,7 +20,8 @@ export function overdueTest({ until = Infinity, isSpent }: SearchOptions): (step
  */
 export function abandonmentTest(options: SearchOptions): (() => boolean) | undefined {
   if (options.onPause !== undefined) return undefined;
-  const [{ memory }, isOverdue] = [options, overdueTest(options)];
+  const { memory } = options;
+  const isOverdue = overdueTest(options);
   return () => {
     if (isOverdue()) stopSearch(memory, StopReason.time);
     return isOutOfTime(memory);

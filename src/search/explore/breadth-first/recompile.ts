@@ -9,7 +9,8 @@ import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced-p
  * A restart for speed pays only in between: a smaller search may end before the kernel is recompiled, a larger one
  * loses too much.
  */
-const [FEW_STATES, MANY_STATES] = [4096, 65_536];
+const FEW_STATES = 4096;
+const MANY_STATES = 65_536;
 
 /**
  * That is necessary if bodies replace records. If bodies or properties index arrays, it is only faster, and is done while

@@ -82,7 +82,8 @@ async function follow(
   const heapBytes = await thread.heapBytes();
   /** How many frames, from the outermost, were at the same place in every pause. */
   let unmoved = first.frames.length;
-  let [looks, isGreedy] = [0, false];
+  let looks = 0;
+  let isGreedy = false;
   const isLate = (): boolean => looks * LOOK_MILLISECONDS >= 1000 * seconds();
   for (;;) {
     // Time is counted in polls, so it stands still while the thread is paused or the process is suspended.

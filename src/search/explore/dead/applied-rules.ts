@@ -108,7 +108,8 @@ function imageLister(map: StateMap, groups: readonly IdGroup[]): (rule: DeadValu
 
 function imageOf(map: StateMap, placed: Placed, ids: MovedIds, image: Permutation): Placed {
   const guards = placed.guards.map(({ leaf, element }) => {
-    const [target, values] = [ids.targetOf(leaf, image), ids.valuesOf(leaf)];
+    const target = ids.targetOf(leaf, image);
+    const values = ids.valuesOf(leaf);
     const moved = values && element !== undefined ? renamedCode(values, element, image) : element;
     return map.cells.find((cell) => cell.leaf === target && cell.element === moved)!;
   });
@@ -142,7 +143,8 @@ function withGuards(
 
 function partImage(map: StateMap, part: ResetPart, ids: MovedIds, image: Permutation): ResetPart {
   const from = map.leaves[part.leaf]!;
-  const [leaf, values] = [map.leaves.indexOf(ids.targetOf(from, image)), ids.valuesOf(from)];
+  const leaf = map.leaves.indexOf(ids.targetOf(from, image));
+  const values = ids.valuesOf(from);
   if (part.kind !== "messages" || values === undefined) return { ...part, leaf };
   const message = values.rename(
     { ...map.recordsIn(part.leaf)!.initial, ...part.fields },

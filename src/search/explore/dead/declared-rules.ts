@@ -92,7 +92,8 @@ class Declaration {
 
   /** One rule for a field. A set has one for each value of the fields that the declaration asks its messages for. */
   #allRules(): DeadValueRule[] {
-    const [map, leaf] = [this.#map, this.#leaf];
+    const map = this.#map;
+    const leaf = this.#leaf;
     const record = map.recordsIn(leaf);
     if (record === undefined) return this.#ruleFor({ kind: "value", leaf });
     const keys = record.fields.filter(([name]) => this.#asked.has(name));

@@ -63,7 +63,8 @@ export class Ghosts {
   /** Generates a statement that hands the receivers over. `before` names the words of the state; a `draft` is in scope. */
   source(runs: PlainReruns, before: string): string {
     const { unit, instance } = runs;
-    const [self, accesses] = [unit.bind(this, "ghosts"), unit.bind(this.#options.accesses, "accesses")];
+    const self = unit.bind(this, "ghosts");
+    const accesses = unit.bind(this.#options.accesses, "accesses");
     const receivers = this.#options.map.draws.map(({ action, parameter }) => {
       const transition = instance.transitions[action]!;
       const receive = (choice: string): string => `if (${choice}.${parameter} === ${accesses}.ghost) {

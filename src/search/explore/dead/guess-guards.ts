@@ -23,8 +23,10 @@ export interface GuessedRule {
   readonly gain: number;
 }
 
-/** A rule has at most so many guards and valuations. */
-const [MAX_GUARDS, MAX_VALUATIONS] = [3, 256];
+/** The most guards of a rule. */
+const MAX_GUARDS = 3;
+/** The most combinations of values that the guards of a rule may have. */
+const MAX_VALUATIONS = 256;
 /** A finer rule must gain this much more than a coarser one, since it more easily fits the sample by chance. */
 export const FINER_RULE_MIN_GAIN = 1.1;
 const FAR_BETTER = 3;
@@ -67,7 +69,8 @@ export function guessRule(
   { given, mortal }: GuessOptions = {},
 ): GuessedRule | undefined {
   const needs = needsOf(map, evidence, part);
-  const [needed, cells] = [needs.needed, given ?? needs.cells];
+  const needed = needs.needed;
+  const cells = given ?? needs.cells;
   if (held.every((count, state) => count === 0 || needed.has(state))) return undefined;
   if (given && countValuations(given) > MAX_VALUATIONS) return undefined;
   const whole = project(evidence, cells, { needed, held, bits: map.bitsOf(part) });

@@ -10,8 +10,10 @@ import type { DeadValueRule, FieldValues } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 import type { WalkEvidence } from "./walks.ts";
 
-/** The messages of a set are told apart by at most so many of its first so many simple fields. */
-const [MAX_KEYS, FIRST_KEYS] = [2, 5];
+/** How many fields may tell the messages of a set apart. */
+const MAX_KEYS = 2;
+/** How many of a message's simple fields, from the first, are candidates for that. */
+const FIRST_KEYS = 5;
 /** Related rules are worth their proof if they reset so many values for each sampled state. */
 const MIN_GAIN = 0.02;
 
@@ -118,7 +120,8 @@ function secondRule(
   evidence: WalkEvidence,
   { part, guards, dead }: DeadValueRule,
 ): GuessedRule | undefined {
-  const [first, isDead] = [guards.map((cell) => map.cells[cell]!), new Set(dead)];
+  const first = guards.map((cell) => map.cells[cell]!);
+  const isDead = new Set(dead);
   const { cells } = needsOf(map, evidence, part);
   const patternOf = ({ leaf }: Cell): string => leaf.pattern;
   const ofNodes = (cell: Cell): boolean =>

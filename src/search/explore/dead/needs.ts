@@ -15,8 +15,10 @@ export interface Needs {
   readonly cells: readonly Cell[];
 }
 
-/** So many cells with at most so many codes each can be guards. Their valuations must be exact numbers. */
-const [MAX_CELLS, MAX_CODES] = [7, 128];
+/** How many cells can be guards. Their valuations must be exact numbers. */
+const MAX_CELLS = 7;
+/** The most values that such a cell may have. */
+const MAX_CODES = 128;
 const MAX_LOOKS_WEIGHED = 64;
 
 export function needsOf(map: StateMap, { needs, looks }: WalkEvidence, part: ResetPart): Needs {
@@ -28,7 +30,8 @@ export function needsOf(map: StateMap, { needs, looks }: WalkEvidence, part: Res
     for (const state of states) needed.add(state);
     for (const [cell, times] of beside) weigh(cell, times);
   }
-  const [inSteps, bits] = [[...needed], map.bitsOf(part)];
+  const inSteps = [...needed];
+  const bits = map.bitsOf(part);
   const read = looks.filter(({ touched }) => bitsIntersect(bits, touched));
   for (const { states } of read) for (const state of states) needed.add(state);
   for (const { touched, states } of read.slice(0, MAX_LOOKS_WEIGHED)) {

@@ -83,7 +83,9 @@ export class DeadValueProof implements CallWatcher {
   ) {
     const masks = (): Int32Array => offHeap(instance.words);
     const map = stateMapOf(instance);
-    const [before, after, guards] = [masks(), masks(), masks()];
+    const before = masks();
+    const after = masks();
+    const guards = masks();
     const kinds = propertiesNamed(instance, properties).map(([, { kind }]) => kind);
     [this.before, this.after, this.#result, this.#expected] = [before, after, masks(), masks()];
     this.#scratch = [masks(), masks()];

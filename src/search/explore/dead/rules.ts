@@ -44,8 +44,10 @@ export type Refutation = readonly [rule: number, valuation: number];
 
 /** A failure after more states counts twice. */
 const CHEAP_STATES = 20_000;
-/** Up to these counts of failures, a family's failed rules are corrected; are dropped. After that, the family goes. */
-const [CORRECTED, DROPPED] = [2, 4];
+/** Until a family has failed this often, its failed rules are corrected. */
+const CORRECTED = 2;
+/** Until it has failed this often, its failed rules are dropped. After that, the whole family goes. */
+const DROPPED = 4;
 
 /**
  * The rules for the next search, after one with so many `states` has failed. The more a family of related rules has cost,

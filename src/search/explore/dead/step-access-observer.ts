@@ -75,7 +75,8 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     this.#codes = map.leaves.map((_, leaf) => (triesValues ? map.fewCodesOf(leaf) : undefined));
     const unit = new CodeUnit(this.#after, this, instance.accessPatterns);
     const draft = draftSource(unit, instance);
-    const [runs, before] = [new PlainReruns(unit, instance), unit.bind(this.#before, "before")];
+    const runs = new PlainReruns(unit, instance);
+    const before = unit.bind(this.#before, "before");
     const loops = instance.transitions.map((transition, action) =>
       choiceLoopsSource(
         unit,
@@ -198,7 +199,9 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
   }
 
   afterBody(call: BodyCall, answer: unknown, draft: unknown): unknown {
-    const [before, after, result] = [this.#before, this.#after, this.#result];
+    const before = this.#before;
+    const after = this.#after;
+    const result = this.#result;
     result.set(after);
     if (this.#map.instance.transitions[call.action]!.parameters.some(([, domain]) => domain.isComputed))
       this.#cells.push(...this.#filterCells);
@@ -225,7 +228,8 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
    */
   #tryOtherValues(leaf: number, call: BodyCall, answer: unknown, draft: unknown): void {
     const { log } = this;
-    const [{ value, content }, codes] = [log.ofLeaves[leaf]!, this.#codes[leaf]];
+    const { value, content } = log.ofLeaves[leaf]!;
+    const codes = this.#codes[leaf];
     if (this.#trial && this.#trial.leaf !== leaf) return;
     if (codes === undefined || (answer !== false && (this.#overwritten[codes.word]! & codes.mask) === 0))
       log.ask(value);
@@ -241,7 +245,9 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
   }
 
   #doesTheSame(codes: CodeField, code: number, call: BodyCall, answer: unknown, draft: unknown): boolean {
-    const [before, after, result] = [this.#before, this.#after, this.#result];
+    const before = this.#before;
+    const after = this.#after;
+    const result = this.#result;
     const stored = codeIn(before, codes);
     setCode(before, codes, code);
     after.set(before);
@@ -269,7 +275,9 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     const { draws, leaves, bits, spent } = this.#map;
     const leaf = draws.find((draw) => draw.action === action)?.leaf;
     if (leaf === undefined) return;
-    const [before, result, message] = [this.#before, this.#result, this.#received as FieldValues];
+    const before = this.#before;
+    const result = this.#result;
+    const message = this.#received as FieldValues;
     const changed = result.map((word, i) => (word ^ before[i]!) & ~spent[i]!);
     const own = new Int32Array(changed.length);
     addBits(own, bits[leaf]!);

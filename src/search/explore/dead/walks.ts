@@ -32,8 +32,12 @@ export interface WalkEvidence {
   readonly isComplete: boolean;
 }
 
-/** The walks end at so many states or reads, or after so many walks in a row that find no new state. */
-const [MAX_STATES, MAX_READS, MAX_IN_VAIN] = [1200, 3_000_000, 40];
+/** The walks end at this many states. */
+const MAX_STATES = 1200;
+/** They also end after this many reads of a state. */
+const MAX_READS = 3_000_000;
+/** They also end after this many walks in a row that find no new state. */
+const MAX_IN_VAIN = 40;
 const LONGEST_WALK = 200;
 const MAX_FIRST_STATES = 200;
 
@@ -84,7 +88,8 @@ class Walks {
   }
 
   take(maxStates: number): WalkEvidence {
-    const [observer, states] = [this.#observer, this.#states];
+    const observer = this.#observer;
+    const states = this.#states;
     const first = firstStates(this.#map.instance, MAX_FIRST_STATES);
     const goesOn = (): boolean => states.length < maxStates && observer.looks < MAX_READS;
     const inTime = <T>(work: () => T): T => withinTime(this.#patience || Infinity, work);

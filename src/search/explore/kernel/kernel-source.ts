@@ -128,7 +128,8 @@ export class KernelSource {
   /** Generates a function that takes the steps of a stubborn set, and its call. */
   chosen(stubborn: StubbornSteps): { functions: string; calls: string } {
     const words = this.#words;
-    const [steps, moves] = [this.#unit.bind(stubborn, "stubborn"), this.#unit.bind(stubborn.moves, "moves")];
+    const steps = this.#unit.bind(stubborn, "stubborn");
+    const moves = this.#unit.bind(stubborn.moves, "moves");
     const actions = stubborn.moves.moves.map(({ action }) => action);
     const functions = `function takeChosen() {
       ${eachWordSource(words, (i) => `${moves}.before[${i}] = ${this.s}[${i}];`)}
@@ -278,7 +279,8 @@ export class KernelSource {
 
   /** Generates `fold`, `open` and `unfold`, if states are folded. `makeRoom` is called when a dictionary is full. */
   folding({ tuples }: SearchMemory, makeRoom: () => boolean = () => false, recent = 0): string {
-    const [words, before] = [this.#words, this.s];
+    const words = this.#words;
+    const before = this.s;
     return tuples.length === 0 ? "" : foldingSource(this.#unit, { tuples, words, before, makeRoom, recent });
   }
 

@@ -64,7 +64,8 @@ export class SymmetryCases {
 
   /** Notes the first `count` images of a test that has passed, and has `accessed` these bits. */
   add(tree: number, { all, length }: PermutedStates, count: number, accessed: Int32Array): void {
-    const [table, needed] = [this.#table, this.#having(accessed)];
+    const table = this.#table;
+    const needed = this.#having(accessed);
     for (let from = 0; from < count * length; from += length) {
       for (let fields: Fields | undefined = this.#byId[0]!; fields !== undefined; ) {
         let hash = seedOf(tree, fields);

@@ -100,7 +100,8 @@ export class IdSorter {
 
 /** Assigns each piece of a key a position in words of 31 bits, so that keys compare as numbers. */
 function layOut(pieces: readonly (KeyBits | KeyDigest)[]): { word: number; shift: number }[] {
-  let [word, shift] = [0, 0];
+  let word = 0;
+  let shift = 0;
   return pieces.map(({ width }) => {
     if (shift > 0 && shift + width > 31) [word, shift] = [word + 1, 0];
     const place = { word, shift };

@@ -22,7 +22,8 @@ export class PermutedStates {
 
   /** Computes the images of a state, or of a step. */
   make(tour: SwapSequence, before: Int32Array, after?: Int32Array): this {
-    const [words, states] = [before.length, after === undefined ? 1 : 2];
+    const words = before.length;
+    const states = after === undefined ? 1 : 2;
     const length = states * words;
     [this.#tour, this.length, this.count] = [tour, length, tour.length + 1];
     if (this.all.length < this.count * length) this.all = new Int32Array(this.count * length);
@@ -41,7 +42,8 @@ export class PermutedStates {
 
   /** Exchanges ids in the state at `from`, and puts the result so many words further on. */
   #exchange(image: number, states: Int32Array, from: number, distance: number): void {
-    const [words, exchanges] = [this.#words, this.#tour[image - 1]!];
+    const words = this.#words;
+    const exchanges = this.#tour[image - 1]!;
     for (let i = 0; i < words.length; i++) words[i] = states[from + i]!;
     for (let i = 0; i < exchanges.length; i++) this.exchanges[exchanges[i]!]!();
     for (let i = 0; i < words.length; i++) states[from + distance + i] = words[i]!;

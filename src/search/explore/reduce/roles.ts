@@ -27,8 +27,10 @@ import {
 
 /** All subsets of a sort's bundles of sites are tried, if it has at most so many. */
 const MAX_BUNDLES = 13;
-/** A subset is first tried on the steps of so many states. At most so many of those that pass get the whole test. */
-const [SAMPLES, MAX_TESTED] = [100, 8];
+/** How many states the quick test of a subset uses. */
+const SAMPLES = 100;
+/** How many subsets that pass the quick test get the full one. */
+const MAX_TESTED = 8;
 
 /**
  * Like `findSymmetry`. Where not all ids of a sort are interchangeable, it looks for the most sites at which they are.
@@ -130,7 +132,8 @@ class Trial {
   readonly #samples: (Sample & { readonly exchange: number })[];
 
   constructor(instance: Instance, group: IdGroup, sites: readonly string[], samples: readonly Sample[]) {
-    const [words, steps] = [new Int32Array(instance.words), new EnabledSteps(instance)];
+    const words = new Int32Array(instance.words);
+    const steps = new EnabledSteps(instance);
     this.#words = words;
     this.#steps = steps;
     this.#exchanges = new Map(

@@ -236,7 +236,9 @@ export class StubbornSteps {
   /** Makes the current set the stubborn closure of `seed`.  @returns `false` if it would contain an ineligible move */
   #close(seed: number): boolean {
     const { moves, before } = this.moves;
-    const [set, done, enabled] = [this.#set, this.#done, this.#enabled];
+    const set = this.#set;
+    const done = this.#done;
+    const enabled = this.#enabled;
     set.fill(0);
     done.fill(0);
     if (hasMove(this.#ineligible, seed)) return false;

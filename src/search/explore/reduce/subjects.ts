@@ -43,14 +43,20 @@ export interface ImageProof {
   ofProperty(view: PackedView): void;
 }
 
-/** The work of exchanging the ids in a state, of evaluating a property, and of computing an abstract view. */
-const [EXCHANGE_WORK, PROPERTY_WORK, VIEW_WORK] = [4, 40, 400];
+/** The work of exchanging the ids in a state. */
+const EXCHANGE_WORK = 4;
+/** The work of evaluating a property. */
+const PROPERTY_WORK = 40;
+/** The work of computing an abstract view. */
+const VIEW_WORK = 400;
 /** The work of a call under the proof of dead values. */
 const PROOF_WORK = 3;
 
 /** One subject for each transition. */
 export function actionSubjects(instance: Instance, proof?: ImageProof): SymmetrySubject[] {
-  const [read, wrote, added] = [offHeap(instance.words), offHeap(instance.words), offHeap(instance.words)];
+  const read = offHeap(instance.words);
+  const wrote = offHeap(instance.words);
+  const added = offHeap(instance.words);
   const steps = new EnabledSteps(instance, { read, written: { wrote, added } });
   const noted = { steps, read, wrote, added, proof };
   return instance.transitions.map((_, action) => new ActionSubject(instance, action, noted));

@@ -58,7 +58,8 @@ export function symmetricFootprints(
 }
 
 function exchangesOf(instance: Instance, groups: readonly IdGroup[]): Exchange[] {
-  const [moves, images] = [new MoveRecorder(instance), new PermutedStates(instance, groups)];
+  const moves = new MoveRecorder(instance);
+  const images = new PermutedStates(instance, groups);
   const states = sampleStates(new EnabledSteps(instance), firstStates(instance), SAMPLES);
   const renamings = groups.flatMap((group) => {
     const ids = movedIdsOf(instance, group);
@@ -72,7 +73,8 @@ function exchangesOf(instance: Instance, groups: readonly IdGroup[]): Exchange[]
     for (const state of states) {
       const mirrored = new Set(stepsIn(moves, mirror(state)).map(({ move, after }) => `${move} ${after}`));
       for (const { move, after } of stepsIn(moves, state)) {
-        const [{ action }, expected] = [moves.moves[move]!, mirror(after)];
+        const { action } = moves.moves[move]!;
+        const expected = mirror(after);
         candidates[action] = candidates[action]!.filter((to) => mirrored.has(`${to(move)} ${expected}`));
       }
     }

@@ -47,13 +47,18 @@ const OF_MODEL: { readonly [K in Kind]: Allowance } = {
 const OF_PROGRAM: Allowance = { work: 0, share: 1 / 512 };
 
 /** Each action is tested in the first so many states in which it is enabled. */
-const [ENABLED_STATES, ENABLED_STATES_OF_PROGRAM] = [100, 3];
-/** Up to so many permutations are all tried in every test, and where a branch first runs. */
-const [FEW_PERMUTATIONS, MAX_PERMUTATIONS] = [24, 720];
+const ENABLED_STATES = 100;
+const ENABLED_STATES_OF_PROGRAM = 3;
+/** If there are at most this many permutations, every test tries them all. */
+const FEW_PERMUTATIONS = 24;
+/** If there are at most this many, all are tried where a branch first runs. */
+const MAX_PERMUTATIONS = 720;
 /** With more, whole orbits of cases are tested until this part of the work is left, and then random permutations. */
 const LEFT_AFTER_ORBITS = 3 / 4;
-/** Each branch is tested where it runs for the next so many times. That begins anew whenever the search has doubled. */
-const [BRANCH_RUNS, FIRST_RENEWAL] = [16, 256];
+/** Each branch is tested the next this many times that it runs. */
+const BRANCH_RUNS = 16;
+/** That count begins anew at this many states, and whenever the search has doubled since. */
+const FIRST_RENEWAL = 256;
 
 /** What the watch sees of the kernel. */
 interface Watched {

@@ -153,8 +153,10 @@ export class EnabledSteps {
 
   /** Lists the steps again, to check that bodies are deterministic.  @throws Breach if the steps differ */
   listAgain(): void {
-    const [words, count] = [this.#words, this.count];
-    const [actions, after] = [this.actions.slice(0, count), this.after.slice(0, count * words)];
+    const words = this.#words;
+    const count = this.count;
+    const actions = this.actions.slice(0, count);
+    const after = this.after.slice(0, count * words);
     this.list();
     for (let step = 0; step < Math.max(count, this.count); step++) {
       const was = step < count ? actions[step]! : Infinity;
@@ -220,7 +222,8 @@ export class EnabledSteps {
   #search(action: number, score: (choice: ParameterValues, step: number) => number): number {
     let step = 0;
     while (step < this.count && this.actions[step]! < action) step++;
-    let [best, found] = [0, -1];
+    let best = 0;
+    let found = -1;
     this.#compiled.eachOf[action]!((choice) => {
       const reached = score(choice, step);
       if (reached > best) [best, found] = [reached, step];

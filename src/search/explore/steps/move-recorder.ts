@@ -90,7 +90,9 @@ export class MoveRecorder {
       wrote: Int32Array.from(known?.wrote ?? new Int32Array(size)),
       added: Int32Array.from(known?.added ?? new Int32Array(size)),
     };
-    const [read, wrote, added] = [offHeap(words), offHeap(words), offHeap(words)];
+    const read = offHeap(words);
+    const wrote = offHeap(words);
+    const added = offHeap(words);
     const unit = new CodeUnit(offHeap(words), { read, written: { wrote, added } }, instance.accessPatterns);
     this.audit = unit.checkGuarded;
     const draft = draftSource(unit, instance);
@@ -260,7 +262,8 @@ function actionSource(
           : [],
       )
       .join(" && ");
-  const [test, call] = [testBefore(), bodyCallSource(runs, transition, choice, words)];
+  const test = testBefore();
+  const call = bodyCallSource(runs, transition, choice, words);
   const drawing = drawn.reduceRight(
     (inner, { name, domain, address }) => {
       const loop = domain.loopSource(

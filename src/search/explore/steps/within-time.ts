@@ -27,7 +27,8 @@ const MAX_MILLISECONDS = 2 ** 32 - 1;
 /** Calls `task`. A limit costs a tenth of a millisecond.  @throws TimedOut */
 export function withinTime<T>(milliseconds: number, task: () => T): T {
   if (milliseconds > MAX_MILLISECONDS) return task();
-  const [before, usage] = [{ ...alarm }, cpuUsage()];
+  const before = { ...alarm };
+  const usage = cpuUsage();
   scope[TASK] = task;
   try {
     return call.runInThisContext({ timeout: Math.ceil(milliseconds), displayErrors: false }) as T;

@@ -238,7 +238,8 @@ export class EndlessWatch {
     };
     pool.run(task, { name: "tryAll" }).then(over, over);
     const begun = performance.now();
-    let [count, since] = [0, begun];
+    let count = 0;
+    let since = begun;
     try {
       for (;;) {
         const now = performance.now();

@@ -42,7 +42,8 @@ export class SpareThreads {
    * fast.
    */
   async lease(wanted: PoolOptions, instance: Instance): Promise<ThreadLease> {
-    const [options, own] = [JSON.stringify(wanted), bodiesOf(instance)];
+    const options = JSON.stringify(wanted);
+    const own = bodiesOf(instance);
     const at = this.#idle.findLastIndex(
       (spare) => spare.options === options && !own.some((body) => spare.bodies.includes(body)),
     );

@@ -54,10 +54,17 @@ const escapes: Readonly<Record<string, string>> = {
   '"': '"',
 };
 
-const [QUOTE, HASH, COLON, SEMICOLON, BACKSLASH] = [34, 35, 58, 59, 92];
-const [OPEN_ROUND, CLOSE_ROUND, OPEN_SQUARE, CLOSE_SQUARE, OPEN_CURLY, CLOSE_CURLY] = [
-  40, 41, 91, 93, 123, 125,
-];
+const QUOTE = 34;
+const HASH = 35;
+const COLON = 58;
+const SEMICOLON = 59;
+const BACKSLASH = 92;
+const OPEN_ROUND = 40;
+const CLOSE_ROUND = 41;
+const OPEN_SQUARE = 91;
+const CLOSE_SQUARE = 93;
+const OPEN_CURLY = 123;
+const CLOSE_CURLY = 125;
 
 /** By character up to 127: 1 for white space and commas, 2 for what else ends a word. */
 const SPACE = 1;

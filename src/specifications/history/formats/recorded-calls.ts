@@ -124,7 +124,8 @@ export function recordedCallsOf(file: RecordFile, needsOrder = true): RecordedCa
 function requireSameMethod(file: RecordFile, { client, call, end }: RecordedCall): void {
   const f = end!.fields.f;
   if (f === undefined || f === call.fields.f) return;
-  const [ended, called] = [recordedName(f), recordedName(call.fields.f ?? "")];
+  const ended = recordedName(f);
+  const called = recordedName(call.fields.f ?? "");
   if (ended === called) return;
   const problem = `${ended} ends, but process ${client} called ${called}`;
   file.cursor.fail(problem, "write the f of the call", file.placeOf(end!.record, "f"));

@@ -136,7 +136,8 @@ function searchRound(
   { graph, members, moments }: { graph: Precedence; members: ReadonlySet<number>; moments: Moments },
 ): { cameFrom: ReadonlyMap<number, number>; followed: number } {
   const cameFrom = new Map<number, number>();
-  let [current, followed] = [[start], 0];
+  let current = [start];
+  let followed = 0;
   for (let length = 1; current.length > 0 && length < limit && !cameFrom.has(start); length++) {
     const next: number[] = [];
     for (const event of current) {

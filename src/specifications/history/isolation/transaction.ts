@@ -55,7 +55,8 @@ export const hasReadStep = (args: readonly Value[]): boolean =>
 
 /** Whether a return tells of the steps that were called, perhaps with what was read. */
 function isAnswerTo(value: Value, args: readonly Value[]): boolean {
-  const [told, called] = [stepsIn(value), stepsIn(args)!];
+  const told = stepsIn(value);
+  const called = stepsIn(args)!;
   if (told?.length !== called.length) return false;
   return told.every(({ kind, key, value }, index) => {
     const wanted = called[index]!;

@@ -19,7 +19,8 @@ export class RangeMinimumTree {
 
   /** Adds to the values at `from` to `to`, both included. */
   add(from: number, to: number, amount: number): void {
-    const [least, added] = [this.#least, this.#added];
+    const least = this.#least;
+    const added = this.#added;
     const visit = (node: number, low: number, size: number): void => {
       if (to < low || low + size <= from) return;
       if (from <= low && low + size - 1 <= to) {
@@ -36,7 +37,8 @@ export class RangeMinimumTree {
 
   /** The places from `from` to `to` whose values are at most `bound`, in order. */
   atMost(from: number, to: number, bound: number): number[] {
-    const [least, added] = [this.#least, this.#added];
+    const least = this.#least;
+    const added = this.#added;
     const places: number[] = [];
     const visit = (node: number, low: number, size: number, left: number): void => {
       if (to < low || low + size <= from || least[node]! > left) return;

@@ -50,7 +50,8 @@ function decideByRounds(
     const seen = nested.filter(({ stay }) => stay.exit.to < end.to);
     const { order, removals } = run(all, seen, placed!);
     const waiting: number[] = [];
-    let [taken, isLate] = [0, false];
+    let taken = 0;
+    let isLate = false;
     for (const { item, at } of removals) {
       waiting.push(item);
       const taker = takers[taken++] ?? end;

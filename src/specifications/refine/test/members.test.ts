@@ -15,7 +15,9 @@ function led(...steps: readonly (readonly [length: number, committed: number, me
   }, NOTHING_OBSERVED);
 }
 
-const [THREE, FOUR, FIVE] = [{ voters: [0, 1, 2] }, { voters: [0, 1, 2, 3] }, { voters: [0, 1, 2, 3, 4] }];
+const THREE = { voters: [0, 1, 2] };
+const FOUR = { voters: [0, 1, 2, 3] };
+const FIVE = { voters: [0, 1, 2, 3, 4] };
 
 test("a change of members that keeps Adore's rules is allowed", () => {
   expect(led([1, 1, THREE], [2, 1, FOUR], [2, 2, FOUR], [3, 2, FIVE]).wrong).toEqual({});
@@ -91,7 +93,8 @@ test("the voters of an interrupted call count for no more than it has committed"
 });
 
 test("an election may rest on an interrupted commit, if the winner holds it", () => {
-  const [JOINT, NEW] = [{ voters: [3], outgoing: [0, 1, 2] }, { voters: [3] }];
+  const JOINT = { voters: [3], outgoing: [0, 1, 2] };
+  const NEW = { voters: [3] };
   const objection = (commit: LeftConfiguration): string | undefined => {
     const before = advanceObserver(led([1, 1, THREE], [2, 1, JOINT]), { nodes: [], interrupted: [commit] });
     const winner = { term: 2, leads: true, log: logOf(2), members: NEW };

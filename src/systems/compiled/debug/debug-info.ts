@@ -88,10 +88,8 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
   });
   const functions = tagged(DWARF_TAG.subprogram, DWARF_TAG.inlinedSubroutine).flatMap((entry) => {
     const unitLow = Number(entries.units[entry.unit]!.values.get(DWARF_ATTRIBUTE.lowPc) ?? 0);
-    const [file, line] = [
-      fileOf(entry, DWARF_ATTRIBUTE.callFile),
-      Number(entry.values.get(DWARF_ATTRIBUTE.callLine)),
-    ];
+    const file = fileOf(entry, DWARF_ATTRIBUTE.callFile);
+    const line = Number(entry.values.get(DWARF_ATTRIBUTE.callLine));
     return rangesOf(entry, ranges, unitLow).map(([low, high]) => ({
       name: nameOf(entries, entry),
       low,
@@ -174,7 +172,8 @@ function inheritedAttribute(entries: DwarfEntries, { values }: DwarfEntry, attri
 
 /** The places of a static variable: one `DW_OP_addr`, or several with a `DW_OP_piece` each where the compiler split it. */
 function piecesIn(location: Uint8Array): { address: number; offset: number; size?: number }[] {
-  const [ADDRESS, PIECE] = [0x03, 0x93];
+  const ADDRESS = 0x03;
+  const PIECE = 0x93;
   const reader = new ByteReader(location);
   const pieces = [];
   let offset = 0;

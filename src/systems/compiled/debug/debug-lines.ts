@@ -68,7 +68,9 @@ function readUnit(reader: ByteReader, end: number, lines: LineTableRow[]): Sourc
   const files = readFiles(reader);
   reader.at = program;
 
-  let [address, file, line] = [0, 1, 1];
+  let address = 0;
+  let file = 1;
+  let line = 1;
   // The linker gives removed code an address of 2^31 or more.
   const add = (): void => {
     if (address < 2 ** 31) lines.push({ address, ...(files[file] ?? NO_FILE), line });

@@ -119,7 +119,8 @@ test.each([
 });
 
 test("a function gets names and sets encoded as in fields, and other types are refused", () => {
-  const [method, mask] = [oneOf("PUT", "GET"), subset(node(2))];
+  const method = oneOf("PUT", "GET");
+  const mask = subset(node(2));
   expect(outcomeOf(({ called }) => ({ actions: { request: called({ method, mask }) } }))).toMatch(
     /^bad after request.*PUT.*n1, n2/,
   );

@@ -15,7 +15,9 @@ test("the bits of a node agree with an array that the body has open", () => {
   );
   const address = JSON.stringify(place.allocate(new Allocator(32)));
   const node = unit.evaluate<{ acks: number[] }>(`${place.accessor(unit)}("node", ${address})`);
-  const [{ acks }, bits, saved] = [node, packedBitsOf(node)!, [0]];
+  const { acks } = node;
+  const bits = packedBitsOf(node)!;
+  const saved = [0];
   acks[0] = 3;
   bits.load(saved, 0);
   acks[0] = 1;

@@ -42,7 +42,8 @@ export class ByteReader {
   }
 
   unsigned(): number {
-    let [value, scale] = [0, 1];
+    let value = 0;
+    let scale = 1;
     for (;;) {
       const byte = this.u8();
       value += (byte & 0x7f) * scale;
@@ -52,7 +53,8 @@ export class ByteReader {
   }
 
   signed(): number {
-    let [value, scale] = [0, 1];
+    let value = 0;
+    let scale = 1;
     for (;;) {
       const byte = this.u8();
       value += (byte & 0x7f) * scale;

@@ -99,7 +99,8 @@ export function instrumentWasm(
   const additions = additionsTo(outline, start && contentsOf(start));
   let shifts: Shift[] = [];
   for (const id of ORDER) {
-    const [section, added] = [sectionWith(id), additions.get(id)];
+    const section = sectionWith(id);
+    const added = additions.get(id);
     if (added) out.section(id, appendToVector(section ? contentsOf(section) : Uint8Array.of(0), added));
     else if (section === undefined || id === SECTION.start) continue;
     else if (id !== SECTION.code) out.section(id, contentsOf(section));

@@ -59,14 +59,16 @@ const itemsOf = <T>(reader: ByteReader, read: (reader: ByteReader) => T): T[] =>
 
 function skipImport(reader: ByteReader): void {
   reader.name();
-  const [name, kind] = [reader.name(), IMPORT_KINDS[reader.u8()]];
+  const name = reader.name();
+  const kind = IMPORT_KINDS[reader.u8()];
   if (kind !== "function")
     throw new TypeError(`the code imports the ${kind} ${name}, and can import functions only`);
   reader.unsigned();
 }
 
 function isMutableNumber(reader: ByteReader): boolean {
-  const [type, isMutable] = [reader.u8(), reader.u8() === 1];
+  const type = reader.u8();
+  const isMutable = reader.u8() === 1;
   skipExpression(reader);
   return isMutable && type >= TYPE.f64;
 }

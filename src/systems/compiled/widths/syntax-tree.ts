@@ -46,7 +46,8 @@ export const clangChildrenOf = (syntax: ClangNode): readonly ClangNode[] =>
 
 /** The declarations of a file and of its headers, with their places. */
 export function declarationsOf(json: string): readonly ClangNode[] {
-  let [file, line] = ["", 0];
+  let file = "";
+  let line = 0;
   // The compiler gets the user's files by relative paths.
   const isOwn = (): boolean => !/^(?:[/<]|[A-Za-z]:|$)/.test(file);
   const pass = (location: Location | undefined): void => {

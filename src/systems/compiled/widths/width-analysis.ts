@@ -227,7 +227,9 @@ class WidthAnalysis {
         if (unwrapExpression(part.syntax).kind === "DeclRefExpr") this.#observe(part);
       return new Map(this.#values);
     };
-    const [first, second, third] = [round(), round(), round()];
+    const first = round();
+    const second = round();
+    const third = round();
     for (const [key, value] of third) {
       const [a = value, b = value] = [first.get(key), second.get(key)];
       this.#values.set(key, { ...value, ...extrapolateInterval([a, b, value], ROUNDS) });

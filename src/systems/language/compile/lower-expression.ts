@@ -110,7 +110,8 @@ function objectNumber(
 ): { value: number; origin: LiteralOrigin } | undefined {
   const { owner } = lowering;
   const cut = name.lastIndexOf("_");
-  const [stem, index] = [name.slice(0, Math.max(0, cut)), name.slice(cut + 1)];
+  const stem = name.slice(0, Math.max(0, cut));
+  const index = name.slice(cut + 1);
   const family = owner.families.get(stem);
   const named = owner.objects.get(name);
   if (named !== undefined && !family?.includes(named))

@@ -101,7 +101,8 @@ function answersOf(
   const next = instructions[at + 1];
   const test = next?.kind === "branch" ? failTest(next.condition, result) : undefined;
   if (next?.kind !== "branch" || test === undefined) return { succeeded: at + 1, failed: at + 1 };
-  const [holds, otherwise] = [at + 2, next.otherwise];
+  const holds = at + 2;
+  const otherwise = next.otherwise;
   return test === "==" ? { succeeded: otherwise, failed: holds } : { succeeded: holds, failed: otherwise };
 }
 

@@ -120,7 +120,8 @@ function parsePrefixed(reader: TokenReader): Expression {
 
 /** `not x`, which is reported. */
 function isNot(reader: TokenReader): boolean {
-  const [{ span }, next] = [reader.next, reader.at(1)];
+  const { span } = reader.next;
+  const next = reader.at(1);
   if (!reader.isWord("not") || next.kind === "(" || !beginsOperand.has(next.kind)) return false;
   if (goesOn.has(next.text)) return false;
   reader.report(span, "`not` is no operator", "write `!`");

@@ -103,7 +103,9 @@ function takeSemicolon(reader: TokenReader): void {
 
 /** Takes a word that declares a local elsewhere, and reports it. */
 function takeDeclaring(reader: TokenReader): boolean {
-  const [word, name, sign] = [reader.next, reader.at(1), reader.at(2)];
+  const word = reader.next;
+  const name = reader.at(1);
+  const sign = reader.at(2);
   if (!DECLARING.has(word.text) || name.kind !== "name" || !beginsValue.has(sign.kind)) return false;
   reader.take();
   const hint = `locals need no declaration: write \`${name.text} := …;\``;

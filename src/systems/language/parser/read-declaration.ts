@@ -101,7 +101,8 @@ class MemberReader {
     if (read === undefined) return undefined;
     const first = tokens[0]!.span;
     const span = { ...first, end: tokens.at(-1)!.span.end };
-    const [variables, procedures] = [this.#variables, this.#procedures];
+    const variables = this.#variables;
+    const procedures = this.#procedures;
     if (read.kind === "ado") return { ...read, fields: variables, methods: procedures, span };
     return {
       ...read,

@@ -74,13 +74,13 @@ export function theoremAccountOf(
     remarks: [
       remarkOn("call-ends", { counts: ends.join("; ") }),
       ...workloadRemarks(theorem),
-      ...(theorem.protocol && sendsRequests(theorem) ? [remarkOn("late-over-protocol", {})] : []),
       ...unchanged.map((name) => remarkOn("unchanged", { name })),
       ...short.map((supply) => shortage(supply, told[boundUsedUpEvent(supply.bound)]!)),
       ...undecided.map(
         ([name]) =>
           `${name} answers a value, and nothing where it says \`return;\`: \`return false;\` says no`,
       ),
+      ...(theorem.protocol && sendsRequests(theorem) ? [remarkOn("late-over-protocol", {})] : []),
     ],
     usedUp: short.map(({ bound }) => bound),
     unchanged,

@@ -21,7 +21,8 @@ export function changeWords(path: string, [before, after]: readonly [Value, Valu
     before.entries.every(([key]) => entryOf(after, key) !== undefined)
   )
     return after.entries.flatMap(([key, value]) => {
-      const [place, old] = [`${path}[${briefValue(key)}]`, entryOf(before, key)];
+      const place = `${path}[${briefValue(key)}]`;
+      const old = entryOf(before, key);
       return old === undefined ? `${place} → ${briefValue(value)}` : changeWords(place, [old, value]);
     });
   const both = `${briefValue(before)} → ${briefValue(after)}`;

@@ -79,7 +79,8 @@ function operationsOf(specification: CompiledAdo, events: readonly CallEvent[]):
       operations.set(key, { kind: "pending", client: `c${me}`, ...call, invoked: 2 * i });
     }
     if (ended === undefined) continue;
-    const [call, end] = [operations.get(key)!, 2 * i + 1];
+    const call = operations.get(key)!;
+    const end = 2 * i + 1;
     if (isAborted(ended)) operations.delete(key);
     else if (isFail(ended)) operations.set(key, { ...call, kind: "pending", abandoned: end });
     else

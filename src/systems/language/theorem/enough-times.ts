@@ -75,7 +75,8 @@ export function timesShortfallWarnings(theorem: CompiledTheorem, supply: Supply)
   const [within, best] = [mostSuccessful(sequences, value), mostSuccessful(sequences, Infinity)];
   const tooFew = `since ${bound}=${value} is too few`;
   if (isComplete && within.succeeded < best.succeeded) {
-    const [all, needed] = [callCount(theorem), timesOf(best)];
+    const all = callCount(theorem);
+    const needed = timesOf(best);
     const limit =
       all === 1
         ? "the call never succeeds"

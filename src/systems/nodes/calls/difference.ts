@@ -4,7 +4,8 @@ import { showValue } from "../../../modelling/schema/drafts/errors.ts";
 import { isSame } from "../../../modelling/schema/plain/same.ts";
 import type { NumberedOutcome } from "./outcome.ts";
 
-const [MAX_CHARACTERS, SHOWN_AROUND] = [80, 20];
+const MAX_CHARACTERS = 80;
+const SHOWN_AROUND = 20;
 
 /** `effects[0].message.id is "a1" one time and "a2" the other`; `undefined` if at most their dumps differ. */
 export function differenceOf(one: NumberedOutcome, other: NumberedOutcome): string | undefined {

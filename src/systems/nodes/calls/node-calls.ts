@@ -283,7 +283,8 @@ export class NodeCalls {
   #run(local: number, history: readonly number[], input: number): CallReport {
     const { host, locals, inputs, count, unread } = this.nodes;
     const all = [...history, input].map((number) => asInput(inputs.decode(number)));
-    const [before, result] = [locals.decode(local), checkedRun(host, all, count)];
+    const before = locals.decode(local);
+    const result = checkedRun(host, all, count);
     unread?.check(before, all.at(-1)!, result);
     this.hasDump ||= "digest" in result && result.digest !== undefined;
     return this.noteLost(callReportOf(before, all.at(-1)!, result));

@@ -4,7 +4,8 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import { fieldsAfter } from "./description.ts";
 import type { NodeCalls } from "./node-calls.ts";
 
-const [SAMPLED_STATES, NAMED_FIELDS] = [150, 5];
+const SAMPLED_STATES = 150;
+const NAMED_FIELDS = 5;
 
 /** A sentence about a sample of one node's local states; `undefined` if the host names no fields. */
 export function variedFields(calls: NodeCalls): string | undefined {

@@ -14,7 +14,12 @@ import { MemoTable } from "../steps/memo-table.ts";
 const HASH_BITS = 27;
 
 /** The kinds of fact. */
-const [STATE, OUTLINE, MESSAGE, CONTEXT, MESSAGE_IN_CONTEXT, LOCAL_IN_CONTEXT] = [1, 2, 3, 4, 5, 6];
+const STATE = 1;
+const OUTLINE = 2;
+const MESSAGE = 3;
+const CONTEXT = 4;
+const MESSAGE_IN_CONTEXT = 5;
+const LOCAL_IN_CONTEXT = 6;
 
 /** How many grades of novelty there are. */
 export const GRADES = 3;
@@ -75,7 +80,8 @@ export class Novelty {
   /** @returns whether the fact is new */
   #note(kind: number, context: number, value: number): boolean {
     const hash = mixHash(mixHash(mixHash(0, kind), context), value) >>> (32 - HASH_BITS);
-    const [byte, bit] = [hash >>> 3, 1 << (hash & 7)];
+    const byte = hash >>> 3;
+    const bit = 1 << (hash & 7);
     const isNew = (this.#seen[byte]! & bit) === 0;
     this.#seen[byte]! |= bit;
     return isNew;

@@ -113,7 +113,8 @@ export class Episodes {
 
   /** @param last what is special about the last episode */
   *#work(leader: number, first: Partition, episodes: number, last?: Partial<Episode>): Generator<Episode> {
-    const [random, { straying, unrest }] = [this.#random, this.#style];
+    const random = this.#random;
+    const { straying, unrest } = this.#style;
     let partition = first;
     for (let episode = 1; episode <= episodes; episode++) {
       if (random.chance(unrest)) partition = this.#partition(leader, random.pick(REACHES));
@@ -126,7 +127,8 @@ export class Episodes {
   }
 
   #kindsOfWork(): number[] {
-    const [random, { ticking, repeating }] = [this.#random, this.#style];
+    const random = this.#random;
+    const { ticking, repeating } = this.#style;
     if (!random.chance(ticking)) return [...this.#requests, ...this.#timers];
     if (!random.chance(repeating)) this.#timers = random.order(this.#timers);
     return [...this.#timers, ...this.#requests];
@@ -142,7 +144,8 @@ export class Episodes {
 
   /** The first and the last node are rivals, so that runs share their calls. One that has lost may give way to its neighbour. */
   #candidates(campaign: number): readonly number[] {
-    const [nodes, former] = [this.#nodes, this.#former];
+    const nodes = this.#nodes;
+    const former = this.#former;
     const isAny = former !== undefined && this.#random.oneIn(OTHER_NODE_ONCE_IN);
     if (isAny || this.#style.isWild) return this.#random.order(nodes);
     const inOrder = former === 0 ? nodes.toReversed() : nodes;
@@ -152,7 +155,8 @@ export class Episodes {
 
   /** The first input that a node does not ignore. */
   #offer(kinds: readonly number[], nodes: readonly number[]): AvailableInput | undefined {
-    const [cluster, random] = [this.#cluster, this.#random];
+    const cluster = this.#cluster;
+    const random = this.#random;
     for (const kind of kinds.filter((kind) => kind < cluster.rules.budgets.length))
       for (const at of nodes) {
         const inputs = cluster.offers(at, kind);
@@ -170,13 +174,15 @@ export class Episodes {
 
   /** The last choice mostly comes last: it takes a read to show what has become of a write. */
   #orderOfChoices(kind: number, inputs: readonly number[]): number[] {
-    const [choices, last] = [this.#random.order([...inputs.keys()]), this.#lastChoices.get(kind)];
+    const choices = this.#random.order([...inputs.keys()]);
+    const last = this.#lastChoices.get(kind);
     if (choices.length < 2 || this.#random.oneIn(ANY_CHOICE_ONCE_IN)) return choices;
     return choices.toSorted((a, b) => Number(a === last) - Number(b === last));
   }
 
   #partition(at: number, reach: Reach): Partition {
-    const [all, majority] = [this.#nodes.length, majorityOf(this.#nodes.length)];
+    const all = this.#nodes.length;
+    const majority = majorityOf(this.#nodes.length);
     const size = { all, majority, minority: Math.max(1, majority - 1), handover: Math.max(2, majority - 1) }[
       reach
     ];
@@ -191,7 +197,9 @@ export class Episodes {
 
   /** Slows one queue, or else restarts: at the first node, at all others, or at some. */
   #drawWaits(): Partition["waits"] {
-    const [random, nodes, { queues }] = [this.#random, this.#nodes, this.#cluster.rules];
+    const random = this.#random;
+    const nodes = this.#nodes;
+    const { queues } = this.#cluster.rules;
     if (!random.chance(this.#style.slowness)) return () => false;
     const slowKind = queues.length === 0 ? RESTART : RESTART - 1 - random.below(queues.length);
     const slow = random.pick([[0], nodes.slice(1), nodes.filter(() => random.oneIn(2))]);

@@ -65,7 +65,9 @@ export class Scenario {
   }
 
   *steps(): Steps {
-    const [cluster, random, style] = [this.#cluster, this.#random, this.#style];
+    const cluster = this.#cluster;
+    const random = this.#random;
+    const style = this.#style;
     const healed = this.#partition;
     for (const to of this.#nodes) {
       const inbox = cluster.rules.types.inbox.listOf(cluster.state[cluster.inboxes + to]!);
@@ -96,7 +98,9 @@ export class Scenario {
 
   /** Lets jobs finish, nodes restart and messages arrive, until nothing is due. */
   *#settle(hops = Infinity): Steps {
-    const [random, due, { order, loss }] = [this.#random, this.#due, this.#style];
+    const random = this.#random;
+    const due = this.#due;
+    const { order, loss } = this.#style;
     for (let left = MAX_ARRIVALS_OF_NODE * this.#nodes.length; left > 0; left--) {
       const chore = this.#nextChore();
       if (chore !== undefined && (order !== "any" || random.oneIn(1 + due.length))) {
@@ -141,7 +145,9 @@ export class Scenario {
   }
 
   *#deliver(sent: Sent): Steps {
-    const [cluster, random, { to: at, hop }] = [this.#cluster, this.#random, sent];
+    const cluster = this.#cluster;
+    const random = this.#random;
+    const { to: at, hop } = sent;
     const input = cluster.firstBefore(at, sent.message);
     if (input === undefined) return;
     const isOffered = cluster.offers(at, RECEIVE).includes(input);
@@ -155,7 +161,8 @@ export class Scenario {
 
   /** Perhaps keeps a copy of a message that is about to arrive. The network `messages` needs no fault for that. */
   *#copy(sent: Sent): Steps {
-    const [cluster, random] = [this.#cluster, this.#random];
+    const cluster = this.#cluster;
+    const random = this.#random;
     const isToLeader = this.#episode?.offer.kind !== ELECTION && cluster.leads(sent.to);
     const isEcho = isToLeader && random.chance(this.#style.echo);
     if (!isEcho && !random.chance(this.#style.copying)) return;
@@ -168,7 +175,8 @@ export class Scenario {
   /** The call may have a fault. */
   *#give({ at, kind, input: number }: AvailableInput, hop: number): Steps {
     const { moves, locals, calls } = this.#cluster;
-    const [action, options] = [this.#actions.get(kind)!, moves.of(locals[at]!, number)];
+    const action = this.#actions.get(kind)!;
+    const options = moves.of(locals[at]!, number);
     const input = calls.nodes.inputs.decode(number);
     const fault = this.#drawPointFault(options.call);
     if (fault !== undefined) {

@@ -137,7 +137,8 @@ export class RecoveryAttempt extends CalmRun {
   }
 
   #ask(at: number, reign: string): void {
-    const [before, id] = [this.cluster.localOf(at), this.#nextId];
+    const before = this.cluster.localOf(at);
+    const id = this.#nextId;
     const given = this.give(at, this.stimuli.request(id));
     if (given.length === 1 && this.cluster.localOf(at) === before) return;
     getOrCreate(this.#asked, reign, () => ({ before, ids: [] })).ids.push(id);

@@ -71,7 +71,8 @@ export class CalmCluster {
 
   /** Gives the inputs that are due, and those that follow from them.  @returns all that it has given */
   settle(...more: CalmInput[]): CalmInput[] {
-    const [due, most] = [this.#due, MAX_FOLLOWING * this.up.length];
+    const due = this.#due;
+    const most = MAX_FOLLOWING * this.up.length;
     due.push(...more);
     const given: CalmInput[] = [];
     let next = 0;

@@ -87,7 +87,8 @@ export class TrialNodes {
    * @throws HostError if it does something else than what is remembered
    */
   confirm(start: TrialNode, inputs: readonly Delivery[]): void {
-    let [node, history] = [start, start.history];
+    let node = start;
+    let history = start.history;
     const lastRepeats = new Map<TrialCall, [TrialNode, Link]>();
     for (const [i, input] of inputs.entries()) {
       const call = this.call(node, input);

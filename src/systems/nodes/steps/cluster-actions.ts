@@ -151,7 +151,8 @@ export class ClusterActions {
 
   /** Takes a step in the state of a cluster, without checking the budget of a fault.  @returns whether the step is enabled */
   take(cluster: Cluster, action: string, given: StepLabel["choice"]): boolean {
-    const [choice, deviations] = [given as Choice, this.deviationsOf(cluster)];
+    const choice = given as Choice;
+    const deviations = this.deviationsOf(cluster);
     deviations?.enter();
     if (this.#movesNode(action)) {
       const step = this.#find(cluster, action, choice);
@@ -159,7 +160,8 @@ export class ClusterActions {
     }
     const fault = NETWORK_FAULTS.find((name) => name === action);
     if (fault === undefined) return deviations![action as Deviation](choice.at);
-    const [at, message] = [choice.message.to!, cluster.calls.nodes.inputs.numberOf(choice.message)];
+    const at = choice.message.to!;
+    const message = cluster.calls.nodes.inputs.numberOf(choice.message);
     const isEnabled = cluster.phase === FREE && cluster.exposedTo(fault, at).includes(message);
     return isEnabled && (deviations ?? cluster).disturb(fault, at, message);
   }

@@ -32,7 +32,8 @@ export class DeviatingSteps implements PackedSteps {
   }
 
   readonly expand = (before: Int32Array, after: Int32Array, take: Take): void => {
-    const [cluster, deviations] = [this.#cluster, this.#deviations];
+    const cluster = this.#cluster;
+    const deviations = this.#deviations;
     [this.#after, this.#take] = [after, take];
     this.#packed.load(before);
     this.#source.set(cluster.state);
@@ -53,7 +54,8 @@ export class DeviatingSteps implements PackedSteps {
 
   /** Each input of a node, each fault within each call, and a crash between calls. */
   #takeInputs(at: number, faults: readonly NodeFault[]): void {
-    const [cluster, deviations] = [this.#cluster, this.#deviations];
+    const cluster = this.#cluster;
+    const deviations = this.#deviations;
     for (const [name, kind] of this.#kinds) {
       for (const input of cluster.offers(at, kind)) {
         if (!deviations.allows(at, kind, input, false)) continue;

@@ -16,7 +16,8 @@ export interface BitLocation<Word = number> {
 
 /** A field of the state; or, with `inner`, an element of that array or a field of that record. */
 export function fieldAt({ root, address }: Instance, name: string, inner?: number | string): BitLocation {
-  const [type, at] = [new Map(root.fields).get(name)!, fieldAddress(address, name)];
+  const type = new Map(root.fields).get(name)!;
+  const at = fieldAddress(address, name);
   const field = ({ word, shift }: BitPosition, { bits }: Scalar<unknown>): BitLocation => ({
     word,
     shift,

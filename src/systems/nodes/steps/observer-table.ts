@@ -42,7 +42,8 @@ export class ObserverTable {
   readonly #numbers = new Map<string, number>();
   /** Four times the next observer, plus {@link IN_DOUBT} and {@link EXCUSABLE} where they apply. */
   readonly #after = new MemoTable((ado, number, heldByAll) => {
-    const [before, sight] = [this.#type.decode(ado), this.#sights[number]!];
+    const before = this.#type.decode(ado);
+    const sight = this.#sights[number]!;
     const after = advanceObserver(before, sight, { ...this.#rules, isHeldByAll: heldByAll === 1 });
     const { committed } = after;
     const isInDoubt =

@@ -11,7 +11,8 @@ import { showOwner } from "../../../specifications/ado/ado-r.ts";
 export type Script = readonly (readonly [input: string, node: number])[];
 
 /** Where a state is in the preparation. From 0 on, it is quiet and waits for that line of the script. */
-export const [FREE, BUSY] = [-2, -1];
+export const FREE = -2;
+export const BUSY = -1;
 
 /** @param used how many inputs with a budget a run has had, which are all the script's while it is not free */
 export function phaseOf(script: Script, used: number, isQuiet: boolean): number {

@@ -9,7 +9,8 @@ import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
 import { ReferenceCluster, type Rules } from "./fixtures/reference-cluster.ts";
 import { searchDropping, sightsIn } from "./fixtures/searches.ts";
 
-const [MAX_INPUTS, MAX_STATES] = [3, 5000];
+const MAX_INPUTS = 3;
+const MAX_STATES = 5000;
 
 /** Messages and jobs are often equal. */
 const anyEffect: fc.Arbitrary<Effect> = fc.oneof(

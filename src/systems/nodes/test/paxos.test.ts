@@ -23,7 +23,8 @@ function observerAfter(kind: Kind, choices: readonly number[]): Observed {
   const network: [number, Exclude<Input, { kind: "start" }>][] = [];
   let observed = NOTHING_OBSERVED;
   for (const choice of choices) {
-    const [what, which] = [choice % 16, choice >> 4];
+    const what = choice % 16;
+    const which = choice >> 4;
     const outside =
       what < 2
         ? ({ kind: "timer", name: "" } as const)

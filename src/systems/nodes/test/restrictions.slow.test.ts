@@ -43,7 +43,8 @@ test("a bound on inputs leaves exactly the states with at most that many, on ran
   let fewer = 0;
   const budgets = { tick: 2, request: 1 };
   const law = fc.property(randomNodes, fc.integer({ min: 1, max: 2 }), (model, inputs) => {
-    const [limited, whole] = [instantiate(model, { ...budgets, inputs }), instantiate(model, budgets)];
+    const limited = instantiate(model, { ...budgets, inputs });
+    const whole = instantiate(model, budgets);
     const all = [...sightsIn(whole, searchWhole(whole))];
     const within = all.filter((sight) => {
       const [{ used }] = JSON.parse(sight);
@@ -157,7 +158,8 @@ const labelsOf = ({ properties }: Run): string[] =>
 
 test("a prepared start saves states, and its steps begin the trace", async () => {
   const model = smallRaft("any-log", { faults: {} });
-  const [prepared, free] = [await check(model, { bounds: { prepared: 1 } }), await check(model)];
+  const prepared = await check(model, { bounds: { prepared: 1 } });
+  const free = await check(model);
   expect(prepared.states).toBeLessThan(free.states);
   const [first, ...others] = labelsOf(prepared);
   expect(first).toBe("election(at: n1)");

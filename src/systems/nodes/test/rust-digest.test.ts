@@ -20,11 +20,9 @@ function digestOn(system: "unix" | "windows", changed = {}, kit = "kit"): string
     target: { name, kind: [kind], src_path: join(root, path, "src", kind === "bin" ? "main.rs" : "lib.rs") },
     executable: kind === "bin" ? name : null,
   });
-  const [main, win, own] = [
-    crate("check", ".", "bin"),
-    crate("win", "win", "lib"),
-    crate("muchado_node", kit, "lib"),
-  ];
+  const main = crate("check", ".", "bin");
+  const win = crate("win", "win", "lib");
+  const own = crate("muchado_node", kit, "lib");
   const dependencies = [
     { name: "win", kind: null, path: join(root, "win") },
     { name: "muchado-node", kind: null, path: join(root, kit) },

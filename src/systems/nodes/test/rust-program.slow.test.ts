@@ -306,7 +306,8 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
     });
 
     test("follows a library that comes back with its old time after a build that failed", () => {
-      const [library, main] = ["pub const TERM: u8 = 1;", reporting("small::TERM")];
+      const library = "pub const TERM: u8 = 1;";
+      const main = reporting("small::TERM");
       const folder = packageOf({ "src/lib.rs": library, "src/main.rs": main });
       expect(reportIn(folder)).toBe("Some(1)");
       writeFileSync(join(folder, "src/lib.rs"), "pub const RENAMED: u8 = 2;");
@@ -319,7 +320,8 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
     test("follows a backup that is moved back after a build that failed", () => {
       const main = reporting("small::TERM");
       const folder = packageOf({ "src/lib.rs": "pub const TERM: u8 = 1;", "src/main.rs": main });
-      const [library, backup] = [join(folder, "src/lib.rs"), join(folder, "lib.bak")];
+      const library = join(folder, "src/lib.rs");
+      const backup = join(folder, "lib.bak");
       expect(reportIn(folder)).toBe("Some(1)");
       copyFileSync(library, backup);
       writeFileSync(library, "pub const TERM: u8 = 2;");

@@ -22,7 +22,8 @@ test("each step of a scenario is a step of the model, and leads to the same stat
     const instance = instantiate(model);
     const stepper = blackBoxOf(instance)!.stepper(instance);
     let plain = initialStates(instance)[0]!;
-    const [state, after] = [packState(instance, plain), new Int32Array(instance.words)];
+    const state = packState(instance, plain);
+    const after = new Int32Array(instance.words);
     for (const step of stepper.scenario(state, seed)) {
       const enabled = [...stepsOfTransition(instance, instance.transitions[step.action]!, plain)];
       const same = enabled.find(({ label }) => isSame(label.choice, step.choice));

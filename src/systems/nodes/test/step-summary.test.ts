@@ -10,11 +10,9 @@ const node = (observed: object): LocalState => ({
   ...observed,
   _host: { node: 0, stored: {}, identity: "up" },
 });
-const [a, b, c] = [
-  { term: 1, value: "a" },
-  { term: 1, value: ["write", 2] },
-  { term: 2, value: "c" },
-];
+const a = { term: 1, value: "a" };
+const b = { term: 1, value: ["write", 2] };
+const c = { term: 2, value: "c" };
 
 test.each([
   ["is cut back", { log: [a, b] }, { log: [a] }, ["drops write(2) of term 1 at index 2"]],

@@ -39,7 +39,8 @@ test("dropping ignored messages loses nothing but those messages, on random node
   const seen = { fewer: 0, repeated: 0 };
   const law = fc.property(randomNodes, (model) => {
     const [one, other] = [instantiate(model), instantiate(model)];
-    const [dropping, whole] = [searchDropping(one), searchWhole(other)];
+    const dropping = searchDropping(one);
+    const whole = searchWhole(other);
     expect(sightsIn(one, dropping)).toEqual(sightsIn(other, whole));
     seen.fewer += Number(dropping.states < whole.states);
     seen.repeated += Number(dropping.searches > 1);

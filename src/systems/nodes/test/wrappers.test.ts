@@ -28,7 +28,8 @@ const wrapped = (base: Model): Model => ({
 });
 
 test("a model that wraps a node model keeps the assumptions of its nodes", async () => {
-  const [own, outer] = [await check(counting()), await check(wrapped(counting()))];
+  const own = await check(counting());
+  const outer = await check(wrapped(counting()));
   expect(outer.assumptions).toEqual(
     expect.arrayContaining([expect.stringContaining("a wrapper"), ...own.assumptions!]),
   );

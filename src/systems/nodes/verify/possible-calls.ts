@@ -11,7 +11,9 @@ export function possibleCalls(
   calls: NodeCalls,
   isAllowed: (request: RequestInput) => boolean,
 ): RememberedCall[] {
-  const [locals, sent, found] = [new Set<number>(), new Set<number>(), new Set<RememberedCall>()];
+  const locals = new Set<number>();
+  const sent = new Set<number>();
+  const found = new Set<RememberedCall>();
   const isPossible = ({ local, input }: RememberedCall): boolean => {
     const given = calls.nodes.inputs.decode(input);
     if (given.kind === "start") return Object.keys(given.stored).length === 0;

@@ -165,7 +165,8 @@ class CallGraph {
       const { kind } = this.#calls.nodes.inputs.decode(input);
       return kind === "job" || (kind === "message" && keepsMessages);
     };
-    const [below, endless] = [randomBelow(), endlessAmong(this.#all, isAtHand)];
+    const below = randomBelow();
+    const endless = endlessAmong(this.#all, isAtHand);
     for (let call of this.#spread([...endless], 1, runs / EXCHANGE_LENGTH)) {
       const history = this.#calls.historyOf(call.local);
       for (let left = EXCHANGE_LENGTH; left > 0; left--) {

@@ -52,7 +52,8 @@ describe("a trace of thousands of steps", () => {
 
   test("from a simulation keeps its reason when it is interrupted", async () => {
     const instance = instantiate(longWay, { steps: 40 });
-    const [properties, simulation] = [["short"], { seed: 1, strategy: "mixed", maxSteps: 100 } as const];
+    const properties = ["short"];
+    const simulation = { seed: 1, strategy: "mixed", maxSteps: 100 } as const;
     const result = await simulate(instance, { ...simulation, properties, steps: 100, from: 0, to: 1 });
     const work = judgeSimulation(instance, result, { ...circumstances, properties, simulation });
     let next = work.next();

@@ -4,7 +4,8 @@ import { Frontier } from "../frontier.ts";
 import type { SweepTurn, TurnReport } from "../turn.ts";
 import { axis, LIBRARY, modelSpace } from "./fixtures/spaces.ts";
 
-const [NODES, CRASH] = [axis("nodes", "size", [1, 2, 3]), axis("crash", "budget", [0, 1, 2])];
+const NODES = axis("nodes", "size", [1, 2, 3]);
+const CRASH = axis("crash", "budget", [0, 1, 2]);
 const COMPLETE: TurnReport = { ending: "complete", states: 1, work: 0 };
 
 /** The turns until no candidate is left, or 200 of them. */

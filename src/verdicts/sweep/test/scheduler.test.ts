@@ -8,7 +8,8 @@ import { axis, LIBRARY, modelSpace } from "./fixtures/spaces.ts";
 
 /** The turns of so much work, if each uses up its slice. */
 function turnsOf(space: SweepSpace, { seed = 1, work = 300, recalled = "" } = {}): SweepTurn[] {
-  const [scheduler, turns] = [new Scheduler(space, seed), [] as SweepTurn[]];
+  const scheduler = new Scheduler(space, seed);
+  const turns = [] as SweepTurn[];
   while (scheduler.spent < work) {
     const turn = scheduler.next()!;
     turns.push(turn);

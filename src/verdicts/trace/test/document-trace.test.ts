@@ -54,7 +54,8 @@ describe("the document of a trace", () => {
 });
 
 test("nodes are the indices of what belongs to them, at any depth of records", () => {
-  const [peer, client] = [node(2), node(2, "c")];
+  const peer = node(2);
+  const client = node(2, "c");
   const state = record({
     inner: record({ logs: array(peer, record({ at: array(client, peer) })) }),
     sent: messages({ ping: { from: client } }),
@@ -77,7 +78,8 @@ describe("a message that a step counts", () => {
       about: "votes that stay in the network",
       bounds: {},
       system() {
-        const [peer, isOver] = [node(3), flag()];
+        const peer = node(3);
+        const isOver = flag();
         const sent = messages({ vote: { from: peer } });
         return system({ isOver, sent }, ({ action, always }) => ({
           actions: {

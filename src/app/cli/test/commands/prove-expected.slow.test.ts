@@ -153,12 +153,10 @@ test.runIf(isLong)(
   "toViolate passes for a refuted proof, and no matcher passes if an expected violation is missing",
   async () => {
     const proofOf = (file: string) => prove(pathToFileURL(join(cwd, file)));
-    const [refuted, broken, vacuous, proved] = [
-      await proofOf("hidden.js"),
-      await proofOf("conjunct.js"),
-      await proofOf("true.js"),
-      await proofOf("unexpected.js"),
-    ];
+    const refuted = await proofOf("hidden.js");
+    const broken = await proofOf("conjunct.js");
+    const vacuous = await proofOf("true.js");
+    const proved = await proofOf("unexpected.js");
     const all = [refuted, broken, vacuous, proved];
     const not = { isNot: true };
     expect(String(refuted)).toMatch(/^refuted /);

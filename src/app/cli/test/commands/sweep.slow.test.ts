@@ -106,7 +106,8 @@ describe.concurrent("muchado sweep", () => {
 
   test("ignores the results that a sweep of an older model has added meanwhile", async () => {
     const cwd = project({ "m.js": counter("true") });
-    const [words, file] = [["--results", ".", "--faults", "reset=..1"], join(cwd, "m.js.sweep.jsonl")];
+    const words = ["--results", ".", "--faults", "reset=..1"];
+    const file = join(cwd, "m.js.sweep.jsonl");
     await swept(cwd, ...words);
     const late = readFileSync(file, "utf8").replace(/^.*\n/, "");
     writeFileSync(join(cwd, "m.js"), counter(DEEP));

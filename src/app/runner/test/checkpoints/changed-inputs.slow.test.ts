@@ -43,7 +43,8 @@ async function stopped(model: string): Promise<string> {
   return cwd;
 }
 
-const [variable, file] = ["the environment variable BUG", "the file bug.txt"];
+const variable = "the environment variable BUG";
+const file = "the file bug.txt";
 
 test.each([
   ["a variable", switched('const isBuggy = process.env.BUG === "1";'), variable, ""],

@@ -15,7 +15,9 @@ function entryOf(action: string, target = "paxos"): KnownViolation {
   return { target, id: violationId(signature), signature, why: "", bounds: {}, faults: {} };
 }
 
-const [a, b, c] = [entryOf("a"), entryOf("b"), entryOf("c")];
+const a = entryOf("a");
+const b = entryOf("b");
+const c = entryOf("c");
 const textOf = (...violations: KnownViolation[]): string =>
   `${JSON.stringify({ format: "muchado-known", version: 1, violations }, null, 2)}\n`;
 const fileWith = (text: string): string => join(project({ "known.json": text }), "known.json");
@@ -127,7 +129,8 @@ test("threads that accept violations at once, each by its own path, lose no entr
 });
 
 test("a damaged file of known violations is read or refused, and never crashes the reader", async () => {
-  const [text, path] = [textOf(a, b), fileWith("")];
+  const text = textOf(a, b);
+  const path = fileWith("");
   const insertions = fc.constantFrom("", "null", "[]", "7", '"', "\n<<<<<<<\n", "\n=======\n", "\n>>>>>>>\n");
   const law = fc.asyncProperty(fc.nat(text.length), fc.nat(20), insertions, async (at, length, inserted) => {
     writeFileSync(path, text.slice(0, at) + inserted + text.slice(at + length));

@@ -34,7 +34,8 @@ test.each([
 ])("a checkpoint of %s leads to the same violation as a new search", async (target, remark) => {
   const run = (...words: string[]) =>
     muchado(["check", target, "--workers", "1", "--quiet", ...words], { cwd });
-  const [fresh, resumed] = [await run(), await run("--resume", `${target.split("/").at(-1)}.checkpoint`)];
+  const fresh = await run();
+  const resumed = await run("--resume", `${target.split("/").at(-1)}.checkpoint`);
   expect(resumed.stderr).toMatch(remark);
   expect(resumed.stdout).toContain(/^.* steps, depth \d+/.exec(fresh.stdout)![0]);
   expect(resumed.exitCode).toBe(fresh.exitCode);

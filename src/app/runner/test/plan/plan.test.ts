@@ -69,10 +69,8 @@ theorem t: always C n == 0 given clients = 1, each get(), times = 1;\n`;
     const file = join(mkdtempSync(join(tmpdir(), "plan-")), "two.ado");
     const theorem = (name: string, calls: string) =>
       `theorem ${name}: always C n < 9 given clients = 2, ${calls}, times = 1;\n`;
-    const [same, other] = [
-      theorem("same", "each add(1)"),
-      theorem("other", "client 1 add(1), client 2 add(2)"),
-    ];
+    const same = theorem("same", "each add(1)");
+    const other = theorem("other", "client 1 add(1), client 2 add(2)");
     writeFileSync(
       file,
       `ADO C { shared n : int := 0; method add(x) { this.n := this.n + x; } }\n${same}${other}`,

@@ -50,7 +50,8 @@ function installGuards(): (() => void)[] {
 /** Runs code that calls the model.  @throws what the model threw, or the error that it swallowed */
 export function watching<T>(code: () => T): T {
   if (!isGuarded) return guarded(() => watching(code));
-  const [wasOn, earlier] = [guardSwitch.isOn, alarm.error];
+  const wasOn = guardSwitch.isOn;
+  const earlier = alarm.error;
   guardSwitch.isOn = true;
   alarm.error = undefined;
   try {

@@ -219,7 +219,8 @@ test.for<[string, (s: Entries, given: { peer: object }) => void]>([
 });
 
 test("A sequence includes a value that was stored from another, equal constant", () => {
-  const [log, last] = [[{ term: 1 }], { term: 1 }];
+  const log = [{ term: 1 }];
+  const last = { term: 1 };
   const entry = record({ term: range(0, 1) });
   const build = () =>
     system({ log: sequence(entry, 1), last: option(entry), isFound: flag() }, ({ action }) => ({

@@ -33,7 +33,8 @@ test.each([
   "(x) => { switch (x) { case 2: x++; } return x; }",
   "(x) => { try { 'ab'[x].length; } catch { x++; } return x; }",
 ])("The first run of a branch asks for an audit, and no later one: %s", (source) => {
-  const [code, plain] = [probed<(x: number) => unknown>(source), new Function(`return ${source}`)()];
+  const code = probed<(x: number) => unknown>(source);
+  const plain = new Function(`return ${source}`)();
   expect([0, 1, 2, 2].map((x) => asks(() => expect(code(x)).toBe(plain(x))))).toEqual([
     true,
     false,

@@ -13,7 +13,8 @@ describe("a recording view", () => {
     const property = fc.property(scenes, ([{ type }, value, _, operations]) => {
       const packed = new Packed(type);
       packed.value = value;
-      const [body, view] = [packed.draft(), packed.draft(new Int32Array(packed.words.length))];
+      const body = packed.draft();
+      const view = packed.draft(new Int32Array(packed.words.length));
       for (const question of operations.filter(({ writes }) => !writes)) {
         expect(outcome(question, view)).toEqual(outcome(question, body));
       }

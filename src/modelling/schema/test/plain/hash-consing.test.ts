@@ -5,7 +5,8 @@ import { flag, option, range, record, sequence } from "../../schema.ts";
 
 test("the initial value of a large type keeps its identity after an eviction from the cache", () => {
   const log = sequence(range(0, 3), 12);
-  const [empty, other] = [log.initial, log.decode(log.size - 1)];
+  const empty = log.initial;
+  const other = log.decode(log.size - 1);
   hashCons(Object.freeze(["x".repeat(2 ** 24)]), false);
   evictIfFull();
   expect([log.decode(0) === empty, log.decode(log.size - 1) === other]).toEqual([true, false]);

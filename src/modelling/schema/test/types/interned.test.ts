@@ -68,7 +68,8 @@ describe("an interned field", () => {
       for (const log of written) {
         for (const draft of drafts) draft.log = log.map(([n, name]) => [n, name] as const);
         for (const draft of drafts) expect(draft.log).toEqual(log);
-        const [words, text] = [packed.words.join(), JSON.stringify(log)];
+        const words = packed.words.join();
+        const text = JSON.stringify(log);
         expect(seen.get(text) ?? words).toBe(words);
         seen.set(text, words);
       }

@@ -222,7 +222,8 @@ export class Evaluation {
         fitting.map(([, { when, example, parts }]) => [when, parts[positionOf(step, example)]!]),
       );
     }
-    const [map, key] = [mapIn(whole), this.#key(step.key)];
+    const map = mapIn(whole);
+    const key = this.#key(step.key);
     this.failIf(lacksForm(whole, "map"), span, NO_PART);
     if (!isKind(step.absent, "unset"))
       return ifThenElse(map.has(key), map.get(key), symbolicConstant(step.absent));
@@ -248,7 +249,8 @@ export class Evaluation {
 
   /** In a list, the position of an entry is its key. */
   #nth({ of, position, span }: Of<"nth">): SymbolicValue {
-    const [list, at] = [this.value(of), this.number(position)];
+    const list = this.value(of);
+    const at = this.number(position);
     const map = mapIn(list);
     this.failIf(
       or(lacksForm(list, "map"), not(isInRange(at, ZERO, map.size))),

@@ -99,7 +99,8 @@ class View {
   }
 
   #ghost(evaluation: Evaluation, { name, label, operands, span }: Of<"ghost">): SymbolicValue {
-    const [state, call] = [this.#state, this.#call!];
+    const state = this.#state;
+    const call = this.#call!;
     const { program } = state.setting;
     const { me } = evaluation.context;
     const [first = NO_VALUE, second = NO_VALUE] = operands.map((operand) => evaluation.value(operand));

@@ -104,7 +104,8 @@ class Stepping {
   }
 
   #takeWaiting(step: AbstractStep & { place: unknown }, call: SymbolicCall): void {
-    const [before, { place, me }] = [this.#before, call];
+    const before = this.#before;
+    const { place, me } = call;
     const { program } = before.setting;
     const request = before.requestOf(call, this.hazards);
     switch (step.kind) {
@@ -257,10 +258,8 @@ class Stepping {
     const { after, hazards } = this;
     const { setting } = after;
     const answers = setting.groupsOf(ado, object).map(({ group, when, index }) => {
-      const [code, fields] = [
-        group.type.methods.get((operation as { method: string }).method)!,
-        tables.fieldTables(group),
-      ];
+      const code = group.type.methods.get((operation as { method: string }).method)!;
+      const fields = tables.fieldTables(group);
       const frame = firstFrame(code, after.getAll(fields, index), given);
       const { returned } = runCode(code, 0, { when, frame }, { setting, me, request, hazards });
       if (returned) after.setAll(fields, index, returned.frame, when);

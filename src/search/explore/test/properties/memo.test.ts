@@ -46,7 +46,8 @@ describe("a memoized answer of a property", () => {
       };
       const memo = new PairMemo(instance, both);
       for (const { before, after } of searchPlainly(instance).edges.slice(0, 500)) {
-        const [ours, theirs] = [before.state, after];
+        const ours = before.state;
+        const theirs = after;
         expect(memo.answer(packState(instance, ours), packState(instance, theirs))).toBe(
           both(look(instance, ours), look(instance, theirs)),
         );

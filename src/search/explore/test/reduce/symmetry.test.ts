@@ -256,7 +256,8 @@ describe("a search reduced by symmetry", () => {
         ),
     });
     const instance = instantiate(noting);
-    const [full, less] = [explore(instance), explore(instance, { groups: findSymmetry(instance) })];
+    const full = explore(instance);
+    const less = explore(instance, { groups: findSymmetry(instance) });
     expect([full.states, less.states]).toEqual([9, 6]);
   });
 

@@ -74,10 +74,8 @@ function isCovered(
       state.get(tables.SENT, 0),
       ...predicateViewOf(state).clients.map(({ variables }) => variables[program.requestSlot]),
     ].every((count) => (count as number) <= limit);
-  const [interned, successors] = [
-    new Map<string, AbstractState>(),
-    new Map<AbstractState, AbstractState[]>(),
-  ];
+  const interned = new Map<string, AbstractState>();
+  const successors = new Map<AbstractState, AbstractState[]>();
   const successorsOf = (state: AbstractState): AbstractState[] =>
     getOrCreate(successors, state, () =>
       movesIn(state, steps, callsOfWorkload(theorem, state))
@@ -126,7 +124,8 @@ const timesFor = (code: string): number => (/!!|\+/.test(code) ? 2 : 3);
 
 const FORMS = ["?", "!", "!!", "+"];
 const call = (form: string, value: number): string => `a := log.add(${value})${form}; note(a);`;
-const [PULL, PUSH] = ["if (log.pull() == FAIL) { note(-1); }", "a := log.push(); note(a);"];
+const PULL = "if (log.pull() == FAIL) { note(-1); }";
+const PUSH = "a := log.push(); note(a);";
 
 test.for(sampleOf(cartesianProduct([FORMS, FORMS, FORMS]), 9))(
   "the machine of atomic calls covers %s and then %s, beside %s",

@@ -44,7 +44,8 @@ export function runtimeTexts(go: GoTool): Map<string, string> {
 }
 
 function testRuntime(go: GoTool, texts: ReadonlyMap<string, string>, folder: string): void {
-  const [overlay, program] = [writeOverlay([...texts], folder), join(folder, "selftest.exe")];
+  const overlay = writeOverlay([...texts], folder);
+  const program = join(folder, "selftest.exe");
   go.runAlone(OVERLAY, "build", "-tags", GOROUTINES_TAG, "-overlay", overlay, "-o", program, "./selftest");
   const [one, other] = [1, 2].map(() => runTool({ command: [program], folder }));
   if (one !== other) throw new HostError(" two processes list a map in different orders");

@@ -98,10 +98,8 @@ function buildProgram(options: JavaProgramOptions): BuiltProgram {
   const files = [...sources, ...(project?.sources ?? [])];
   const texts = textsAfterReplacements(replace.length > 0 ? files.filter(isSource) : [], replace);
   const given = classPathEntries([options.classPath ?? []].flat(), folder);
-  const [ofUser, ofMaven] = [
-    given.map(cacheClassPathEntry),
-    project?.build(jdk, texts).map(cacheClassPathEntry) ?? [],
-  ];
+  const ofUser = given.map(cacheClassPathEntry);
+  const ofMaven = project?.build(jdk, texts).map(cacheClassPathEntry) ?? [];
   const libraries = [...ofUser, ...ofMaven].map(({ path }) => path);
 
   const kit = jdk.compile(filesBelow(KIT).filter(isJava), [], texts);

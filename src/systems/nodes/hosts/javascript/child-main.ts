@@ -18,7 +18,8 @@ import { watchOtherIo } from "./world/refuse-io.ts";
 import { replaceProperties } from "./world/world.ts";
 
 /** The real functions are saved here, because the host later replaces them for the nodes. */
-const [write, exit] = [writeSync, process.exit.bind(process)];
+const write = writeSync;
+const exit = process.exit.bind(process);
 /** The number of replays in which all asynchronous work is watched for real I/O, which nearly always shows in the first ones. */
 const WATCHED_REPLAYS = 50;
 
@@ -40,7 +41,8 @@ async function serve(): Promise<void> {
   };
   catchFailures();
   const endWatch = watchOtherIo(noteIo);
-  let [replays, last] = [0, ""];
+  let replays = 0;
+  let last = "";
   for (const line of lines()) {
     Atomics.add(calls, 0, 1);
     // Random runs often ask for the previous inputs and one more, and the latest node can then continue.
@@ -70,7 +72,8 @@ async function replay(
 }
 
 function* lines(): Generator<string> {
-  const [buffer, decoder] = [Buffer.alloc(2 ** 16), new TextDecoder()];
+  const buffer = Buffer.alloc(2 ** 16);
+  const decoder = new TextDecoder();
   for (let [rest, size] = ["", readSync(0, buffer)]; size > 0; size = readSync(0, buffer)) {
     const parts = (rest + decoder.decode(buffer.subarray(0, size), { stream: true })).split("\n");
     rest = parts.pop()!;

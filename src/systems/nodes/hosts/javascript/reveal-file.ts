@@ -26,7 +26,8 @@ export function revealFile(code: string, name: string, files: RevealedFiles): st
 
 /** Files with equal code have variables of their own. Checkpoints know a file by its code, if the harness loads no other with it. */
 function idOf(code: string, name: string, { folder, mayWrite }: RevealedFiles): string {
-  const [id, line] = [hashOf(code), `${name}\n`];
+  const id = hashOf(code);
+  const line = `${name}\n`;
   const names = join(folder, `${id}.names`);
   if (mayWrite) appendFileSync(names, line);
   return existsSync(names) && readFileSync(names, "utf8") === line ? id : hashOf(line + code);

@@ -163,7 +163,8 @@ export class RunningNode {
 
   #handle(input: Exclude<Input, StartInput>): unknown {
     const { harness, wire } = this.#shared;
-    const [node, { env }] = [this.#node, this.#env];
+    const node = this.#node;
+    const { env } = this.#env;
     switch (input.kind) {
       case "message":
         return this.#env.deliver(node, input.message, input.from);

@@ -28,7 +28,8 @@ function usedSeconds(): number {
 }
 
 async function untilEndless(): Promise<void> {
-  let [call, since] = [0, 0];
+  let call = 0;
+  let since = 0;
   while (call % 2 === 0 || usedSeconds() - since < callSeconds) {
     await wait(POLL_MILLISECONDS);
     if (Atomics.load(calls, 0) !== call) [call, since] = [Atomics.load(calls, 0), usedSeconds()];

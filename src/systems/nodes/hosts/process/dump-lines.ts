@@ -1,7 +1,8 @@
 /** Names the fields of a dump that is made of brackets: JSON, Rust's `Debug`, or Python's `repr`. */
 
 const TOKEN = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|::|[^"'()[\]{},:=]+|./gs;
-const [OPENS, CLOSES] = ["([{", ")]}"];
+const OPENS = "([{";
+const CLOSES = ")]}";
 
 /** Lines of `path = value`; `undefined` if the dump has no parts, as a digest has none. */
 export function linesOfDump(dump: string): string | undefined {
@@ -15,7 +16,9 @@ export function linesOfDump(dump: string): string | undefined {
 
 /** Reads up to the bracket that closes the group at `path`, or else to the end. */
 function readItems(tokens: string[], path: string | undefined, lines: string[]): void {
-  let [index, text, isWhole] = [0, "", true];
+  let index = 0;
+  let text = "";
+  let isWhole = true;
   let key: string | undefined;
   const here = (): string => {
     const named = key === undefined ? `${path}[${index}]` : `${path}.${key}`;

@@ -70,7 +70,8 @@ function projectsByFile(packages: string): Map<string, string> {
 
 /** Packages lie in the project's folder or in one such as `src`. `undefined` unless just one place has the file. */
 function originalIn(project: string, name: string): string | undefined {
-  const [atTop, inSrc] = [join(project, name), join(project, "src", name)];
+  const atTop = join(project, name);
+  const inSrc = join(project, "src", name);
   const usual = [atTop, inSrc].filter(existsSync);
   const found =
     usual.length > 0

@@ -81,7 +81,8 @@ export const HARNESS_IMPORTS: Imports = {
   fails: ({ points, values }, name) => Number(points.fails(values.text(name))),
   load: (call, key) => lookUp(call, storedSoFar(call), key),
   setting(call, name) {
-    const [{ settings }, key] = [startOf(call, "reads a setting"), call.values.text(name)];
+    const { settings } = startOf(call, "reads a setting");
+    const key = call.values.text(name);
     const meant = Object.hasOwn(settings, key) ? undefined : nearestTo(key, Object.keys(settings));
     if (meant !== undefined)
       call.lost.add(`the setting ${key}, which the harness asks for while the model gives ${meant}`);

@@ -19,7 +19,8 @@ export class MemoryImage {
 
   /** The index and the value of each changed word outside the stack, in order. Grown memory is compared with zeros. */
   changesIn(memory: ArrayBuffer): Int32Array {
-    const [bytes, words] = [Buffer.from(memory), new Int32Array(memory)];
+    const bytes = Buffer.from(memory);
+    const words = new Int32Array(memory);
     const changes: number[] = [];
     const scan = (from: number, to: number): void => {
       for (let start = from, end = from; start < to; start = end) {

@@ -88,7 +88,8 @@ export class Sandbox {
 
   /** Empty if the module does not tell where its stack ends. Variables that begin as zeros may lie right below it, unnamed. */
   #certainStack(): StackRange {
-    const [{ exports }, outline] = [this.#current, this.#outline];
+    const { exports } = this.#current;
+    const outline = this.#outline;
     if (!this.#namesStack && !makesFrames(this.#original, outline)) return NO_STACK;
     // Asyncify suspends functions between inputs, and their frames stay on the stack.
     if ("asyncify_start_unwind" in exports) return NO_STACK;

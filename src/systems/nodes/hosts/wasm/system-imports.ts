@@ -4,7 +4,8 @@ import { Halt } from "../../../compiled/trap.ts";
 import { EPOCH } from "../epoch.ts";
 import type { Imports, WasmCall } from "./call.ts";
 
-const [SUCCESS, BAD_FILE] = [0, 8];
+const SUCCESS = 0;
+const BAD_FILE = 8;
 const STDERR = 2;
 
 function noStrings(call: WasmCall, count: number, size: number): number {

@@ -46,7 +46,8 @@ export class TypedMemory {
    */
   clearOmitted(memory: ArrayBuffer, stale: readonly number[]): number[] {
     const leaves = this.#leavesIn(new DataView(memory), stale, (struct) => this.#omissions.isArray(struct));
-    const [bytes, before] = [Buffer.from(memory), Buffer.from(memory.slice(0))];
+    const bytes = Buffer.from(memory);
+    const before = Buffer.from(memory.slice(0));
     for (const { address, type, isOmitted } of leaves)
       if (isOmitted) bytes.fill(0, address, address + type.size);
     for (const { address, type, isOmitted } of leaves)
@@ -118,7 +119,8 @@ export class TypedMemory {
     const sizes = this.#blocksIn(memory);
     const ends = new Set([...sizes].map(([block, size]) => block + size));
     const visited = new Map<number, Set<string>>();
-    const [parts, leaves] = [[...this.#roots], [] as Part[]];
+    const parts = [...this.#roots];
+    const leaves = [] as Part[];
     for (const part of parts) {
       const { path, address, type, isOmitted } = part;
       if (address + type.size > memory.byteLength) continue;
@@ -128,7 +130,8 @@ export class TypedMemory {
       if (inner === undefined) leaves.push(part);
       if (isOmitted || !isPointer(type) || isStale(part, stale)) continue;
 
-      const [to, item] = [memory.getUint32(address, true), structDefinition(this.#debug!, type.target())];
+      const to = memory.getUint32(address, true);
+      const item = structDefinition(this.#debug!, type.target());
       const room = sizes.get(to) ?? (ends.has(to) ? 0 : item.size);
       if (to === 0 || item.size === 0 || room < item.size) continue;
       const target = typeOfBlock(item, isPointer(item) ? bytesOfTable(memory, to, room) : room, isArray);

@@ -95,7 +95,8 @@ test.for([
 });
 
 test("a field named __proto__ stays a field when it is encoded and decoded", () => {
-  const [wire, text] = [new WireCodec(), '{"a":1,"__proto__":{"b":2}}'];
+  const wire = new WireCodec();
+  const text = '{"a":1,"__proto__":{"b":2}}';
   expect(JSON.stringify(wire.decode(wire.encode(JSON.parse(text), "it")))).toBe(text);
 });
 

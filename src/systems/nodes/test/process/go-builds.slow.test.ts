@@ -188,7 +188,10 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
         bytes: foreignExecutables.get(digest),
       };
     };
-    const [first, again, linked, included] = [built(1), built(), built(2), built(undefined, 10)];
+    const first = built(1);
+    const again = built();
+    const linked = built(2);
+    const included = built(undefined, 10);
     expect([again, linked.term, included.term]).toEqual([first, 2, 12]);
     expect([linked.digest === first.digest, included.bytes === linked.bytes]).toEqual([false, false]);
   });

@@ -66,7 +66,8 @@ test("the digest of a Go harness covers a version that go.mod does not name", ()
 });
 
 test("a harness keeps its digests when `go 1.26` becomes `go 1.26.0`", () => {
-  const [short, long] = [harnessOn("linux"), harnessOn("linux", {}, { GoVersion: "1.26.0" })];
+  const short = harnessOn("linux");
+  const long = harnessOn("linux", {}, { GoVersion: "1.26.0" });
   expect(long.digest).toBe(short.digest);
   expect(long.former).toContainEqual(short.former[0]);
 });

@@ -189,13 +189,17 @@ describe.skipIf(lacksGo)("the dump of a node with goroutines", () => {
   });
 
   test.for(["receive", "send", "lock", "wait"])("shows which goroutine is the first to %s", (kind) => {
-    const [queues, alice, bob] = [trial("queues"), trial(`alice ${kind}`), trial(`bob ${kind}`)];
+    const queues = trial("queues");
+    const alice = trial(`alice ${kind}`);
+    const bob = trial(`bob ${kind}`);
     expect(dump(queues, alice, bob)).not.toBe(dump(queues, bob, alice));
     expect(host.describe!([START, queues, alice, bob])).toMatch(/held.* behind 1, for .*bob/);
   });
 
   test("does not show the order of the waiters for an omitted channel", () => {
-    const [queues, alice, bob] = [trial("queues"), trial("alice end"), trial("bob end")];
+    const queues = trial("queues");
+    const alice = trial("alice end");
+    const bob = trial("bob end");
     expect(dump(queues, alice, bob)).toBe(dump(queues, bob, alice));
   });
 

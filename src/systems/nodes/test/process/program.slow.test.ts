@@ -219,7 +219,8 @@ describe("the build of a node's program", () => {
 describe("a program, its shell and its child end", () => {
   /** Starts a caller in a process group of its own, as a terminal does. */
   async function call(timer: string) {
-    const [temporary, blocked] = [newFolder(), join(newFolder(), "blocked")];
+    const temporary = newFolder();
+    const blocked = join(newFolder(), "blocked");
     const env = { ...process.env, TMPDIR: temporary, BLOCKED_FILE: blocked };
     const caller = spawn(process.execPath, [fixture("caller"), timer], { env, detached: true });
     const lines = createInterface({ input: caller.stdout })[Symbol.asyncIterator]();

@@ -47,7 +47,8 @@ export function trackHiddenReferences(): () => void {
   bindOnceListeners();
   noteKeys(WeakMap.prototype, "set");
   noteKeys(WeakSet.prototype, "add");
-  let [count, isLoading] = [0, true];
+  let count = 0;
+  let isLoading = true;
   for (const original of [WeakMap, WeakSet]) {
     replaceClass(original, {
       construct(target, given, newTarget) {

@@ -24,7 +24,8 @@ export function dropOutput(): void {
     const original = fs[name] as () => unknown;
     fs[name] = (...given: [number, string | Buffer, ...unknown[]]) => {
       if (given[0] !== 1 && given[0] !== 2) return Reflect.apply(original, fs, given);
-      const [bytes, done] = [Buffer.byteLength(given[1]), given.at(-1)];
+      const bytes = Buffer.byteLength(given[1]);
+      const done = given.at(-1);
       return typeof done === "function" ? process.nextTick(done, null, bytes) : bytes;
     };
   }
@@ -49,7 +50,9 @@ export function guardIo(onIo: OnIo): void {
       });
     }
   };
-  const [fs, net, threads] = [require("node:fs"), require("node:net"), require("node:worker_threads")];
+  const fs = require("node:fs");
+  const net = require("node:net");
+  const threads = require("node:worker_threads");
   guard("fs.", fs, REFUSED_OF_FILES);
   guard("fs.", fs, /^openSync$/, (_, flags) => /[wa+]|[1-9]/.test(String(flags ?? "r")));
   guard("fs.promises.", fs.promises, /^/);

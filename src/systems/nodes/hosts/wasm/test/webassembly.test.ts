@@ -28,17 +28,13 @@ const named = (name: string, kind: number, index: number): number[] => [
   index,
 ];
 const body = (...code: number[]): number[] => sized([1, 1, 0x7f, ...code, 0x0b]);
-const [ONE, AT_512, VARIABLE, TOP] = [
-  [0x41, 1],
-  [0x41, 0x80, 0x04],
-  [0x41, 0x80, 0x08],
-  [0x41, 0x80, 0xc0, 0x00],
-];
-const [LOAD, STORE, TRAP_IF_SET] = [
-  [0x28, 2, 0],
-  [0x36, 2, 0],
-  [0x04, 0x40, 0x00, 0x0b],
-];
+const ONE = [0x41, 1];
+const AT_512 = [0x41, 0x80, 0x04];
+const VARIABLE = [0x41, 0x80, 0x08];
+const TOP = [0x41, 0x80, 0xc0, 0x00];
+const LOAD = [0x28, 2, 0];
+const STORE = [0x36, 2, 0];
+const TRAP_IF_SET = [0x04, 0x40, 0x00, 0x0b];
 
 /** A module whose first global is 8192, and its second 512. Its constructor sets a variable between these, and its timer traps if that is set. */
 function smallModule(exported: number[][], { isInitialised = false, start = [] as number[] } = {}): Host {
