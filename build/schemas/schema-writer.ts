@@ -23,6 +23,13 @@ export interface SchemaRules {
   readonly known: ReadonlyMap<number, string>;
 }
 
+/** A definition is named after its type. Users may refer to one, so it keeps its name when the type gets another. */
+const RELEASED_NAMES: { readonly [type: string]: string } = {
+  BlameSubject: "subject",
+  GrowingField: "growing",
+  RunAssumption: "assumed",
+};
+
 /** The keywords that the doc comment of a field can add, as in `@minimum 1`. `@optional` marks a field that earlier versions left out. */
 const NUMERIC_TAGS = ["minimum", "exclusiveMinimum", "maximum", "minItems"];
 const TEXT_TAGS = ["pattern", "title"];
@@ -45,7 +52,9 @@ export class SchemaWriter {
     if (known !== undefined) return { $ref: known };
     const symbol = nameOf(type);
     if (symbol === undefined) return this.spelledOut(type, field);
-    const name = symbol.name.replace(/^./, (first) => first.toLowerCase()).replace(/Json$/, "");
+    const name =
+      RELEASED_NAMES[symbol.name] ??
+      symbol.name.replace(/^./, (first) => first.toLowerCase()).replace(/Json$/, "");
     if (name in this.definitions) throw new Error(`two types would be defined as ${name}`);
     const $ref = `#/$defs/${name}`;
     this.references.set(type.id, $ref);

@@ -83,7 +83,7 @@ export function isRecorded(instance: Instance, recorded: object, state: object):
 }
 
 /** A recorded state with its sets in order; the state itself if it does not fit the type. */
-export function withSetsSorted(root: Instance["root"], recorded: object): object {
+function withSetsSorted(root: Instance["root"], recorded: object): object {
   if (!typesIn(root).some((type) => type instanceof SetPlace && type.item instanceof WideType))
     return recorded;
   try {
