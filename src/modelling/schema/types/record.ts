@@ -357,7 +357,7 @@ function bitsAt(type: AnyType, address: Address, words: number): WordMasks {
   return getOrCreate(knownBits, address, () => bitsOf(maskOf({ type, address }, words)));
 }
 
-/** Source that replaces a part by `value`, and retires its draft; see `replaced.ts`. */
+/** Source that replaces a part by `value`, and retires its draft; see `replaced-parts.ts`. */
 function replaceSource(unit: CodeUnit, field: string, type: Place<unknown, unknown>): string {
   if (unit.onlyLooks) return "readonly();";
   const { read, write } = copySource(unit, "this", [field, type], "value");

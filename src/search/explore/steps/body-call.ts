@@ -9,7 +9,7 @@ import { eachWordSource } from "./word-source.ts";
 
 /**
  * Generates a call of a transition's body on `draft` with a choice. `before` names the words of the state that `w` was
- * copied from. If a packed draft interrupts the body (see `replaced.ts`), the body runs again on plain data. The
+ * copied from. If a packed draft interrupts the body (see `replaced-parts.ts`), the body runs again on plain data. The
  * surrounding code must declare `given`, because a local variable is faster than one that all functions share.
  */
 export function bodyCallSource(

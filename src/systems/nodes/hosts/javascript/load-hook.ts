@@ -1,4 +1,4 @@
-/** The hook of Node's module loader that gives ES modules outside the bundle the code of `reveal.ts`. It runs on a thread of its own. */
+/** The hook of Node's module loader that gives ES modules outside the bundle the code of `insert-introspection.ts`. It runs on a thread of its own. */
 
 import type { LoadHook } from "node:module";
 import { fileURLToPath } from "node:url";

@@ -7,7 +7,7 @@ import type { WriteFailure } from "../../../../base/write-error.ts";
 export interface ProcessSetup {
   /** The path of the harness. */
   readonly harness: string;
-  /** A temporary folder with its bundle, and with the files of packages as `reveal.ts` has rewritten them. */
+  /** A temporary folder with its bundle, and with the files of packages as `insert-introspection.ts` has rewritten them. */
   readonly folder: string;
   readonly callSeconds: number;
   readonly random: number | undefined;
@@ -16,7 +16,7 @@ export interface ProcessSetup {
 /** Its source map is beside it. */
 export const bundleOf = ({ folder }: Pick<ProcessSetup, "folder">): string => join(folder, "harness.mjs");
 
-/** The id of the bundle among the files that `reveal.ts` rewrites. */
+/** The id of the bundle among the files that `insert-introspection.ts` rewrites. */
 export const HARNESS_FILE = "harness";
 
 /** What the process that builds a harness prints. */
