@@ -104,7 +104,7 @@ describe("with control groups of version 2", () => {
     expect(onLinux(member("/"), group("", { "cpu.max": quota })).cores).toBe(cores);
   });
 
-  test("the tightest of nested groups counts, with what its other members use", () => {
+  test("nested groups give the tightest limits, minus the memory that sibling groups use", () => {
     const figures = onLinux(
       member("/pods/pod/job"),
       group("/pods", { "memory.max": 16 * GIB, "memory.current": 14 * GIB, "cpu.max": "800000 100000" }),

@@ -82,7 +82,7 @@ describe.concurrent("endless model code", () => {
     expect(exitCode).toBe(130);
   });
 
-  test("is named in the one document of a replay", async () => {
+  test("is reported with its line in the output of replay --json, which exits with 70", async () => {
     const cwd = folder({ "model.ts": counter({}), "endless.ts": counter({ body: "loop()" }) });
     const { stdout: found } = await muchado(["check", "model.ts", "--out", "."], { cwd });
     const trace = /trace: (.*)/.exec(found)![1]!;
@@ -100,7 +100,7 @@ describe.concurrent("endless model code", () => {
     expect(exitCode).toBe(70);
   });
 
-  test("is not reported for many short calls that together exceed the limit of one", async () => {
+  test("is not reported if many short calls exceed --step-seconds only in total", async () => {
     const mapping = `let slept = 0;
 export default { event() {
   if (slept++ < 200 * ${PATIENCE}) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);

@@ -66,7 +66,7 @@ test("the type check of the manual finds an example with wrong types", () => {
   expect(typeErrorsIn([["lease.ts", wrong]])).toContain("Property 'find' does not exist");
 });
 
-test("each context for the manual's examples belongs to one fragment", () => {
+test("each piece of setup code for type-checking the manual matches exactly one example", () => {
   const fragmentsOf = ({ mark }: (typeof CONTEXTS)[number]): Block[] =>
     MANUAL_PAGES.flatMap(blocksIn).filter((block) => isTypeScript(block) && block.text.includes(mark));
   expect(CONTEXTS.filter((context) => fragmentsOf(context).length !== 1)).toEqual([]);

@@ -39,7 +39,7 @@ describe.concurrent("a check", () => {
     );
   });
 
-  test("does not take a state with very many choices for an endless step", async () => {
+  test("does not report an endless step if a state's many choices exceed --step-seconds only in total", async () => {
     // Each choice sleeps when a thread first tries it. Together they take over twice as long as a step may.
     const actions = `slow: action({ a: range(1, 250 * ${PATIENCE}) }, (s, { a }) => {
       if (!tried.has(a)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
@@ -83,7 +83,7 @@ describe.concurrent("a check", () => {
     expect([exitCode, runs[0]]).toMatchObject([2, { verdict: "inconclusive", limit: "time", failure: null }]);
   });
 
-  test("names the property that throws and its state, whatever the steps do", async () => {
+  test("reports a property's exception with the state and trace, even if an action throws there too", async () => {
     const actions =
       "leap: action({ hand }, (s, { hand }) => { if (s.hands.get(hand) === 3) throw new Error('far'); return false; })";
     const properties =
@@ -107,7 +107,7 @@ describe.concurrent("a check", () => {
       "wrote to the state and then returned false (hands[h1]: 0 → 1)",
     ],
     ["(s) => { s.hands.set(0, ++calls); }", "did something else when it was run again"],
-  ])("says what the choice of first states must not do: %s", async (body, what) => {
+  ])("exits with 70 and names the mistake in a faulty init action: %s", async (body, what) => {
     const model = counting({ top: 40, first: "let calls = 0;" });
     const cwd = folder({ "model.ts": model.replace("actions:", `init: action({}, ${body}), actions:`) });
     const { exitCode, stdout } = await muchado(["check", "model.ts"], { cwd });
@@ -120,7 +120,7 @@ describe.concurrent("a check", () => {
     ["always(() => null)", "null"],
     ["step(() => ({}))", "an object"],
     ["atEnd(() => 1)", "a number"],
-  ])("says that a test must answer true, false or a text: %s", async (property, what) => {
+  ])("reports a property that returns neither a boolean nor a string: %s", async (property, what) => {
     expect(await fault({ properties: `odd: ${property}` })).toContain(
       `property odd threw TypeError: the test answered ${what}: a test answers true, false, or what is wrong`,
     );
@@ -147,7 +147,7 @@ describe.concurrent("a check", () => {
     );
   });
 
-  test("says that a specification has to explain a step or say why not", async () => {
+  test("reports a specification whose `explain` returns neither events nor a reason", async () => {
     const specification =
       "{ initial: () => undefined, explain: () => ({ event: 'Up' }), events: [], print: () => [] }";
     expect(await fault({ properties: `fits: refines(${specification}, (s) => s.hands.get(0))` })).toContain(

@@ -94,7 +94,7 @@ const SIMULATED = [...thinned(READING), ...sampleOf(WRITING, 15)];
 const refused: number[] = [];
 
 describe.each(IDIOMS.map((idiom, i) => [idiom, i] as const))("the idiom %s", (idiom, i) => {
-  test("behaves the same in a first step, with probes and without", async () => {
+  test("gets the same verdict in a first step from a model file and from a model object", async () => {
     const first = outcomeOf(`first${i}`);
     expect(first).not.toBe("something else");
     const { failure, verdict } = await check(inHand.get(`first${i}`)!, { maxBytes: 2 ** 24 });
@@ -125,7 +125,7 @@ describe.each(IDIOMS.map((idiom, i) => [idiom, i] as const))("the idiom %s", (id
   });
 });
 
-test("a model object without probes is refused for a wrong idiom in late states too", async () => {
+test("check() on a model object refuses an unsupported idiom in a late step or a property too", async () => {
   expect(refused.length).toBeGreaterThan(50);
   for (const [k, i] of sampleOf([...refused.filter((_, k) => k % 8 === 0).entries()], 2)) {
     const { failure } = await check(inHand.get(`${k % 2 === 0 ? "late" : "property"}${i}`)!);

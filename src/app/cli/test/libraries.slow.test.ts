@@ -49,7 +49,7 @@ test("a library's trace replays, diverges on mended code, and lists the inputs o
   ]);
 });
 
-test("a library's random runs are made in rounds, and count alike on any number of threads", async () => {
+test("simulating a library with one seed gives the same counts and coverage on one worker and on two", async () => {
   const cwd = folder(files);
   const command = "simulate good.js --seed 1 --runs 200 --steps 1000 --workers";
   const [one, two] = [await runOf(cwd, `${command} 1`), await runOf(cwd, `${command} 2`)];

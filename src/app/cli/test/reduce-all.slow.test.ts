@@ -106,7 +106,7 @@ describe("--reduce all", () => {
     },
   );
 
-  test.runIf(isLong)("takes partial order only where it pays", async () => {
+  test.runIf(isLong)("applies partial-order reduction only to a model whose search it shrinks", async () => {
     // The limit ends the plain search, which a fast machine might finish within its head start.
     const options = "--reduce all --max-states 100000";
     expect((await resultOf(`two-phase-commit --bound participants=9 ${options}`)).reductions).toEqual([
@@ -119,7 +119,7 @@ describe("--reduce all", () => {
     });
   });
 
-  test("goes on unreduced where nothing suits, and says so", async () => {
+  test("searches without reductions if none applies to the model, and says so", async () => {
     const { stdout, exitCode } = await run("check peterson --reduce all --checkpoint unused");
     expect([exitCode, stdout]).toEqual([
       0,

@@ -67,11 +67,14 @@ async function runOf(line: string, exitCode = 0): Promise<Run> {
 }
 
 describe("a refinement of the ADO", () => {
-  test.each(["check", "prove"])("that compares nothing passes %s, with advice", async (command) => {
-    const { exitCode, stdout } = await muchado([command, "weak.js"], { cwd });
-    expect(stdout).toMatch(/warning: no node's log and no answer .*`answers`.*`matchesBranch`/);
-    expect(exitCode).toBe(0);
-  });
+  test.each(["check", "prove"])(
+    "that compares no logs and no replies passes %s with a warning",
+    async (command) => {
+      const { exitCode, stdout } = await muchado([command, "weak.js"], { cwd });
+      expect(stdout).toMatch(/warning: no node's log and no answer .*`answers`.*`matchesBranch`/);
+      expect(exitCode).toBe(0);
+    },
+  );
 
   test.each([
     ["the property that compares logs is left out", "logs.js --property refines-ado"],
@@ -92,7 +95,7 @@ describe("a refinement of the ADO", () => {
     expect((await runOf(`check ${words}`, exitCode)).warnings).toBeUndefined();
   });
 
-  test("counts no comparison as an event", async () => {
+  test("does not count its comparisons of logs among the events in the coverage", async () => {
     expect((await runOf("check logs.js")).coverage.events).toEqual({ PullOk: 1, InvokeOk: 1, PushOk: 1 });
   });
 });

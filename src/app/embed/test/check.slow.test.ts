@@ -44,7 +44,7 @@ function shortenTimeouts(): void {
   onTestFinished(() => run.mockRestore());
 }
 
-test("maxSeconds ends an endless step of a model in hand", async () => {
+test("maxSeconds stops an endless step of a model object, and the check is inconclusive", async () => {
   const endless = model({
     name: "endless",
     about: "never gets past its first step",

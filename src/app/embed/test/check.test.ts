@@ -112,7 +112,7 @@ theorem none: always Register value == 0 given clients = 1, each write(1), times
 `,
   );
 
-  test("is checked by a child process, which is asked for one of its models", async () => {
+  test("is checked in a child process, and the URL's fragment selects the model", async () => {
     const named = (name: string): URL => new URL(`#${name}`, url);
     const [few, none] = await Promise.all([check(named("few")), check(named("none"))]);
     expect(few).toHold();

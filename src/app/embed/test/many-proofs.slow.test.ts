@@ -34,7 +34,7 @@ const SOLVER =
   '#!/bin/sh\n[ "$1" = --version ] && echo "Z3 version 0" && exit\ncat >/dev/null\necho unknown\n';
 
 test.runIf(isLong)(
-  "many proofs in one process give back what they reserve, so each can start its solver",
+  "many proofs in one process free their reserved memory, so each can start its solver",
   () => {
     const cwd = folder({ "proofs.mjs": PROGRAM, undecided: SOLVER });
     chmodSync(join(cwd, "undecided"), 0o755);

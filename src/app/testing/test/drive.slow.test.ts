@@ -90,7 +90,7 @@ describe("a system that is driven by a model", () => {
     expect(await reportOf(lock, driven(false), { seed: 1, numRuns: 10, steps: 10 })).toBe("");
   });
 
-  test("fails over HTTP in the fewest steps, and again by seed, path and replayPath", async () => {
+  test("fails over HTTP with a shortest trace, which the reported seed, path and replayPath reproduce", async () => {
     const report = await reportOf(lock, driven(true), { seed: 1 });
     expect(report).toContain("Got holder is c2 in the model, and 2 in the system");
     expect(report).toContain("\n  4  release(client: c1)\n");

@@ -19,7 +19,7 @@ const particularsFor = (template: string, choice: boolean): TemplateValues =>
   );
 
 test.for([true, false])(
-  "a sentence of the catalogue is traced back to its entry and particulars (choices: %s)",
+  "a filled-in sentence is matched back to its catalogue entry and values (choices: %s)",
   (choice) => {
     for (const entries of [ASSUMPTIONS, REMARKS])
       for (const [id, { sentence, note = "" }] of Object.entries(entries)) {
@@ -43,14 +43,14 @@ test("a template shows its placeholders in an outline, and refuses to leave one 
   expect(() => assumptionText("small-quorum", { size: 1 })).toThrow("needs nodes");
 });
 
-test("an assumption that several hosts share belongs to the contract that the run has", () => {
+test("an assumption that several hosts share is listed under the contract of the host in use", () => {
   const contracts = (...sentences: string[]) =>
     identifyAssumptions(sentences).map(({ contract }) => contract);
   expect(contracts(assumptionText("whole-dump"), assumptionText("rust-json"))).toEqual(["rust", "rust"]);
   expect(contracts(assumptionText("whole-dump"), assumptionText("observing"))).toEqual([undefined, "nodes"]);
 });
 
-test("a run lists each assumption with an id and a summary, and keeps a model's own as it is", () => {
+test("a run lists assumptions with id and summary; a model's own has no id and keeps its text", () => {
   const assumptions = [
     ...assumptionsAbout("entry-fields", ["type", "time"]),
     ...assumptionsAbout("stand-ins", []),

@@ -19,7 +19,7 @@ test.for(["class Queue {}", String(Math.max), "() => super.size"])(
   },
 );
 
-test("the source of a method has no name from its computed key", () => {
+test("parsing a method replaces its computed key with a placeholder of the same length", () => {
   expect(parseFunction("[key](a) {}")?.source).toBe("({[111](a) {}})");
 });
 

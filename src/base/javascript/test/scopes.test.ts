@@ -50,7 +50,7 @@ test.for([
   expect(lastUseIn(code).isAssignment).toBe(isAssignment);
 });
 
-test("after a block with a function, its name may mean that function or an outer variable", () => {
+test("a name used after a block that declares such a function may mean the function or an outer variable", () => {
   const { uses, topLevel } = resolveNames(parse("let a; () => { { function a() {} } return a; }"));
   const { variable, candidates } = [...uses.values()].at(-1)!;
   expect(variable).toBe(topLevel.get("a"));

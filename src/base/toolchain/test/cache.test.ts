@@ -67,7 +67,7 @@ describe("the cache", () => {
   });
 
   test.for([0o777, 0o1777, 0o702].map((mode) => [mode.toString(8), mode] as const))(
-    "moves away from a folder of mode %s, and says so once",
+    "switches to a spare folder if its own has mode %s, and warns once",
     ([, mode]) => {
       writeCached("answer", "unsat");
       chmodSync(usual, mode);
@@ -100,7 +100,7 @@ describe("the cache", () => {
     expect([cacheFolder(), notices]).toEqual([spare, []]);
   });
 
-  test("lasts only for the process if its spare folder is not safe either", () => {
+  test("uses a private temporary folder if others can write both its usual and its spare folder", () => {
     made(usual, 0o777);
     made(spare, 0o777);
     writeCached("answer", "unsat");
@@ -167,7 +167,7 @@ describe("a build in the cache", () => {
     expect(notices).toEqual([expect.stringMatching(/^another user could write in .* built again/)]);
   });
 
-  test("may have Cargo's files in any mode only while nobody else can enter its folder", () => {
+  test("keeps Cargo's world-writable files only while no other user can enter their folder", () => {
     const target = made(join(cacheFolder(), "cargo"), 0o700);
     made(join(target, "debug/deps"), 0o777);
     expect(existsSync(cachedFolder("cargo", { isShielded: true }))).toBe(true);

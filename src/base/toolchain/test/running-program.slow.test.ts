@@ -25,7 +25,7 @@ describe.each([
     vi.unstubAllEnvs();
   });
 
-  test("has the stdin that suits the system", () => {
+  test("gets a pipe as stdin exactly where the system supports pipes", () => {
     expect(start("test -p /dev/stdin").read(SECONDS)).toMatchObject({ isSuccess: hasPipes });
   });
 
@@ -55,12 +55,15 @@ describe.each([
     expect(heard).toEqual(["a", "b", expect.objectContaining({ how: "exited with code 3" })]);
   });
 
-  test.for(["sleep 600", "while echo; do sleep 0.01; done"])("is given up if it only runs `%s`", (rest) => {
-    const program = start(`echo up; ${rest}`);
-    expect(program.read(SECONDS)).toBe("up");
-    program.write("x".repeat(2 ** 20));
-    expect(program.read(0.3)).toBeUndefined();
-  });
+  test.for(["sleep 600", "while echo; do sleep 0.01; done"])(
+    "makes a read time out if it runs `%s` and never reads its input",
+    (rest) => {
+      const program = start(`echo up; ${rest}`);
+      expect(program.read(SECONDS)).toBe("up");
+      program.write("x".repeat(2 ** 20));
+      expect(program.read(0.3)).toBeUndefined();
+    },
+  );
 
   test("lets the thread that waits for it be terminated", async () => {
     const module = new URL("../processes/running-program.js", import.meta.url).href;

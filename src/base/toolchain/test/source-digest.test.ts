@@ -30,7 +30,7 @@ test.each([
   ["a.json", ["a.json"], false],
   ["a.sh", [], false],
   ["a.bin", [], false],
-])("whether a digest takes CRLF for LF in %s, with the files %j embedded: %s", (name, embedded, isSame) => {
+])("CRLF and LF in %s give the same digest, with the files %j embedded: %s", (name, embedded, isSame) => {
   expect(digestOf({ [name]: "a\r\n" }, embedded) === digestOf({ [name]: "a\n" }, embedded)).toBe(isSame);
 });
 

@@ -25,7 +25,7 @@ test.each([
   expect(resolve(sourcePathOf(urlOf(given)))).toBe(resolve(root, found));
 });
 
-test("a folder of built JavaScript stays if that is to run, or if a relative path names it", () => {
+test("a path into dist is not mapped to src if it is to be run, or is relative", () => {
   const built = join(root, "dist", "check");
   expect([builtPathOf(urlOf("dist/check")), sourcePathOf(relative(".", built))]).toEqual([built, built]);
 });

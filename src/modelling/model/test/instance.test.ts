@@ -257,7 +257,7 @@ test("a field called spent is refused: fault budgets are kept there", () => {
   expect(() => instantiate(broken)).toThrow('broken: "spent" is where fault budgets are kept');
 });
 
-test("a parameter without values keeps a later one from being computed", () => {
+test("a parameter's choices are not computed if an earlier parameter has no choices", () => {
   const made = system({ count: range(0, 1) }, ({ action, chosen, where }) => ({
     actions: {
       take: action(

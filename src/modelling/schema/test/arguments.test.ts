@@ -84,7 +84,7 @@ describe.each<[string, () => unknown]>([
   });
 
   test.each(["notes", "few"])(
-    "takes interned objects that differ only in order for one element, in %s",
+    "treats interned objects that differ only in key order as the same element, in %s",
     (name) => {
       const answers =
         run(`const [one, other] = [{ a: 1, b: [{ c: 2, d: 3 }] }, { b: [{ d: 3, c: 2 }], a: 1 }];

@@ -17,7 +17,7 @@ describe("the layout of any state", () => {
     fc.assert(property);
   });
 
-  test("is canonical: a store sets every marked bit and no other", () => {
+  test("is canonical: storing a value overwrites every bit of the layout's mask and no other", () => {
     const property = fc.property(stateAndValue, ([{ type }, value]) => {
       const packed = new Packed(type);
       const storedOver = (bits: number): Int32Array => {

@@ -33,7 +33,7 @@ function sizesIn(type: ReturnType<typeof record>, value: object): string[] {
 }
 
 describe("the sizes in a state", () => {
-  test("are those of numbers, collections and interned values, wherever they stand", () => {
+  test("are listed for numbers, collections and interned values at any depth", () => {
     const type = record({
       clock: large,
       nodes: array(member, record({ log: list(flag(), 200), last: option(large) })),

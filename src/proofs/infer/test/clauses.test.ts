@@ -101,7 +101,7 @@ describe("a random clause", () => {
   });
 });
 
-test("a clause that has held in all samples is tried again on a new one", () => {
+test("a candidate clause that held in all samples is dropped when a new sample refutes it", () => {
   const own = new Separator(signature);
   const [first, ...later] = reachable.filter((sample) => sample.size === size);
   const sought = { maxCost: 1, mayBeDeep: false, deadEnds: [], isBanned: () => false, others: () => [] };
@@ -111,7 +111,7 @@ test("a clause that has held in all samples is tried again on a new one", () => 
   expect(own.separate(later.at(-1)!, sought)).toBeUndefined();
 });
 
-test("no step has to keep a property that the clauses imply", () => {
+test("induction seeks no step that breaks a property which is marked as implied by the clauses", () => {
   const ring = instantiate(modelFrom(RING));
   const scope = scopeOf(
     ring,

@@ -24,7 +24,7 @@ describe("inference", () => {
     },
   );
 
-  test("shows the state that it cannot exclude and what it has proved, and goes on with a hint", async () => {
+  test("reports a counterexample and the proved conjuncts when stuck, and succeeds with a hint", async () => {
     const stuck = await inferred(evenSteps());
     expect(stuck).toMatchObject({
       verdict: "not inductive",
@@ -41,7 +41,7 @@ describe("inference", () => {
     expect(String(hinted)).toContain("isEven(s, s.steps)");
   });
 
-  test("does not take a first state for a step to itself", async () => {
+  test("does not check a step property on a first state paired with itself", async () => {
     const parts = `actions: { tick: action({}, (s) => s.a < nodes && void (s.b = ++s.a)) },
       properties: { grows: step((was, now) => now.b > was.b) }`;
     const source = sourceOf({ state: "a: range(0, nodes), b: range(0, nodes)", parts });
@@ -65,7 +65,7 @@ describe("inference", () => {
     expect(result.inferred!.conjuncts).toMatchObject([{ code: expect.stringContaining("s.now <= nodes") }]);
   });
 
-  test("proves a refinement of the ADO, by saying that values are those of their branches", async () => {
+  test("proves a refinement of the ADO by inferring that stored values match the ADO's branches", async () => {
     const result = await inferred(NOTES);
     expect(result.verdict).toBe("proved");
     expect(String(result)).toContain("content: note.color");

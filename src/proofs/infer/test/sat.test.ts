@@ -61,25 +61,28 @@ describe("the SAT solver", () => {
 });
 
 describe("a question about a circuit", () => {
-  test.for([5, 40])("picks the first of %i values unless forced not to, and can count", (length) => {
-    const circuit = new Circuit();
-    const values = Array.from({ length }, (_, i) => i);
-    const [free, counted] = [circuit.choice(values), circuit.choice(values)];
-    const inputs = values.slice(0, 4).map(() => circuit.input());
-    const question = new CircuitQuery(
-      circuit,
-      circuit.related(counted, circuit.count(inputs), (a, b) => a === b),
-      [],
-    );
-    expect(question.ask([counted.get(3)!], Infinity)).toBe("sat");
-    expect([free.get(0)!, ...inputs].map((wire) => question.isOn(wire))).toEqual([
-      true,
-      false,
-      true,
-      true,
-      true,
-    ]);
-    expect(question.ask([free.get(1)!, counted.get(4)!, notWire(inputs[0]!)], Infinity)).toBe("unsat");
-    expect([free.get(1)!, counted.get(4)!].map((wire) => question.isInCore(wire))).toEqual([false, true]);
-  });
+  test.for([5, 40])(
+    "defaults to the first of %i values, counts true inputs, and gives an unsat core",
+    (length) => {
+      const circuit = new Circuit();
+      const values = Array.from({ length }, (_, i) => i);
+      const [free, counted] = [circuit.choice(values), circuit.choice(values)];
+      const inputs = values.slice(0, 4).map(() => circuit.input());
+      const question = new CircuitQuery(
+        circuit,
+        circuit.related(counted, circuit.count(inputs), (a, b) => a === b),
+        [],
+      );
+      expect(question.ask([counted.get(3)!], Infinity)).toBe("sat");
+      expect([free.get(0)!, ...inputs].map((wire) => question.isOn(wire))).toEqual([
+        true,
+        false,
+        true,
+        true,
+        true,
+      ]);
+      expect(question.ask([free.get(1)!, counted.get(4)!, notWire(inputs[0]!)], Infinity)).toBe("unsat");
+      expect([free.get(1)!, counted.get(4)!].map((wire) => question.isInCore(wire))).toEqual([false, true]);
+    },
+  );
 });

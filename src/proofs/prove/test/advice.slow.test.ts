@@ -41,7 +41,7 @@ describe("an open obligation", () => {
     ]);
   });
 
-  test("gets no advice about conjuncts if it can use none", async () => {
+  test("gets no advice about conjuncts if it has no hypotheses", async () => {
     const { obligation } = lastOf(POINTERS, LOOK);
     const adviceWith = (hypotheses: typeof obligation.hypotheses) =>
       withQueries((queries) => adviceFor({ ...obligation, hypotheses }, [], queries));
@@ -51,7 +51,7 @@ describe("an open obligation", () => {
     expect(await adviceWith([])).toEqual([]);
   });
 
-  test.runIf(isLong)("gets advice in the verdict", async () => {
+  test.runIf(isLong)("is printed in the verdict together with its advice", async () => {
     const parts = `${LOOK}, restsOn: { down: ["grows'"] }, invariant: {
       grows: (s) => id.values().every((n) => !s.isUp.get(n) || (s.isUp.get(s.next.get(n)) && s.next.get(n) > n)),
     }`;
@@ -80,7 +80,7 @@ describe("an open obligation", () => {
   });
 });
 
-test("a defect that begins at a number in the code is found there, and suspected", async () => {
+test("a failed proof suggests a real defect, and bounds to check, if quorums break from 9 nodes on", async () => {
   const source = sourceOf({
     before: `const quorum = Math.floor(nodes / 2) + 1 - Math.floor(nodes / 9);
       const isBacked = (s, at) => s.vote.values().filter((to) => to === at).length >= quorum;`,

@@ -67,7 +67,7 @@ test.for([
   await expect(checked(instanceWith(state, body))).rejects.toThrow(message);
 });
 
-test("a name that is no string is refused in a type from outside system too", async () => {
+test("a oneOf with a name that is no string is refused even if declared outside system()", async () => {
   const source = sourceOf({ state: "kind", parts: "actions: {}" });
   const model = modelFrom(`((kind) => ${source})(oneOf("read", undefined))`);
   await expect(checked(instantiate(model))).rejects.toThrow("needs strings");

@@ -51,7 +51,7 @@ test.for([
   expect(open).toEqual(["use keeps kept"]);
 });
 
-test("a corollary is not assumed beyond a limit that it has only after a step", async () => {
+test("a corollary that the translation cannot read after a step does not hide a broken property", async () => {
   const open = await openIn({
     before:
       "const top = (length) => Array.from({ length }, (_, i) => i).toSorted((a, b) => [1, 0, -1][a - b + 1])[0] ?? -1;",

@@ -82,7 +82,7 @@ describe("the check of a translation", () => {
     expect(String(result)).toContain("; no state took one branch (--verbose)\n");
   });
 
-  test("leaves out a size at which the real code would take too long", async () => {
+  test("skips a size at which the model's code is too slow, and reports the untaken branch", async () => {
     const model = modelWith("s.isOn = nodes > 60 && majority(id).values().some((all) => all.includes(0));");
     expect((await prove(model, OPTIONS)).translation!.untaken).toContain("the left side of && is true");
   });
@@ -155,14 +155,14 @@ describe("the check of a translation", () => {
     expect([verdict, translation?.untaken]).toEqual(["proved", []]);
   });
 
-  test("makes up no size at which the square of a bound is not exact", async () => {
+  test("tries no size so large that nodes * nodes loses precision", async () => {
     const parts = `properties: { fine: always((s) => s.sent >= 0) },
       actions: { send: action({}, (s) => s.sent < nodes * nodes && void s.sent++) }`;
     const model = modelFrom(sourceOf({ state: "sent: range(0, nodes * nodes)", parts }));
     expect((await prove(model, OPTIONS)).verdict).toBe("proved");
   });
 
-  test("tries a size beyond that of a batch", async () => {
+  test("tries lists longer than a batch size of 100 that the code uses", async () => {
     const parts = `properties: { within: always((s) => s.sent <= s.log.length && s.log.length <= nodes) }, actions: {
       append: action({}, (s) => s.log.length < nodes && void s.log.push(0)),
       ship: action({}, (s) => void (s.sent = Math.min(s.log.length, s.sent + 100))) }`;
@@ -190,7 +190,7 @@ describe("the check of a translation", () => {
   });
 });
 
-test("a proof of a model in hand prints once what it assumes", async () => {
+test("a proof of a model object prints its assumptions in a single line", async () => {
   const printed = String(await prove(modelWith(""), OPTIONS));
   expect(printed).toContain("rests on 2 assumptions: muchado explain exact-arithmetic stateless-model\n");
 });
@@ -202,7 +202,7 @@ test("a proof prints the sizes that it leaves out", async () => {
   expect(String(result)).toContain("but not where system throws:\n  - 2 * nodes > 15 and nodes != 9\n");
 });
 
-test("a proof leaves out sizes by a remainder or a product", async () => {
+test("a proof reports the sizes that a model rejects by a remainder or a product of bounds", async () => {
   const before = `if ((nodes + 998) % 1000 || nodes * nodes > 4_000_000) throw new BoundsError("no");`;
   const { verdict, leftOut } = await prove(modelWith("", before), OPTIONS);
   expect([verdict, leftOut]).toEqual([
@@ -221,7 +221,7 @@ test.for([
   expect((await prove(modelFrom(source), OPTIONS)).verdict).toBe("proved");
 });
 
-test("an optional bound that is off stays at 0", async () => {
+test("a proof keeps an optional bound at its default of 0, and says so", async () => {
   const source = sourceOf({
     bounds: `spares: { default: 0, min: 0, max: 1, about: "", isOptional: true }`,
     state: "owner: node(nodes + bounds.spares)",
@@ -230,7 +230,7 @@ test("an optional bound that is off stays at 0", async () => {
   expect(String(await prove(modelFrom(source), OPTIONS))).toContain("proved small (nodes=any, spares=0)");
 });
 
-test("null is a choice among the elements of a set", async () => {
+test("the translation check covers an action that chooses null from a set", async () => {
   const source = sourceOf({
     before: "const votes = set(option(id));",
     state: "votes",
@@ -246,7 +246,7 @@ test("a proof prints a small size at which a type is invalid", async () => {
   expect(leftOut).toEqual([expect.stringMatching(/^nodes=3: /)]);
 });
 
-test("branches are not equated if a step changes which kind of method comes first", async () => {
+test("the translation of matchesBranch stays right if a step changes the type of the first method", async () => {
   const model = modelFrom(
     sourceOf({
       before: `const round = (round, has, method) => ({ round, owner: 0, parent: { round: 0, index: 0 }, methods: has ? [method] : [], committed: -1 });

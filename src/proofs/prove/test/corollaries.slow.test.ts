@@ -33,7 +33,7 @@ function outcomeOf(second: string, third = "true") {
 }
 
 describe("a conjunct that rests only on the next state", () => {
-  test("needs one obligation if it follows from the conjuncts it names, as does a property", async () => {
+  test("needs a single obligation if the conjuncts in its restsOn imply it, as does a property", async () => {
     expect(await outcomeOf("s.b <= 2 * s.a")).toEqual({
       own: ["the conjuncts imply second"],
       open: [],
@@ -42,7 +42,7 @@ describe("a conjunct that rests only on the next state", () => {
     });
   });
 
-  test("must be kept by each step if its premises do not imply it, or rest on it in turn", async () => {
+  test("needs an obligation for each step if its premises do not imply it or are circular", async () => {
     expect(await outcomeOf("s.b < 20", "s.b < 20")).toMatchObject({
       open: ["move keeps second"],
       failed: ["second"],

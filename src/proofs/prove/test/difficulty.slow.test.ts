@@ -39,7 +39,7 @@ test.for([
   expect(await blamed(`${expression} ${rest}`)).toBe(expression);
 });
 
-test("a product in the step is blamed before a count, and a maximum is not blamed", async () => {
+test("a hard obligation is blamed on a product rather than a count, and never on a maximum", async () => {
   expect(await blamed(`${COUNT} !== 7`, "to * s.b < 9")).toBe("to * s.b");
   expect(await blamed("s.terms.values().reduce((a, b) => (b > a ? b : a), 0) !== 7")).toBeUndefined();
 });

@@ -107,7 +107,7 @@ test.for([
   expect(await stepsCompared(state, body, outside)).toBeGreaterThan(0);
 });
 
-test("sets that are matched with the elements of a set are refused", async () => {
+test("a proof refuses equal() between a set of sequences and an array of sets", async () => {
   const state = "tried: set(sequence(bit, 2)), groups: array(2, set(bit))";
   await expect(stepsCompared(state, "return equal(s.tried, s.groups);")).rejects.toThrow("use values()");
 });
@@ -120,7 +120,7 @@ test("a name that a function expression around it hides is refused", async () =>
   );
 });
 
-test("a name hidden by a function expression is refused, even if the outer has the same text", async () => {
+test("a proof refuses a name that a function expression shadows, even if both have the same source", async () => {
   const outside = `const make = (step) => function count() { return { again: () => count, step }; };
     const count = make(1), kept = () => count, { again } = make(0)();`;
   await expect(stepsCompared("bit", "s.bit = again()().step;", outside)).rejects.toThrow(
@@ -162,14 +162,14 @@ test.for(["record({ term: bit })", "option(record({ term: bit }))"])(
   },
 );
 
-test("a set has all shifted items of an inner loop that determines its outer one", async () => {
+test("a Set built from the mapped results of two nested loops is translated exactly", async () => {
   const body = `const found = [];
     for (let i = 0; i < nodes; i++) for (let j = 0; j < i; j++) if (s.cells[j] === i) found.push(j);
     s.count = new Set(found.toSorted((a, b) => a - b).map((j) => j + 1)).size;`;
   expect(await stepsCompared("cells: array(id, id), count: range(0, nodes)", body)).toBeGreaterThan(0);
 });
 
-test("a list from outside system may have a fraction as its max", async () => {
+test("a proof handles a list with a fractional maximum length that is declared outside system()", async () => {
   const body = "if (s.log.length < 2) s.log.push(x);";
   expect(await stepsCompared("log", body, "const log = list(bit, 2.5);")).toBeGreaterThan(0);
   const model = sourceOf({
@@ -181,7 +181,7 @@ test("a list from outside system may have a fraction as its max", async () => {
   expect(await prove(modelFrom(source), OPTIONS)).toMatchObject({ verdict: "proved", failure: null });
 });
 
-test("a getter that counts is refused", async () => {
+test("a proof refuses a getter that increments a counter outside the state", async () => {
   const outside = "const own = { count: 0, get next() { return this.count++ % 2; } };";
   await expect(stepsCompared("bit", "s.bit = own.next;", outside)).rejects.toThrow("cannot assign count");
 });
@@ -208,7 +208,7 @@ test.for([
   await expect(stepsCompared("bit", "s.bit = own.next;", outside)).rejects.toThrow(message);
 });
 
-test("a constant has the fields of a prototype that only looks like Object's", async () => {
+test("a proof reads the fields that a constant inherits from an imitation of Object.prototype", async () => {
   const outside = "const own = { __proto__: { __proto__: null, isPrototypeOf: 0, one: 1 } };";
   expect(await stepsCompared("bit", "s.bit = own.one ?? 0;", outside)).toBeGreaterThan(0);
 });
@@ -248,7 +248,7 @@ test.for([
   await expect(stepsCompared("bit", body)).rejects.toThrow("make a changed copy");
 });
 
-test("the round of a view may be an option that a conjunct shows to be set", async () => {
+test("a refinement is proved if its round number is an option that a conjunct shows to be non-null", async () => {
   const source = sourceOf({
     before: "const EMPTY = { owner: 0, parent: { round: 0, index: 0 }, methods: [], committed: -1 };",
     state: "rounds: array(id, record({ isOn: flag(), ballot: option(range(1, nodes)) }))",
@@ -311,12 +311,12 @@ test("an object with its own toString is refused as an argument of console.log",
   await expect(inSet).rejects.toThrow("an instance of Own");
 });
 
-test("an inner loop may read what it writes at the index of an outer one", async () => {
+test("nested loops that assign cells[i][j] = cells[j][i] are translated exactly", async () => {
   const body = "for (const i of id.values()) for (const j of id.values()) s.cells[i][j] = s.cells[j][i];";
   expect(await stepsCompared("cells: array(id, array(id, bit))", body)).toBeGreaterThan(0);
 });
 
-test("a proof names a chosen function in a step that replaces a part", async () => {
+test("a proof lists an assumption for an action that calls a function from `chosen` and assigns a record", async () => {
   const source = sourceOf({
     state: "owner: id, lease: record({ age: range(0, 1) })",
     parts: `properties: { fine: always((s) => s.lease.age <= 1) },
@@ -333,7 +333,7 @@ test("forget with several arguments is refused, unless forEach passes them", asy
   await expect(stepsCompared(state, "forget(s.one, s.all[0], s.all);")).rejects.toThrow("takes one record");
 });
 
-test("a proof names a body that may return an instance of a class", async () => {
+test("a proof lists an assumption for an action that may return an instance of a class", async () => {
   const source = sourceOf({
     state: "owner: id",
     parts: `properties: { fine: always((s) => s.owner >= 0) },
@@ -361,7 +361,7 @@ test("a loop may go through a set to which an earlier iteration has added", asyn
   expect((await checked(instantiate(model), { share: 0.04, sizes: 2 })).uncompared).toEqual([]);
 });
 
-test("a proof names an object without a prototype, since it has no string", async () => {
+test("a proof lists an assumption if the model reads an object without a prototype", async () => {
   const source = sourceOf({
     state: "owner: id",
     parts: `properties: { fine: always((s) => s.owner >= LIMITS.least) },
@@ -388,7 +388,7 @@ test("a misspelt field of a message is reported, even if a message of the histor
 test.for([
   "Array.from({ length: nodes }, (_, i) => 'k' + i)",
   "id.values().flatMap((i) => id.values().map((j) => ['k', i, '.', j].join('')))",
-])("a set may get all names that are made of a free bound: %s", async (names) => {
+])("adding all names of a type built from a free bound to a set is translated exactly: %s", async (names) => {
   const source = sourceOf({
     before: `const key = oneOf(...${names});`,
     state: "free: set(key)",

@@ -41,7 +41,7 @@ test.for([
   );
 });
 
-test("a property outside the proof may not sort what an action reads, and is named if it cannot be read", async () => {
+test("an unproved property that mutates a shared array is refused, or else listed as an assumption", async () => {
   const provedWith = (sorting: string) => {
     const source = sourceOf({
       before: "const order = id.values().toReversed();",
@@ -216,7 +216,7 @@ test("a specification whose invariant sorts the view that explain gets is refuse
   );
 });
 
-test("a fault that the catalog leaves out of a mutant's runs is left out of its proof", () => {
+test("a mutant's proof omits a fault whose budget the catalog sets to 0", () => {
   const faults = "faults: { crash: fault({}, () => {}) }";
   const model = modelFrom(
     sourceOf({ state: "owner: id", parts: `${STAY}, ${faults}, invariant: { any: () => true }` }),
@@ -301,7 +301,7 @@ test.for([
   ["the field that a property reads", "s.last = null;", "s.last === null || s.last.FIELD < 3"],
   ["the field that a body sets", "s.FIELD = true;", "!s.term"],
   ["a property that is not asked for", "", "true", "FIELD: always(() => true)"],
-] as const)("models that differ only in %s have different digests", ([, body, test, extra = ""]) => {
+] as const)("models that differ only in %s have different formula digests", ([, body, test, extra = ""]) => {
   const state = "last: option(record({ term: id, index: id })), term: flag(), index: flag()";
   const parts = `actions: { go: action({}, (s) => { ${body} }) }, properties: { low: always((s) => ${test}) },
     extraProperties: { ${extra} }, invariant: { known: (s) => s.last === null || s.last.term < 3 }`;
@@ -327,7 +327,7 @@ test("a search and a proof agree on the index of a value among those of its type
   expect((await prove(modelFrom(source), OPTIONS)).verdict).toBe("proved");
 });
 
-test("the audit changes no constant that a step stores into a part which equals another constant", async () => {
+test("the audit does not hide a violation by mutating a constant that a step stores and then edits", async () => {
   const source = sourceOf({
     state: "server: record({ session: record({ isOpen: flag(), isSynced: flag() }) })",
     parts: `actions: { reset: action({}, (s) => void (s.server = BLANK)),
@@ -377,7 +377,7 @@ test("inference changes no constant that a step assigns to a row", async () => {
   expect([verdict, failure]).toEqual(["violated", null]);
 });
 
-test("the audit changes no constant on a branch that only its shared objects lead to", async () => {
+test("the audit does not hide a violation by mutating a constant on a branch that only the audit takes", async () => {
   const source = sourceOf({
     before:
       "const server = () => record({ isUp: flag(), session: record({ isOpen: flag(), isSynced: flag() }) });",

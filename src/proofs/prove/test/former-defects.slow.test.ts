@@ -141,7 +141,7 @@ describe("with its defect put back, the check of the translation stops the proof
   });
 });
 
-test("a defect that makes an array endless in some states does not hide those states from the check", () => {
+test("the translation check refuses a proof if a mistranslated loop makes an array infinite", () => {
   const source = sourceOf({
     state: "isOn: flag(), count: range(0, 2), log: list(id, 2 * nodes)",
     parts: `actions: { count: action({}, (s) => {
@@ -174,7 +174,7 @@ test.for([64, 200])("the translation check finds a defect after a loop that need
   expect(provedWith(defect, source).failure?.message).toMatch(/this uses \d+, and in the formulas \d+/);
 });
 
-test("the translation check finds a defect in a function that only a list of 100 items chooses", () => {
+test("the translation check finds a mistranslated function that runs only for lists of 100 items", () => {
   const source = sourceOf({
     state: "log: list(id, nodes), one: record({ isUp: volatile(flag()) }), all: array(id, flag())",
     parts: `properties: { down: always((s) => !s.one.isUp) }, actions: {

@@ -35,7 +35,7 @@ test("an outer name is refused in a function that eval has made", async () => {
   await expect(check(acting("s.isOn = rule(false);"), before)).rejects.toThrow("eval has made");
 });
 
-test("an update of history may not ask whether its state is the one that a parameter holds", async () => {
+test("a proof refuses a history update that compares its state with a parameter by ===", async () => {
   const history = "{ fields: { isSame: flag() }, after: { act(s, { whole }) { s.isSame = whole === s; } } }";
   await expect(check(`withHistory(${acting("")}, () => (${history}))`)).rejects.toThrow("two states");
 });
@@ -50,7 +50,7 @@ test("a variable that the getter of a body creates is refused as lying outside t
   );
 });
 
-test("a limit of the translation counts in the getter of a specification too", async () => {
+test("a proof refuses == even in the getter of a property's specification", async () => {
   const before = `const rules = { initial() {}, explain: () => ({ events: [] }), events: [], print: () => [] };
     const own = { kind: "refines", view: (s) => s.isOn, get specification() { return 1 == "1" ? rules : rules; } };`;
   const parts = "actions: { act: action({}, () => {}) }, properties: { own }";
@@ -64,7 +64,7 @@ test("the check of a translation counts each side of Math.min as a branch", asyn
   expect(missed.filter(({ of }) => of === "value").length).toBeGreaterThan(0);
 });
 
-test("a callback is a branch of its own, although another has taken the branch that calls it", async () => {
+test("the translation check reports a callback that never ran, even if its caller ran another callback", async () => {
   const before = "const when = (isDue, code) => isDue && code();";
   const { missed } = await check(
     acting("when(s.isOn, () => s.isOn); when(s.owner * s.owner === 2, () => s.isOn);"),
@@ -82,7 +82,7 @@ test("a capacity that is an object is refused", async () => {
   await expect(check(acting("sequence(flag(), { valueOf: () => 2 });"))).rejects.toThrow("as the capacity");
 });
 
-test("a helper function keeps its identity while a proof watches its operands", async () => {
+test("a helper function stays === to itself while the translation check instruments it", async () => {
   const before = "const next = (n) => n + 1; function isNext(f) { return f === next || f === isNext; }";
   const { summary } = await check(
     acting("if (![next].includes(next) || !isNext(next) || !isNext(isNext)) s.isOn = next(s.owner) > 1;"),
@@ -91,7 +91,7 @@ test("a helper function keeps its identity while a proof watches its operands", 
   expect(summary.steps).toBeGreaterThan(0);
 });
 
-test("a proof watches the operands in a method of an outer object", async () => {
+test("the translation check finds a wrong operand in a method of an object outside the model", async () => {
   const before = "const rules = { limit: 1e6, isFar(n) { return Math.trunc(n / 2) === this.limit; } };";
   const { trunc } = Math;
   Math.trunc = (number) => (number === 0.5 ? 1 : trunc(number));
@@ -144,7 +144,7 @@ test.for([
   await expect(check(acting(statements!), before)).rejects.toThrow(message);
 });
 
-test("a quantifier that grows as it is rebuilt captures no outer variable", async () => {
+test("rewriting nested quantifiers captures no outer variable, so a false property stays false", async () => {
   const source = sourceOf({
     state: "terms: array(id, range(0, 2)), claims: set(record({ by: id, term: range(0, 2) }))",
     parts: `actions: { claim: action({ by: id }, (s, { by }) => void s.claims.add({ by, term: 1 })) },

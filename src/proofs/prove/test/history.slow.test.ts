@@ -27,11 +27,11 @@ function recorded(changes: Partial<typeof USUAL> = {}) {
 }
 
 describe("the history of a proof", () => {
-  test("follows each step, disables none, and is no key of the model's state", async () => {
+  test("is updated by each step without changing the model's behaviour, so the proof succeeds", async () => {
     expect(await prove(recorded(), OPTIONS)).toMatchObject({ verdict: "proved", conjuncts: ["noted"] });
   });
 
-  test("is searched with its conjuncts", async () => {
+  test("is included in the search, which reports a violated conjunct about the history", async () => {
     const result = await prove(recorded({ after: "init: (s) => s.owners.add(0)" }), OPTIONS);
     expect(result).toMatchObject({ verdict: "violated", violation: { name: "noted" } });
   });

@@ -32,7 +32,7 @@ describe("the assumption that no range overflows", () => {
     expect(result.repeat).toContain("assumeInRange: true");
   });
 
-  test("is in the certificate, which does not stand for the proof without it", async () => {
+  test("is recorded in the certificate, which then does not match a proof without the assumption", async () => {
     const config = { proofs: [{ target: "counting.js", assumeInRange: true }], certificates: "kept" };
     const cwd = folder({
       "counting.js": `import { array, flag, model, node, range, record, set, system } from "muchado"; export default ${counting()}`,

@@ -45,20 +45,20 @@ function hypothesesOf(chain: readonly Obligation[], claim: string) {
 }
 
 describe("the chain of obligations", () => {
-  test("offers a step property all conjuncts of the next state, and a conjunct the earlier ones", () => {
+  test("lets a step property assume all next-state conjuncts, and a conjunct only the earlier ones", () => {
     const chain = chainOf(counters, "move", {});
     expect(hypothesesOf(chain, "shifts")).toEqual({ always: ["a", "b", "c"], ahead: ["a'", "b'", "c'"] });
     expect(hypothesesOf(chain, "b").ahead).toEqual(["a'"]);
   });
 
-  test("hides what a claim does not rest on, and shows first what it names with a prime", () => {
+  test("assumes only the conjuncts in a claim's restsOn, and proves the primed conjuncts first", () => {
     const chain = chainOf(counters, "move", { a: ["c'"], b: ["a"] });
     expect(orderOf(chain)).toEqual(["c", "a", "b", "shifts"]);
     expect(hypothesesOf(chain, "a")).toEqual({ always: ["a", "c'"], ahead: [] });
     expect(hypothesesOf(chain, "b")).toEqual({ always: ["a", "b"], ahead: ["a'"] });
   });
 
-  test("shows a conjunct that the ADO's rules assume without what follows from them", () => {
+  test("proves a conjunct that the ADO's rules assume first, without assuming their consequences", () => {
     const chain = chainOf(withInvariant("single-paxos"), "accept", { "refines-ado/push": ["voted'"] });
     expect(orderOf(chain).slice(0, 2)).toEqual(["voted", "refines-ado/view"]);
     expect(hypothesesOf(chain, "voted").always.filter((name) => name.endsWith("'"))).toEqual([]);
@@ -71,12 +71,12 @@ describe("the chain of obligations", () => {
     ).toContain("assumes refines-ado/push before it is shown");
   });
 
-  test("lets one obligation rest on other conjuncts than its claim does", () => {
+  test("lets restsOn for a single obligation override restsOn for its claim", () => {
     const chain = chainOf(counters, "move", { a: ["b"], "move keeps a": ["c'"] });
     expect(hypothesesOf(chain, "a").always).toEqual(["a", "c'"]);
   });
 
-  test("gives the body of an action only what it rests on", () => {
+  test("checks the body of an action under only the conjuncts in that action's restsOn", () => {
     expect(hypothesesOf(chainOf(counters, "move", { move: ["b"] }), "").always).toEqual(["b"]);
   });
 
@@ -93,7 +93,7 @@ describe("the chain of obligations", () => {
     ).toContain("assumes c before it is shown");
   });
 
-  test("shows a corollary of the ADO's theorems in each step, if the rules assume it", () => {
+  test("proves a corollary of the ADO's theorems in each step, if the ADO's rules assume it", () => {
     const restsOn = {
       voted: ["refines-ado/tree"],
       stored: ["refines-ado/tree"],

@@ -54,7 +54,7 @@ test.for([
   });
 });
 
-test("the words of a system are listed in their real order", async () => {
+test("a proof sees the keys of the helper object from system() in the same order as JavaScript", async () => {
   const parts =
     "actions: { go: action({}, (s) => void (s.owner = Object.keys(words)[4] === 'refines' ? 1 : 0)) }";
   const source = sourceOf({ state: "owner: id", parts }).replace(
@@ -64,7 +64,7 @@ test("the words of a system are listed in their real order", async () => {
   expect((await checked(instantiate(modelFrom(source)), EFFORT)).summary.steps).toBeGreaterThan(0);
 });
 
-test("the words of a system cannot carry a value to another system", () => {
+test("adding a field to the helper object from system() throws", () => {
   const writing = sourceOf({
     before: "system({}, (words) => void (words.shared = 1));",
     state: "owner: id",
@@ -111,13 +111,13 @@ test.for([
   expect(await assumedWith(body)).toEqual([expect.stringMatching(text)]);
 });
 
-test("the verdict names Array.from of what may be a record of the state", async () => {
+test("a proof lists an assumption for Array.from on a value that may be a record of the state", async () => {
   const parts = "actions: { go: action({}, (s) => nodes > 2 && void Array.from(s.like ?? { length: 0 })) }";
   const source = sourceOf({ state: "owner: id, like: option(record({ length: range(1, 2) }))", parts });
   expect(await assumedFor(instantiate(modelFrom(source)))).toEqual([expect.stringMatching(/lacks: go$/)]);
 });
 
-test("the verdict names a missing field of what may be a chosen record", async () => {
+test("a proof lists an assumption for an action that may read a field missing from a `chosen` record", async () => {
   const parts =
     "actions: { go: action({ job: chosen(() => [null, ...jobs]) }, (s, { job }) => !(job ?? { type: 'put', isUrgent: false }).isUrgnet) }";
   expect(await assumedFor(instanceWith(parts))).toEqual([expect.stringMatching(/lacks: go$/)]);
@@ -142,7 +142,7 @@ test.for([
   expect(await assumedFor(instantiate(model))).toEqual([expect.stringMatching(/has skipped: go$/)]);
 });
 
-test("a type has a name as often as a spread array has it", async () => {
+test("a oneOf whose names are spread from a filtered array is translated exactly", async () => {
   const names = "const role = oneOf('voter', ...id.values().filter((at) => at === 3).map(() => 'witness'));";
   const parts = "actions: { go: action({}, (s) => void (s.count = option(role).values().length)) }";
   const source = sourceOf({ before: names, state: "id, count: range(0, 3)", parts });
@@ -159,7 +159,7 @@ test("a proof needs no assumption for correct code that compares rows or builds 
 test.for([
   'oneOf(...["a", "b", "c", "d", "e", "f"].slice(nodes))',
   "array(2, oneOf(...(nodes < 6 ? ['a'] : [])))",
-])("history of the type %s leaves out the sizes at which it has no value", (type) => {
+])("a proof excludes the sizes at which the history type %s has no values", (type) => {
   const base = sourceOf({ state: "id", parts: "actions: {}" });
   const instance = instantiate(
     modelFrom(`withHistory(${base}, ({ nodes }) => ({ fields: { past: ${type} }, after: {} }))`),
@@ -202,7 +202,7 @@ test.for([
   expect(objectionsTo(sourceOf({ state: "a: id", parts }))).toMatch(message);
 });
 
-test("bodies that a bound chooses do not share their parameters", () => {
+test("a proof refuses an action body, selected by a bound, that reads another action's parameter", () => {
   const parts = `actions: { go: action({}, nodes > 2 ? (s, p) => p.to > 0 : () => {}),
     other: action({ to: id }, nodes > 2 ? () => {} : () => true) }`;
   expect(objectionsTo(sourceOf({ state: "a: id", parts }))).toMatch("not a parameter");
@@ -241,8 +241,11 @@ function objectionsTo(source: string): string {
 test.for([
   ["nodes > 2", []],
   ["nodes > 2 && nodes >= null", ["seen"]],
-] as const)("a witness that asks %s leaves %j unread", ([condition, unread]) => {
-  const instance = instanceWith(`actions: {}, properties: { seen: sometimes(() => ${condition}) }`);
-  const scope = { ...settingOf(instance).scope, uncovered: ["seen"] };
-  expect(unreadProperties(instance.model, scope)).toEqual(unread);
-});
+] as const)(
+  "with a `sometimes` property that tests %s, the untranslatable properties are %j",
+  ([condition, unread]) => {
+    const instance = instanceWith(`actions: {}, properties: { seen: sometimes(() => ${condition}) }`);
+    const scope = { ...settingOf(instance).scope, uncovered: ["seen"] };
+    expect(unreadProperties(instance.model, scope)).toEqual(unread);
+  },
+);

@@ -26,7 +26,7 @@ test.for([
   expect(await isAgreed("votes: array(id, option(id))", backed)).toBe(isSafe);
 });
 
-test("a conjunct about all ballots and values is used at those of another quorum", async () => {
+test("agreement is proved by applying a conjunct on all ballots and values to another quorum's ballot", async () => {
   const state = "sent: messages({ offer: { ballot: id, v: id }, vote: { ballot: id, from: id, v: id } })";
   const most = (test: string) => `2 * id.values().filter((from) => ${test}).length > nodes`;
   const conjuncts = `

@@ -116,7 +116,7 @@ test("the ADO's theorems hold of rounds as plain data", () => {
   );
 });
 
-test("the interpreter gives the rules and the branches the values that JavaScript gives them", () => {
+test("the interpreter evaluates the ADO's isAllowed and branch exactly as JavaScript does", () => {
   const { program } = openProgram();
   const interpreted = (code: unknown, ...given: unknown[]) =>
     call(program.valueOf(code), ...given.map((one) => program.valueOf(one)));

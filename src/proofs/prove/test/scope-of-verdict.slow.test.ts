@@ -6,7 +6,7 @@ import { OPTIONS } from "./fixtures/solver.ts";
 
 const parts = "actions: { stay: action({}, () => {}) }, properties: { own: always((s) => s.owner < nodes) }";
 
-test("a verdict names the bounds that stayed fixed although nobody fixed them", async () => {
+test("a verdict names the bounds that the proof kept fixed without being asked to", async () => {
   const bounds = Object.entries({ skew: "", given: "", variant: "isFree: false" })
     .map(([name, more]) => `${name}: { default: 1, min: 0, max: 9, about: "", ${more} }`)
     .join(", ");

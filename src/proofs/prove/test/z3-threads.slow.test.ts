@@ -3,7 +3,7 @@ import { findSolver } from "../solver/solver.ts";
 
 const { signal } = new AbortController();
 
-test("the next solver gets the threads of the last one, unless that has left a script unanswered", async () => {
+test("a new solver reuses the previous solver's threads, unless a script was aborted there", async () => {
   // An option lasts as long as its thread.
   const ASK = "(get-option :smt.random_seed)";
   const first = findSolver()(1);

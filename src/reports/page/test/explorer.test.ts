@@ -24,7 +24,7 @@ describe("the explorer", () => {
     expect(steps[1]!.transfers).toMatchObject([{ kind: "received", message: "ping{from: n1}" }]);
   });
 
-  test("says what the watched property says of every state, and of every step before it is taken", () => {
+  test("marks each state and each enabled step with whether the watched property holds there", () => {
     const way = [0, 0, 0, 0];
     expect(explorer.story(way, "endless").marks.map(({ tone }) => tone)).toEqual(Array(4).fill("good"));
     const [last] = explorer.moves(way, "endless").moves.filter(({ action }) => action === "end");
@@ -49,7 +49,7 @@ describe("the explorer", () => {
     ]);
   });
 
-  test("goes on beside a property that throws", () => {
+  test("still lists the enabled steps if the watched property throws, and shows the exception", () => {
     const instance = instantiate(pinging);
     const properties = instance.properties.map(([name]) => [
       name,
@@ -60,7 +60,7 @@ describe("the explorer", () => {
     expect(move?.mark?.text).toMatch(new RegExp(`^${name} threw SyntaxError: `));
   });
 
-  test("goes on beside an action that throws", () => {
+  test("still lists the other steps if an action throws, and shows the exception", () => {
     const instance = instantiate(pinging);
     const [first, ...others] = instance.transitions;
     const throwing = { ...first!, name: "burst", parameters: [], body: () => JSON.parse("oh") };
@@ -85,7 +85,7 @@ describe("the explorer", () => {
     );
   });
 
-  test("goes along with a trace as far as the model does, and says which guard refused what", () => {
+  test("follows a trace until a guard refuses a step, and names that step", () => {
     const document = documentsOf(pinging).get("endless")!;
     const [first, , ...others] = document.trace.steps;
     const shortened = { ...document, trace: { ...document.trace, steps: [first!, ...others] } };
@@ -96,7 +96,7 @@ describe("the explorer", () => {
     );
   });
 
-  test("says where a trace that it can follow leads elsewhere", () => {
+  test("names the step from which the model's states differ from those of a loaded trace", () => {
     const document = documentsOf(pinging).get("endless")!;
     const [first, second, ...others] = document.trace.steps;
     const steps = [first!, { ...second!, state: {} }, ...others];

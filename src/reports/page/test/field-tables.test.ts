@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { arrangeFields } from "../field-tables.ts";
 
 describe("fields in tables", () => {
-  test("stand side by side where they are of one array", () => {
+  test("get one column for each index of their array, and one row for each field of an element", () => {
     const paths = [
       "nodes[n1].promised",
       "nodes[n1].log",
@@ -35,7 +35,7 @@ describe("fields in tables", () => {
     ]);
   });
 
-  test("of arrays in arrays are rows of the outer one", () => {
+  test("of nested arrays get a column for each outer index and a row for each inner index", () => {
     const { arrays } = arrangeFields(["links[1][n1]", "links[1][n2]", "links[2][n1]", "links[2][n2]"]);
     expect(arrays).toEqual([
       {

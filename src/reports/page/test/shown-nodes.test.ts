@@ -23,7 +23,7 @@ function cluster(committed: Entry[], ...seen: (Observation | undefined)[]): Clus
   return { nodes, requests: [], ado: { ...NOTHING_OBSERVED, committed } };
 }
 
-test("a row of cells begins with the compacted entries, unless they are absurdly many", () => {
+test("a node's log is drawn with its compacted entries first, and is not drawn if there are 2^40 of them", () => {
   expect(logCellsOf(cluster([a], { compacted: 1, log: [b] }), 0)).toEqual([
     { entry: a, isCommitted: true, isCompacted: true },
     { entry: b, isCommitted: false, isCompacted: false },
@@ -31,7 +31,7 @@ test("a row of cells begins with the compacted entries, unless they are absurdly
   expect(logCellsOf(cluster([a], { compacted: 2 ** 40, log: [b] }), 0)).toEqual([]);
 });
 
-test("both of two values that are committed at one index count as committed", () => {
+test("two conflicting entries that are committed at the same index are both shown as committed", () => {
   expect([...committedPositions(cluster([a], { log: [b], committed: 1 }))]).toEqual(["(1,1)", "(2,1)"]);
 });
 

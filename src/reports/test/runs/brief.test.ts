@@ -47,7 +47,7 @@ const crowded: Partial<Run> = {
 };
 
 describe("the report of a run that passes", () => {
-  test("says what was checked, what was not tried, what can be acted on, and where the rest is explained", () => {
+  test("lists the checked properties, the untried options, advice, and the command that explains assumptions", () => {
     expect(text({})).toBe(`${HEAD}
   within these bounds: agreement
   not tried: --faults crash=1,duplicate=1; --bound reads=1, likewise snapshot and 2 more
@@ -56,7 +56,7 @@ describe("the report of a run that passes", () => {
 `);
   });
 
-  test("keeps its restrictions, and counts the notes that do not fit", () => {
+  test("fits six lines, keeps the restrictions on the search, and counts the notes left out", () => {
     const lines = text(crowded).trimEnd().split("\n");
     expect(lines).toHaveLength(6);
     expect(lines.join(" ").split(/ +/).length).toBeLessThanOrEqual(80);
@@ -64,7 +64,7 @@ describe("the report of a run that passes", () => {
     expect(lines[5]).toMatch(/ entry-fields inputs prepared; --verbose prints 3 more notes$/);
   });
 
-  test("prints a model's own restrictions, and a doubt about it, however long they are", () => {
+  test("prints a model's own restrictions and its unchecked built-in properties in full, however long", () => {
     const remarks = [`only runs ${"far ".repeat(80)}away`, "the built-in property one-leader is not checked"];
     for (const remark of remarks) expect(text({ remarks })).toContain(`\n  ${remark}\n`);
   });
@@ -75,7 +75,7 @@ describe("the report of a run that passes", () => {
       expect(verbose.split(one)).toHaveLength(2);
   });
 
-  test("is one line with --quiet, warnings aside, which still has its caveats", () => {
+  test("is one line with --quiet, which names the assumptions, followed only by warnings", () => {
     expect(text({ warnings: ["too few"] }, { isQuiet: true })).toBe(
       `${HEAD}; assumes javascript, nodes, applied-log, early-answers\n  warning: too few\n`,
     );

@@ -50,7 +50,7 @@ describe("the line of progress", () => {
     expect(line).toContain("1.23 M states");
   });
 
-  test("leaves out what matters least", () => {
+  test("drops the model's name and the states left in the level on a narrow terminal", () => {
     expect(progressLine("multi-paxos", progress, new ProgressRate(), 40)).toBe(
       "1.23 M states  0/s  level 23  50.0 MiB",
     );

@@ -51,7 +51,7 @@ const forgetful = model({
 const refinement = await counterexampleOf(forgetful);
 
 describe("the trace of a refinement", () => {
-  test("tells the events in words, including the refused one, and shows lists that are cut back", () => {
+  test("describes each event in words, marks the refused event, and shows a list that shrinks", () => {
     expect(traceLines(refinement, plain)).toEqual([
       "1  next()   pull: round 1 starts from []",
       "2  next()   invoke: round 1 appends v1",

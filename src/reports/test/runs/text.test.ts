@@ -89,7 +89,7 @@ describe("the text of a run", () => {
     );
   });
 
-  test("names what was checked where that is not the whole theorem", () => {
+  test("lists the checked properties if they do not make up the whole theorem", () => {
     const properties: Run["properties"] = [
       { name: "safe", kind: "always", verdict: "holds", why: null, trace: null },
     ];

@@ -40,7 +40,7 @@ Known counterexamples
   test.for<Partial<Run>>([
     { properties: [...checking("no-trap").properties!, ...checking("linearizable").properties!] },
     { ...checking("linearizable"), uncheckedProperties: ["no-trap"] },
-  ])("does not file a library under applications", (library) => {
+  ])("lists a library under the heading for libraries, not under applications", (library) => {
     expect(textOf([...runs, run({ target: "raft-js", ...library })])).toMatch(
       /✓ store .*\nLibraries are linearizable\n {2}✓ raft-js .*\nOther properties\n/,
     );
@@ -75,7 +75,7 @@ Known counterexamples
     );
   });
 
-  test("says what follows from its runs, and in full only where that is short or asked for", () => {
+  test("prints composed theorems in full if there is only one or with --verbose, and otherwise counts them", () => {
     const bounds = { bounds: { times: 2, lost: 1 }, clusterBounds: { nodes: 3 } };
     const composed = ["paxos", "raft"].map((protocol) => ({
       program: "a",
@@ -107,7 +107,7 @@ describe("a run's row in the table of a suite", () => {
     { verdict: "inconclusive" },
     { vacuous: ["nothing happens"] },
     { warnings: ["too few"] },
-  ])("needs a fuller report if the run has %o", (differences) => {
+  ])("is followed by a full report if the run has %o", (differences) => {
     expect([needsOnlyTableRow(run()), needsOnlyTableRow(run(differences))]).toEqual([true, false]);
   });
 });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { PartitionReport } from "../messages.ts";
 import { PartitionReports } from "../partition-reports.ts";
 
-test("a roll call names a partition that falls silent, once", async () => {
+test("the coordinator reports a partition that stops sending progress, and only once", async () => {
   const progress: PartitionReport = {
     kind: "progress",
     progress: { states: 0, transitions: 0, depth: 0, frontier: 0, bytes: 0 },

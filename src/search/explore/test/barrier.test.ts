@@ -6,7 +6,7 @@ import { CACHE_LINE_WORDS } from "../steps/words.ts";
 import { WorkerActivity } from "../steps/worker-activity.ts";
 import { diskHolding } from "./fixtures/disk.ts";
 
-test("a late worker joins a search on disk only when its list has room for a batch", () => {
+test("a late worker joins a search on disk only once its list of states has room for a batch", () => {
   const limits = { maxStates: Infinity, maxDepth: Infinity, maxBytes: 2 ** 22, pastViolations: false };
   const memory = reserveMemory({ words: 1, isTiny: true }, limits.maxBytes, 2, {
     ...diskHolding(2),

@@ -89,7 +89,7 @@ describe("any number of workers", () => {
     expect(witnesses).toMatchObject([{ property: "both", depth: 2 }]);
   });
 
-  test("checks every state, whichever worker first learns what the properties read", async () => {
+  test("checks every state, whichever worker first finds out which bits the properties read", async () => {
     const { witnesses } = await agreedAnswer({ ...crowd, export: "relay" });
     const depths = witnesses.map(({ depth }) => depth).sort((a, b) => a - b);
     expect(depths).toEqual(Array.from({ length: 30 }, (_, i) => 2 * i + 1));

@@ -10,7 +10,7 @@ async function run(reference: ModelReference, maxBytes = 2 ** 26): Promise<Explo
 }
 
 describe("a worker whose heap is small", () => {
-  test("forgets views that it can make again", async () => {
+  test("completes the search by evicting cached views", async () => {
     const { ending, states } = await run({ module, export: "views" });
     expect({ ending, states }).toEqual({ ending: "complete", states: 61 * 61 });
   });

@@ -63,7 +63,7 @@ test("A body passes the audit if it caches answers under a complete key, or cach
   expect(findCachedAnswers(returning(({ y }) => y > 1))).toBeUndefined();
 });
 
-test("A body that puts whole records into arrays is not taken for one that caches answers", () => {
+test("Assigning a record to an array element does not trigger the audit's caching error", () => {
   const fields = { turn: range(0, 1), votes: array(2, record({ n: range(0, 3) })) };
   const instance = instantiate(
     model({

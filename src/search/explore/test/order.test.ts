@@ -56,7 +56,7 @@ describe("a search reduced by partial order", () => {
     },
   );
 
-  test("heeds that clearing a set changes something once an element is added", () => {
+  test("finds a violation that needs a set to be cleared after an element was added", () => {
     const state = { epoch: range(0, 1), keys: set(flag()), puts: range(0, 1), isLost: flag() };
     const made = system(state, ({ action, always }) => ({
       actions: {
@@ -100,7 +100,7 @@ describe("a search reduced by partial order", () => {
     expect(reduced(made).ending).toBe("violation");
   });
 
-  test("applies what it observes of a representative node to all symmetric nodes", () => {
+  test("finds a late violation with symmetry, and refuses to reuse its analysis without symmetry", () => {
     const id = node(2);
     const state = {
       sent: messages({ fixed: { by: id } }),
@@ -191,7 +191,7 @@ describe("a search reduced by partial order", () => {
     expect(less.violations).toHaveLength(1);
   });
 
-  test("heeds what can enable a step that another one depends on", () => {
+  test("loses no state if a step enables a second step that conflicts with a third", () => {
     const state = {
       isReady: flag(),
       isOver: flag(),

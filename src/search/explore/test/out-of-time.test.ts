@@ -63,14 +63,14 @@ describe("a search that runs out of time", () => {
     expect(searchUntilTenth(() => true)).toEqual(cut);
   });
 
-  test("breaks off a property that asks whether it is abandoned", () => {
+  test("interrupts a running property that polls for cancellation", () => {
     const after = vi.fn(() => true);
     expect(searchUntilTenth(() => polling() && after())).toEqual(cut);
     expect(after).not.toHaveBeenCalled();
     expect(polling()).toBe(true);
   });
 
-  test("does not blame a property that turns being abandoned into another error", () => {
+  test("reports no model error if a property catches the cancellation and throws its own error", () => {
     const wrapping = (): boolean => {
       try {
         return polling();

@@ -24,7 +24,7 @@ test("a trace leads through a swap of two arrays that bodies index", async () =>
   expect(counterexample?.trace?.steps.map(({ label }) => label)).toEqual(["write()", "swap()", "show()"]);
 });
 
-test("a frozen choice gets its row anew after another choice has replaced that row", async () => {
+test("a frozen object from `chosen` refers to the current row after another step replaced the row", async () => {
   const build = () =>
     system({ rows: array(2, record({ age: range(0, 1) })) }, ({ action, always, chosen }) => ({
       actions: {

@@ -14,7 +14,7 @@ describe("a search that is stopped and resumed", () => {
     expect(await subject.answerWithCuts([1, 500])).toEqual(await subject.answer());
   });
 
-  test("reads its snapshot once, though a body then makes it begin again", async () => {
+  test("reads its snapshot only once, even if an action then forces a restart", async () => {
     const subject = new Subject(swapper);
     const [, { snapshot }] = await subject.run({ maxDepth: 50, workers: 1 });
     const resume = vi.fn(resumeFrom(copyOf(snapshot!)));
@@ -22,7 +22,7 @@ describe("a search that is stopped and resumed", () => {
     expect(resume).toHaveBeenCalledOnce();
   });
 
-  test("does not begin again for what it had already learnt about its bodies", async () => {
+  test("does not restart for an action that already forced a restart before the snapshot", async () => {
     const subject = new Subject(swapper);
     const [, { snapshot }] = await subject.run({ maxDepth: 150, workers: 1 });
     // Only a search that goes on from the snapshot has this count.

@@ -16,7 +16,7 @@ const withBody = (body: (s: { on: boolean }) => boolean): Instance =>
     }),
   );
 
-test("spare threads are reused for other bodies only, and not after a large search or the end", async () => {
+test("idle threads are reused only for different model code, and end after a large search or shutdown", async () => {
   const [one, other] = [withBody((s) => s.on), withBody((s) => !s.on)];
   const spare = new SpareThreads();
   const lease = async (instance: Instance) => {

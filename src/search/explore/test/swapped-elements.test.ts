@@ -6,7 +6,7 @@ import { array, range, record } from "../../../modelling/schema/schema.ts";
 import { explore } from "../explore.ts";
 
 test.each([0, 5000])(
-  "two steps that swap the same records do not hide each other, after %i others",
+  "a violation is found if two steps swap the same array elements, after %i other steps",
   (last) => {
     const swapping = model({
       name: "swapping",

@@ -35,7 +35,7 @@ function simulateUntilThree(bound: number) {
 }
 
 describe("a simulation that is stopped", () => {
-  test("breaks off a property that asks whether it is abandoned", () => {
+  test("interrupts a running property that polls for cancellation", () => {
     expect(simulateUntilThree(9)).toEqual({ hasAnswered: false, last: undefined, fault: undefined });
   });
 

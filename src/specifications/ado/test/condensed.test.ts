@@ -12,7 +12,7 @@ describe("a condensed object", () => {
     expectIndistinguishable,
   );
 
-  it("equals an object that was reached by other steps", () => {
+  it("is the same after a pull, invoke and push as an initial object with that value", () => {
     const [first] = pulls(initialCondensed(0, 3), 1);
     const owned = condense(first!.after, 1, "invoke");
     const written = condense(invokes(owned, 1, 1, 0, false), 1, "push");

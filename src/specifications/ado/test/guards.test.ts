@@ -15,7 +15,7 @@ describe("guards in words", () => {
     expect(guardInWords(refusal(rounds, event, { leastPush: 1 })!)).toMatch(/^[A-Z].+\.$/);
   });
 
-  test("are silent about reasons that name no guard", () => {
+  test("are undefined for a message that names no guard of the ADO", () => {
     expect(guardInWords("two clients hold the lock: c1, c2")).toBeUndefined();
     expect(guardInWords("toString: no")).toBeUndefined();
   });

@@ -9,7 +9,7 @@ const rounds: AdoR = [
 ];
 
 describe("the tree of some rounds", () => {
-  test("has an election for each round and its methods on it", () => {
+  test("has an election node for each round, with the round's methods chained below", () => {
     const { caches } = drawTree(rounds);
     expect(caches.map(({ id, parent, kind }) => [id, parent, kind])).toEqual([
       ["(1,0)", null, "election"],
@@ -21,7 +21,7 @@ describe("the tree of some rounds", () => {
     ]);
   });
 
-  test("is committed from its root to the last commit, rounds without methods included", () => {
+  test("marks the path from the root to the last commit as committed, including empty rounds", () => {
     const { caches, log } = drawTree(rounds);
     const open = caches.filter(({ isCommitted }) => !isCommitted);
     expect(open.map(({ label }) => label)).toEqual(["b"]);

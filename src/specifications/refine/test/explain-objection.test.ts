@@ -47,12 +47,12 @@ describe("an objection of the observer", () => {
     expect(explanations.map(([, demand]) => /\(([^(]+)\)\.$/.exec(demand!)![1])).toContain(rule);
   });
 
-  test("says why a quorum must hold a commit", () => {
+  test("about a commit that too few nodes hold is explained by the quorum rule", () => {
     const { wrong } = checkCommitQuorum(seeing(committed), [leader, {}, {}], () => 2);
     expect(explainObjection(wrong["committed-on-quorum"]!)![1]).toMatch(/^A quorum must hold/);
   });
 
-  test("needs no rule for a trap", () => {
+  test("about a node's run-time error gets no explanation by a rule", () => {
     expect(explainObjection("n1 failed: index out of range (the log is empty)")).toBeUndefined();
   });
 });

@@ -125,7 +125,7 @@ describe("a step that the ADO refuses", () => {
     expect(explained([first], [first, round(2)])).toHaveLength(2);
   });
 
-  test("is left alone if the reason is in a model's own words", () => {
+  test("gets no added explanation if the reason is the model's own message", () => {
     expect(explainRefinement("two clients hold the lock", { before: [], after: [] })).toBeUndefined();
   });
 });

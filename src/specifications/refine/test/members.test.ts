@@ -57,7 +57,7 @@ test("a leader that steps down as it commits is judged by its own voters", () =>
   expect(after.committedBy).toEqual([TWO]);
 });
 
-test("a commit that shows only after its leader's restart may be one of that leader's voters", () => {
+test("a commit first seen after its leader restarts is judged by that leader's old or new voters", () => {
   const restarted = advanceObserver(led([1, 1, THREE], [2, 1, FOUR]), {
     nodes: [[0, { term: 1, members: THREE }]],
   });
@@ -67,7 +67,7 @@ test("a commit that shows only after its leader's restart may be one of that lea
   expect(after.committedBy).toEqual([THREE, FOUR]);
 });
 
-test("a commit that a follower shows first is judged by its leader's voters, and by no stale ones", () => {
+test("a commit first seen on a follower is judged by the leader's voters, not the follower's stale ones", () => {
   const stale = [1, 2].map((node) => [node, { term: 1, members: THREE }] as const);
   const before = advanceObserver(led([1, 1, THREE], [2, 1, FOUR]), { nodes: stale });
   const after = advanceObserver(before, {
@@ -81,7 +81,7 @@ test("a commit that a learner without a term shows first is judged by its leader
   expect(advanceObserver(led([1, 0, THREE]), { nodes: [[3, learner]] }).committedBy).toEqual([THREE]);
 });
 
-test("the voters of an interrupted call count for no more than it has committed", () => {
+test("the voters of an interrupted call are considered only for entries that the call committed", () => {
   const before = advanceObserver(led([3, 1, FOUR]), {
     nodes: [],
     interrupted: [{ members: THREE, count: 2 }],
@@ -129,7 +129,7 @@ test("observed members must be nodes, and a members field of another shape is le
   expect(asObservation({ members: ["a"] }, 3)).toEqual({ members: ["a"] });
 });
 
-test("a change of members stays open although its step commits another new entry", () => {
+test("a second change of members breaks rule R2 if only an entry before the first was committed", () => {
   expect(led([1, 1, THREE], [3, 2, FOUR], [4, 2, FIVE]).wrong["refines-ado"]).toContain("R2");
 });
 

@@ -110,7 +110,7 @@ describe("the observer", () => {
     ["another value", { log: log("1:b"), committed: 1 }, ["log-match"]],
     ["more than the log", { log: log("1:a"), committed: 2 }, []],
     ["unknown entries", { term: 5, compacted: 2, log: [] }, ["log-match"]],
-  ])("lets no property of commits pass a commit of %s", ([, seen, others]) => {
+  ])("reports agreement, quorum and refinement as violated by a commit of %s", ([, seen, others]) => {
     expect(new Set(Object.keys(seeing(committedA, [1, seen]).wrong))).toEqual(
       new Set(["agreement", "committed-on-quorum", "refines-ado", ...others]),
     );
@@ -172,7 +172,7 @@ describe("the observer", () => {
     );
   });
 
-  test("allows an overtaken commit that all nodes hold, then refuses leaders and commits without it", () => {
+  test("allows an old term's commit that all nodes hold, then refuses leaders and commits that lack it", () => {
     const next = (before: Observed, node: number, seen: object, isHeldByAll = false): Observed =>
       advanceObserver(before, { nodes: [[node, asObservation(seen, 3)]] }, { isHeldByAll });
     const elected = seeing(
@@ -189,7 +189,7 @@ describe("the observer", () => {
       );
   });
 
-  test("allows an overtaken commit of entries accepted anew, and then refuses a leader without them", () => {
+  test("allows an old ballot's commit of re-accepted entries, then refuses a leader that lacks them", () => {
     const paxos = (before: Observed, node: number, seen: object): Observed =>
       advanceObserver(
         before,

@@ -46,7 +46,7 @@ test("Paxos ballots keep their order when they are mapped to terms", () => {
   ]);
 });
 
-test("a Paxos leader adopts what an earlier leader had, and invokes what it had buffered", () => {
+test("a new Paxos leader's log maps to a round that extends the old leader's entries with its own", () => {
   const { rounds, wrong } = after([0, leader(1, "ab")], [1, leader(2, "ac", 2)]);
   expect(wrong).toEqual({});
   expect(rounds[1]).toEqual({
@@ -77,7 +77,7 @@ test("a commit of adopted entries does not rule out a late leader of a ballot in
   expect(after([0, leader(1, "a")], [2, leader(3, "a", 1)], [1, leader(2, "")]).wrong).toEqual({});
 });
 
-test("a part of the adopted entries can be committed, and later leaders need just that part", () => {
+test("a Paxos leader may commit a prefix of the adopted entries, and later leaders need only that prefix", () => {
   const steps: Step[] = [
     [0, acceptor(1, "1a 1b", 0, true)],
     [2, acceptor(3, "3a 3b", 1, true)],
@@ -113,7 +113,7 @@ test("a leader may not replace what it has proposed, unless it learns another va
   );
 });
 
-test("a slot may have a higher ballot than the promise, which stays the term", () => {
+test("a Paxos node's term is its promised ballot, even if a slot has a higher ballot", () => {
   expect([0, 1].map((decided) => read(acceptor(1, "2a", decided)).term)).toEqual([1, 1]);
 });
 
@@ -243,6 +243,6 @@ test.for<[object, object, string]>([
   expect(() => read({ ...leader(1, "a"), ...mistake }, others)).toThrow(message);
 });
 
-test("a report outside the field paxos is refused", () => {
+test("a harness's Paxos fields are refused unless they are nested in a field named paxos", () => {
   expect(() => asObservation(leader(1, "a"), 3)).toThrow("puts its fields into one named paxos");
 });

@@ -54,7 +54,7 @@ test("an observed model whose leader drops a committed entry does not refine the
   );
 });
 
-test("entries that differ in another field than value are refused, and a replaced property is named", async () => {
+test("log entries without `value` that differ elsewhere are refused; an overridden property gets a warning", async () => {
   const build = () =>
     withObserver(
       system({ isDone: flag() }, ({ always }) => ({

@@ -14,14 +14,14 @@ function digestOf({ text = "", header = "int a;", ...others }): string {
   return codeDigest({ files: [join(folder, "a.c")], ...others });
 }
 
-test("the digest of code covers all that is compiled, and not its folder", () => {
+test("the digest of code changes with sources, headers, macros and options, but not with the folder", () => {
   expect(digestOf({})).toBe(digestOf({}));
   const sources = [{}, { text: "int b;" }, { header: "" }, { defines: { N: 1 } }, { options: ["-std=c99"] }];
   const digests = [...sources.map(digestOf), ...[0, 1].map((byte) => codeDigest(Uint8Array.of(byte)))];
   expect(new Set(digests).size).toBe(digests.length);
 });
 
-test("the digest of code is the same in a Windows checkout, and recalls the released one", () => {
+test("the digest of code ignores CRLF line endings, and the released digest is still recognised", () => {
   const digest = digestOf({ text: "int b;\r\n", header: "int a;\r\n" });
   expect(formerDigestsOf(digest)).toEqual([
     "36b407346099a1ff3d830cf0403b4a7628eb3fe577199fe7433ea258ca4e6487",
@@ -47,7 +47,7 @@ test.each([
   ["", (folder: string) => ["-include", join(folder, "b.h")]],
   ["", (folder: string) => ["-include", "b.h", `-I${folder}`]],
 ])(
-  "the digest of code covers headers that options lead to, but not their folder (%#)",
+  "the digest of code covers headers found through compiler options, but not their path (%#)",
   (text, optionsFor) => {
     const digests = [0, 1].map(() => {
       const folder = mkdtempSync(join(tmpdir(), "muchado-"));
@@ -77,7 +77,7 @@ test("a macro without a value and an unknown option of the code are refused, not
   expect(() => digestOf({ flags: ["-DFAST"] })).toThrow("flags is no option of code");
 });
 
-test("a header above a linked folder is not taken for the one beside the link", () => {
+test("including `../config.h` from a symlinked folder is refused, not resolved to the wrong header", () => {
   const folder = mkdtempSync(join(tmpdir(), "muchado-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   mkdirSync(join(folder, "library/src"), { recursive: true });
@@ -87,7 +87,7 @@ test("a header above a linked folder is not taken for the one beside the link", 
   expect(() => codeDigest({ files: [join(folder, "link/a.c")] })).toThrow("behind a symbolic link");
 });
 
-test.skipIf(process.platform === "win32")("a library outside the sources is linked anew", () => {
+test.skipIf(process.platform === "win32")("a changed external library is linked again", () => {
   const folder = mkdtempSync(join(tmpdir(), "muchado-"));
   onTestFinished(() => {
     vi.unstubAllEnvs();

@@ -10,7 +10,7 @@ const writing = { on_begin: "anything", on_write: "write", on_written: "written"
 const hasty = { on_begin: "anything", on_hasty_write: "write", on_written: "written" } as const;
 
 describe("a system whose nodes run compiled code", () => {
-  test("has the states of the code, by the names of its fields", () => {
+  test("has states that show the fields of the C structs by name", () => {
     const instance = instantiate(registerModel({ ...writing, on_append: "appends" }));
     const [first] = initialStates(instance);
     const node = { stored: 0, phase: "IDLE", log: [], votes: [] };
@@ -45,7 +45,7 @@ describe("a system whose nodes run compiled code", () => {
     }
   });
 
-  test("crashes between a message that is sent and what is stored after it", () => {
+  test("can crash after a handler sends a message and before the handler stores its state", () => {
     const verdictOf = (crashes: number) => check(hasty, { crashes }).properties.at(-1);
     expect(verdictOf(0)).toMatchObject({ name: "keeps", verdict: "holds" });
     const { verdict, trace } = verdictOf(1)!;
@@ -89,7 +89,7 @@ test("the error for a function that the code does not export lists those that it
   );
 });
 
-test("a function that takes more than the model gives it is refused, since the rest would be 0", () => {
+test("a C function with more parameters than the model passes is refused", () => {
   expect(() => instantiate(registerModel({ on_append: "anything" }))).toThrow(
     "on_append takes 2 arguments in the code, and the model gives it 1: the state of the node",
   );
@@ -129,7 +129,7 @@ test("the initial values of a node's stored fields are on its disk too", () => {
   });
 });
 
-test("a message that the code sends to one node, and the model to all, is an error", () => {
+test("broadcasting a message in the model is an error if the code sends it to a single node", () => {
   const instance = instantiate(begun);
   const [first] = initialStates(instance);
   expect(() => [...enabledSteps(instance, first!)]).toThrow(

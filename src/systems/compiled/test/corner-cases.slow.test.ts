@@ -118,7 +118,7 @@ test.each([
   expect(outcomeOf(({ called }) => ({ actions: { [name]: called() } }), counter)).toContain(message);
 });
 
-test("a function gets names and sets encoded as in fields, and other types are refused", () => {
+test("enums and sets are passed to a C function as numbers, and record parameters are refused", () => {
   const method = oneOf("PUT", "GET");
   const mask = subset(node(2));
   expect(outcomeOf(({ called }) => ({ actions: { request: called({ method, mask }) } }))).toMatch(

@@ -5,7 +5,7 @@ import { noAccessPatterns } from "../../../modelling/schema/drafts/replaced-part
 import { array, range } from "../../../modelling/schema/schema.ts";
 import { NodePlace, packedBitsOf } from "../node-place.ts";
 
-test("the bits of a node agree with an array that the body has open", () => {
+test("saving and restoring a node's bits also restores an array that an action already refers to", () => {
   const place = new NodePlace({ acks: array(2, range(0, 3)) });
   const unit = new CodeUnit(
     new Int32Array(2),

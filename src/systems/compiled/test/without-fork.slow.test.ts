@@ -10,7 +10,7 @@ const GIBIBYTE = 2 ** 30;
 const reserveAll = () =>
   Array.from({ length: (3 * totalmem()) / GIBIBYTE }, () => new SharedArrayBuffer(GIBIBYTE));
 
-test("a library outside the sources is linked anew after the memory is reserved", () => {
+test("a changed external library is linked again, even after searches have reserved all memory", () => {
   const folder = mkdtempSync(join(tmpdir(), "c-"));
   const [file, library] = [join(folder, "main.c"), join(folder, "library.a")];
   writeFileSync(file, "");

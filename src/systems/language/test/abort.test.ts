@@ -40,7 +40,7 @@ const errorsOf = (source: string): string[] => readProgram(source, "a.ado").erro
 describe("a call whose push has failed", () => {
   const ending = (statement: string) => program(`proc set() { if (c.set()? == FAIL) { ${statement} } }`);
 
-  test("may give up", () => {
+  test("may give up with `return;`, and the theorem still holds", () => {
     expect(run(ending("return;"))).toMatchObject({ verdict: "holds", vacuous: [] });
   });
 
@@ -57,7 +57,7 @@ describe("a call that aborts", () => {
     expect(run(program(set))).toMatchObject({ verdict: "holds", vacuous: [] });
   });
 
-  test("is named if its effect was seen before", () => {
+  test("is blamed in the explanation if another call has already seen its effect", () => {
     const undone = `ADO Undone { shared v : int := 0; method put(x) { this.v := x; } method get() { return this.v; } }`;
     const source = `${cell} ${undone}
       DApp A(c: Undone) { proc set() { c.put(1)!; c.put(0)!; abort; } proc get() { return c.get()!; } }
@@ -82,7 +82,7 @@ describe("a call that aborts", () => {
     ]);
   });
 
-  test("answers undefined in a program that runs", async () => {
+  test("returns undefined when the program is executed rather than checked", async () => {
     const log = new SharedLog(() => 0.99);
     const client = theoremOf(program("proc set() { abort; }")).program.client(1, () => log.of(1));
     expect(await client.call({ procedure: "set", arguments: [] })).toBeUndefined();
@@ -91,7 +91,7 @@ describe("a call that aborts", () => {
 });
 
 describe("the statement abort", () => {
-  test("needs no result, and does not make an inner call answer FAIL", () => {
+  test("needs no return value, and does not make the enclosing procedure return FAIL", () => {
     const inner = "proc inner() { if (c.get()!! == 1) { abort; } return 2; }";
     expect(errorsOf(program(`${inner} proc set() { x := inner() + 1; }`))).toEqual([]);
     expect(errorsOf(program(`${inner} proc set() { if (inner() == FAIL) {} }`))).toEqual([

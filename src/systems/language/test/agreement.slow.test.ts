@@ -17,7 +17,7 @@ it.each(
     1,
   ),
 )(
-  "theorems' models agree with whole trees and histories on many random programs %s",
+  "theorems get the same verdicts as with full ADO trees and histories, on random programs %s",
   (_, kind, count, maxStates) => {
     const seen = agreeOn(scaled(count), maxStates, kind, SEED);
     for (const kind of ["implements", "always", "never", "sometimes", "returns"]) {
@@ -27,7 +27,7 @@ it.each(
   },
 );
 
-it("theorems' models agree with whole trees and histories on random programs that abort", () => {
+it("theorems get the same verdicts as with full ADO trees and histories, on programs that abort", () => {
   const seen = agreeOn(scaled(50), MAX_STATES, abortingProgram, SEED);
   expect(seen["implements holds"]).toBeGreaterThan(0);
   expect(seen["implements violated"]).toBeGreaterThan(0);

@@ -43,12 +43,15 @@ describe("the application", () => {
 });
 
 describe("the mutant", () => {
-  it.each(files.filter((name) => name.startsWith("mutants/")))("%s claims that it is caught", (name) => {
-    const checked = readProgram(sourceOf(name), name);
-    if (!("typed" in checked)) throw new Error(checked.errors.map(formatError).join("\n"));
-    const expected = [...checked.typed.names.theorems.values()].map((theorem) => theorem.expected);
-    expect(new Set(expected)).toEqual(new Set(["violated"]));
-  });
+  it.each(files.filter((name) => name.startsWith("mutants/")))(
+    "%s declares all its theorems as expected to be violated",
+    (name) => {
+      const checked = readProgram(sourceOf(name), name);
+      if (!("typed" in checked)) throw new Error(checked.errors.map(formatError).join("\n"));
+      const expected = [...checked.typed.names.theorems.values()].map((theorem) => theorem.expected);
+      expect(new Set(expected)).toEqual(new Set(["violated"]));
+    },
+  );
 });
 
 it("the first program of the language reference is free of errors", () => {

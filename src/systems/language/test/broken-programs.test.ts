@@ -6,7 +6,7 @@ import { theoremsOf } from "../load.ts";
 import { expectToEnd, instanceOf, mistakes, onAdo, onProtocol } from "./fixtures/broken-programs.ts";
 
 it.each(Object.keys(mistakes) as (keyof typeof mistakes)[])(
-  "%s ends the run, wherever it stands",
+  "%s stops the check with an error, wherever it occurs in the program",
   (mistake) => {
     expectToEnd(mistake, "L implements C", onAdo);
   },

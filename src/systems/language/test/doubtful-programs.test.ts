@@ -28,7 +28,7 @@ function outcomeOf(source: string) {
 const neverOne = (body: string, given = ALONE): string =>
   `DApp A(r: R) { ${body} } theorem t: never A r.v == 1 given ${given};`;
 
-describe("a part of a value that is used with another type than a later call gives it", () => {
+describe("an element of a value that is used with one type, and later passed with another type", () => {
   const records = "record Put { id : int; m : [int]; } record Get { id : int; m : [string]; }";
   /** The body is line 3. */
   const looking = (body: string, whole: string, given = ALONE): string =>
@@ -41,21 +41,21 @@ describe("a part of a value that is used with another type than a later call giv
     ["x[3] == None", "[1]", "complete", "3:5: this entry is int, not option _"],
     ['x.id == "1"', "Put { id: 1, m: [] }", "complete", "3:7: the field `id` is int, not string"],
     ['x[0] == ["1"]', "([1], 2)", "complete", "3:5: this element is [int], not [string]"],
-  ])("equals nothing of that type: %s of %s", (condition, whole, ending, warning) => {
+  ])("compares as unequal, with a warning: %s of %s", (condition, whole, ending, warning) => {
     expect(outcomeOf(looking(setIf(condition), whole))).toEqual({
       ending,
       warnings: [`a.ado:${warning}; a name has one type throughout`],
     });
   });
 
-  test("is told apart from a map with other keys", () => {
+  test("gets a warning if the two types are maps that differ only in their keys", () => {
     const { warnings } = outcomeOf(looking(`m := []; m["a"] := 1; ${setIf("x[0] == m")}`, "([1], 2)"));
     expect(warnings).toEqual([
       expect.stringContaining("this element is [int] with keys or parameters of another type"),
     ]);
   });
 
-  test("gives no verdict where an operation meets the wrong kind of value", () => {
+  test("stops the check with an error if a string is used as a number", () => {
     expect(outcomeOf(looking(setIf("x[0] + 1 == 2"), '["a"]')).fault).toContain('this is "a", not a number');
   });
 
@@ -63,15 +63,18 @@ describe("a part of a value that is used with another type than a later call giv
     [`m := ["a"]; m := x[0]; ${setIf('m[3] != ""')}`, "([1], 2)"],
     [`g := Get { id: 1, m: [] }; g := x[0]; ${setIf('g.m[3] != ""')}`, "[Put { id: 1, m: [] }]"],
     [`s := ""; s := x[0]; m := ["a"]; y := (s, 1); m := x[1]; ${setIf('m[3] != ""')}`, '([1], "")'],
-  ])("gives no verdict where a map may read the default of another: %s", (body, whole) => {
-    expect(outcomeOf(looking(body, whole)).ending).toBe("fault");
-  });
+  ])(
+    "stops the check with an error if an unwritten map entry has an ambiguous default: %s",
+    (body, whole) => {
+      expect(outcomeOf(looking(body, whole)).ending).toBe("fault");
+    },
+  );
 
   test.each([
     [`m := ["a"]; m := x[0]; ${setIf('m[0] != ""')}`, "([1], 2)"],
     [`m := [Some("a")]; m := x[0]; ${setIf("m[3] == None")}`, "([Some(1)], 2)"],
     [`m := ["a"]; ${setIf('x[3] != "" && m[3] == ""')}`, "[1]"],
-  ])("reads written entries, and defaults that are beyond doubt: %s", (body, whole) => {
+  ])("can be read from a map if the entry is written or its default is unambiguous: %s", (body, whole) => {
     expect(outcomeOf(looking(body, whole)).ending).toBe("violation");
   });
 
@@ -86,7 +89,7 @@ describe("a part of a value that is used with another type than a later call giv
     expect(instantiate(model!).warnings).toEqual([expect.stringContaining("a.ado:3:5: ")]);
   });
 
-  test("keeps clients interchangeable, unless it is a client", () => {
+  test("keeps the symmetry of clients, unless the element is a client's id", () => {
     const crowd = "clients = 3, each p(), times = 1";
     expect(modelsOf(looking(setIf('x[0] == "1"'), "[1]", crowd))[0]!.asymmetry).toBeUndefined();
     const [model] = modelsOf(`ADO L { shared isFirst : bool := false;
@@ -95,7 +98,7 @@ describe("a part of a value that is used with another type than a later call giv
     expect(model!.asymmetry).toContain("line 3: this element is client, not int");
   });
 
-  test("is refused in the specification of a history, unless both types are recorded alike", () => {
+  test("is refused in a history's specification, unless both types have the same form in the log", () => {
     const comparing = (value: string) => () =>
       specificationIn("a.ado", `ADO S { method m(x) { b := x[0] == ${value}; x := [1]; } }`, "S").name;
     expect(comparing('"1"')()).toBe("a.ado:S");
@@ -119,7 +122,7 @@ describe("a constant with the name of a bound", () => {
     expect(modelsOf(giving(times))[0]!.bounds.times!.default).toBe(bound);
   });
 
-  test("keeps its value in other settings", () => {
+  test("keeps its declared value when the `given` clause assigns it to another constant", () => {
     expect(outcomeOf(giving("2, K = times", "K")).ending).toBe("violation");
   });
 
@@ -141,7 +144,7 @@ describe("a constant with the name of a bound", () => {
         theorem t: A returns given ${ALONE}, calls = 3;`,
       "there is no `r_3` where calls = 2",
     ],
-  ])("does not get a wrong theorem accepted: %#", (source, message) => {
+  ])("is refused with an error where the clash would let a wrong theorem pass: %#", (source, message) => {
     expect(() => modelsOf(source)).toThrow(message);
   });
 });
@@ -150,7 +153,7 @@ describe("a type with the name of a built-in one", () => {
   test.each([
     ["record N { a : int; }", "var k : N := 0; proc p() { x := N { a: 1 }; r.set(x.a + k)!; }", "2:8: `N`"],
     ["enum bool { NO, YES }", "proc p() { x := YES; if (x != NO) { r.set(1)!; } }", "2:6: `bool`"],
-  ])("has its own values, while annotations mean the built-in type: %s", (type, body, place) => {
+  ])("can be used, with a warning that annotations mean the built-in type: %s", (type, body, place) => {
     expect(outcomeOf(type + neverOne(body))).toEqual({
       ending: "violation",
       warnings: [expect.stringContaining(`a.ado:${place} is built in`)],

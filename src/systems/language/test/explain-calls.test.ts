@@ -26,7 +26,7 @@ const explanationOf = (model: Model) => documentsOf(model).get("linearizable")?.
 
 describe("calls of a program that are not linearizable", () => {
   test.for(["", "over multi-paxos(nodes = 2, ballots = 2, entries = 2)"])(
-    "are explained with their order %s",
+    "get an explanation that says which call returned before which began %s",
     (over) => {
       expect(explanationOf(register("return r.set(0)!;", over))![0]).toBe(
         "c1's get returned 0; expected 2. It began after c1's set(2) had returned.",
@@ -47,7 +47,7 @@ describe("calls of a program that are not linearizable", () => {
   });
 });
 
-test("a FAIL that is taken for a value is the program's error, at its line", async () => {
+test("using FAIL as a number is reported as an error of the program, with the line", async () => {
   const model = register("ok := r.get()?;\n  if (ok < 1) { return; } return r.set(x)!;");
   const { failure } = await check(model);
   expect(failure?.place).toBe("program.ado:5:7");

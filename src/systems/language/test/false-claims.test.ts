@@ -89,7 +89,7 @@ describe("a constant", () => {
     expect(endingOf(source)).toBe("violation");
   });
 
-  test("follows another constant that the theorem gives as None", () => {
+  test("is recomputed if it depends on a constant that the theorem sets to None", () => {
     const claim = neverOne(
       "proc p() { if (OPEN) { r.set(1)!; } }",
       "clients = 1, each p(), times = 1, LIMIT = None",
@@ -98,7 +98,7 @@ describe("a constant", () => {
   });
 });
 
-test("an ADO that is called directly has the defaults of the types that its theorem gives", () => {
+test("a generic ADO takes its map's default value from the argument types in the theorem", () => {
   const source = `ADO Store[T] {
       shared kv : [T] := [];
       method cas(k, old, new) { if (this.kv[k] == old) { this.kv[k] := new; } }
@@ -107,20 +107,20 @@ test("an ADO that is called directly has the defaults of the types that its theo
   expect(endingOf(source)).toBe("violation");
 });
 
-describe("a body that takes maps of different types", () => {
+describe("a method or procedure that is called with maps of different types", () => {
   test("reads and writes their entries", () => {
     const body = "proc p(xs, x) { xs[3] := xs[0]; r.match(xs, x)!; }";
     const given = 'clients = 1, client 1 p([5], 0) then p([None], Some(1)) then p(["a"], "a"), times = 3';
     expect(endingOf(neverOne(body, given))).toBe("violation");
   });
 
-  test("has the default of each theorem's type", () => {
+  test("reads an unwritten entry as the default of the type that the checked theorem passes", () => {
     const claim = neverOne("proc p(xs, x) { r.match(xs, x)!; }", "clients = 1, each p([5], 0), times = 1");
     const other = 'theorem u: never A r.v == 1 given clients = 1, each p(["a"], ""), times = 1;';
     expect(endingOf(claim + other)).toBe("violation");
   });
 
-  test("has a default that the types share", () => {
+  test("can read an unwritten entry if all the types have the same default", () => {
     const body = 'proc p() { s.match([Some(5)], None)!; r.match([Some("a")], None)!; }';
     expect(endingOf(neverOne(body))).toBe("violation");
   });
@@ -131,7 +131,7 @@ describe("a body that takes maps of different types", () => {
   });
 });
 
-test("the map in a record may have other keys in each object", () => {
+test("two objects may use different key types for the same map field of a record", () => {
   const source = `record Bag { counts : [int]; }
     ADO B { shared bag : Bag := Bag { counts: [] }; method add(k) { this.bag.counts[k] := 1; } }
     DApp A(a: B, b: B) { proc p() { a.add(1)!; b.add("x")!; } }
@@ -181,7 +181,7 @@ describe("the answer of a push has the type of what was invoked", () => {
     expect(endingOf(pushing(invoked, condition))).toBe("violation");
   });
 
-  test("but has no default where the invoked methods disagree", () => {
+  test("but reading an unwritten entry is an error if the invoked methods return different types", () => {
     expect(endingOf(pushing("m.numbers(); m.words()", "x[3] == x[0]"))).toBe("fault");
   });
 });

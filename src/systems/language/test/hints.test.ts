@@ -49,7 +49,7 @@ const OLD = `
   theorem t: always App box.invariant >= 0 given clients = 1, each invariant(1);`;
 
 describe("the keywords for proofs", () => {
-  test("are printed and formatted as they are read", () => {
+  test("survive printing, parsing and formatting unchanged", () => {
     const printed = printProgram(typedProgram(HINTED).program);
     for (const part of [
       "invariant same: ",
@@ -119,7 +119,7 @@ describe("the invariants of a proof, checked under a workload", () => {
     expect(broken!.mistake.message).toBe("nothing_left is false");
   });
 
-  test("a fresh argument that two calls pass gets a warning", () => {
+  test("passing the same value twice for a `fresh` parameter gets a warning", () => {
     expect(compiled(HINTED).warnings).toEqual([]);
     expect(compiled(programWith({ parameter: "fresh n" })).warnings).toEqual([
       expect.stringContaining("passes 1 twice"),

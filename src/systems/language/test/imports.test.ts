@@ -41,7 +41,7 @@ theorem t: ${claim} given clients = 1, each ${call}, times = 1;`;
 }
 
 describe("a program that imports files", () => {
-  test("has the declarations of other files, each once, but not their theorems, in every thread", async () => {
+  test("gets each imported declaration once and no imported theorem, also in a worker thread", async () => {
     const { model, reference } = counting("never Counting c.count == 2");
     const again = await loadTheorem(structuredClone(reference.argument) as TheoremSource);
     expect([model, again].map((one) => explore(instantiate(one)).ending)).toEqual(["violation", "violation"]);

@@ -52,7 +52,7 @@ describe("an object whose initial values an application gives", () => {
     expect(endingOf("a: Account(balance := 5, open := true)", "a.balance != 5", over)).toBe("complete");
   });
 
-  test("has the constants that the theorem gives", () => {
+  test("uses the theorem's value for a constant in an initial value", () => {
     const given = "given clients = 1, each p(), times = 1, FIVE = 6";
     expect(endingOf("a: Account(balance := FIVE)", "a.balance != 6", given)).toBe("complete");
   });

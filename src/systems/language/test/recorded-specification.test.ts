@@ -28,7 +28,7 @@ function judged(source: string, calls: readonly (readonly [Value, string, readon
 }
 
 describe("an ADO as a specification of recorded histories", () => {
-  test("knows its callers, and says in which state it would answer what", () => {
+  test("tells callers apart, and reports the state and expected answer for a wrong result", () => {
     expect(
       judged(lock, [
         [7, "take", [], true],
@@ -64,7 +64,7 @@ describe("an ADO as a specification of recorded histories", () => {
     expect(() => begun(two, { a: "x" })).toThrow('a cannot be "x"; write a whole number');
   });
 
-  test("takes a result that the log never records for null, if the method may return null", () => {
+  test("reads a missing result as null if the method may return null, and refuses it otherwise", () => {
     const mutex = `ADO Mutex {
       shared held : bool := false;
       method acquire() { if (this.held) { return Some("held"); } this.held := true; return None; }
@@ -80,7 +80,7 @@ describe("an ADO as a specification of recorded histories", () => {
     expect(() => read("isHeld", "")).toThrow("isHeld returned without a value");
   });
 
-  test("remembers requests, and takes each call for one request", () => {
+  test("gives each call of the history a new `request` id", () => {
     const once = `ADO Once {
       shared served : [bool] := [];
       shared count : int := 0;
@@ -100,7 +100,7 @@ describe("an ADO as a specification of recorded histories", () => {
     ).toBe("not-linearizable");
   });
 
-  test("takes keys and values of types that it leaves open", () => {
+  test("accepts any JSON keys and values if its map is generic", () => {
     const vector = `ADO Vector[T] {
       shared data : [T] := [];
       method put(at, x) { this.data[at] := x; }
@@ -192,7 +192,7 @@ describe("a value in a recorded history", () => {
     expect(form.words).toBe(words);
   });
 
-  test("is a list if it is a map from 0, 1, …, and other maps have their keys as names", () => {
+  test("is written as a JSON array if its keys are 0, 1, …, and as a JSON object otherwise", () => {
     const { read, write } = formOf("a", "List");
     expect(write(read({ 0: "a", 1: "b" })!)).toEqual(["a", "b"]);
     expect(write(read({ 5: "a" })!)).toEqual({ 5: "a" });

@@ -38,7 +38,7 @@ function programIn(text: string, name: string): RunnableProgram {
   return read.entries.find((theorem) => theorem.name === name)!.program;
 }
 
-describe("a program that runs", () => {
+describe("a program that is executed on replicated logs", () => {
   const program = programIn(source, "counts");
   /** Logs whose operations succeed. */
   const shared = () => new SharedLog(() => 0.99);
@@ -54,7 +54,7 @@ describe("a program that runs", () => {
     ]);
   });
 
-  test("has clients that share its objects, and nothing else", async () => {
+  test("shares objects between its clients, but keeps each client's variables separate", async () => {
     const log = shared();
     const [one, two] = [1, 2].map((me) => program.client(me, () => log.of(me))) as [
       ProgramClient,
@@ -67,7 +67,7 @@ describe("a program that runs", () => {
     expect(await two.call({ procedure: "add", arguments: [1] })).toBe(8);
   });
 
-  test("goes on where its client was pre-empted, unless the program could tell", async () => {
+  test("finishes a pre-empted client's call, unless the program can observe pre-emption", async () => {
     const preempted = async (name: string) => {
       const log = shared();
       const [own, other] = [log.of(1), log.of(2)];
@@ -88,7 +88,7 @@ describe("a program that runs", () => {
     await expect(preempted("bare")).rejects.toThrow("it pushes for ever");
   });
 
-  test("explains a wrong call, and a mistake in the program itself", async () => {
+  test("rejects unknown procedures, wrong arguments and a division by zero with clear errors", async () => {
     const client = program.client(1, () => shared().of(1));
     const call = (procedure: string, ...given: number[]) => client.call({ procedure, arguments: given });
     await expect(call("subtract", 1)).rejects.toThrow("Counting has no procedure subtract to call");
@@ -142,7 +142,7 @@ describe("clients whose operations fail but take effect all the same", () => {
     ["kv-lock-abort.ado", "KV_abort"],
     ["kv-lock-free.ado", "KV_free_correct"],
     ["kv-lock-retry.ado", "KV_retry"],
-  ] as const)("find no wrong answer in %s, as its theorem %s claims", async ([file, name]) => {
+  ] as const)("get only correct answers from %s, as its theorem %s claims", async ([file, name]) => {
     expect(await firstWrong(file, name, 30)).toBeUndefined();
   });
 

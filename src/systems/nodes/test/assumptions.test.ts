@@ -64,7 +64,7 @@ describe("a primary that always sends its first command", () => {
     },
   );
 
-  test("holds once it is mended, and names the further fields of its entries", async () => {
+  test("holds once the bug is fixed, and the verdict lists the entry fields that are not compared", async () => {
     const { holds, remarks } = await backup((value) => ({ value, size: 1 }), {}, true);
     expect([holds, remarks]).toEqual([
       true,
@@ -72,7 +72,7 @@ describe("a primary that always sends its first command", () => {
     ]);
   });
 
-  test("may have any entries if no property compares them", async () => {
+  test("may report entries in any format if no property compares entries", async () => {
     const without = ["agreement", "log-match", "committed-on-quorum", "refines-ado"] as const;
     expect((await backup((command) => ({ command }), { without })).holds).toBe(true);
   });
@@ -245,7 +245,7 @@ describe("`symmetric: true`", () => {
     expect((await check(model)).verdict).toBe("violated");
   });
 
-  test("stays an assumption if nodes and properties differ only in numbers", async () => {
+  test("is listed as an assumption if the test of symmetry finds no difference", async () => {
     const properties: NodeOptions["properties"] = ({ always }) => ({
       all: always((s) => s.nodes.values().every(({ term = 0 }) => term <= 12)),
     });
@@ -254,7 +254,7 @@ describe("`symmetric: true`", () => {
     );
   });
 
-  test("is reported as false even if all properties hold without it", async () => {
+  test("is reported as wrong for asymmetric nodes, even if all properties hold", async () => {
     const { holds, remarks } = await check(
       modelOf(plainHost(ballots), { ...SYMMETRIC, timers: { tick: 1 } }),
     );
@@ -289,11 +289,11 @@ describe("a liveness property, with a host that needs every history to begin wit
     expect((await verdictOf(true, 2)).remarks?.join()).toContain("every message arrives");
   });
 
-  test("is undecided where a bound is used up", async () => {
+  test("is inconclusive if a bound runs out before the goal is reached", async () => {
     expect(await verdictOf(true, 1)).toMatchObject({ verdict: "inconclusive", failure: null });
   });
 
-  test("is violated where a further timer would change nothing", async () => {
+  test("is violated if firing more timers would change nothing", async () => {
     expect(await verdictOf(false, 2)).toMatchObject({ verdict: "violated", failure: null });
   });
 });

@@ -27,11 +27,11 @@ test.for<[string, Observation, Observation]>([
   );
 });
 
-test("a crash may take back a commit", async () => {
+test("a node's commit index may decrease in a crash", async () => {
   expect((await checkShowing([{ committed: 0 }, { committed: 1 }], 1)).verdict).toBe("holds");
 });
 
-test("a leader may drop its count as it steps down, but neither a part of it nor what it has applied", async () => {
+test("a leader that steps down may reset its commit index to 0, but not lower it partly or undo applies", async () => {
   const verdictOf = async (before: Observation, after: Observation) =>
     (await checkShowing([before, { ...after, leads: false }])).verdict;
   const log = ["x", "y"].map((value) => ({ term: 1, value }));

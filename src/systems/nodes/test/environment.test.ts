@@ -28,7 +28,7 @@ test("a crash can interrupt the first start", async () => {
   );
 });
 
-test("a request that a node ignores does not keep the next one from being made", async () => {
+test("a request that a node ignores does not block the next request", async () => {
   const step: PlainNode<object>["step"] = (_, input) => {
     if (input.kind === "request" && input.id === 2) throw new Error("a read");
   };
@@ -68,7 +68,7 @@ test.for([0, 1])(
   },
 );
 
-test("a node that always leads is not credited with an entry that a crash kept it from storing", async () => {
+test("an entry that a permanent leader crashes before storing does not count as committed", async () => {
   const primary: Partial<PlainNode<{ log: { term: number; value: number }[] }>> = {
     start: ({ stored }) => ({ log: (stored.log ?? []) as never }),
     step({ log }, input, effects) {
@@ -110,14 +110,14 @@ describe("a prepared start", () => {
     expect([await isUnprepared(true), await isUnprepared(false)]).toEqual([true, false]);
   });
 
-  test("gets quiet on a network that keeps all messages, if a property counts steps", async () => {
+  test("finishes on a network that keeps all messages, even if a property counts steps", async () => {
     const properties: NodeOptions["properties"] = ({ always }) => ({
       few: always((s) => Object(s).used.tick < 9),
     });
     expect((await prepared({ network: "messages", properties })).verdict).toBe("violated");
   });
 
-  test("sets symmetric nodes apart", async () => {
+  test("does not let `symmetric: true` hide a violation after the script treats nodes differently", async () => {
     const options = { timers: { tick: 1 }, request: 1, symmetric: true };
     expect((await prepared({ ...options, script: [["request", 0]] })).verdict).toBe("violated");
   });
@@ -138,7 +138,7 @@ describe("a node that needs a send to fail", () => {
     );
   const hasRetried = (s: NodeState): boolean => s.nodes.get(0).term === 1;
 
-  test("cannot rely on that failure for liveness", async () => {
+  test("does not satisfy a liveness property that holds only if the send fails", async () => {
     const model = retrying(({ eventually }) => ({ retries: eventually(hasRetried) }));
     expect((await check(model, { bounds: { sendFailed: 2 } })).verdict).not.toBe("holds");
   });
@@ -149,7 +149,7 @@ describe("a node that needs a send to fail", () => {
     expect(() => instantiate(model, { sendFailed: 0 })).not.toThrow();
   });
 
-  test("has a verdict that says which sends fail", async () => {
+  test("gets a remark in the verdict that only its latest send can fail", async () => {
     expect((await check(retrying())).remarks?.join()).toContain("only that its latest send");
   });
 });
@@ -180,34 +180,37 @@ describe("a message that is ignored until another has come", () => {
 test.for([
   [["write"], [expect.stringMatching(/no answer to them: read$/)]],
   [["read", "write"], []],
-])("a verdict names the methods without an answer if only %j get one", async ([answered, named]) => {
-  const step: PlainNode<{ open?: number }>["step"] = (node, input, effects) => {
-    if (input.kind === "request") node.open = answered!.includes(String(input.request)) ? input.id : 0;
-    else if (node.open) effects.push({ kind: "answer", id: node.open, result: null });
-  };
-  const { verdict, remarks } = await check(
-    single(
-      { step },
-      {
-        timers: { flush: 1 },
-        request: 1,
-        requests: () => [["read"], ["write"]],
-        object: { initial: "", apply: (held) => [held, null], key: String },
-        without: ["refines-ado"],
-      },
-    ),
-  );
-  expect([verdict, remarks!.filter((one) => one.includes("no answer to them"))]).toEqual(["holds", named]);
-});
+])(
+  "the verdict lists the methods that are never answered, if only %j are answered",
+  async ([answered, named]) => {
+    const step: PlainNode<{ open?: number }>["step"] = (node, input, effects) => {
+      if (input.kind === "request") node.open = answered!.includes(String(input.request)) ? input.id : 0;
+      else if (node.open) effects.push({ kind: "answer", id: node.open, result: null });
+    };
+    const { verdict, remarks } = await check(
+      single(
+        { step },
+        {
+          timers: { flush: 1 },
+          request: 1,
+          requests: () => [["read"], ["write"]],
+          object: { initial: "", apply: (held) => [held, null], key: String },
+          without: ["refines-ado"],
+        },
+      ),
+    );
+    expect([verdict, remarks!.filter((one) => one.includes("no answer to them"))]).toEqual(["holds", named]);
+  },
+);
 
-test("settings may pass the bounds on, and may not misspell one", () => {
+test("a `settings` function may copy the bounds, but reading a misspelt bound is an error", () => {
   const build = (settings: NonNullable<NodeOptions["settings"]>) => () =>
     instantiate(single({}, { timers: { checkQuorum: 1 }, settings }));
   expect(build((at) => ({ at, copy: structuredClone(at), window: at.window ?? 0 }))).not.toThrow();
   expect(build((at) => ({ isOn: at.check_quorum === 1 }))).toThrow("did you mean checkQuorum?");
 });
 
-test("settings that change their argument lower no bound", async () => {
+test("a `settings` function that mutates its argument does not change the bounds", async () => {
   const statesWith = async (settings: NonNullable<NodeOptions["settings"]>): Promise<number> =>
     (await check(relay(() => true, { timers: { tick: 2 }, settings }))).states;
   expect(await statesWith((at) => Object.assign(at, { tick: 1 }))).toBe(

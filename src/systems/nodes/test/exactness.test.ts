@@ -41,7 +41,7 @@ test.for<[string, string[]]>([
   ["[-0]", ["the sign of zero"]],
   [String(Buffer.from('["\xffkey"]', "latin1")), ["bytes that are not UTF-8, which all become U+FFFD"]],
   ['{"1": "1.0", "2": 1.05, "\\u00e9": 1e+300}', []],
-])("whatever parsing the JSON %s loses is named", ([text, lost]) => {
+])("parsing the JSON %s reports any data that is lost", ([text, lost]) => {
   expect(lostInParsing(text)).toEqual(lost);
 });
 
@@ -75,7 +75,7 @@ test("a string from C keeps bytes that are not UTF-8", () => {
     expect(values.bytes(values.add(textValue(bytes)))).toEqual(bytes);
 });
 
-test("the encoding of messages names what it leaves out", () => {
+test("encoding a message reports dropped getters, array properties, causes and undefined fields", () => {
   class Status {
     get applied(): number {
       return 1;
@@ -93,7 +93,7 @@ test("the encoding of messages names what it leaves out", () => {
   ]);
 });
 
-test("the encoding of messages names the private fields of a class without inserted code", () => {
+test("encoding an instance of an uninstrumented class reports its private fields as lost", () => {
   class Put {
     readonly #amount = 1;
     add(other: number): number {
@@ -105,13 +105,13 @@ test("the encoding of messages names the private fields of a class without inser
   expect([...wire.lost]).toEqual(["Put.(private fields)"]);
 });
 
-test("the encoding of messages names a real error that arrives as a listed class of that name", () => {
+test("encoding an Error reports its class as lost if another listed class is also named Error", () => {
   const wire = new WireCodec([{ name: "Error", prototype: {} }]);
   wire.encode(new Error("no"), "it");
   expect([...wire.lost]).toEqual(["the class Error"]);
 });
 
-test("the verdict names what JSON has lost, a dump that comes late, and snapshots", async () => {
+test("the verdict has remarks on fields lost in JSON, on a dump absent at start, and on snapshots", async () => {
   const plain = hostOf({
     dump: ({ count }) => (count > 0 ? "up" : undefined),
     observe: ({ count }) => ({ compacted: count }),
@@ -154,7 +154,7 @@ test.for<[Partial<NodeOptions>, RegExp]>([
   expect((await run(hostOf({}), options)).remarks?.join("\n")).toMatch(assumption);
 });
 
-test("the verdict says that a count hides what a node applies, and a list does not", async () => {
+test("the verdict warns if `applied` is observed as a count, and not if it is a list of values", async () => {
   const remarksWith = async (applied: (count: number) => number | number[]) =>
     (await run(hostOf({ observe: ({ count }) => ({ applied: applied(count) }) }))).remarks?.join();
   expect(await remarksWith((count) => count)).toContain("a node applies");
@@ -188,7 +188,7 @@ test.for([
   },
 );
 
-test("the verdict names the values that the model's own properties get in another form", async () => {
+test("the verdict lists values, such as Sets, that custom properties see only in encoded form", async () => {
   const host = hostOf({
     step: (_, __, effects) =>
       void effects.push({ kind: "answer", id: 1, result: parseExactly("[9007199254740993]") }),
@@ -237,7 +237,7 @@ test.for<[string, (s: Counts) => boolean]>([
   },
 );
 
-test("a property may count what cannot happen at these bounds", async () => {
+test("a property may read the counter of a timer or fault whose budget is 0", async () => {
   const isIdle = (s: Counts) => s.used.tick === 0 && s.spent.crash === 0;
   const { verdict } = await run(hostOf({ step() {} }), {
     timers: { tick: 0, tock: 1 },
@@ -267,7 +267,7 @@ test("a property sees a crash between a store and an answer", async () => {
   expect((await run(host, { ...ANSWERED, faults: { crash: 1 } })).verdict).toBe("violated");
 });
 
-test("a commit that only a follower shows may rest on voters that its leader loses in a crash", async () => {
+test("a follower's commit is valid under a membership that the leader then loses in a crash", async () => {
   const log = [{ term: 1 }];
   const host = plainHost({
     start: ({ node, stored }) => ({
@@ -306,7 +306,7 @@ test("the verdict says that observations lack a log if a leader takes requests a
   expect(remarks?.at(-1)).toMatch(/observations lack.*: log$/);
 });
 
-test("equal requests stay two objects, and the verdict says how to compare them", async () => {
+test("two equal requests are distinct objects, and the verdict advises comparing with `equal`", async () => {
   const properties: NodeOptions["properties"] = ({ always }) => ({
     apart: always((s) => new Set(s.requests).size === s.requests.length),
   });

@@ -44,7 +44,7 @@ describe("answers of nodes that are not linearizable", () => {
   });
 });
 
-test("a leader without a committed entry is explained in Raft's words", async () => {
+test("a `refines-ado` violation by a leader that lacks a committed entry is explained in Raft terms", async () => {
   const { properties } = await check(smallRaft("any-log", { faults: {} }), { properties: ["refines-ado"] });
   expect(properties.find(({ name }) => name === "refines-ado")!.explanation).toEqual([
     expect.stringMatching(/^n\d (leads term|commits) .*\. Entries read term:value\.$/),
@@ -53,7 +53,7 @@ test("a leader without a committed entry is explained in Raft's words", async ()
 });
 
 describe("the object of a harness", () => {
-  test("may be the name of any ready-made one", () => {
+  test("may be the name of any built-in specification", () => {
     for (const { name } of builtInSpecifications) expect(() => answering([], { object: name })).not.toThrow();
   });
 

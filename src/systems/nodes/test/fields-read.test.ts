@@ -21,7 +21,7 @@ test.each([
   expect(fieldsReadBy({ own })).toEqual(new Set(names.split(" ")));
 });
 
-test("a property that inherits its functions reads what they read", () => {
+test("the fields that a property reads are found even if its functions are inherited", () => {
   const own = Object.create(
     vocabulary.leadsTo(
       (s) => (s as { requests: boolean }).requests,

@@ -53,7 +53,7 @@ function checkWith({ term, campaigns, isHeeded, isRemoved }: Peer) {
 }
 
 describe("a cluster in which n2 has a later term", () => {
-  test("keeps no leader if n2 stays ahead, although many elections in a row would overtake it", async () => {
+  test("violates `recovers` if n2 keeps deposing leaders, though enough elections would overtake it", async () => {
     const report = String(await checkWith({ term: 3, campaigns: true }));
     expect(report).toContain("the cluster keeps no leader: it loses 10 in a row");
     expect(report).toContain("n1 in term 10: n2→n1");
@@ -107,7 +107,7 @@ describe("a joint configuration", () => {
     expect(remarks).toContainEqual(expect.stringContaining(remark));
   });
 
-  test("needs a timer that the model has", async () => {
+  test("is refused if the timer for leaving it is not a timer of the model", async () => {
     await expect(checkJoint("leave", "leaf")).rejects.toThrow(/leaf.*leave/);
   });
 });

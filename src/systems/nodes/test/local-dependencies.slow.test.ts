@@ -140,7 +140,7 @@ require("node:readline").createInterface(process.stdin).on("line", (line) =>
 ];
 
 test.for(CASES.map((one) => [one.about, one] as const))(
-  "the verdict on %s follows changes to that local library",
+  "the verdict on %s is recomputed when that local library changes",
   async ([, one], { skip }) => {
     skip(one.isSkipped ?? false);
     const [path, text] = one.library;

@@ -68,7 +68,7 @@ describe("a small Raft as a black box", () => {
     expect(remarks?.[0]).toMatch(/it fails .*: a candidate got entries$/);
   });
 
-  test("has a trace with arrows, and with inputs that give the same effects again", async () => {
+  test("has a trace that lists sends and receipts, and whose inputs replay with the same effects", async () => {
     const model = smallRaft("sends-first", { symmetric: true });
     const document = documentOf(model, await check(model, { properties: ["committed-on-quorum"] }));
     const [asked, voted] = document.trace.steps;
@@ -218,7 +218,7 @@ describe("a wrong harness ends the run with a failure", () => {
   });
 });
 
-test("a host that depends on the bounds is built ahead of the system, which has a time limit", () => {
+test("building a host for given bounds does not count against the system's time limit", () => {
   const built: number[] = [];
   const host = ({ nodes }: { readonly [name: string]: number }) => ({
     run: () => ({ effects: [], observed: {} }),
@@ -228,7 +228,7 @@ test("a host that depends on the bounds is built ahead of the system, which has 
   expect(built).toEqual([2]);
 });
 
-test("the system reports a build that has failed, and does not repeat it", () => {
+test("a failed build of the host is reported when the system is created, without building again", () => {
   let builds = 0;
   const host = () => ({
     run: () => ({ effects: [], observed: {} }),

@@ -30,7 +30,7 @@ test("each step of a novelty search is a step of the model, from a state that it
   expect([...taken]).toEqual(expect.arrayContaining(["receive", "crash", "duplicate", "lose", "resend"]));
 });
 
-test("a novelty search goes on from few states, and fewer still are landmarks", () => {
+test("a novelty search expands under a third of all states, and marks far fewer as landmarks", () => {
   const build = (): Instance => instantiate(smallRaft(), {}, { crash: 0 });
   const steps = [...novelStepsOf(build())!];
   const expanded = new Set(steps.map(({ before }) => before.join())).size;
@@ -38,7 +38,7 @@ test("a novelty search goes on from few states, and fewer still are landmarks", 
   expect(steps.filter(({ isLandmark }) => isLandmark).length).toBeLessThan(expanded / 3);
 });
 
-test("a novelty search gets past a prepared start, and proceeds by the number of inputs", () => {
+test("a novelty search from a prepared start visits states in order of their number of inputs", () => {
   const instance = instantiate(smallRaft(), { prepared: 1 }, { crash: 0 });
   const counts = [...novelStepsOf(instance)!].map(({ after }) => {
     const { used } = plainOf(instance, after) as { used: { election: number; request: number } };

@@ -31,22 +31,30 @@ test.for([
   { appended: 0, committed: 1, isNamed: true },
   { appended: 2, committed: 1, isNamed: true },
   { appended: 1, committed: 2, isNamed: true },
-])("a change of members is named if Adore's rules miss it: %j", async ({ appended, committed, isNamed }) => {
-  const host = plainHost({
-    start: ({ node }) => ({ leads: node === 0, log: [{ term: 1 }], committed: 1, members: { voters: [0] } }),
-    step(self) {
-      if (!self.leads || self.members.voters.length > 1) return;
-      self.log.push(...Array.from({ length: appended }, () => ({ term: 1 })));
-      self.members.voters.push(1);
-      self.committed = committed;
-    },
-    observe: (self) => self,
-  });
-  const { remarks } = await check(modelOf(host));
-  expect(remarks!.some((one) => one.includes("leaders keep Adore's rules"))).toBe(isNamed);
-});
+])(
+  "a membership change that Adore's rules cannot check is listed as an assumption: %j",
+  async ({ appended, committed, isNamed }) => {
+    const host = plainHost({
+      start: ({ node }) => ({
+        leads: node === 0,
+        log: [{ term: 1 }],
+        committed: 1,
+        members: { voters: [0] },
+      }),
+      step(self) {
+        if (!self.leads || self.members.voters.length > 1) return;
+        self.log.push(...Array.from({ length: appended }, () => ({ term: 1 })));
+        self.members.voters.push(1);
+        self.committed = committed;
+      },
+      observe: (self) => self,
+    });
+    const { remarks } = await check(modelOf(host));
+    expect(remarks!.some((one) => one.includes("leaders keep Adore's rules"))).toBe(isNamed);
+  },
+);
 
-test("a change of members counts although a crash interrupts its call", async () => {
+test("a membership change is checked against Adore's rules even if a crash interrupts the call", async () => {
   const host = plainHost({
     start: ({ node, stored }) => ({ node, added: 0, isPending: false, ...stored }),
     step(self, _, effects) {
@@ -66,7 +74,7 @@ test("a change of members counts although a crash interrupts its call", async ()
   expect(JSON.stringify((await check(model)).counterexample)).toContain("Adore's R2");
 });
 
-test("an object may give no result where a node answers null", async () => {
+test("a node's answer null is linearizable where the specification returns undefined", async () => {
   const host = plainHost({
     start: () => ({}),
     step(_, input, effects) {
@@ -79,7 +87,7 @@ test("an object may give no result where a node answers null", async () => {
   expect((await check(model, { properties: ["linearizable"] })).verdict).toBe("holds");
 });
 
-test("a node that stores all it has holds, although no crash changes it", async () => {
+test("a check is not vacuous just because a node stores everything and crashes change nothing", async () => {
   const host = plainHost({
     start: ({ node, stored }) => ({ leads: node === 0, ticks: 0, ...stored }),
     step: (self, _, effects) => void effects.push({ kind: "store", values: { ticks: ++self.ticks } }),
@@ -89,7 +97,7 @@ test("a node that stores all it has holds, although no crash changes it", async 
 });
 
 test.for([1, 2])(
-  "a deposed leader's change of members is named only if 2 entries are committed (here %i)",
+  "a deposed leader's membership change gets a remark only if 2 entries are committed (here %i)",
   async (count) => {
     const host = plainHost({
       start: ({ node }) => ({
@@ -115,12 +123,15 @@ test.for([1, 2])(
 test.for([
   { settings: undefined, said: /since the option `settings` is missing$/ },
   { settings: () => ({ preVote: 1 }), said: /read by exactly these names: preVote$/ },
-])("the verdict says how a bound reaches the nodes: $said", async ({ settings, said }) => {
-  const host = plainHost({ start: () => ({}), step: () => {}, observe: () => ({}) });
-  const bounds = { preVote: { default: 1, min: 0, max: 1, about: "1 for a pre-vote" } };
-  const { assumptions } = await check(modelOf(host, { bounds, ...(settings && { settings }) }));
-  expect(assumptions).toContainEqual(expect.stringMatching(said));
-});
+])(
+  "the assumptions say whether and how a custom bound is passed to the nodes: $said",
+  async ({ settings, said }) => {
+    const host = plainHost({ start: () => ({}), step: () => {}, observe: () => ({}) });
+    const bounds = { preVote: { default: 1, min: 0, max: 1, about: "1 for a pre-vote" } };
+    const { assumptions } = await check(modelOf(host, { bounds, ...(settings && { settings }) }));
+    expect(assumptions).toContainEqual(expect.stringMatching(said));
+  },
+);
 
 test("a setting that JSON cannot write exactly is named", async () => {
   const host = plainHost({ start: () => ({}), step: () => {}, observe: () => ({}) });
@@ -143,20 +154,23 @@ test("what JSON leaves out of settings and requests is named", async () => {
 test.for([
   { message: { voters: { $Set: [0] } }, named: "$Set" },
   { message: { $call: 1, body: {} }, named: "$call" },
-])("$named within a message is named if a property reads the network", async ({ message, named }) => {
-  const host = plainHost({
-    start: () => ({}),
-    step: (_, { kind }, effects) => {
-      if (kind === "timer") effects.push({ kind: "send", to: 1, message });
-    },
-    observe: () => ({}),
-  });
-  const properties: NodeOptions["properties"] = ({ always }) => ({
-    read: always((s) => "network" in s),
-  });
-  const { remarks } = await check(modelOf(host, { properties }));
-  expect(remarks!.join()).toContain(`do not work: ${named} in messages`);
-});
+])(
+  "the verdict warns of the encoded value $named in a message if a property reads the network",
+  async ({ message, named }) => {
+    const host = plainHost({
+      start: () => ({}),
+      step: (_, { kind }, effects) => {
+        if (kind === "timer") effects.push({ kind: "send", to: 1, message });
+      },
+      observe: () => ({}),
+    });
+    const properties: NodeOptions["properties"] = ({ always }) => ({
+      read: always((s) => "network" in s),
+    });
+    const { remarks } = await check(modelOf(host, { properties }));
+    expect(remarks!.join()).toContain(`do not work: ${named} in messages`);
+  },
+);
 
 type Counting = NodeState & { readonly spent: { readonly crash: number } };
 
@@ -177,7 +191,7 @@ test("a node may crash before the first store of its start if a property counts 
   expect(counterexample?.name).toBe("counts");
 });
 
-test("a stand-in within an answer is named if there is an object", async () => {
+test("the verdict warns of an encoded Set in an answer if answers are checked against an object", async () => {
   const host = plainHost({
     start: () => ({}),
     step: (_, { kind }, effects) => {
@@ -241,16 +255,19 @@ test("the option `faults` cannot be a function", () => {
 test.for([
   ["log", { applied: ["v"] }],
   ["committed", { log: [{ term: 1 }], applied: [] }],
-] as const)("a list of applied values does not make up for a missing %s", async ([field, seen]) => {
-  const host = plainHost({
-    start: ({ node }) => ({ term: 1, leads: node === 0, ...seen }),
-    step: () => {},
-    observe: (self) => self,
-  });
-  expect((await check(modelOf(host))).remarks!.join("\n")).toMatch(
-    new RegExp(`observations lack.*: .*${field}`),
-  );
-});
+] as const)(
+  "observing `applied` does not silence the remark that observations lack %s",
+  async ([field, seen]) => {
+    const host = plainHost({
+      start: ({ node }) => ({ term: 1, leads: node === 0, ...seen }),
+      step: () => {},
+      observe: (self) => self,
+    });
+    expect((await check(modelOf(host))).remarks!.join("\n")).toMatch(
+      new RegExp(`observations lack.*: .*${field}`),
+    );
+  },
+);
 
 test("a node that applies values and shows no commits is asked to observe `committed`", async () => {
   const observe = () => ({ log: [{ term: 1, value: "v" }], applied: ["v"] });

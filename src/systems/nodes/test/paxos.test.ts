@@ -86,7 +86,7 @@ describe.each(["sequence", "slots"] as const)("Paxos with %s", (kind) => {
   });
 });
 
-test("a separate proposer is seen though a crash interrupts it and its acceptor has a higher promise", async () => {
+test("`log-match` holds for a separate proposer that crashes while its acceptor has a higher promise", async () => {
   const host = plainHost({
     start: () => ({ leads: false, slots: [] as { ballot: number; value: string }[] }),
     step(self, input, effects) {
@@ -104,7 +104,7 @@ test("a separate proposer is seen though a crash interrupts it and its acceptor 
   expect((await check(model, { properties: ["log-match"] })).verdict).toBe("holds");
 });
 
-test("a property that reads a field of the Paxos report is told the derived field's name", async () => {
+test("a property that reads `decided` from a Paxos node gets an error that points to `committed`", async () => {
   const model = nodeModel({
     name: "paxos",
     about: "",

@@ -87,7 +87,7 @@ type Counter = { id: number; term: number; leads: boolean; committed: number; pe
 
 const peersOf = (id: number): number[] => [0, 1, 2].filter((node) => node !== id);
 
-test("a leader that has lost a member does not recover while its followers still list that", async () => {
+test("`recovers` is violated if the leader has dropped a member that the followers still list", async () => {
   const withPeers = (ofLeader: number[]) =>
     counting(
       (id) => ({ id, term: 1, leads: id === 0, committed: 0, peers: id === 0 ? ofLeader : peersOf(id) }),
@@ -109,7 +109,7 @@ test("recovery tries each of two leaders as the first to send a heartbeat", asyn
   expect(String(result)).toContain("n1 fails: deposed");
 });
 
-test("what JSON loses is named although only the recovery sends it", async () => {
+test("a field that JSON drops is reported even if it is sent only during the test of recovery", async () => {
   const lossy = (host: Host): Host => ({
     run: (inputs) => ({ ...host.run(inputs), lost: inputs.at(-1)!.kind === "timer" ? ["Beat.hint"] : [] }),
   });
@@ -117,7 +117,7 @@ test("what JSON loses is named although only the recovery sends it", async () =>
   expect(remarks).toContainEqual(expect.stringMatching(/JSON leaves out.*: Beat.hint$/));
 });
 
-test("a primary that waits for ever for a lost message does not recover, and is told why", async () => {
+test("a primary that waits for ever for a lost message violates `recovers`, with an explanation", async () => {
   const result = await check(primary(false));
   expect(result.verdict).toBe("violated");
   expect(JSON.stringify(result)).toContain("no new request is committed");
@@ -152,12 +152,12 @@ async function checkSingle(node: Pick<PlainNode<Single>, "step" | "dump">): Prom
   return JSON.stringify(await check(model));
 }
 
-test("recovery does not take entries that a leader appends on its own for the request", async () => {
+test("entries that a leader appends by itself do not count as the request that `recovers` awaits", async () => {
   const result = await checkSingle({ step: (s, { kind }) => kind === "timer" && s.log.push("lease") });
   expect(result).toContain("no new request is committed");
 });
 
-test("recovery blames a counter that the dump leaves out, and not the node", async () => {
+test("a recovery that depends on a counter missing from the dump is reported as an incomplete dump", async () => {
   const step: PlainNode<Single>["step"] = (s, { kind }) => {
     if (kind === "timer") s.ticks++;
     if (kind === "request" && s.ticks > 50) s.log.push("write");
@@ -173,13 +173,13 @@ test("a cycle of states ends the test of recovery, and the report says that it n
   expect(await checkSingle({ step })).toContain("back to exactly this state, so it never ends");
 });
 
-test("recovery does not take a count that grows in the dump for a cycle", async () => {
+test("a counter that keeps growing ends the test of recovery after 20 rounds, not as a cycle", async () => {
   const result = await checkSingle({ step: (s, { kind }) => kind === "timer" && s.ticks++ });
   expect(result).toContain("after 20 rounds");
   expect(result).not.toContain("never ends");
 });
 
-test("recovery blames a count that the dump hides, although it matters only now and then", async () => {
+test("the test of recovery reports an incomplete dump even if the hidden counter rarely acts", async () => {
   const step: PlainNode<Single>["step"] = (s, { kind }, effects) => {
     if (kind === "timer" && ++s.ticks === 25) effects.push({ kind: "send", to: 0, message: "retry" });
   };
@@ -207,7 +207,7 @@ test.for([
   expect(steps).toBeLessThan(2_000_000);
 });
 
-test("recovery does not take a value that was applied before a snapshot for the request", async () => {
+test("a value applied before a snapshot does not count as the request that `recovers` awaits", async () => {
   const host = plainHost<Single>({
     start: () => ({ ticks: 0, log: [] }),
     step: (s, input) => input.kind === "request" && s.log.push(String(input.request)),
@@ -225,7 +225,7 @@ test("recovery does not take a value that was applied before a snapshot for the 
   expect((await check(model, { properties: ["recovers"] })).verdict).toBe("violated");
 });
 
-test("recovery does not take an entry for committed if no node shows a count", async () => {
+test("checking `recovers` is an error if no node's observation has `committed`", async () => {
   const host = plainHost<string[]>({
     start: () => [],
     step: (log, input) => input.kind === "request" && log.push(String(input.request)),

@@ -21,7 +21,7 @@ function nodesIn(model: Model, bounds: { readonly [name: string]: number }): Set
   return new Set(sights.map((sight) => JSON.stringify(JSON.parse(sight)[0].nodes)));
 }
 
-test("each restriction reaches only what a weaker one reaches, on random nodes", () => {
+test("a restricted search reaches a subset of the states of a less restricted search, on random nodes", () => {
   let fewer = 0;
   const law = fc.property(randomNodes, (model) => {
     const [one, two, prepared, all] = [{ deviations: 1 }, { deviations: 2 }, { prepared: 1 }, {}].map(
@@ -39,7 +39,7 @@ test("each restriction reaches only what a weaker one reaches, on random nodes",
   expect(fewer).toBeGreaterThan(0);
 });
 
-test("a bound on inputs leaves exactly the states with at most that many, on random nodes", () => {
+test("the bound `inputs` keeps exactly the states within that many inputs, on random nodes", () => {
   let fewer = 0;
   const budgets = { tick: 2, request: 1 };
   const law = fc.property(randomNodes, fc.integer({ min: 1, max: 2 }), (model, inputs) => {
@@ -104,7 +104,7 @@ test("no deviation reorders a channel", async () => {
 test.for([
   { kind: "send", to: 1, message: "sync" },
   { kind: "job", queue: "disk", job: "sync" },
-] as const)("one delay holds back a $kind although an equal one follows it", async (effect) => {
+] as const)("a single delay holds back a $kind even if an identical copy follows", async (effect) => {
   const model = letters("!", {
     network: "channels",
     queues: effect.kind === "job" ? ["disk"] : [],
@@ -122,7 +122,7 @@ test.for([
   expect(labelsOf(await check(model, { bounds: { deviations: 1 } }))).toContain("delay()");
 });
 
-test("a crash before the job that ends a call is no deviation", async () => {
+test("a crash just before a call's final job does not count against the bound `deviations`", async () => {
   const model = letters("ba", {
     timers: { send: 2 },
     queues: ["disk"],
@@ -166,7 +166,7 @@ test("a prepared start saves states, and its steps begin the trace", async () =>
   expect(others.slice(0, 3).every((label) => label.startsWith("receive"))).toBe(true);
 });
 
-test("nodes that answer every copy of a message get quiet", async () => {
+test("a prepared start finishes even if nodes acknowledge every duplicate of a message", async () => {
   const model = letters("ab", {
     network: "messages",
     timers: { send: 2 },
@@ -203,7 +203,7 @@ test("a restriction that does not fit the model's properties or script is refuse
   expect(() => letters("", { script: [["sent", 0]] })).toThrow("script must list timers");
 });
 
-test("a harness keeps a bound of its own that has the name of a restriction", () => {
+test("a harness's own bound is not taken for the restriction of the same name", () => {
   const bounds = { prepared: { default: 2, min: 0, max: 5, about: "its own" } };
   const seen: number[] = [];
   const settings = (at: { readonly [name: string]: number }) => ({ count: seen.push(...Object.values(at)) });

@@ -76,7 +76,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(spawnSync(tests, { encoding: "utf8" }).stdout).toMatch(/test result: ok. [1-9]/);
     });
 
-    test("answers alike whether it goes on from the previous node or starts anew", () => {
+    test("gives the same reply whether it continues the previous node or replays from the start", () => {
       const inputs = [start, add(1), add(2), add(3)];
       host.run(inputs.slice(0, 2));
       expect(host.run(inputs)).toEqual(host.run(inputs));
@@ -106,7 +106,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(host.run([start])).toMatchObject({ observed: { term: 0 } });
     });
 
-    test("keeps no node that has panicked", () => {
+    test("does not reuse a node that has panicked", () => {
       host.run([start, add(1)]);
       host.run([start, add(1), timer("fail")]);
       expect(host.run([start, add(1), add(1), add(1)])).toMatchObject({ observed: { term: 3 } });
@@ -165,7 +165,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(digests.map((one) => digests.indexOf(one))).toEqual([0, 0, 2, 3]);
     });
 
-    test("writes only a lock file to the folder, and then keeps to it", () => {
+    test("writes only Cargo.lock to the package's folder, and refuses a stale lock file later", () => {
       const folder = packageOf({ "src/main.rs": MAIN });
       rustProgram({ folder }).prepare!();
       expect(readdirSync(folder).sort()).toEqual(["Cargo.lock", "Cargo.toml", "src"]);
@@ -210,7 +210,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(() => reportIn(folder)).toThrow(/fast.toml has the flag/);
     });
 
-    test("follows a file that has changed and is older than the build", () => {
+    test("recompiles a changed file even if its timestamp is older than the last build", () => {
       const folder = packageOf({ "src/main.rs": reporting("1") });
       expect(reportIn(folder)).toBe("Some(1)");
       writeFileSync(join(folder, "src/main.rs"), reporting("2"));
@@ -221,7 +221,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
     test.skipIf(process.platform === "win32").for([
       ["a build script", ["rustc-link-lib=static=term"], ""],
       ["the source", [], '#[link(name = "term", kind = "static")]'],
-    ] as const)("follows a library of C that %s names", ([, lines, attribute]) => {
+    ] as const)("relinks a changed C library that %s names", ([, lines, attribute]) => {
       const links = ["rerun-if-changed=build.rs", "rustc-link-search=native=c", ...lines];
       const folder = packageOf({
         "build.rs": `fn main() { ${links.map((line) => `println!("cargo:${line}");`).join("")} }`,
@@ -283,7 +283,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect([reportIn(folder), first.run([start])]).toEqual(["Some(2)", { failure: "Some(1)" }]);
     });
 
-    test("follows a library that gets an old time before the first build that succeeds", () => {
+    test("recompiles a backdated library if the only earlier build has failed", () => {
       const folder = packageOf({ "src/lib.rs": "pub const TERM: u8 = 1;", "src/main.rs": reporting("typo") });
       expect(() => reportIn(folder)).toThrow("typo");
       writeFileSync(join(folder, "src/main.rs"), reporting("small::TERM"));
@@ -292,7 +292,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(reportIn(folder)).toBe("Some(2)");
     });
 
-    test("follows an old file where the platform and the base of paths are configured", () => {
+    test("recompiles a backdated file when Cargo's `target` and `dep-info-basedir` are set", () => {
       const [, platform] = /host: (.+)/.exec(execFileSync("rustc", ["-vV"], { encoding: "utf8" }))!;
       const folder = packageOf({
         ".cargo/config.toml": `[build]\ntarget = "${platform}"\ndep-info-basedir = "src"\n`,
@@ -305,7 +305,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(reportIn(folder)).toBe("Some(2)");
     });
 
-    test("follows a library that comes back with its old time after a build that failed", () => {
+    test("recompiles a library that is restored with an old timestamp after a failed build", () => {
       const library = "pub const TERM: u8 = 1;";
       const main = reporting("small::TERM");
       const folder = packageOf({ "src/lib.rs": library, "src/main.rs": main });
@@ -317,7 +317,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(reportIn(folder)).toBe("Some(1)");
     });
 
-    test("follows a backup that is moved back after a build that failed", () => {
+    test("recompiles a file that is restored from a backup after a failed build", () => {
       const main = reporting("small::TERM");
       const folder = packageOf({ "src/lib.rs": "pub const TERM: u8 = 1;", "src/main.rs": main });
       const library = join(folder, "src/lib.rs");
@@ -332,7 +332,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(reportIn(folder)).toBe("Some(1)");
     });
 
-    test("follows a new module that was compiled for another binary", () => {
+    test("recompiles a backdated module that so far only another binary has used", () => {
       const main = reporting("small::TERM");
       const library =
         '#[cfg(feature = "wide")] mod wide; #[cfg(feature = "wide")] pub use wide::TERM; #[cfg(not(feature = "wide"))] pub const TERM: u8 = 1;';

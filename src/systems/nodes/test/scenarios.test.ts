@@ -39,7 +39,7 @@ test("each step of a scenario is a step of the model, and leads to the same stat
   expect(taken).toBeGreaterThan(60);
 });
 
-test("scenarios take every fault", async () => {
+test("random scenarios exercise every kind of fault", async () => {
   const faults = { crash: 1, duplicate: 1, lose: 1, resend: 1 };
   const model = smallRaft(undefined, { network: "channels", request: 2, faults, without: ["linearizable"] });
   const { instance, ending, fired } = await scenariosOf(model, 0, 100);
@@ -59,7 +59,7 @@ test("scenarios find that a candidate among five nodes counts a repeated vote", 
   expect((await scenariosOf(smallRaft("counts-twice", options), 0, 2000)).violation).toBeDefined();
 });
 
-test("a scenario that violates an invariant at its end also does if all its states are checked", async () => {
+test("a violation found at a scenario's end is found earlier in the same run if every state is checked", async () => {
   const model = smallRaft(undefined, {
     properties: ({ always }) => ({ leaderless: always((s) => !s.nodes.values().some(({ leads }) => leads)) }),
   });
@@ -72,7 +72,7 @@ test("a scenario that violates an invariant at its end also does if all its stat
   expect(late.actions.slice(0, early.actions.length)).toEqual(early.actions);
 });
 
-test("scenarios are the default, unless runs are restricted or a property is about their end", () => {
+test("random runs default to scenarios, unless the model has a restriction or an `atEnd` property", () => {
   const ending = smallRaft(undefined, { properties: ({ atEnd }) => ({ ends: atEnd(() => true) }) });
   const instances = [
     instantiate(smallRaft()),

@@ -22,16 +22,16 @@ function expectSameSteps(model: Model, prepared = 0, inputs = 0, deviations = 0)
 }
 
 testForAll([randomNodes, fc.nat(1), fc.nat(1)], { numRuns: scaled(10) })(
-  "the packed steps of random nodes are those of their actions",
+  "steps on packed states match the model's actions, on random nodes",
   expectSameSteps,
 );
 
 testForAll([randomNodes, fc.nat(1), fc.nat(1), fc.integer({ min: 1, max: 2 })], { numRuns: scaled(17) })(
-  "the packed steps of random nodes with deviations are those of their actions",
+  "steps on packed states match the model's actions, on random nodes with deviations",
   expectSameSteps,
 );
 
-test("the packed steps of a Raft that commits on a minority are those of its actions", () => {
+test("steps on packed states match the model's actions, on a Raft that commits on a minority", () => {
   expectSameSteps(smallRaft("sends-first", { symmetric: true, timers: { election: 1 } }));
 });
 

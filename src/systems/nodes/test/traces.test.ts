@@ -49,7 +49,7 @@ test("a trace without crashes shows no writes, and shows a message at its sendin
   expect(shown(document, undefined, true).match(/→n1 vote/g)).toHaveLength(2);
 });
 
-test("the first step that violates another property is marked, unless the model is without that property", async () => {
+test("a trace marks the first step that violates another property, unless that property is disabled", async () => {
   const marks = async (without: "refines-ado"[]) => {
     const model = smallRaft("commits-alone", { ...WITHOUT_CRASHES, request: 2, without });
     return shown(await violationOf(model, "agreement")).match(/(?<=✗ first goes wrong: )[\w-]+/g);
@@ -58,7 +58,7 @@ test("the first step that violates another property is marked, unless the model 
   expect(await marks(["refines-ado"])).toEqual(["committed-on-quorum"]);
 });
 
-test("a trace replays without a difference if its reasons were worded otherwise", async () => {
+test("a saved trace replays without a difference even if its explanations are worded differently", async () => {
   const model = smallRaft("commits-alone", WITHOUT_CRASHES);
   const text = JSON.stringify(await violationOf(model, "committed-on-quorum"));
   const reworded = text.replaceAll("held only by", "only at");
@@ -69,7 +69,7 @@ test("a trace replays without a difference if its reasons were worded otherwise"
   });
 });
 
-test("what the nodes do after the state that does not recover is printed after the steps, as lines of text", async () => {
+test("a `recovers` trace prints the nodes' repeating behaviour after the steps, wrapped and escaped", async () => {
   const found = await violationOf(smallRaft("commits-alone", WITHOUT_CRASHES), "committed-on-quorum");
   const why = `no request is committed\nthey keep doing:\n  n1 sends ${"more ".repeat(10)}\u001b[2J`;
   const text = shown(
@@ -95,12 +95,12 @@ test("a step of a trace is one line, with the node, its input and the effect", a
   ]);
 });
 
-test("the line of a crash tells what the node does not get to do", async () => {
+test("a crash in a trace says which effects the node did not get to perform", async () => {
   const document = await violationOf(smallRaft("sends-first", { symmetric: true }), "committed-on-quorum");
   expect(shown(document)).toMatch(/ crash during .* crashes before it stores .*log/);
 });
 
-test("a message whose write fails is received, and not lost", async () => {
+test("a trace shows a message as received, not lost, if its handler's write fails", async () => {
   const host = plainHost({
     start: () => ({}),
     points: (_, { kind }) => (kind === "message" ? { fail: ["log"] } : {}),

@@ -23,7 +23,7 @@ describe("a counter that the dump leaves out is found", () => {
     );
   });
 
-  test("if it acts once and begins again", async () => {
+  test("if it wraps around, and acts on every third tick", async () => {
     const tick = (self: Counter, effects: Effect[]) =>
       ++self.count % 3 === 0 && effects.push({ kind: "send", to: 0, message: "third" });
     expect(await failureOf(tick, 3)).toMatch(/leaves out state.*effects\[0\] is missing one time/);

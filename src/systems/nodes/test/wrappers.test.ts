@@ -35,16 +35,16 @@ test("a model that wraps a node model keeps the assumptions of its nodes", async
   );
 });
 
-test("a model that wraps a node model keeps the test of dumps", async () => {
+test("wrapping a node model still detects a dump that leaves out state", async () => {
   const { failure } = await check(wrapped(counting({ dump: ({ ticks }) => String(ticks > 0) })));
   expect(failure?.message).toContain("the dump leaves out state");
 });
 
-test("a model that wraps a node model allows no reduction that its nodes refuse", async () => {
+test("wrapping a node model does not allow the `order` reduction, which black-box nodes refuse", async () => {
   await expect(check(wrapped(counting()), { reduce: "order" })).rejects.toThrow("black-box");
 });
 
-test("a model that wraps a node model may not change a step in place", async () => {
+test("a wrapper that mutates the actions of a node model in place gets an error", async () => {
   const base = counting();
   const system: Model["system"] = (bounds, budgets) => {
     const made = base.system(bounds, budgets);

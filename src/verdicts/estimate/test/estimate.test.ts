@@ -76,7 +76,7 @@ describe("an estimate", () => {
     expect(found.states).toEqual({ value: states, low: states, high: states });
   });
 
-  test("stays above the states already counted, and within what the types have room for", () => {
+  test("is at least the number of states counted, and at most the number that the state's types allow", () => {
     for (const [big, small] of [
       [500_001, 4],
       [20_001, 20_000],

@@ -28,7 +28,7 @@ describe("an extrapolation", () => {
     expect(found / 1_745_408).toBeCloseTo(1, 1);
   });
 
-  test("takes more than one step", () => {
+  test("reaches a bound that is several steps beyond the known counts", () => {
     const known = ([n]: BoundsPoint): number | undefined => (n! <= 3 ? 10 ** n! : undefined);
     expect(extrapolateGrowth([6], known)).toBeCloseTo(10 ** 6, 0);
   });
@@ -48,7 +48,7 @@ describe("an extrapolation", () => {
     expect(extrapolateGrowth([2, 2], (at) => wild.get(at.join()))).toBeUndefined();
   });
 
-  test("goes along all bounds at once where nothing else is known", () => {
+  test("raises all bounds together if counts are known only where the bounds are equal", () => {
     const known = ([a, b]: BoundsPoint): number | undefined => (a === b && a! < 4 ? 3 ** a! : undefined);
     expect(extrapolateGrowth([4, 4], known)).toBeCloseTo(81, 6);
   });

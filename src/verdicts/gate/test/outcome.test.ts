@@ -39,7 +39,7 @@ const mutant = (run: Run) => ({
   runs: [{ at: {}, run }],
 });
 
-test("a mutant whose search was cut off is not unexpected, unless it survived at other bounds", () => {
+test("a mutant whose search was cut off does not fail the suite, unless it survived at other bounds", () => {
   expect(unexpectedResults(mutant(cut))).toEqual([]);
   expect(unexpectedResults(mutant(failed))).toEqual([]);
   const runs = [holding, cut].map((run) => ({ at: {}, run }));
@@ -103,7 +103,7 @@ describe("gates", () => {
     expect(messages(holding, {})).toEqual([]);
   });
 
-  test("catch vacuity, except for what is listed as absent", () => {
+  test("fail a run in which an action never happens, unless the action is listed in `absent`", () => {
     expect(messages(vacuous, {})).toEqual(["vacuity: action idle never happened"]);
     expect(applyGates(vacuous, { absent: ["idle"] })).toEqual({ run: holding, failures: [] });
     expect(messages(vacuous, { absent: ["idl"] })).toEqual(["vacuity: action idle never happened"]);

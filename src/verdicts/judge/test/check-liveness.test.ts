@@ -80,7 +80,7 @@ describe("a liveness property", () => {
     });
   });
 
-  test("asks for fairness where nothing has to happen", () => {
+  test("is violated with advice to mark actions as fair if no action is fair", () => {
     const [decides] = judged(proposer(undefined)).properties;
     expect(decides!.why).toBe(
       "nothing has to happen after step 0, though propose() could: no value is chosen",
@@ -90,13 +90,13 @@ describe("a liveness property", () => {
     ]);
   });
 
-  test("is undecided where runs only end since a bound is used up, which is named", () => {
+  test("is inconclusive, and names the bound, if executions end only because that bound is used up", () => {
     const { verdict, properties } = judged(proposer("strong"));
     expect(verdict).toBe("inconclusive");
     expect(properties[0]!.why).toBe("ballots=2 is used up: with ballots=3, propose() could happen");
   });
 
-  test("is undecided if a bound sizes a part of the state and the model says that runs use it up", () => {
+  test("is inconclusive, not violated, if executions exhaust a bound that is declared with `runsOut`", () => {
     const votes = (runsOut?: boolean): Model =>
       model({
         name: "votes",
@@ -191,7 +191,7 @@ describe("a trace that ends in a loop", () => {
   const [finding] = findingsOf(run.properties);
   const document = documentTrace(instance, finding!, { tool, target: "proposer", repeat: "" });
 
-  test("is stored with its loop, and other tools are told of it", () => {
+  test("keeps its loop in a trace file, in ITF and in a Mermaid diagram", () => {
     expect(decodeTrace(encodeTrace(document, "json"))).toEqual(document);
     expect(JSON.parse(itfText(document))).toMatchObject({ loop: 1, states: { length: 3 } });
     const lines = mermaidText(document).split("\n");

@@ -49,7 +49,7 @@ describe("a composed theorem", () => {
     ]);
   });
 
-  test("of proofs names what is free, and needs calling forms for any number of clients", () => {
+  test("of two proofs lists the parameters left unbounded, and needs the program's calls to be atomic", () => {
     const proofOf = (free: string[], isAtomic = true) => ({
       ...blankProof({
         free,

@@ -91,13 +91,13 @@ describe("the events of a refinement", () => {
       }),
     );
   }
-  test("are counted once for each step, whether it is explained or the outcome of its action", () => {
+  test("are counted once for each step, whether the specification infers them or the action returns them", () => {
     expect(judged(tides(true), ["whole"]).coverage.events).toEqual({ Rise: 2, Fall: 3 });
     expect(judged(tides(false), ["whole"]).coverage.events).toEqual({ Rise: 2, Fall: 3 });
     expect(judged(tides(true), []).coverage.events).toEqual({});
   });
 
-  test("count as never seen if one of several properties does not show them", () => {
+  test("make a run vacuous if one of several refinement properties never sees an event", () => {
     expect(judged(tides(true), ["whole"]).vacuous).toEqual([]);
     expect(judged(tides(true), ["whole", "blind"]).vacuous).toEqual(["event Rise was never seen"]);
   });

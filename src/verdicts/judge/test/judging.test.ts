@@ -30,7 +30,7 @@ describe("a trace of thousands of steps", () => {
     expect((after!.state as Sent).sent.app[0]).toBe((before!.state as Sent).sent.app[0]);
   });
 
-  test("can be interrupted anywhere, and the findings stay, with the limit and each trace's length", () => {
+  test("can be interrupted while it is built, and the result keeps the verdicts and each trace's length", () => {
     const instance = instantiate(longWay, { steps: 40 });
     const explored = explore(instance);
     for (const [begun, reason, limit] of [

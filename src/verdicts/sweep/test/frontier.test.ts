@@ -32,7 +32,7 @@ test("a sweep begins with the least bounds of a model, and with the defaults of 
   expect(new Frontier(LIBRARY).next()!.choice).toEqual(LIBRARY.axes.map(({ usual }) => usual));
 });
 
-test("a library's tiny clusters have the default budgets, and its default size also has smaller ones", () => {
+test("a sweep of a library tries smaller budgets at the default size, but not for a single node", () => {
   const frontier = new Frontier(modelSpace([NODES, CRASH], { isLibrary: true }));
   const texts = textsOf(
     turnsOf(
@@ -44,14 +44,14 @@ test("a library's tiny clusters have the default budgets, and its default size a
   expect(texts).not.toContain("1,0");
 });
 
-test("a sweep ends when the largest budgets of each size are complete, and skips what they cover", () => {
+test("a sweep ends once the largest budgets are searched at each size, and skips smaller budgets", () => {
   const texts = textsOf(turnsOf(new Frontier(modelSpace([NODES, CRASH], { isLibrary: true }))));
   expect(texts).toEqual(expect.arrayContaining(["1,2", "2,2", "3,2"]));
   expect(texts).not.toContain("2,0");
 });
 
 test.for([false, true])(
-  "a sweep with properties of progress searches every choice once; library: %s",
+  "a sweep with liveness properties searches every combination of bounds exactly once; library: %s",
   (isLibrary) => {
     const texts = textsOf(
       turnsOf(new Frontier(modelSpace([NODES, CRASH], { isMonotone: false, isLibrary }))),
@@ -60,12 +60,12 @@ test.for([false, true])(
   },
 );
 
-test("a sweep tries variants below and above the default", () => {
+test("a sweep tries the values below and above the default of a bound that selects a variant", () => {
   const turns = turnsOf(new Frontier(modelSpace([axis("variant", "variant", [0, 1, 3])])));
   expect(textsOf(turns).sort()).toEqual(["0", "1", "2", "3"]);
 });
 
-test("a sweep retries a cut search with a longer slice, and favours the defaults until they end", () => {
+test("a sweep retries a cut-off search with more time, and spends most work on unfinished default bounds", () => {
   const frontier = new Frontier(modelSpace([NODES, axis("crash", "budget", [0, 1, 255])]));
   const turns: SweepTurn[] = [];
   while (!frontier.hasCompletedDefaults) {
@@ -79,7 +79,7 @@ test("a sweep retries a cut search with a longer slice, and favours the defaults
   expect(workOf(ofDefaults)).toBeGreaterThan(workOf(turns) / 2);
 });
 
-test("a sweep leaves out larger budgets of a choice that has failed, but not other sizes", () => {
+test("after a search fails, a sweep skips larger budgets at that size, but still tries other sizes", () => {
   const fails = ({ choice }: SweepTurn): Partial<TurnReport> =>
     choice.join() === "1,0" ? { ending: "failed" } : {};
   const texts = textsOf(turnsOf(new Frontier(modelSpace([NODES, CRASH])), fails));
@@ -87,7 +87,7 @@ test("a sweep leaves out larger budgets of a choice that has failed, but not oth
   expect(texts).toContain("3,2");
 });
 
-test("a sweep tries a restriction only on a search that was cut off", () => {
+test("a sweep turns on a bound that restricts the search only if the unrestricted search was cut off", () => {
   const space = modelSpace([axis("prepared", "restriction", [0, 0, 1])]);
   expect(textsOf(turnsOf(new Frontier(space)))).toEqual(["0"]);
   expect(
@@ -100,7 +100,7 @@ test("a sweep tries a restriction only on a search that was cut off", () => {
   ).toContain("1");
 });
 
-test("a costly choice is searched with symmetry first, and that search covers nothing", () => {
+test("a sweep searches costly bounds with symmetry first, and then again without symmetry", () => {
   const frontier = new Frontier(modelSpace([NODES], { mayBeSymmetric: true }));
   const turns = turnsOf(frontier, ({ method }) => ({ work: 0.1, isReduced: method === "symmetric" }));
   expect(turns.map(({ choice, method }) => `${choice} ${method}`)).toEqual([

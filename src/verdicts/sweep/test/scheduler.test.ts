@@ -26,7 +26,7 @@ function valuesOf({ choice }: SweepTurn): { readonly [name: string]: number } {
   return { ...bounds, ...faults };
 }
 
-test("a seed fixes the turns of a sweep", () => {
+test("a sweep schedules the same searches for the same seed, and different searches for another seed", () => {
   expect(turnsOf(LIBRARY)).toEqual(turnsOf(LIBRARY));
   expect(turnsOf(LIBRARY)).not.toEqual(turnsOf(LIBRARY, { seed: 2 }));
 });
@@ -38,7 +38,7 @@ test("each method gets its share of a library's sweep, and a model gets no novel
   expect(workOf(turnsOf({ ...LIBRARY, isLibrary: false }), "novelty")).toBe(0);
 });
 
-test("results of earlier sweeps cost no share, so the searches get further", () => {
+test("results recalled from earlier sweeps use up no time, so exhaustive searches get further", () => {
   const [fresh, resumed] = ["", "exhaustive"].map((recalled) => turnsOf(LIBRARY, { work: 30, recalled }));
   expect(workOf(resumed!, "exhaustive")).toBeGreaterThan(10 * workOf(fresh!, "exhaustive"));
 });
@@ -60,7 +60,7 @@ test("a sweep tries each option alone at the default size, with all inputs and t
   expect(options).toEqual(expect.arrayContaining(["", "preVote", "slowDisk", "forward", "window"]));
 });
 
-test("nodes with a role get more work than any option alone", () => {
+test("a sweep spends more work on clusters with a special node role than on any single option", () => {
   const workWith = (name: string): number => {
     const others = [...LIBRARY.options, ...LIBRARY.roles].filter((axis) => axis.name !== name);
     const isAlone = (turn: SweepTurn) =>
@@ -70,7 +70,7 @@ test("nodes with a role get more work than any option alone", () => {
   for (const { name } of LIBRARY.options) expect(workWith("outside")).toBeGreaterThan(3 * workWith(name));
 });
 
-test("a longer sweep deepens the same sets of options, so that its turns share calls", () => {
+test("a long sweep reuses a fixed number of option combinations for its novelty searches", () => {
   const many = Array.from({ length: 10 }, (_, i) => axis(`option${i}`, "variant", [0, 0, 1]));
   const space = modelSpace(many, { isLibrary: true, options: many });
   const sets = turnsOf(space, { work: 3000 })
@@ -80,7 +80,7 @@ test("a longer sweep deepens the same sets of options, so that its turns share c
   expect(new Set(sets).size).toBe(17);
 });
 
-test("a novelty search of the greatest length is followed by others with other inputs", () => {
+test("after a novelty search reaches the maximum length, a sweep goes on with different inputs", () => {
   const longest = turnsOf(LIBRARY, { work: 100_000 }).filter(({ work }) => work === 240);
   const plain = longest
     .map(valuesOf)
@@ -89,7 +89,7 @@ test("a novelty search of the greatest length is followed by others with other i
   expect(plain[0]).toMatchObject({ prepared: 1, recovers: 1 });
 });
 
-test("a series that overruns its slice waits longer for its next turn", () => {
+test("a novelty search that overruns its time slice is scheduled again later than a punctual search", () => {
   const repeatsAfter = (work: number): number => {
     const swarm = new Swarm(LIBRARY, "novelty", new Random(1));
     const first = swarm.next();
@@ -102,7 +102,7 @@ test("a series that overruns its slice waits longer for its next turn", () => {
   expect(repeatsAfter(100)).toBe(0);
 });
 
-test("most novelty searches lack one cause of each known violation, and keep the other inputs", () => {
+test("most novelty searches turn off one input that a known violation needs, and keep the other inputs", () => {
   const swarm = new Swarm(LIBRARY, "novelty", new Random(1));
   const known = [["crash", "election", "transfer"], ["election", "transfer"], ["election"]];
   const all = Array.from({ length: 400 }, () => valuesOf(swarm.next(known))).filter(
@@ -114,7 +114,7 @@ test("most novelty searches lack one cause of each known violation, and keep the
   expect(all.filter((at) => !at.crash || !at.snapshot || !at.election)).toEqual([]);
 });
 
-test("once a costly violation is known, its property gets less of the work", () => {
+test("a sweep spends less work on an expensive property once a violation of it is known", () => {
   const partWith = (known: string[][]): number => {
     const swarm = new Swarm(LIBRARY, "novelty", new Random(1));
     const turns = Array.from({ length: 1000 }, () => swarm.next(known));

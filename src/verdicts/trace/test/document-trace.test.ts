@@ -7,7 +7,7 @@ import { nodesOf } from "../acting-nodes.ts";
 import { documentsOf, motley, pinging, stepTexts, unreliable } from "./fixtures/documents.ts";
 
 describe("the document of a trace", () => {
-  test("tells who sends a message and each time it is received, by its number", () => {
+  test("records the sender and each receipt of a message, under the message's number", () => {
     const document = documentsOf(pinging).get("endless")!;
     expect(stepTexts(document)).toEqual([
       ["ping(from: n1)", "n1 sent ping{from: n1} #1"],
@@ -24,7 +24,7 @@ describe("the document of a trace", () => {
     });
   });
 
-  test("tells what faults lose and duplicate, and the ends of channels", () => {
+  test("records lost and duplicated messages, and the sender and receiver on a channel", () => {
     const document = documentsOf(unreliable).get("in/order")!;
     expect(stepTexts(document)).toEqual([
       ["write(at: p1, text: a)", "p1 sent letter{text: a} #1"],
@@ -53,7 +53,7 @@ describe("the document of a trace", () => {
   });
 });
 
-test("nodes are the indices of what belongs to them, at any depth of records", () => {
+test("a trace's nodes are the node types that index arrays of the state, even in nested records", () => {
   const peer = node(2);
   const client = node(2, "c");
   const state = record({
@@ -72,7 +72,7 @@ describe("a message that a step counts", () => {
     size: [(votes) => votes.size === 3, ["n1", "n2", "n3"]],
   };
 
-  test.for(Object.entries(quorums))("is received: %s", ([, [isQuorum, voters]]) => {
+  test.for(Object.entries(quorums))("is shown as received in the trace: %s", ([, [isQuorum, voters]]) => {
     const voting = model({
       name: "voting",
       about: "votes that stay in the network",
@@ -102,7 +102,7 @@ describe("a message that a step counts", () => {
   });
 });
 
-test("A step's choice has the value that a chosen part of the state had before the step", () => {
+test("A trace shows a parameter from `chosen` with its value before the step, even if the step changes it", () => {
   const fields = { rows: array(2, record({ n: range(0, 3) })), mail: messages({ done: {} }) };
   const build = () =>
     system(fields, ({ action, always, chosen }) => ({

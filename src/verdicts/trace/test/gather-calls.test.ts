@@ -74,7 +74,7 @@ test("a call stays in two parts if another pre-empts it in between", () => {
   expect(rows).toEqual(["1–3 p(): x.set(1)", "4–7 q(): x.set(2)", "8–8 x.push()"]);
 });
 
-test("a gathered random run is a run of the program, with the same length and the same end", () => {
+test("regrouping a random run's steps by call gives a valid run with the same length and last state", () => {
   let reordered = 0;
   const source = fc
     .oneof(formedProgram, program)
@@ -101,7 +101,7 @@ test("a gathered random run is a run of the program, with the same length and th
   expect(reordered).toBeGreaterThan(3);
 });
 
-test("the row of a late request says that it commits an earlier call too", () => {
+test("the trace line of a late request says so if the request also commits an earlier call", () => {
   const instance = instantiate(
     theoremIn(`
       ADO Counter { shared n : int := 0; method add(k) { this.n := this.n + k; } }

@@ -90,7 +90,7 @@ describe("a replayed trace", () => {
     expect(difference).toEqual({ step: 1, fields: ["count: 2 in the trace, 4 now"] });
   });
 
-  test("counts the copies of a letter", () => {
+  test("reports a difference if the model now sends fewer copies of a message", () => {
     const post = (copies: number): Model =>
       model({
         name: "post",
@@ -140,7 +140,7 @@ describe("a replayed trace", () => {
     expect([renamed.step, renamed.refusal]).toEqual([1, { kind: "no action", action: "add" }]);
   });
 
-  test("says where a client of a repaired program stands, and does not mention parameters", () => {
+  test("diverges on a repaired program, and reports the client's position in its procedure", () => {
     const program = (form: string): Model => {
       const read = theoremsOf(
         "counter.ado",
@@ -182,7 +182,7 @@ theorem t: Counting implements Counter given clients = 1, each add(1), times = 3
     });
   });
 
-  test("begins in the model's first state, even if that differs from its own", () => {
+  test("starts in the model's first state, and reports a difference from the trace's first state", () => {
     expect(replay(instantiate(counter({ start: 1 })), violation)).toMatchObject({
       outcome: "fails",
       step: 2,

@@ -53,7 +53,7 @@ describe("the space-time diagram", () => {
     ]);
   });
 
-  test("has a stub for what was sent and never received, and none for the rest", () => {
+  test("has one unfinished arrow for each message that is sent and never received", () => {
     for (const document of documentsOf(motley).values()) {
       const { arrows } = placed(document);
       const transfers = document.trace.steps.flatMap(({ transfers }) => transfers);

@@ -10,7 +10,7 @@ const receive = (n: number): TraceStep => ({
   summary: { cause: "append from n1", effects: [] },
 });
 
-test("only a message that a later one has overtaken says when it was sent", () => {
+test("a trace line names the step that sent a message only if a later message has overtaken it", () => {
   const causes = (...steps: TraceStep[]) =>
     markOvertakenMessages(steps).flatMap(({ summary }) => summary?.cause ?? []);
   expect(causes(send(1), send(2), receive(1), receive(2))).toEqual(["append from n1", "append from n1"]);

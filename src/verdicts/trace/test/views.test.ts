@@ -93,7 +93,7 @@ describe("a specification", () => {
     expect([...seen]).toEqual([true]);
   });
 
-  test("gets null before the first index of an array", () => {
+  test("sees an array whose indices start at 1 with null at index 0", () => {
     for (const view of firstViews(({ rounds, grid }) => ({ rounds, grid })))
       expect(view()).toEqual({
         rounds: [null, { isOpen: false }, { isOpen: false }],

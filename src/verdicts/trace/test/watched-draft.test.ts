@@ -40,7 +40,7 @@ describe("a watched draft", () => {
     fc.assert(property, { numRuns: scaled(15) });
   });
 
-  test("tells each part that is read, as printed, and which elements are looked up", () => {
+  test("reports each field that is read with its printed value, and each element that is looked up", () => {
     const peer = node(2);
     const root = record({
       leader: option(peer),

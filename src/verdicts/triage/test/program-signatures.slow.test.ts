@@ -37,7 +37,7 @@ describe("a race in one procedure of a program", () => {
     { ...race, procedures: ["gift"], methods: ["get", "take"] },
   ];
 
-  test("has a signature for each procedure that it can lose to", async () => {
+  test("gets a separate signature for each other procedure that it races with", async () => {
     expect(await signaturesOf(SHOP)).toEqual(signatures);
   });
 
@@ -78,7 +78,7 @@ describe("a race in one procedure of a program", () => {
     expect(await newSince(SHOP, edited(SHOP, ...edits))).toContainEqual(expect.objectContaining(expected));
   });
 
-  test("has the same signature in a run that no search has labelled", async () => {
+  test("gets the same signature from a recorded trace as from the search", async () => {
     const model = theoremIn(SHOP);
     const { violations } = await check(model, { all: true });
     const instance = instantiate(model);

@@ -26,7 +26,7 @@ test.for([
   expect(exceptionIn(one).exception).not.toBe(exceptionIn(other).exception);
 });
 
-test("a signature has the words of the reason, however many values that lists", () => {
+test("a violation's signature keeps the words of its reason, and drops the values and node names", () => {
   expect(reasonIn('[1:["write",2]] is held only by n1')).toEqual({ reason: "is held only by" });
   expect(reasonIn("[1:r1, 2:r2] is held only by n1, n2 and n4")).toEqual({ reason: "is held only by" });
   expect(reasonIn("PullPre: parent (0,0) < committed (1,1)")).toEqual({ reason: "PullPre parent committed" });
@@ -43,7 +43,7 @@ test.for([
   expect(reasonIn(one)).not.toEqual(reasonIn(other));
 });
 
-test("a violation matches a known one if it costs no less, or by property if it has no signature", () => {
+test("a violation matches a known violation if it costs at least as much, or by property if it has no signature", () => {
   const known = { property: "safe", needs: ["crash"], cost: 2 };
   expect([1, 2, 3].map((cost) => isAmong({ ...known, cost }, [known]))).toEqual([false, true, true]);
   expect([isAmong({ property: "safe" }, [known]), isAmong(known, [{ property: "safe" }])]).toEqual([

@@ -56,7 +56,7 @@ describe("the violations of a model", () => {
     expect(signaturesOf(await check(machine, { all: true, bounds: { ticks } }))).toEqual(all);
   });
 
-  test("pass only if all are known, and a property shows its new violation", () => {
+  test("pass only if all are known, and otherwise the trace shown is that of the new violation", () => {
     expect(exitCodeOf([sorted(instantiate(machine), all)])).toBe(0);
     const run = sorted(instantiate(machine), all.toSpliced(1, 1));
     expect(exitCodeOf([run])).toBe(1);
@@ -69,7 +69,7 @@ describe("the violations of a model", () => {
     expect([run.limit, exitCodeOf([run])]).toEqual(["memory", 2]);
   });
 
-  test("differ by their last steps, although one could take the place of the other", async () => {
+  test("are counted separately if their last actions differ, even if the actions are interchangeable", async () => {
     const shop = model({
       name: "shop",
       about: "oversells in two ways",
@@ -124,7 +124,7 @@ describe("a known violation of a library", () => {
   const least = { election: 1, request: 1 };
   const known = signaturesOf(sorted(instantiate(library, least), []));
 
-  test("is not taken for a cheaper violation, which can then count as gone", () => {
+  test("is not matched with an entry of lower cost, so that entry can be reported as gone", () => {
     const cheaper = { ...known[0]!, cost: known[0]!.cost! - 1 };
     expect(signaturesOf(sorted(instantiate(library, least), [cheaper, ...known]))).toEqual(known);
   });

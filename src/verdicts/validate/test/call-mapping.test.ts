@@ -88,7 +88,7 @@ describe("a mapping is refused", () => {
     expect(() => hold(mapping)).toThrow(message);
   });
 
-  test("where it answers differently when it is asked again, and the answer names the event", () => {
+  test("if it gives different results for the same event, and the error names the event's line", () => {
     const differently = (place: string) =>
       `the mapping answers differently when it is asked again about ${place}: it must depend on the event alone`;
     let next = 0;
@@ -122,7 +122,7 @@ test("an event of a log can map to no step, and still test the state", () => {
   expect(verdict(true, [{ action: null }])).toBe("not explained in 1");
 });
 
-test("validation fills in no step of an action that would have been logged", () => {
+test("validation does not insert a step of an action that the mapping lists as `logged`", () => {
   const decided = logOf([{}]);
   const event = (): Known => ({ action: "hearAbort" });
   expect(validate(twoPhaseCommit, decided, { event })).toMatchObject({ verdict: "explained", filled: 1 });

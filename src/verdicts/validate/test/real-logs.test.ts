@@ -83,7 +83,7 @@ describe("an event of several steps", () => {
     );
   });
 
-  test("is refused with what its test has read", () => {
+  test("is rejected if its `after` test fails, and the report shows the fields that the test read", () => {
     const validation = validated([{ steps: [work, work], after: (s: { count: number }) => s.count === 3 }]);
     expect(refusalText(validation)).toContain(
       "work() leads to another state than the event says, which has\n    count: 2\n",
@@ -121,7 +121,7 @@ describe("the header of a log", () => {
     );
   });
 
-  test("is ignored by the mapping's `bounds` if that throws on it", () => {
+  test("is skipped when bounds are computed if the mapping's `bounds` throws on it", () => {
     expect(
       validated([{}, vote(3)], { event, bounds: (line) => ({ voters: line.with.from + 1 }) }).instance.bounds,
     ).toEqual({ voters: 4 });
@@ -173,11 +173,11 @@ describe("events that name no sender", () => {
   ];
   const options = { bounds: { voters: 16 }, places: 200 };
 
-  test("are taken for new messages first", () => {
+  test("are first matched with new messages, so that a long log is still explained", () => {
     expect(validated(log(16), {}, options).verdict).toBe("explained");
   });
 
-  test("get advice that the mapping has not followed yet, with the run that got furthest", () => {
+  test("get the furthest run and only advice not yet followed if the log is not explained", () => {
     const text = refusalText(validated(log(15), {}, options));
     expect(text).toMatch(/n15.*too many ways.*says more of each event/s);
     expect(text).not.toContain("`logged`");
@@ -185,11 +185,11 @@ describe("events that name no sender", () => {
 });
 
 describe("a choice that lies beyond --back", () => {
-  test("is revised in a last try", () => {
+  test("is still revised in a final attempt, which explains the log", () => {
     expect(validated(["pick", ...times(110, "work"), tell(3)]).verdict).toBe("explained");
   });
 
-  test("keeps a search from being exhaustive", () => {
+  test("makes the verdict `not explained` non-exhaustive, with advice to raise --back", () => {
     const validation = validated(["pick", ...times(900, ["work", "work", "rest"]).flat(), tell(3)]);
     expect(validation).toMatchObject({ verdict: "not explained", isExhaustive: false });
     expect(refusalText(validation)).toContain("raise --back");

@@ -37,17 +37,20 @@ function afterTicks(ticks: number, ...last: string[]): Validation["verdict"] {
   return validate(mail, log, { event: (action) => ({ action }), logged }).verdict;
 }
 
-test("in validation, a guard sees a message that was sent long before it first looks", () => {
+test("in validation, a guard still sees a message that was sent 4,001 events earlier", () => {
   expect(afterTicks(4001, "giveUp")).toBe("not explained");
 });
 
-test("in validation, a forgotten message is received though a newer one fits the event too", () => {
+test("in validation, a very old message can be received even if a newer message also fits the event", () => {
   expect(afterTicks(4001, "sendOther", "read")).toBe("explained");
 });
 
-test.each([105, 4001])("A step that is filled in receives a message of %i events ago", (ticks) => {
-  expect(afterTicks(ticks, "finish")).toBe("explained");
-});
+test.each([105, 4001])(
+  "A step that validation inserts can receive a message sent %i events earlier",
+  (ticks) => {
+    expect(afterTicks(ticks, "finish")).toBe("explained");
+  },
+);
 
 const safe = model({
   name: "safe",
@@ -80,7 +83,7 @@ const safe = model({
 const dialled = (log: readonly string[], options?: ValidateOptions): Validation =>
   validate(safe, logOf(log), { event: (action) => ({ action }), logged: ["close", "open"] }, options);
 
-test("the verdict on a log claims no more than was searched", () => {
+test("validation that hits a limit is inconclusive, or marks `not explained` as not exhaustive", () => {
   const short = ["close", "open"];
   expect(dialled(short, { places: 400 }).verdict).toBe("explained");
   expect(dialled(short, { places: 50 })).toMatchObject({ verdict: "inconclusive", limit: "places" });
@@ -91,7 +94,7 @@ test("the verdict on a log claims no more than was searched", () => {
   });
 });
 
-test("clocks that contradict each other leave the rest of a log's order as it is", () => {
+test("a timestamp that contradicts the vector clocks does not let validation reorder other events", () => {
   const stamps = [
     { node: "a", time: 10, clock: { a: 1 } },
     { node: "b", time: 9, clock: { a: 1, b: 1 } },

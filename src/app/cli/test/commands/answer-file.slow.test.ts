@@ -83,7 +83,7 @@ test.runIf(isLong)(
 );
 
 test.runIf(isLong)(
-  "ci proves again what its own build has certified, and merges the proofs of its own parts",
+  "ci proves a certified proof again with cached solver answers, and --merge accepts a shard's proof",
   async () => {
     const { json, run } = project();
     expect((await json("ci --certify")).certified).toHaveLength(1);

@@ -60,7 +60,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
     expect(exitCode).toBe(130);
   });
 
-  test("describes the first state of a counterexample by what sets it apart", async () => {
+  test("prints the fields of a counterexample's first state if the model has several first states", async () => {
     const init = "init: action({ hand }, (s, { hand }) => { s.hands.set(hand, 1); }), actions:";
     const properties = "low: always((s) => s.hands.get(1) < 2)";
     const cwd = folder({ "model.ts": counting({ properties }).replace("actions:", init) });
@@ -168,7 +168,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
     expect(exitCode).toBe(0);
   });
 
-  test("says nothing when the reader of its output leaves", async () => {
+  test("prints no error when its standard output is closed early", async () => {
     const cwd = folder({ "model.ts": counting() });
     const { stderr } = await muchado(["check", "model.ts", "model.ts:default", "--quiet"], {
       cwd,

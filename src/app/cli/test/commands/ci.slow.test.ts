@@ -281,7 +281,7 @@ describe.concurrent("logs in a configuration", () => {
     return { log: name, target: "two-phase-commit", mapping: "mapping.js", ...rest };
   };
 
-  test("run beside the other checks, and reports point at the line that cannot come next", async () => {
+  test("are validated beside the model checks, and reports point at the first line that the model rejects", async () => {
     const cwd = folder({
       "mapping.js": mapping,
       "good.jsonl": logOf({ who: "rm1", did: "hearCommit" }),

@@ -132,7 +132,7 @@ async function generated(line: string): Promise<GeneratedMutants & { exitCode: n
 }
 
 describe("mutants --generate", () => {
-  test("shows the line that only larger bounds catch, exits with 1, and leaves the file alone", async () => {
+  test("prints a mutant that only larger bounds catch, exits with 1, and does not edit the source file", async () => {
     const { stdout, exitCode } = await run("mutants store.ado --generate");
     expect(stdout).toContain(
       "  store.ado:11:5: statement dropped\n    - cell.write(x)!;\n    survives at times=3, caught at times=4 by linearizable\n",
@@ -141,18 +141,21 @@ describe("mutants --generate", () => {
     expect(readFileSync(join(cwd, "store.ado"), "utf8")).toBe(store);
   });
 
-  test.runIf(isLong)("passes at bounds that are large enough, and keeps the specification", async () => {
-    const { exitCode, mutants } = await generated("store.ado --bound times=6 --workers 1");
-    expect(exitCode).toBe(0);
-    expect(mutants[0]).toMatchObject({
-      line: 2,
-      fate: "caught",
-      caught: { by: "linearizable", raised: null },
-    });
-    expect(mutants.map(({ fate }) => fate)).toContain("survives");
-  });
+  test.runIf(isLong)(
+    "exits with 0 at bounds large enough to catch the mutants, and does not mutate the specification",
+    async () => {
+      const { exitCode, mutants } = await generated("store.ado --bound times=6 --workers 1");
+      expect(exitCode).toBe(0);
+      expect(mutants[0]).toMatchObject({
+        line: 2,
+        fate: "caught",
+        caught: { by: "linearizable", raised: null },
+      });
+      expect(mutants.map(({ fate }) => fate)).toContain("survives");
+    },
+  );
 
-  test("changes a shared function for the steps alone, and outlives mutants that loop or throw", async () => {
+  test("mutates a shared function for actions but not properties, and catches mutants that loop or throw", async () => {
     const { exitCode, mutants } = await generated("votes.ts --step-seconds 2");
     const caughtBy = (text: string) => mutants.find(({ after }) => after.includes(text))!.caught?.by;
     expect([caughtBy("2 * count <= nodes"), caughtBy("while (left) {}")]).toEqual(["agreed", "endless"]);
@@ -161,7 +164,7 @@ describe("mutants --generate", () => {
     expect(exitCode).toBe(0);
   });
 
-  test("changes the functions that steps run, however they get there, and names those that none runs", async () => {
+  test("mutates functions that actions call indirectly, and lists the functions that never run", async () => {
     const { mutants, unchanged } = await generated("passed.js --property small");
     const fatesAt = (line: number) => mutants.filter((one) => one.line === line).map(({ fate }) => fate);
     expect(new Set(mutants.map(({ line }) => line))).toEqual(new Set([5, 6]));

@@ -46,7 +46,7 @@ test.for([
   expectRefused(["init", word], message, { cwd: folder() }),
 );
 
-test("a manifest names the kit in the node_modules of the project, or of a folder above it", () => {
+test("init points go.mod and Cargo.toml at the harness library in the nearest node_modules", () => {
   const root = project({});
   const inner = join(root, "services", "log");
   mkdirSync(inner, { recursive: true });
@@ -56,7 +56,7 @@ test("a manifest names the kit in the node_modules of the project, or of a folde
   expect(read(inner, "check/Cargo.toml")).toContain('path = "../../../node_modules/muchado/harness/rust"');
 });
 
-test("a manifest names the kit of the package that runs, even if the project has another", () => {
+test("init points Cargo.toml at the running Muchado's harness library, not at another installed copy", () => {
   const cwd = realpathSync(folder({ "node_modules/muchado/package.json": "{}" }));
   writeTemplate("rust", cwd);
   const [, path] = /muchado-node = \{ path = "(\.\..*)" \}/.exec(read(cwd, "check/Cargo.toml"))!;

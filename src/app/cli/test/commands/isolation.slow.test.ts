@@ -4,7 +4,7 @@ import { expectRefused, folder, muchado } from "../fixtures/command.ts";
 import { late } from "../fixtures/histories.ts";
 
 describe("muchado linearize --consistency", () => {
-  test("needs only the ends of transactions for a level that ignores real time", async () => {
+  test("accepts a history without invocation events, unless the isolation level depends on real time", async () => {
     const skew = `{:type :ok, :value [[:append :x 1] [:r :y nil]]}
 {:type :ok, :value [[:append :y 1] [:r :x nil]]}`;
     const surroundings = { cwd: folder({ "skew.edn": skew }) };

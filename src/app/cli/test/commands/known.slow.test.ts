@@ -75,7 +75,7 @@ async function knowingEarly(...bugs: ("early" | "late")[]): Promise<string> {
 }
 
 describe.concurrent("known violations", () => {
-  test("pass at other bounds, but not if a limit stops the search, and never count as holding", async () => {
+  test("pass a check without counting as holding, and leave a search that hits a limit inconclusive", async () => {
     const cwd = await knowingEarly("early");
     expect(await run(cwd, "check m.js")).toMatchObject({
       exitCode: 0,
@@ -100,7 +100,7 @@ describe.concurrent("known violations", () => {
     expect((await run(cwd, "show")).stdout).toContain("late(at:");
   });
 
-  test("count as gone only if the check's bounds include theirs, and --accept removes them", async () => {
+  test("are reported as fixed only by a check that covers their bounds, and --accept then removes them", async () => {
     const cwd = await knowingEarly();
     expect((await resultOf(cwd, "check m.js --bound top=1")).known).toMatchObject({
       gone: [],
@@ -180,7 +180,7 @@ describe.concurrent("known violations", () => {
     expect(existsSync(join(cwd, "kept/m.js.violations.json"))).toBe(false);
   });
 
-  test("let ci pass a library, and a planted defect of the same property fails it", async () => {
+  test("of a library pass ci, but a new defect that violates the same property fails ci", async () => {
     const files = templateFiles("javascript") as { readonly [name: string]: string };
     const localRead = '    if (command[0] === "read") return this.io.reply(client, this.register);\n';
     const withReadBefore = (line: string): string =>

@@ -13,7 +13,7 @@ function project() {
 }
 
 describe.concurrent("show and replay without a file", () => {
-  test("take the last violation of the folder, say which it is, and leave no file there", async () => {
+  test("use the last violation found in the folder, name its command, and write no file there", async () => {
     const here = project();
     await muchado(["check", "model.ts", "--workers", "1"], here);
     const shown = await muchado(["show"], here);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { schemaErrors } from "../../../../reports/test/fixtures/schemas.ts";
 import { folder, muchado } from "../fixtures/command.ts";
 
-test("files of one client each pass alone with a warning, and show a stale read with --join", async () => {
+test("a stale read across two clients' history files gives a warning, and a violation with --join", async () => {
   const cwd = folder({
     "ann.jsonl":
       '{"client": "ann", "method": "put", "args": ["door", "open"], "invoked": 10, "returned": 20}',

@@ -8,18 +8,21 @@ describe("muchado linearize", () => {
     ["--spec=register", events("0 invoke write 1", "0 info write 1")],
     ["--spec=register", '{"process": "nemesis", "type": "info", "f": "start"}'],
     ["--consistency=serializable", "{:process 0, :type :invoke, :f :txn, :value [[:w :a 1]]}"],
-  ])("passes no history without an answer, unless it is told to: %s", async (option, text) => {
-    const cwd = folder({ history: text });
-    const { exitCode, stdout } = await muchado(["linearize", "history", option], { cwd });
-    expect([exitCode, stdout]).toEqual([
-      2,
-      expect.stringMatching(/^unknown .*\n {2}there was nothing to decide: .*\n {2}repeat/),
-    ]);
-    const warned = await muchado(["linearize", "history", option, "--inconclusive", "warn", "--json"], {
-      cwd,
-    });
-    expect(JSON.parse(warned.stdout)).toMatchObject({ verdict: "unknown", isVacuous: true, exitCode: 0 });
-  });
+  ])(
+    "exits with 2 for a history in which no call returns, and with 0 under --inconclusive warn: %s",
+    async (option, text) => {
+      const cwd = folder({ history: text });
+      const { exitCode, stdout } = await muchado(["linearize", "history", option], { cwd });
+      expect([exitCode, stdout]).toEqual([
+        2,
+        expect.stringMatching(/^unknown .*\n {2}there was nothing to decide: .*\n {2}repeat/),
+      ]);
+      const warned = await muchado(["linearize", "history", option, "--inconclusive", "warn", "--json"], {
+        cwd,
+      });
+      expect(JSON.parse(warned.stdout)).toMatchObject({ verdict: "unknown", isVacuous: true, exitCode: 0 });
+    },
+  );
 
   test("takes extensions in capitals", async () => {
     const cwd = folder({ "A.JSONL": good, "BOX.ADO": box, "REGISTER.TS": registerInTypeScript });
@@ -57,7 +60,7 @@ describe("muchado linearize", () => {
     expect(repeat).toBe("muchado linearize hard.jsonl --spec register --max-seconds 0.3");
   });
 
-  test("says what it knows when it is interrupted; compares with an export of a module", async () => {
+  test("answers unknown and exits with 130 on Ctrl-C while it judges by a module's exported specification", async () => {
     const register = `${knowingThreads} ${registerInTypeScript} if (!isCommandThread) console.log("judging");`;
     const cwd = folder({ "hard.jsonl": hard, "register.ts": register });
     const words = [

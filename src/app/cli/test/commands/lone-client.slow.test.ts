@@ -12,11 +12,11 @@ function check(body: string, claim: string) {
 
 const returns = "every A returns given times = 2";
 
-test("in a fair run, one object does not fail for ever while another one answers", async () => {
+test("under fairness, a loop that retries calls on two objects until both succeed terminates", async () => {
   expect((await check("while (a.set(1)? == FAIL || b.set(1)? == FAIL) {}", returns)).exitCode).toBe(0);
 });
 
-test("a theorem about fair runs names a mistake of the program that follows a pull", async () => {
+test("checking a liveness theorem reports a division by zero after a pull, and exits with 70", async () => {
   const { exitCode, stdout } = await check("a.pull(); n := 1 / n;", returns);
   expect(stdout).toContain("this is divided by 0");
   expect(exitCode).toBe(70);

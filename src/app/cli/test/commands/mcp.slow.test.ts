@@ -69,7 +69,7 @@ test("an assistant gets the whole list of models, and a default limit below its 
   await close();
 });
 
-test("a check that runs out of its total time answers with what it has found", async () => {
+test("an assistant's check that exceeds its total time returns an inconclusive result", async () => {
   const target = join(folder({ "endless.ts": endless }), "endless.ts");
   const reply = await checkInChild({ target, workers: 1, maxSeconds: 600 }, { wholeSeconds: 1 });
   expect(reply).toMatchObject({ document: { runs: [{ verdict: "inconclusive", limit: "interrupted" }] } });

@@ -90,7 +90,7 @@ describe("the proof of a model that expects a violation", () => {
     });
   });
 
-  test("is not shown with the counts of a search at other bounds", async () => {
+  test("reports a violation in a first state with the bounds at which it occurs", async () => {
     const source = counter("low: always(() => top < 4)").replace('expected: "violated",', "");
     const { stdout } = await muchado(["prove", "first.js"], {
       cwd: folder({ "first.js": source }),
@@ -99,7 +99,7 @@ describe("the proof of a model that expects a violation", () => {
     expect(stdout).toMatch(/^violated first.js \(top=4\): 0 conjuncts, /);
   });
 
-  test("is violated if only a conjunct breaks", async () => {
+  test("exits with 1 if only a conjunct is violated, which is not the expected violation", async () => {
     const { exitCode, verdict, proofs } = await documentOf("prove conjunct.js");
     expect([exitCode, verdict, proofs[0].violation.name]).toEqual([1, "violated", "lower"]);
     expect(proofs[0]).not.toHaveProperty("expected");
@@ -111,7 +111,7 @@ describe("the proof of a model that expects a violation", () => {
     expect(await isTraceExpected("weak.js")).toBe(false);
   });
 
-  test("is vacuous if it succeeds, as its check is", async () => {
+  test("exits with 3 as vacuous if the property is true, as a check does", async () => {
     for (const command of ["check", "prove"]) {
       const { exitCode, stdout } = await run(`${command} true.js`);
       expect([exitCode, stdout.split(" ")[0]]).toEqual([3, "vacuous"]);
@@ -128,7 +128,7 @@ describe("the proof of a model that expects a violation", () => {
 });
 
 test.runIf(isLong)(
-  "ci passes a refuted proof, fails the others, and takes what is expected from its configuration",
+  "ci passes a proof that ends as its model or the configuration expects, and fails other proofs",
   async () => {
     const ci = (...proofs: readonly object[]) => {
       const absolute = proofs.map((one) => ({ ...one, target: join(cwd, Object(one).target) }));

@@ -45,7 +45,7 @@ describe("late requests", () => {
     expect((await proofAsJson(shop({ form: "!" }))).assumed).toMatchObject([{ id: "exact-arithmetic" }]);
   });
 
-  test("a charge that arrives after its refund is shown instead of a proof", async () => {
+  test("prove with late=1 reports a counterexample in which a charge arrives after its refund", async () => {
     expect(await run(careless, "prove", "--faults", "late=1")).toMatchObject({
       exitCode: 1,
       stdout: expect.stringMatching(/^violated [\s\S]*late pay.charge\(\) of step \d+ arrives/),
@@ -61,7 +61,7 @@ describe("late requests", () => {
   });
 });
 
-test("a proof names the procedures that no client calls, but not those that are parts of others", async () => {
+test("a proof lists uncalled procedures as not covered, but not a procedure that is called indirectly", async () => {
   const source = `
     ADO Counter { shared n := 0; method add(x) { this.n := this.n + x; } }
     DApp App(counter: Counter) {
@@ -95,7 +95,7 @@ test.for(["order(me, 0) then refund(me)", "order(me, me) then refund(0)"])(
   },
 );
 
-test("a call that refuses on a repeated read does not take effect with a read whose answer is lost", async () => {
+test("an optimistic update that retries a read after a lost reply passes both check and prove", async () => {
   const source = `
     ADO Account {
       shared balance := 0;

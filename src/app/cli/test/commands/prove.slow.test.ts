@@ -35,7 +35,7 @@ describe("muchado prove", () => {
     expect(stdout).toContain("at all these sizes: single\n  not covered, so check these: elects\n");
   });
 
-  test("infers what is missing, into a typed file that is proved without inference", async () => {
+  test("with --infer writes the missing conjuncts to a TypeScript file that is then proved without --infer", async () => {
     const here = project("", { "election.ts": election({ conjuncts: { voted: CONJUNCTS.voted } }) });
     rmSync(join(here.cwd, "election.js"));
     const { verdict, conjuncts, inferred } = await proof(here, "election.ts", "--infer", "--out", "out");
@@ -82,7 +82,7 @@ describe("muchado prove", () => {
   });
 
   test.runIf(isLong)(
-    "searches the size of a counterexample to induction, and shows a run if there is one",
+    "searches at the bounds of a counterexample to induction, and reports the reachable violation",
     async () => {
       const { exitCode, violation } = await proof(
         project(election({ quorum: "Math.ceil(nodes / 2)" })),
@@ -98,7 +98,7 @@ describe("muchado prove", () => {
     expect((await proof(project(election({ quorum })), "election.js")).verdict).toBe("proved");
   });
 
-  test("shows a run that breaks a conjunct, once a fault may happen", async () => {
+  test("reports a trace that violates a conjunct when --faults enables a fault", async () => {
     const { exitCode, verdict, violation } = await proof(
       project(election()),
       "election.js",
@@ -144,7 +144,7 @@ describe("muchado prove", () => {
     ]);
   });
 
-  test("finds a counterexample at a size that only the check of the translation tries", async () => {
+  test("finds an exception that needs 15 nodes, a size that only the translation check tries", async () => {
     const { verdict, counterexample } = await proof(
       project(election({ before: 'if (from === 14) throw new Error("many");' })),
       "election.js",
@@ -290,7 +290,7 @@ test.runIf(isLong)(
   },
 );
 
-test("prove() takes a model in hand and a URL, and its matcher passes only for a proof", async () => {
+test("prove() accepts a model object or a file URL, and toBeProved passes only if the proof succeeds", async () => {
   const proved = await prove(withInvariant("two-phase-commit"), { fresh: true });
   expect([proved.isProved, proved.repeat, String(proved)]).toEqual([
     true,

@@ -11,14 +11,14 @@ import { traceFolder } from "../fixtures/traces.ts";
 const { cwd, document } = await traceFolder();
 
 describe.concurrent("muchado show", () => {
-  test("writes a page where no other process can be started, as after a large search", async () => {
+  test("writes an HTML page even if the bundler's process cannot be started", async () => {
     const words = ["show", "t.trace", "--html", "alone.html"];
     const { stderr } = await muchado(words, { cwd, environment: { ESBUILD_BINARY_PATH: "/nowhere" } });
     expect(stderr).toBe("");
     expect(readFileSync(join(cwd, "alone.html"), "utf8")).toContain("</html>");
   });
 
-  test("tells whole states, some steps, or the document, where that is asked for", async () => {
+  test("prints whole states with --full, a range of steps with --from and --to, and JSON with --json", async () => {
     const [full, json] = await Promise.all([
       muchado(["show", "t.trace", "--full", "--from", "1", "--to", "1"], { cwd }),
       muchado(["show", "t.trace", "--json"], { cwd }),

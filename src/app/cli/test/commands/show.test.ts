@@ -5,7 +5,7 @@ import { traceFolder } from "../fixtures/traces.ts";
 const { cwd } = await traceFolder();
 
 describe.concurrent("muchado show", () => {
-  test("tells who did what, step by step, in any encoding", async () => {
+  test("prints each step with its node and changed fields, the same for a binary and a JSON trace", async () => {
     const [binary, json] = await Promise.all(
       ["t.trace", "t.json"].map((file) => muchado(["show", file], { cwd })),
     );

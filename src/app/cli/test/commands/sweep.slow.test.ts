@@ -45,7 +45,7 @@ describe.concurrent("muchado sweep", () => {
     expect((await muchado(["replay", join("out", trace)], { cwd })).exitCode).toBe(1);
   });
 
-  test("ends with the largest bounds of each variant, and never says that the model holds", async () => {
+  test("prints the largest bounds completed for each variant of the model, and says `swept`, not `holds`", async () => {
     const cwd = project({ "m.js": counter(DEEP) });
     const words = ["sweep", "m.js", "--bound", "top=..2", "--faults", "reset=0..1"];
     const { stdout, exitCode } = await muchado([...words, "--verbose"], { cwd });
@@ -58,7 +58,7 @@ describe.concurrent("muchado sweep", () => {
     expect(stdout).toContain(`repeat: muchado ${words.join(" ")}`);
   });
 
-  test("does not count a vacuous choice", async () => {
+  test("exits with 2 as inconclusive if the only bounds that it may try give a vacuous check", async () => {
     const run = await swept(project({ "m.js": counter("true") }), "--bound", "top=0", "--faults", "reset=0");
     expect([run.exitCode, run.verdict, rowsOf(run)]).toEqual([2, "inconclusive", []]);
   });
@@ -69,7 +69,7 @@ describe.concurrent("muchado sweep", () => {
     expect([run.exitCode, run.bounds.top, rowsOf(run)]).toEqual([70, 3, [{ top: 2, twice: 0, reset: 0 }]]);
   });
 
-  test("reports a mistake in building the model, and names a refusal", async () => {
+  test("exits with 70 if building the model throws a TypeError, and takes a RangeError for unsupported bounds", async () => {
     const throwing = (error: string): string =>
       counter("true").replace(
         "range(0, top)",
@@ -81,7 +81,7 @@ describe.concurrent("muchado sweep", () => {
     expect([refused.exitCode, refused.sweep!.refusal]).toEqual([0, expect.stringContaining("too high")]);
   });
 
-  test("searches bounds that lack a fault of the default ones, and repeats what it has found there", async () => {
+  test("finds and later reproduces a violation at bounds where the model lacks one of its faults", async () => {
     const model = counter("s.count < 3").replace(/faults: (\{.*\}),/, "faults: top > 2 ? {} : $1,");
     const cwd = project({ "m.js": model.replace("budget: 0", "budget: 1") });
     expect((await swept(cwd)).verdict).toBe("violated");
@@ -104,7 +104,7 @@ describe.concurrent("muchado sweep", () => {
     expect((await swept(cwd, ...words)).verdict).toBe("violated");
   });
 
-  test("ignores the results that a sweep of an older model has added meanwhile", async () => {
+  test("ignores saved results that a concurrent sweep of an older version of the model has appended", async () => {
     const cwd = project({ "m.js": counter("true") });
     const words = ["--results", ".", "--faults", "reset=..1"];
     const file = join(cwd, "m.js.sweep.jsonl");
@@ -116,7 +116,7 @@ describe.concurrent("muchado sweep", () => {
     expect((await swept(cwd, ...words)).verdict).toBe("violated");
   });
 
-  test("gives a kept row the command for the current folder", async () => {
+  test("prints the repeat command of a saved result with a path relative to the current folder", async () => {
     const cwd = project({ "a/m.js": counter("true") });
     const words = ["--faults", "reset=0", "--bound", "top=1,twice=0"];
     await swept(join(cwd, "a"), "--results", "../kept", ...words);
@@ -127,7 +127,7 @@ describe.concurrent("muchado sweep", () => {
     });
   });
 
-  test("does not drop a kept violation by the default of a new bound", async () => {
+  test("keeps a saved violation open if the model has gained a bound whose default hides the violation", async () => {
     const constant = counter(DEEP)
       .replace(/ *top: \{.*\n/, "")
       .replace("{ top, twice }", "{ twice }, _, top = 4");
@@ -150,7 +150,7 @@ describe.concurrent("muchado sweep", () => {
     expect(readdirSync(join(cwd, "kept"))).toEqual(["m.js.sweep.jsonl"]);
   });
 
-  test("warns of a kept violation that it cannot settle, until that is forgotten", async () => {
+  test("warns of a saved violation that its bounds or time cannot recheck, until --forget removes it", async () => {
     const cwd = project({ "m.js": counter(DEEP) });
     const { repeat } = await swept(cwd, "--results", "kept");
     const smaller = ["--results", "kept", "--bound", "top=..2", "--faults", "reset=..1"];
@@ -164,7 +164,7 @@ describe.concurrent("muchado sweep", () => {
     expect(readdirSync(join(cwd, "kept"))).toEqual(["m.js.sweep.jsonl"]);
   });
 
-  test("knows a kept violation from any folder and among other models, and apart from a file of the same name", async () => {
+  test("finds a model's saved violation from another folder, and does not confuse files of the same name", async () => {
     const cwd = project({ "a/m.js": counter(DEEP), "b/m.js": counter("true") });
     await swept(join(cwd, "a"), "--results", "../kept");
     await swept(join(cwd, "b"), "--results", "../kept", "--faults", "reset=0");
@@ -185,7 +185,7 @@ describe.concurrent("muchado sweep", () => {
     expect(kept.map(({ property }) => property)).toEqual(["second", "fine"]);
   });
 
-  test("repeats a kept violation with its reductions, and with a fault that smaller bounds lack", async () => {
+  test("reproduces a saved violation that needs reductions and a fault that smaller bounds lack", async () => {
     const model = counter("s.resets < 2").replace(/faults: (\{.*\}),/, "faults: top < 4 ? {} : $1,");
     const cwd = project({ "m.js": model });
     const found = await swept(cwd, "--results", "kept", "--bound", "top=4,twice=0", "--reduce", "all");
@@ -193,7 +193,7 @@ describe.concurrent("muchado sweep", () => {
     expect((await swept(cwd, "--results", "kept")).repeat).toBe(found.repeat);
   });
 
-  test("checks the bounds of a kept random run if its seed now gives another run", async () => {
+  test("finds a saved violation by a search at its bounds if its random seed no longer reproduces it", async () => {
     const cwd = project({ "m.js": counter("s.count < 4 || s.resets !== 1") });
     const place = { target: "m.js", property: "gone", bounds: { top: 4 }, faults: { reset: 1 } };
     const kept = { ...place, states: 0, repeat: "", random: { seed: 1, number: 0 } };
@@ -202,7 +202,7 @@ describe.concurrent("muchado sweep", () => {
     expect([run.verdict, run.sweep!.searched]).toEqual(["violated", 0]);
   });
 
-  test("reports a violation even if its folder is gone", async () => {
+  test("exits with 1 for a violation even if the --results folder is deleted during the sweep", async () => {
     const model = counter(DEEP).replace(
       "=>\n    system(",
       "=>\n    top === 3 && rmSync('kept', { recursive: true, force: true }) ||\n    system(",
@@ -212,7 +212,7 @@ describe.concurrent("muchado sweep", () => {
     expect([exitCode, stderr]).toEqual([1, expect.stringContaining("cannot be written")]);
   });
 
-  test("takes a blank file for one without violations", async () => {
+  test("treats a blank file of saved violations as an empty list", async () => {
     const cwd = project({ "m.js": counter("true"), "m.js.violations.json": "\n" });
     expect((await swept(cwd, "--results", ".", "--faults", "reset=0")).exitCode).toBe(0);
   });
@@ -224,7 +224,7 @@ describe.concurrent("muchado sweep", () => {
     expect(readFileSync(join(cwd, name), "utf8")).toBe("my notes");
   });
 
-  test("checks the kept rows of a model again if it reads files", async () => {
+  test("does not trust saved results for a model that reads files, and finds a new violation", async () => {
     const reads = `import { createRequire } from "node:module";
       const most = createRequire(import.meta.url)("./most.json");`;
     const cwd = project({ "m.js": reads + counter("s.count <= most"), "most.json": "4" });
@@ -234,7 +234,7 @@ describe.concurrent("muchado sweep", () => {
     expect((await swept(cwd, ...words)).verdict).toBe("violated");
   });
 
-  test("checks a library's kept rows again, since it may read what no digest covers", async () => {
+  test("does not trust saved results for a library, whose code may change without changing the digest", async () => {
     const cwd = project({
       "m.js": `import { nodeModel, program } from "muchado/nodes";
         const host = program({ command: [process.execPath, "node.cjs"] });
@@ -312,7 +312,7 @@ describe.concurrent("muchado sweep", () => {
     expect(repeat).toMatch(new RegExp(`^muchado sweep .*--all.* --seed ${sweep!.seed} --workers 1$`));
   });
 
-  test("finds the feature and the fault that the defect of a library needs", async () => {
+  test("turns on the slow disk and the crashes that a library's defect needs, and no unrelated feature", async () => {
     const words = [
       "sweep",
       "raft-js/counts-itself-early",

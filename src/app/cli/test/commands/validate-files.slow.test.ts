@@ -30,7 +30,7 @@ describe.concurrent("muchado validate", () => {
     });
   });
 
-  test("blames the model for its own mistakes", async () => {
+  test("reports an exception in a model's definition or property with its line in the model", async () => {
     const mapping = 'event: () => ({ action: "count" })';
     const unbuilt = withMapping("{}", mapping, counting({ actions: "odd: (0 as any)()" }));
     await expectRefused(counted, /^model\.ts:\d+:\d+: TypeError: /, { cwd: unbuilt });

@@ -48,7 +48,7 @@ test("--watch notices an import that was missing or wrong from the start", () =>
     [/holds a\.ts/],
   ]));
 
-test("with --watch, a violation at the smallest bounds does not decide the requested bounds", () =>
+test("--watch still checks the requested bounds after a violation at the smallest bounds", () =>
   expectTurns(["a.ts"], { "a.ts": below("top * top") }, [
     [/violated a\.ts \(top=1\).*holds a\.ts \(top=3\)/s],
   ]));

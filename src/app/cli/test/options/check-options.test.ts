@@ -27,7 +27,7 @@ describe("the options of a check", () => {
     expect(limits.maxBytes).toBeLessThanOrEqual(16 * 2 ** 30);
   });
 
-  test("are read wherever they stand", () => {
+  test("are parsed before, between and after the targets", () => {
     const { targets, bounds, faults, properties } = read(
       ...[
         "a",
@@ -58,7 +58,7 @@ describe("the options of a check", () => {
     ]);
   });
 
-  test("repeat limits in the command that repeats a run", () => {
+  test("keep the given limits as flags for the repeat command", () => {
     expect(read("--max-seconds", "1.5", "--max-states=10").limits.typed).toEqual([
       "--max-states 10",
       "--max-seconds 1.5",

@@ -21,7 +21,7 @@ describe("a shell completes", () => {
     ["check --out ", []],
     ["check --json ", ["lamp"]],
     ["show ", []],
-  ])("%j with what can stand there", async (line, expected) => {
+  ])("%j with the words that are valid at that position", async (line, expected) => {
     expect(await completions(line.split(" "), load)).toEqual(expected);
   });
 });

@@ -92,7 +92,7 @@ describe("the explorer's server", () => {
     }
   });
 
-  test("takes a trace and says where it leads", async () => {
+  test("answers a posted trace with the sequence of moves that reproduces it", async () => {
     const document = documentsOf(pinging).get("endless")!;
     for (const encoding of ["msgpack", "json"] as const) {
       const { text } = await ask("/trace", { method: "POST", body: encodeTrace(document, encoding) });

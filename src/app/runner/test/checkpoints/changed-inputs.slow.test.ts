@@ -105,7 +105,7 @@ test("a model that only mentions processes resumes without a warning", async () 
   expect(await check(await stopped(model), "1", "--resume ck")).toEqual(holds(""));
 });
 
-test("a checkpoint of a release that recorded no inputs resumes with a warning, and so do its successors", async () => {
+test("a checkpoint that records no external inputs resumes with a warning, as do checkpoints made from it", async () => {
   const cwd = folder();
   cpSync(new URL("../../../../../../results/released/25724b7/environment/", import.meta.url), cwd, {
     recursive: true,
@@ -116,7 +116,7 @@ test("a checkpoint of a release that recorded no inputs resumes with a warning, 
 });
 
 test.runIf(isLong)(
-  "a library is not resumed after a patch that keeps its version, but in another folder",
+  "a library's checkpoint resumes in another folder, but not after a patch that keeps the version",
   async () => {
     const harness = `import { defineNode, javascript, nodeModel } from "muchado/nodes";
 import next from "terms";

@@ -32,7 +32,7 @@ describe.concurrent("muchado check --checkpoint, end to end", () => {
 });
 
 describe.concurrent("muchado check --resume, end to end", () => {
-  test("is refused for a search that may have to begin again", async () => {
+  test("exits with 64 for a checkpoint under --reduce order, whose search may have to restart", async () => {
     const words = ["check", "paxos", "--reduce", "order", "--checkpoint", "here"];
     const { exitCode, stderr } = await muchado(words, { cwd: folder({}) });
     expect(stderr).toBe(

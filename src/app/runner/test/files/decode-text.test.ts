@@ -17,7 +17,7 @@ describe("the text of a file", () => {
     expect(decodeText(bytes, most)).toBe(text);
   });
 
-  test("is known to be UTF-16 without a mark where its characters are common", () => {
+  test("is recognized as UTF-16 without a byte order mark if its characters are ASCII", () => {
     const common = '{"value": 1}';
     expect(decodeText(Buffer.from(common, "utf16le"), most)).toBe(common);
     expect(decodeText(Buffer.from(common, "utf16le").swap16(), most)).toBe(common);

@@ -95,7 +95,7 @@ describe("a file of known violations behind a link", () => {
     },
   );
 
-  test("keeps and finds the entries that an earlier release has named relative to the link", async () => {
+  test("keeps and finds entries whose model paths an earlier release wrote relative to the link", async () => {
     const entry = entryOf("a", "a.js");
     const cwd = linkedProject({ "deep/er/known.json": textOf(entry) });
     (await open(join(cwd, "link.json"), true)).update([], []);

@@ -67,7 +67,7 @@ test.each([
     [call("write", "4", "ok"), call("read", "nil", "ok")],
     /^not linearizable .* Knossos/,
   ],
-])("the report on a history says what it shows: %s", async (_, comparison, lines, expected) => {
+])("the report on a history has the expected text: %s", async (_, comparison, lines, expected) => {
   expect(await reportOn(comparison, lines)).toMatch(expected);
 });
 
@@ -90,11 +90,11 @@ const revisions = [
   '{"client": 99, "method": "list", "result": [3, 1, 2, 7, 11, 12, 6, 10, 4, 9, 5, 8], "invoked": 50, "returned": 51}',
 ];
 
-test("twelve timeouts do not defeat a user's specification", async () => {
+test("a history with twelve timed-out calls is found linearizable under a user's specification", async () => {
   expect(await reportOn(store, revisions)).toMatch(/^linearizable .* 12 pending of which 12 took effect/);
 });
 
-test("the verdict unknown counts explained answers by time, whatever the order of the lines", async () => {
+test("an unknown verdict counts the explained replies in order of time, not in order of lines", async () => {
   const lines = [
     '{"client": 98, "method": "create", "args": [50], "result": 777, "invoked": 900, "returned": 901}',
     ...revisions,

@@ -13,7 +13,7 @@ import { modelDigest } from "../../targets/model-digest.ts";
 const PROGRAM = `ADO R { shared v : int := 0; method set(n) { this.v := n; } }
 theorem few: never R v == 2 given clients = 1, each set(1), times = 2;`;
 
-test("stored files with a host's former digest are of the model, and those with any other are not", async () => {
+test("stored files that carry a host's former digest still match the model, and other digests do not", async () => {
   const read = theoremsOf("a.ado", PROGRAM);
   if ("errors" in read) throw new Error("the program has errors");
   const { origin } = read.entries[0]!;

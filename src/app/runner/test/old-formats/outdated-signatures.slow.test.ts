@@ -19,7 +19,7 @@ function releasedProject(): string {
 const run = (cwd: string, line: string) => muchado(line.split(" "), { cwd });
 const commandIn = (report: string): string => /may hide other bugs; .*: muchado (.*)/.exec(report)![1]!;
 
-test.concurrent("an outdated entry passes with a warning, and hides no bug once its command has renewed it", async () => {
+test.concurrent("a known violation with an outdated signature passes with a warning, and once renewed hides no new bug", async () => {
   const cwd = releasedProject();
   const warned = await run(cwd, `check ${THEOREM}`);
   expect(warned).toMatchObject({ exitCode: 0, stdout: expect.stringContaining(`warning: ${OUTDATED} `) });
@@ -37,7 +37,7 @@ test.concurrent("an outdated entry passes with a warning, and hides no bug once 
   });
 });
 
-test.concurrent("a check renews an outdated entry that was found at larger bounds, and no other entry", async () => {
+test.concurrent("--accept renews an outdated known violation that was found at larger bounds, and leaves the others", async () => {
   const cwd = releasedProject();
   const file = join(cwd, "muchado.known.json");
   const before = readFileSync(file, "utf8");

@@ -30,7 +30,7 @@ test.each([
   expect(resumed.stdout.includes("not checked: commit-grows")).toBe(["servers", "elector"].includes(name));
 });
 
-test("a library's old certificate stays valid without commit-grows, until --certify adds that", async () => {
+test("a library's old certificate stays valid without the property commit-grows, until --certify adds it", async () => {
   const own = { cwd: folder(), environment };
   for (const file of ["servers.ts", "server.ts"]) cpSync(join(cwd, file), join(own.cwd, file));
   const ci = (properties: string[] | undefined, ...flags: string[]) => {
@@ -88,7 +88,7 @@ test.each(
     if (i > 0) expect([isRecalled, seconds === stored[i]!.seconds]).toEqual([undefined, false]);
 });
 
-test("a proof's certificate from release a9bfe7f is still compared", async () => {
+test("a proof's certificate from release a9bfe7f fails ci once the model has changed", async () => {
   const changed = folder();
   cpSync(cwd, changed, { recursive: true });
   const text = readFileSync(join(cwd, "fenced.ts"), "utf8");

@@ -41,7 +41,7 @@ test.each([
   expect(resumed.exitCode).toBe(fresh.exitCode);
 });
 
-test("every model of the release is known by the digest that it had, except the one that was restated", async () => {
+test("the first release's digests still match all bundled models except the rewritten KV_preempted", async () => {
   const digests: Record<string, string> = JSON.parse(readFileSync(join(cwd, "digests.json"), "utf8"));
   const catalog = await loadCatalog();
   const unknown: string[] = [];

@@ -27,7 +27,7 @@ describe("files of the first release", () => {
     expect(exitCode).toBe(0);
   });
 
-  test("still work for programs whose old counts include steps that are now left out", async () => {
+  test("still replay, resume and pass ci for programs that now have fewer states and steps", async () => {
     const programs = { cwd: join(cwd, "programs") };
     const replayed = await muchado(["replay", "retry.trace"], programs);
     expect(replayed.stdout).toContain("still fails");

@@ -40,7 +40,7 @@ test("old certificates stay valid, except that of a search that missed runs", as
   ]);
 });
 
-test("a search resumed under symmetry counts no orbit of folded states twice", async () => {
+test("an older checkpoint resumed under symmetry does not count equivalent states twice", async () => {
   const { stdout } = await run("check wide.ado --reduce symmetry --resume wide.checkpoint");
   expect(stdout).toContain("942 states, 4,638 steps");
 });

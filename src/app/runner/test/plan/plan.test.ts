@@ -57,7 +57,7 @@ theorem t: always C n == 0 given clients = 1, each get(), times = 1;\n`;
     expect(refusal).toContain(`${files[2]}:2:33: there is no protocol called \`hope\``);
   });
 
-  test("may use symmetry where the catalog says so, unless it is told otherwise", async () => {
+  test("allows symmetry for the runs that the catalog marks so, unless --reduce none is given", async () => {
     const catalog = [{ ...entry, pinned: [{ reduce: "symmetry" as const }, {}] }];
     const reduced = async (...words: string[]): Promise<boolean[]> =>
       (await planIn(catalog, words)).map(({ canReduce }) => canReduce);
@@ -65,7 +65,7 @@ theorem t: always C n == 0 given clients = 1, each get(), times = 1;\n`;
     expect(await reduced("--reduce", "none")).toEqual([false, false]);
   });
 
-  test("leaves a reduction out of the runs whose models refuse it, unless all do", async () => {
+  test("drops a reduction for the models that do not support it, and is refused if no model does", async () => {
     const file = join(mkdtempSync(join(tmpdir(), "plan-")), "two.ado");
     const theorem = (name: string, calls: string) =>
       `theorem ${name}: always C n < 9 given clients = 2, ${calls}, times = 1;\n`;

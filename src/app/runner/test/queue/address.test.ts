@@ -16,7 +16,7 @@ test.each([
   expect(() => parseQueueAddress("--queue", text)).not.toThrow(/same|:12/);
 });
 
-test("the name of a server has its database and its prefix, and no password", () => {
+test("the displayed name of a queue server includes its database and key prefix, but not its password", () => {
   expect(
     parseQueueAddress("--queue", "rediss://me:se@sa%25me@host:1/2?keyPrefix=a&password=same"),
   ).toMatchObject({

@@ -4,7 +4,7 @@ import { RedisExchange } from "../../queue/exchange.ts";
 import { describeWithRedis, startRedis } from "../fixtures/redis.ts";
 
 describeWithRedis("an exchange", () => {
-  test("a machine that lags behind skips the pieces that precede the order to stop", async () => {
+  test("a lagging machine that is ordered to stop skips the batches of states still in its inbox", async () => {
     const redis = await startRedis();
     const server = {
       prefix: "muchado",

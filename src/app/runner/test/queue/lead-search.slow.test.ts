@@ -61,7 +61,7 @@ describeWithRedis("a search on several machines", () => {
     await redis.end();
   });
 
-  test("a split search resumes where a limit stopped it, but not as another search", async () => {
+  test("a split search resumes from its checkpoints, but not on a single machine or with a changed model", async () => {
     const { redis, cwd, expected, shared } = await setUp();
     await startWorker(cwd, redis.url);
     const files = () => readdirSync(join(cwd, "saved"));
@@ -104,7 +104,7 @@ describeWithRedis("a search on several machines", () => {
     expect(answerOf(outcome).failure?.message).toBe(`the search broke off: ${redis.url} went away`);
   });
 
-  test("one of two split searches gives way if they wait for each other's workers", async () => {
+  test("two split searches that each wait for the other's workers do not deadlock, and both finish", async () => {
     const { redis, cwd, expected, shared } = await setUp();
     const searches = [];
     while (searches.length < 2) {
@@ -187,19 +187,22 @@ describeWithRedis("a search on several machines", () => {
     await redis.end();
   });
 
-  test.runIf(process.platform === "linux")("a split search leaves a worker no reserved memory", async () => {
-    const { redis, cwd, shared } = await setUp();
-    const worker = start(["worker", "--queue", redis.url, "--workers", "1", "--max-memory", "8G"], cwd);
-    const reservedGiB = () =>
-      Number(/VmSize:\s*(\d+)/.exec(readFileSync(`/proc/${worker.pid()}/status`, "utf8"))![1]) / 2 ** 20;
-    await worker.says("waits for");
-    const before = reservedGiB();
-    await muchado(shared, { cwd });
-    await worker.says("has left the search");
-    // The engine frees it in the background.
-    await vi.waitFor(() => expect(reservedGiB()).toBeLessThan(before + 3), { timeout: 300_000 });
-    await redis.end();
-  });
+  test.runIf(process.platform === "linux")(
+    "a worker frees its reserved memory after it has left a split search",
+    async () => {
+      const { redis, cwd, shared } = await setUp();
+      const worker = start(["worker", "--queue", redis.url, "--workers", "1", "--max-memory", "8G"], cwd);
+      const reservedGiB = () =>
+        Number(/VmSize:\s*(\d+)/.exec(readFileSync(`/proc/${worker.pid()}/status`, "utf8"))![1]) / 2 ** 20;
+      await worker.says("waits for");
+      const before = reservedGiB();
+      await muchado(shared, { cwd });
+      await worker.says("has left the search");
+      // The engine frees it in the background.
+      await vi.waitFor(() => expect(reservedGiB()).toBeLessThan(before + 3), { timeout: 300_000 });
+      await redis.end();
+    },
+  );
 });
 
 describe.concurrent("a search is not split", () => {

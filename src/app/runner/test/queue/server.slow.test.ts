@@ -58,7 +58,7 @@ describeWithRedis("a server", () => {
     await redis.end();
   });
 
-  test("the queue's keys of killed runs expire, and a worker in another database stays out", async () => {
+  test("the Redis keys of killed runs expire, and a worker that uses another database does not join", async () => {
     const redis = await startRedis();
     const worker = await startWorker(cwd, `${redis.url}/1`);
     const simulation = start(simulating(redis.url, "--max-seconds", "600"), cwd);

@@ -101,7 +101,7 @@ describe("in the race of a plain and a reduced search, the time", () => {
     expect(reduced.starts).toBe(0);
   });
 
-  test("goes to the reduced side for as long as the head start, and then to both", async () => {
+  test("goes to the reduced search alone for as long as the plain search's head start, and then to both", async () => {
     const { plain, reduced, clock, plainSlices } = startRace();
     clock.seconds = HEAD_START_SECONDS;
     await plain.reach(5);
@@ -155,7 +155,7 @@ describe("the result of the race of a plain and a reduced search", () => {
   );
 
   test.each(["states", "memory"] as const)(
-    "is awaited from the other search at a limit of %s",
+    "comes from the other search if one search hits its limit of %s",
     async (limit) => {
       const early = startRace();
       await early.plain.end({ verdict: "inconclusive", limit });
@@ -176,12 +176,15 @@ describe("the result of the race of a plain and a reduced search", () => {
     ["time", 9, "plain"],
     ["time", 11, "reduced"],
     ["interrupted", 11, "reduced"],
-  ])("of a run that is stopped (%s) is the deeper one: %i against 10", async (limit, depth, target) => {
-    const { reduced, ending, result } = await evenRace();
-    await reduced.reach(depth);
-    ending.abort(limit);
-    expect(await result).toMatchObject({ target, limit });
-  });
+  ])(
+    "comes from the deeper search if both are stopped (%s): depth %i against 10",
+    async (limit, depth, target) => {
+      const { reduced, ending, result } = await evenRace();
+      await reduced.reach(depth);
+      ending.abort(limit);
+      expect(await result).toMatchObject({ target, limit });
+    },
+  );
 
   test("keeps a violation that a search has found before its limit", async () => {
     const { plain, reduced, ending, result } = await evenRace();
@@ -191,7 +194,7 @@ describe("the result of the race of a plain and a reduced search", () => {
     expect(await result).toMatchObject({ target: "plain", verdict: "violated" });
   });
 
-  test("is never the interrupt of a plain search that has made room in memory", async () => {
+  test("comes from the reduced search if the plain search was stopped to free memory", async () => {
     const { plain, reduced, result } = await evenRace();
     await plain.reach(10, MAX_BYTES - 20);
     await reduced.reach(3, 20);
@@ -202,7 +205,7 @@ describe("the result of the race of a plain and a reduced search", () => {
     expect(await result).toMatchObject({ target: "reduced", limit: "memory" });
   });
 
-  test("is an error of the preparation, once the plain search has stopped", async () => {
+  test("is the error of the reduced search if that fails, and the plain search is stopped", async () => {
     const { plain, reduced, result } = await evenRace();
     reduced.fail(new Error("the thread ran out of memory"));
     await expect(result).rejects.toThrow("the thread ran out of memory");

@@ -131,7 +131,7 @@ describe("parallel runs", () => {
     expect(answers).toEqual(["a!", "b!"]);
   });
 
-  test("throw the error of a run only when it is that run's turn to answer", async () => {
+  test("throw the error of a run only after the results of all earlier runs are delivered", async () => {
     const { answers, end } = start("ab");
     const ended = expect(end).rejects.toThrow("no such file");
     await going[1]!.fail(new Error("no such file"));

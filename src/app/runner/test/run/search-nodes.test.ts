@@ -9,7 +9,7 @@ import { NO_PROGRESS } from "../../run/progress.ts";
 import type { RunContext } from "../../run/run-context.ts";
 import { searchNodes } from "../../run/search-nodes.ts";
 
-test("A repeated search that a limit stops says how far the first one came", async () => {
+test("A restarted search that hits a limit warns how many states its first attempt had reached", async () => {
   const instance = instantiate(counters());
   const context = {
     plan: { instance },

@@ -6,7 +6,7 @@ import { folder } from "../../../cli/test/fixtures/command.ts";
 import { planRuns } from "../../plan/plan.ts";
 import { KeptResults } from "../../sweep/kept-results.ts";
 
-test("a later sweep tells the result of a novelty search from that of the full search", async () => {
+test("a sweep saves and reloads the results of a novelty search and a full search separately", async () => {
   const [plan] = await planRuns(checkOptions(readCommandLine(["check", "paxos"]).typed), loadCatalog);
   const kept = folder();
   const entries = async () => {

@@ -16,19 +16,19 @@ const scouted = (bounds: { counters: number; bad?: number }, method: SearchMetho
     maxBytes: 2 ** 26,
   });
 
-test("a scout uses symmetry only if it may, and if that pays", async () => {
+test("a sweep's trial search uses symmetry only if that is allowed and saves enough states", async () => {
   expect(await scouted({ counters: 3 }, "exhaustive")).toMatchObject({ states: 1000, isReduced: false });
   expect(await scouted({ counters: 3 }, "symmetric")).toMatchObject({ states: 220, isReduced: true });
   expect(await scouted({ counters: 2 }, "symmetric")).toMatchObject({ states: 100, isReduced: false });
 });
 
-test("a time slice ends a search by the work done, and always at the same state", async () => {
+test("a sweep's time slice is measured in work done, so a search is always cut off at the same state", async () => {
   const first = await scouted({ counters: 6 }, "exhaustive", 0.05);
   expect(first).toMatchObject({ ending: "cut", work: expect.closeTo(0.05, 1) });
   expect(await scouted({ counters: 6 }, "exhaustive", 0.05)).toEqual(first);
 });
 
-test("a scout says if the violation that it has found rests on symmetry", async () => {
+test("a sweep's trial search that finds a violation under symmetry marks its result as reduced", async () => {
   expect(await scouted({ counters: 3, bad: 20 }, "symmetric")).toMatchObject({
     ending: "suspect",
     isReduced: true,
@@ -49,7 +49,7 @@ const searchedForNovelty = (mistake: Mistake | undefined) =>
     method: "novelty",
   });
 
-test("a novelty search reports the inputs of its violation, or that it has left out states", async () => {
+test("a novelty search reports the inputs that a violation used, and marks a clean result as not exhaustive", async () => {
   expect(await searchedForNovelty("commits-alone")).toMatchObject({
     ending: "suspect",
     usage: { used: { election: 1 } },

@@ -7,7 +7,7 @@ import { assignmentsOf, type Choice } from "../../../../verdicts/sweep/axes.ts";
 import { axesOf } from "../../plan/sweep-plan.ts";
 import { spaceOf } from "../../sweep/space.ts";
 
-test("a feature is an input unless it has a setup or a property of its own, and a role if not all nodes can have it", () => {
+test("a sweep classifies each feature of a library as an input, an option or a role of some nodes", () => {
   const flag = { default: 0, min: 0, max: 1, isOptional: true, about: "a flag" };
   const count = { ...flag, max: 8 };
   const raft = smallRaft(undefined, {
@@ -38,7 +38,7 @@ test("a feature is an input unless it has a setup or a property of its own, and 
   ]);
 });
 
-test("compiled code is not built at other bounds to find its axes", () => {
+test("a sweep classifies the bounds of a model with compiled code without building the model again", () => {
   let builds = 0;
   const compiled = model({
     name: "compiled",

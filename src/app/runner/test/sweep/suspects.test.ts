@@ -24,20 +24,23 @@ const BLANK = blankRun(instantiate(smallRaft()), {
   workers: 1,
 });
 
-test.for(["cheap", "costly"])("a novelty search suspects the state in which a %s property throws", (cost) => {
-  const model = smallRaft(undefined, {
-    properties: ({ always }) => ({
-      throws: always((s) => {
-        if (s.nodes.get(0).leads) throw new Error("a mistake");
-        return true;
+test.for(["cheap", "costly"])(
+  "a novelty search returns the state in which a %s property throws as a possible violation",
+  (cost) => {
+    const model = smallRaft(undefined, {
+      properties: ({ always }) => ({
+        throws: always((s) => {
+          if (s.nodes.get(0).leads) throw new Error("a mistake");
+          return true;
+        }),
       }),
-    }),
-  });
-  const result = runNoveltySearch(instantiate(model), { ...UNLIMITED, [cost]: ["throws"] });
-  expect(result).toEqual({ ending: "suspect", state: expect.any(Int32Array) });
-});
+    });
+    const result = runNoveltySearch(instantiate(model), { ...UNLIMITED, [cost]: ["throws"] });
+    expect(result).toEqual({ ending: "suspect", state: expect.any(Int32Array) });
+  },
+);
 
-test("the triage of a violation may overrun a time slice, and its work counts", () => {
+test("classifying a violation may run past a sweep's time slice, and the extra work is counted", () => {
   function* sorting() {
     for (let piece = 0; piece < 100; piece++) yield;
     return "sorted";
@@ -52,7 +55,7 @@ test("a novelty search keeps to its memory limit", () => {
   expect(runNoveltySearch(instantiate(smallRaft()), { ...UNLIMITED, maxBytes: 10_000 })!.ending).toBe("cut");
 });
 
-test("budgets fall to what a run has used, even if it needs a feature whose timer never fires", async () => {
+test("a sweep lowers a violation's budgets to the amounts used, but keeps a needed feature turned on", async () => {
   const axes: Axis[] = [
     { name: "election", kind: "budget", isFault: false, min: 0, max: 9, usual: 2 },
     { name: "lease", kind: "feature", isFault: false, min: 0, max: 9, usual: 0 },
@@ -68,7 +71,7 @@ test("budgets fall to what a run has used, even if it needs a feature whose time
   );
 });
 
-test("an accepted violation gets the budgets that its trace has used, and keeps its features", () => {
+test("an accepted violation is saved with the budgets that its trace used, and with its features on", () => {
   const axes: Axis[] = [
     { name: "election", kind: "budget", isFault: false, min: 0, max: 9, usual: 2 },
     { name: "lease", kind: "feature", isFault: false, min: 0, max: 9, usual: 0 },
@@ -83,7 +86,7 @@ test("an accepted violation gets the budgets that its trace has used, and keeps 
   expect(leastBoundsOf(axes, violation)).toEqual({ bounds: { election: 2, lease: 1 }, faults: { crash: 1 } });
 });
 
-test("a sweep without a row tells a lack of time from vacuous choices", () => {
+test("a sweep without results advises more time, unless all bounds that it searched were vacuous", () => {
   const run = { ...BLANK, limit: "time" } as const;
   const reasonWith = (vacuous: number): string | undefined =>
     sweepLines(run, { held: [], searched: 3, recalled: 0, vacuous, randomRuns: 0, seconds: 0 })[0];
@@ -93,7 +96,7 @@ test("a sweep without a row tells a lack of time from vacuous choices", () => {
   ]);
 });
 
-test("a sweep with an unconfirmed violation has no answer, and names the check", () => {
+test("a sweep with an unconfirmed violation is inconclusive, and prints the check command to run", () => {
   const run = BLANK;
   const held = [{ bounds: { nodes: 2 }, faults: {}, states: 1, seconds: 0, repeat: "" }];
   const clean = { held, searched: 1, recalled: 0, vacuous: 0, randomRuns: 0, seconds: 0 };
@@ -104,7 +107,7 @@ test("a sweep with an unconfirmed violation has no answer, and names the check",
   );
 });
 
-test("a sweep that finds a violation at once counts no choices", () => {
+test("a sweep that finds a violation before any search ends prints its seed and no count of searches", () => {
   const sweep = { held: [], searched: 0, recalled: 0, vacuous: 0, randomRuns: 0, seconds: 0, seed: 7 };
   expect(sweepLines({ ...BLANK, verdict: "violated" }, sweep)[0]).toMatch(/^found by a sweep: seed 7, /);
 });

@@ -19,7 +19,7 @@ function tableOf(rows: Entries, scouted: Entries): SweepTable {
   return table;
 }
 
-test("a sweep checks the usual size before a smaller one with more states, if the time allows", () => {
+test("a sweep checks the default size before a smaller size with more states, if time allows", () => {
   const table = tableOf(
     [],
     [
@@ -34,12 +34,12 @@ test("a sweep checks the usual size before a smaller one with more states, if th
   ]);
 });
 
-test("a large row of a sweep makes a small check needless only for systems up to its size", () => {
+test("a sweep skips a small check only if a much larger completed check has at least as many nodes", () => {
   const bestAfter = (row: Choice) => tableOf([[row, 10 ** 6]], [[[3, 2, 0], 100]]).bestScouted(100, 1 / 20);
   expect([bestAfter([2, 3, 3])?.choice, bestAfter([3, 3, 3])]).toEqual([[3, 2, 0], undefined]);
 });
 
-test("a sweep prefers a check with a value that no row has to one with a few more states", () => {
+test("a sweep prefers a check with an untried value of a bound to a check with somewhat more states", () => {
   const table = tableOf(
     [[[3, 3, 1], 100]],
     [
@@ -50,7 +50,7 @@ test("a sweep prefers a check with a value that no row has to one with a few mor
   expect(table.bestScouted(100)?.choice).toEqual([3, 1, 2]);
 });
 
-test("a sweep's check waits until work is saved up for it, or the time is nearly up", () => {
+test("a sweep delays a full check until enough other work is done or its time is nearly up", () => {
   const isDue = (seconds: number, { limit = 300, pace = 1 } = {}): boolean => {
     const progress = { work: seconds / pace, seconds, secondsLeft: limit - seconds, threads: 1 };
     return tableOf([[[3, 1, 0], 100]], [[[3, 2, 0], 5000]]).due(progress) !== undefined;

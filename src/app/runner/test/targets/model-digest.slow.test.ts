@@ -48,7 +48,7 @@ test("a certificate with an older digest passes the gate, but does not replace t
   expect((await muchado(["ci"], { cwd })).exitCode).toBe(1);
 });
 
-test("a checkpoint with an older digest resumes, unless code that the digest omits is newer", async () => {
+test("a checkpoint with an older digest resumes, unless a file outside that digest has changed since", async () => {
   const cwd = folder(files);
   await leaveReleased(cwd, "m.ts", DIGEST);
   const resume = () => muchado(["check", "m.ts", "--resume", "old"], { cwd });

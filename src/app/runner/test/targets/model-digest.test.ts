@@ -85,7 +85,7 @@ function digestOfModule(text: string, limits = "export const top = 2;"): Promise
   return moduleDigest({ module: pathToFileURL(join(cwd, "model.ts")).href, export: "default" });
 }
 
-test("a module has the digest that stored files have, whatever the versions of the bundler and the parser", async () => {
+test("the digest of a sample module equals a fixed value, so that stored files stay valid", async () => {
   expect(await digestOfModule(MODULE)).toBe(
     "89d8363ba8513d577dbe7a5c9f809904bdc3d32c9c52c372cd557df2104a585b",
   );

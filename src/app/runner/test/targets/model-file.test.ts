@@ -67,7 +67,7 @@ export default { ...${lamp}, ...options };`,
   expect([...files.keys()]).toContainEqual(expect.stringMatching(/plugin\.js$/));
 });
 
-test("a model file that asks for its own location keeps its tsconfig.json", async () => {
+test("a model file that uses import.meta.url is still compiled with its tsconfig.json", async () => {
   const path = place({
     "tsconfig.json": '{ "compilerOptions": { "useDefineForClassFields": false } }',
     "model.ts": `${words}
@@ -85,7 +85,7 @@ test("all models of a file are found, each once, with the default export first",
   expect((await openModule(path)).map((found) => found.export)).toEqual(["default", "other"]);
 });
 
-test("a model shares the engine that checks it, and is found again by reference", async () => {
+test("a model file that imports muchado gets the running engine, and can be reloaded by its reference", async () => {
   const path = place({
     "model.ts": `import * as muchado from "muchado";\nconst { flag, model, system } = muchado;\nexport default ${lamp};`,
   });

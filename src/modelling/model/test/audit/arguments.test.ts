@@ -158,7 +158,7 @@ test.each([
   expect(() => evaluate(code)).not.toThrow();
 });
 
-test("A type's limit between two whole numbers is rounded to the stricter one", () => {
+test("A fractional size limit of a sequence or subset is rounded to the stricter whole number", () => {
   expect(evaluate("sequence(flag(), 1.5).size")).toBe(3);
   expect(evaluate("subset(node(17), { atLeast: 15.5 }).size")).toBe(18);
 });

@@ -51,7 +51,7 @@ test("A debugger's pause in a method of any part of the state is no mistake of t
   }
 });
 
-test("A list still refuses splice, even where the model catches the error", () => {
+test("Calling splice on a list is reported even if the model catches the error", () => {
   const { fault } = search((s) => {
     try {
       (s.log as unknown as number[]).splice(0, 1);

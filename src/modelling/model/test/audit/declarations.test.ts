@@ -58,7 +58,7 @@ test.each<[string, () => unknown]>([
   expect(declare).toThrow(message);
 });
 
-test("A declaration may have an extra argument that changes nothing", () => {
+test("A type constructor accepts a harmless extra argument, as in flag(false)", () => {
   expect([loosely(flag, false).size, loosely(range, 1, 3, 1).size, ["a"].map(() => flag()).length]).toEqual([
     2, 3, 1,
   ]);
@@ -129,22 +129,25 @@ test.each<[object, string]>([
   [{ invariant: (count: number) => count < 2 }, "violation"],
   [{ invariant: () => true, initial: () => true }, "complete"],
   [{ explain: () => ({ events: [], error: "illegal" }) }, "fault"],
-])("A specification may answer true or false, but not in a field of its own: %#", (own, ending) => {
-  const specification = {
-    initial: () => undefined,
-    explain: () => ({ events: [] }),
-    events: [],
-    print: () => [],
-    ...own,
-  };
-  const instance = built({ count: range(0, 2) }, ({ action, refines }) => ({
-    actions: { count: action({ to: range(0, 2) }, (s, { to }) => void Object.assign(s, { count: to })) },
-    properties: { refines: refines(specification, (s) => s.count) },
-  }));
-  expect(explore(instance).ending).toBe(ending);
-});
+])(
+  "A specification may return booleans, but an unknown field in explain's result is an error: %#",
+  (own, ending) => {
+    const specification = {
+      initial: () => undefined,
+      explain: () => ({ events: [] }),
+      events: [],
+      print: () => [],
+      ...own,
+    };
+    const instance = built({ count: range(0, 2) }, ({ action, refines }) => ({
+      actions: { count: action({ to: range(0, 2) }, (s, { to }) => void Object.assign(s, { count: to })) },
+      properties: { refines: refines(specification, (s) => s.count) },
+    }));
+    expect(explore(instance).ending).toBe(ending);
+  },
+);
 
-test("The audit finds a comparison with a constant that only one step of a small search stores", () => {
+test("The audit reports !== against a constant object that only a single step stores", () => {
   const ENTRY = { term: 1 };
   const instance = built(
     { n: range(0, 3), last: option(record({ term: range(0, 1) })) },

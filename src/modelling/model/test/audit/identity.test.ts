@@ -97,7 +97,7 @@ test("Code may test by === which of two equal parts of the state a variable hold
   expect(() => auditStates(instance, [instance.root.initial], instance.properties)).not.toThrow();
 });
 
-test("The audit does not blame code for what a stored object lacks, or for the order of its fields", () => {
+test("The audit accepts reading back a stored constant with an array for a set, or reordered fields", () => {
   const FRESH = { seen: [], last: { y: 0, x: 0 } };
   const digit = range(0, 3);
   const node = record({ seen: set(digit), last: record({ x: digit, y: digit }) });
@@ -146,7 +146,7 @@ function auditTwoLevels(build: Parameters<typeof model>[0]["system"]): void {
 }
 
 test.for(["a value", "a part"])(
-  "A sequence is === to an equal sequence in a stored record that is %s",
+  "The audit accepts === between a sequence and its copy in a record that is %s",
   (kind) => {
     const log = sequence(range(0, 1), 2);
     const saved = record({ log });
@@ -218,7 +218,7 @@ test.for<[string, (s: Entries, given: { peer: object }) => void]>([
   expect(() => auditTwoLevels(build)).not.toThrow();
 });
 
-test("A sequence includes a value that was stored from another, equal constant", () => {
+test("The audit accepts includes() for an item that was stored from a separate, equal constant", () => {
   const log = [{ term: 1 }];
   const last = { term: 1 };
   const entry = record({ term: range(0, 1) });
@@ -235,7 +235,7 @@ test("A sequence includes a value that was stored from another, equal constant",
   expect(() => auditTwoLevels(build)).not.toThrow();
 });
 
-test("A Map keyed by a type's values may supply a field's name, but a missing key is refused", () => {
+test("The audit accepts a field name looked up in a Map, and reports a lookup that gives undefined", () => {
   const voters = subset(range(0, 2), { atMost: 1 });
   const noting = (keys: readonly (readonly number[])[]) => () => {
     const names = new Map(keys.map((key) => [key, key.length === 0 ? ("none" as const) : ("one" as const)]));
@@ -263,7 +263,7 @@ test("The audit does not confuse records whose arrays hold sets of different typ
   expect(() => auditTwoLevels(build)).not.toThrow();
 });
 
-test("A value that was read before a store is === to the equal item of the stored sequence", () => {
+test("The audit accepts === between a value read earlier and an equal item just stored in a sequence", () => {
   const entry = record({ term: range(0, 1) });
   const build = () =>
     system({ log: sequence(entry, 1), awaited: option(entry), isFound: flag() }, ({ action }) => ({

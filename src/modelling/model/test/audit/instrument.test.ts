@@ -32,7 +32,7 @@ test.each([
   "(x) => { for (let i = 1; i < x; i++) x--; return x; }",
   "(x) => { switch (x) { case 2: x++; } return x; }",
   "(x) => { try { 'ab'[x].length; } catch { x++; } return x; }",
-])("The first run of a branch asks for an audit, and no later one: %s", (source) => {
+])("Instrumented code requests an audit only the first time that a branch runs: %s", (source) => {
   const code = probed<(x: number) => unknown>(source);
   const plain = new Function(`return ${source}`)();
   expect([0, 1, 2, 2].map((x) => asks(() => expect(code(x)).toBe(plain(x))))).toEqual([

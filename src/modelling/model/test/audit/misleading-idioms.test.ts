@@ -98,7 +98,7 @@ test.each<Body>([
   expect(ends[0]).toBe(true);
 });
 
-test("A property of steps cannot ask by !== whether a part has changed", () => {
+test("The audit refuses !== between the old and the new list in a step property, and suggests equal", () => {
   const count: Body = (s) => s.n++;
   expect(() => look(count, (was, is) => was.n === is.n || was.log !== is.log)).toThrow("equal(a, b)");
   expect(() => look(count, (was, is) => was.n === is.n || !equal(was.log, is.log))).not.toThrow();

@@ -9,7 +9,7 @@ import { expectNoted, scenesOf } from "../fixtures/views.ts";
 const scenes = scenesOf(states);
 
 describe("a recording view", () => {
-  test("reads what the draft of a body reads", () => {
+  test("returns the same values as the draft that an action gets", () => {
     const property = fc.property(scenes, ([{ type }, value, _, operations]) => {
       const packed = new Packed(type);
       packed.value = value;
@@ -22,12 +22,9 @@ describe("a recording view", () => {
     fc.assert(property);
   });
 
-  test.each(kindsOfStates)(
-    "notes every bit that matters in states %s; the other bits may be anything",
-    (_, states) => {
-      expectNoted(states, 5);
-    },
-  );
+  test.each(kindsOfStates)("marks every bit that its reads depend on, in states %s", (_, states) => {
+    expectNoted(states, 5);
+  });
 
   test("refuses to be written to", () => {
     const property = fc.property(scenes, ([{ type }, value, _, operations]) => {
@@ -43,7 +40,7 @@ describe("a recording view", () => {
     fc.assert(property);
   });
 
-  test("notes no more than it reads", () => {
+  test("marks only the bits of the field that was read", () => {
     const type = record({ x: range(0, 3), y: range(0, 3) });
     const packed = new Packed(type);
     const touched = new Int32Array(1);

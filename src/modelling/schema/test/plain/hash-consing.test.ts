@@ -23,14 +23,14 @@ test("the listed values of a large type keep their identity after an eviction fr
 const twoOrders = () =>
   [option(record({ a: flag(), b: flag() })), option(record({ b: flag(), a: flag() }))] as const;
 
-test("values that were listed before two types share their order stay the values of both", () => {
+test("two types that differ in field order both reuse value objects listed before they were unified", () => {
   const types = twoOrders();
   const early = types[1].values();
   shareOrders(types);
   expect(types.every((type) => type.values().every((value) => early.includes(value)))).toBe(true);
 });
 
-test("two types cannot share their order once each has listed its values in its own", () => {
+test("unifying the field order of two types fails once both have listed their values", () => {
   const types = twoOrders();
   for (const type of types) type.values();
   expect(() => shareOrders(types)).toThrow("declare both in one order");

@@ -13,7 +13,7 @@ const character = fc
   .map((code) => String.fromCodePoint(code));
 
 describe("a dictionary", () => {
-  test("numbers texts as a Map would, alike for all who share it", () => {
+  test("gives equal texts the same number, also across dictionaries that share a buffer", () => {
     const property = fc.property(fc.array(fc.string({ unit: character })), (texts) => {
       const here = new Dictionary(64);
       const there = new Dictionary(64, here.buffer);
@@ -97,7 +97,7 @@ describe("an interned field", () => {
     }).toThrow('log: "one more value" is not in at most 2 different values');
   });
 
-  test("means the same to those who share its dictionary", () => {
+  test("has the same codes in two types that share a dictionary", () => {
     const [ours, theirs] = [logs(), logs()];
     const code = ours.encode([[1, "a"]], "");
     theirs.adopt(ours.dictionary.buffer);

@@ -73,7 +73,7 @@ describe.each(families)("%s", (_, make) => {
   });
 });
 
-test("A wide bag matches its least message, and may be queried within a query", () => {
+test("A bag of wide values returns its least matching message, and supports nested queries", () => {
   const mail = bags({ put: { to: node(2), value: upTo(LARGEST) } }, 4);
   for (const draft of [new Packed(mail).draft(), new Plain(mail).draft] as DraftOf<typeof mail>[]) {
     for (const value of [LARGEST, LARGEST - 1, LARGEST]) draft.put.send({ to: 1, value });
@@ -92,7 +92,7 @@ test("A subset keeps elements apart whose codes are the same number", () => {
   }
 });
 
-test("A boundless subset of many nodes keeps its elements", () => {
+test("A subset of 100 nodes keeps 60 given elements when types have no size limit", () => {
   const nodes = Array.from({ length: 60 }, (_, i) => i + 40);
   expect(withBoundlessTypes(() => subset(node(100))).taken(nodes.toReversed(), "")).toEqual(nodes);
 });

@@ -47,12 +47,15 @@ test.for(ATOMIC_REQUESTS)(
   },
 );
 
-test.for(ATOMIC_REQUESTS)("a mark that turns away a late %s makes the theorem provable", async (on) => {
-  const invariant = "invariant forall c: c.isDone ==> o.isRetired[c];";
-  expect(await prove(lamps({ on, invariant, off: "this.isRetired[me] := true;" }))).toMatchObject({
-    verdict: "proved",
-  });
-});
+test.for(ATOMIC_REQUESTS)(
+  "a theorem becomes provable once the object sets a flag to reject a late %s",
+  async (on) => {
+    const invariant = "invariant forall c: c.isDone ==> o.isRetired[c];";
+    expect(await prove(lamps({ on, invariant, off: "this.isRetired[me] := true;" }))).toMatchObject({
+      verdict: "proved",
+    });
+  },
+);
 
 test("a call with ! is never late", async () => {
   expect(await prove(lamps({ on: "o.on()!;" }))).toMatchObject({ verdict: "proved" });

@@ -115,7 +115,7 @@ describe("a proof that fails", () => {
     expect((await prove(programWith({ method: method! }))).program!.failure!.why).toContain(message);
   });
 
-  test("covers larger families than the search has", async () => {
+  test("finds a violation that needs 3 objects, although the theorem's search has only 2", async () => {
     const source = `
       ADO O { shared isSet := false; method set() { this.isSet := true; } }
       DApp A(o_1: O, ..., o_n: O) { var isDone := false; proc go() { o_1.set()!; o_n.set()!; this.isDone := true; } }

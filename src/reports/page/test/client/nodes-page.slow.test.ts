@@ -40,7 +40,7 @@ beforeAll(async () => {
 });
 
 describeInBrowser("the page of a library's trace", () => {
-  test("a library's page draws both committed values, and marks the step that first goes wrong", async () => {
+  test("a library's trace page draws two conflicting committed values, and marks the first wrong step", async () => {
     const opened = await openPage(url);
     const { page } = opened;
     expect(await page.locator(".logs .entry.committed.wrong").count()).toBe(2);
@@ -57,7 +57,7 @@ describeInBrowser("the page of a library's trace", () => {
     expectSilence(opened);
   });
 
-  test("a library's page shows on a phone what a crash loses, and what the nodes keep doing", async () => {
+  test("a library's trace page shows the writes that a crash loses and a liveness violation at phone width", async () => {
     const opened = await openPage(url, { viewport: { width: 360, height: 1600 }, colorScheme: "dark" });
     const { page } = opened;
     await page.getByLabel("Trace", { exact: true }).selectOption({ index: 1 });

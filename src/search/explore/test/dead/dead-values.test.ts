@@ -118,7 +118,7 @@ describe("without a declaration, the reduction by dead values", () => {
     expect(changes.match(/\.votes/g)).toHaveLength(2);
   });
 
-  test("merges by symmetry where only some options of an array are asked for their ids", () => {
+  test("combines with symmetry if only some optional ids in an array are ever read", () => {
     const client = node(3, "c");
     const parts = system(
       { locks: array(2, option(client)), turns: array(client, range(0, 1)) },
@@ -152,7 +152,7 @@ describe("without a declaration, the reduction by dead values", () => {
 describe("a declaration of dead values", () => {
   const dead = { "nodes[*].votes": (s: Election, at: number) => s.nodes[at]!.role === "leader" };
 
-  test("is used where no sample would show the rule", () => {
+  test("is applied even if sampling would not have discovered the rule", () => {
     const declared = {
       ...dead,
       "post.vote": (s: Election, { to }: { to: number }) => s.nodes[to]!.role === "leader",

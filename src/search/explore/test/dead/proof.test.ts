@@ -201,7 +201,7 @@ test("a step that writes only dead values refutes a rule if a property sees term
   expect(refutation("large", withEnds)).toMatch(/changes nothing but large/);
 });
 
-test("a property that always reads a value is asked again when the value dies", () => {
+test("a rule that a field is dead is refuted by a property that reads the field in every state", () => {
   const more: More = ({ always }) => ({ properties: { any: always((s) => s.large < 100) } });
   expect(refutation("large", more)).toMatch(/^property any reads large/);
 });

@@ -74,7 +74,7 @@ describe("a memoized answer of a property", () => {
     fc.assert(property, { numRuns: 20 });
   });
 
-  test("is shared by the states of a class", () => {
+  test("is the same for all states that the memo puts in the same class", () => {
     const property = fc.property(modelPlans, (plan) => {
       const instance = instantiate(planned(plan));
       const memo = new StateMemo(instance, (draft) => ask(plan, plan.bad, draft));

@@ -134,7 +134,7 @@ describe("a reduced search", () => {
   });
 
   test.each(["reads", "keeps"] as const)(
-    "sees that one node %s a value that is dead in the others",
+    "finds the violation if a single node %s a value that is dead in the other nodes",
     async (slip) => {
       expect(await checkOnThisThread(notes(slip, 300), { reduce: "symmetry,dead" })).toMatchObject({
         verdict: "violated",
@@ -142,12 +142,12 @@ describe("a reduced search", () => {
     },
   );
 
-  test("sees a misnamed field that only a late image of a state writes", async () => {
+  test("reports a misspelt field that is written only in a renamed copy of a deep state", async () => {
     const run = await checkOnThisThread(notes("misnames", 3000), { reduce: "symmetry,dead" });
     expect(run.failure?.message).toContain("colour");
   });
 
-  test("tells steps apart that change neighbouring words", () => {
+  test("refuses symmetry if a step writes different words of the state for different nodes", () => {
     const word = range(0, 2 ** 30 - 1);
     const made = system({ owner: option(id), a: word, b: word, c: word, d: word }, ({ action }) => ({
       actions: {

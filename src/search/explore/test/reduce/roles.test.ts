@@ -51,7 +51,7 @@ describe("the symmetry of one role", () => {
     });
   });
 
-  test("tells the fields of a message apart, and a row's index from the ids in it", () => {
+  test("covers only the message fields, indices and values that hold ids of that role", () => {
     const instance = poll(false);
     const groups = findRoles(instance);
     expect(groups[0]!.sites).toEqual(["nodes[*].heard (value)", "nodes[*].hasAnswered", "sent.answer.from"]);
@@ -62,7 +62,7 @@ describe("the symmetry of one role", () => {
     expect(findRoles(instantiate(raft))).toEqual([{ sort: "n1..n3", first: 0, size: 3 }]);
   });
 
-  test("leaves the ids that are interchangeable everywhere, if no role treats all alike", () => {
+  test("falls back to the fully interchangeable ids if no role is symmetric in all ids", () => {
     expect(findRoles(poll(true))).toEqual([{ sort: "n1..n3", first: 1, size: 2 }]);
   });
 

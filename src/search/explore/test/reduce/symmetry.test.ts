@@ -164,7 +164,7 @@ describe("a search reduced by symmetry", () => {
     expect(explore(instance, { groups }).fault?.message).toMatch(/^play\(at: n1\) threw OutOfRange/);
   });
 
-  test("checks the properties again in a state that was renamed", () => {
+  test("finds a violation by checking the properties again after a state's ids are renamed", () => {
     const id = node(2);
     const spoilt = model({
       name: "spoilt",
@@ -230,7 +230,7 @@ describe("a search reduced by symmetry", () => {
     expect(ending === "fault" ? fault!.message : ending).toMatch(/not interchangeable|violation/);
   });
 
-  test("does not need to know values that have not appeared yet", () => {
+  test("reduces a model whose interned values first appear during the search", () => {
     const id = node(2);
     const note = interned<string[]>([], { capacity: 100 });
     const noting = model({

@@ -155,7 +155,7 @@ describe.each(settings)(
       );
     });
 
-    test("needs no second run to use what it assigned", () => {
+    test("can use a record that it has just assigned without making the search restart", () => {
       const { instance, ending } = search((s) => {
         s.a = { ...s.a, point: { x: s.a.point.x + 1 } };
         s.a.cells[1] = s.a.point.x;
@@ -203,7 +203,7 @@ test("Order reduction knows what a body writes by assigning an element", () => {
   expect(findIndependence(instance).footprints.wrote[0]! & 1).toBe(1);
 });
 
-test("a body that replaces parts gets the chosen ones that pass the test of where", () => {
+test("an action that swaps records gets only the chosen records that pass its `where` filter", () => {
   const build = () =>
     system({ a: point, b: point, c: point }, ({ action, chosen, where }) => {
       const row = where(

@@ -72,7 +72,7 @@ describe("events in JSON lines", () => {
     expect(parseHistory(text, ofRegister)).toMatchObject([{ instance: "1" }, { instance: '"1"' }]);
   });
 
-  test("may have no operation that took effect", () => {
+  test("give an empty history if there are none, or only failed calls and nemesis events", () => {
     const nothing = [
       "[]",
       '{"process":"nemesis","type":"info","f":"start"}',
@@ -87,7 +87,7 @@ describe("events in JSON lines", () => {
     expect(parseHistory(text, ofRegister)).toMatchObject([{ args: [9007199254740993n] }]);
   });
 
-  test("of another object have a list of arguments", () => {
+  test("of a custom object take their value as the list of arguments", () => {
     const recording = recordingOf("instance", { set: { shape: shapes.call } });
     const text =
       '{"process":0,"type":"invoke","f":"set","value":["a","x"]} {"process":0,"type":"ok","value":"was b"}';
@@ -216,7 +216,7 @@ describe("events in EDN", () => {
     ]);
   });
 
-  test("with pairs that a register could hold are taken as plain values, unless told otherwise", () => {
+  test("take [:x [1 2]] as a register's value unless hasKeyPairs makes it a key and a value", () => {
     const text = "{:process 0 :type :invoke :f :write :value [:x [1 2]]}";
     expect(parseHistory(text, ofEdn)).toMatchObject([{ args: [["x", [1, 2]]] }]);
     expect(parseHistory(text, { ...ofEdn, hasKeyPairs: true })).toMatchObject([

@@ -39,7 +39,7 @@ test("events are read from Jepsen's log, whatever stands between them", () => {
   expect(read(log.join("\n"))).toEqual({ history: written, lines: [2, 3, 5, 6, 7, 8] });
 });
 
-test("a line of history.txt that is no event, or is cut, is told", () => {
+test("a malformed or truncated line of history.txt is reported with its position", () => {
   expect(() => read("0\t:invoke\t:write\t3\n0\t:okay\t:write\t3")).toThrow(
     "history.txt:2:1: a line without an event; write process, :type, :f and value, with tabs between them",
   );

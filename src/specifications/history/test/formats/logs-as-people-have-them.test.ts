@@ -15,7 +15,7 @@ const ofRegister = [
   "{:process 4, :type :ok, :f :read, :value 0}",
 ];
 
-test("a register may begin with what is read first", () => {
+test("a register's log that first reads 0 is linearizable only with the initial value 0", () => {
   expect(judged("register", ofRegister)).toBe("not-linearizable");
   expect(judged("register", ofRegister, 0)).toBe("linearizable");
 });

@@ -40,7 +40,7 @@ a,write,7,,2024-05-17 10:00:00,2024-05-17 10:00:01`;
   ]);
 });
 
-test("a mistake in a table is told with its cell", () => {
+test("a mistake in a table is reported with the line and column of its cell", () => {
   expect(() => read("process,type,f,value\n0,invoke,wrote,1")).toThrow(
     "history.csv:2:10: an unknown method wrote; write one of read, write, cas",
   );

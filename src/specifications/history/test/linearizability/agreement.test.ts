@@ -45,7 +45,7 @@ describe("on histories of some dozens of operations", () => {
       );
     });
 
-  test("taking the object apart and taking reads at once change no verdict", () => {
+  test("the checker gives the same verdicts with and without its shortcuts for keys and reads", () => {
     const seen = { linearizable: 0, "not-linearizable": 0, unknown: 0 };
     fc.assert(
       fc.property(almostLinearizable, (history) => {

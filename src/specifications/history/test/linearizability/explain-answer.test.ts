@@ -24,7 +24,7 @@ function told(objects: SequentialObject<unknown>[], ...calls: Call[]): string {
 }
 
 describe("the explanation of a wrong answer", () => {
-  test("names the call that it has missed, and not a later one that does not matter", () => {
+  test("names the write that a stale read missed, and not an irrelevant later call", () => {
     expect(told([register()], [0, 1, ["write", 2], null], [2, 3, ["read"], 2], [4, 5, ["read"], null])).toBe(
       "c3's read returned null; expected 2. It began after c1's write(2) had returned.",
     );
@@ -43,7 +43,7 @@ describe("the explanation of a wrong answer", () => {
     );
   });
 
-  test("leaves out the answers that would make another call wrong", () => {
+  test("does not list as expected an answer that would make another call wrong", () => {
     const calls: Call[] = [
       [0, 1, ["enqueue", 1], null],
       [2, 4, ["dequeue"], 1],

@@ -58,7 +58,7 @@ describe("the explanation of a history that is not linearizable", () => {
     });
   });
 
-  test("looks past the first return that cannot be explained when what returns later is to blame", () => {
+  test("blames a later return if its result makes an earlier read impossible", () => {
     const recorder = new HistoryRecorder();
     recorder.invoke({ client: "a", method: "cas", args: [0, 1] });
     recorder.invoke({ client: "b", method: "read", args: [] });

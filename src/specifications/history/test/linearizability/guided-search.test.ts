@@ -39,7 +39,7 @@ const revisions: SequentialObject<Readonly<Record<string, number>>> = {
   key: (at) => JSON.stringify(at),
 };
 
-test("timeouts whose order only a much later list shows are placed in few configurations", () => {
+test("a history whose timed-out calls are ordered only by a much later read needs few configurations", () => {
   let key = 0;
   const history = randomHistory({
     object: revisions,

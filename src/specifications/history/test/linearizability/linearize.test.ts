@@ -166,7 +166,7 @@ describe("histories of a key-value store", () => {
     expect(linearize(history, keyValueStore())).toMatchObject({ linearization: [0, 1, 2] });
   });
 
-  test("put, append, delete and compare-and-set are understood, absent keys read as told", () => {
+  test("a history of put, append, delete and cas is accepted, with a given default for absent keys", () => {
     const events = [
       'a get "x"',
       'a -> ""',
@@ -342,7 +342,7 @@ describe("with limits on the linearizability search", () => {
     });
   });
 
-  test("many lost writes are no trouble when they explain nothing", () => {
+  test("40 timed-out writes that nobody reads need at most 100 configurations", () => {
     const lost = Array.from({ length: 40 }, (_, index) => [`a write ${index}`, "a ?"]).flat();
     const reads = Array.from({ length: 40 }, () => ["b write 99", "b -> null", "b read", "b -> 99"]).flat();
     expect(linearize(historyOf(...lost, ...reads), register(), { maxConfigurations: 100 }).kind).toBe(
@@ -359,7 +359,7 @@ describe("a wrong sequential object", () => {
     );
   });
 
-  test("is refused when the linearization found with its keys does not stand", () => {
+  test("is refused when its key function merges different states and so yields an invalid order", () => {
     const object = { ...register(0), key: () => "same" };
     const history = historyOf("a write 1", "a -> null", "a read", "a -> 0");
     expect(() => linearize(history, object)).toThrow("the linearization found is none");

@@ -53,7 +53,7 @@ describe("the possibilities of an online check", () => {
     expect(afterReturn(afterInvocation(start, 1, read), object, 1, 7)).toEqual([]);
   });
 
-  it("forget an abandoned read, and how a state came about", () => {
+  it("ignore an abandoned read, and are equal after different writes that end in the same state", () => {
     expect(afterAbandonment(afterInvocation(start, 1, read), object, 1)).toEqual(start);
     const twice = afterReturn(
       afterInvocation(afterReturn(afterInvocation(start, 1, write(1)), object, 1, null), 1, write(2)),

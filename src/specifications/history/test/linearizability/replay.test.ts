@@ -14,7 +14,7 @@ function refutation(...order: number[]): string | undefined {
 }
 
 describe("an order of operations", () => {
-  test("stands with and without what is pending", () => {
+  test("is accepted with or without its pending operation", () => {
     expect(refutation(0, 1)).toBeUndefined();
     expect(refutation(0, 1, 2)).toBeUndefined();
   });

@@ -34,7 +34,7 @@ describe("a set of linearized operations", () => {
     );
   });
 
-  test("is represented by the window between its full words and its empty ones", () => {
+  test("tracks the range of words between its all-ones prefix and its all-zeros suffix", () => {
     const set = linearizedSetOf(Array.from({ length: 32 }, (_, operation) => operation));
     expect([set.low, set.high]).toEqual([1, 0]);
     set.add(69);
@@ -54,7 +54,7 @@ describe("the visited configurations", () => {
     { maxLength: 300 },
   );
 
-  test("refuse a configuration only if they hold it, or hold it with fewer pending operations", () => {
+  test("reject a new configuration only if an equal one, or one with fewer pending calls, is stored", () => {
     fc.assert(
       fc.property(configurations, (met) => {
         const visited = new VisitedConfigurations();

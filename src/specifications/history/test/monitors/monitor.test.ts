@@ -78,7 +78,7 @@ test("a copy of a queue with other methods is not taken for a queue", () => {
   expect(linearize(renamed, objectOf("queue")).kind).toBe("not-linearizable");
 });
 
-test("a wrong read of a large set is told by the members that differ", () => {
+test("a wrong read of a large set is reported by listing only the members that differ", () => {
   const members = Array.from({ length: 100 }, (_, i) => i);
   expect(answerMismatchText(canonicalSet(members), canonicalSet(members.with(7, 500)))).toBe(
     "would answer with [7] and without [500]",

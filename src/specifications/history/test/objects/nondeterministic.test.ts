@@ -53,7 +53,7 @@ test("a wrong answer of a nondeterministic object is reported with all possible 
   ]);
 });
 
-test("an object with endless outcomes lists only the recorded one, from any of its first states", () => {
+test("an object with infinitely many outcomes is checked by the recorded result, from any first state", () => {
   const clock = nondeterministic<number>({
     initial: [50, 10],
     outcomes: (time, _, __, recorded) => (Number(recorded) > time ? [[Number(recorded), recorded!]] : []),

@@ -148,7 +148,7 @@ describe("ready-made objects", () => {
   });
 });
 
-test("interned maps are like maps, and equal exactly if their numbers are", () => {
+test("interned maps behave like Map, and have the same id exactly if their entries are equal", () => {
   const changes = fc.array(fc.tuple(fc.oneof(fc.nat(5), fc.nat(5000)), fc.nat(3)), { maxLength: 30 });
   const maps = new InternedMaps();
   const met = new Map<string, number>();

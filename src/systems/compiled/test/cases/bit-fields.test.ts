@@ -78,7 +78,7 @@ test("unset bits beside a bit field are no error", () => {
   expect(outcomeOf(mixed())).toBe("holds");
 });
 
-test("a fixed bit field must not change", () => {
+test("a handler that changes a bit field declared `fixed` is reported", () => {
   expect(outcomeOf(mixed({ handler: "renumber" }))).toContain("renumber changes id, which is `fixed`");
 });
 

@@ -31,16 +31,16 @@ describe("the fields of a compiled struct", () => {
     expect(outcomeOf(modelOf(calls("wait_for_all")))).toMatch(/^wait_for_all leaves/);
   });
 
-  test("a name in a set has the bit of its index", () => {
+  test("a set of names reaches the code with one bit for each name, at the name's index", () => {
     const options = subset(oneOf("SYNC", "FORCE"));
     expect(outcomeOf(modelOf(({ called }) => ({ configure: called({ options }) })))).toBe("x is 3");
   });
 
-  test("the index of the last array is checked", () => {
+  test("an index beyond a struct's last array is reported as out of bounds", () => {
     expect(outcomeOf(modelOf(calls("fill")))).toMatch(/out of bounds/);
   });
 
-  test("two names for one value get a warning, and one of them is enough", async () => {
+  test("listing two enum names with the same value gets a warning; listing only one does not", async () => {
     const role = oneOf("FOLLOWER", "LEADER", "ROLE_LAST");
     expect((await check(modelOf(calls("lead"), { state: { ...state, role } }))).warnings).toContain(
       "LEADER has the value of ROLE_LAST, so the model never sees it in struct node.role: list only one of the two",
@@ -49,7 +49,7 @@ describe("the fields of a compiled struct", () => {
   });
 });
 
-test("a function that should store, and that the code defines itself, gets a warning", async () => {
+test("defining the `persist` function in the code, instead of only declaring it, gets a warning", async () => {
   const host = { send_note() {}, persist() {} };
   expect((await check(modelOf(calls("tick"), { persist: "lead", host }))).warnings).toEqual([
     "the code defines lead, so its calls never reach the model: only declare it",
@@ -96,7 +96,7 @@ describe("crash points at the ends of a call", () => {
     expect(steps).toContain("before it sends or persists");
   });
 
-  test("a crash after the last store that is not tried is listed among the assumptions", async () => {
+  test("a verdict with crashes lists more assumptions, such as the fields that a restart loses", async () => {
     const safe = deciding(messages({ note }), ({ always }) => ({ small: always((s) => xOf(s) < 3) }));
     const { verdict, assumptions, warnings } = await check(safe, { properties: ["small"] });
     expect(verdict).toBe("holds");

@@ -106,7 +106,7 @@ function withoutNames(name: string): Uint8Array {
   return module;
 }
 
-test("in a module without names, the stack is found but the allocator is not", () => {
+test("a module stripped of function names can be checked, unless it uses a heap", () => {
   const outcome = (name: string): string => outcomeOf(election(name, calls(), () => withoutNames(name)));
   expect(outcome("election")).toBe("the property does not hold");
   expect(outcome("election-heap")).toContain("do not strip the names of its functions");

@@ -29,7 +29,7 @@ describe.each([
     ["tick_tagged", "tagged"],
     ["forward", "hidden"],
     ["forward", "hidden_t"],
-  ])("%s gets the struct %s that its code works on", (handler, struct) => {
+  ])("the handler %s is matched with the struct %s that its own file defines", (handler, struct) => {
     const model = modelOf(calls(handler), { struct });
     expect(outcomeOf(model)).toBe("x is 3");
     expect(instantiate(model).warnings).toEqual([]);
@@ -63,7 +63,7 @@ describe.each([
     );
   });
 
-  test("a struct that no function tells apart from another is refused", () => {
+  test("a struct name with two definitions is refused if no function shows which is meant", () => {
     expect(outcomeOf(modelOf(calls("tick"), { network: messages({ plain: padded }) }))).toContain(
       "no function tells which one the model means",
     );

@@ -24,7 +24,7 @@ test.each(["width", "sign"] as const)(
   },
 );
 
-test("more lines of C are said to overflow if the model has large numbers", () => {
+test("the overflow warnings for C cover more lines if the model has large numbers", () => {
   const { findings } = compile(sources("widths"));
   expect(found(findings.forAnyInputs, "width")).toEqual(expect.arrayContaining(marked("with large inputs")));
   expect(sourceWarnings(findings, 2 ** 20)).not.toEqual(sourceWarnings(findings, 3));

@@ -128,7 +128,7 @@ const PULL = "if (log.pull() == FAIL) { note(-1); }";
 const PUSH = "a := log.push(); note(a);";
 
 test.for(sampleOf(cartesianProduct([FORMS, FORMS, FORMS]), 9))(
-  "the machine of atomic calls covers %s and then %s, beside %s",
+  "the abstraction to atomic calls covers all runs of %s then %s, with a second client on %s",
   ([one, next, other]) => {
     expect(
       isCovered(theoremOf(call(one!, 1) + call(next!, 2), call(other!, 3), timesFor(one! + next + other))),
@@ -145,7 +145,7 @@ const BARE = [
 
 test.for(
   sampleOf(cartesianProduct([BARE, [`${PULL} log.add(3); ${PUSH}`, `${PULL} ${PUSH}`, call("!!", 3)]]), 5),
-)("the machine of pending invocations covers %s, beside %s", ([first, second]) => {
+)("the abstraction to pending invocations covers all runs of two clients: %s and %s", ([first, second]) => {
   expect(isCovered(theoremOf(first!, second!, timesFor(first! + second)))).toBe(true);
 });
 
@@ -165,28 +165,37 @@ describe("with late requests", () => {
   const OWN = call("!", 2);
   const BARE_CALL = `${PULL} log.add(2); ${PUSH}`;
 
-  test.for(REQUESTS)("atomic calls cover two late attempts of %s and a further call", (request) => {
-    expect(isCovered(theoremOf(request + OWN, "", 2, "late = 2"))).toBe(true);
-  });
+  test.for(REQUESTS)(
+    "the atomic-call abstraction covers two late attempts of %s and a further call",
+    (request) => {
+      expect(isCovered(theoremOf(request + OWN, "", 2, "late = 2"))).toBe(true);
+    },
+  );
 
   test.for(sampleOf(cartesianProduct([REQUESTS, FORMS]), 4))(
-    "atomic calls cover a late %s and a crash, beside %s",
+    "the atomic-call abstraction covers a late %s and a crash, with a second client on %s",
     ([request, other]) => {
       expect(isCovered(theoremOf(request!, call(other!, 3), 2, "late = 1, crashes = 1"))).toBe(true);
     },
   );
 
-  test.for(REQUESTS)("pending invocations cover a late %s before bare operations", (request) => {
-    expect(isCovered(theoremOf(request + BARE_CALL, "", 2, "late = 1, crashes = 1"))).toBe(true);
-  });
+  test.for(REQUESTS)(
+    "the abstraction covers a late %s before an explicit pull, invoke and push",
+    (request) => {
+      expect(isCovered(theoremOf(request + BARE_CALL, "", 2, "late = 1, crashes = 1"))).toBe(true);
+    },
+  );
 
-  test.for(sampleOf(REQUESTS, 2))("pending invocations cover a late %s amid bare operations", (request) => {
-    const first = `${PULL} log.add(2); ${request} ${PUSH}`;
-    expect(isCovered(theoremOf(first, "", 2, "late = 1, lost = 1"))).toBe(true);
-  });
+  test.for(sampleOf(REQUESTS, 2))(
+    "the abstraction covers a late %s between an explicit pull and push",
+    (request) => {
+      const first = `${PULL} log.add(2); ${request} ${PUSH}`;
+      expect(isCovered(theoremOf(first, "", 2, "late = 1, lost = 1"))).toBe(true);
+    },
+  );
 
   test.for(cartesianProduct([REQUESTS, [OWN, BARE_CALL]]))(
-    "a machine without late requests would miss runs of %s and then %s",
+    "an abstraction without late requests would miss runs of %s and then %s",
     ([request, next]) => {
       const theorem = theoremOf(request! + next, "", 2, "late = 1");
       expect(isCovered(theorem, { hasLateRequests: false })).toBe(false);

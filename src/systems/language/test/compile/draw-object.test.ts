@@ -9,7 +9,7 @@ import {
 } from "../../../../specifications/ado/test/fixtures/plain-operations.ts";
 import { drawObject } from "../../theorem/draw-object.ts";
 
-test("the drawing of an object shows its owner, its committed methods and the caches on them", () => {
+test("the drawing of an ADO shows its owner, its committed state and its uncommitted methods", () => {
   const lines = (object: Parameters<typeof drawObject>[2]): string[] =>
     objectLines(drawObject("counter", ["count"], object));
   const first = initialCondensed([0], 4);

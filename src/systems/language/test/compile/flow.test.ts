@@ -133,7 +133,7 @@ describe("compiling statements", () => {
     ]);
   });
 
-  it("a pulled state shows the fields of the object", () => {
+  it("a field of the state that `pull` returns is compiled to an index into that state", () => {
     expect(codeOf("s := x.pull(); if (s == FAIL) { return; } return s.a[0];").at(-2)).toBe(
       "4: return s[0][0]",
     );

@@ -96,7 +96,7 @@ describe("a method", () => {
     expect(answer("last", [9])).toBe("2");
   });
 
-  it("knows its caller, and rounds a division down", () => {
+  it("reads the calling client's number from `me`, and rounds a division down", () => {
     expect(answer("mine")).toBe("(1, -4, 1)");
   });
 

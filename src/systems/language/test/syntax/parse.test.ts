@@ -51,7 +51,7 @@ theorem end_to_end: KVLock implements KV over multi-paxos(nodes = 3, ballots = 2
 `;
 
 describe("a program is accepted", () => {
-  it("as it is printed in the talk", () => {
+  it("if it is the example from the ADO talk, unchanged", () => {
     expect(readProgram(talk, "talk.ado").errors.map(formatError)).toEqual([]);
   });
 
@@ -82,7 +82,7 @@ theorem t: always A ${some(128)} given clients = 1, each p(), times = 1;`;
     expect(readProgram(source, "x.ado").errors.map(formatError)).toEqual([]);
   });
 
-  it("with a plus after a call as the call's form, unless an operand follows", () => {
+  it("with `+` after a call, which is a retry suffix unless an operand follows", () => {
     const { program } = parseProgram(
       "DApp A(x: X) { proc p() { a := x.m()+; b := x.m() + 1; c := x.m() + [1]; } }",
       "x.ado",

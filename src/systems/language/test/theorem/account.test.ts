@@ -40,7 +40,7 @@ describe("a theorem is vacuous", () => {
   });
 });
 
-it("A theorem is vacuous if its calls give up after their work, though each may have happened", () => {
+it("a theorem is vacuous if every call returns FAIL, even after its write took effect", () => {
   const cell = "ADO Cell { shared n : int := 0; method set() { this.n := 1; } }";
   const app = `${cell} DApp D(o: Cell) { proc set() { o.set()!; return; } }`;
   const { vacuous } = run(`${app} theorem t: D implements Cell given clients = 1, each set(), times = 1;`);
@@ -92,12 +92,12 @@ describe("a theorem that holds says", () => {
     ]);
   });
 
-  it("which bounds it used up", () => {
+  it("which bounds the search has exhausted", () => {
     expect(told("clients = 1, each inc(), times = 1, fails = 0").usedUp).toBeUndefined();
     expect(told("clients = 1, each inc(), calls = 2, times = 1, fails = 0").usedUp).toEqual(["times"]);
   });
 
-  it("that times ran out, and what to try", () => {
+  it("that logical times ran out, and suggests a larger `--bound times`", () => {
     expect(remarks("clients = 1, each inc(), calls = 2, times = 1, fails = 0")?.slice(1)).toEqual([
       "steps that find no time left: 1; with more times there may be more to see (--bound times=2)",
     ]);

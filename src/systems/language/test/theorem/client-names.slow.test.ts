@@ -11,7 +11,7 @@ import {
   testAcceptedPrograms,
 } from "../fixtures/client-symmetry.ts";
 
-test("with symmetric clients, many random programs get the full verdict and one state an orbit", () => {
+test("client symmetry keeps the verdict of many random programs, and stores one state per orbit", () => {
   compareOnRandomPrograms(scaled(25));
 });
 

@@ -21,7 +21,7 @@ describe("clients that run the same code are interchangeable", () => {
     if (states !== undefined) expect(less.states).toBe(states);
   });
 
-  test("and a renaming keeps what objects and the specification record about each client", () => {
+  test("and swapping two clients also swaps their data in the objects and the specification", () => {
     const instance = instantiate(models.get("KV_correct_for_three")!);
     explore(instance, { maxStates: 6000 });
     let told = 0;
@@ -59,7 +59,7 @@ describe("clients that run the same code are interchangeable", () => {
     DApp A(o: O${first}) { var v : int := 0; proc p() { ${proc} } proc q(a) { o.m(1)!!; } }
     theorem t: ${claim} given ${given}, times = 1;`;
 
-  test("where their numbers are only kept and compared", () => {
+  test("if client ids are only stored and compared", () => {
     expect(findSymmetry(instantiate(theoremIn(program({}))))).toHaveLength(1);
     const pull = "if (o.pull() == FAIL) { return; } o.m(1); while (o.push() == FAIL) {}";
     expect(findSymmetry(instantiate(theoremIn(program({ proc: pull }))))).toHaveLength(1);

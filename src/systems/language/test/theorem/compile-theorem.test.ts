@@ -77,7 +77,7 @@ describe("the object of a theorem", () => {
     ]);
   });
 
-  it("becomes an application that calls each method at most once, if it stands alone", () => {
+  it("is wrapped in an application with one attempt per call, if the theorem names a bare ADO", () => {
     const { application, workloads } = compile(
       "theorem t: never Lock owner == Some(2) given clients = 1, times = 1, each take() | give(1);",
     );

@@ -111,7 +111,7 @@ describe("a theorem without a bound on times", () => {
     expect([run.unbounded, run.warnings]).toEqual([undefined, undefined]);
   });
 
-  test("chooses its times again for other bounds and faults", () => {
+  test("recomputes the number of logical times when bounds or fault budgets are overridden", () => {
     const timesAt = (bounds: Assignments, faults: Assignments) =>
       instanceOf("proc p() { cell.write(me)+; }", TWO, bounds, faults).bounds.times;
     expect([
@@ -122,14 +122,14 @@ describe("a theorem without a bound on times", () => {
     expect(timesAt({ times: 2 }, {})).toBe(2);
   });
 
-  test("finds the mistake that needs one call after another", () => {
+  test("finds a violation that needs consecutive calls, which `times = 3` misses", () => {
     const claim = "never App cell.x == 2 && lock.holder == 0 given clients = 2, each p(), fails = 0";
     expect(runOf(instanceOf(LOCKED, claim, { times: 3 })).verdict).toBe("holds");
     expect(runOf(instanceOf(LOCKED, claim)).verdict).toBe("violated");
   });
 });
 
-describe("a warning about too few times", () => {
+describe("a warning about too few logical times", () => {
   const warningsOf = (...given: Parameters<typeof instanceOf>) => runOf(instanceOf(...given)).warnings;
 
   test("says how many calls succeed within the stated times", () => {
@@ -139,7 +139,7 @@ describe("a warning about too few times", () => {
     expect(warningsOf(LOCKED, `${TWO}, times = 4, fails = 0`)).toBeUndefined();
   });
 
-  test("names the calls that do not fit, if cheaper ones do", () => {
+  test("names the sequence of calls that cannot succeed, if shorter calls can", () => {
     expect(
       warningsOf(`${LOCKED} proc q() { counter.get()?; }`, `${TWO} | q(), times = 3, fails = 0`),
     ).toEqual([
@@ -147,18 +147,18 @@ describe("a warning about too few times", () => {
     ]);
   });
 
-  test("counts calls that wait for each other", () => {
+  test("suggests enough times for calls that wait for each other", () => {
     expect(warningsOf(BARRIER, `${TWO}, times = 3`)).toEqual([expect.stringContaining("they need times=4")]);
     expect(warningsOf(BARRIER, `${TWO}, times = 4`)).toBeUndefined();
   });
 
-  test("asks for the spare time that a claim `returns` needs", () => {
+  test("says that a `returns` claim is not judged if no time is left over", () => {
     const warnings = (times: number) =>
       warningsOf("proc p() { cell.write(1)+; }", `App returns given clients = 1, each p(), times = ${times}`);
     expect([warnings(1), warnings(2)]).toEqual([[expect.stringContaining("is not judged")], undefined]);
   });
 
-  test("names an order of unlike clients that the ballots leave out", () => {
+  test("names the order of two different calls that is impossible with too few ballots", () => {
     const theorem =
       "always App true over multi-paxos(nodes = 2, ballots = 2) given clients = 2, client 1 r(), client 2 w(), fails = 0";
     expect(warningsOf("proc r() { cell.read()!; } proc w() { cell.write(1)!; }", theorem)).toEqual([
@@ -166,11 +166,11 @@ describe("a warning about too few times", () => {
     ]);
   });
 
-  test("does not blame the times for calls that are refused anyway", () => {
+  test("is not given for calls that fail because a lock is taken", () => {
     expect(warningsOf("proc p() { if (!lock.take()!) { return; } }", `${TWO}, times = 2`)).toBeUndefined();
   });
 
-  test("suggests a bound if a search with any times is stopped", () => {
+  test("suggests `--bound times` if a search with unbounded times hits a limit", () => {
     const { warnings } = runOf(instanceOf("proc p() { cell.write(me)+; }", TWO), 5);
     expect(warnings).toEqual([expect.stringContaining("--bound times=N")]);
   });
@@ -184,7 +184,7 @@ describe("a warning about too few times", () => {
     ).toBeUndefined();
   });
 
-  test("counts the ballots of a protocol, which are dealt out in turn", () => {
+  test("suggests more ballots if the theorem runs over a protocol", () => {
     const over = (ballots: number) =>
       `always App true over multi-paxos(nodes = 2, ballots = ${ballots}) given clients = 2, client 1 p() then p(), client 2 q(), fails = 0`;
     const procedures = "proc p() { cell.write(1)+; } proc q() {}";

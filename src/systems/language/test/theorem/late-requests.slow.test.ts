@@ -7,7 +7,7 @@ import { withLateRequest } from "../fixtures/programs.ts";
 import { compareAnswers } from "../fixtures/times-that-matter.ts";
 import { compareWithWrittenNetwork } from "../fixtures/written-network.ts";
 
-test("a late request reaches the same as a network that is written out as an object and a client", () => {
+test("the fault `late` reaches the same states as a program that models the network explicitly", () => {
   expect(compareWithWrittenNetwork(scaled(30))).toBeGreaterThan(scaled(3));
 });
 

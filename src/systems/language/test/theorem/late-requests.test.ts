@@ -53,7 +53,7 @@ describe("a late request", () => {
     DApp Adder(o: Counter) { proc add() { o.add()${form}; } proc rest() {} }
     theorem t: ${claim} given clients = 2, client 1 rest(), client 2 add(), fails = 0, ${given};`;
 
-  test("keeps its request and its client", () => {
+  test("keeps the request id and the client id of the original call", () => {
     expect(run(counter("!!", "always Adder o.n <= 1 && o.by != 1 && o.by <= 2", "late = 2")).verdict).toBe(
       "holds",
     );
@@ -106,13 +106,13 @@ describe("a late request", () => {
 });
 
 describe("a theorem that does not mention late requests", () => {
-  test("has no budget for them, and offers the fault only if the program sends requests", () => {
+  test("has no `late` budget, and lists that fault only if the program can have late requests", () => {
     expect(run(overwriting("?"))).toMatchObject({ otherFaults: ["late"] });
     expect(run(overwriting("?")).faults).toEqual({ crash: 0, lost: 0 });
     expect(run(overwriting("!")).otherFaults).toBeUndefined();
   });
 
-  test("says over a protocol that no request is late", () => {
+  test("remarks that no request arrives late, if it runs over a protocol", () => {
     const { remarks } = run(overwriting("?", "", "over multi-paxos(nodes = 1, ballots = 2, entries = 1)"));
     expect(remarks).toContainEqual(expect.stringContaining("no request arrives late"));
   });

@@ -58,7 +58,7 @@ describe("a pull", () => {
     expect(isTrue(`${app} theorem t: never A exists c: c.r == 1 ${given} = 0;`)).toBe(true);
   });
 
-  it("leaves its client the owner if it comes late and that client owns the latest time", () => {
+  it("keeps its client the owner if it gets an earlier time and that client owns the latest time", () => {
     const app = `${register}DApp A(o: R) { var r : int := 0; proc go() {
       a := o.pull(); if (a != FAIL) { return; }
       b := o.pull(); if (b == FAIL) { return; }
@@ -72,24 +72,24 @@ describe("a pull", () => {
   });
 });
 
-describe("a call can return", () => {
+describe("a `returns` claim holds for a call that can only end", () => {
   const app = `${register}DApp A(o: R) { var r : int := 0;
     proc insist() { a := o.pull(); b := o.set(1); c := o.push(); while (c != FAIL) { b := o.set(1); c := o.push(); } }
   }`;
   const theorem = (given: string) =>
     `${app} theorem t: A returns given clients = 1, each insist(), times = 2, ${given};`;
 
-  it("through a failure, whether failures are counted or not", () => {
+  it("by a failure, unless `fails = 0` forbids failures", () => {
     expect(isTrue(theorem("lost = 0"))).toBe(true);
     expect(isTrue(theorem("fails = 1"))).toBe(true);
     expect(isTrue(theorem("fails = 0"))).toBe(false);
   });
 
-  it("through a lost answer", () => {
+  it("by a lost answer", () => {
     expect(isTrue(theorem("fails = 0, lost = 1"))).toBe(true);
   });
 
-  it("through as many failures as the run allows, whatever the theorem gives", () => {
+  it("by a failure, if the check overrides the theorem's `fails = 0`", () => {
     expect(isTrue(theorem("fails = 0"), { fails: 1 })).toBe(true);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { stuck } from "../fixtures/returning.ts";
 
-it("a call that retries for ever without repeating a state is said to lack times", () => {
+it("a call that retries for ever on a growing counter is reported as out of logical times", () => {
   const counter = "ADO C { shared n : int := 0; method add() { this.n := this.n + 1; return this.n; } }";
   const app = "DApp D(o: C) { proc go() { while (o.add()? != 0) { } } }";
   const given = "clients = 1, each go(), times = 2, fails = 0";
@@ -10,7 +10,7 @@ it("a call that retries for ever without repeating a state is said to lack times
   );
 });
 
-it("a call that fills a map for ever is said to lack times", () => {
+it("a call that fills a map for ever is reported as out of logical times", () => {
   const log = "ADO L { shared seen : [bool] := []; method note() { seen[request] := true; return false; } }";
   const app = "DApp D(o: L) { proc go() { while (!o.note()!!) { } } }";
   const given = "clients = 1, each go(), times = 2, fails = 0";

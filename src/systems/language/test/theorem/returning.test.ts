@@ -21,7 +21,7 @@ const locks = `
   }`;
 
 describe("a call that tries again and again", () => {
-  it("is not stuck if it only lacks times, however many times other calls have used up", () => {
+  it("is not reported as stuck if it has merely run out of logical times", () => {
     for (const times of [3, 5])
       expect(
         stuck(`${locks} theorem t: Locks returns given clients = 2, each ab(), times = ${times}, fails = 0;`),
@@ -33,7 +33,7 @@ describe("a call that tries again and again", () => {
     expect(stuck(`${locks} theorem t: Locks returns given ${given};`)).toMatch(/can never return from here$/);
   });
 
-  it("is not stuck where it counts its attempts while it waits for another", () => {
+  it("is not reported as stuck if it counts its attempts while it waits for a lock", () => {
     const app = `DApp Counts(l: Lock) {
       var tries : int := 0;
       proc go() { while (!l.acquire()!!) { tries := tries + 1; } l.release()+; }

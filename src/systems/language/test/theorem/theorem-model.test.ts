@@ -64,7 +64,7 @@ function run(theorem: string, findProtocol?: FindProtocol) {
 }
 
 describe("a theorem", () => {
-  it("that holds is complete, with every sort of step seen and every fault spent", () => {
+  it("that holds is not vacuous, and its coverage lists every kind of step and fault", () => {
     const { verdict, vacuous, coverage } = run(
       "theorem t: Direct implements Register given clients = 2, each set(1) | get(), times = 3, crashes = 1, lost = 1;",
     );
@@ -74,7 +74,7 @@ describe("a theorem", () => {
     expect(coverage.faults).toMatchObject({ crash: expect.any(Number), lost: expect.any(Number) });
   });
 
-  it("is not vacuous just because no call ends before its first operation", () => {
+  it("is not vacuous just because the action `call` is never taken", () => {
     const given = "clients = 1, each set(1), n = 2, times = 3, fails = 0";
     const { verdict, vacuous, coverage } = run(`theorem t: Copies implements Register given ${given};`);
     expect([verdict, vacuous]).toEqual(["holds", []]);
@@ -90,7 +90,7 @@ describe("a theorem", () => {
     expect(model.expected).toBeUndefined();
   });
 
-  it("may be a counterexample, which is to turn out violated", () => {
+  it("that is declared with `counterexample` is expected to be violated", () => {
     const { model } = entry("counterexample t: Careless returns given clients = 1, each get(), times = 2;");
     expect(model.expected).toBe("violated");
     expect(model.theorem).toBeUndefined();
@@ -105,7 +105,7 @@ describe("a theorem", () => {
     expect(() => instantiate(model)).toThrow("t: nothing runs over hope: it comes too late");
   });
 
-  it("composes if it depends only on the answers of pushes and says what never happens", () => {
+  it("is marked composable only if it is a safety claim that depends only on push results", () => {
     const composes = (text: string) => entry(`theorem t: ${text};`).model.composes;
     const one = "given clients = 1, each get(), times = 2";
     const two = "given clients = 2, each get(), times = 2";
@@ -131,13 +131,13 @@ describe("a theorem", () => {
     ["of two clients that count", "never A exists c, d: c.count == 1 && d.count == 2", false],
     ["of all clients at once", "never A forall c: c.count == 1", false],
     ["of what some client has done", "always A x.v == 1 ==> (exists c: c.inside)", false],
-  ])("composes, when it speaks %s, only if that stays true with late answers", (_, claim, isPart) => {
+  ])("with a claim %s is composable only if late answers keep the claim true", (_, claim, isPart) => {
     const given = "given clients = 2, each get(), times = 2";
     const { model } = entry(`theorem t: ${claim.replace(" A ", " Guarded ")} ${given};`);
     expect(model.composes).toBe(isPart ? "program" : undefined);
   });
 
-  it("composes, when it says which clients are inside, only if they leave before saying so", () => {
+  it("of mutual exclusion is composable only if clients clear `inside` before they release", () => {
     const composes = (app: string) =>
       entry(
         `theorem t: never ${app} exists c, d: c != d && c.inside && d.inside given clients = 2, each get(), times = 2;`,
@@ -153,7 +153,7 @@ describe("a theorem", () => {
     expect(few!.states).toBeLessThan(many!.states);
   });
 
-  it("is found again by a worker thread", async () => {
+  it("has the same number of states when it is reloaded as in a worker thread", async () => {
     const { model, reference } = entry("theorem t: Direct returns given clients = 1, each get(), times = 2;");
     const again = await loadTheorem(reference.argument as TheoremSource);
     expect(explore(instantiate(again)).states).toBe(explore(instantiate(model)).states);
@@ -192,13 +192,13 @@ describe("the bounds of a theorem", () => {
   const counted = (given: string) =>
     run(`theorem t: sometimes Adding x.v == 2 given clients = 1, each twice(), times = 1${given};`);
 
-  it("limit the methods of a round", () => {
+  it("make the check vacuous if `methods` is too small for a round", () => {
     expect(counted("").properties[0]!.verdict).toBe("holds");
     expect(counted(", methods = 2").properties[0]!.verdict).toBe("holds");
     expect(counted(", methods = 1").properties[0]!.verdict).toBe("vacuous");
   });
 
-  it("limit the optional failures", () => {
+  it("allow more states with `fails = 1` than with `fails = 0`", () => {
     const { coverage, vacuous } = counted(", fails = 1");
     expect(coverage.faults.fails).toBeGreaterThan(0);
     expect(vacuous).toEqual([]);
@@ -210,7 +210,7 @@ describe("a client that has made all its calls", () => {
   const given = "given clients = 1, each look(), times = 2, crashes = 1";
   const done = "c.seen == coin.up && coin.up";
 
-  it("may still crash, where a predicate can tell", () => {
+  it("can still crash if the predicate reads `crashed` or `idle`", () => {
     expect(run(`theorem t: never Looking exists c: c.crashed && ${done} ${given};`).verdict).toBe("violated");
     expect(run(`theorem t: always Looking forall c: ${done} ==> c.idle ${given};`).verdict).toBe("violated");
     const over = "over multi-paxos(nodes = 2, ballots = 1, entries = 1)";
@@ -218,7 +218,7 @@ describe("a client that has made all its calls", () => {
     expect(run(onNetwork, overOf).verdict).toBe("violated");
   });
 
-  it("adds no crash steps where no predicate can tell", () => {
+  it("has no crash steps if the predicate reads neither `crashed` nor `idle`", () => {
     const { coverage } = run(`theorem t: never Looking exists c: c.seen && !coin.up ${given};`);
     const { crash } = coverage.faults;
     const late = run(`theorem t: never Looking exists c: c.seen && !coin.up && c.idle ${given};`);

@@ -16,11 +16,11 @@ function remarksOn(theorem: string): string[] {
   return workloadRemarks(compileTheorem(typed, typed.names.theorems.get("t")!));
 }
 
-test("a workload in which all procedures overlap gets no remark, though a part is never called alone", () => {
+test("a workload gets no remark if all procedures can overlap, even if a helper is never called directly", () => {
   expect(remarksOn("always App true given clients = 2, each add() | report()")).toEqual([]);
 });
 
-test("a procedure of the specification counts as not called even if another one calls it", () => {
+test("a specified procedure is reported as uncalled if only another procedure calls it", () => {
   expect(remarksOn("App implements Counter given clients = 2, each add()")).toEqual([
     "no client calls read, report",
   ]);

@@ -24,7 +24,7 @@ describe("the protocol that a theorem runs over", () => {
     expect(single![1]).toMatch(/^nothing runs over single-paxos: /);
   });
 
-  it("has its own bounds, and every wrong one is reported", () => {
+  it("has its own bounds, and each unknown or out-of-range bound is reported", () => {
     expect(errorsOf(`over multi-paxos(noeds = 3, ballots = 99, hope = 1) ${given}`)).toMatchObject([
       [45, "multi-paxos has no bound `noeds`", "did you mean `nodes`?"],
       [66, "`ballots` of multi-paxos goes from 1 to 6", undefined],

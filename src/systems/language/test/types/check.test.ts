@@ -86,7 +86,7 @@ describe("the type checker", () => {
 describe("the type checker knows", () => {
   const x = "ADO X { method m() { return 1; } }\n";
 
-  it("what may be FAIL, through locals, variables, procedures and their arguments", () => {
+  it("that FAIL can flow through locals, variables, return values and arguments", () => {
     const source = `${x}DApp D(x: X) {
       var last : int := 0;
       proc p() { a := x.push(); b := a; if (b == FAIL) { return; } last := x.m()?; return b; }
@@ -97,7 +97,7 @@ describe("the type checker knows", () => {
     expect(messages(source)).toEqual([]);
   });
 
-  it("what can never be FAIL, and reports a comparison with it", () => {
+  it("when a value can never be FAIL, and reports comparing that value with FAIL", () => {
     const source = `${x}DApp D(x: X) {
       proc p() { a := x.m()!; if (a == FAIL) { return; } }
       proc q() { if (x.m()+ == FAIL) { r(); } if (r() == FAIL) { return; } }

@@ -101,12 +101,15 @@ describe("a harness with a dump", () => {
   test.for<[string, Json, Json]>([
     ["side effects of `dump` and `observe`", [], []],
     ["a promise that a dump has looked at", "promise", "reject"],
-  ])("has the same outcome whichever run came before, despite %s", ([, first, second]) => {
-    run("promise", []);
-    const replayed = run(first, second);
-    run(first);
-    expect(run(first, second)).toEqual(replayed);
-  });
+  ])(
+    "gives the same result when replayed as when continued from the previous run, despite %s",
+    ([, first, second]) => {
+      run("promise", []);
+      const replayed = run(first, second);
+      run(first);
+      expect(run(first, second)).toEqual(replayed);
+    },
+  );
 });
 
 test.for([

@@ -6,7 +6,7 @@ import type { Effect, Input, Outcome } from "../../nodes.ts";
 import { hostOf } from "./fixtures/host-of.ts";
 import { message, start, timer } from "./fixtures/inputs.ts";
 
-test("the slow disk of the guide holds once the server notes its vote before it waits", async () => {
+test("the guide's slow-disk example holds once the server records its vote before it awaits", async () => {
   const guide = readFileSync(new URL("../../../../../../docs/how-to/deployed.md", import.meta.url), "utf8");
   const racing = filesAfter(blocksOf(guide)).at(-1)!["slow-disk.ts"]!;
   const repaired = racing.replace(/( +await this.*\n)( +this.hasVoted = true;\n)/, "$2$1");
@@ -52,7 +52,7 @@ describe("a node with work that finishes later", () => {
     ]);
   });
 
-  test("has no dump while it waits, since that could not show what the waiting function holds", () => {
+  test("has no dump while an async function is suspended, and has a dump again afterwards", () => {
     const write = jobOf(message("a"));
     expect(run(message("a"))).not.toHaveProperty("dump");
     expect(run(message("a"), message("b"), write)).not.toHaveProperty("dump");
@@ -60,7 +60,7 @@ describe("a node with work that finishes later", () => {
     expect(run(message("a"), write).dump).toBe(run(message("b"), write).dump);
   });
 
-  test("gets its own jobs back, even one that looks like a write", () => {
+  test("receives its own job unchanged, even if the job looks like a storage write", () => {
     expect(run(timer("job"), jobOf(timer("job"))).effects).toMatchObject([{ message: ["bigint", "disk"] }]);
   });
 
@@ -78,7 +78,7 @@ describe("a node with work that finishes later", () => {
   });
 });
 
-test("a harness is told which handler it lacks, and a copy of its env has only the released members", () => {
+test("a missing `work` or `sendFailed` handler is reported, and env enumerates only its released keys", () => {
   const host = hostOf({
     "harness.js": `export const node = {
   start: () => ({}),

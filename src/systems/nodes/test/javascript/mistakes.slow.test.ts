@@ -93,7 +93,7 @@ export const node = {
   );
 });
 
-test("a race on awaited storage is named as an assumption, and found once the storage waits for a timer", async () => {
+test("a race on awaited storage is assumed away, and is found once the storage waits for a timer", async () => {
   const host = hostOf({
     "harness.js": `async function vote(self, to, env) {
   if (self.voted) return;
@@ -125,7 +125,7 @@ export const node = {
   expect((await run(4)).verdict).toBe("violated");
 });
 
-test("whatever env drops from its arguments is named", () => {
+test("extra arguments of env.send and private fields passed to env.store are reported as lost", () => {
   const host = hostOf({
     "harness.js": `class Vote { #term = 1; }
 export const node = {

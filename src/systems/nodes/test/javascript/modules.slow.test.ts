@@ -40,7 +40,7 @@ test("a package that is loaded within a call keeps the state that it set up", ()
 test.for([
   ["an await", 'import("./fast.js").then(() => process.nextTick(() => { quorum = 1; }));'],
   ["an immediate", "(function poll() { setImmediate(poll); })(); setImmediate(() => { quorum = 1; });"],
-])("what a module sets up after %s, as it loads, stays for all nodes", ([, setup]) => {
+])("a module variable that is set after %s during loading is seen by every node", ([, setup]) => {
   const head = `let quorum = 2; ${setup}`;
   const host = hostOf({ "harness.js": harnessOf(head, "ask: () => quorum"), "fast.js": "" });
   for (let node = 0; node < 2; node++)
@@ -60,7 +60,7 @@ test.for([
     expect(host.run([start(), message("next")])).toMatchObject({ effects: [{ message: 1 }] });
 });
 
-test("a class that a node makes without inserted code hides state", () => {
+test("a node has no dump if it creates an instance of a class that cannot be instrumented", () => {
   const host = hostOf({
     "harness.js": `import make from "counter";
       export const node = { start: make, receive: (counter) => counter.add(), observe: () => ({}) };`,
@@ -92,7 +92,7 @@ describe("a set-up that works once in a process is no failure of a node,", () =>
   });
 });
 
-test("a failed call leaves no scheduler waiting for its immediate", () => {
+test("a pending setImmediate in a failed call does not block a package's scheduler in the next run", () => {
   const scheduler = `const flag = { isSet: false };
     exports.later = () => !flag.isSet && (flag.isSet = Boolean(setImmediate(() => { flag.isSet = false; })));`;
   const deeds = 'ask: () => later(), fail: () => { later(); assert.fail("no"); }';
@@ -334,7 +334,7 @@ packages: () => cached() + typeof util.parseArgs,`,
     },
   );
 
-  test("is only assumed not to happen if the object is in a package", () => {
+  test("is not detected if the object is in a package, but is ruled out by an assumption", () => {
     expect(repeat("packages")).not.toThrow();
     expect(host.prepare!().assumptions).toEqual([
       expect.stringMatching(/^nodes change no module-level or global object, and keep no state where/),

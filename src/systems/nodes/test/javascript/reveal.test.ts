@@ -18,7 +18,7 @@ test.for([
   expect(revealed.split("\n")).toHaveLength(code.split("\n").length);
 });
 
-test("an error message can quote code without the inserted code", () => {
+test("removing the instrumentation from code restores the original text", () => {
   const code = "(function (a, b) { return function () { return a + b++; }; })";
   expect(withoutInsertions(insertIntrospection({ code, mappings: "" }, "file").code)).toBe(code);
 });

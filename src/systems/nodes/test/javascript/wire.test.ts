@@ -38,7 +38,7 @@ test("a value that is not data is refused with its path", () => {
   );
 });
 
-test("a class is named if a message loses it, or if nothing else tells two shown values apart", () => {
+test("the codec reports a class that a message drops, and the classes of values that print alike", () => {
   const plain = new WireCodec();
   plain.encode([new NotLeader(), new RangeError(), new Map(), new Date(), Buffer.of(1)], "it");
   plain.display([new Ask(), new Ask(), { terms: new Set([1]) }], "it");
@@ -47,7 +47,7 @@ test("a class is named if a message loses it, or if nothing else tells two shown
   expect([...plain.lost].slice(1)).toEqual(["the class Ask", "the class Refuse"]);
 });
 
-test("two classes of one name, and the properties of a buffer, are named as lost", () => {
+test("the codec reports as lost two classes with the same name, and extra properties of a Buffer", () => {
   const commandOf = (kind: string) =>
     class Command {
       kind(): string {
@@ -71,7 +71,7 @@ test("a subclass of a collection loses its own getters when it is encoded", () =
   expect([...plain.lost]).toEqual(["Writes.client"]);
 });
 
-test("values that are only shown lose their classes", () => {
+test("displaying a class instance gives plain JSON without the class", () => {
   expect(wire.display([new Ask(), undefined], "it")).toEqual([{ terms: { $Set: [1] } }, null]);
 });
 
@@ -88,7 +88,7 @@ test.for([
   ["display", Object.create({ key: 1 }), "Object.key"],
   ["display", Object(1), "Number.(contents)"],
   ["display", new Set([1]).values(), expect.stringContaining("(contents)")],
-] as const)("the method %s names what it loses of %o", ([how, value, loss]) => {
+] as const)("WireCodec.%s reports the data that it drops from %o", ([how, value, loss]) => {
   const wire = new WireCodec();
   wire[how]({ term: 1n, value }, "it");
   expect([...wire.lost]).toEqual([loss]);
@@ -100,7 +100,7 @@ test("a field named __proto__ stays a field when it is encoded and decoded", () 
   expect(JSON.stringify(wire.decode(wire.encode(JSON.parse(text), "it")))).toBe(text);
 });
 
-test("a listed class may be built in, or have the name of one that is", () => {
+test("a message survives encoding if a listed class is built in or shares a built-in's name", () => {
   const commands = {
     Set: class {
       key = "a";
@@ -120,7 +120,7 @@ test("a collection is encoded whole, whatever its iterator shows", () => {
   expect(new WireCodec().display(new Live([["key", 1]]), "it")).toEqual({ $Map: [["key", 1]] });
 });
 
-test("a built-in error with another name loses its class", () => {
+test("a RangeError with a changed `name` is reported as losing its class when it is encoded", () => {
   const wire = new WireCodec();
   for (const error of [new Error(), new RangeError()])
     wire.encode(Object.assign(error, { name: "Compacted" }), "it");

@@ -24,7 +24,7 @@ function sentOn(host: Host, ...inputs: Input[]): Json[] {
 }
 
 describe("a call of a JavaScript node", () => {
-  test("names the fields in weak maps that its values lose", () => {
+  test("reports fields kept in WeakMaps as lost when it answers with such an object", () => {
     expect(run("answerPut")).toMatchObject({ lost: ["Put.(fields in weak maps)"] });
   });
 
@@ -32,7 +32,7 @@ describe("a call of a JavaScript node", () => {
     expect(sent("defer")).toEqual(["stream", "timeout", "tick"]);
   });
 
-  test("knows dates and weak maps by their constructors", () => {
+  test("sees the usual constructors on dates and weak maps", () => {
     expect(sent("compareClasses")).toEqual([[true, true]]);
   });
 
@@ -40,7 +40,7 @@ describe("a call of a JavaScript node", () => {
 
   test("can print", () => expect(sent("print")).toEqual(["printed"]));
 
-  test("finds module-level variables as no other node has changed them", () => {
+  test("does not see changes that another node made to module-level variables", () => {
     expect([sent("count", "count"), sent("count")]).toEqual([[2], [1]]);
   });
 
@@ -106,7 +106,7 @@ describe("after a restart", () => {
     expect(timeIn(after!)).toBeGreaterThan(timeIn(before!));
   });
 
-  test("the count of starts grows once, before any effect that depends on it, and only if needed", () => {
+  test("the stored count of starts is raised once, and only before an effect that depends on it", () => {
     const send = { kind: "send" };
     expect(host.run([restart, timer("draw")])).toMatchObject({ effects: [counted(2), send] });
     expect(run("arm")).toMatchObject({ effects: [counted(1)] });

@@ -96,7 +96,7 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
   });
 
   test.runIf(isLong)(
-    "is built beside a workspace and its flags, unless that has another copy of the library",
+    "builds despite go.work and GOFLAGS, unless the workspace has another copy of the library",
     () => {
       const root = project({ "go.work": "go 1.22\nuse .\n", "fork/go.mod": "module example.com/vote\n" });
       vi.stubEnv("GOFLAGS", "-mod=vendor");
@@ -108,7 +108,7 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
     },
   );
 
-  test("names a replace line that only its library has", () => {
+  test("lists as an assumption a `replace` directive that only the library's go.mod has", () => {
     const bundled = (file: string): string =>
       readFileSync(join(packageFolder, "models/libraries/etcd-raft", file), "utf8");
     const [required] = /^require google.golang.org\/protobuf .*\n/m.exec(bundled("go.mod"))!;
@@ -128,7 +128,7 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
     expect(packages.at(-1)!.ImportPath).toBe("etcd-raft");
   });
 
-  test.runIf(isLong)("watches the originals of a `vendor` folder, and refuses a stale copy", () => {
+  test.runIf(isLong)("watches the sources of vendored packages, and refuses a stale copy", () => {
     const root = project();
     go(join(root, "check"), "mod", "vendor");
     const { files } = hostIn(root).prepare!();
@@ -149,7 +149,7 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
     expect(new GoTool(join(root, "check")).run("env", "GOCACHE")).toContain(join(root, "user"));
   });
 
-  test.runIf(isLong)("does not resume a search of another executable", async () => {
+  test.runIf(isLong)("refuses a checkpoint of a different executable", async () => {
     const cwd = project({
       "vote.go": 'package vote\nvar Text = "a"\nfunc Term() int { return len(Text) }\n',
       "vote.ts": MODEL,
@@ -164,7 +164,7 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
 
   const lacksC = lacksGo || lacks("cc", "-v") || go(".", "env", "CGO_ENABLED").trim() !== "1";
 
-  test.runIf(isLong && !lacksC)("follows a library of C and a header, which Go does not watch", () => {
+  test.runIf(isLong && !lacksC)("is rebuilt when a linked C library or its header changes", () => {
     const preamble = `// #cgo LDFLAGS: -L\${SRCDIR}/c -lterm\n// #include "c/term.h"\nimport "C"`;
     const root = project({
       "vote.go": `package vote\n${preamble}\nfunc Term() int { return int(C.term() + C.MORE) }\n`,

@@ -65,7 +65,7 @@ test("the digest of a Go harness covers a version that go.mod does not name", ()
   expect(harnessOn("linux", {}, { Version: "v1.1.0" }).digest).not.toBe(harnessOn("linux").digest);
 });
 
-test("a harness keeps its digests when `go 1.26` becomes `go 1.26.0`", () => {
+test("a Go harness keeps its digest when `go 1.26` becomes `go 1.26.0`", () => {
   const short = harnessOn("linux");
   const long = harnessOn("linux", {}, { GoVersion: "1.26.0" });
   expect(long.digest).toBe(short.digest);

@@ -63,7 +63,7 @@ describe.skipIf(lacksGo)("goroutines", () => {
     for (let run = 0; run < 5; run++) expect(answers(trial("busy"))).toEqual([0, 0, 1, 1, 2, 2]);
   });
 
-  test("leave a select whose first case is always ready, and can pull from an iterator", () => {
+  test("do not starve in a select whose first case is always ready, and can pull from an iterator", () => {
     expect(answers(trial("starve"))).toEqual(["done"]);
     expect(answers(trial("iterate"))).toEqual([7]);
   });
@@ -135,7 +135,7 @@ describe.skipIf(lacksGo)("a timer in Go", () => {
     expect(answers(trial("careless"), trial("naps"), timer("naps"))).toEqual([3, 1, 2]);
   });
 
-  test("does not expire once an earlier one of the same Fire has put it off", () => {
+  test("does not expire if an earlier timer in the same Fire call has postponed it", () => {
     expect(answers(trial("guard"), timer("guard"))).toEqual([true]);
     expect(answers(trial("guard"), timer("guard"), timer("guard"))).toEqual(["long"]);
   });
@@ -162,18 +162,18 @@ describe.skipIf(lacksGo)("a remote call from a goroutine", () => {
     expect(answers(call, reply, reply)).toEqual([]);
   });
 
-  test("fails with all other calls to its peer, unless the settings rule that out", () => {
+  test("fails together with all other calls to the same peer, unless `callsFail` is false", () => {
     expect(sent(call).canFail).toBe(true);
     expect(answers(call, call, failure())).toEqual(["the call has failed ", "the call has failed "]);
     expect(sent(startWith({ callsFail: false }), call).canFail).toBeUndefined();
     expect(answers(startWith({ callsFail: false }), call, failure())).toEqual([]);
   });
 
-  test("does not take the late reply to an equal one that has failed", () => {
+  test("does not accept the late reply to an earlier, identical call that failed", () => {
     expect(answers(call, failure(), call, replyTo(sent(call).message))).toEqual([]);
   });
 
-  test("is part of the dump while it is open and matters", () => {
+  test("shows in the dump only while its reply is pending and can have an effect", () => {
     expect(dump(call)).not.toBe(dump());
     expect(dump(call, replyTo(sent(call).message))).toBe(dump());
     expect(dump(trial("moot"))).toBe(dump());
@@ -203,7 +203,7 @@ describe.skipIf(lacksGo)("the dump of a node with goroutines", () => {
     expect(dump(queues, alice, bob)).toBe(dump(queues, bob, alice));
   });
 
-  test("shows the locals that a goroutine names, until it ends", () => {
+  test("shows the locals that a goroutine has registered, until the goroutine ends", () => {
     const [tally, mark] = [trial("tally"), trial("mark")];
     expect(dump(tally, mark)).not.toBe(dump(tally));
     expect(host.describe!([START, tally, mark])).toMatch(/\(waits\)\[\d\]\.\(locals\) = 1/);

@@ -30,7 +30,7 @@ describe.skipIf(lacksGo)("a paused goroutine", () => {
   const paused: Input = { ...election, fault: { kind: "pause", point } };
   const resume: Input = { kind: "job", queue: "resume", job: point };
 
-  test("waits at a point that its callers name, and then does what it would have done", () => {
+  test("stops at a pause point, and has the same effects as an unpaused call once resumed", () => {
     const host = hostWith();
     const whole = host.run([start, election]);
     expect(whole).toMatchObject({ points: { pause: [point] } });
@@ -49,7 +49,7 @@ describe.skipIf(lacksGo)("a paused goroutine", () => {
     });
   });
 
-  test("stops once more at PauseIfResuming, which no other input does", () => {
+  test("pauses again at PauseIfResuming, which an unpaused call passes without stopping", () => {
     const host = hostWith([{ text: "host.Point()", by: "host.Point(); host.PauseIfResuming()" }]);
     const { effects } = Object(host.run([start, election]));
     expect(effects).toContainEqual({ kind: "store", values: { voted: true } });
@@ -57,7 +57,7 @@ describe.skipIf(lacksGo)("a paused goroutine", () => {
     expect(host.run([start, paused, resume, resume])).toMatchObject({ effects });
   });
 
-  test("does no harm under a lock, and lets a node vote twice once the lock is given up", async () => {
+  test("causes no violation while it holds the lock, but a double vote if it releases the lock", async () => {
     const unlocked = [
       {
         text: "v.hasVoted = true\n\tv.save()",

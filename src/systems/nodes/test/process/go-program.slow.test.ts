@@ -87,7 +87,7 @@ describe.skipIf(lacksGo)("with Go", () => {
     expect(host.run([START, request, add(4)])).toMatchObject({ observed: { term: 4 } });
   });
 
-  test("a call goes on with the previous node only if it extends that node's inputs", () => {
+  test("the host reuses the running node only if a call's inputs extend that node's inputs", () => {
     const startsAfter = (...inputs: Input[]): number => Object(host.run(inputs)).observed.starts;
     const starts = startsAfter(START, add(1));
     expect(startsAfter(START, add(1), add(2))).toBe(starts);
@@ -102,7 +102,7 @@ describe.skipIf(lacksGo)("with Go", () => {
     );
   });
 
-  test("no effect vanishes, neither behind a recover nor in a goroutine", () => {
+  test("a Send that cannot be encoded or comes after the method returns is an error, despite recover", () => {
     expect(() => host.run(firing("recover"))).toThrow("a chan int cannot be written as JSON");
     // Go may run the goroutine before the method returns, but not every time.
     expect(() => {
@@ -117,7 +117,7 @@ describe.skipIf(lacksGo)("with Go", () => {
     expect(mutant.prepare!().files).toEqual([join(folder, "main.go"), join(folder, "go.mod")]);
   });
 
-  test("a replacement must fit one place, and compile", () => {
+  test("a source replacement is refused if its text is not found or the result does not compile", () => {
     expect(() => replacing("no such text", "").prepare!()).toThrow(/stands in 0 places/);
     expect(() => replacing("a.sum += amount", "a.sum += missing").prepare!()).toThrow(/undefined: missing/);
   });

@@ -81,7 +81,7 @@ describe("a node's program", () => {
     expect(own.run(firing())).toMatchObject({ observed: { term: 0 } });
   });
 
-  test("has a socket, which takes a long reply in one write", () => {
+  test("gets a socket as its stdout", () => {
     const script = `test -S /dev/stdout && while read line; do echo '{"effects":[],"observed":{}}'; done`;
     expect(program({ command: ["sh", "-c", script] }).run(firing())).toMatchObject({ effects: [] });
   });
@@ -112,7 +112,7 @@ describe("a node's program", () => {
     await expectGone([pid]);
   });
 
-  test("is ended while its thread stays busy", () => {
+  test("is ended by `endProcess` even while the calling thread is blocked", () => {
     const { pid } = idsOf(host);
     host.endProcess!();
     for (let tries = 0; tries < 300 && isAlive(pid); tries++) spawnSync("sleep", ["0.1"]);
@@ -124,7 +124,7 @@ describe("a node's program", () => {
     expect(host.run(firing())).toMatchObject({ observed: { term: 0 } });
   });
 
-  test("reports a failure that only the first start in a process has", () => {
+  test("reports the same failure on each run if only the first start in a process fails", () => {
     const script = `read line; echo '{"failure":"no lock"}'; while read line; do echo '{"effects":[],"observed":{}}'; done`;
     const own = program({ command: ["sh", "-c", script] });
     for (let run = 0; run < 2; run++) expect(own.run(firing())).toEqual({ failure: "no lock" });
@@ -187,7 +187,7 @@ describe("the build of a node's program", () => {
     expect(digestsOf({ "src/a.c": "int b;\n" }, "amd64").digest).not.toBe(here.digest);
   });
 
-  test("is assumed to stay in place", () => {
+  test("adds the assumption that its output stays in place", () => {
     expect(copying("a").host.prepare!().assumptions).toContainEqual(
       expect.stringContaining("`build` has made"),
     );
@@ -201,7 +201,7 @@ describe("the build of a node's program", () => {
     expect(prepare({ files: ["no-such-file"] })).toThrow(HostError);
   });
 
-  test("is kept unless it fails, and may be overtaken by another", () => {
+  test("is cached unless it fails, and the first of two concurrent builds to finish wins", () => {
     vi.stubEnv("XDG_CACHE_HOME", newFolder());
     const writing = (text: string) => (folder: string) => writeFileSync(join(folder, "made"), text);
     expect(() => buildOnce("digest", () => expect.unreachable())).toThrow();

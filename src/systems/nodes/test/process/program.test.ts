@@ -23,7 +23,7 @@ describe("a node's program", () => {
     expect(host.run(firing("windows"))).toEqual({ effects: [], observed: { name: "é" } });
   });
 
-  test("has the unknown keys of its replies named", () => {
+  test("has unknown keys in its replies reported as lost", () => {
     expect(checkedRun(host, firing("odd-keys"), 3)).toMatchObject({
       lost: [
         'the unknown key "sent" of a reply',
@@ -33,7 +33,7 @@ describe("a node's program", () => {
     });
   });
 
-  test("is shown the line that it should have written to stderr", () => {
+  test("gets an error that quotes a non-JSON line on stdout and advises stderr", () => {
     expect(() => host.run(firing("chatter"))).toThrow(/is not JSON.*to stderr:\n {2}became leader$/);
   });
 
@@ -50,7 +50,7 @@ describe("a node's program", () => {
     expect(() => missing.run(firing())).toThrow(new HostError("the harness `no-such-program` was not found"));
   });
 
-  test("adds its assumptions to the one about dumps", () => {
+  test("has its own assumptions listed after the built-in assumptions", () => {
     const { assumptions } = program({ command, assumptions: ["the disk works"] }).prepare!();
     expect(assumptions).toEqual([
       assumptionText("whole-dump"),

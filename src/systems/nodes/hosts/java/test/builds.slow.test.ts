@@ -56,7 +56,7 @@ describe.skipIf(lacksJava)("a Java library", () => {
     expect(hostIn(root, options).prepare!().digest).not.toBe(digest);
   });
 
-  test("is built first if it is on the class path, and no later build changes a run", () => {
+  test("is built before its class path is read, and a rebuild does not affect a prepared host", () => {
     const root = projectOf(files);
     const build = ["javac", "-d", "../classes", "../src/target/Library.java"] as const;
     const early = hostIn(root, { build, classPath: ["../classes"] });
@@ -69,7 +69,7 @@ describe.skipIf(lacksJava)("a Java library", () => {
     expect(termIn(root, { classPath: ["../*"] })).toBe(2);
   });
 
-  test("builds and runs with a module, a chosen collector and heap, and output before the harness serves", () => {
+  test("runs despite a module-info.java, custom GC and heap options, and output at class loading", () => {
     const root = projectOf({
       ...files,
       "check/Main.java": HARNESS.replace("{\n", '{ static { System.out.println("loading"); }\n'),
@@ -125,7 +125,7 @@ test.skipIf(lacksMaven || !isLong)(
 );
 
 test.skipIf(lacksMaven || !isLong)(
-  "Maven follows a parent that lists no modules, and a jar that is built again",
+  "Maven picks up changes to a parent POM without modules, and to a rebuilt jar",
   () => {
     const parentWith = (jar: string): string =>
       pom(

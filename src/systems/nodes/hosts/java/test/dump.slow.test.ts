@@ -67,11 +67,11 @@ describe.skipIf(lacksJava)("on the JVM", () => {
     ["sent cache", ["LinkedHashMap.accessOrder"]],
     ["shown batch", ["Probe$Batch.serial"]],
     ["shown namesakes", ["the class Probe$Role", "the class Probe$Wish"]],
-  ])("what JSON loses of the %s is named", ([name, lost]) => {
+  ])("data that JSON drops from the %s is reported as lost", ([name, lost]) => {
     expect(holding(host, name).lost).toEqual(lost);
   });
 
-  test("the keys of plain JSON get their declared type, and an EnumSet stays one", () => {
+  test("map keys in plain JSON are decoded to their declared type, and an EnumSet stays an EnumSet", () => {
     const { message } = holding(host, "sent weights").effects[0];
     const [sent, plain] = [message, { ...message, byNode: { 0: 5 } }].map((one) =>
       host.run([START, { kind: "message", from: 0, message: one }]),

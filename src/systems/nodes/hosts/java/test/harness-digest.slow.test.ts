@@ -42,7 +42,7 @@ describe("the digest of a Maven project", () => {
     expect(digestWith({ [name]: "x" })).not.toBe(digestWith({}));
   });
 
-  test("covers the line endings of resources alone", () => {
+  test("depends on line endings in resources, but not in source code", () => {
     expect(digestWith(onWindows(code))).toBe(digestWith({}));
     expect(digestWith(onWindows(resource))).not.toBe(digestWith({}));
   });

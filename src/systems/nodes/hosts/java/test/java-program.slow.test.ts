@@ -69,7 +69,7 @@ describe.skipIf(lacksJava)("with a JDK", () => {
     expect(after("await").observed.term).toBe(7);
   });
 
-  test("a node gets back its job, and a message whose send has failed", () => {
+  test("a node's job and its failed send are delivered back to the node as inputs", () => {
     const [job] = after("later").effects;
     expect(host.run([START, job])).toMatchObject({ observed: { term: 3 } });
     expect(after("try").effects).toMatchObject([{ to: 2, message: 5, canFail: true }]);
@@ -105,7 +105,7 @@ describe.skipIf(lacksJava)("with a JDK", () => {
     );
   });
 
-  test("a static field that changes is named", () => {
+  test("changing a static field is an error that names the field", () => {
     expect(() => javaProgram(sum).run(firing("count"))).toThrow(/static field has changed.*"Sum.counted"/);
   });
 

@@ -11,7 +11,7 @@ test.for(["JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS"])(
   },
 );
 
-test("a harness's own collector replaces that of the kit", () => {
+test("a garbage collector in a harness's JVM options replaces the default SerialGC", () => {
   expect(optionsAfterKit(["-XX:+UseG1GC"])).toEqual(["-XX:-UseSerialGC", "-XX:+UseG1GC"]);
   expect(optionsAfterKit(["-Xmx2g"])).toEqual(["-Xmx2g"]);
 });

@@ -73,7 +73,7 @@ describe.skipIf(lacksJava)("a task", () => {
     expect(sentAfter("cancels itself", "does nothing")).toEqual(["calm"]);
   });
 
-  test("fails if it throws, although code that waits for another task catches everything", () => {
+  test("fails if it throws, even if the code that waits for it catches all exceptions", () => {
     expect(after("swallows").failure).toMatch(/^IllegalStateException: broken/);
   });
 
@@ -82,7 +82,7 @@ describe.skipIf(lacksJava)("a task", () => {
     expect(sentAfter("asks")).toEqual(["calm"]);
   });
 
-  test("gets advice if it waits in vain for a CompletableFuture", () => {
+  test("fails with the advice to call drain() if it blocks on a CompletableFuture", () => {
     expect(after("waits").failure).toContain("call drain() first");
   });
 });

@@ -71,7 +71,7 @@ describe.skipIf(lacksPython)("the dump of a node in Python", () => {
     ["exceptions", "KeyError(1)", "KeyError(2)", "OSError(2, 'x', 'a')", "OSError(2, 'x', 'b')"],
     ["generators of numbers", "random.Random(1)", "random.Random(2)", "None", "random.random() and None"],
     ["long chains", "chain(1500)", "chain(1501)"],
-  ])("tells %s apart, alike in each process", ([, ...expressions]) => {
+  ])("distinguishes %s, and is the same in every process", ([, ...expressions]) => {
     const dumps = expressions.map((expression) => dumpOf(expression));
     expect(new Set(dumps).size).toBe(expressions.length);
     expect(expressions.map((expression) => dumpOf(expression, other))).toEqual(dumps);
@@ -98,7 +98,7 @@ describe.skipIf(lacksPython)("the dump of a node in Python", () => {
     );
   });
 
-  test("is described by paths, with or without what it omits", () => {
+  test("can be listed as field paths and values, with or without the omitted fields", () => {
     const inputs = firing("{'a': Timed(7, [1])}");
     const started = "node.state['a']._Timed__started = 7";
     expect(host.describe!(inputs)!.split("\n")).toContain("node.state['a'].held[0] = 1");

@@ -67,7 +67,7 @@ beforeEach(() => void vi.stubEnv("VIRTUAL_ENV", ""));
 afterEach(() => void vi.unstubAllEnvs());
 
 describe.skipIf(lacksPip)("the requirements of a harness in Python", () => {
-  test("follow a file that they include, and are installed once while they are pinned", () => {
+  test("are reinstalled when an included file changes, and not while pinned versions stay the same", () => {
     const root = projectWith("-r base.txt", {
       "check/main.py": harnessOf("six", "six.__version__"),
       "check/base.txt": "six==1.16.0",
@@ -82,7 +82,7 @@ describe.skipIf(lacksPip)("the requirements of a harness in Python", () => {
     expect([files[1], run.mock.calls]).toEqual([join(root, "check/base.txt"), []]);
   });
 
-  test("expose a bug in the project's own folder if they name it, even in a backdated file", async () => {
+  test("reinstall a local project after an edit, even if the edited file is backdated", async () => {
     const files = templateFiles("python");
     const root = projectOf({
       ...files,
@@ -112,7 +112,7 @@ describe.skipIf(lacksPip)("the requirements of a harness in Python", () => {
       ] as const,
       1,
     ),
-  )("follow an editable install that adds %s", ([, file, pyproject]) => {
+  )("pick up source edits through an editable install that adds %s", ([, file, pyproject]) => {
     const root = projectWith("-e ..", { "pyproject.toml": pyproject, [file]: "TERM = 1" });
     expect(termIn(root)).toBe(1);
     writeFiles(root, { [file]: "TERM = 2" });
@@ -131,7 +131,7 @@ describe.skipIf(lacksPip)("the requirements of a harness in Python", () => {
     },
   );
 
-  test("may be in the environment, where a copy is refused once its original is edited", () => {
+  test("may be preinstalled, but an installed copy is refused once its source is edited", () => {
     const root = projectWith("", { "src/replog.py": "TERM = 1" });
     execFileSync("python3", ["-m", "venv", "--without-pip", join(root, ".venv")]);
     const packages = new Interpreter(root).run(["-c", "import site; print(site.getsitepackages()[0])"]);

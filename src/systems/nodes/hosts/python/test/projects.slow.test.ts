@@ -45,7 +45,7 @@ test("without Python, a harness tells where to get it", () => {
   expect(() => hostIn(root).prepare!()).toThrow(/which was not found: install Python 3.9 or later/);
 });
 
-test("the Python kit has the digest with which released checkpoints can be resumed", () => {
+test("the digest of the Python support code is unchanged, so released checkpoints can be resumed", () => {
   const advice = "if an edit of the kit keeps its dumps, put the new digest into KIT_DIGESTS";
   expect(kitDigest(), advice).toBe("5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd");
 });
@@ -73,7 +73,7 @@ describe.skipIf(lacksPython)("a project in Python", () => {
     expect(digestOf({ "src/raft/later.py": "x = 1" })).not.toBe(digest);
   });
 
-  test("runs its code as it was prepared, with replacements, and gets no new files", () => {
+  test("runs a snapshot of its sources with replacements applied, and its folder gets no new files", () => {
     const root = projectOf(PROJECT);
     const plain = hostIn(root);
     const mutant = hostIn(root, { sources: ["../src"], replace: [{ text: "TERM = 1", by: "TERM = 5" }] });
@@ -90,7 +90,7 @@ describe.skipIf(lacksPython)("a project in Python", () => {
     expect(() => host.run(firing("import other"))).toThrow(/imports other.*at the top of the harness/);
   });
 
-  test("may omit a module's variable, the time and the random numbers, or give no dump", () => {
+  test("can leave a module variable, the clock and the random state out of its dump, or have no dump", () => {
     const served = (serve: string) => hostIn(projectOf({ ...PROJECT, "check/main.py": harnessWith(serve) }));
     const host = served('serve(Server, omit=["raft.cache", "time", "random"])');
     const changes = "import random, time; raft.cache.append(random.random()); time.sleep(1)";

@@ -63,7 +63,7 @@ describe.skipIf(lacksPython)("with Python", () => {
     expect(after("draw", "forget").dump).not.toBe(after().dump);
   });
 
-  test("a message arrives with all its types and orders", () => {
+  test("a message keeps its Python types and the order of its items from sender to receiver", () => {
     const { effects, lost } = after("send_samples");
     expect(lost).toBeUndefined();
     expect(outcomeOf(START, receiving(effects[0].message)).observed.seen).toBe(true);
@@ -74,7 +74,7 @@ describe.skipIf(lacksPython)("with Python", () => {
     expect(outcomeOf(START, receiving(true), receiving(0)).observed.seen).toBe("True");
   });
 
-  test("a node gets back its jobs and failed sends, and its answers are plain JSON", () => {
+  test("a node receives its own jobs and failed sends as inputs, and answers in plain JSON", () => {
     const [send, job, answer] = after("send_vote").effects;
     expect(send).toMatchObject({ canFail: true, text: "Vote(term=1, role=LEADER)" });
     expect(answer.result).toEqual(["LEADER", [9, 10], 2]);

@@ -37,15 +37,18 @@ test.for([
   ["peer[].seen", ["item", "link"]],
   ["wakes", ["wakes"]],
   ["own.polls", ["polls"]],
-] as const)("the omission %s leaves only that out of the dump, and is named", ([omission, unseen]) => {
-  const host = webassembly({ code, omit: [omission] });
-  const dumpAfter = (...timers: string[]): string => Object(host.run(after(...timers))).dump;
-  expect(DEEDS.filter((deed) => dumpAfter(deed) === dumpAfter())).toEqual(unseen);
-  expect(host.prepare!().assumptions).toContain(`the omitted fields hold no state of a node: ${omission}`);
-});
+] as const)(
+  "omitting %s removes only that data from the dump, and is listed as an assumption",
+  ([omission, unseen]) => {
+    const host = webassembly({ code, omit: [omission] });
+    const dumpAfter = (...timers: string[]): string => Object(host.run(after(...timers))).dump;
+    expect(DEEDS.filter((deed) => dumpAfter(deed) === dumpAfter())).toEqual(unseen);
+    expect(host.prepare!().assumptions).toContain(`the omitted fields hold no state of a node: ${omission}`);
+  },
+);
 
 test.for(["server_t", "struct server"])(
-  "the omission %s keeps a variable that is named server",
+  "omitting %s does not remove a variable named `server` from the dump",
   (omission) => {
     const host = webassembly({ code, omit: [omission] });
     const dumpAfter = (...timers: string[]): string => Object(host.run(after(...timers))).dump;
@@ -54,7 +57,7 @@ test.for(["server_t", "struct server"])(
   },
 );
 
-test("a pointer to a freed struct omits nothing of what takes its place, until it is set again", () => {
+test("omitting a field does not hide new data that reuses the memory of a freed struct", () => {
   const host = webassembly({ code, omit: ["peer.seen"] });
   const dumpAfter = (...timers: string[]): string => Object(host.run(after("allocate", ...timers))).dump;
   expect(dumpAfter("free", "take its place", "count there")).not.toBe(dumpAfter("free", "take its place"));
@@ -62,14 +65,14 @@ test("a pointer to a freed struct omits nothing of what takes its place, until i
   expect(dumpAfter("renew", "see")).toBe(dumpAfter());
 });
 
-test("a pointer past the end of a block omits nothing of the next one", () => {
+test("omitting a field does not hide the next heap block when a pointer points past a block's end", () => {
   const host = webassembly({ code, omit: ["queue.seen"] });
   const dumpAfter = (...timers: string[]): string =>
     Object(host.run(after("mark end", "put behind", ...timers))).dump;
   expect(dumpAfter("count behind")).not.toBe(dumpAfter());
 });
 
-test("a table of pointers ends where its own items begin", () => {
+test("omitting a field works through a pointer table that shares a block with its items", () => {
   const host = webassembly({ code, omit: ["client.seen"] });
   const dumpAfter = (...timers: string[]): string => Object(host.run(after("make table", ...timers))).dump;
   expect(dumpAfter("see client")).toBe(dumpAfter());
@@ -79,7 +82,7 @@ test("a table of pointers ends where its own items begin", () => {
 test.for([
   ["an empty slice", "make slice"],
   ["a pointer to an array", "make pair"],
-] as const)("%s omits nothing behind its items", ([, deed]) => {
+] as const)("omitting a field of the items of %s does not hide the data after them", ([, deed]) => {
   const host = webassembly({ code, omit: ["client.seen"] });
   const dumpAfter = (...timers: string[]): string => Object(host.run(after(deed, ...timers))).dump;
   expect(dumpAfter("count behind")).not.toBe(dumpAfter());
@@ -90,7 +93,7 @@ test("the omission of a field that a base class also has is refused", () => {
   expect(webassembly({ code: { files }, omit: ["Server.retries"] }).prepare).toThrow(/a base class/);
 });
 
-test("a node keeps what its dump omits", () => {
+test("a field that is omitted from the dump keeps its value in the running node", () => {
   const host = webassembly({ code, omit: ["wakes"] });
   expect(host.run(after("wakes", "wakes", "tell"))).toMatchObject({ effects: [{ result: 2 }] });
 });
@@ -119,7 +122,7 @@ test("a node is described by its fields, and by addresses where no type is known
   expect(host.describe(after("ticks"), "node")).toContain("node.ticks = 1");
 });
 
-test("a module of Rust is assumed to have overflow checks", () => {
+test("overflow checks are listed as an assumption for a module compiled from Rust", () => {
   const section = [...Buffer.from("\tproducers\x01\x08language\x01\x04Rust\x00")];
   const assumed = (module: Uint8Array): string => webassembly({ code: module }).prepare!().assumptions.join();
   expect(assumed(Uint8Array.from([...code, 0, section.length, ...section]))).toContain("overflow checks");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ValueHandles } from "../value-handles.ts";
 
-test("a value that a node has kept is not taken for one of its observation", () => {
+test("using a value handle from an earlier handler during an observation is an error", () => {
   const kept = new ValueHandles().add("r1");
   const values = new ValueHandles({ isObserving: true });
   expect(values.get(values.add("term"))).toBe("term");
@@ -11,7 +11,7 @@ test("a value that a node has kept is not taken for one of its observation", () 
 test.for<[string, (values: ValueHandles, list: number) => unknown]>([
   ["shown", (values, list) => values.readable(list, "applied")],
   ["put into another", (values, list) => values.push(values.add([]), list)],
-])("a list that grows after it was %s is refused, unless it is used again", ([, place]) => {
+])("pushing to a list after it was %s is an error, unless the list is placed again", ([, place]) => {
   const values = new ValueHandles({ isObserving: true });
   const list = values.add([]);
   place(values, list);
@@ -21,7 +21,7 @@ test.for<[string, (values: ValueHandles, list: number) => unknown]>([
   expect(() => values.requireNoLostItem()).not.toThrow();
 });
 
-test("a push to the item of a list is refused if nothing uses the longer copy", () => {
+test("pushing to a nested list is an error if the extended copy is never used", () => {
   const values = new ValueHandles();
   values.push(values.item(values.add([[]]), 0), values.add(1));
   expect(() => values.requireNoLostItem()).toThrow("fill the list first");

@@ -46,7 +46,7 @@ describe("with muchado-later.h", () => {
   const host = webassembly({ code: { files: [fixture("later.c")] } });
   const job: Input = { kind: "job", queue: "disk", job: 7 };
 
-  test("a node hands out a job, and does it later", () => {
+  test("a node emits a job, and performs the job's effects when the job is delivered back", () => {
     expect(host.run([START, { kind: "message", from: 1, message: 7 }])).toHaveProperty("effects", [job]);
     expect(host.run([START, job])).toHaveProperty("effects", [
       { kind: "store", values: { last: 7 } },
@@ -60,7 +60,7 @@ describe("with muchado-later.h", () => {
     ]);
   });
 
-  test("a job of bytes is refused without a text, and any job without muchado_on_work", () => {
+  test("a binary job without a description is refused, and so is any job without muchado_on_work", () => {
     const bytes: Input = { kind: "message", from: 1, message: { $bytes: "00" } };
     expect(() => host.run([START, bytes])).toThrow("bytes as a job without a text");
     expect(() => corners.run([START, job])).toThrow("does not define muchado_on_work");
@@ -131,13 +131,13 @@ describe("the values that a node sends or stores", () => {
     expect(corners.run([{ ...START, stored: { bytes: message } }])).toMatchObject({ effects: [{ message }] });
   });
 
-  test.for([2, null])("are loaded as the start has just stored them: %s", (term) => {
+  test.for([2, null])("can be read back within the start call that stored them: %s", (term) => {
     expect(corners.run([{ ...START, stored: { term: 1 }, settings: { overwrite: [term] } }])).toMatchObject({
       effects: [{ values: { term } }, { result: term }],
     });
   });
 
-  test("are named as lost if a double has rounded them", () => {
+  test("are reported as lossy if an integer beyond 2^53 was rounded to a double", () => {
     const host = webassembly({ code: { files: [fixture("corners/corners.c")] } });
     expect(host.run([START, timer("time")])).not.toHaveProperty("lost");
     expect(host.run([START, timer("round")])).toHaveProperty("lost", [expect.stringMatching(/2\^53/)]);
@@ -177,7 +177,7 @@ test("a failure in a module with DWARF 5 is reported without its line", () => {
   expect(host.run([START, timer("abort")])).toHaveProperty("failure", "a call of abort");
 });
 
-test("a missing function may have the name of a method of Object.prototype", () => {
+test("a call of an undefined function is reported even if the function is named toString", () => {
   const replace = [
     {
       text: "static int *sum;",
@@ -188,11 +188,14 @@ test("a missing function may have the name of a method of Object.prototype", () 
   expect(() => host.run([START])).toThrow("calls toString: add the file");
 });
 
-test.for(["recurse", "flood", "hoard"])("a node that fails by %s leaves nothing behind", (name) => {
-  const { dump } = outcomeOf("churn");
-  expect(outcomeOf(name).failure).toMatch(/corners\.c:\d+$/);
-  expect(outcomeOf("churn").dump).toBe(dump);
-});
+test.for(["recurse", "flood", "hoard"])(
+  "a node that fails by %s does not affect the dump of the next run",
+  (name) => {
+    const { dump } = outcomeOf("churn");
+    expect(outcomeOf(name).failure).toMatch(/corners\.c:\d+$/);
+    expect(outcomeOf("churn").dump).toBe(dump);
+  },
+);
 
 test.for([
   ["sleep", "cannot sleep"],
@@ -210,7 +213,7 @@ test.for([
 });
 
 describe("preparing the host", () => {
-  test("names the sources, and what the verdict rests on", () => {
+  test("lists the source files and the assumptions of the verdict", () => {
     expect(corners.prepare!().files.map((file) => basename(file))).toEqual(["corners.c", "padded.h"]);
     expect(corners.prepare!().assumptions).toEqual([
       expect.stringMatching(/clock moves only/),
@@ -244,7 +247,7 @@ describe("preparing the host", () => {
     expect(webassembly({ code }).prepare!().assumptions.at(-1)).toContain("a definition of NDEBUG");
   });
 
-  test("passes on what the compiler says", () => {
+  test("throws the compiler's error message if the code does not compile", () => {
     const code = { files: [fixture("sum.c")], replace: [{ text: "static int *sum;", by: "" }] };
     expect(webassembly({ code }).prepare).toThrow(/sum\.c:\d+.*undeclared identifier 'sum'/);
   });

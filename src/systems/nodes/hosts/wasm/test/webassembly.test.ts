@@ -63,7 +63,7 @@ const TICK: Input[] = [
 ];
 
 test.for([false, true])(
-  "a module has its constructors run, and keeps the variables below a small stack (data above it: %s)",
+  "a module's constructors run, and variables below a small stack are kept (data above it: %s)",
   (isInitialised) => {
     expect(smallModule([named("__stack_pointer", 3, 0)], { isInitialised }).run(TICK)).toHaveProperty(
       "failure",
@@ -71,7 +71,7 @@ test.for([false, true])(
   },
 );
 
-test("a first global without a name is the stack pointer only if the code makes frames with it, and that is assumed", () => {
+test("an unnamed first global counts as the stack pointer only if the code allocates frames with it", () => {
   const frame = [0x23, 0, 0x41, 16, 0x6b, 0x22, 0, 0x1a];
   const [plain, framing] = [[], frame].map((start) => smallModule([named("__data_end", 3, 1)], { start }));
   expect(plain!.run(TICK)).toHaveProperty("failure");
@@ -98,7 +98,7 @@ test("a module with a second memory is refused, since no snapshot would hold it"
   expect(webassembly({ code }).prepare).toThrow("several memories");
 });
 
-test("a module is assumed to need no `_start`", () => {
+test("a module that exports `_start` gets the assumption that `_start` need not run", () => {
   expect(smallModule([named("_start", 0, 0)]).prepare!().assumptions.join()).toContain("`_start`");
 });
 
