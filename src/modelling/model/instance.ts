@@ -77,8 +77,8 @@ export interface Instance {
 }
 
 /** The system that the transitions of an instance came from. A copy of an instance with other transitions has none. */
-export const systemOf = ({ source, transitions }: Instance): System<unknown> | undefined =>
-  source.transitions === transitions ? source.system : undefined;
+export const systemOf = (instance: Instance): System<unknown> | undefined =>
+  instance.source.transitions === instance.transitions ? instance.source.system : undefined;
 
 /** The same instance of the full model, if its model omits unobservable steps; see {@link Model.whole}. */
 export function fullInstanceOf({ model, bounds, budgets }: Instance): Instance | undefined {
