@@ -3,8 +3,10 @@
 import { isDeepStrictEqual } from "node:util";
 import { describeKind, join, noSuchFieldError, showValue } from "../../modelling/schema/drafts/errors.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
-import { CellsPlace, elementPath, RowsPlace } from "../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../modelling/schema/types/array.ts";
+import { elementPath } from "../../modelling/schema/types/array-elements.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
+import { RowsPlace } from "../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";
 
 /**

@@ -4,8 +4,8 @@
  */
 
 import type { AnyType } from "../schema/drafts/type.ts";
-import { RowsPlace } from "../schema/types/array.ts";
 import { RecordPlace } from "../schema/types/record.ts";
+import { RowsPlace } from "../schema/types/rows.ts";
 import type { RunAccount, System } from "./model.ts";
 
 const digests = new WeakMap<AnyType, string>();

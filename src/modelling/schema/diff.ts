@@ -3,11 +3,13 @@
 import { multisetDifference, startsWithRest, withoutCommonEnds } from "../../base/without.ts";
 import { join } from "./drafts/errors.ts";
 import type { AnyType } from "./drafts/type.ts";
-import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
+import { CellsPlace } from "./types/array.ts";
+import { elementPath } from "./types/array-elements.ts";
 import { InternedType } from "./types/interned.ts";
 import { ListPlace } from "./types/list.ts";
 import { RecordPlace } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
+import { RowsPlace } from "./types/rows.ts";
 import { SetPlace } from "./types/set.ts";
 import { SubsetType } from "./types/subset.ts";
 import { OptionType, SequenceType } from "./types/values.ts";

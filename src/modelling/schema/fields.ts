@@ -3,8 +3,10 @@
 import { join } from "./drafts/errors.ts";
 import type { AnyType } from "./drafts/type.ts";
 import { isSame } from "./plain/same.ts";
-import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
+import { CellsPlace } from "./types/array.ts";
+import { elementPath } from "./types/array-elements.ts";
 import { RecordPlace } from "./types/record.ts";
+import { RowsPlace } from "./types/rows.ts";
 import { SetPlace } from "./types/set.ts";
 
 /** A part printed as one text, or a set or network with one text for each element. */

@@ -4,9 +4,9 @@ import type { Domain } from "./domain.ts";
 import type { CodeUnit } from "./drafts/code-unit.ts";
 import type { Address } from "./drafts/layout.ts";
 import type { Scalar } from "./drafts/type.ts";
-import type { RowsPlace } from "./types/array.ts";
 import type { Fifo, ListPlace } from "./types/list.ts";
 import { RecordValueType } from "./types/record-values.ts";
+import type { RowsPlace } from "./types/rows.ts";
 import { NodeType, type RangeType } from "./types/values.ts";
 
 /** The first message of a channel, with the channel's ends. */

@@ -3,9 +3,11 @@
 import { join } from "./drafts/errors.ts";
 import type { Address } from "./drafts/layout.ts";
 import { type AnyType, Scalar } from "./drafts/type.ts";
-import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
+import { CellsPlace } from "./types/array.ts";
+import { elementPath } from "./types/array-elements.ts";
 import type { ListPlace } from "./types/list.ts";
 import { fieldAddress, RecordPlace } from "./types/record.ts";
+import { RowsPlace } from "./types/rows.ts";
 import type { SetPlace } from "./types/set.ts";
 import type { Elements } from "./types/set-drafts.ts";
 import type { RangeType } from "./types/values.ts";

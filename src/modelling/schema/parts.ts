@@ -1,10 +1,11 @@
 /** Walks the tree of a type. */
 
 import { type AnyType, Scalar } from "./drafts/type.ts";
-import { CellsPlace, RowsPlace } from "./types/array.ts";
+import { CellsPlace } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";
 import { ListPlace } from "./types/list.ts";
 import { RecordPlace } from "./types/record.ts";
+import { RowsPlace } from "./types/rows.ts";
 import { SetPlace } from "./types/set.ts";
 import { WideType } from "./types/wide.ts";
 

@@ -19,12 +19,13 @@ import {
 import { requireArity, requirePrinter } from "./drafts/callbacks.ts";
 import { isCallback, showValue } from "./drafts/errors.ts";
 import { type AnyType, type DraftOf, type Place, Scalar, type ValueOf } from "./drafts/type.ts";
-import { CellsPlace, RowsPlace } from "./types/array.ts";
+import { CellsPlace } from "./types/array.ts";
 import { wholeCapacity } from "./types/capacity.ts";
 import { type IdsWithin, type InternedType, JsonType } from "./types/interned.ts";
 import { type Fifo, type ListDraft, ListPlace } from "./types/list.ts";
 import { RecordPlace } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
+import { RowsPlace } from "./types/rows.ts";
 import { type SetOptions, SetPlace } from "./types/set.ts";
 import type { Bag, Sent, SetDraft } from "./types/set-drafts.ts";
 import { SubsetType } from "./types/subset.ts";

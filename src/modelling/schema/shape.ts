@@ -1,10 +1,11 @@
 /** Describes a type as plain data, so that its values can be read without the model. */
 
 import type { AnyType } from "./drafts/type.ts";
-import { CellsPlace, RowsPlace } from "./types/array.ts";
+import { CellsPlace } from "./types/array.ts";
 import { ListPlace } from "./types/list.ts";
 import { RecordPlace } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
+import { RowsPlace } from "./types/rows.ts";
 import { SetPlace } from "./types/set.ts";
 import { SubsetType } from "./types/subset.ts";
 import { EnumerationType, FlagType, NodeType, OptionType, RangeType, SequenceType } from "./types/values.ts";

@@ -3,11 +3,12 @@
 import { join } from "./drafts/errors.ts";
 import type { Address } from "./drafts/layout.ts";
 import type { AnyType } from "./drafts/type.ts";
-import { CellsPlace, RowsPlace } from "./types/array.ts";
+import { CellsPlace } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";
 import { ListPlace } from "./types/list.ts";
 import { fieldAddress, RecordPlace } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
+import { RowsPlace } from "./types/rows.ts";
 import { SetPlace } from "./types/set.ts";
 import { NodeType, OptionType, RangeType, SequenceType } from "./types/values.ts";
 import { WideType } from "./types/wide.ts";

@@ -3,8 +3,9 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Address } from "../../modelling/schema/drafts/layout.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
-import { CellsPlace, RowsPlace } from "../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../modelling/schema/types/array.ts";
 import { fieldAddress, RecordPlace } from "../../modelling/schema/types/record.ts";
+import { RowsPlace } from "../../modelling/schema/types/rows.ts";
 import { NodeType } from "../../modelling/schema/types/values.ts";
 
 /**

@@ -2,8 +2,9 @@
 
 import type { Action } from "../../modelling/model/model.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
-import { CellsPlace, RowsPlace } from "../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
+import { RowsPlace } from "../../modelling/schema/types/rows.ts";
 
 type Draft = { [key: string | symbol]: unknown };
 

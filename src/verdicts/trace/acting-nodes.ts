@@ -4,8 +4,9 @@ import type { ParameterValues } from "../../modelling/model/choice.ts";
 import type { Transition } from "../../modelling/model/instance.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
 import { isSame } from "../../modelling/schema/plain/same.ts";
-import { CellsPlace, RowsPlace } from "../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
+import { RowsPlace } from "../../modelling/schema/types/rows.ts";
 import { NodeType } from "../../modelling/schema/types/values.ts";
 import { areChannels } from "./networks.ts";
 

@@ -3,11 +3,12 @@
 import { join } from "../../modelling/schema/drafts/errors.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
 import { printedElements } from "../../modelling/schema/fields.ts";
-import { CellsPlace, RowsPlace } from "../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../modelling/schema/types/array.ts";
 import { InboxType } from "../../modelling/schema/types/inbox.ts";
 import { ListPlace } from "../../modelling/schema/types/list.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../modelling/schema/types/record-values.ts";
+import { RowsPlace } from "../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";
 import { NodeType, type RangeType } from "../../modelling/schema/types/values.ts";
 

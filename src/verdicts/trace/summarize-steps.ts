@@ -10,10 +10,12 @@ import { diff } from "../../modelling/schema/diff.ts";
 import { join } from "../../modelling/schema/drafts/errors.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
 import { isSameData } from "../../modelling/schema/plain/same.ts";
-import { CellsPlace, elementPath, RowsPlace } from "../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../modelling/schema/types/array.ts";
+import { elementPath } from "../../modelling/schema/types/array-elements.ts";
 import { ListPlace } from "../../modelling/schema/types/list.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import { RecordValueType } from "../../modelling/schema/types/record-values.ts";
+import { RowsPlace } from "../../modelling/schema/types/rows.ts";
 import { SequenceType } from "../../modelling/schema/types/values.ts";
 import {
   type AdoEvent,

@@ -6,7 +6,7 @@
 import type { AccessPatterns } from "../../schema/drafts/replaced-parts.ts";
 import type { AnyType } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
-import { RowsPlace } from "../../schema/types/array.ts";
+import { RowsPlace } from "../../schema/types/rows.ts";
 import type { Model } from "../model.ts";
 
 const WATCHED_STATES = 16_384;

@@ -5,11 +5,12 @@
 
 import { type AnyType, Scalar } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
-import { CellsPlace, RowsPlace } from "../../schema/types/array.ts";
+import { CellsPlace } from "../../schema/types/array.ts";
 import { InternedType } from "../../schema/types/interned.ts";
 import { ListPlace } from "../../schema/types/list.ts";
 import { RecordPlace } from "../../schema/types/record.ts";
 import { RecordValueType } from "../../schema/types/record-values.ts";
+import { RowsPlace } from "../../schema/types/rows.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import type { Instance } from "../instance.ts";
 

@@ -8,7 +8,7 @@ import { StateMisuse } from "../../schema/drafts/errors.ts";
 import { hashCons } from "../../schema/plain/hash-consing.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { type RunUnwatched, rebindParts } from "../../schema/same-parts.ts";
-import { RowsPlace } from "../../schema/types/array.ts";
+import { RowsPlace } from "../../schema/types/rows.ts";
 import { type Instance, systemOf, type Transition } from "../instance.ts";
 import {
   ActionError,

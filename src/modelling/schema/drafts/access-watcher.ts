@@ -7,6 +7,8 @@ export interface AccessWatcher {
   /** The bits for which {@link overwrite} and {@link insert} are called. */
   readonly writes: Int32Array;
   look(word: number, mask: number): void;
+  /** The body reads what these bits were before it replaced them. */
+  lookAtOld(word: number, mask: number): void;
   /** The bits get a value that does not depend on their old one. */
   overwrite(word: number, mask: number): void;
   /** An element goes into a sorted set with these bits. The result tells the body nothing. */

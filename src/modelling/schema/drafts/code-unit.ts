@@ -17,7 +17,7 @@ import type { AccessWatcher } from "./access-watcher.ts";
 import { noteError } from "./alarm.ts";
 import { hide, seal } from "./collection.ts";
 import { CapacityExceeded, join, OutOfRange } from "./errors.ts";
-import { GuardedArrays } from "./guarded-arrays.ts";
+import { GuardedArray, GuardedArrays, type ReplaceRow } from "./guarded-arrays.ts";
 import { bitCount } from "./layout.ts";
 import { OpenArrays } from "./open-arrays.ts";
 import { type AccessPatterns, noAccessPatterns, ReplacedParts } from "./replaced-parts.ts";
@@ -76,11 +76,15 @@ export class CodeUnit {
   readonly opened = new OpenArrays();
   /** Whether every write sets `dirty.is`, so that a wide state which nobody wrote to need not be compared. */
   readonly marksWrites: boolean;
+  /** Whether a replaced record can still be read. That costs a test in each accessor. */
+  readonly keepsOldValues: boolean;
   readonly #accessPatterns: AccessPatterns;
+  /** Whether arrays of drafts have setters. */
+  readonly #hasSetters: boolean;
   readonly #constants = new Map<unknown, string>();
   readonly #definitions = new Map<object | string, string>();
   readonly #source: string[] = [];
-  readonly #guarded = new GuardedArrays();
+  readonly #guarded: GuardedArrays;
   #fresh = 0;
 
   /**
@@ -100,6 +104,10 @@ export class CodeUnit {
     this.#notes = notes;
     this.#accessPatterns = accessPatterns;
     this.replaced = new ReplacedParts(accessPatterns);
+    this.#guarded = new GuardedArrays(this.replaced);
+    const { replacesRecords, keepsReplaced, assignsElements } = accessPatterns;
+    this.#hasSetters = assignsElements;
+    this.keepsOldValues = !this.onlyLooks && (replacesRecords || keepsReplaced || assignsElements);
     this.opensArrays =
       canOpen &&
       watcher === undefined &&
@@ -166,6 +174,10 @@ export class CodeUnit {
     if (this.#notes?.look) return `look(${word}, ${mask});`;
     return this.#notes ? `read[${word}] |= ${mask};` : "";
   };
+
+  /** The same for a read of what the bits were before the body replaced them. */
+  readonly touchOld: RecordAccessSource = (word, mask) =>
+    this.watcher ? `watcher.lookAtOld(${word}, ${mask});` : this.touch(word, mask);
 
   /**
    * The statements of a method that writes; in a read-only unit, they throw. `prepare` declares what `note` and `write`
@@ -238,17 +250,17 @@ export class CodeUnit {
   /** Source that follows each call of a body whose answer is in `given`. It guards the arrays of the accessors made so far. */
   get afterBody(): string {
     const close = this.opensArrays ? "opened.count === 0 || opened.close()," : "";
-    if (!this.#constants.has(this.guard) || this.#accessPatterns.assignsElements) return close;
+    if (!this.#constants.has(this.guard) || this.#hasSetters) return close;
     return `${close} given === false || ${this.bind(this.#guarded, "guarded")}.afterStep(),`;
   }
 
   /** Makes sure that an assignment to an element of an array of drafts is noticed. */
-  readonly guard = (path: string, array: unknown[]): readonly unknown[] => {
+  readonly guard = (path: string, array: unknown[], replace?: ReplaceRow): readonly unknown[] => {
     // With `look`, a body runs here, and could catch the error of a frozen array.
     if (this.onlyLooks) return this.#notes?.look ? interruptOnWrite(array, readonly) : Object.freeze(array);
-    if (this.#accessPatterns.assignsElements)
-      return interruptOnWrite(array, () => this.replaced.interrupt("assignsElements"));
-    this.#guarded.add(path, array, this.replaced);
+    const guarded = new GuardedArray(this.#guarded, path, array, replace);
+    if (this.#hasSetters) guarded.addSetters();
+    else this.#guarded.watch(guarded);
     return array;
   };
 

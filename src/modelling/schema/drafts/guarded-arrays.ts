@@ -1,7 +1,7 @@
 /**
- * Detects bodies that assign to an array of drafts, as in `s.servers[0] = s.servers[1]`. Reading a frozen array is
- * slow, and reading one with setters is slower. These arrays are therefore ordinary, and are checked for changes after
- * every step.
+ * Handles bodies that assign to an array of drafts, as in `s.servers[0] = s.servers[1]`. Reading a frozen array is
+ * slow, and reading one with setters is slower. These arrays are therefore ordinary. The sensors of a model file divert
+ * assignments from them, and they are checked for other changes after every step.
  */
 
 import { hide } from "./collection.ts";
@@ -9,48 +9,126 @@ import { type ReplacedParts, Unforeseen } from "./replaced-parts.ts";
 
 const GUARD = Symbol("guard");
 
+/** Replaces the element at an index of the array. It is generated, and ends with a call of {@link GuardedArray.install}. */
+export type ReplaceRow = (guarded: GuardedArray, at: number, value: unknown) => void;
+
+export const guardOf = (array: unknown): GuardedArray | undefined =>
+  (array as { [GUARD]?: GuardedArray })[GUARD];
+
 /**
- * The sensors of a model file call this before they assign an element. After the step it would be too late: the array would have held
- * the body's own object, which may be a constant, and a write to the row would have changed it.
- * @throws Unforeseen if `target` is a guarded array
+ * The sensors of a model file assign an element of what this returns, in place of `target`. After the step it would be too late:
+ * the array would have held the body's own object, which may be a constant, and a write to the row would have changed it.
  */
 export function beforeAssignment<T>(target: T): T {
-  if (Array.isArray(target)) (target as { [GUARD]?: ReplacedParts })[GUARD]?.interrupt("assignsElements");
-  return target;
+  return (Array.isArray(target) ? (guardOf(target)?.assigner ?? target) : target) as T;
+}
+
+export class GuardedArray {
+  readonly path: string;
+  readonly array: unknown[];
+  /** The drafts that the array must hold. */
+  readonly parts: unknown[];
+  /** Stands for the array on the left of an assignment. */
+  readonly assigner: unknown[];
+  /** Whether a body has replaced the whole array. */
+  isRetired = false;
+  readonly #all: GuardedArrays;
+  readonly #replace: ReplaceRow | undefined;
+  #hasSetters = false;
+
+  /** @param replace without it, a body that assigns an element runs again on plain data */
+  constructor(all: GuardedArrays, path: string, array: unknown[], replace: ReplaceRow | undefined) {
+    this.path = path;
+    this.array = array;
+    this.parts = [...array];
+    this.#all = all;
+    this.#replace = replace;
+    this.assigner = new Proxy(array, { set: (_, key, value) => this.#assign(Number(key), value) });
+    Object.defineProperty(array, GUARD, { value: this });
+  }
+
+  /** Gives the elements setters, for code without sensors. */
+  addSetters(): void {
+    this.#hasSetters = true;
+    for (const at of this.parts.keys()) {
+      const set = (value: unknown): void => {
+        this.#all.replaced.note("assignsElements");
+        this.#assign(at, value);
+      };
+      Object.defineProperty(this.array, at, { get: () => this.parts[at], set, enumerable: true });
+    }
+    Object.preventExtensions(this.array);
+  }
+
+  #assign(at: number, value: unknown): true {
+    const { replaced } = this.#all;
+    const isRow = this.parts[at] !== undefined && this.parts[at] === this.array[at];
+    if (this.#replace === undefined || !isRow) return replaced.interrupt("assignsElements");
+    if (this.isRetired) replaced.interrupt("keepsReplaced");
+    this.#replace(this, at, value);
+    return true;
+  }
+
+  /** Puts the draft of a replaced element in its place. */
+  install(at: number, draft: unknown): void {
+    this.parts[at] = draft;
+    if (!this.#hasSetters) this.array[at] = draft;
+    this.#all.noteInstalled();
+  }
 }
 
 export class GuardedArrays {
-  readonly #all: { readonly path: string; readonly array: unknown[]; readonly parts: unknown[] }[] = [];
-
+  readonly replaced: ReplacedParts;
   /** An unrolled {@link check} for the hot loop. It must follow every step, because a second swap would undo the first. */
   afterStep: () => void = () => {};
+  readonly #watched: GuardedArray[] = [];
+  /** Whether each array still has its first drafts, which {@link afterStep} then takes as constants. */
+  #hasFirstDrafts = true;
 
-  add(path: string, array: unknown[], replaced: ReplacedParts): void {
-    Object.defineProperty(array, GUARD, { value: replaced });
-    for (const method of ["fill", "splice"]) hide(array, method, () => beforeAssignment(array));
-    this.#all.push({ path, array, parts: [...array] });
-    this.afterStep = () => {
-      this.afterStep = this.#compile();
-      this.check();
-    };
+  constructor(replaced: ReplacedParts) {
+    this.replaced = replaced;
+  }
+
+  /** Checks an array without setters from now on. */
+  watch(guarded: GuardedArray): void {
+    for (const method of ["fill", "splice"])
+      hide(guarded.array, method, () => this.replaced.interrupt("assignsElements"));
+    this.#watched.push(guarded);
+    this.#compileLater();
+  }
+
+  noteInstalled(): void {
+    if (!this.#hasFirstDrafts) return;
+    this.#hasFirstDrafts = false;
+    this.#compileLater();
   }
 
   /** @throws Unforeseen if an array has changed, after restoring it */
   check(): void {
-    for (const { path, array, parts } of this.#all) {
+    for (const { path, array, parts } of this.#watched) {
       if (array.length === parts.length && parts.every((part, i) => part === array[i])) continue;
       Object.assign(array, parts, { length: parts.length });
       throw new Unforeseen("assignsElements", `${path}: an element was assigned`);
     }
   }
 
+  #compileLater(): void {
+    this.afterStep = () => {
+      this.afterStep = this.#compile();
+      this.check();
+    };
+  }
+
   #compile(): () => void {
-    const constants = this.#all.map(
+    const constants = this.#watched.map(
       ({ parts }, k) =>
-        `const a${k} = all[${k}].array, [${parts.map((_, i) => `p${k}_${i}`)}] = all[${k}].parts;`,
+        `const a${k} = all[${k}].array, p${k} = all[${k}].parts, [${parts.map((_, i) => `p${k}_${i}`)}] = p${k};`,
     );
-    const moved = this.#all.flatMap(({ parts }, k) => parts.map((_, i) => `a${k}[${i}] !== p${k}_${i}`));
+    const expected = (k: number, i: number): string => (this.#hasFirstDrafts ? `p${k}_${i}` : `p${k}[${i}]`);
+    const moved = this.#watched.flatMap(({ parts }, k) =>
+      parts.map((_, i) => `a${k}[${i}] !== ${expected(k, i)}`),
+    );
     const source = `${constants.join("\n")} return () => { if (${moved.join(" || ") || "false"}) guarded.check(); };`;
-    return new Function("all", "guarded", source)(this.#all, this);
+    return new Function("all", "guarded", source)(this.#watched, this);
   }
 }

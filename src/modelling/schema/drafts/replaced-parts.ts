@@ -1,14 +1,14 @@
 /** Lets bodies replace whole parts of a packed state, as in `s.leader = { … }`. */
 
-import type { Address } from "./layout.ts";
+import type { WordMasks } from "./bits.ts";
 
 /** Ways in which bodies use the state. Support for each costs time, so only models that need it get it. */
 export interface AccessPatterns {
-  /** They assign elements of arrays of records. */
+  /** They assign elements of arrays of records, and no sensor announces it. */
   assignsElements: boolean;
   /** They replace records or other parts whole, so that the end of each call has to be noted. */
   replacesRecords: boolean;
-  /** They use a part from before it was replaced whole. */
+  /** They use a part from before it was replaced whole, in a way that only plain data supports. */
   keepsReplaced: boolean;
   /** They read or write elements of arrays of values by index. Without support, that is correct but slow. */
   indexesArrays: boolean;
@@ -45,9 +45,9 @@ export class Unforeseen extends TypeError {
 
 /**
  * Tracks the parts that bodies replace whole. A packed state has no room for the old value, yet a body may still hold
- * its draft, as in a swap. So the field gets a new draft, and the old one is *retired*: {@link gone} replaces its word
- * indices, which spares accessors a test. A body that uses a retired draft is interrupted, and runs again on plain
- * data.
+ * its draft, as in a swap. So the field gets a new draft, and the old one is *retired*. A retired record reads from an
+ * {@link OldValue}. In other drafts {@link gone} replaces the word indices, which spares their accessors a test. A body that
+ * uses one of those, or writes to a retired record, is interrupted, and runs again on plain data.
  */
 export class ReplacedParts {
   /** Whether {@link settle} follows each call of a body that replaces something. */
@@ -68,10 +68,15 @@ export class ReplacedParts {
     this.#accessPatterns = accessPatterns;
   }
 
-  /** @throws Unforeseen always */
-  interrupt(pattern: keyof AccessPatterns): never {
+  /** Records a pattern, and those that its support includes. */
+  note(pattern: keyof AccessPatterns): void {
     this.#accessPatterns[pattern] = this.#accessPatterns.replacesRecords = true;
     this.#accessPatterns.keepsReplaced ||= pattern === "assignsElements";
+  }
+
+  /** @throws Unforeseen always */
+  interrupt(pattern: keyof AccessPatterns): never {
+    this.note(pattern);
     this.isInterrupted = this.isPending = true;
     this.#errors[pattern] ??= new Unforeseen(pattern, "a part of the state was replaced");
     throw this.#errors[pattern];
@@ -98,35 +103,84 @@ export class ReplacedParts {
   }
 }
 
-/** A pool of the retired drafts of one field, which later calls reuse. */
+/** A pool of the retired drafts of one part, which later calls reuse. */
 export class SpareDrafts {
+  /** How many of the drafts the latest call has retired. */
+  held = 0;
+  /** What each of those reads. Generated code fills it. */
+  readonly olds: OldValue[] = [];
   readonly #replaced: ReplacedParts;
   readonly #make: () => object;
   readonly #drafts: object[] = [];
   #call = -1;
-  /** How many of the drafts that call retired. */
-  #held = 0;
 
-  constructor(
-    replaced: ReplacedParts,
-    make: (path: string, address: Address) => object,
-    path: string,
-    address: Address,
-  ) {
+  constructor(replaced: ReplacedParts, make: () => object) {
     this.#replaced = replaced;
-    this.#make = () => make(path, address);
+    this.#make = make;
   }
 
-  /** Retires the field's draft, and returns one that the running body cannot be holding. */
+  /** Retires the part's draft, and returns one that the running body cannot be holding. */
   exchange(old: object): object {
     const replaced = this.#replaced;
     if (!replaced.isForeseen) replaced.interrupt("replacesRecords");
     replaced.isPending = true;
-    if (this.#call !== replaced.call) this.#held = 0;
+    if (this.#call !== replaced.call) this.held = 0;
     this.#call = replaced.call;
-    if (this.#held === this.#drafts.length) this.#drafts.push(this.#make());
-    const next = this.#drafts[this.#held]!;
-    this.#drafts[this.#held++] = old;
+    if (this.held === this.#drafts.length) this.#drafts.push(this.#make());
+    const next = this.#drafts[this.held]!;
+    this.#drafts[this.held++] = old;
     return next;
+  }
+}
+
+/** What {@link OldValue} needs of a type; `Place` documents the members. */
+interface PartType<A> {
+  load(words: Int32Array, address: A): unknown;
+  mark(mask: Int32Array, address: A): void;
+  plain(slot: { get(): unknown; set(value: unknown): void }, path: string): unknown;
+}
+
+/** The words that a part had when a body replaced it. */
+export class OldValue {
+  readonly #replaced: ReplacedParts;
+  readonly #state: Int32Array;
+  readonly #kept: Int32Array;
+  readonly #bits: WordMasks;
+  readonly #look: (word: number, mask: number) => void;
+
+  /** @param look records a read of the bits as they were before the replacement */
+  constructor(
+    replaced: ReplacedParts,
+    state: Int32Array,
+    bits: WordMasks,
+    look: (word: number, mask: number) => void,
+  ) {
+    this.#replaced = replaced;
+    this.#state = state;
+    this.#kept = new Int32Array(state.length);
+    this.#bits = bits;
+    this.#look = look;
+  }
+
+  /** Copies the part's words from the state. */
+  keep(): this {
+    const bits = this.#bits;
+    for (let i = 0; i < bits.length; i++) this.#kept[bits[i]!.word] = this.#state[bits[i]!.word]!;
+    return this;
+  }
+
+  /** The old word, of which the caller reads the bits of `mask`. */
+  read(word: number, mask: number): number {
+    this.#look(word, mask);
+    return this.#kept[word]!;
+  }
+
+  /** A draft of a collection within the part, for reading. */
+  draftOf<A>(type: PartType<A>, address: A, path: string): unknown {
+    const masks = new Int32Array(this.#kept.length);
+    type.mark(masks, address);
+    for (const { word } of this.#bits) if (masks[word] !== 0) this.#look(word, masks[word]!);
+    const value = type.load(this.#kept, address);
+    return type.plain({ get: () => value, set: () => this.#replaced.interrupt("keepsReplaced") }, path);
   }
 }

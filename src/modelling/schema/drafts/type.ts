@@ -247,12 +247,18 @@ export abstract class Place<V, D> implements Type<V, D> {
   }
   /** Generates a function `(path, address)` that creates a draft over the unit's words, and returns its name. */
   abstract accessor(unit: CodeUnit): string;
-  /** Source that points `draft` at `address`, or retires it if there is none; see `replaced-parts.ts`. `gone` is in scope. */
+  /** Source that points `draft` at `address`, or retires it if there is none; see `replaced-parts.ts`. `gone` and `oldValue` are in scope. */
   abstract retargetSource(unit: CodeUnit, draft: string, address?: string): string;
   /** Whether the accessor creates an `OpenArray`, which hands out the draft when a body asks for it. */
   opensIn(_unit: CodeUnit): boolean {
     return false;
   }
+  /** Whether it is an `OpenArray`, or has one at any depth. */
+  holdsOpenArrays(unit: CodeUnit): boolean {
+    return this.opensIn(unit);
+  }
+  /** How an assigned value is copied into the place, if there is a faster way than by {@link from} and {@link store}. */
+  copier?(unit: CodeUnit): Copier;
   /** Creates the same draft over plain data. It is slow and simple: the reference for the generated draft. */
   abstract plain(slot: Slot<V>, path: string): D;
   /**
@@ -260,6 +266,14 @@ export abstract class Place<V, D> implements Type<V, D> {
    * @throws TypeError or OutOfRange naming `path`, if it is not a value of the type
    */
   abstract from(given: unknown, path: string): V;
+}
+
+/** The statements of the two functions that copy a value into a place. All reads come first, since the value may hold parts of the place. */
+export interface Copier {
+  /** Reads `value`, and returns what it has read. `draft` is that of the place. */
+  readonly take: string;
+  /** Writes that result, `taken`, to the place with this `draft` and `address`. */
+  readonly put: string;
 }
 
 /** For {@link Place.retargetSource}: the source of the part of `address` at `path`, or `gone` without an address. */

@@ -1,7 +1,7 @@
-/** Defines the indexed properties of an array's draft, whose indices need not start at 0. */
+/** The elements of an array, whose indices need not start at 0: their properties in a draft, their paths and their text. */
 
-import { collectionPrototype, hide, seal } from "../drafts/collection.ts";
-import { StateMisuse } from "../drafts/errors.ts";
+import { collectionPrototype, elementsFrom, hide, seal } from "../drafts/collection.ts";
+import { OutOfRange, StateMisuse } from "../drafts/errors.ts";
 import type { RangeType } from "./values.ts";
 
 /**
@@ -51,4 +51,26 @@ export function belowRangeProperties(draft: unknown[], index: RangeType): readon
     set: () => void index.encode(i, `${path}.index`),
     enumerable: true,
   }));
+}
+
+/** The elements of a value that a body assigns to a whole array: another array's draft, or plain data. */
+export function rowsFrom(index: RangeType, given: unknown, path: string): unknown[] {
+  const all = elementsFrom(given, path);
+  const elements = all.length === index.size ? all : all.slice(Math.max(0, index.low));
+  if (elements.length !== index.size)
+    throw new OutOfRange(`${path}.length`, elements.length, `${index.size}`);
+  return elements;
+}
+
+/** The path of the i-th element: `acceptors[n2]`. */
+export function elementPath(path: string, index: RangeType, i: number): string {
+  return `${path}[${index.print(index.decode(i))}]`;
+}
+
+export function printElements<V>(
+  index: RangeType,
+  value: readonly V[],
+  type: { print(item: V): string },
+): string {
+  return `[${value.map((item, i) => `${index.print(index.decode(i))}: ${type.print(item)}`).join(", ")}]`;
 }

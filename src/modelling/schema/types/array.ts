@@ -1,15 +1,20 @@
-/** Fixed arrays, indexed by nodes, a range, or 0 … n−1. */
+/** Fixed arrays of values, indexed by nodes, a range, or 0 … n−1. */
 
 import type { CodeUnit } from "../drafts/code-unit.ts";
-import { elementsFrom, hide } from "../drafts/collection.ts";
-import { OutOfRange } from "../drafts/errors.ts";
+import { hide } from "../drafts/collection.ts";
 import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
 import { refuseLength, retargetOpenSource } from "../drafts/open-arrays.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
-import { PlainPart } from "../drafts/plain-part.ts";
 import { methodSource, rejectExtraArguments } from "../drafts/surplus.ts";
 import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
-import { belowRangeProperties, hideIteration, newCells, showElements } from "./array-elements.ts";
+import {
+  elementPath,
+  hideIteration,
+  newCells,
+  printElements,
+  rowsFrom,
+  showElements,
+} from "./array-elements.ts";
 import { EnumerationType, FlagType, OptionType, RangeType } from "./values.ts";
 import { storedType } from "./wide.ts";
 
@@ -229,139 +234,6 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
   }
 }
 
-/** The drafts of an array of places. What is assigned to an element is copied there. */
-export interface Rows<D> extends ReadonlyArray<D> {
-  [index: number]: D;
-}
-
-/** An array of places: an ordinary array of their drafts, whose indices are the values of the index type. */
-export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
-  readonly index: RangeType;
-  readonly row: Place<V, D>;
-
-  constructor(index: RangeType, row: Place<V, D>) {
-    super();
-    if (index.low < 0) {
-      throw new RangeError(
-        `an array of records, sets or lists cannot be indexed by ${index.domain}: begin at 0 or above`,
-      );
-    }
-    this.index = index;
-    this.row = row;
-  }
-
-  get initial(): readonly V[] {
-    return Array.from({ length: this.index.size }, () => this.row.initial);
-  }
-
-  get isVolatile(): boolean {
-    return this.row.isVolatile;
-  }
-
-  forgotten(value: readonly V[]): readonly V[] {
-    return value.map((row) => this.row.forgotten(row));
-  }
-
-  override markVolatile(mask: Int32Array, address: Address): boolean {
-    return (address as readonly Address[]).every((row) => this.row.markVolatile(mask, row));
-  }
-
-  allocate(space: Allocator): Address {
-    return Array.from({ length: this.index.size }, () => this.row.allocate(space));
-  }
-
-  load(words: Int32Array, address: Address): readonly V[] {
-    return (address as readonly Address[]).map((row) => this.row.load(words, row));
-  }
-
-  store(words: Int32Array, address: Address, value: readonly V[], path: string): void {
-    for (const [i, row] of (address as readonly Address[]).entries()) {
-      this.row.store(words, row, value[i]!, elementPath(path, this.index, i));
-    }
-  }
-
-  mark(mask: Int32Array, address: Address): void {
-    for (const row of address as readonly Address[]) this.row.mark(mask, row);
-  }
-
-  /** Sets the bits of the i-th element in `mask`. */
-  markElement(mask: Int32Array, address: Address, i: number): void {
-    this.row.mark(mask, (address as readonly Address[])[i]!);
-  }
-
-  print(value: readonly V[]): string {
-    return printElements(this.index, value, this.row);
-  }
-
-  override opensIn(unit: CodeUnit): boolean {
-    return this.row.opensIn(unit);
-  }
-
-  accessor(unit: CodeUnit): string {
-    const row = this.row.accessor(unit);
-    const place = unit.bind(elementPath, "elementPath");
-    const index = unit.bind(this.index, "index");
-    const guard = unit.bind(unit.guard, "guard");
-    const before = new Array(this.index.low).fill("undefined");
-    const rowAt = `${row}(${place}(path, ${index}, i), address[i])`;
-    if (this.opensIn(unit))
-      return unit.define(
-        this,
-        "rows",
-        (name) => `class ${name}$Rows {
-          constructor(path, address) {
-            this.isGiven = false;
-            this.isFresh = this.isRetired = false;
-            this.rows = address.map((_, i) => ${rowAt});
-            this.cells = ${guard}(path, [${before}].concat(this.rows.map(({ cells }) => cells)));
-          }
-          fill() { for (const row of this.rows) row.fill(); }
-          note() { for (const row of this.rows) row.note(); }
-          pack() { for (const row of this.rows) row.pack(); }
-          assign(values) { for (let i = 0; i < this.rows.length; i++) this.rows[i].assign(values[i]); }
-        }
-        function ${name}(path, address) { return new ${name}$Rows(path, address); }`,
-      );
-    return unit.define(
-      this,
-      "rows",
-      (name) => `function ${name}(path, address) {
-        const rows = [${before}];
-        for (let i = 0; i < address.length; i++) rows.push(${rowAt});
-        return ${guard}(path, rows);
-      }`,
-    );
-  }
-
-  retargetSource(unit: CodeUnit, draft: string, address?: string): string {
-    const i = unit.fresh("i");
-    const isOpen = this.opensIn(unit);
-    const row = isOpen ? `${draft}.rows[${i}]` : `${draft}[${i} + ${this.index.low}]`;
-    return `for (let ${i} = 0; ${i} < ${this.index.size}; ${i}++) { ${this.row.retargetSource(unit, row, address && `${address}[${i}]`)} }
-      ${isOpen ? retargetOpenSource(draft, address) : ""}`;
-  }
-
-  plain(slot: Slot<readonly V[]>, path: string): Rows<D> {
-    const rows: D[] = [];
-    hide(rows, "$path", path);
-    for (const [i, place] of belowRangeProperties(rows, this.index).entries())
-      Object.defineProperty(rows, i, place);
-    for (const [i, at] of this.index.values().entries()) {
-      const row = { get: () => slot.get()[i]!, set: (value: V) => slot.set(slot.get().with(i, value)) };
-      const part = new PlainPart(this.row, row, elementPath(path, this.index, i));
-      const set = (value: unknown): void => part.replace(value);
-      Object.defineProperty(rows, at, { get: () => part.draft, set, enumerable: true });
-    }
-    return Object.preventExtensions(rows);
-  }
-
-  from(given: unknown, path: string): readonly V[] {
-    return rowsFrom(this.index, given, path).map((row, i) =>
-      this.row.from(row, elementPath(path, this.index, i)),
-    );
-  }
-}
-
 /** Whether the values are primitives. A body could change an object after putting it into the state. */
 function isSimple(type: Scalar<unknown>): boolean {
   return (
@@ -370,22 +242,4 @@ function isSimple(type: Scalar<unknown>): boolean {
     type instanceof FlagType ||
     (type instanceof OptionType && isSimple(type.some))
   );
-}
-
-/** The elements of a value that a body assigns to a whole array: another array's draft, or plain data. */
-function rowsFrom(index: RangeType, given: unknown, path: string): unknown[] {
-  const all = elementsFrom(given, path);
-  const elements = all.length === index.size ? all : all.slice(Math.max(0, index.low));
-  if (elements.length !== index.size)
-    throw new OutOfRange(`${path}.length`, elements.length, `${index.size}`);
-  return elements;
-}
-
-/** The path of the i-th element: `acceptors[n2]`. */
-export function elementPath(path: string, index: RangeType, i: number): string {
-  return `${path}[${index.print(index.decode(i))}]`;
-}
-
-function printElements<V>(index: RangeType, value: readonly V[], type: { print(item: V): string }): string {
-  return `[${value.map((item, i) => `${index.print(index.decode(i))}: ${type.print(item)}`).join(", ")}]`;
 }

@@ -1,10 +1,11 @@
 /** The types of a model at all sizes. Values can be compared if they have one *sort*, such as ballots or the ids of servers. */
 
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../../modelling/schema/types/array.ts";
 import { ListPlace } from "../../../modelling/schema/types/list.ts";
 import { RecordPlace, SPENT } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../../modelling/schema/types/record-values.ts";
+import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import {

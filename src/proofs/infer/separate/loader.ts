@@ -2,8 +2,8 @@
 
 import type { Address } from "../../../modelling/schema/drafts/layout.ts";
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import { RowsPlace } from "../../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
 
 type Loader = (words: Int32Array) => unknown;
 

@@ -6,10 +6,11 @@
 import type { Random } from "../../../base/random.ts";
 import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import { type AnyType, type Scalar, valueFrom } from "../../../modelling/schema/drafts/type.ts";
-import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../../modelling/schema/types/array.ts";
 import { ListPlace } from "../../../modelling/schema/types/list.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../../modelling/schema/types/record-values.ts";
+import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import { OptionType, RangeType, SequenceType } from "../../../modelling/schema/types/values.ts";

@@ -2,8 +2,9 @@
 
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
 import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
 import { asState } from "./plain-state.ts";
 
 /** A state that passes `test`, as `state` does, and in which no single part can be simpler. */

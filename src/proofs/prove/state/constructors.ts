@@ -1,10 +1,11 @@
 /** The functions that declare types, for symbolic arguments; and the symbolic forms of types that were declared before a proof. */
 
-import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../../modelling/schema/types/array.ts";
 import { InternedType } from "../../../modelling/schema/types/interned.ts";
 import { ListPlace } from "../../../modelling/schema/types/list.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../../modelling/schema/types/record-values.ts";
+import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import {

@@ -2,8 +2,9 @@
 
 import { CapacityExceeded, OutOfRange } from "../../../modelling/schema/drafts/errors.ts";
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
 import { and } from "../logic/formulas.ts";
 import { type Term, TRUE } from "../logic/term.ts";
 import { type Hazard, mapHazard, noHazardHypothesis } from "../values/execution.ts";

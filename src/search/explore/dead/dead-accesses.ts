@@ -156,6 +156,18 @@ export class DeadAccesses implements AccessWatcher {
     if (unknown !== 0) this.#readDead(word, unknown);
   }
 
+  lookAtOld(word: number, mask: number): void {
+    const overwritten = this.overwritten[word]!;
+    this.overwritten[word] = 0;
+    this.look(word, mask);
+    this.overwritten[word] = overwritten;
+    for (const rule of this.dead) {
+      if (rule.part.kind !== "messages" || (maskIn(rule.bits, word) & mask) === 0) continue;
+      this.isTouched = true;
+      this.#break(rule);
+    }
+  }
+
   #readDead(word: number, bits: number): void {
     this.isTouched = true;
     this.#countLooks();

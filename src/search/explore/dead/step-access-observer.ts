@@ -143,6 +143,13 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     }
   }
 
+  lookAtOld(word: number, mask: number): void {
+    const overwritten = this.#overwritten[word]!;
+    this.#overwritten[word] = 0;
+    this.look(word, mask);
+    this.#overwritten[word] = overwritten;
+  }
+
   overwrite(word: number, mask: number): void {
     if (!this.#isRepeating) this.#overwritten[word]! |= mask;
   }

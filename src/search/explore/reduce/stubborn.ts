@@ -14,8 +14,8 @@
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Address, BitPosition } from "../../../modelling/schema/drafts/layout.ts";
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import { RowsPlace } from "../../../modelling/schema/types/array.ts";
 import { fieldAddress, RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { NodeType, RangeType } from "../../../modelling/schema/types/values.ts";
 import { type Footprints, MoveRecorder } from "../steps/move-recorder.ts";

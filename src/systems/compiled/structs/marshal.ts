@@ -5,9 +5,10 @@
 
 import { OutOfRange } from "../../../modelling/schema/drafts/errors.ts";
 import { type AnyType, Scalar } from "../../../modelling/schema/drafts/type.ts";
-import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType } from "../../../modelling/schema/types/record-values.ts";
+import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import {
   EnumerationType,

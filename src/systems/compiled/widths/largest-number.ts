@@ -1,9 +1,10 @@
 /** How large the numbers are that a model can give to its code. */
 
 import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
+import { CellsPlace } from "../../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType } from "../../../modelling/schema/types/record-values.ts";
+import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
 import { RangeType, SequenceType } from "../../../modelling/schema/types/values.ts";
 import { unwrapWide } from "../../../modelling/schema/types/wide.ts";
 
