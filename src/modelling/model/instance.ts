@@ -20,6 +20,8 @@ import { declarationOf, wrappedFunctions } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Model, type System } from "./model.ts";
 import type { DrawnObject, Property } from "./property.ts";
+import { withBudget } from "./fault-budget.ts";
+import type { StagedBody } from "./stages.ts";
 import { vocabulary } from "./vocabulary.ts";
 
 /** An action with its ordered parameters. A fault also counts its occurrences in the state. */
@@ -37,7 +39,7 @@ export interface Transition {
   readonly declaration: Error | undefined;
   /** Makes the object that the body gets as its `choice`. */
   readonly makeChoice: MakeChoice;
-  body(state: unknown, choice: unknown): boolean | undefined | void;
+  readonly body: StagedBody;
 }
 
 /** A model at given bounds and fault budgets, with the layout of its states. */
@@ -77,8 +79,8 @@ export interface Instance {
 }
 
 /** The system that the transitions of an instance came from. A copy of an instance with other transitions has none. */
-export const systemOf = ({ source, transitions }: Instance): System<unknown> | undefined =>
-  source.transitions === transitions ? source.system : undefined;
+export const systemOf = (instance: Instance): System<unknown> | undefined =>
+  instance.source.transitions === instance.transitions ? instance.source.system : undefined;
 
 /** The same instance of the full model, if its model omits unobservable steps; see {@link Model.whole}. */
 export function fullInstanceOf({ model, bounds, budgets }: Instance): Instance | undefined {
@@ -374,21 +376,5 @@ function transition(name: string, action: Action<unknown>, all: readonly Action<
     tells,
     fairness: fair && { kind: fair, per },
     body: body as Transition["body"],
-  };
-}
-
-/** The transition of a fault, which counts its steps in the state. */
-function withBudget({ body, ...rest }: Transition, budget: number): Transition {
-  const { name } = rest;
-  return {
-    ...rest,
-    budget,
-    body(state, choice) {
-      const { spent } = state as { spent: { [fault: string]: number } };
-      if (spent[name] === budget) return false;
-      const answer = body(state, choice);
-      if (answer !== false) spent[name]!++;
-      return answer;
-    },
   };
 }

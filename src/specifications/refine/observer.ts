@@ -43,13 +43,15 @@ export function advanceObserver(
   { nodes, interrupted, wrong = {} }: StepObservation,
   { reaccepts = false, isHeldByAll = false, quorum = majorityOf }: Partial<Context> = {},
 ): Observed {
-  // In one step of a model, followers may already hold what their leader appends.
-  const leadersFirst = nodes.toSorted(([, a], [, b]) => Number(proposes(b)) - Number(proposes(a)));
   let observed = { ...(interrupted ? trackLeftConfigurations(before, interrupted) : before), wrong };
-  for (const [node, seen] of leadersFirst)
+  for (const [node, seen] of inObservedOrder(nodes))
     observed = observeNode(observed, node, seen, { reaccepts, isHeldByAll, quorum });
   return observed;
 }
+
+/** In one step of a model, followers may already hold what their leader appends, so leaders come first. */
+export const inObservedOrder = (nodes: StepObservation["nodes"]): StepObservation["nodes"] =>
+  nodes.toSorted(([, a], [, b]) => Number(proposes(b)) - Number(proposes(a)));
 
 const proposes = ({ leads, proposedIn }: Observation): boolean => leads === true || proposedIn !== undefined;
 
@@ -57,7 +59,8 @@ const proposes = ({ leads, proposedIn }: Observation): boolean => leads === true
 export const mayBeExcused = (before: Observed, after: Observed): boolean =>
   "refines-ado" in after.wrong && after.committed.length > before.committed.length;
 
-function observeNode(before: Observed, node: number, seen: Observation, context: Context): Observed {
+/** The observer after it has seen one node. */
+export function observeNode(before: Observed, node: number, seen: Observation, context: Context): Observed {
   if (seen.acceptedIn !== undefined) return observePaxosNode(before, node, seen);
   const { term = 1, compacted = 0 } = seen;
   const who = showOwner(node);

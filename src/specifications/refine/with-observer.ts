@@ -1,22 +1,20 @@
 /** Checks an ordinary model against the ADO by observing its nodes, as a harness does. */
 
 import { assumptionText } from "../../base/explanations/assumptions.ts";
-import { getOrCreate } from "../../base/get-or-create.ts";
 import { wrappedFunctions } from "../../modelling/model/declared.ts";
 import { noteForeignAssumptions } from "../../modelling/model/foreign-code.ts";
 import type { Action, System, Vocabulary } from "../../modelling/model/model.ts";
 import { vocabulary } from "../../modelling/model/vocabulary.ts";
 import { ONE_OBJECT, requireFlag, requireNoMore, requireSpelling } from "../../modelling/schema/arguments.ts";
 import { requireArity } from "../../modelling/schema/drafts/callbacks.ts";
-import { asJson } from "../../modelling/schema/plain/json.ts";
+import { type StagedBody, stagedBody } from "../../modelling/model/stages.ts";
 import { requireLimit } from "../../modelling/schema/types/capacity.ts";
 import type { NodeType } from "../../modelling/schema/types/values.ts";
 import { observerAssumptions } from "./assumed.ts";
 import { majorityOf } from "./members.ts";
-import { asObservation, type Observation } from "./observation.ts";
+import type { Observation } from "./observation.ts";
 import type { Observed } from "./observed.ts";
-import { checkCommitQuorum, holdsLog } from "./observed-commits.ts";
-import { advanceObserver, mayBeExcused } from "./observer.ts";
+import { RememberingObserver } from "./remembering-observer.ts";
 import { drawObserved, type HasObserver, observerProperties, observerType } from "./observer-parts.ts";
 
 /** The options of `withObserver`: the nodes, and how to observe each. */
@@ -31,8 +29,6 @@ export interface ObserveOptions<D> {
 
 /** The most distinct values that the observer's field can have in one search. */
 const MAX_TREES = 2 ** 20;
-/** The most results of the observer that are cached. Beyond that the cache is emptied, to limit its memory. */
-const MAX_KEPT = 2 ** 18;
 
 /**
  * Adds the field `ado` to a system, updates it after every step, and adds the properties `one-leader`, `agreement`,
@@ -53,42 +49,18 @@ export function withObserver<D, Choices>(
   requireArity(options.observe, 2, "observe", "the state and a node", "observe");
   if (inner.state.names.includes("ado"))
     throw new RangeError("the observer needs the field ado: rename yours");
-  const seenIn = (state: D): Observation[] => nodes.values().map((node) => options.observe(state, node));
-  const observations = (state: D): Observation[] => {
-    const shown = asJson(seenIn(state), "the observations");
-    const read = shown.map((seen) => asObservation(seen, nodes.size));
-    requireValues(shown);
-    return read;
-  };
   const ado = observerType(MAX_TREES);
   noteForeignAssumptions(ado, ({ isPermuted }) => [
     ...observerAssumptions(reaccepts),
     ...(isPermuted ? [assumptionText("observed-ids")] : []),
   ]);
-  const known = new Map<string, Observed>();
-
-  function update(state: D & HasObserver): void {
-    if (known.size > MAX_KEPT) known.clear();
-    const before = state.ado;
-    const seen = observations(state);
-    state.ado = getOrCreate(known, JSON.stringify([before, seen]), () =>
-      checkCommitQuorum(observeAll(asJson(before, "ado"), seen), seen, quorum),
-    );
-  }
-
-  function observeAll(before: Observed, seen: readonly Observation[]): Observed {
-    const sight = { nodes: [...seen.entries()] };
-    const after = advanceObserver(before, sight, { reaccepts, quorum });
-    const isHeldByAll = mayBeExcused(before, after) && seen.every((one) => holdsLog(one, after.committed));
-    return isHeldByAll ? advanceObserver(before, sight, { reaccepts, isHeldByAll, quorum }) : after;
-  }
-
+  const observer = new RememberingObserver({ reaccepts, quorum });
+  const ids = nodes.values();
+  const next = (state: D & HasObserver): Observed =>
+    observer.after(state.ado, ids.map((node) => options.observe(state, node)));
+  const derived = { name: "ado", type: ado, next };
   const withObservation = <A extends Action<D>>(action: A): A => {
-    const body = (state: D & HasObserver, choice: never) => {
-      const answer = action.body(state, choice);
-      if (answer !== false) update(state);
-      return answer;
-    };
+    const body = stagedBody({ first: action.body as StagedBody, derived });
     wrappedFunctions.set(body, wrappedFunctions.get(action.body) ?? action.body);
     return { ...action, body };
   };
@@ -112,19 +84,4 @@ export function withObserver<D, Choices>(
       ),
     ],
   };
-}
-
-/** @throws TypeError if two nodes have entries that differ, and would count as the same no-op */
-function requireValues(shown: readonly Observation[]): void {
-  const texts = new Map<string, string>();
-  for (const { log, compacted } of shown)
-    for (const [i, one] of (log ?? []).entries()) {
-      if ("value" in one) continue;
-      const text = JSON.stringify(one);
-      const other = getOrCreate(texts, `${(compacted ?? 0) + i} ${one.term}`, () => text);
-      if (other !== text)
-        throw new TypeError(
-          `the log entries ${other} and ${text} have no value, so both are no-ops: observe them as { term, value }`,
-        );
-    }
 }

@@ -55,6 +55,8 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
   readonly #kept: (V | undefined)[] | Map<number, V>;
   #initial: V | undefined;
   #isKeptWhole = false;
+  /** All values of a small domain, once they were listed. */
+  #listed: V[] | undefined;
   #order: "open" | "listed" | "shared" = "open";
 
   constructor(size: number, domain: string) {
@@ -159,6 +161,7 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
 
   /** Clears the cache of decoded values. */
   forget(): void {
+    this.#listed = undefined;
     if (this.#kept instanceof Map) this.#kept.clear();
     else this.#kept.fill(undefined);
   }
@@ -181,11 +184,15 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
 
   /** All values, in the order of their codes. */
   values(): V[] {
+    // Bodies call this in every state, and copying is many times faster than decoding.
+    if (this.#listed !== undefined) return this.#listed.slice();
     this.#leaveOpen("listed");
-    const all = Array.from({ length: this.size }, (_, code) => this.decode(code));
+    const all: V[] = [];
+    for (let code = 0; code < this.size; code++) all.push(this.decode(code));
     // A model may keep some of them, and compare them by identity.
     if (!this.isLasting && !this.#isKeptWhole) all.forEach(keepForGood);
     this.#isKeptWhole = true;
+    if (this.size <= FIRST_KEPT) this.#listed = all.slice();
     return all;
   }
 

@@ -13,6 +13,7 @@ import { watchedCallSource } from "../dead/watched-call.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
 import { bodyCallSource, PlainReruns } from "../steps/body-call.ts";
 import { choiceLoopsSource } from "../steps/choice-loops.ts";
+import { stagedCallSource } from "../steps/derived-field.ts";
 import { answerSource } from "../steps/contract.ts";
 import { eachWordSource, someWordSource } from "../steps/word-source.ts";
 import { CACHE_LINE_WORDS, offHeap } from "../steps/words.ts";
@@ -101,7 +102,7 @@ export class KernelSource {
     let size = Infinity;
     for (const [index, transition] of this.#instance.transitions.entries()) {
       const text = `{ ${this.loops(transition, index, isAudited)} }\n`;
-      const own = text.length + sourceOf(transition.body).length;
+      const own = text.length + sourceOf(transition.body.stages?.first ?? transition.body).length;
       size += own;
       if (size > TOGETHER) {
         groups.push("");
@@ -173,7 +174,7 @@ export class KernelSource {
       const call =
         proof && index >= 0
           ? watchedCallSource(this.#reruns, proof, { action: index, choice, before: this.s })
-          : bodyCallSource(this.#reruns, transition, choice, this.s);
+          : (index >= 0 ? stagedCallSource : bodyCallSource)(this.#reruns, transition, choice, this.s);
       return this.#step(index, call, isAudited, { tell, note: note?.(index, choice) });
     });
   }

@@ -47,12 +47,27 @@ function refusingCollections(flat: AnyFunction): AnyFunction {
 function refusingMappedCollections(flatMap: AnyFunction): AnyFunction {
   return function (map: AnyFunction, self: unknown) {
     if (!guardSwitch.isOn || typeof map !== "function") return flatMap.call(this, map, self);
-    return flatMap.call(this, (value: unknown, index: number, all: unknown) => {
+    const checked = (value: unknown, index: number, all: unknown): unknown => {
       const mapped: unknown = map.call(self, value, index, all);
       requireOpens(mapped, 1);
       return mapped;
-    });
+    };
+    const isOrdinary = Array.isArray(this) && this.constructor === Array;
+    return isOrdinary ? flatMapInLoops(this, checked) : flatMap.call(this, checked);
   };
+}
+
+/** The built-in `flatMap` takes ten times as long as these loops, and models use it to collect the messages of a quorum. */
+function flatMapInLoops(all: unknown[], map: (value: unknown, index: number, all: unknown[]) => unknown): unknown[] {
+  const flat: unknown[] = [];
+  for (let i = 0, { length } = all; i < length; i++) {
+    const value = all[i];
+    if (value === undefined && !(i in all)) continue;
+    const mapped = map(value, i, all);
+    if (!Array.isArray(mapped)) flat.push(mapped);
+    else for (let j = 0; j < mapped.length; j++) if (j in mapped) flat.push(mapped[j]);
+  }
+  return flat;
 }
 
 function requireOpens(value: unknown, depth: number): void {

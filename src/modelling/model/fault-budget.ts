@@ -1,0 +1,24 @@
+/** Limits how often a fault occurs, by a counter in the state. */
+
+import type { StagedBody } from "./stages.ts";
+
+interface Named {
+  readonly name: string;
+  readonly body: StagedBody;
+}
+
+/** The transition of a fault, which counts its steps in the state. */
+export function withBudget<T extends Named>(transition: T, budget: number): T & { readonly budget: number } {
+  const { name, body } = transition;
+  const counting =
+    (step: StagedBody): StagedBody =>
+    (state, choice) => {
+      const { spent } = state as { spent: { [fault: string]: number } };
+      if (spent[name] === budget) return false;
+      const answer = step(state, choice);
+      if (answer !== false) spent[name]!++;
+      return answer;
+    };
+  const stages = body.stages && { stages: { ...body.stages, first: counting(body.stages.first) } };
+  return { ...transition, budget, body: Object.assign(counting(body), stages) };
+}
