@@ -21,8 +21,15 @@ export function reductionLines(run: Run): string[] {
       : []),
     ...assumptions.map((assumption) => ASSUMPTION_PREFIX + assumption),
     ...(reductionAdvice === undefined ? [] : [reductionAdvice]),
+    ...(run.deadValueAdvice ?? []),
   ];
 }
+
+/** Without `--verbose`, a report names at most so many pieces of code that keep values from being dead. */
+const MAX_ADVISED_PLACES = 2;
+
+export const briefDeadValueAdvice = ({ deadValueAdvice = [] }: Run): string[] =>
+  deadValueAdvice.slice(0, MAX_ADVISED_PLACES);
 
 /** A run that has failed may have refuted a declaration, so it does not list what is dead. */
 function deadLines({ dead, restarts, failure }: Run): string[] {

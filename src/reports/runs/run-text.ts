@@ -37,7 +37,7 @@ import { coverageLines } from "./coverage-lines.ts";
 import { inferredLines } from "./inference-text.ts";
 import { knownLines, nothingViolatedText } from "./known-text.ts";
 import { proofFigures, proofLines, scopeText } from "./proof-text.ts";
-import { reductionLines, reductionsText } from "./reduction-lines.ts";
+import { briefDeadValueAdvice, reductionLines, reductionsText } from "./reduction-lines.ts";
 import { sweepFigures, sweepLines, sweepWithoutViolation } from "./sweep-text.ts";
 
 /**
@@ -143,11 +143,13 @@ function caveatLines(run: Run, above: readonly string[], { isVerbose, traceFiles
   if (status === "failed") return advice;
   // A violation rests on no assumption, but the properties that hold beside it do.
   if (isViolated) return [...advice, ...(run.properties.some(isHeldClaim) ? referenceLines(run) : [])];
-  if (status !== "holds") return [...advice, ...briefLines(run, ROOM_OF_CAVEATS, [])];
+  const spellings = briefDeadValueAdvice(run);
+  if (status !== "holds") return [...advice, ...spellings, ...briefLines(run, ROOM_OF_CAVEATS, [])];
   const seen = isWitnessNeeded(run, traceFiles) ? [] : witnesses(run.properties);
   return [
     ...untried,
-    ...briefLines(run, roomAfter(ROOM_OF_PASS, [...above, ...untried]), [...advice, ...seen]),
+    ...spellings,
+    ...briefLines(run, roomAfter(ROOM_OF_PASS, [...above, ...untried, ...spellings]), [...advice, ...seen]),
   ];
 }
 

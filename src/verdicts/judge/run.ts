@@ -212,6 +212,8 @@ export interface Run {
    * given up. For a library, it names the most varied fields.
    */
   readonly reductionAdvice?: string;
+  /** For each piece of code whose spelling may keep values from being dead: its place, and what to write. Absent if there is none. */
+  readonly deadValueAdvice?: readonly string[];
   /** Whether whole states were compared; if not, the probability of a collision. */
   readonly exact: boolean;
   readonly collisionProbability: number;

@@ -1,7 +1,8 @@
 /** The reductions that a user can ask for, and the analysis of the model that each needs before a search. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { findDeadValues, NoDeadValues } from "../../../search/explore/dead/find-dead-values.ts";
+import { analyseDeadValues, NoDeadValues } from "../../../search/explore/dead/find-dead-values.ts";
+import type { DeadValueObstacle } from "../../../search/explore/dead/obstacles.ts";
 import type { DeadValues } from "../../../search/explore/dead/rules.ts";
 import { findIndependence, NoOrder } from "../../../search/explore/order.ts";
 import { findSymmetry, NoSymmetry } from "../../../search/explore/reduce/interchangeable.ts";
@@ -18,6 +19,8 @@ export interface Reducers {
   readonly groups: readonly IdGroup[];
   /** Which values are dead, and when. */
   readonly dead?: DeadValues | undefined;
+  /** The code that may keep further values from being dead, for the report. */
+  readonly obstacles?: readonly DeadValueObstacle[] | undefined;
   /** Which steps are independent, for partial-order reduction. */
   readonly order: Independence | undefined;
 }
@@ -49,7 +52,7 @@ const ANALYSES: { readonly [R in Reduction]: Analysis } = {
   dead: {
     goal: "its dead values",
     refusal: NoDeadValues,
-    find: (instance, properties, { groups }) => ({ dead: findDeadValues(instance, properties, groups) }),
+    find: (instance, properties, { groups }) => analyseDeadValues(instance, properties, groups),
   },
   order: {
     goal: "how its steps depend on each other",

@@ -29,7 +29,7 @@ import { releaseReservations } from "../process/release-memory.ts";
 import { startWorkClock } from "./clock.ts";
 import { runProofStages } from "./proof-stages.ts";
 import { raceSearches } from "./race/plain-first.ts";
-import { withReductionAdvice } from "./reduction-advice.ts";
+import { withDeadValueAdvice, withReductionAdvice } from "./reduction-advice.ts";
 import type { Resources, RunSettings } from "./run-context.ts";
 import { RunContext } from "./run-context.ts";
 import { searchWithEngines } from "./search.ts";
@@ -66,7 +66,7 @@ async function searchAndJudge(context: RunContext): Promise<Run> {
   const audited = auditCaching(context);
   const reducers = audited ? NO_REDUCERS : chooseReductions(context);
   const { run, doubt } = await judgeSearch(context, audited ?? (await searchWithEngines(context, reducers)));
-  if (doubt === undefined) return run;
+  if (doubt === undefined) return withDeadValueAdvice(run, reducers.obstacles);
   await releaseReservations();
   const again = await judgeSearch(
     context,
@@ -74,7 +74,8 @@ async function searchAndJudge(context: RunContext): Promise<Run> {
   );
   // If the model fails either way, the symmetry was not the cause.
   if (again.run.failure !== null) return again.run;
-  return { ...again.run, reductionAdvice: `searched again without symmetry: ${doubt}` };
+  const reductionAdvice = `searched again without symmetry: ${doubt}`;
+  return withDeadValueAdvice({ ...again.run, reductionAdvice }, reducers.obstacles);
 }
 
 /** The result of a search, and why it must be repeated without symmetry, if so. */
@@ -103,9 +104,9 @@ function auditCaching({ plan, hasTimeForBriefSearch }: RunContext): FinishedSear
 /** The reductions to search with. Symmetry is added where it pays, unless the run has checkpoints, which fix its reductions. */
 function chooseReductions({ plan, settings, deadline }: RunContext): Reducers {
   const { instance, properties, canReduce, isChosen } = plan;
-  const { groups, dead, order } = plan.choose?.(deadline) ?? plan;
+  const { groups, dead, order, obstacles } = plan.choose?.(deadline) ?? plan;
   const { checkpoints } = settings;
-  const asked = { groups, order, dead: checkpoints?.dead ?? dead };
+  const asked = { groups, order, obstacles, dead: checkpoints?.dead ?? dead };
   if (checkpoints !== undefined || !canReduce || isChosen) return asked;
   return allowedReducers(instance, properties, ["symmetry"], { earlier: asked });
 }
@@ -148,18 +149,20 @@ const mayRace = (context: RunContext): boolean =>
 async function racePlainAndReduced(context: RunContext): Promise<Run> {
   const { settings, resources, ending } = context;
   const plan = { ...context.plan, isPlainFirst: false, choose: undefined };
+  let obstacles: Reducers["obstacles"];
   const run = await raceSearches({
     searchPlainly: (own) => carryOut(plan, settings, own),
     async searchReduced(own) {
       const reduced = await (await import("./race/reduced-plan.ts")).reducedPlan(plan, own.signal);
-      return reduced && carryOut(reduced, settingsWithin(context), own);
+      obstacles = reduced?.obstacles;
+      return reduced?.reductions.length ? carryOut(reduced, settingsWithin(context), own) : undefined;
     },
     resources: { ...resources, signal: ending },
     maxBytes: Math.min(settings.limits.maxBytes, resources.maxBytes),
     spentSeconds: startWorkClock(settings.workers, resources.others),
     onProgress: (progress) => context.showProgress(progress),
   });
-  return { ...run, seconds: context.seconds };
+  return withDeadValueAdvice({ ...run, seconds: context.seconds }, obstacles);
 }
 
 /** Carries out another plan as a stage of a run. The stage ends when the time of that run is up. */

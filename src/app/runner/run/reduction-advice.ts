@@ -2,6 +2,8 @@
 
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { whyNoDeadValues } from "../../../search/explore/dead/find-dead-values.ts";
+import type { DeadValueObstacle } from "../../../search/explore/dead/obstacles.ts";
+import type { WholeReadCause } from "../../../search/explore/dead/whole-reads.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
 
@@ -29,4 +31,26 @@ export function withReductionAdvice(run: Run, { instance, properties, isChosen, 
     (dead ?? order) === undefined &&
     whyNoDeadValues(instance, properties) === undefined;
   return mayHelp ? { ...run, reductionAdvice: "--reduce all may make this search much smaller" } : run;
+}
+
+/** Adds to a result which code may keep values from being dead, and what to write instead. */
+export function withDeadValueAdvice(run: Run, obstacles: readonly DeadValueObstacle[] = []): Run {
+  if (obstacles.length === 0 || run.failure !== null) return run;
+  return { ...run, deadValueAdvice: obstacles.map(obstacleText) };
+}
+
+const REMEDIES: { readonly [Cause in WholeReadCause]: string } = {
+  noTest: "ask with match, some, count or find",
+  largeType: "they have too many values to try a test on, so ask with match",
+  impureTest: "write its test without calls and assignments, or ask with match",
+  throwingTest: "its test throws for some possible message, so guard it, or ask with match",
+};
+
+function obstacleText(obstacle: DeadValueObstacle): string {
+  switch (obstacle.kind) {
+    case "query":
+      return `${obstacle.place} keeps all messages of ${obstacle.set} live: ${REMEDIES[obstacle.cause]}`;
+    case "rerun":
+      return `${obstacle.place} keeps all values live: ${obstacle.action} replaces a record or row; assign its fields`;
+  }
 }

@@ -1,6 +1,7 @@
 /**
  * Inserts sensors into the bundle of a model file: at each branch, and at each comparison or assignment of an element that may be of
  * objects. See `sensors.ts` for what they do. No line moves, and the columns of the source map are corrected.
+ * Calls such as `set.values().filter(test)` get sensors too, which `array-queries.ts` describes.
  */
 
 import type { AnyNode, WhileStatement } from "acorn";
@@ -8,6 +9,7 @@ import { markInsertedCode } from "../../../base/javascript/function-source.ts";
 import { parse } from "../../../base/javascript/parse.ts";
 import { childrenOf, isFunction, isOptionalChain, targetsIn } from "../../../base/javascript/syntax-tree.ts";
 import { type Insertion, insert, type MappedCode } from "../bundling/insertions.ts";
+import { arrayQueryIn } from "./array-query-syntax.ts";
 
 const SENSOR_RUNTIME = new URL("./sensors.js", import.meta.url);
 
@@ -16,7 +18,7 @@ export function instrument({ code, mappings }: MappedCode): MappedCode {
   const sensors = new Sensors();
   sensors.visit(parse(code, { sourceType: "module" }), false);
   const names =
-    "counts: $probeCounts, reach: $probeReach, present: $probePresent, left: $probeLeft, right: $probeRight, sought: $probeSought, target: $probeTarget";
+    "queried: $probeQueried, spread: $probeSpread, query: $probeQuery, counts: $probeCounts, reach: $probeReach, present: $probePresent, left: $probeLeft, right: $probeRight, sought: $probeSought, target: $probeTarget";
   const prelude = `import { probesOfFile as $probesOfFile } from ${JSON.stringify(SENSOR_RUNTIME.href)}; const { ${names} } = $probesOfFile(${sensors.count});`;
   const start = code.startsWith("#!") ? code.indexOf("\n") + 1 : 0;
   const insertions = [[start, prelude] as const, ...sensors.insertions].sort(([a], [b]) => a - b);
@@ -59,6 +61,7 @@ class Sensors {
     )
       this.#target(node.left);
     if (type === "ForOfStatement") this.#target(node.left);
+    if (type === "CallExpression") this.#arrayQuery(node);
     if (type === "BlockStatement") this.#statements(node.body);
     else if (type === "SwitchCase") this.#statements(node.consequent);
     else if (type === "IfStatement") this.#statement(node.consequent, node.alternate);
@@ -78,6 +81,13 @@ class Sensors {
     for (const target of targetsIn(pattern))
       if (target.type === "MemberExpression" && target.computed && target.object.type !== "Super")
         this.#wrap(target.object, " $probeTarget((", "))");
+  }
+
+  #arrayQuery(call: AnyNode & { type: "CallExpression" }): void {
+    const query = arrayQueryIn(call);
+    if (query === undefined) return;
+    this.#wrap(query.source, query.isSpread ? " $probeSpread((" : " $probeQueried((", "))");
+    this.#wrap(query.test, " $probeQuery((", `), ${query.sought})`);
   }
 
   #call({ callee, arguments: [first, second] }: AnyNode & { type: "CallExpression" }): void {

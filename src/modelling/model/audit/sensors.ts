@@ -5,6 +5,7 @@
  */
 
 import { alarm } from "../../schema/drafts/alarm.ts";
+import { beforeArrayQuery, beforeSpreadQuery, noteArrayQuery } from "../../schema/drafts/array-queries.ts";
 import { beforeAssignment } from "../../schema/drafts/guarded-arrays.ts";
 import { equal } from "../../schema/equal.ts";
 import { isHashConsed } from "../../schema/plain/hash-consing.ts";
@@ -116,6 +117,9 @@ export function probesOfFile(count: number) {
 
   // These are tiny, so that V8 inlines them, and drops their tests for numbers.
   return {
+    queried: beforeArrayQuery,
+    spread: beforeSpreadQuery,
+    query: noteArrayQuery,
     counts,
     reach,
     target: beforeAssignment,

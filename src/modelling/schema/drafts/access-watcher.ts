@@ -26,3 +26,6 @@ export interface SetWatcher {
   /** It is about the elements for which `test` has the result `sought`. */
   test(test: (element: never) => unknown, sought: boolean): void;
 }
+
+/** What {@link SetWatcher.match} gets for a query without a pattern or a test, such as `size`. */
+export const ALL_ELEMENTS: object = Object.freeze({});

@@ -4,6 +4,8 @@
  * have equal bits.
  */
 
+import { ALL_ELEMENTS } from "../drafts/access-watcher.ts";
+import { registerWatchedSet } from "../drafts/array-queries.ts";
 import { isPacked } from "../drafts/boundless.ts";
 import { requireTest } from "../drafts/callbacks.ts";
 import { type CodeUnit, overflow, type RecordAccessSource } from "../drafts/code-unit.ts";
@@ -165,7 +167,9 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       `${storage.noteAll(unit.touch)} ${this.#eachSource(unit, body)}`;
     const isWatched = unit.watcher !== undefined && unwrapWide(this.item) instanceof RecordValueType;
     const watch = (statement: string): string => (isWatched ? statement : "");
-    const all = watch("this.$watcher.match({});");
+    const all = isWatched ? `this.$watcher.match(${unit.bind(ALL_ELEMENTS, "allElements")});` : "";
+    const values = (): string =>
+      `const values = []; ${each((code) => `values.push(${decode(code)});`)} return values;`;
     const isAsked = (sought = true): string =>
       `if (typeof test !== "function" || (checks.names && test.length > 1)) ${unit.bind(requireTest, "requireTest")}(test, this.$path);
       ${watch(`this.$watcher.test(test, ${sought});`)}`;
@@ -179,6 +183,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
           hide(this, "o", word === undefined ? { count: count.word, codes: codes.word } : word);
           hide(this, "b", word === undefined ? { count: count.shift, codes: codes.shift } : shift);
           ${watch(`hide(this, "$watcher", watcher.setAt(path));`)}
+          ${isWatched ? `${unit.bind(registerWatchedSet, "registerWatchedSet")}(this);` : ""}
           seal(this);
         }
         get size() { ${all} ${storage.noteAll(unit.touch)} ${storage.size} }
@@ -193,7 +198,8 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
         }
         $checkNames(fields) { ${checkNamesSource(unit, this.item)} }
         ${this.hasJson ? this.#heldSource(unit) : ""}
-        values${methodSource(unit, "values")} ${all} const values = []; ${each((code) => `values.push(${decode(code)});`)} return values; }
+        values${methodSource(unit, "values")} ${all} ${values()} }
+        ${isWatched ? `$unwatchedValues() { ${values()} }` : ""}
         ${this.#changesSource(unit, encode)}
       }
       Object.setPrototypeOf(${name}$Class.prototype, ${unit.bind(this.#prototype, "kind")});

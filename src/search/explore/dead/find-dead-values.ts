@@ -12,6 +12,7 @@ import { TimedOut } from "../steps/within-time.ts";
 import { mergeSymmetricRules } from "./applied-rules.ts";
 import { declaredRules, WrongDeclaration } from "./declared-rules.ts";
 import { guessRules } from "./guess-rules.ts";
+import { type DeadValueObstacle, obstaclesIn } from "./obstacles.ts";
 import type { DeadValues } from "./rules.ts";
 import { stateMapOf } from "./state-map.ts";
 import { gatherEvidence } from "./walks.ts";
@@ -42,6 +43,16 @@ export function findDeadValues(
   groups: readonly IdGroup[] = [],
   sampledStates?: number,
 ): DeadValues {
+  return analyseDeadValues(instance, properties, groups, sampledStates).dead;
+}
+
+/** Like {@link findDeadValues}, and also says which code stands in the way of further rules. */
+export function analyseDeadValues(
+  instance: Instance,
+  properties: readonly string[],
+  groups: readonly IdGroup[],
+  sampledStates?: number,
+): { readonly dead: DeadValues; readonly obstacles: readonly DeadValueObstacle[] } {
   const { name } = instance.model;
   const obstacle = whyNoDeadValues(instance, properties);
   if (obstacle !== undefined) throw new NoDeadValues(`${name}: --reduce dead is not possible${obstacle}`);
@@ -52,7 +63,8 @@ export function findDeadValues(
       const evidence = gatherEvidence(map, properties, sampledStates, patience);
       const guessed = guessRules(map, evidence, declared).slice(declared.length);
       const receivers = map.draws.flatMap(({ action }) => (evidence.hasFired[action] ? action : []));
-      return { rules: [...declared, ...mergeSymmetricRules(map, guessed, groups)], receivers, restarts: 0 };
+      const rules = [...declared, ...mergeSymmetricRules(map, guessed, groups)];
+      return { dead: { rules, receivers, restarts: 0 }, obstacles: obstaclesIn(map, evidence, rules) };
     } catch (error) {
       if (!(error instanceof TimedOut))
         throw error instanceof WrongDeclaration ? new NoDeadValues(`${name}: ${error.message}`, true) : error;

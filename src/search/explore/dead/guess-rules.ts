@@ -29,7 +29,7 @@ export function guessRules(
     [...declared, ...ofFields.map(({ rule }) => rule)].map(({ part }) => map.leaves[part.leaf]!.pattern),
   );
   const ofSets = leaves.flatMap((leaf) =>
-    map.recordsIn(leaf) ? ofMessages(map, evidence, leaf, mortal) : [],
+    map.recordsIn(leaf) ? guessMessageRules(map, evidence, leaf, mortal) : [],
   );
   const families = new Map<string, GuessedRule[]>();
   for (const one of [...ofFields, ...ofSets])
@@ -51,7 +51,7 @@ export function resetsGuard(map: StateMap, { part }: DeadValueRule, other: DeadV
   return other.guards.some((cell) => map.cells[cell]!.leaf.pattern === map.leaves[part.leaf]!.pattern);
 }
 
-const gainOf = (guessed: readonly GuessedRule[]): number => guessed.reduce((sum, { gain }) => sum + gain, 0);
+export const gainOf = (guessed: readonly GuessedRule[]): number => guessed.reduce((sum, { gain }) => sum + gain, 0);
 
 const isWorthwhile = (related: readonly GuessedRule[], { isComplete, states }: WalkEvidence): boolean =>
   isComplete || gainOf(related) >= MIN_GAIN * states.length;
@@ -75,7 +75,7 @@ function ofContent(map: StateMap, evidence: WalkEvidence, leaf: number): Guessed
 }
 
 /** Tries ways to sort a set's messages into classes, such as by ballot, with one rule for each class. */
-function ofMessages(
+export function guessMessageRules(
   map: StateMap,
   evidence: WalkEvidence,
   leaf: number,

@@ -10,6 +10,8 @@ export interface Need {
   readonly part: ResetPart;
   /** The numbers of the states in which a step depends on it. */
   readonly states: number[];
+  /** For messages, those of the states in which a step asks for them in particular, and not for all of their set. */
+  readonly narrowStates: number[];
   /** How often those steps have read each cell, early reads counting more. Its guards are among them. */
   readonly beside: Map<number, number>;
 }
@@ -40,7 +42,12 @@ export class NeedLog {
   }
 
   #needOf(key: string, part: () => ResetPart): Need {
-    return getOrCreate(this.#needs, key, () => ({ part: part(), states: [], beside: new Map() }));
+    return getOrCreate(this.#needs, key, () => ({
+      part: part(),
+      states: [],
+      narrowStates: [],
+      beside: new Map(),
+    }));
   }
 
   ask(need: Need): void {
@@ -53,18 +60,19 @@ export class NeedLog {
     this.#asked.push(value, content ?? value);
   }
 
-  /** Notes a need for the messages of a set that have the `given` fields. */
-  askForMessages(leaf: number, given: FieldValues): void {
+  /** Notes a need for the messages of a set that have the `given` fields.  @param isNarrow unless the step reads the whole set */
+  askForMessages(leaf: number, given: FieldValues, isNarrow = true): void {
     const keys = getOrCreate(this.#keys, leaf, () => this.#map.keysOf(leaf));
     const fields = (): FieldValues =>
       Object.fromEntries(keys.flatMap((name) => (hasField(given, name) ? [[name, given[name]]] : [])));
-    this.ask(
-      this.#needOf(`${leaf} ${keys.map((name) => String(given[name]))}`, () => ({
-        kind: "messages",
-        leaf,
-        fields: fields(),
-      })),
-    );
+    const need = this.#needOf(`${leaf} ${keys.map((name) => String(given[name]))}`, () => ({
+      kind: "messages",
+      leaf,
+      fields: fields(),
+    }));
+    this.ask(need);
+    if (isNarrow && !this.unrecorded && need.narrowStates.at(-1) !== this.state)
+      need.narrowStates.push(this.state);
   }
 
   /** Whether no step of the current state has shown this need yet. */

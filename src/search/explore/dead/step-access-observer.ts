@@ -1,6 +1,10 @@
 /** Takes the steps of real states, and records which parts they need: the evidence from which rules are guessed. */
 
-import type { AccessWatcher, SetWatcher } from "../../../modelling/schema/drafts/access-watcher.ts";
+import {
+  type AccessWatcher,
+  ALL_ELEMENTS,
+  type SetWatcher,
+} from "../../../modelling/schema/drafts/access-watcher.ts";
 import { rethrowSwallowed, runMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import { addBits, bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
 import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
@@ -23,6 +27,7 @@ import {
   MAX_ENUMERATED_MESSAGES,
   watchedCallSource,
 } from "./watched-call.ts";
+import { type WholeReadCause, WholeReads } from "./whole-reads.ts";
 
 /** A step that changes a state. */
 export interface ObservedStep {
@@ -45,6 +50,7 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
   /** How many reads there were: a measure of work that does not depend on the machine. */
   looks = 0;
   readonly log: NeedLog;
+  readonly wholeReads = new WholeReads();
   readonly #map: StateMap;
   readonly #before: Int32Array;
   readonly #after: Int32Array;
@@ -59,6 +65,8 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
   #leaves: number[] = [];
   #cells: number[] = [];
   #filterCells: number[] = [];
+  /** The action of the current call. */
+  #action: number | undefined;
   /** The message that the current call receives. */
   #received: unknown;
   /** While a body runs on other values, the count of reads at which it is stopped. */
@@ -151,6 +159,7 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
 
   lookAtAll(): void {
     if (this.#isRepeating) throw new RangeError("a body has read anything");
+    if (!this.#trial && this.#action !== undefined) this.wholeReads.rerunActions.add(this.#action);
     for (const leaf of this.#map.leaves.keys()) {
       if (this.#map.recordsIn(leaf)) this.log.askForMessages(leaf, {});
       else this.log.askForAll(leaf);
@@ -159,33 +168,46 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
 
   setAt(path: string): SetWatcher {
     const leaf = this.#map.leaves.findIndex((one) => one.path === path);
-    const match = (fields: object): void => {
-      if (!this.#isRepeating) this.log.askForMessages(leaf, Object(fields));
+    const { log, wholeReads } = this;
+    const ask = (fields: object, isNarrow = true): void => {
+      if (!this.#isRepeating) log.askForMessages(leaf, Object(fields), isNarrow);
+    };
+    const askForAll = (cause: WholeReadCause): void => {
+      if (!this.#isRepeating && !this.#trial) wholeReads.noteQuery(leaf, log.state, cause);
+      ask({}, false);
     };
     return {
-      match,
+      match: (fields) => (fields === ALL_ELEMENTS ? askForAll("noTest") : ask(fields)),
       has: (code) => {
         const element = leafValueType(this.#map.leaves[leaf]!).decode(code) as FieldValues;
-        if (element !== this.#received) match(element);
+        // A loop over a set asks whether each element is still there.
+        if (element !== this.#received) ask(element, !wholeReads.isReadIn(leaf, log.state));
         return false;
       },
       test: (test, sought) => {
-        if (!this.#isRepeating) for (const fields of this.#passing(leaf, test, sought)) match(fields);
+        const passing = this.#isRepeating ? [] : this.#passing(leaf, test, sought);
+        if (typeof passing === "string") askForAll(passing);
+        else for (const fields of passing) ask(fields);
       },
     };
   }
 
-  /** The messages for which a test has the result `sought`. If that cannot be told, no fields, which all messages have. */
-  #passing(leaf: number, test: (element: never) => unknown, sought: boolean): readonly FieldValues[] {
+  /** The messages for which a test has the result `sought`. If that cannot be told, the reason. */
+  #passing(
+    leaf: number,
+    test: (element: never) => unknown,
+    sought: boolean,
+  ): readonly FieldValues[] | WholeReadCause {
     const type = this.#map.messagesOf(leaf, MAX_ENUMERATED_MESSAGES);
-    if (type === undefined || !isSideEffectFree(test)) return [{}];
+    if (type === undefined) return "largeType";
+    if (!isSideEffectFree(test)) return "impureTest";
     this.looks += type.size;
     try {
       return runMuted(() =>
         rethrowSwallowed(() => type.values().filter((one) => Boolean(test(one as never)) === sought)),
       );
     } catch {
-      return [{}];
+      return "throwingTest";
     }
   }
 
@@ -194,6 +216,7 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     if (this.#cells.length > 0) this.#filterCells = this.#cells.slice(-FILTER_CELLS);
     for (const leaf of this.#leaves) this.log.askForAll(leaf);
     this.#endCall();
+    this.#action = call?.action;
     const draw = this.#map.draws.find(({ action }) => action === call?.action);
     this.#received = draw && call!.choice[draw.parameter];
   }

@@ -15,6 +15,7 @@ import type { ResetPart } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 import { type ObservedStep, StepAccessObserver } from "./step-access-observer.ts";
 import { PATIENCE_MILLISECONDS } from "./watched-call.ts";
+import type { WholeReads } from "./whole-reads.ts";
 
 export interface WalkEvidence {
   readonly states: readonly Int32Array[];
@@ -24,6 +25,7 @@ export interface WalkEvidence {
   /** Sets of bits that a property has read together, and the states in which it has. */
   readonly looks: readonly { readonly touched: Int32Array; readonly states: readonly number[] }[];
   readonly hasFired: readonly boolean[];
+  readonly wholeReads: WholeReads;
   /** The parts of a leaf that the steps of any state need. */
   neededIn(state: Int32Array, leaf: number): readonly ResetPart[];
   /** Runs work that asks {@link neededIn}.  @throws TimedOut */
@@ -105,6 +107,7 @@ class Walks {
       needs: observer.log.needs,
       looks: this.#looks,
       hasFired: observer.hasFired,
+      wholeReads: observer.wholeReads,
       neededIn: (state, leaf) => (this.#patience > 0 ? observer.neededIn(state, leaf) : []),
       inTime,
       isComplete: goesOn(),

@@ -7,6 +7,8 @@ import { serveTask } from "../../process/task-thread.ts";
 import type { PreparationReply, PreparationTask } from "./reduced-plan.ts";
 
 void serveTask(async function* (task: PreparationTask): AsyncGenerator<PreparationReply> {
+  // The obstacles to dead values name lines of the model file, and not of its bundle.
+  process.setSourceMapsEnabled(true);
   const instance = await buildModel(task);
   yield { kind: "loaded" };
   const reducers = guarded(() => worthwhileReducers(instance, task.properties));

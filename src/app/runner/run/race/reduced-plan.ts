@@ -16,7 +16,7 @@ export type PreparationReply =
 const WORKER = new URL("./preparation-worker.js", import.meta.url);
 
 /**
- * `plan` with the reductions that pay; `undefined` if there are none, or if `signal` ends the preparation.
+ * `plan` with the reductions that pay, which may be none; `undefined` if `signal` ends the preparation.
  * @throws Error if the model's code ends the thread, or never returns
  */
 export async function reducedPlan(plan: RunPlan, signal: AbortSignal): Promise<RunPlan | undefined> {
@@ -27,8 +27,7 @@ export async function reducedPlan(plan: RunPlan, signal: AbortSignal): Promise<R
   const prepared = await prepare(task, signal);
   if (prepared?.kind !== "prepared" || signal.aborted) return undefined;
   Object.assign(instance.accessPatterns, prepared.accessPatterns);
-  const reductions = reductionsOf(prepared.reducers);
-  return reductions.length === 0 ? undefined : { ...plan, instance, ...prepared.reducers, reductions };
+  return { ...plan, instance, ...prepared.reducers, reductions: reductionsOf(prepared.reducers) };
 }
 
 /** @returns the last reply of the thread */

@@ -51,6 +51,28 @@ test("Instrumented code keeps the meaning of optional chains, `this` and directi
   expect(probed<(a?: object) => unknown>(source)()).toEqual([undefined, undefined, true, true, true]);
 });
 
+test.each([
+  ["(a) => a.values().filter((x) => x > 1)", true],
+  ["(a) => [...a].every(({ length }) => length)", true],
+  ["(a) => [...a.values().filter((x) => x > 1)].find((x) => x > 2)", true],
+  ["(a) => a.values().filter((x, i) => i > 0)", false],
+  ["(a) => a.values().some((x, i = 0) => i > 0)", false],
+  ["(a) => a.values().some((...given) => given[1])", false],
+  ["(a) => a.values().some(function (x) { return arguments[1]; })", false],
+  ["(a) => [0, ...a].find((x) => x < 2)", false],
+  ["(a) => a.none?.values().filter((x) => x > 1)", false],
+])("A query of an array gets sensors only if its test sees one element, and keeps its result: %s", (source, has) => {
+  const code = probed<(a: object) => unknown>(source);
+  const elements = Object.assign(new Set([1, 2, 3]), { values: () => [1, 2, 3] });
+  expect(String(code).includes("$probeQuery")).toBe(has);
+  expect(code(elements)).toEqual(new Function(`return ${source}`)()(elements));
+  expect(sourceOf(code)).toBe(source);
+});
+
+test("The error for spreading what is not iterable names no sensor", () => {
+  expect(() => probed<(a: unknown) => unknown>("(a) => [...a].some((x) => x)")(3)).toThrow("3 is not iterable");
+});
+
 test("A large library still works when it is instrumented", () => {
   const library = readFileSync(createRequire(import.meta.url).resolve("lodash"), "utf8");
   const source = `(module) => { const exports = module.exports; ${library} }`;
