@@ -169,28 +169,31 @@ export function apply(rounds: AdoR, event: AdoEvent): AdoR {
   });
 }
 
-/** The events that lead from `before` to `after`, ordered as pulls, invocations, pushes; or the reason why none do. */
+/**
+ * The events that lead from `before` to `after`, or the reason why none do. Round by round, they are its pull and its invocations;
+ * the pushes come last. If the ADO allows the events in any order, it allows this one: a pull needs only methods of earlier rounds,
+ * and a pull and a push that exclude each other do so in either order.
+ */
 export function eventsBetween(before: AdoR, after: AdoR): readonly AdoEvent[] | string {
-  const pulls: AdoEvent[] = [];
-  const invokes: AdoEvent[] = [];
+  const events: AdoEvent[] = [];
   const pushes: AdoEvent[] = [];
   for (const was of before) {
     if (!roundAt(after, was.round)) return `round ${was.round} vanished`;
   }
   for (const { round, owner, parent, methods, committed } of after) {
     const was = roundAt(before, round);
-    if (was === undefined) pulls.push({ kind: "pull", round, owner, parent });
+    if (was === undefined) events.push({ kind: "pull", round, owner, parent });
     else if (was.owner !== owner) return `the owner of round ${round} changed`;
     else if (comparePositions(was.parent, parent) !== 0) return `the parent of round ${round} changed`;
     const known = was?.methods ?? [];
     if (!isSameData(methods.slice(0, known.length), known)) {
       return `a method of round ${round} was replaced or removed`;
     }
-    for (const method of methods.slice(known.length)) invokes.push({ kind: "invoke", round, method });
+    for (const method of methods.slice(known.length)) events.push({ kind: "invoke", round, method });
     if (committed < (was?.committed ?? -1)) return `a commit of round ${round} was undone`;
     if (committed > (was?.committed ?? -1)) pushes.push({ kind: "push", round, index: committed });
   }
-  return [...pulls, ...invokes, ...pushes];
+  return [...events, ...pushes];
 }
 
 /** `round 2 of n1 after (1,1): set x, set y | committed 1` */

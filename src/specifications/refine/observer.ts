@@ -43,15 +43,17 @@ export function advanceObserver(
   { nodes, interrupted, wrong = {} }: StepObservation,
   { reaccepts = false, isHeldByAll = false, quorum = majorityOf }: Partial<Context> = {},
 ): Observed {
-  // In one step of a model, followers may already hold what their leader appends.
-  const leadersFirst = nodes.toSorted(([, a], [, b]) => Number(proposes(b)) - Number(proposes(a)));
+  // In one step of a model, followers and later leaders may already hold what a leader appends.
+  const leadersFirst = nodes.toSorted(([, a], [, b]) => ledTermOf(a) - ledTermOf(b));
   let observed = { ...(interrupted ? trackLeftConfigurations(before, interrupted) : before), wrong };
   for (const [node, seen] of leadersFirst)
     observed = observeNode(observed, node, seen, { reaccepts, isHeldByAll, quorum });
   return observed;
 }
 
-const proposes = ({ leads, proposedIn }: Observation): boolean => leads === true || proposedIn !== undefined;
+/** The term that a node leads. For a follower it is above all terms. */
+const ledTermOf = ({ term = 1, leads, proposedIn }: Observation): number =>
+  proposedIn ?? (leads ? term : Number.MAX_SAFE_INTEGER);
 
 /** Whether the ADO has refused a step that commits more entries. Such a commit may still be safe, if all nodes hold the entries. */
 export const mayBeExcused = (before: Observed, after: Observed): boolean =>

@@ -40,15 +40,13 @@ export const keepsHistory = (before: AdoR, after: AdoR): boolean =>
     );
   });
 
-/** A new round continues in the tree, and not before an earlier commit. The pulls of a step come before its invokes. */
+/** A new round continues in the tree, and not before an earlier commit. It may adopt methods that the same step invokes. */
 export const pullsAreAllowed = (before: AdoR, after: AdoR): boolean =>
   after.every(({ round, parent }) => {
     if (roundAt(before, round) !== undefined) return true;
-    const isInTree =
-      positionExists(before, parent) || (parent.index === 0 && roundAt(after, parent.round) !== undefined);
     const skips = (earlier: Round): boolean =>
       earlier.round < round && earlier.committed >= 0 && isBefore(parent, commitOf(earlier));
-    return parent.round < round && isInTree && !before.some(skips);
+    return parent.round < round && positionExists(after, parent) && !before.some(skips);
   });
 
 /** No later round has adopted less than a new commit. */
