@@ -85,6 +85,13 @@ export const PROPERTIES: { readonly [id: string]: Requirement } = {
     remedy:
       "Have the harness pass each result to the client, and raise the bounds of the timers until a leader can be elected and commit.",
   },
+  "keeps-commits": {
+    summary: "no committed entry is lost",
+    detail:
+      "The log of the latest round must begin with every log that a round has committed, or that a client was told to be committed. Only values are compared, so a search goes on past a step that merely breaks a rule of refines-ado. Every model with a written view of the ADO has this property, and checks it only with `--property keeps-commits`.",
+    example: "A new leader takes the longest log, which lacks an entry that a later round has committed.",
+    remedy: "Check `--property refines-ado`, whose report names the first step that breaks a rule.",
+  },
   "refines-smr": {
     summary: "the protocol acts like one replicated log",
     detail:

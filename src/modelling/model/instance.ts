@@ -16,6 +16,7 @@ import { checkDeclarations } from "./audit/declarations.ts";
 import { beginRowWatch, noteInHand } from "./audit/row-watch.ts";
 import { choiceMaker, type MakeChoice } from "./choice.ts";
 import { chooseBounds, chooseBudgets, MAX_BUDGET, modelAt, statedBounds } from "./chosen-bounds.ts";
+import { withCompanions } from "./companions.ts";
 import { declarationOf, wrappedFunctions } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Model, type System } from "./model.ts";
@@ -241,11 +242,13 @@ function build(
     ...layOut(root),
     init,
     transitions,
-    properties: Object.entries({
-      ...system.properties,
-      ...system.extraProperties,
-      ...Object.fromEntries(conjuncts),
-    }),
+    properties: withCompanions(
+      Object.entries({
+        ...system.properties,
+        ...system.extraProperties,
+        ...Object.fromEntries(conjuncts),
+      }),
+    ),
     conjuncts: conjuncts.map(([name]) => name),
     defaultProperties: Object.keys(system.properties ?? {}),
     drawObjects: (state) => system.objects?.(state) ?? [],

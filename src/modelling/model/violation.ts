@@ -44,6 +44,8 @@ export interface ReachedStep {
 export interface StepsToViolation {
   readonly first: object;
   readonly steps: readonly { readonly after: object; readonly label?: StepLabel }[];
+  /** Set if no run need reach the first state, as in a counterexample to induction. */
+  readonly isAssumed?: boolean | undefined;
 }
 
 /** The approach of which only the last step is known. */

@@ -7,6 +7,7 @@ import { isJustRun, type TraceDocument } from "../../verdicts/trace/trace-docume
 import { plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
+import { withLossCommand } from "../traces/loss-command.ts";
 import { reasonLines } from "../traces/reason-lines.ts";
 import { withShownReason } from "../traces/shown-reason.ts";
 import { hasSummaries, stepLines } from "../traces/step-lines.ts";
@@ -33,9 +34,10 @@ export function showText(stored: TraceDocument, options: ShowOptions): string {
   const what = property.verdict === "violated" ? violated : paint.good(holds);
   const length = `after ${plural(trace.steps.length, "step")}`;
   const why = property.why ?? (isJustRun(document) ? "not violated by this run" : `a witness ${length}`);
+  const loss = withLossCommand({ ...property, why }, repeat);
   const lines = [
     `${what} ${paint.strong(printable(target))}${configurationText(document)}, ${length}`,
-    ...reasonLines({ ...property, why }, options, property.verdict === "violated" ? "bad" : "good"),
+    ...reasonLines(loss.reason, options, property.verdict === "violated" ? "bad" : "good"),
     ...(isAssumed
       ? [`  ${printable(unprovedStepText(trace, property.name))}`, `  ${ASSUMED_STATE_NOTE}`]
       : []),
@@ -43,6 +45,7 @@ export function showText(stored: TraceDocument, options: ShowOptions): string {
     ...selectedLines(document, options),
     ...sequelLines(reasonParts(property.name, why).sequel, options).map((line) => `  ${line}`),
     ...fairnessLines(trace).map((line) => `  ${printable(line)}`),
+    ...loss.lines,
     paint.faint(`  repeat: ${printable(repeat)}`),
     paint.faint(`  replay: muchado replay${file === undefined ? "" : ` ${printable(shellWord(file))}`}`),
   ];

@@ -9,12 +9,15 @@ import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
 import type { TextOptions } from "../text/text-options.ts";
+import { withLossCommand } from "./loss-command.ts";
 import { reasonLines } from "./reason-lines.ts";
 import { sequelLines, traceLines } from "./trace-text.ts";
 
 /** A violation as it is printed. A distinct one has its id as its `title`. */
 interface Shown extends Omit<PropertyResult, "verdict"> {
   readonly title?: string;
+  /** The command that has found it, if the run has told its violations apart. */
+  readonly repeat?: string;
   /** The lines below its trace. */
   readonly notes?: readonly string[];
 }
@@ -32,6 +35,7 @@ function shownViolations({ properties, violations, repeat: ofRun }: Run): readon
         ...violation,
         name,
         title: id,
+        repeat,
         notes,
         ...(violation.trace === null && missingSteps !== undefined && { missingSteps }),
       };
@@ -59,8 +63,9 @@ export function violationLines(run: Run, options: TextOptions): string[] {
     const { name, title = name, kind, why, trace, missingSteps, notes = [] } = violation;
     const { sentence, sequel } = reasonParts(name, why ?? "");
     const broken = kind === "refines" ? printable(sentence) : undefined;
+    const loss = withLossCommand(violation, violation.repeat ?? run.repeat);
     return [
-      ...reasonLines(violation, options),
+      ...reasonLines(loss.reason, options),
       ...(trace === null ? [] : traceLines(trace, options, broken).map((line) => `  ${line}`)),
       ...sequelLines(sequel, options).map((line) => `  ${line}`),
       ...(missingSteps === undefined
@@ -69,6 +74,7 @@ export function violationLines(run: Run, options: TextOptions): string[] {
             `  ${limitText(limit)}: the counterexample has ${plural(missingSteps, "step")}, but was not reconstructed`,
           ]),
       ...notes.map((note) => paint.faint(`  ${printable(note)}`)),
+      ...loss.lines,
       ...fileLines(traceFiles?.get(title), paint, "  "),
       ...(violation === kept ? next : []),
     ];

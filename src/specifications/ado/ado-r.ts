@@ -99,6 +99,19 @@ export function branchPositions(rounds: AdoR, position: Position): Position[] {
   return path.reverse();
 }
 
+/** Why the parents do not lead from a position of the tree back to the root; `undefined` if they do. */
+export function brokenBranch(rounds: AdoR, position: Position): string | undefined {
+  let own = roundAt(rounds, position.round);
+  for (let left = rounds.length; own !== undefined; left--) {
+    const { round, parent } = own;
+    if (left === 0) return `round ${round} is its own ancestor`;
+    if (!positionExists(rounds, parent))
+      return `the parent ${showPosition(parent)} of round ${round} is not in the tree`;
+    own = roundAt(rounds, parent.round);
+  }
+  return undefined;
+}
+
 /** The methods from the root to `position`, in order. */
 export function branch(rounds: AdoR, position: Position): Method[] {
   return branchPositions(rounds, position).map(

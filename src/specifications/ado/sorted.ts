@@ -16,7 +16,7 @@ import {
   push,
   rootOf,
 } from "./ado-21.ts";
-import { type AdoR, type Position, persist, roundAt, showPosition } from "./ado-r.ts";
+import { type AdoR, type Position, persist, positionExists, roundAt, showPosition } from "./ado-r.ts";
 
 /** Replays rounds in ascending order on ADO-21. Returns the final state, or a message about the step that ADO-21 refuses. */
 export function replaySorted(rounds: AdoR): Ado21 | string {
@@ -28,7 +28,8 @@ export function replaySorted(rounds: AdoR): Ado21 | string {
   let ado = EMPTY_ADO;
   for (const { round, owner, parent, methods, committed } of rounds) {
     const refused = (what: string): string => `ADO-21, rounds in order: round ${round} cannot ${what}`;
-    const pulled = pull(ado, owner, round, cacheAt(parent));
+    const hasParent = parent.round < round && positionExists(rounds, parent);
+    const pulled = hasParent ? pull(ado, owner, round, cacheAt(parent)) : undefined;
     if (pulled === undefined) return refused(`pull at ${showPosition(parent)}`);
     ado = pulled;
     for (const [i, method] of methods.entries()) {
@@ -38,6 +39,7 @@ export function replaySorted(rounds: AdoR): Ado21 | string {
       ado = invoked;
     }
     if (committed < 0) continue;
+    if (committed > methods.length) return refused(`push (${round},${committed})`);
     const target = cacheAt({ round, index: committed });
     const pushed = committed === 0 ? pushInherited(ado, target) : push(ado, owner, target);
     if (pushed === undefined) return refused(`push (${round},${committed})`);

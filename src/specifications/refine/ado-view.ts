@@ -1,5 +1,6 @@
 /** The result of a protocol's refinement mapping: a concrete state viewed as an ADO. */
 
+import { firstDefined } from "../../base/first-defined.ts";
 import { showValue } from "../../modelling/schema/drafts/errors.ts";
 import { type AdoR, type Method, type Position, type Round, showPosition } from "../ado/ado-r.ts";
 
@@ -16,26 +17,36 @@ export interface Answered {
   readonly result?: Method;
 }
 
-/**
- * Validates a view, because models are not always type-checked.
- * @throws TypeError naming the part that does not fit {@link AdoView}.
- */
-export function requireAdoView(view: AdoView): void {
-  requireList(view.rounds, "rounds");
-  for (const [i, { round, owner, parent, methods, committed }] of view.rounds.entries()) {
-    const path = `rounds[${i}]`;
-    requireWhole(round, 1, `${path}.round`);
-    requireWhole(owner, 0, `${path}.owner`);
-    requirePosition(parent, `${path}.parent`);
-    requireList(methods, `${path}.methods`);
-    requireWhole(committed, -1, `${path}.committed`);
-    if (i > 0 && round <= view.rounds[i - 1]!.round)
-      throw new TypeError(
-        `the view's ${path} is round ${round}, after a later one: rounds are in ascending order`,
-      );
-  }
-  requireList(view.answers, "answers");
-  for (const [i, { at }] of view.answers.entries()) requirePosition(at, `answers[${i}].at`);
+/** Names the part of a view that does not fit {@link AdoView}; `undefined` if all do. Models are not always type-checked. */
+export function wrongShape(view: unknown): string | undefined {
+  const { rounds, answers } = Object(view) as AdoView;
+  return (
+    wrongRounds(rounds) ??
+    wrongList(answers, "answers") ??
+    firstDefined(answers, (answer, i) => wrongPosition(answer?.at, `answers[${i}].at`))
+  );
+}
+
+export const isAdoView = (view: unknown): view is AdoView => wrongShape(view) === undefined;
+
+/** Like {@link wrongShape}, for the rounds of a view. */
+export function wrongRounds(rounds: AdoR): string | undefined {
+  return wrongList(rounds, "rounds") ?? firstDefined(rounds, (_, i) => wrongRound(rounds, i));
+}
+
+function wrongRound(rounds: AdoR, i: number): string | undefined {
+  const { round, owner, parent, methods, committed } = Object(rounds[i]) as Round;
+  const path = `rounds[${i}]`;
+  return (
+    wrongWhole(round, 1, `${path}.round`) ??
+    wrongWhole(owner, 0, `${path}.owner`) ??
+    wrongPosition(parent, `${path}.parent`) ??
+    wrongList(methods, `${path}.methods`) ??
+    wrongWhole(committed, -1, `${path}.committed`) ??
+    (i > 0 && round <= rounds[i - 1]!.round
+      ? `the view's ${path} is round ${round}, after a later one: rounds are in ascending order`
+      : undefined)
+  );
 }
 
 /** Why a round's commit index is impossible; `undefined` if it is valid. */
@@ -44,16 +55,15 @@ export function wrongCommit({ round, methods, committed }: Round): string | unde
   return `${showPosition({ round, index: committed })} is committed, and round ${round} has ${methods.length} methods`;
 }
 
-function requireList(value: unknown, path: string): void {
-  if (!Array.isArray(value)) throw new TypeError(`the view's ${path} is ${showValue(value)}, and not a list`);
+function wrongList(value: unknown, path: string): string | undefined {
+  return Array.isArray(value) ? undefined : `the view's ${path} is ${showValue(value)}, and not a list`;
 }
 
-function requireWhole(value: unknown, least: number, path: string): void {
-  if (!Number.isInteger(value) || (value as number) < least)
-    throw new TypeError(`the view's ${path} is ${showValue(value)}, and not a whole number from ${least}`);
+function wrongWhole(value: unknown, least: number, path: string): string | undefined {
+  if (Number.isInteger(value) && (value as number) >= least) return undefined;
+  return `the view's ${path} is ${showValue(value)}, and not a whole number from ${least}`;
 }
 
-function requirePosition(value: Partial<Position> | undefined, path: string): void {
-  requireWhole(value?.round, 0, `${path}.round`);
-  requireWhole(value?.index, 0, `${path}.index`);
+export function wrongPosition(value: Partial<Position> | undefined, path: string): string | undefined {
+  return wrongWhole(value?.round, 0, `${path}.round`) ?? wrongWhole(value?.index, 0, `${path}.index`);
 }

@@ -70,7 +70,9 @@ export function explainObjection(why: string): string[] | undefined {
   ];
   if (demand === undefined) return undefined;
   // The name of a node keeps its small letter.
-  const sentence = happened.replace(/^(?!n\d)[a-z]/, (letter) => letter.toUpperCase());
+  const sentence = happened
+    .replace(/^(?!n\d)[a-z]/, (letter) => letter.toUpperCase())
+    .replace(/(?<=^n\d+ has \w+) 1 entries/, " one entry");
   return [`${sentence}.${ENTRY.test(happened) ? " Entries read term:value." : ""}`, demand];
 }
 

@@ -14,11 +14,14 @@ import {
   showMethod,
   showOwner,
 } from "../ado/ado-r.ts";
+import { renameNodes } from "./node-names.ts";
 
 /** The rounds on both sides of the refused step. */
 export interface RoundsAround {
   readonly before: AdoR;
   readonly after: AdoR;
+  /** What the model's names for the owners begin with, if not `n`. */
+  readonly prefix?: string;
 }
 
 interface Rule {
@@ -30,6 +33,9 @@ interface Rule {
 }
 
 type Numbers = readonly [number, number, number, number];
+
+/** Begins the sentence of an explanation that blames the view. */
+export const VIEW_IS_WRONG = "The view is likely wrong";
 
 const RULES: readonly Rule[] = [
   {
@@ -47,7 +53,7 @@ const RULES: readonly Rule[] = [
   {
     reason: /^PullPre: parent \((\d+),(\d+)\) is not in the tree$/,
     happened: ({ before, after }, [round, index]) => [
-      `Round ${newRoundAt({ before, after }, { round, index })} starts from ${missingPositionText(before, { round, index })}.`,
+      `Round ${newRoundAt({ before, after }, { round, index })} starts from ${missingPositionText(after, { round, index })}.`,
     ],
     demand: "A new leader must start from a log that an earlier leader had (PullPre).",
   },
@@ -111,7 +117,7 @@ const RULES: readonly Rule[] = [
     reason: /^the owner of round (\d+) changed$/,
     happened(rounds, [round]) {
       const [was, is] = roundBeforeAndAfter(rounds, round).map(({ owner }) => showOwner(owner));
-      return [`${is} leads round ${round}, which ${was} has won before.`];
+      return [renameNodes(`${is} leads round ${round}, which ${was} has won before.`, rounds.prefix)];
     },
     demand: "A round has only one leader (refines-ado).",
   },
@@ -189,11 +195,40 @@ const RULES: readonly Rule[] = [
     demand: "Every leader must have kept the entries that earlier rounds commit (PullPre, PushPre).",
   },
   {
+    reason: /^(the view's .*)$/s,
+    happened: (_, __, [text]) => [`T${text!.slice(1)}.`],
+    demand: "A view must have the shape of an AdoView (refines-ado).",
+  },
+  {
+    reason: /^round (\d+) is its own ancestor$/,
+    happened: (_, [round]) => [`The parents of round ${round} lead back to that round.`],
+    demand: "A new leader must start from the log of an earlier round (PullPre).",
+  },
+  {
+    reason: /^the parent \((\d+),(-?\d+)\) of round (\d+) is not in the tree$/,
+    happened: ({ after }, [round, index, heir]) => [
+      `Round ${heir} starts from ${missingPositionText(after, { round, index })}.`,
+    ],
+    demand: "A new leader must start from a log that an earlier leader had (PullPre).",
+  },
+  {
+    reason: /^(.+) holds position \((\d+),-(\d+)\), which is not in the tree$/s,
+    happened: ({ after }, [, round, lacking], [holder]) => [
+      `${holder} holds less than round ${round} inherited: it is ${entryCountText(lacking)} short of ${logText(logAt(after, { round, index: 0 }))}.`,
+    ],
+    demand: "A log that counts as one of a round must have all that the round started from (log-match).",
+  },
+  {
     reason: /^(.+) holds position \((\d+),(\d+)\), which is not in the tree$/s,
     happened: ({ after }, [, round, index], [holder]) => [
       `The log of ${holder} ends at ${missingPositionText(after, { round, index })}.`,
     ],
     demand: "Every log must be one that some leader has built (log-match).",
+  },
+  {
+    reason: /^a commit is lost: (.*)$/s,
+    happened: (_, __, [text]) => [`An entry is lost: ${text}.`],
+    demand: "The latest leader must hold every committed entry (keeps-commits).",
   },
   {
     reason: /^(.+?) holds (.*) at \((\d+),(\d+)\), where the branch says (.*)$/s,
@@ -224,7 +259,7 @@ export const demandFor = (why: string): string | undefined =>
 function hintForZeroCommit(rounds: AdoR, index: number): string[] {
   if (index > 0 || rounds.some(({ committed }) => committed < 0)) return [];
   return [
-    "Hint: `committed: 0` says that a round has committed the log that it started from. For nothing, write -1.",
+    `${VIEW_IS_WRONG}: \`committed: 0\` says that a round has committed the log that it started from. For nothing, write -1.`,
   ];
 }
 
@@ -269,7 +304,7 @@ function logAt(rounds: AdoR, position: Position): Method[] | undefined {
 /** How many of the last entries of a log are shown. */
 const SHOWN_ENTRIES = 6;
 
-function logText(log: readonly Method[] | undefined): string {
+export function logText(log: readonly Method[] | undefined): string {
   if (log === undefined) return "a log that does not exist";
   if (log.length === 0) return "the empty log";
   const earlier = log.length > SHOWN_ENTRIES ? [`… ${log.length - SHOWN_ENTRIES} more`] : [];

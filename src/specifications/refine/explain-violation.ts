@@ -1,14 +1,17 @@
 /** Puts the violation of a built-in rule into sentences, for the terminal and the page alike. */
 
+import { companionNameOf, isCompanion } from "../../modelling/model/companions.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { plainDraftOf } from "../../modelling/model/plain.ts";
 import { type Property, viewIn } from "../../modelling/model/property.ts";
 import type { SelfExplaining, StepsToViolation, ViewOf } from "../../modelling/model/violation.ts";
-import type { AdoR } from "../ado/ado-r.ts";
-import type { AdoView } from "./ado-view.ts";
+import { type AdoView, isAdoView } from "./ado-view.ts";
+import { blameView, diagnoseObjection, diagnoseStep } from "./diagnosis.ts";
 import { explainObjection } from "./explain-objection.ts";
-import { explainRefinement } from "./explain-refinement.ts";
-import { type HasObserver, hasObserver } from "./observer-parts.ts";
+import { explainRefinement, VIEW_IS_WRONG } from "./explain-refinement.ts";
+import { ownerPrefixIn, renameNodes } from "./node-names.ts";
+import { type HasObserver, hasObserver, observedNodesOf } from "./observer-parts.ts";
+import { isAdoSpecification } from "./refines-ado.ts";
 
 /**
  * Explains the violation of `property` at the end of `approach`, whose short reason is `why`. The result is meant to be spread
@@ -37,24 +40,36 @@ function explainByReason(
   instance: Instance,
   property: Property<unknown>,
   why: string,
-  { first, steps }: StepsToViolation,
+  approach: StepsToViolation,
   viewOf: ViewOf,
 ): readonly string[] | undefined {
+  const { first, steps, isAssumed } = approach;
   const after = steps.at(-1)?.after ?? first;
-  if (hasObserver(instance) && Object.values((after as HasObserver).ado.wrong).includes(why))
-    return explainObjection(why);
-  const before = steps.at(-2)?.after ?? first;
+  if (hasObserver(instance) && Object.values((after as HasObserver).ado.wrong).includes(why)) {
+    const hasAgreement = instance.properties.some(([name]) => name === "agreement");
+    const isDiagnosed = property.kind === "refines" && !isAssumed;
+    return explainObjection(why)
+      ?.map((sentence) => renameNodes(sentence, observedNodesOf(instance)?.prefix))
+      .concat(isDiagnosed ? diagnoseObjection(why, (after as HasObserver).ado, hasAgreement) : []);
+  }
   // A property that compares logs with the tree has no view, so it borrows that of the model's refinement.
-  for (const one of [property, ...instance.properties.map(([, other]) => other)]) {
+  const candidates = property.kind === "refines" ? [property] : instance.properties.map(([, other]) => other);
+  for (const one of candidates) {
     if (one.kind !== "refines") continue;
-    const [was, is] = [before, after].map((state) => roundsIn(viewOf(instance, one, state)));
-    if (was && is) return explainRefinement(why, { before: was, after: is });
-    if (one === property) return undefined;
+    const viewAt = (state: object): unknown => viewOf(instance, one, state);
+    const views = [viewAt(steps.at(-2)?.after ?? first), viewAt(after)] as [AdoView, AdoView];
+    const isOfAdo = isAdoSpecification(one.specification);
+    if (!isOfAdo && !isCompanion(one) && !views.every(isAdoView)) continue;
+    const [was, is] = views.map((view) => (isAdoView(view) ? view.rounds : []));
+    const prefix = ownerPrefixIn(instance, approach, viewAt);
+    const explanation = explainRefinement(why, { before: was!, after: is!, prefix });
+    if (explanation === undefined || isAssumed || explanation.at(-1)!.startsWith(VIEW_IS_WRONG))
+      return explanation;
+    const diagnosis =
+      one === property && !isCompanion(one)
+        ? diagnoseStep(why, views, companionNameOf(instance.properties, one))
+        : blameView(why);
+    return [...explanation, ...diagnosis];
   }
   return undefined;
-}
-
-function roundsIn(view: unknown): AdoR | undefined {
-  const { rounds, answers } = Object(view) as Partial<AdoView>;
-  return Array.isArray(rounds) && Array.isArray(answers) ? rounds : undefined;
 }

@@ -20,7 +20,7 @@ import {
 import type { Entry } from "./observation.ts";
 import { methodOfEntry, NO_OP, type Observed, showEntries, withObjection } from "./observed.ts";
 import { type RoundTree, whyCommitIsRefused, whyLeaderIsRefused } from "./observed-reasons.ts";
-import { adoSpecification } from "./refines-ado.ts";
+import { explainStep } from "./refines-ado.ts";
 
 /** A node with its whole log. */
 export interface NodeWithLog {
@@ -126,15 +126,13 @@ function objectToMissingCommits(before: Observed, log: readonly Entry[], what: s
 const startsWith = (log: readonly Entry[], first: readonly Entry[]): boolean =>
   isSameData(log.slice(0, first.length), first);
 
-const ADO = adoSpecification();
-
 /** Moves the observer to `rounds` if the ADO allows that step. Otherwise it objects in Raft's words, followed by the ADO's formula. */
 export function advanceRounds(
   before: Observed,
   rounds: AdoR,
   inWords: (tree: RoundTree) => string,
 ): Observed {
-  const step = ADO.explain({ rounds: before.rounds, answers: [] }, { rounds, answers: [] });
+  const step = explainStep(before.rounds, rounds);
   if (!("why" in step)) return { ...before, rounds };
   const sentence = inWords({ rounds: before.rounds, logTo: (end) => entriesTo(before.rounds, end) });
   return withObjection(before, "refines-ado", `${sentence} (${step.why})`);

@@ -4,9 +4,11 @@ import type { Instance } from "../../modelling/model/instance.ts";
 import type { Vocabulary } from "../../modelling/model/model.ts";
 import type { DrawnObject, Property, Specification } from "../../modelling/model/property.ts";
 import { InternedType } from "../../modelling/schema/types/interned.ts";
-import { showRound } from "../ado/ado-r.ts";
+import type { NodeType } from "../../modelling/schema/types/values.ts";
+import { type Round, showRound } from "../ado/ado-r.ts";
 import { drawTree } from "../ado/tree.ts";
 import type { AdoView } from "./ado-view.ts";
+import { renameOwner } from "./node-names.ts";
 import { NOTHING_OBSERVED, type Observed } from "./observed.ts";
 import { adoSpecification } from "./refines-ado.ts";
 
@@ -15,13 +17,29 @@ export interface HasObserver {
   ado: Observed;
 }
 
-class ObserverType extends InternedType<Observed> {}
+class ObserverType extends InternedType<Observed> {
+  readonly nodes: NodeType | undefined;
 
-export const hasObserver = ({ root }: Instance): boolean =>
-  root.fields.some(([name, type]) => name === "ado" && type instanceof ObserverType);
+  constructor(capacity: number, nodes: NodeType | undefined) {
+    const print = (round: Round): string => renameOwner(showRound(round), nodes?.prefix ?? "n");
+    super(NOTHING_OBSERVED, capacity, ({ rounds }) => rounds.map(print).join("; "));
+    this.nodes = nodes;
+  }
+}
 
-export function observerType(capacity: number): InternedType<Observed> {
-  return new ObserverType(NOTHING_OBSERVED, capacity, ({ rounds }) => rounds.map(showRound).join("; "));
+function observerOf({ root }: Instance): ObserverType | undefined {
+  const [, type] = root.fields.find(([name]) => name === "ado") ?? [];
+  return type instanceof ObserverType ? type : undefined;
+}
+
+export const hasObserver = (instance: Instance): boolean => observerOf(instance) !== undefined;
+
+/** The nodes that a model has given to `withObserver`; `undefined` for any other model, also that of a library. */
+export const observedNodesOf = (instance: Instance): NodeType | undefined => observerOf(instance)?.nodes;
+
+/** @param nodes the model's own type of nodes, whose names reports use */
+export function observerType(capacity: number, nodes?: NodeType): InternedType<Observed> {
+  return new ObserverType(capacity, nodes);
 }
 
 /** An invariant that holds unless the observer has recorded that the last step violates the property `name`. */
@@ -52,13 +70,18 @@ export function observerProperties<D extends HasObserver>(
     agreement: noObjectionInvariant(words, "agreement"),
     "committed-on-quorum": noObjectionInvariant(words, "committed-on-quorum"),
     "log-match": noObjectionInvariant(words, "log-match"),
-    "refines-ado": words.refines(specification, ({ ado: { rounds, wrong } }) => ({
-      rounds,
-      answers: [],
-      refused: wrong["refines-ado"] ?? null,
-    })),
+    "refines-ado": words.refines(specification, observedView),
   };
 }
+
+const observedView = ({ ado: { rounds, wrong } }: HasObserver) => ({
+  rounds,
+  answers: [],
+  refused: wrong["refines-ado"] ?? null,
+});
+
+/** Whether a refinement is that of the observer, and not one with a view of the model's own. */
+export const isObserverRefinement = ({ view }: { readonly view: unknown }): boolean => view === observedView;
 
 /** Draws the observer's tree of rounds. It is an object of the system, so that the trace of any property shows it. */
 export function drawObserved({ ado: { rounds } }: HasObserver): DrawnObject[] {

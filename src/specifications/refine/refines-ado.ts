@@ -10,6 +10,7 @@
  */
 
 import { firstDefined } from "../../base/first-defined.ts";
+import { setCompanion } from "../../modelling/model/companions.ts";
 import { type Explanation, type Specification, viewComparison } from "../../modelling/model/property.ts";
 import { ONE_OBJECT, requireNoMore, requireSpelling } from "../../modelling/schema/arguments.ts";
 import { requireArity } from "../../modelling/schema/drafts/callbacks.ts";
@@ -21,6 +22,7 @@ import {
   best,
   branch,
   branchPositions,
+  brokenBranch,
   comparePositions,
   eventsBetween,
   type Method,
@@ -33,7 +35,16 @@ import {
   showRound,
 } from "../ado/ado-r.ts";
 import { drawTree } from "../ado/tree.ts";
-import { type AdoView, type Answered, requireAdoView, wrongCommit } from "./ado-view.ts";
+import {
+  type AdoView,
+  type Answered,
+  isAdoView,
+  wrongCommit,
+  wrongPosition,
+  wrongRounds,
+  wrongShape,
+} from "./ado-view.ts";
+import { KEEPS_COMMITS, keepsCommits } from "./keeps-commits.ts";
 
 /** Requirements on a protocol beyond the guards of the ADO. */
 export interface RefinesAdoOptions extends AdoROptions {
@@ -58,25 +69,26 @@ export function adoSpecification(options: RefinesAdoOptions = {}, ...more: []): 
   requireValidOptions(options);
   const specification: Specification<AdoView> = {
     initial(view) {
-      requireAdoView(view);
+      if (!isAdoView(view)) return wrongShape(view);
       const [round] = view.rounds;
       return round && `the first state has ${showRound(round)} already`;
     },
-    invariant(view) {
-      requireAdoView(view);
-      const { rounds, answers } = view;
-      return (
-        firstDefined(rounds, wrongCommit) ??
-        firstDefined(answers, (answer) => wrongAnswer(rounds, answer, options))
-      );
+    invariant: (view) =>
+      wrongShape(view) ??
+      firstDefined(view.rounds, wrongCommit) ??
+      firstDefined(view.answers, (answer) => wrongAnswer(view.rounds, answer, options)),
+    explain(before, after) {
+      // A trace or the explorer may go on from a view that was refused.
+      const why = wrongShape(after) ?? wrongShape(before) ?? wrongCommittedLog(before.rounds);
+      return why === undefined ? explainStep(before.rounds, after.rounds, options) : { why };
     },
-    explain: (before, after) => explainStep(before.rounds, after.rounds, options),
     events: [...EVENTS, ...(options.events ?? [])],
     witnesses: options.events ?? [],
     ...(options.outcomes ? { outcomes: options.outcomes } : {}),
     print: printView,
-    tree: ({ rounds, answers }) => drawTree(rounds, answers.map(showAnswer)),
+    tree: (view) => (isAdoView(view) ? drawTree(view.rounds, view.answers.map(showAnswer)) : drawTree([])),
   };
+  setCompanion(specification, { name: KEEPS_COMMITS, specification: keepsCommits(specification) });
   adoSpecifications.set(specification, { options, made: { ...specification } });
   return specification;
 }
@@ -108,7 +120,7 @@ export const isAdoSpecification = (specification: object): boolean =>
   adoOptionsOf(specification) !== undefined;
 
 /** The names of the events that lead from `before` to `after`, or why the ADO refuses the step. */
-function explainStep(before: AdoR, after: AdoR, options: AdoROptions): Explanation {
+export function explainStep(before: AdoR, after: AdoR, options: AdoROptions = {}): Explanation {
   const events = eventsBetween(before, after);
   if (typeof events === "string") return { why: events };
   const names: string[] = [];
@@ -122,6 +134,8 @@ function explainStep(before: AdoR, after: AdoR, options: AdoROptions): Explanati
     if (event.kind === "push") names.push("PushOk", ...(isLate ? ["LatePush"] : []));
     rounds = apply(rounds, event);
   }
+  const broken = brokenBranch(after, best(after));
+  if (broken !== undefined) return { why: broken };
   const [was, is] = [persist(before), persist(after)];
   const isPrefix = isSameData(was, is.slice(0, was.length));
   if (!isPrefix)
@@ -129,10 +143,16 @@ function explainStep(before: AdoR, after: AdoR, options: AdoROptions): Explanati
   return { events: names };
 }
 
+/** Why rounds have no committed log; `undefined` if they have one. */
+const wrongCommittedLog = (rounds: AdoR): string | undefined =>
+  firstDefined(rounds, wrongCommit) ?? brokenBranch(rounds, best(rounds));
+
 /** Why a client's answer is false: its position is not committed, or its result is not that of the log. `undefined` if it is true. */
 function wrongAnswer(rounds: AdoR, { at, result }: Answered, options: RefinesAdoOptions): string | undefined {
   // The search warns if no property has compared the view with the data of the model.
   viewComparison.hasHappened = true;
+  const broken = brokenBranch(rounds, best(rounds)) ?? brokenBranch(rounds, at);
+  if (broken !== undefined) return broken;
   const isOnBranch = branchPositions(rounds, best(rounds)).some(
     (position) => comparePositions(position, at) === 0,
   );
@@ -162,9 +182,18 @@ export function matchesBranch(
   replay: (methods: readonly Method[]) => unknown,
 ): true | string {
   viewComparison.hasHappened = true;
-  if (!positionExists(rounds, at))
-    return `${where} holds position ${showPosition(at)}, which is not in the tree`;
-  const expected = replay(branch(rounds, at));
+  let methods: Method[];
+  try {
+    if (!positionExists(rounds, at))
+      return `${where} holds position ${showPosition(at)}, which is not in the tree`;
+    methods = branch(rounds, at);
+  } catch (error) {
+    // This runs for most states of a search, so its arguments are examined only when they fail.
+    const why = wrongRounds(rounds) ?? wrongPosition(at, `position of ${where}`) ?? brokenBranch(rounds, at);
+    if (why === undefined) throw error;
+    return why;
+  }
+  const expected = replay(methods);
   if (isSameData(content, expected)) return true;
   return `${where} holds ${JSON.stringify(content)} at ${showPosition(at)}, where the branch says ${JSON.stringify(expected)}`;
 }
@@ -182,7 +211,10 @@ function requireValidOptions(options: RefinesAdoOptions): void {
     throw new TypeError(`${stray} is no event of the ADO, which are ${known.join(", ")}`);
 }
 
-function printView({ rounds, answers }: AdoView): string[] {
+function printView(view: AdoView): string[] {
+  const why = wrongShape(view);
+  if (why !== undefined) return [why];
+  const { rounds, answers } = view;
   const told = answers.map(showAnswer);
   return [
     ...rounds.map(showRound),

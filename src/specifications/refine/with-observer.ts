@@ -60,7 +60,7 @@ export function withObserver<D, Choices>(
     requireValues(shown);
     return read;
   };
-  const ado = observerType(MAX_TREES);
+  const ado = observerType(MAX_TREES, nodes);
   noteForeignAssumptions(ado, ({ isPermuted }) => [
     ...observerAssumptions(reaccepts),
     ...(isPermuted ? [assumptionText("observed-ids")] : []),

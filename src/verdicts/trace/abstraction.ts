@@ -2,7 +2,15 @@
 
 import type { Instance } from "../../modelling/model/instance.ts";
 import { plainDraftOf } from "../../modelling/model/plain.ts";
-import { explanationOf, type Refines, STUTTER, viewIn } from "../../modelling/model/property.ts";
+import {
+  explanationOf,
+  type Property,
+  type Refines,
+  STUTTER,
+  viewIn,
+} from "../../modelling/model/property.ts";
+import { ownerPrefixIn } from "../../specifications/refine/node-names.ts";
+import { hasObserver, observedNodesOf } from "../../specifications/refine/observer-parts.ts";
 
 type Refinement = Refines<unknown, unknown>;
 
@@ -23,6 +31,17 @@ export function linesOfView(instance: Instance, property: Refinement, state: obj
     | readonly string[]
     | string;
   return typeof printed === "string" ? printed.split("\n") : printed;
+}
+
+/** What the names of the ADO's owners begin with in the trace of a path. */
+export function ownerPrefixOf(
+  instance: Instance,
+  property: Property<unknown> | undefined,
+  path: Parameters<typeof ownerPrefixIn>[1],
+): string {
+  if (hasObserver(instance)) return observedNodesOf(instance)?.prefix ?? "n";
+  if (property?.kind !== "refines") return "n";
+  return ownerPrefixIn(instance, path, (state) => abstractViewOf(instance, property, state));
 }
 
 /** The events that explain a step; empty for a stutter and for a step that the specification rejects. */

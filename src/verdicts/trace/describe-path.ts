@@ -9,7 +9,9 @@ import { fieldLine, printedFields } from "../../modelling/schema/fields.ts";
 import { rebindParts } from "../../modelling/schema/same-parts.ts";
 import type { Path } from "../../search/explore/paths/find-paths.ts";
 import { type Interruptible, runToCompletion } from "../../search/explore/paths/interruptible.ts";
-import { eventsOf, linesOfView } from "./abstraction.ts";
+import { renameOwner } from "../../specifications/refine/node-names.ts";
+import { observedNodesOf } from "../../specifications/refine/observer-parts.ts";
+import { eventsOf, linesOfView, ownerPrefixOf } from "./abstraction.ts";
 import { objectionIn } from "./objections.ts";
 import { markOvertakenMessages, summarizerOf } from "./summarize-steps.ts";
 import type { Trace, TraceStep } from "./trace.ts";
@@ -26,8 +28,9 @@ export function* describePathInterruptibly(
   property?: Property<unknown>,
 ): Interruptible<Trace> {
   const refines = property?.kind === "refines" ? property : undefined;
+  const prefix = ownerPrefixOf(instance, property, path);
   const print = (state: object): readonly string[] | null =>
-    refines ? linesOfView(instance, refines, state) : null;
+    refines ? linesOfView(instance, refines, state).map((line) => renameOwner(line, prefix)) : null;
   let before = path.first;
   const starts = initialStates(instance, MAX_FIRST_STATES);
   const summarize = summarizerOf(instance, refines);
@@ -71,5 +74,7 @@ function chosenFields(instance: Instance, first: object, starts: readonly object
   const [own, ...lines] = [first, ...others].map((state) =>
     printedFields(instance.root, state).map(fieldLine),
   );
-  return own!.filter((line, i) => lines.some((other) => other[i] !== line));
+  const chosen = own!.filter((line, i) => lines.some((other) => other[i] !== line));
+  // The observer's field follows from the others.
+  return observedNodesOf(instance) ? chosen.filter((line) => !line.startsWith("ado: ")) : chosen;
 }

@@ -10,7 +10,9 @@ import { changedFields, printedFields } from "../../modelling/schema/fields.ts";
 import { PlainCopies } from "../../modelling/schema/plain/plain-copy.ts";
 import { shapeOf } from "../../modelling/schema/shape.ts";
 import { type Interruptible, runToCompletion } from "../../search/explore/paths/interruptible.ts";
-import { abstractViewOf } from "./abstraction.ts";
+import { renameNodes } from "../../specifications/refine/node-names.ts";
+import { hasObserver } from "../../specifications/refine/observer-parts.ts";
+import { abstractViewOf, ownerPrefixOf } from "./abstraction.ts";
 import { actingNodes, nearestNodePicker, nodesOf } from "./acting-nodes.ts";
 import { type Mailbox, mailboxesOf } from "./networks.ts";
 import type { DocumentedStep, Trace } from "./trace.ts";
@@ -47,12 +49,19 @@ export function* documentTraceInterruptibly(
   const isExpected =
     verdict === "violated" && instance.model.expected === "violated" && !finding.isUnexpected;
   const property = propertyNamed(instance, name);
-  const treeOf = (state: object): CacheTree | null =>
-    (property?.kind === "refines" &&
-      property.specification.tree?.(abstractViewOf(instance, property, state))) ||
-    null;
+  const named = ownerNamer(instance, property, trace);
+  const treeOf = (state: object): CacheTree | null => {
+    const tree =
+      property?.kind === "refines" &&
+      property.specification.tree?.(abstractViewOf(instance, property, state));
+    return tree ? named(tree) : null;
+  };
   const objectsOf = (state: object): Pick<DocumentedStep, "objects"> => {
-    const objects = instance.drawObjects(plainDraftOf(instance, { state }));
+    const objects = instance.drawObjects(plainDraftOf(instance, { state })).map((object) => {
+      if (object.name !== "ado" || !hasObserver(instance)) return object;
+      const tree = named(object.tree);
+      return { ...object, owner: tree.caches.at(-1)?.owner ?? null, tree };
+    });
     return objects.length === 0 ? {} : { objects: copy(objects) };
   };
   const inputsOf = (...step: Parameters<BlackBox["inputsOf"]>): Pick<DocumentedStep, "inputs"> => {
@@ -116,6 +125,23 @@ export function* documentTraceInterruptibly(
     parameters: copy(parameterShapes(instance, new Set(steps.map(({ action }) => action)))),
     trace: { first, steps, ...(trace.loop && { loop: copy(trace.loop) }) },
   };
+}
+
+/** The function that gives the owners in a tree of this trace the model's names. */
+function ownerNamer(
+  instance: Instance,
+  property: Property<unknown> | undefined,
+  { first, steps }: Trace,
+): (tree: CacheTree) => CacheTree {
+  const prefix = ownerPrefixOf(instance, property, {
+    first: first.state,
+    steps: steps.map((step) => ({ after: step.state, label: step })),
+  });
+  if (prefix === "n") return (tree) => tree;
+  return (tree) => ({
+    ...tree,
+    caches: tree.caches.map((cache) => ({ ...cache, owner: renameNodes(cache.owner, prefix) })),
+  });
 }
 
 function parameterShapes(

@@ -1,7 +1,12 @@
 /** Reads the observer's objections in the states of a trace. */
 
 import { type Instance, systemOf } from "../../modelling/model/instance.ts";
-import { type HasObserver, hasObserver } from "../../specifications/refine/observer-parts.ts";
+import { renameNodes } from "../../specifications/refine/node-names.ts";
+import {
+  type HasObserver,
+  hasObserver,
+  observedNodesOf,
+} from "../../specifications/refine/observer-parts.ts";
 
 /** `property: reason` if the step into this state violates a property of the observer, whether or not the run checks it. */
 export function objectionIn(instance: Instance, state: object): string | undefined {
@@ -9,7 +14,7 @@ export function objectionIn(instance: Instance, state: object): string | undefin
   // The observer also objects for properties that the model has left out. Those objections are not reported.
   const properties = systemOf(instance)?.properties ?? {};
   const found = Object.entries((state as HasObserver).ado.wrong).findLast(([name]) => name in properties);
-  return found?.join(": ");
+  return found && renameNodes(found.join(": "), observedNodesOf(instance)?.prefix);
 }
 
 /** A state without the wording of its objections, which differs between versions. */

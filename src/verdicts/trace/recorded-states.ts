@@ -9,6 +9,7 @@ import { type PrintedField, printedFields } from "../../modelling/schema/fields.
 import { typesIn } from "../../modelling/schema/parts.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";
 import { WideType } from "../../modelling/schema/types/wide.ts";
+import { renameOwner } from "../../specifications/refine/node-names.ts";
 import { linesOfView } from "./abstraction.ts";
 import { withoutReasons } from "./objections.ts";
 import type { DocumentedState } from "./trace.ts";
@@ -39,7 +40,10 @@ export class RecordedStates {
   /** The lines of the abstract view that only the trace has, or only the current model. */
   #viewDifferences(view: readonly string[] | null, now: object): string[] {
     if (view === null || this.#property.kind !== "refines") return [];
-    return listDifferences("abstract", view, linesOfView(this.#instance, this.#property, now));
+    // A trace may call the owners by the model's names, which only its whole path tells.
+    const recorded = view.map((line) => renameOwner(line, "n"));
+    const lines = linesOfView(this.#instance, this.#property, now).map((line) => renameOwner(line, "n"));
+    return listDifferences("abstract", recorded, lines);
   }
 
   differences(changed: readonly PrintedField[], now: object): string[] {

@@ -157,7 +157,13 @@ function replaySteps(instance: Instance, document: TraceDocument): Replay {
   const failsWith = (why: string | null): Replay => {
     const explained =
       why !== null &&
-      explainViolation(instance, property, why, { first: start, steps: taken }, abstractViewOf);
+      explainViolation(
+        instance,
+        property,
+        why,
+        { first: start, steps: taken, isAssumed: first.isAssumed },
+        abstractViewOf,
+      );
     return { ...UNANSWERED, outcome: "fails", step: taken.length, why, ...explained, difference };
   };
   if (wrong !== undefined) return failsWith(wrong);

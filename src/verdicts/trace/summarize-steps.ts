@@ -24,16 +24,28 @@ import {
   showMethod,
   showPosition,
 } from "../../specifications/ado/ado-r.ts";
-import { type AdoView, requireAdoView } from "../../specifications/refine/ado-view.ts";
+import { type AdoView, isAdoView } from "../../specifications/refine/ado-view.ts";
+import { renameNodes } from "../../specifications/refine/node-names.ts";
+import {
+  type HasObserver,
+  isObserverRefinement,
+  observedNodesOf,
+} from "../../specifications/refine/observer-parts.ts";
 import { abstractViewOf, eventsOf, linesOfView } from "./abstraction.ts";
 import { areChannels } from "./networks.ts";
 import type { TraceStep } from "./trace.ts";
 
 type Refinement = Refines<unknown, unknown>;
 
-/** The function that summarizes each step. A plain model without a view has none: only its changed fields tell what a step does. */
+/** The function that summarizes each step. A plain model without a view or an observer has none: only its changed fields tell what a step does. */
 export function summarizerOf(instance: Instance, refines: Refinement | undefined): Summarize | undefined {
   const own = generatedPartsOf(instance).summarize;
+  const observed = observedNodesOf(instance);
+  // Any other refinement has a view that the model has written, and its steps are told by that.
+  if (observed && (refines === undefined || isObserverRefinement(refines)))
+    return (before, step) => ({
+      summary: { effects: observedEffects(instance, observed.prefix, before, step) },
+    });
   if (refines === undefined) return own;
   return (before, step) => {
     const told = own?.(before, step) ?? { summary: { effects: lossesIn(instance, before, step) } };
@@ -41,6 +53,21 @@ export function summarizerOf(instance: Instance, refines: Refinement | undefined
     const effects = all.length > 0 || own ? all : resetsIn(instance.root, before, step.after);
     return { ...told, summary: { ...told.summary, effects } };
   };
+}
+
+/** The effects of a step of a model that uses `withObserver`. The events take the place of the observer's field. */
+function observedEffects(instance: Instance, prefix: string, before: object, step: PlainStep): string[] {
+  const [was, is] = [(before as HasObserver).ado, (step.after as HasObserver).ado];
+  const after = { ...step.after, ado: was };
+  const refusal = is.wrong["refines-ado"];
+  // The rounds do not show an event that the ADO has refused, but its reason begins with what the node did.
+  const [deed] = (refusal !== was.wrong["refines-ado"] && refusal?.split(/, but | \(Adore's /, 1)) || [];
+  const effects = [
+    ...lossesIn(instance, before, { ...step, after }),
+    ...adoWords({ rounds: was.rounds, answers: [] }, { rounds: is.rounds, answers: [] }),
+    ...(deed === undefined ? [] : [renameNodes(deed, prefix)]),
+  ];
+  return effects.length > 0 ? effects : resetsIn(instance.root, before, after);
 }
 
 /** What a fault changes, or the lists that an action cuts back. That is often the bug, and no abstract event shows it. */
@@ -92,15 +119,6 @@ function abstractEffects(
   const [old, lines] = [before, after].map((state) => linesOfView(instance, refines, state));
   const [come, gone] = [multisetDifference(lines!, old!), multisetDifference(old!, lines!)];
   return [...events(), ...(come.length > 0 ? come : gone.map((line) => `− ${line}`))];
-}
-
-function isAdoView(view: unknown): view is AdoView {
-  try {
-    requireAdoView(view as AdoView);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** The events between two views, whether or not the ADO allows them. */

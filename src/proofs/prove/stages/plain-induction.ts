@@ -201,7 +201,7 @@ export class PlainInduction {
       kind: property.kind,
       verdict: "violated",
       why,
-      ...explainViolation(instance, property, why, path),
+      ...explainViolation(instance, property, why, { ...path, isAssumed: true }),
       reads,
       ...(isOverflow && { isOverflow }),
       trace: described(),

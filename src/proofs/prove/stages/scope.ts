@@ -2,6 +2,7 @@
 
 import { inspect } from "node:util";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
+import { isCompanion } from "../../../modelling/model/companions.ts";
 import { type Instance, instantiatePlainly, propertiesNamed } from "../../../modelling/model/instance.ts";
 import type { ModelledTheorem } from "../../../systems/language/theorem/theorem-of.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
@@ -17,7 +18,9 @@ export function scopeOf(instance: Instance, properties: readonly string[], given
     return !free.includes(name) && !Object.hasOwn(given, name) && isFree === undefined && min < max;
   });
   const asked = propertiesNamed(instance, properties).filter(([name]) => !conjuncts.includes(name));
-  const covered = asked.filter(([, { kind }]) => ["always", "step", "refines"].includes(kind));
+  const covered = asked.filter(
+    ([, one]) => ["always", "step", "refines"].includes(one.kind) && !isCompanion(one),
+  );
   return {
     free,
     // An instance does not list an optional bound that is off.

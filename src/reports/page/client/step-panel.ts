@@ -1,6 +1,7 @@
 /** The panel for the selected step: its nodes and action, its abstract events, its violation, and its changes. */
 
 import { guardInWords } from "../../../specifications/ado/guards.ts";
+import type { Objections, Observed } from "../../../specifications/refine/observed.ts";
 import type { TraceStep } from "../../../verdicts/trace/trace.ts";
 import { type ChangedPart, differences, type StateDifference } from "./differences.ts";
 import { type Child, classes, h } from "./dom.ts";
@@ -35,7 +36,7 @@ export class StepPanel {
     const hasMoved = at > 0 && step?.view?.join("\n") !== story.stateAt(at - 1).view?.join("\n");
     const isEventless = step !== undefined && step.view !== null && step.events.length === 0;
     // The observer keeps its tree when the ADO refuses a step.
-    const isRefused = story.clusterAt(at)?.ado.wrong["refines-ado"] !== undefined;
+    const isRefused = objectionsAt(story, at)?.["refines-ado"] !== undefined;
     this.#content.replaceChildren(
       h(
         "h2",
@@ -122,9 +123,14 @@ export function textLines(lines: readonly string[]): HTMLElement {
   return h("div", { class: "lines" }, ...paragraphs);
 }
 
-/** Lists the changes of a step. For black-box nodes it lists what is sent, written and lost, and no inbox or tree. */
+/** What the observer objects to in a state; `undefined` if the model has no observer. */
+const objectionsAt = (story: DisplayedPath, at: number): Objections | undefined =>
+  (story.stateAt(at).state as { readonly ado?: Partial<Observed> }).ado?.wrong;
+
+/** Lists the changes of a step, without the observer's tree. For black-box nodes it lists what is sent, written and lost, and no inbox. */
 function changeLines(story: DisplayedPath, at: number): Child[][] {
-  const all = differences(story, at);
+  const isObserved = objectionsAt(story, at) !== undefined;
+  const all = differences(story, at).filter(({ path }) => !isObserved || path !== "ado");
   const step = story.stepAt(at);
   if (step === undefined || story.clusterAt(at) === undefined) return all.map(changeText);
   const line = (what: string, text: string): Child[] => [

@@ -52,6 +52,13 @@ describe("an objection of the observer", () => {
     expect(explainObjection(wrong["committed-on-quorum"]!)![1]).toMatch(/^A quorum must hold/);
   });
 
+  test("is not raised if one step shows an append and a later leader that has adopted it", () => {
+    const nodes = [{ ...leader, term: 2 }, leader].map(
+      (seen, node) => [node, asObservation(seen, 3)] as const,
+    );
+    expect(advanceObserver(NOTHING_OBSERVED, { nodes }).wrong).toEqual({});
+  });
+
   test("about a node's run-time error gets no explanation by a rule", () => {
     expect(explainObjection("n1 failed: index out of range (the log is empty)")).toBeUndefined();
   });

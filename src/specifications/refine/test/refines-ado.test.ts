@@ -1,7 +1,9 @@
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { AdoR, Round } from "../../ado/ado-r.ts";
 import type { AdoView, Answered } from "../ado-view.ts";
-import { adoSpecification } from "../refines-ado.ts";
+import { keepsCommits } from "../keeps-commits.ts";
+import { adoSpecification, matchesBranch } from "../refines-ado.ts";
 
 const root = { round: 0, index: 0 };
 const first: Round = { round: 1, owner: 0, parent: root, methods: ["a", "b"], committed: 1 };
@@ -55,6 +57,19 @@ describe("a step of a refinement of the ADO", () => {
     expect(explain([later], [earlier, later])).toEqual({ events: ["PullOk", "LatePull"] });
   });
 
+  test("may append, elect a leader that adopts the new entry, and commit it", () => {
+    const opened: Round = { ...first, methods: [], committed: -1 };
+    expect(explain([opened], [{ ...first, methods: ["a"], committed: -1 }, heir])).toEqual({
+      events: ["InvokeOk", "PullOk", "PushOk"],
+    });
+  });
+
+  test("may not commit an entry and elect a leader without it", () => {
+    const opened: Round = { ...first, methods: [], committed: -1 };
+    const later: Round = { ...idle, parent: { round: 1, index: 0 } };
+    expect(explain([opened], [first, later])).toEqual({ why: expect.stringMatching(/^PushPre: /) });
+  });
+
   test("is refused with the guard if it commits what a later round did not adopt", () => {
     const later: Round = { round: 2, owner: 1, parent: root, methods: [], committed: -1 };
     const before = [{ ...first, committed: -1 }, later];
@@ -84,8 +99,49 @@ describe("a view", () => {
     ["answers[0].at.index is undefined", (view) => ({ ...view, answers: [{ at: { round: 1 } }] })],
   ])("is refused with the name of what is wrong: %s", (message, spoil) => {
     const wrong = spoil({ ...whole }) as AdoView;
-    expect(() => specification.initial(wrong)).toThrow(message);
-    expect(() => specification.invariant!(wrong)).toThrow(`the view's ${message}`);
+    const why = expect.stringContaining(`the view's ${message}`);
+    expect(specification.initial(wrong)).toEqual(why);
+    expect(specification.invariant!(wrong)).toEqual(why);
+    expect(specification.explain(whole, wrong)).toEqual({ why });
+    expect(specification.explain(wrong, whole)).toEqual({ why });
+    expect(specification.print(wrong)).toEqual([why]);
+    expect(specification.tree!(wrong).caches).toEqual([]);
+  });
+
+  test("gives a reason and no exception, whatever its positions are", () => {
+    const small = fc.integer({ min: -1, max: 3 });
+    const position = fc.record({ round: small, index: small });
+    const rest = fc.record({ parent: position, methods: fc.subarray(["a", "b"]), committed: small });
+    const view = fc.record({
+      rounds: fc
+        .array(rest, { maxLength: 3 })
+        .map((all) => all.map((one, i) => ({ round: i + 1, owner: 0, ...one }))),
+      answers: fc.array(fc.record({ at: position, result: fc.constant("a") }), { maxLength: 1 }),
+    });
+    fc.assert(
+      fc.property(view, view, position, (before, after, at) => {
+        for (const one of [specification, keepsCommits(specification)]) {
+          one.initial(after);
+          one.invariant?.(after);
+          one.explain(before, after);
+          one.explain({ ...after, rounds: after.rounds.slice(0, -1) }, after);
+          one.print(after);
+          one.tree!(after);
+        }
+        matchesBranch(after.rounds, { where: "r1", at, content: [] }, (methods) => methods);
+      }),
+      { numRuns: 3000 },
+    );
+  });
+
+  test.each<[string, unknown, unknown]>([
+    ["round 1 is its own ancestor", [{ ...first, parent: { round: 1, index: 0 } }], { round: 1, index: 0 }],
+    ["the parent (1,1) of round 2 is not in the tree", [heir], { round: 2, index: 0 }],
+    ["the view's rounds is undefined, and not a list", undefined, { round: 1, index: 0 }],
+    ["the view's position of r1.round is undefined, and not a whole number from 0", [first], undefined],
+  ])("makes matchesBranch answer: %s", (why, rounds, at) => {
+    const held = { where: "r1", at: at as Round["parent"], content: [] };
+    expect(matchesBranch(rounds as AdoR, held, (methods) => methods)).toBe(why);
   });
 
   test("violates the invariant if it commits more methods than exist, and can still be printed", () => {
