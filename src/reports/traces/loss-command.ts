@@ -25,6 +25,10 @@ export function withLossCommand<R extends ViolationReason>(
   const kept = words.filter((word, i) => ![word, words[i - 1]].some((one) => SELECTING_FLAGS.includes(one!)));
   return {
     reason: { ...reason, explanation: explanation.slice(0, -1) },
-    lines: [printable(`  look for a loss: ${kept.join(" ")} --property ${shellWord(property)}`)],
+    lines: [
+      printable(
+        `  look for a loss (it may take larger bounds): ${kept.join(" ")} --property ${shellWord(property)}`,
+      ),
+    ],
   };
 }

@@ -7,10 +7,11 @@ import { isSameData } from "../../modelling/schema/plain/same.ts";
 import { branch, showOwner } from "../ado/ado-r.ts";
 import type { AdoView } from "./ado-view.ts";
 import { NO_TERM } from "./ballot-report.ts";
-import { VIEW_IS_WRONG } from "./explain-refinement.ts";
 import { lossBetween, wrongTree } from "./keeps-commits.ts";
 import { methodOfEntry, type Observed, showEntries } from "./observed.ts";
 import { NOT_IN_TREE } from "./observed-rounds.ts";
+
+const VIEW_IS_WRONG = "The view is likely wrong";
 
 type Table = readonly (readonly [reason: RegExp, text: string])[];
 
@@ -66,7 +67,7 @@ const RISKS: Table = [
 
 const ANY_RISK = "the next leader may then lack a committed entry";
 
-const LOOK = /^To look for a loss, check with --property (.+)\.$/;
+const LOOK = /^To look for a loss, check with --property (.+)\. It may take larger bounds\.$/;
 
 /** The property that a sentence of an explanation recommends; `undefined` for any other sentence. */
 export const lossPropertyIn = (sentence: string): string | undefined => LOOK.exec(sentence)?.[1];
@@ -74,7 +75,9 @@ export const lossPropertyIn = (sentence: string): string | undefined => LOOK.exe
 function brokenRule(why: string, lossProperty: string | undefined): string[] {
   return [
     `No entry is lost yet, but ${lookUp(RISKS, why) ?? ANY_RISK}.`,
-    ...(lossProperty === undefined ? [] : [`To look for a loss, check with --property ${lossProperty}.`]),
+    ...(lossProperty === undefined
+      ? []
+      : [`To look for a loss, check with --property ${lossProperty}. It may take larger bounds.`]),
   ];
 }
 

@@ -34,9 +34,6 @@ interface Rule {
 
 type Numbers = readonly [number, number, number, number];
 
-/** Begins the sentence of an explanation that blames the view. */
-export const VIEW_IS_WRONG = "The view is likely wrong";
-
 const RULES: readonly Rule[] = [
   {
     reason: /^PullPre: round (\d+) has an owner already$/,
@@ -259,7 +256,7 @@ export const demandFor = (why: string): string | undefined =>
 function hintForZeroCommit(rounds: AdoR, index: number): string[] {
   if (index > 0 || rounds.some(({ committed }) => committed < 0)) return [];
   return [
-    `${VIEW_IS_WRONG}: \`committed: 0\` says that a round has committed the log that it started from. For nothing, write -1.`,
+    "Hint: `committed: 0` says that a round has committed the log that it started from. For nothing, write -1.",
   ];
 }
 

@@ -8,7 +8,7 @@ import type { SelfExplaining, StepsToViolation, ViewOf } from "../../modelling/m
 import { type AdoView, isAdoView } from "./ado-view.ts";
 import { blameView, diagnoseObjection, diagnoseStep } from "./diagnosis.ts";
 import { explainObjection } from "./explain-objection.ts";
-import { explainRefinement, VIEW_IS_WRONG } from "./explain-refinement.ts";
+import { explainRefinement } from "./explain-refinement.ts";
 import { ownerPrefixIn, renameNodes } from "./node-names.ts";
 import { type HasObserver, hasObserver, observedNodesOf } from "./observer-parts.ts";
 import { isAdoSpecification } from "./refines-ado.ts";
@@ -63,8 +63,7 @@ function explainByReason(
     const [was, is] = views.map((view) => (isAdoView(view) ? view.rounds : []));
     const prefix = ownerPrefixIn(instance, approach, viewAt);
     const explanation = explainRefinement(why, { before: was!, after: is!, prefix });
-    if (explanation === undefined || isAssumed || explanation.at(-1)!.startsWith(VIEW_IS_WRONG))
-      return explanation;
+    if (explanation === undefined || isAssumed) return explanation;
     const diagnosis =
       one === property && !isCompanion(one)
         ? diagnoseStep(why, views, companionNameOf(instance.properties, one))

@@ -5,6 +5,7 @@ import { guarded } from "../../../modelling/model/audit/audit.ts";
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
 import { chooseBounds } from "../../../modelling/model/chosen-bounds.ts";
 import { chosenProperties, unknownPropertyError } from "../../../modelling/model/chosen-properties.ts";
+import { isCompanion } from "../../../modelling/model/companions.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
@@ -212,7 +213,10 @@ function planProof(
   if (unsuitable !== undefined || scope.properties.length + scope.conjuncts.length === 0) {
     const wrong =
       unsuitable === undefined ? `${target} has nothing to prove` : `${unsuitable} cannot be proved`;
-    const message = `${wrong}: a proof covers always, step and refines, and the conjuncts of an invariant`;
+    const isImplied = instance.properties.some(([name, one]) => name === unsuitable && isCompanion(one));
+    const message = isImplied
+      ? `${wrong} alone: prove the refinement, from which it follows`
+      : `${wrong}: a proof covers always, step and refines, and the conjuncts of an invariant`;
     throw new UsageError(message, { cause: new RangeError(message) });
   }
   try {

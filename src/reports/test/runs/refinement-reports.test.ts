@@ -117,7 +117,7 @@ describe("a written view", () => {
   test("has lost nothing yet if a leader has the committed values at an older position", async () => {
     expect(await diagnosisOf(written(harmless))).toEqual([
       expect.stringMatching(/^No entry is lost yet, but an election that prefers an older log/),
-      "To look for a loss, check with --property keeps-commits.",
+      "To look for a loss, check with --property keeps-commits. It may take larger bounds.",
     ]);
   });
 
@@ -232,7 +232,7 @@ describe("a model with the observer", () => {
     );
     expect(await diagnosisOf(figure8)).toEqual([
       expect.stringMatching(/^No entry is lost yet, but /),
-      "To look for a loss, check with --property agreement.",
+      "To look for a loss, check with --property agreement. It may take larger bounds.",
     ]);
     const { why, trace } = await violationOf(figure8, "agreement");
     expect(why).toMatch(/^two values are committed at index 1/);
@@ -263,7 +263,10 @@ describe("a model with the observer", () => {
 });
 
 describe("the command that looks for a loss", () => {
-  const explanation = ["It happened.", "To look for a loss, check with --property keeps-commits."];
+  const explanation = [
+    "It happened.",
+    "To look for a loss, check with --property keeps-commits. It may take larger bounds.",
+  ];
   const reason = { name: "refines-ado", why: "", explanation };
 
   test("repeats the check with that property alone", () => {
@@ -272,7 +275,7 @@ describe("the command that looks for a loss", () => {
     expect(withLossCommand(reason, repeat)).toEqual({
       reason: { ...reason, explanation: ["It happened."] },
       lines: [
-        "  look for a loss: muchado check 'a --skip b.ts' --bound n=3 --reduce all --property keeps-commits",
+        "  look for a loss (it may take larger bounds): muchado check 'a --skip b.ts' --bound n=3 --reduce all --property keeps-commits",
       ],
     });
   });
