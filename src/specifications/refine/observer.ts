@@ -49,11 +49,13 @@ export function advanceObserver(
   return observed;
 }
 
-/** In one step of a model, followers may already hold what their leader appends, so leaders come first. */
+/** In one step of a model, followers and later leaders may already hold what a leader appends, so the earliest leader comes first. */
 export const inObservedOrder = (nodes: StepObservation["nodes"]): StepObservation["nodes"] =>
-  nodes.toSorted(([, a], [, b]) => Number(proposes(b)) - Number(proposes(a)));
+  nodes.toSorted(([, a], [, b]) => ledTermOf(a) - ledTermOf(b));
 
-const proposes = ({ leads, proposedIn }: Observation): boolean => leads === true || proposedIn !== undefined;
+/** The term that a node leads. For a follower it is above all terms. */
+const ledTermOf = ({ term = 1, leads, proposedIn }: Observation): number =>
+  proposedIn ?? (leads ? term : Number.MAX_SAFE_INTEGER);
 
 /** Whether the ADO has refused a step that commits more entries. Such a commit may still be safe, if all nodes hold the entries. */
 export const mayBeExcused = (before: Observed, after: Observed): boolean =>

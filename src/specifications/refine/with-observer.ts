@@ -49,7 +49,7 @@ export function withObserver<D, Choices>(
   requireArity(options.observe, 2, "observe", "the state and a node", "observe");
   if (inner.state.names.includes("ado"))
     throw new RangeError("the observer needs the field ado: rename yours");
-  const ado = observerType(MAX_TREES);
+  const ado = observerType(MAX_TREES, nodes);
   noteForeignAssumptions(ado, ({ isPermuted }) => [
     ...observerAssumptions(reaccepts),
     ...(isPermuted ? [assumptionText("observed-ids")] : []),
