@@ -4,7 +4,7 @@ import { defineConfig } from "muchado";
 export default defineConfig({
   runs: [
     { target: "model.ts" },
-    // A third election, with one request and no crash so that the check stays short.
-    { target: "model.ts", bounds: { terms: 3, requests: 1 }, faults: { crash: 0 } },
+    // A third election, with no crash so that the check stays short.
+    { target: "model.ts", bounds: { terms: 3 }, faults: { crash: 0 } },
   ],
 });
