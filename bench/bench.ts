@@ -5,6 +5,11 @@ const USAGE_EXIT_CODE = 64;
 /** Each module runs its benchmark when it is imported. */
 const BENCHMARKS: readonly (readonly [usage: string, about: string, run: () => Promise<unknown>])[] = [
   ["spin [--quick] [--large] [--rounds N]", "searches, beside C and SPIN", () => import("./spin.ts")],
+  [
+    "stateright [--quick] [--rows WORDS] [--rounds N]",
+    "refinement, beside Stateright",
+    () => import("./stateright/measure-stateright.ts"),
+  ],
   ["histories", "linearizability, beside Porcupine", () => import("./histories.ts")],
   ["response [--rounds N]", "the time to a small verdict", () => import("./response.ts")],
   ["programs", "programs in .ado", () => import("./programs/measure-programs.ts")],

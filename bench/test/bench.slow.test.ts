@@ -1,6 +1,7 @@
 import { execFile, spawnSync } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
+import { lacksCargo } from "../../src/systems/nodes/test/fixtures/cargo.ts";
 import { isLong } from "../../src/test/fixtures/tiers.ts";
 import { root } from "../contenders.ts";
 import { measure } from "../measure.ts";
@@ -24,6 +25,15 @@ test.runIf(isLong)("the benchmark runs, and all explorers count the same states 
   expect(stdout).toContain("`muchado --help`");
   expect(stdout).toMatch(/two workers that had nothing to share would be \d+\.\d\d times as fast/);
 });
+
+test.runIf(isLong && !lacksCargo)(
+  "Stateright and Muchado count the same states of three models",
+  async () => {
+    const words = [`${root}dist/bench/bench.js`, "stateright", "--quick"];
+    const { stdout } = await promisify(execFile)(process.execPath, words);
+    expect(stdout).toContain("| two-phase-commit participants=5 | 8,832 |");
+  },
+);
 
 test("the measurement of a process includes all its threads", async () => {
   const busy = "while (process.cpuUsage().user < 200_000); console.log('done');";
