@@ -8,7 +8,9 @@ import { describe, expect, test } from "vitest";
 import * as muchado from "../../../index.ts";
 import { templateFiles } from "../../runner/init.ts";
 import { project } from "./fixtures/command.ts";
+import fastPaxos from "./fixtures/fast-paxos.ts";
 import { blocksOf, codeIn, filesAfter, tableRows } from "./fixtures/guide.ts";
+import observedPaxos from "./fixtures/observed-paxos.ts";
 
 const root = fileURLToPath(new URL("../../../../../", import.meta.url));
 const read = (page: string): string => readFileSync(join(root, "docs", page), "utf8");
@@ -62,7 +64,7 @@ function check(
   faults: { readonly [name: string]: number } = {},
 ) {
   const instance = muchado.instantiate(model, bounds, faults);
-  const exploration = muchado.explore(instance, { maxDepth, maxBytes: 2 ** 24 });
+  const exploration = muchado.explore(instance, { maxDepth, maxBytes: 2 ** 26 });
   const properties = instance.defaultProperties;
   const circumstances = { target: model.name, workers: 1, seconds: 0, repeat: "", properties };
   return { words: instance.words, ...muchado.judge(instance, exploration, circumstances) };
@@ -119,46 +121,84 @@ describe("docs/reference/models.md", () => {
   );
 });
 
-describe("the log of `init protocol`, with one mistake", () => {
-  /** Why a check without crashes fails, once `wrong` stands in the place of `right`. */
-  function whyWith(
-    [right, wrong]: readonly [string, string],
-    bounds: { readonly [name: string]: number },
-  ): string | undefined {
-    expect(log).toContain(right);
-    const { properties } = check(modelIn(log.replace(right, wrong)), bounds, { crash: 0 });
-    return properties.find(({ why }) => why)?.why ?? undefined;
-  }
+/** The properties that a model violates without crashes, once `wrong` stands in the place of `right`. */
+function violationsWith(
+  file: string,
+  [right, wrong]: readonly [string, string],
+  bounds: { readonly [name: string]: number },
+) {
+  expect(file).toContain(right);
+  return violationsOf(check(modelIn(file.replace(right, wrong)), bounds, { crash: 0 }));
+}
 
-  const committed = "        committed,\n";
+function violationsOf({ properties }: ReturnType<typeof check>) {
+  return properties.flatMap(({ name, why }) => (why ? { name, why } : []));
+}
+
+describe("the log of `init protocol`", () => {
   test.each([
-    ["PullPre: parent (0,0) < committed (1,1)", "= votes[0]!", "= leader"],
+    ["a leader keeps its own log", "refines-ado", "votes[0]!.log", "leader.log", 2],
+    ["a leader adopts the longest log", "refines-ado", "b.logTerm - a.logTerm || ", "", 3],
+    [
+      "a leader commits without a majority",
+      "committed-on-quorum",
+      "!isOnQuorum(s, term, log.length)",
+      "false",
+      2,
+    ],
+    ["a minority elects a leader", "refines-ado", "votes.length < quorum.length", "votes.length === 0", 2],
+    ["a minority commits", "committed-on-quorum", ".length > NODES / 2", ".length >= 1", 2],
+  ])("is refused at the bounds of its configuration if %s", (_, property, right, wrong, terms) => {
+    expect(violationsWith(log, [right, wrong], { terms }).map(({ name }) => name)).toContain(property);
+  });
+});
+
+describe("docs/tutorials/refinement.md", () => {
+  test("observes Paxos with ballots from 0 so that it holds, unless proposers ignore earlier votes", () => {
+    const { text } = blocksOf(read("tutorials/refinement.md")).at(-1)!;
+    const fixture = readFileSync(join(root, "src/app/cli/test/fixtures/observed-paxos.ts"), "utf8");
+    expect(fixture.replaceAll(/^ {6}/gm, "")).toContain(text);
+    expect(check(observedPaxos).verdict).toBe("holds");
+    expect(violationsOf(check(observedPaxos, { adopts: 0 }))).toMatchObject([{ name: "refines-ado" }]);
+  });
+});
+
+describe("docs/how-to/write-a-view.md", () => {
+  const viewed = filesAfter(blocksOf(read("how-to/write-a-view.md"))).at(-1)!["model.ts"]!;
+  const committed = "log.slice(inherited), committed }";
+  const committing = (index: string): string => `log.slice(inherited), committed: ${index} }`;
+
+  test.each([
+    ["PullPre: parent (0,0) < committed (1,1)", "= votes[0]!", "= (votes[0] = leader)"],
     [
       "PushPre: later owner of round 2 adopted (0,0) < (1,1)",
       committed,
-      "committed: term === 1 && s.history[2].isElected && s.history[2].inherited === 0 ? log.length || -1 : committed,",
+      committing(
+        "round === 1 && s.history[2].isElected && s.history[2].inherited === 0 ? log.length || -1 : committed",
+      ),
     ],
     [
       "the parent of round 2 changed",
       "positionOf(s, parentTerm, inherited)",
-      "positionOf(s, term === 2 && s.history[1].isElected ? 1 : parentTerm, inherited)",
+      "positionOf(s, round === 2 && s.history[1].isElected ? 1 : parentTerm, inherited)",
     ],
     [
       "a commit of round 1 was undone",
       committed,
-      'committed: s.nodes[leaderOf(term)].role === "leader" ? committed : -1,',
+      committing('s.nodes[leaderOf(round)].role === "leader" ? committed : -1'),
     ],
     [
       "the first state has round 1 of n1 after (0,0): [] already",
       "=> s.history[term]!.isElected",
       "=> term > 0",
     ],
-  ])("is refused as the reference says: %s", (says, right, wrong) => {
+  ])("has a view that one mistake makes fail as the reference says: %s", (says, right, wrong) => {
     expect(read("reference/refinement.md")).toContain(says);
-    expect(whyWith([right, wrong], { requests: 1 })).toBe(says);
+    expect(violationsWith(viewed, [right, wrong], { requests: 1 })[0]?.why).toBe(says);
   });
 
-  test("loses a committed entry in the third term if leaders adopt the longest log", () => {
-    expect(whyWith(["b.logTerm - a.logTerm || ", ""], { terms: 3 })).toContain("PullPre");
+  test("advises a view under which Fast Paxos holds, unless its fast quorum is too small", () => {
+    expect(check(fastPaxos).verdict).toBe("holds");
+    expect(check(fastPaxos, { fastQuorum: 2 }).verdict).toBe("violated");
   });
 });
