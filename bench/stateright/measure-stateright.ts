@@ -23,9 +23,17 @@ interface Row {
 /** The CPU seconds of one round. */
 interface Times {
   readonly muchado: number;
-  readonly bfs: number;
-  readonly dfs: number;
+  readonly standard: number;
+  readonly tuned: number;
 }
+
+/** The two builds of the ports: their features, and the order in which each searches. */
+const PORTS = {
+  standard: { features: "", order: "bfs" },
+  tuned: { features: "tuned", order: "dfs" },
+} as const;
+
+type Port = keyof typeof PORTS;
 
 const ROWS: readonly Row[] = [
   {
@@ -62,24 +70,19 @@ const chosen = ROWS.filter(({ name }) => name.includes(options.rows));
 if (chosen.length === 0)
   throw new RangeError(`--rows takes a part of one of ${ROWS.map(({ name }) => name).join(", ")}`);
 
-buildCrate();
+buildCrate("standard");
+buildCrate("tuned");
 const lines: string[][] = [];
 for (const row of chosen)
   lines.push(await compare(options.quick ? { ...row, bounds: row.quickBounds } : row));
-const head = [
-  "model",
-  "states",
-  "Muchado, CPU s",
-  "Stateright, BFS",
-  "Stateright, DFS",
-  "Muchado ÷ the faster",
-];
+const head = ["model", "states", "Muchado, CPU s", "Stateright", "ratio", "Stateright, tuned", "ratio"];
 const figures = table(head, lines, 1);
 if (!options.quick && chosen.length === ROWS.length) writeFigures("stateright", rounds, figures);
 process.stdout.write(`${figures}\n`);
 
-function buildCrate(): void {
-  const words = ["build", "--release", "--locked", "--quiet", "--target-dir", "target"];
+function buildCrate(port: Port): void {
+  const words = ["build", "--release", "--locked", "--quiet"];
+  words.push("--target-dir", `target/${port}`, "--features", PORTS[port].features);
   const { status, error } = spawnSync("cargo", words, { cwd: crate, stdio: "inherit" });
   if (error !== undefined) throw new Error(`this benchmark needs cargo: ${error.message}`);
   if (status !== 0) throw new Error("cargo could not build bench/stateright");
@@ -93,9 +96,9 @@ async function compare(row: Row): Promise<string[]> {
   for (let round = 1; round <= rounds; round++) {
     const ours = await runMuchado(row);
     states = ours.states;
-    const bfs = await runStateright(row, "bfs", states);
-    const dfs = await runStateright(row, "dfs", states);
-    times.push({ muchado: ours.cpuSeconds, bfs, dfs });
+    const standard = await runStateright(row, "standard", states);
+    const tuned = await runStateright(row, "tuned", states);
+    times.push({ muchado: ours.cpuSeconds, standard, tuned });
     process.stderr.write(`round ${round}, ${title}: ${cellsOf(times.slice(-1)).join("; ")}\n`);
   }
   return [title, whole(states), ...cellsOf(times)];
@@ -104,9 +107,10 @@ async function compare(row: Row): Promise<string[]> {
 function cellsOf(times: readonly Times[]): string[] {
   const columns = [
     times.map(({ muchado }) => muchado),
-    times.map(({ bfs }) => bfs),
-    times.map(({ dfs }) => dfs),
-    times.map(({ muchado, bfs, dfs }) => muchado / Math.min(bfs, dfs)),
+    times.map(({ standard }) => standard),
+    times.map(({ muchado, standard }) => muchado / standard),
+    times.map(({ tuned }) => tuned),
+    times.map(({ muchado, tuned }) => muchado / tuned),
   ];
   return columns.map((column) => median(column).toFixed(2));
 }
@@ -126,8 +130,9 @@ async function runMuchado(row: Row): Promise<{ states: number; cpuSeconds: numbe
 }
 
 /** The CPU seconds of a search.  @throws Error unless it finds so many states */
-async function runStateright({ name, bounds }: Row, order: "bfs" | "dfs", states: number): Promise<number> {
-  const program = `${crate}/target/release/beside-stateright`;
+async function runStateright({ name, bounds }: Row, port: Port, states: number): Promise<number> {
+  const program = `${crate}/target/${port}/release/beside-stateright`;
+  const { order } = PORTS[port];
   const { output, cpuSeconds } = await measure([program, order, name, ...Object.values(bounds).map(String)]);
   if (Number(output) !== states)
     throw new Error(`Stateright finds ${output.trim()} states of ${name}, and Muchado ${states}`);

@@ -1,5 +1,5 @@
 //! Three of Muchado's models, written for Stateright. Each has the states of its twin in TypeScript,
-//! and one cheap invariant. All states are `Copy`, so no step allocates.
+//! and one cheap invariant. `collections.rs` says what the feature `tuned` changes.
 //!
 //! `beside-stateright bfs|dfs MODEL BOUND…` searches with one thread, and prints the number of states.
 

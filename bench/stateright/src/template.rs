@@ -18,7 +18,8 @@ enum Role {
     Leader,
 }
 
-#[derive(Clone, Copy, Debug, Default, Hash, PartialEq)]
+#[derive(Clone, Debug, Default, Hash, PartialEq)]
+#[cfg_attr(feature = "tuned", derive(Copy))]
 struct Node {
     term: u8,
     role: Role,
@@ -27,7 +28,8 @@ struct Node {
     committed: u8,
 }
 
-#[derive(Clone, Copy, Debug, Default, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Debug, Default, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[cfg_attr(feature = "tuned", derive(Copy))]
 struct Vote {
     term: u8,
     from: u8,
@@ -35,7 +37,8 @@ struct Vote {
     log: Log,
 }
 
-#[derive(Clone, Copy, Debug, Default, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Debug, Default, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[cfg_attr(feature = "tuned", derive(Copy))]
 pub struct Append {
     term: u8,
     log: Log,
@@ -50,7 +53,8 @@ struct Ack {
 
 /// What Muchado's observer remembers of an elected term. Nothing is checked against it: it only
 /// tells apart the states that the observer tells apart.
-#[derive(Clone, Copy, Debug, Default, Hash, PartialEq)]
+#[derive(Clone, Debug, Default, Hash, PartialEq)]
+#[cfg_attr(feature = "tuned", derive(Copy))]
 struct Round {
     /// The round and the index at which the adopted log ends.
     parent: (u8, u8),
@@ -60,7 +64,8 @@ struct Round {
     committed: u8,
 }
 
-#[derive(Clone, Copy, Debug, Default, Hash, PartialEq)]
+#[derive(Clone, Debug, Default, Hash, PartialEq)]
+#[cfg_attr(feature = "tuned", derive(Copy))]
 pub struct State {
     nodes: [Node; NODES as usize],
     requested: u8,
@@ -98,8 +103,8 @@ impl Model for Template {
                 for other in s.votes.iter().filter(|v| v.term == node.term && v.from != at) {
                     // A candidate's own vote has its present log.
                     let is_later = (other.log_term, other.log.len()) > (node.log_term, node.log.len());
-                    let log = if is_later { other.log } else { node.log };
-                    actions.push((at, Action::Lead { log }));
+                    let log = if is_later { &other.log } else { &node.log };
+                    actions.push((at, Action::Lead { log: log.clone() }));
                 }
             }
             if node.role == Role::Leader {
@@ -113,7 +118,7 @@ impl Model for Template {
             }
             for message in s.appends.iter().filter(|m| m.term >= node.term) {
                 if message.term != node.log_term || message.log.len() > node.log.len() {
-                    actions.push((at, Action::Accept(*message)));
+                    actions.push((at, Action::Accept(message.clone())));
                 }
             }
             if node.role != Role::Follower && !s.has_crashed {
@@ -123,26 +128,27 @@ impl Model for Template {
     }
 
     fn next_state(&self, before: &State, (at, action): Self::Action) -> Option<State> {
-        let mut s = *before;
+        let mut s = before.clone();
         let node = &mut s.nodes[at as usize];
-        let Node { term, log_term, mut log, .. } = *node;
+        let Node { term, log_term, ref log, .. } = before.nodes[at as usize];
         match action {
             Action::Vote { term } => {
                 node.term = term;
                 node.role = if (term - 1) % NODES == at { Role::Candidate } else { Role::Follower };
-                s.votes.insert(Vote { term, from: at, log_term, log });
+                s.votes.insert(Vote { term, from: at, log_term, log: log.clone() });
             }
             Action::Lead { log } => {
-                *node = Node { role: Role::Leader, log_term: term, log, ..*node };
+                *node = Node { role: Role::Leader, log_term: term, log: log.clone(), ..*node };
                 let parent = before.latest_prefix(term, &log);
                 let inherited = before.length_at(parent);
                 s.rounds[term as usize - 1] = Some(Round { parent, inherited, log, committed: 0 });
             }
             Action::Append => {
+                let mut log = log.clone();
                 log.push(s.requested);
                 s.requested += 1;
-                s.store(at, Append { term, log });
-                s.appends.insert(Append { term, log });
+                s.store(at, Append { term, log: log.clone() });
+                s.appends.insert(Append { term, log: log.clone() });
                 s.round(term).log = log;
             }
             Action::Accept(message) => {
@@ -180,7 +186,7 @@ impl State {
         let node = &mut self.nodes[at as usize];
         node.log_term = term;
         node.log = log;
-        self.acks.insert(Ack { term, from: at, length: log.len() as u8 });
+        self.acks.insert(Ack { term, from: at, length: node.log.len() as u8 });
     }
 
     fn is_on_quorum(&self, term: u8, length: u8) -> bool {
@@ -196,7 +202,7 @@ impl State {
     /// The latest position of a round before `term` whose entries begin `log`, as the observer picks it.
     fn latest_prefix(&self, term: u8, log: &Log) -> (u8, u8) {
         let position_in = |earlier: u8| {
-            let round = self.rounds[earlier as usize - 1]?;
+            let round = self.rounds[earlier as usize - 1].as_ref()?;
             let shared = round.log.iter().zip(log).take_while(|(a, b)| a == b).count() as u8;
             Some((earlier, shared.checked_sub(round.inherited)?))
         };
@@ -205,7 +211,7 @@ impl State {
 
     /// How many entries lead to a position.
     fn length_at(&self, (term, index): (u8, u8)) -> u8 {
-        let round = term.checked_sub(1).and_then(|i| self.rounds[i as usize]);
+        let round = term.checked_sub(1).and_then(|i| self.rounds[i as usize].as_ref());
         round.map_or(0, |round| round.inherited) + index
     }
 }

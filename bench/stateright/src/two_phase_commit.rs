@@ -1,5 +1,6 @@
 //! The twin of `two-phase-commit.ts`, for up to 10 participants.
 
+use crate::collections::{List, NodeSet};
 use stateright::{Model, Property};
 
 const MAX_PARTICIPANTS: usize = 10;
@@ -25,13 +26,13 @@ enum Manager {
     Aborted,
 }
 
-#[derive(Clone, Copy, Debug, Default, Hash, PartialEq)]
+#[derive(Clone, Debug, Default, Hash, PartialEq)]
+#[cfg_attr(feature = "tuned", derive(Copy))]
 pub struct State {
-    participants: [Participant; MAX_PARTICIPANTS],
+    participants: List<Participant, MAX_PARTICIPANTS>,
     manager: Manager,
-    /// This and the next are sets, with a bit for each participant.
-    prepared: u16,
-    sent_prepared: u16,
+    prepared: NodeSet,
+    sent_prepared: NodeSet,
     sent_commit: bool,
     sent_abort: bool,
 }
@@ -52,18 +53,19 @@ impl Model for TwoPhaseCommit {
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        vec![State::default()]
+        let participants = (0..self.participants).map(|_| Participant::Working).collect();
+        vec![State { participants, ..State::default() }]
     }
 
     fn actions(&self, s: &State, actions: &mut Vec<Action>) {
         if s.manager == Manager::Init {
-            if s.prepared.count_ones() == u32::from(self.participants) {
+            if s.prepared.len() == s.participants.len() {
                 actions.push(Action::ManagerCommits);
             }
             actions.push(Action::ManagerAborts);
         }
         for at in 0..self.participants.into() {
-            if s.manager == Manager::Init && s.sent_prepared & (1 << at) != 0 {
+            if s.manager == Manager::Init && s.sent_prepared.contains(&at) {
                 actions.push(Action::ManagerHearsPrepared(at));
             }
             if s.participants[at] == Participant::Working {
@@ -79,9 +81,11 @@ impl Model for TwoPhaseCommit {
     }
 
     fn next_state(&self, before: &State, action: Action) -> Option<State> {
-        let mut s = *before;
+        let mut s = before.clone();
         match action {
-            Action::ManagerHearsPrepared(from) => s.prepared |= 1 << from,
+            Action::ManagerHearsPrepared(from) => {
+                s.prepared.insert(from);
+            }
             Action::ManagerCommits => {
                 s.manager = Manager::Committed;
                 s.sent_commit = true;
@@ -92,7 +96,7 @@ impl Model for TwoPhaseCommit {
             }
             Action::Prepare(at) => {
                 s.participants[at] = Participant::Prepared;
-                s.sent_prepared |= 1 << at;
+                s.sent_prepared.insert(at);
             }
             Action::ChooseToAbort(at) | Action::HearAbort(at) => {
                 s.participants[at] = Participant::Aborted;

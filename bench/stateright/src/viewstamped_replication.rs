@@ -10,7 +10,8 @@ pub struct ViewstampedReplication {
     pub requests: u8,
 }
 
-#[derive(Clone, Copy, Debug, Default, Hash, PartialEq)]
+#[derive(Clone, Debug, Default, Hash, PartialEq)]
+#[cfg_attr(feature = "tuned", derive(Copy))]
 struct Replica {
     view: u8,
     is_changing_view: bool,
@@ -40,7 +41,8 @@ struct StartViewChange {
     from: u8,
 }
 
-#[derive(Clone, Copy, Debug, Default, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Debug, Default, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[cfg_attr(feature = "tuned", derive(Copy))]
 pub struct DoViewChange {
     view: u8,
     from: u8,
@@ -49,7 +51,8 @@ pub struct DoViewChange {
     commit: u8,
 }
 
-#[derive(Clone, Copy, Debug, Default, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Debug, Default, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[cfg_attr(feature = "tuned", derive(Copy))]
 pub struct StartView {
     view: u8,
     log: Log,
@@ -64,7 +67,8 @@ struct Reply {
 }
 
 /// What the primary of a view did. Only Muchado's view reads it, but it tells states apart.
-#[derive(Clone, Copy, Debug, Default, Hash, PartialEq)]
+#[derive(Clone, Debug, Default, Hash, PartialEq)]
+#[cfg_attr(feature = "tuned", derive(Copy))]
 struct History {
     is_started: bool,
     parent_view: u8,
@@ -72,7 +76,8 @@ struct History {
     log: Log,
 }
 
-#[derive(Clone, Copy, Debug, Default, Hash, PartialEq)]
+#[derive(Clone, Debug, Default, Hash, PartialEq)]
+#[cfg_attr(feature = "tuned", derive(Copy))]
 pub struct State {
     replicas: [Replica; REPLICAS as usize],
     requested: u8,
@@ -122,7 +127,7 @@ impl Model for ViewstampedReplication {
                     }
                 } else if is_primary {
                     for other in votes().filter(|m| m.from != at) {
-                        offer(Action::StartView(*other));
+                        offer(Action::StartView(other.clone()));
                     }
                 }
             } else if is_primary {
@@ -146,16 +151,16 @@ impl Model for ViewstampedReplication {
             }
             for message in s.start_views.iter() {
                 if message.view > view || (message.view == view && replica.is_changing_view) {
-                    offer(Action::OnStartView(*message));
+                    offer(Action::OnStartView(message.clone()));
                 }
             }
         }
     }
 
     fn next_state(&self, before: &State, (at, action): Self::Action) -> Option<State> {
-        let mut s = *before;
+        let mut s = before.clone();
         let replica = &mut s.replicas[at as usize];
-        let Replica { view, last_normal, log, commit, .. } = *replica;
+        let Replica { view, last_normal, ref log, commit, .. } = before.replicas[at as usize];
         match action {
             Action::Request => {
                 let entry = s.requested;
@@ -163,7 +168,7 @@ impl Model for ViewstampedReplication {
                 replica.log.push(entry);
                 s.prepares.insert(Prepare { view, op: replica.log.len() as u8, entry, commit });
                 s.history[view as usize].is_started = true;
-                s.history[view as usize].log = replica.log;
+                s.history[view as usize].log = replica.log.clone();
             }
             Action::OnPrepare(message) => {
                 replica.log.push(message.entry);
@@ -180,25 +185,26 @@ impl Model for ViewstampedReplication {
                 s.start_view_changes.insert(StartViewChange { view, from: at });
             }
             Action::DoViewChange => {
+                let log = log.clone();
                 s.do_view_changes.insert(DoViewChange { view, from: at, last_normal, log, commit });
             }
             Action::StartView(other) => {
                 // A replica's own vote has its present log.
                 let is_later = (other.last_normal, other.log.len()) > (last_normal, log.len());
                 let (parent_view, log) =
-                    if is_later { (other.last_normal, other.log) } else { (last_normal, log) };
-                let start = StartView { view, log, commit: commit.max(other.commit) };
-                replica.become_normal(start);
+                    if is_later { (other.last_normal, other.log) } else { (last_normal, log.clone()) };
+                let start = StartView { view, log: log.clone(), commit: commit.max(other.commit) };
+                replica.become_normal(start.clone());
                 s.start_views.insert(start);
                 s.history[view as usize] =
                     History { is_started: true, parent_view, inherited: log.len() as u8, log };
             }
             Action::OnStartView(start) => {
-                replica.become_normal(start);
                 let op = start.log.len() as u8;
                 if start.commit < op {
                     s.prepare_oks.insert(PrepareOk { view: start.view, from: at, op });
                 }
+                replica.become_normal(start);
             }
         }
         Some(s)

@@ -18,10 +18,10 @@ import { choiceMaker, type MakeChoice } from "./choice.ts";
 import { chooseBounds, chooseBudgets, MAX_BUDGET, modelAt, statedBounds } from "./chosen-bounds.ts";
 import { withCompanions } from "./companions.ts";
 import { declarationOf, wrappedFunctions } from "./declared.ts";
+import { withBudget } from "./fault-budget.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Model, type System } from "./model.ts";
 import type { DrawnObject, Property } from "./property.ts";
-import { withBudget } from "./fault-budget.ts";
 import type { StagedBody } from "./stages.ts";
 import { vocabulary } from "./vocabulary.ts";
 

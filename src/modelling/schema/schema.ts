@@ -45,8 +45,8 @@ import {
 export type Fields = { readonly [name: string]: AnyType | Volatile<AnyType> };
 type Unmarked<T> = T extends Volatile<infer U> ? U : T;
 export type RecordValue<F> = { readonly [K in keyof F]: ValueOf<Unmarked<F[K]>> };
-/** Fields that can be assigned: values, and records, which are copied field by field. */
-type Assignable = Scalar<unknown> | RecordPlace<object, unknown>;
+/** Fields that can be assigned: values, and records and arrays of places, which are copied part by part. */
+type Assignable = Scalar<unknown> | RecordPlace<object, unknown> | RowsPlace<unknown, unknown>;
 export type RecordDraft<F> = {
   -readonly [K in keyof F as Unmarked<F[K]> extends Assignable ? K : never]: DraftOf<Unmarked<F[K]>>;
 } & {

@@ -4,18 +4,18 @@ import { assumptionText } from "../../base/explanations/assumptions.ts";
 import { wrappedFunctions } from "../../modelling/model/declared.ts";
 import { noteForeignAssumptions } from "../../modelling/model/foreign-code.ts";
 import type { Action, System, Vocabulary } from "../../modelling/model/model.ts";
+import { type StagedBody, stagedBody } from "../../modelling/model/stages.ts";
 import { vocabulary } from "../../modelling/model/vocabulary.ts";
 import { ONE_OBJECT, requireFlag, requireNoMore, requireSpelling } from "../../modelling/schema/arguments.ts";
 import { requireArity } from "../../modelling/schema/drafts/callbacks.ts";
-import { type StagedBody, stagedBody } from "../../modelling/model/stages.ts";
 import { requireLimit } from "../../modelling/schema/types/capacity.ts";
 import type { NodeType } from "../../modelling/schema/types/values.ts";
 import { observerAssumptions } from "./assumed.ts";
 import { majorityOf } from "./members.ts";
 import type { Observation } from "./observation.ts";
 import type { Observed } from "./observed.ts";
-import { RememberingObserver } from "./remembering-observer.ts";
 import { drawObserved, type HasObserver, observerProperties, observerType } from "./observer-parts.ts";
+import { RememberingObserver } from "./remembering-observer.ts";
 
 /** The options of `withObserver`: the nodes, and how to observe each. */
 export interface ObserveOptions<D> {
@@ -57,7 +57,10 @@ export function withObserver<D, Choices>(
   const observer = new RememberingObserver({ reaccepts, quorum });
   const ids = nodes.values();
   const next = (state: D & HasObserver): Observed =>
-    observer.after(state.ado, ids.map((node) => options.observe(state, node)));
+    observer.after(
+      state.ado,
+      ids.map((node) => options.observe(state, node)),
+    );
   const derived = { name: "ado", type: ado, next };
   const withObservation = <A extends Action<D>>(action: A): A => {
     const body = stagedBody({ first: action.body as StagedBody, derived });

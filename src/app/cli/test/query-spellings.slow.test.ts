@@ -40,7 +40,8 @@ function check(variation: Variation, ...options: string[]) {
   return muchado(["check", "rounds.ts", "--workers", "1", ...options], { cwd });
 }
 
-const reduced = async (variation: Variation) => stableAnswer(await check(variation, "--reduce", "dead", "--json"));
+const reduced = async (variation: Variation) =>
+  stableAnswer(await check(variation, "--reduce", "dead", "--json"));
 
 async function adviceFor(variation: Variation, reduction = "dead"): Promise<string[]> {
   const { stdout, exitCode } = await check(variation, "--reduce", reduction, "--verbose");

@@ -46,7 +46,9 @@ export class DataTrie<V> {
 
   #afterPart(part: object): DataTrie<V> {
     if (Array.isArray(part)) return this.child(LIST).#afterItems(part);
-    return Symbol.iterator in part ? this.#afterItems([...(part as Iterable<unknown>)]) : this.child(RECORD).#afterFields(part);
+    return Symbol.iterator in part
+      ? this.#afterItems([...(part as Iterable<unknown>)])
+      : this.child(RECORD).#afterFields(part);
   }
 
   #afterFields(record: object): DataTrie<V> {

@@ -51,7 +51,8 @@ export function resetsGuard(map: StateMap, { part }: DeadValueRule, other: DeadV
   return other.guards.some((cell) => map.cells[cell]!.leaf.pattern === map.leaves[part.leaf]!.pattern);
 }
 
-export const gainOf = (guessed: readonly GuessedRule[]): number => guessed.reduce((sum, { gain }) => sum + gain, 0);
+export const gainOf = (guessed: readonly GuessedRule[]): number =>
+  guessed.reduce((sum, { gain }) => sum + gain, 0);
 
 const isWorthwhile = (related: readonly GuessedRule[], { isComplete, states }: WalkEvidence): boolean =>
   isComplete || gainOf(related) >= MIN_GAIN * states.length;

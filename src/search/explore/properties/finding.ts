@@ -38,8 +38,15 @@ export const VIEW_COMPARED_KEY = "compared";
 
 /** Receives a finding. */
 export type OnFinding = (finding: Omit<Finding, "property">) => void;
-/** Adds `times` to the count of an event. `finding` is given if the step may be the event's first occurrence. */
-export type CountEvent = (event: string, times: number, finding?: Omit<Finding, "property">) => void;
+
+/** The count of one event of a specification. */
+export interface EventCounter {
+  readonly tally: { times: number };
+  /** The least depth at which a step has shown the event. */
+  firstDepth: number;
+  /** Receives each step that may be the event's first occurrence. */
+  readonly witnessed: OnFinding;
+}
 
 /** Keeps a finding if it is the least of its property. */
 export function keepLeastFinding(instance: Instance, findings: Map<string, Finding>, finding: Finding): void {

@@ -23,9 +23,9 @@ import { type PackedView, packedViewsOf } from "../steps/packed-view.ts";
 import { type CallProperty, type PropertyCall, PropertyCalls } from "../steps/property-calls.ts";
 import type { WorkerActivity } from "../steps/worker-activity.ts";
 import {
-  type CountEvent,
   compareFindings,
   detailCountKey,
+  type EventCounter,
   type Finding,
   type Findings,
   keepLeastFinding,
@@ -130,7 +130,8 @@ export class PropertyChecks {
   }
 
   state(state: Int32Array, depth: number): void {
-    for (const check of this.#states) check.state(state, depth);
+    const checks = this.#states;
+    for (let i = 0; i < checks.length; i++) checks[i]!.state(state, depth);
   }
 
   source(state: Int32Array): void {
@@ -138,7 +139,8 @@ export class PropertyChecks {
   }
 
   edge(action: number, before: Int32Array, after: Int32Array, depth: number): void {
-    for (const check of this.#edges) check.edge(action, before, after, depth);
+    const checks = this.#edges;
+    for (let i = 0; i < checks.length; i++) checks[i]!.edge(action, before, after, depth);
   }
 
   afterSteps(state: Int32Array, depth: number): void {
@@ -194,21 +196,17 @@ export class PropertyChecks {
         this.#edges.push(step(instance, property, ask, violated));
         break;
       case "refines": {
-        // Joining names is slow, so each event's name is built once.
-        const tallies = new Map<string, Tally>();
-        const seen: CountEvent = (event, times, finding) => {
-          let tally = tallies.get(event);
-          if (tally === undefined) {
-            tally = this.#tally(eventName(name, event));
-            tallies.set(event, tally);
-          }
-          tally.times += times;
-          if (finding !== undefined) witnessed(eventName(name, event), finding);
-        };
+        const counters = new Map<string, EventCounter>();
+        const counterOf = (event: string): EventCounter =>
+          getOrCreate(counters, event, () => ({
+            tally: this.#tally(eventName(name, event)),
+            firstDepth: Infinity,
+            witnessed: (finding) => witnessed(eventName(name, event), finding),
+          }));
         const refinement = new RefinementCheck(instance, property, [edgeMask, ...visible], {
           ask,
           violated,
-          seen,
+          counterOf,
         });
         this.#edges.push(refinement);
         this.#states.push({ state: (state, depth) => refinement.initial(state, depth), forget() {} });

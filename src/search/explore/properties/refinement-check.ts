@@ -9,24 +9,32 @@ import { checkFirstView, checkViewStep } from "../../../modelling/model/violatio
 import { Interner } from "../steps/interner.ts";
 import { MAX_BYTES, StateMemo } from "../steps/memo.ts";
 import type { CallProperty } from "../steps/property-calls.ts";
-import type { CountEvent, Finding, OnFinding } from "./finding.ts";
+import type { EventCounter, Finding, OnFinding } from "./finding.ts";
 import type { EdgeCheck } from "./property-check.ts";
 
 /** The events with which the specification explains a pair of views; `undefined` if it cannot. */
-type Verdict = readonly string[] | undefined;
+type Verdict = readonly EventCounter[] | undefined;
+
+/** The verdict on two equal views. */
+const STUTTERS: Verdict = [];
+
+interface Callbacks {
+  readonly ask: CallProperty;
+  readonly violated: OnFinding;
+  readonly counterOf: (event: string) => EventCounter;
+}
 
 export class RefinementCheck implements EdgeCheck {
   readonly #views: StateMemo<unknown>;
   readonly #specification: Specification<unknown>;
   readonly #ask: CallProperty;
   readonly #violated: OnFinding;
-  readonly #seen: CountEvent;
+  readonly #counterOf: Callbacks["counterOf"];
   /** For each action, the event that the specification declares as its outcome, if any. */
   readonly #outcomes: readonly (string | undefined)[];
   #pairs = new Interner(2);
   readonly #pair = new Int32Array(2);
   #verdicts: Verdict[] = [];
-  readonly #firstDepth = new Map<string, number>();
   #sourceClass = 0;
   #growths = 0;
 
@@ -34,7 +42,7 @@ export class RefinementCheck implements EdgeCheck {
     instance: Instance,
     property: Refines<unknown, unknown>,
     masks: readonly Int32Array[],
-    { ask, violated, seen }: { ask: CallProperty; violated: OnFinding; seen: CountEvent },
+    { ask, violated, counterOf }: Callbacks,
   ) {
     const { specification } = property;
     this.#views = new StateMemo(instance, (draft, words) => ask(() => viewIn(property, draft), words), masks);
@@ -42,7 +50,7 @@ export class RefinementCheck implements EdgeCheck {
     this.#outcomes = instance.transitions.map(({ name }) => specification.outcomes?.[name]);
     this.#ask = ask;
     this.#violated = violated;
-    this.#seen = seen;
+    this.#counterOf = counterOf;
   }
 
   initial(state: Int32Array, depth: number): void {
@@ -70,38 +78,45 @@ export class RefinementCheck implements EdgeCheck {
     }
     if (afterClass === this.#sourceClass) return;
     const verdict = this.#judge(before, after, afterClass);
-    if (verdict === STUTTER.events) return;
+    if (verdict === STUTTERS) return;
     const outcome = this.#outcomes[action];
     // In the end, `splitEventCounts` counts every step of the action as its outcome. This step is not one, so it is
     // subtracted.
-    if (outcome !== undefined) this.#seen(outcome, -1);
+    if (outcome !== undefined) this.#counterOf(outcome).tally.times--;
     if (verdict === undefined) {
       this.#violated(findingOf(action, before, after, depth));
       return;
     }
-    for (const event of verdict) {
-      const isFirst = depth <= (this.#firstDepth.get(event) ?? Infinity);
-      if (isFirst) this.#firstDepth.set(event, depth);
-      this.#seen(event, 1, isFirst ? findingOf(action, before, after, depth) : undefined);
+    for (let i = 0; i < verdict.length; i++) {
+      const event = verdict[i]!;
+      event.tally.times++;
+      if (depth > event.firstDepth) continue;
+      event.firstDepth = depth;
+      event.witnessed(findingOf(action, before, after, depth));
     }
   }
 
   #judge(before: Int32Array, after: Int32Array, afterClass: number): Verdict {
-    if (this.#pairs.bytes > MAX_BYTES) this.#forgetPairs();
     this.#pair[0] = this.#sourceClass;
     this.#pair[1] = afterClass;
     const known = this.#pairs.size;
     const id = this.#pairs.intern(this.#pair);
-    if (id === known) {
-      const [was, is] = [this.#views.answer(before), this.#views.answer(after)];
-      this.#verdicts[id] = this.#ask(() => this.#explain(was, is), before, after);
-    }
-    return this.#verdicts[id];
+    return id < known ? this.#verdicts[id] : this.#judgeNewPair(id, before, after);
+  }
+
+  // A method of its own, because a function that contains a closure takes longer to call.
+  #judgeNewPair(id: number, before: Int32Array, after: Int32Array): Verdict {
+    const [was, is] = [this.#views.answer(before), this.#views.answer(after)];
+    const verdict = this.#ask(() => this.#explain(was, is), before, after);
+    this.#verdicts[id] = verdict;
+    if (this.#pairs.bytes > MAX_BYTES) this.#forgetPairs();
+    return verdict;
   }
 
   #explain(before: unknown, after: unknown): Verdict {
     const explanation = checkViewStep(this.#specification, before, after);
-    return "events" in explanation ? explanation.events : undefined;
+    if (!("events" in explanation)) return undefined;
+    return explanation.events === STUTTER.events ? STUTTERS : explanation.events.map(this.#counterOf);
   }
 
   /**

@@ -9,7 +9,12 @@ import { bodyCallSource, type PlainReruns } from "./body-call.ts";
 import { StateMemo } from "./memo.ts";
 
 /** Like `bodyCallSource`. It runs the stages of a body one by one, if it has any. */
-export function stagedCallSource(runs: PlainReruns, transition: Transition, choice: string, before: string): string {
+export function stagedCallSource(
+  runs: PlainReruns,
+  transition: Transition,
+  choice: string,
+  before: string,
+): string {
   const { stages } = transition.body;
   if (stages === undefined) return bodyCallSource(runs, transition, choice, before);
   const first = bodyCallSource(runs, { ...transition, body: stages.first }, choice, before);

@@ -58,7 +58,10 @@ function refusingMappedCollections(flatMap: AnyFunction): AnyFunction {
 }
 
 /** The built-in `flatMap` takes ten times as long as these loops, and models use it to collect the messages of a quorum. */
-function flatMapInLoops(all: unknown[], map: (value: unknown, index: number, all: unknown[]) => unknown): unknown[] {
+function flatMapInLoops(
+  all: unknown[],
+  map: (value: unknown, index: number, all: unknown[]) => unknown,
+): unknown[] {
   const flat: unknown[] = [];
   for (let i = 0, { length } = all; i < length; i++) {
     const value = all[i];

@@ -61,16 +61,21 @@ test.each([
   ["(a) => a.values().some(function (x) { return arguments[1]; })", false],
   ["(a) => [0, ...a].find((x) => x < 2)", false],
   ["(a) => a.none?.values().filter((x) => x > 1)", false],
-])("A query of an array gets sensors only if its test sees one element, and keeps its result: %s", (source, has) => {
-  const code = probed<(a: object) => unknown>(source);
-  const elements = Object.assign(new Set([1, 2, 3]), { values: () => [1, 2, 3] });
-  expect(String(code).includes("$probeQuery")).toBe(has);
-  expect(code(elements)).toEqual(new Function(`return ${source}`)()(elements));
-  expect(sourceOf(code)).toBe(source);
-});
+])(
+  "A query of an array gets sensors only if its test sees one element, and keeps its result: %s",
+  (source, has) => {
+    const code = probed<(a: object) => unknown>(source);
+    const elements = Object.assign(new Set([1, 2, 3]), { values: () => [1, 2, 3] });
+    expect(String(code).includes("$probeQuery")).toBe(has);
+    expect(code(elements)).toEqual(new Function(`return ${source}`)()(elements));
+    expect(sourceOf(code)).toBe(source);
+  },
+);
 
 test("The error for spreading what is not iterable names no sensor", () => {
-  expect(() => probed<(a: unknown) => unknown>("(a) => [...a].some((x) => x)")(3)).toThrow("3 is not iterable");
+  expect(() => probed<(a: unknown) => unknown>("(a) => [...a].some((x) => x)")(3)).toThrow(
+    "3 is not iterable",
+  );
 });
 
 test("A large library still works when it is instrumented", () => {

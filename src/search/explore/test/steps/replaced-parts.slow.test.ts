@@ -111,6 +111,24 @@ const bodies: { readonly [what: string]: Body } = {
     s.a.rows[1] = { x: 2 };
     s.a.rows[1].x--;
   },
+  "spreads a row into its own place, and reads the old one": (s) => {
+    const old = s.b.rows[0]!;
+    s.b.rows[0] = { ...old, x: 0 };
+    s.out = old.x;
+  },
+  "swaps rows": (s) => {
+    [s.a.rows[0], s.a.rows[1]] = [s.a.rows[1]!, s.a.rows[0]!];
+  },
+  "maps rows, and keeps one": (s) => {
+    s.a.rows = s.a.rows.map((row, at) => (at === 1 ? { ...row, x: 3 } : row));
+  },
+  "reverses rows": (s) => {
+    s.a.rows = s.a.rows.toReversed();
+  },
+  "moves a row to another array, and changes it there": (s) => {
+    s.a.rows[1] = s.b.rows[0]!;
+    s.a.rows[1].x++;
+  },
   "changes a chosen record, and swaps others": (s, row) => {
     row.x = 3;
     [s.a.point, s.b.point] = [s.b.point, s.a.point];
