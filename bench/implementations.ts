@@ -2,20 +2,20 @@
 
 import { loadCatalog } from "../models/catalog.ts";
 import { explore, instantiate } from "../src/index.ts";
-import { NodeRunner } from "../src/systems/compiled/node-runner.ts";
-import { NodeSteps } from "../src/systems/compiled/node-steps.ts";
+import { CompiledNodeRunner } from "../src/systems/compiled/node-runner.ts";
+import { MemoizedNodeSteps } from "../src/systems/compiled/node-steps.ts";
 import { startCpuClock } from "./measure.ts";
 import { table, whole, writeFigures } from "./report.ts";
 
 /** How often the search asked what a handler makes of a state, and how often the code was run for that. */
 const calls = { asked: 0, made: 0 };
-const { take } = NodeSteps.prototype;
-NodeSteps.prototype.take = function (...words) {
+const { take } = MemoizedNodeSteps.prototype;
+MemoizedNodeSteps.prototype.take = function (...words) {
   calls.asked++;
   return take.apply(this, words);
 };
-const { call } = NodeRunner.prototype;
-NodeRunner.prototype.call = function (...words) {
+const { call } = CompiledNodeRunner.prototype;
+CompiledNodeRunner.prototype.call = function (...words) {
   calls.made++;
   return call.apply(this, words);
 };

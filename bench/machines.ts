@@ -1,7 +1,7 @@
 /** Writes how fast two processes search through Redis, beside two threads, into the benchmark's README: `machines URL`. */
 
 import { spawn } from "node:child_process";
-import { count } from "../src/reports/text/figures.ts";
+import { formatCount } from "../src/reports/text/figures.ts";
 import type { ResultsDocument } from "../src/verdicts/judge/document.ts";
 import { root } from "./contenders.ts";
 import { measure } from "./measure.ts";
@@ -37,7 +37,7 @@ async function row(target: string): Promise<string[]> {
   const { threads, processes } = rounds[0]!;
   return [
     `\`${target}\``,
-    count(threads.states),
+    formatCount(threads.states),
     median(rounds.map(({ threads }) => threads.wallSeconds)).toFixed(1),
     median(rounds.map(({ processes }) => processes.wallSeconds)).toFixed(1),
     median(rounds.map(({ threads, processes }) => threads.wallSeconds / processes.wallSeconds)).toFixed(2),

@@ -6,7 +6,7 @@ import { loadCatalog } from "../models/all.ts";
 import type { CatalogEntry } from "../src/modelling/model/catalog.ts";
 import { type Instance, instantiate } from "../src/modelling/model/instance.ts";
 import { enabledSteps, initialStates } from "../src/modelling/model/plain.ts";
-import { randomBelow } from "../src/search/explore/steps/sample.ts";
+import { makeFixedSeedRandom } from "../src/search/explore/steps/sample.ts";
 import { theoremsOf } from "../src/systems/language/load.ts";
 
 export const REVISIONS_FILE = new URL("../../models/revisions.json", import.meta.url);
@@ -62,7 +62,7 @@ function sampleOf(instance: Instance): string {
   hash.update(
     JSON.stringify([instance.address, instance.properties.map(([name, { kind }]) => [name, kind])]),
   );
-  const random = randomBelow();
+  const random = makeFixedSeedRandom();
   const first = initialStates(instance);
   for (let walk = 0; walk < WALKS; walk++) {
     let states = first;

@@ -12,7 +12,7 @@ export type {
   Leadership,
   Over,
 } from "./modelling/model/implementation.ts";
-export { type Instance, instantiateInHand as instantiate } from "./modelling/model/instance.ts";
+export { type Instance, instantiateUninstrumented as instantiate } from "./modelling/model/instance.ts";
 export type { ModelReference } from "./modelling/model/load.ts";
 export {
   type Action,
@@ -124,9 +124,9 @@ export {
 export type { History, Operation } from "./specifications/history/operations/history.ts";
 export { HistoryRecorder } from "./specifications/history/operations/history-recorder.ts";
 export {
+  type RecordedMethodFormat as RecordedShape,
   type Recording,
   recordingOf,
-  type Shape as RecordedShape,
   shapes,
 } from "./specifications/history/operations/recording.ts";
 export type { SequentialObject } from "./specifications/history/operations/sequential-object.ts";
@@ -154,7 +154,7 @@ export type { Circumstances } from "./verdicts/judge/blank-run.ts";
 export { judge } from "./verdicts/judge/judge.ts";
 export { exitCodeOf, findingsOf, type Run, type Verdict, verdictOf } from "./verdicts/judge/run.ts";
 export { documentTrace, type Finding as TraceFinding, type Origin } from "./verdicts/trace/document-trace.ts";
-export { type Refusal as ReplayRefusal, type Replay, replay } from "./verdicts/trace/replay.ts";
+export { type Replay, replay, type StepRefusalReason as ReplayRefusal } from "./verdicts/trace/replay.ts";
 export { type Arrow, layOut, type SpaceTime } from "./verdicts/trace/space-time.ts";
 export type { DocumentedStep, Trace, Transfer } from "./verdicts/trace/trace.ts";
 export {

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { withInvariant } from "../../models/proofs/with-invariant.ts";
 import { type Instance, instantiate } from "../../src/modelling/model/instance.ts";
 import type { Model } from "../../src/modelling/model/model.ts";
-import { withinSteps } from "../../src/proofs/prove/logic/work.ts";
+import { runWithinWorkBudget } from "../../src/proofs/prove/logic/work.ts";
 import { digestOfFormulas } from "../../src/proofs/prove/stages/digest.ts";
 import { settingOf } from "../../src/proofs/prove/test/fixtures/checked.ts";
 import { randomPrograms } from "../../src/proofs/prove/test/fixtures/random-program.ts";
@@ -33,7 +33,7 @@ const MAX_STEPS = 300_000;
 /** @returns `undefined` if the translation refuses the model, fails or takes long: no proof then gets to the check */
 export function digestOf(instance: Instance): string | undefined {
   try {
-    const text = withinSteps(MAX_STEPS, () => digestOfFormulas(instance.model, settingOf(instance)));
+    const text = runWithinWorkBudget(MAX_STEPS, () => digestOfFormulas(instance.model, settingOf(instance)));
     return text && createHash("sha256").update(text).digest("base64url");
   } catch {
     return undefined;

@@ -1,6 +1,6 @@
 /** Writes what programs cost into the benchmark's README. */
 
-import { count } from "../../src/reports/text/figures.ts";
+import { formatCount } from "../../src/reports/text/figures.ts";
 import { root } from "../contenders.ts";
 import { type Measurement, measure } from "../measure.ts";
 import { table, writeFigures } from "../report.ts";
@@ -32,7 +32,7 @@ async function row(words: string): Promise<string[]> {
   const { runs } = JSON.parse(ours[0]!.output) as { runs: { states: number }[] };
   const cells = [
     words === "" ? "the tour" : `\`${words}\``,
-    count(runs.reduce((sum, { states }) => sum + states, 0)),
+    formatCount(runs.reduce((sum, { states }) => sum + states, 0)),
     median(ours.map(({ wallSeconds }) => wallSeconds)).toFixed(2),
     median(ours.map(({ cpuSeconds }) => cpuSeconds)).toFixed(2),
   ];

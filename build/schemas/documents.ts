@@ -2,15 +2,15 @@
 
 import type { historyDocument } from "../../src/reports/histories/history-document.ts";
 import type { isolationDocument } from "../../src/reports/histories/isolation-document.ts";
-import type { outcomeDocument } from "../../src/reports/pipeline/ci-json.ts";
-import type { estimateDocument } from "../../src/reports/runs/estimate-text.ts";
+import type { suiteOutcomeDocument } from "../../src/reports/pipeline/ci-json.ts";
+import type { costEstimateDocument } from "../../src/reports/runs/estimate-text.ts";
 import type { failureDocument } from "../../src/reports/runs/failure-document.ts";
 import type { generatedMutantsDocument } from "../../src/reports/runs/generated-mutants-text.ts";
-import type { matrixDocument } from "../../src/reports/runs/kill-matrix.ts";
-import type { listDocument } from "../../src/reports/runs/listing.ts";
+import type { killMatrixDocument } from "../../src/reports/runs/kill-matrix.ts";
+import type { catalogListDocument } from "../../src/reports/runs/listing.ts";
 import type { proofDocument } from "../../src/reports/runs/proof-document.ts";
 import type { replayDocument } from "../../src/reports/runs/replay-text.ts";
-import type { validationDocument } from "../../src/reports/runs/validation.ts";
+import type { logValidationDocument } from "../../src/reports/runs/validation.ts";
 import type { Config } from "../../src/verdicts/gate/config.ts";
 import type { KnownViolations } from "../../src/verdicts/gate/known-violations.ts";
 import type { documentToJson, ResultsDocument } from "../../src/verdicts/judge/document.ts";
@@ -22,19 +22,19 @@ export interface Documents {
   /** The answer of `muchado check`, `sweep` and `simulate` with `--json`, and of each file that `--out` writes */
   readonly check: ReturnType<typeof documentToJson>;
   /** The answer of `muchado mutants --json` */
-  readonly mutants: ReturnType<typeof matrixDocument>;
+  readonly mutants: ReturnType<typeof killMatrixDocument>;
   /** The answer of `muchado mutants --generate --json` */
   readonly generate: ReturnType<typeof generatedMutantsDocument>;
   /** The answer of `muchado ci --reporter json` */
-  readonly ci: ReturnType<typeof outcomeDocument>;
+  readonly ci: ReturnType<typeof suiteOutcomeDocument>;
   /** The answer of `muchado prove --json`, and of each JSON file that its `--out` writes */
   readonly prove: ReturnType<typeof proofDocument>;
   /** The answer of `muchado estimate --json` */
-  readonly estimate: ReturnType<typeof estimateDocument>;
+  readonly estimate: ReturnType<typeof costEstimateDocument>;
   /** The answer of `muchado linearize --json` */
   readonly linearize: OneHistory | Histories;
   /** The answer of `muchado list --json` */
-  readonly list: ReturnType<typeof listDocument>;
+  readonly list: ReturnType<typeof catalogListDocument>;
   /** The answer of `muchado replay --json` */
   readonly replay: ReturnType<typeof replayDocument>;
   /** The answer of `muchado validate --json` */
@@ -50,7 +50,7 @@ export interface Documents {
 interface Linearizability extends ReturnType<typeof historyDocument> {}
 interface Isolation extends ReturnType<typeof isolationDocument> {}
 type OneHistory = Linearizability | Isolation;
-interface OneLog extends ReturnType<typeof validationDocument> {}
+interface OneLog extends ReturnType<typeof logValidationDocument> {}
 
 /** A file that could not be read, or that an interrupt came before. */
 interface Unanswered {

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { codeIn, tableRows } from "../../src/app/cli/test/fixtures/guide.ts";
 import { type Instance, instantiate, type Model } from "../../src/index.ts";
 import { enabledSteps, initialStates } from "../../src/modelling/model/plain.ts";
-import { diff } from "../../src/modelling/schema/diff.ts";
+import { stateDiffLines } from "../../src/modelling/schema/diff.ts";
 import { catalog } from "../catalog.ts";
 
 const page = readFileSync(
@@ -38,7 +38,7 @@ function done(instance: Instance, enoughStates = 400): Account[] {
     for (const { label, after } of enabledSteps(instance, state)) {
       if (known.size < enoughStates) known.set(JSON.stringify(after), after);
       if (!changes.has(label.action)) continue;
-      const fields = diff(instance.root, state, after).map((change) => change.split(":")[0]!);
+      const fields = stateDiffLines(instance.root, state, after).map((change) => change.split(":")[0]!);
       for (const field of fields) if (!field.startsWith("spent.")) changes.get(label.action)!.add(field);
     }
   }

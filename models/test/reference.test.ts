@@ -53,15 +53,15 @@ function statesOfTrees(clients: number, times: number, methods: number): number 
 }
 
 function successors(ado: tree.Ado21, clients: number, times: number, methods: number): tree.Ado21[] {
-  const open = tree.openTimes(ado, times);
-  const found = open.map((time) => tree.preempt(ado, time));
+  const open = tree.winnablePullTimes(ado, times);
+  const found = open.map((time) => tree.applyAdoPreempt(ado, time));
   for (let client = 0; client < clients; client++) {
     for (const time of open)
-      for (const at of tree.pullPlaces(ado)) found.push(tree.pull(ado, client, time, at));
-    for (const at of tree.pushableCaches(ado, client)) found.push(tree.push(ado, client, at));
+      for (const at of tree.pullableCacheIds(ado)) found.push(tree.applyAdoPull(ado, client, time, at));
+    for (const at of tree.pushableCaches(ado, client)) found.push(tree.applyAdoPush(ado, client, at));
     const next = tree.nextCacheOf(ado, client) ?? "";
     const own = next.split("/").filter((step) => step === `${client}:${tree.cacheTime(next)}`).length - 1;
-    if (own < methods) found.push(tree.invoke(ado, client, "m"));
+    if (own < methods) found.push(tree.applyAdoInvoke(ado, client, "m"));
   }
   return found.filter((next) => next !== undefined);
 }

@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { explore, instantiate } from "../../src/index.ts";
 import { formatError, theoremsOf } from "../../src/systems/language/load.ts";
-import { calledProcedures, callOverlapTest } from "../../src/systems/language/steps/workload-gaps.ts";
-import { theoremOf } from "../../src/systems/language/theorem/theorem-of.ts";
+import { calledProcedures, concurrentCallPredicate } from "../../src/systems/language/steps/workload-gaps.ts";
+import { theoremOfInstance } from "../../src/systems/language/theorem/theorem-of.ts";
 
 const source = readFileSync(
   new URL("../../../models/applications/transactions.ado", import.meta.url),
@@ -44,12 +44,12 @@ const prepareTotal = "balances := prepare(tx, checking, 0, savings, 0);";
 const commitTotal = "commit(tx, checking, savings);";
 
 test("in TM_any_two, every procedure overlaps with every other and with itself", () => {
-  const theorem = theoremOf(instanceOf("TM_any_two"))!.compiled;
+  const theorem = theoremOfInstance(instanceOf("TM_any_two"))!.compiled;
   const procedures = calledProcedures(theorem);
   expect(
     theorem.claim.kind === "implements" && [...theorem.claim.specification.methods.keys()].sort(),
   ).toEqual(procedures.toSorted());
-  const canOverlap = callOverlapTest(theorem);
+  const canOverlap = concurrentCallPredicate(theorem);
   expect(procedures.every((one) => procedures.every((other) => canOverlap(one, other)))).toBe(true);
 });
 

@@ -28,13 +28,14 @@ export function reservableBytes(): number {
   const free = addressSpaceLimit() - 1024 * (figureIn("status", /^VmSize:\s+(\d+)/m) ?? 0);
   const left = Math.max(
     free / 8,
-    free - SPARE_BYTES - Math.min(availableCores(), maxThreads()) * THREAD_BYTES,
+    free - SPARE_BYTES - Math.min(availableCores(), maxThreadsInAddressSpace()) * THREAD_BYTES,
   );
   return Math.max(MIN_BYTES, Math.floor(left / RESERVED_PER_BYTE));
 }
 
 /** The most threads that have room beside a search. */
-export const maxThreads = (): number => Math.max(1, Math.floor(addressSpaceLimit() / 3 / THREAD_BYTES));
+export const maxThreadsInAddressSpace = (): number =>
+  Math.max(1, Math.floor(addressSpaceLimit() / 3 / THREAD_BYTES));
 
 function figureIn(file: string, pattern: RegExp): number | undefined {
   try {

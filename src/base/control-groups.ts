@@ -8,14 +8,14 @@ import { posix } from "node:path";
 /** Gives the text of a file, which is empty if the file cannot be read. */
 export type ReadFile = (path: string) => string;
 
-export interface GroupMemory {
+export interface CgroupMemory {
   readonly limitBytes: number;
   /** What is left below the limit. The page cache counts as left, since the kernel drops it before it kills a process. */
   readonly leftBytes: number;
 }
 
 /** The memory of each group with a limit that this process is in. The limit of an outer group covers the inner ones too. */
-export function groupMemories(read: ReadFile): GroupMemory[] {
+export function readCgroupMemoryLimits(read: ReadFile): CgroupMemory[] {
   return groupsOf("memory", read).flatMap(({ version, folder }) => {
     const figure = (name: string): number => Number.parseInt(read(`${folder}/${name}`), 10);
     const statistics = read(`${folder}/memory.stat`);
@@ -38,7 +38,7 @@ export function groupMemories(read: ReadFile): GroupMemory[] {
 }
 
 /** How many cores the CPU quotas keep busy, which may be a fraction; infinite without a quota. */
-export function quotaCores(read: ReadFile): number {
+export function cpuQuotaCores(read: ReadFile): number {
   const quotas = groupsOf("cpu", read).map(({ version, folder }) => {
     const [quota, period] =
       version === 2

@@ -3,4 +3,4 @@
 import { isMainThread, workerData } from "node:worker_threads";
 
 /** Whether this is the main thread, or the one on which the supervisor runs a command. */
-export const isLeadingThread = isMainThread || workerData?.["muchado:command"] !== undefined;
+export const isMainOrCommandThread = isMainThread || workerData?.["muchado:command"] !== undefined;

@@ -5,7 +5,7 @@ const SHORT = 2048;
 const PIECE = 256;
 
 /** An immutable list stored in pieces, with the array methods that sets need. */
-export class LongList<V> {
+export class ChunkedList<V> {
   readonly pieces: readonly (readonly V[])[];
   readonly length: number;
   /** How many elements stand before each piece. */
@@ -27,18 +27,18 @@ export class LongList<V> {
     return this.pieces[number]?.[i - this.#starts[number]!];
   }
 
-  /** The number of leading elements that satisfy `isBefore`, found by binary search. */
+  /** The number of leading elements that satisfy `isAdoPositionBefore`, found by binary search. */
   count(isBefore: (value: V) => boolean): number {
     const number = Math.max(0, partitionPoint(this.pieces.length, (i) => isBefore(this.pieces[i]![0]!)) - 1);
     const piece = this.pieces[number]!;
     return this.#starts[number]! + partitionPoint(piece.length, (i) => isBefore(piece[i]!));
   }
 
-  toSpliced(at: number, gone: number, ...come: V[]): LongList<V> {
+  toSpliced(at: number, gone: number, ...come: V[]): ChunkedList<V> {
     const number = this.#find(at);
     const piece = this.pieces[number]!.toSpliced(at - this.#starts[number]!, gone, ...come);
     const halves = piece.length <= PIECE ? [piece] : [piece.slice(0, PIECE / 2), piece.slice(PIECE / 2)];
-    return new LongList(this.pieces.toSpliced(number, 1, ...halves.filter(({ length }) => length > 0)));
+    return new ChunkedList(this.pieces.toSpliced(number, 1, ...halves.filter(({ length }) => length > 0)));
   }
 
   slice(from: number, to: number): V[] {
@@ -88,7 +88,7 @@ export function partitionPoint(numbers: number, test: (i: number) => boolean): n
   return low;
 }
 
-/** Like `toSpliced`, but turns a long array into a {@link LongList}. */
+/** Like `toSpliced`, but turns a long array into a {@link ChunkedList}. */
 export function spliceList<V>(
   elements: readonly V[],
   at: number,
@@ -99,16 +99,18 @@ export function spliceList<V>(
   const pieces = Array.from({ length: Math.ceil(elements.length / PIECE) }, (_, i) =>
     elements.slice(i * PIECE, (i + 1) * PIECE),
   );
-  return new LongList(pieces).toSpliced(at, gone, ...come) as unknown as readonly V[];
+  return new ChunkedList(pieces).toSpliced(at, gone, ...come) as unknown as readonly V[];
 }
 
-/** Replaces each {@link LongList} in a value by an array. Parts that contain none are not copied. */
-export function withArrays<V>(value: V, known: WeakMap<object, unknown>): V {
+/** Replaces each {@link ChunkedList} in a value by an array. Parts that contain none are not copied. */
+export function chunkedListsToArrays<V>(value: V, known: WeakMap<object, unknown>): V {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value) && typeof value[0] !== "object") return value;
-  if (value instanceof LongList && !known.has(value)) known.set(value, value.toJSON());
+  if (value instanceof ChunkedList && !known.has(value)) known.set(value, value.toJSON());
   if (!known.has(value)) {
-    const parts = Object.entries(value).map(([name, part]) => [name, part, withArrays(part, known)] as const);
+    const parts = Object.entries(value).map(
+      ([name, part]) => [name, part, chunkedListsToArrays(part, known)] as const,
+    );
     const isSame = parts.every(([, was, is]) => was === is);
     const copy = Array.isArray(value)
       ? parts.map(([, , part]) => part)

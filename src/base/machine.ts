@@ -5,7 +5,7 @@
 
 import { readFileSync } from "node:fs";
 import { availableParallelism, freemem, totalmem } from "node:os";
-import { groupMemories, quotaCores, type ReadFile } from "./control-groups.ts";
+import { cpuQuotaCores, type ReadFile, readCgroupMemoryLimits } from "./control-groups.ts";
 
 /** What a system reports of the whole machine. */
 export interface MachineResources {
@@ -37,19 +37,22 @@ const LEAST_FREE_PART_ON_MACOS = 1 / 2;
 /** The memory that this process can still take. */
 export function availableBytes(machine = THIS_MACHINE): number {
   const least = machine.platform === "darwin" ? machine.totalBytes() * LEAST_FREE_PART_ON_MACOS : 0;
-  const left = groupMemories(machine.read).map(({ leftBytes }) => leftBytes);
+  const left = readCgroupMemoryLimits(machine.read).map(({ leftBytes }) => leftBytes);
   return Math.min(Math.max(least, machine.freeBytes()), ...left);
 }
 
 /** The most memory that this process could have: the machine's, or its container's. */
-export function allowedBytes(machine = THIS_MACHINE): number {
-  return Math.min(machine.totalBytes(), ...groupMemories(machine.read).map(({ limitBytes }) => limitBytes));
+export function allowedMemoryBytes(machine = THIS_MACHINE): number {
+  return Math.min(
+    machine.totalBytes(),
+    ...readCgroupMemoryLimits(machine.read).map(({ limitBytes }) => limitBytes),
+  );
 }
 
 /** The memory of the whole machine, even in a container. */
-export const installedBytes = (): number => THIS_MACHINE.totalBytes();
+export const installedMemoryBytes = (): number => THIS_MACHINE.totalBytes();
 
 /** The number of threads that can run at full speed. A quota is rounded down, since workers wait for one that is throttled. */
 export function availableCores(machine = THIS_MACHINE): number {
-  return Math.max(1, Math.min(machine.cores(), Math.floor(quotaCores(machine.read))));
+  return Math.max(1, Math.min(machine.cores(), Math.floor(cpuQuotaCores(machine.read))));
 }

@@ -6,7 +6,7 @@ import type { ErrorObject } from "ajv/dist/2020.js";
  * For a value that fits none of several alternatives, Ajv lists an error of each, and then one of `anyOf`. The telling one is
  * that of the alternative which the value is meant to be. If it has the type of none, a title of `anyOf` says it best.
  */
-export function mostRelevantError(errors: readonly ErrorObject[]): ErrorObject {
+export function mostRelevantSchemaError(errors: readonly ErrorObject[]): ErrorObject {
   const unions = errors.filter(({ keyword }) => keyword === "anyOf").map(({ instancePath }) => instancePath);
   const isOtherAlternative = ({ keyword, instancePath }: ErrorObject): boolean =>
     ["type", "const"].includes(keyword) && unions.includes(instancePath);

@@ -1,11 +1,11 @@
 /** Suggests a correction for a misspelt word: "did you mean …?"; `undefined` if no candidate is near enough. */
 export function didYouMean(word: string, candidates: Iterable<string>): string | undefined {
-  const nearest = nearestTo(word, candidates);
+  const nearest = closestSpelling(word, candidates);
   return nearest === undefined ? undefined : `did you mean \`${nearest}\`?`;
 }
 
 /** The candidate nearest to `word`, if one is near enough. */
-export function nearestTo(word: string, candidates: Iterable<string>): string | undefined {
+export function closestSpelling(word: string, candidates: Iterable<string>): string | undefined {
   let nearest: string | undefined;
   let least = word.length < 2 ? 1 : Math.max(1, Math.floor(word.length / 3)) + 1;
   for (const candidate of candidates) {

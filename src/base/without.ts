@@ -12,7 +12,7 @@ export function multisetDifference(elements: readonly string[], others: readonly
 }
 
 /** Strips the common prefix and the common suffix from two lists. */
-export function withoutCommonEnds<T>(
+export function stripCommonPrefixAndSuffix<T>(
   was: readonly T[],
   is: readonly T[],
 ): readonly [readonly T[], readonly T[]] {
@@ -25,7 +25,11 @@ export function withoutCommonEnds<T>(
 }
 
 /** Whether `after` starts with the items of `before` that follow its first `gone`. */
-export function startsWithRest(before: readonly string[], after: readonly string[], gone: number): boolean {
+export function startsWithSuffixOf(
+  before: readonly string[],
+  after: readonly string[],
+  gone: number,
+): boolean {
   for (let i = gone; i < before.length; i++) if (before[i] !== after[i - gone]) return false;
   return true;
 }

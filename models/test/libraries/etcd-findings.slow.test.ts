@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { folder, muchado } from "../../../src/app/cli/test/fixtures/command.ts";
-import { folderAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { requireFolderPath } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
 import { lacksGo } from "../../../src/systems/nodes/test/process/fixtures/go.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import { folder as harnessFolder } from "../../libraries/etcd-raft/etcd-raft.ts";
@@ -13,7 +13,7 @@ const outcomeOf = (name: string) => outcome(check(findings.find((one) => one.nam
 describe.skipIf(lacksGo)("a finding in etcd's raft", () => {
   test("is confirmed without Muchado", () => {
     const { stdout } = spawnSync("go", ["test", "./findings"], {
-      cwd: folderAt(harnessFolder),
+      cwd: requireFolderPath(harnessFolder),
       encoding: "utf8",
     });
     expect(stdout).toMatch(/^ok/);

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { instantiate, type PinnedRun } from "../../../src/index.ts";
-import { formerDigestsOf } from "../../../src/modelling/model/foreign-code.ts";
-import { folderAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { legacyDigestsOf } from "../../../src/modelling/model/foreign-code.ts";
+import { requireFolderPath } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
 import { type Host, nodeModel } from "../../../src/systems/nodes/nodes.ts";
 import { searchDropping, searchWhole, sightsIn } from "../../../src/systems/nodes/test/fixtures/searches.ts";
 import { lacksGo } from "../../../src/systems/nodes/test/process/fixtures/go.ts";
@@ -13,7 +13,7 @@ import { mutants } from "../../libraries/etcd-raft/mutants.ts";
 import { check, outcome } from "../fixtures/check.ts";
 
 test("the harness of etcd's raft and its model have at most 150 lines", () => {
-  const files = ["main.go", "etcd-raft.ts"].map((file) => join(folderAt(folder), file));
+  const files = ["main.go", "etcd-raft.ts"].map((file) => join(requireFolderPath(folder), file));
   const text = files.map((file) => readFileSync(file, "utf8")).join("");
   expect(text.match(/\n/g)!.length).toBeLessThanOrEqual(150);
 });
@@ -23,7 +23,7 @@ describe.skipIf(lacksGo)("etcd's raft", () => {
   const small: PinnedRun = { bounds: { election: 1, request: 1 }, faults: { crash: 1 } };
 
   test("still accepts the digest that certificates of a9bfe7f have for its sources", () => {
-    expect(formerDigestsOf((options.host as Host).prepare!().digest)).toContain(
+    expect(legacyDigestsOf((options.host as Host).prepare!().digest)).toContain(
       "ae701f374ef32b4520a65215d3943b03e565fbf42dbe32709b5adc7f4ae0473f",
     );
   });

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { folder as emptyFolder, muchado } from "../../../src/app/cli/test/fixtures/command.ts";
 import { type LoggedEvent, validate } from "../../../src/index.ts";
 import { packageFolder } from "../../../src/modelling/model/stack.ts";
-import { folderAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { requireFolderPath } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
 import { lacksGo } from "../../../src/systems/nodes/test/process/fixtures/go.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import { folder } from "../../libraries/etcd-raft/etcd-raft.ts";
@@ -23,7 +23,7 @@ describe.skipIf(lacksGo)("the state trace of etcd's raft", () => {
   const tracer = join(emptyFolder(), "tracer");
   beforeAll(() => {
     execFileSync("go", ["build", "-buildvcs=false", "-tags", "with_tla", "-o", tracer, "./tracer"], {
-      cwd: folderAt(folder),
+      cwd: requireFolderPath(folder),
     });
   }, 600_000);
   const textOf = (seed: number, steps: number): string =>

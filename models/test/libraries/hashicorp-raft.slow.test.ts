@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import type { PinnedRun } from "../../../src/index.ts";
-import { folderAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { requireFolderPath } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
 import { goProgram, type Host, type Input, nodeModel } from "../../../src/systems/nodes/nodes.ts";
 import { lacksGo } from "../../../src/systems/nodes/test/process/fixtures/go.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
@@ -50,7 +50,7 @@ describe.skipIf(lacksGo)("hashicorp/raft", () => {
 
 describe.skipIf(lacksGo || !isLong)("hashicorp/raft, in long checks,", () => {
   test("has findings that are confirmed without Muchado", () => {
-    const cwd = folderAt(harness.folder);
+    const cwd = requireFolderPath(harness.folder);
     expect(spawnSync("go", ["test", "./findings"], { cwd, encoding: "utf8" }).stdout).toMatch(/^ok/);
   });
 

@@ -4,7 +4,7 @@ import { filesBelow } from "../../../src/systems/nodes/hosts/java/class-path.ts"
 import { Jdk } from "../../../src/systems/nodes/hosts/java/jdk.ts";
 import { MavenProject } from "../../../src/systems/nodes/hosts/java/maven.ts";
 import { lacksMaven } from "../../../src/systems/nodes/hosts/java/test/fixtures/java.ts";
-import { folderAt, runTool } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { requireFolderPath, runTool } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
 import {
   type Host,
   type Input,
@@ -107,7 +107,7 @@ describe.skipIf(lacksMaven || !isLong)("MicroRaft, in long checks,", () => {
   });
 
   test("shows each defect without Muchado", () => {
-    const root = folderAt(harness.folder);
+    const root = requireFolderPath(harness.folder);
     const jdk = new Jdk(root);
     const jars = new MavenProject(join(root, "pom.xml"), []).build(jdk, new Map());
     const classes = jdk.compile(filesBelow(join(root, "findings")), jars, new Map());

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { muchado, folder as testFolder } from "../../../src/app/cli/test/fixtures/command.ts";
 import { instantiate, type PinnedRun } from "../../../src/index.ts";
-import { folderAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { requireFolderPath } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
 import { Cargo } from "../../../src/systems/nodes/hosts/rust/cargo.ts";
 import { nodeModel, rustProgram } from "../../../src/systems/nodes/nodes.ts";
 import { lacksCargo } from "../../../src/systems/nodes/test/fixtures/cargo.ts";
@@ -66,13 +66,13 @@ describe.skipIf(lacksCargo || !isLong)("omnipaxos", () => {
   });
 
   test("loses entries by a delta snapshot without Muchado, too", () => {
-    expect(new Cargo(join(folderAt(folder), "findings"), []).run("test", "--locked")).toContain(
+    expect(new Cargo(join(requireFolderPath(folder), "findings"), []).run("test", "--locked")).toContain(
       "1 passed; 0 failed",
     );
   });
 
   test("uses a Rust kit whose own tests of Paxos reports pass", () => {
     const words = ["test", "--locked", "--package=muchado-node", "--lib", "paxos"];
-    expect(new Cargo(folderAt(folder), []).run(...words)).toContain("1 passed; 0 failed");
+    expect(new Cargo(requireFolderPath(folder), []).run(...words)).toContain("1 passed; 0 failed");
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { folder, muchado } from "../../../src/app/cli/test/fixtures/command.ts";
 import { instantiate, simulate } from "../../../src/index.ts";
-import { folderAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { requireFolderPath } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
 import { Cargo } from "../../../src/systems/nodes/hosts/rust/cargo.ts";
 import { nodeModel } from "../../../src/systems/nodes/nodes.ts";
 import { lacksCargo } from "../../../src/systems/nodes/test/fixtures/cargo.ts";
@@ -15,7 +15,7 @@ import { features, runs } from "./raft-rs-features.ts";
 // The harness takes minutes to build.
 describe.skipIf(lacksCargo || !isLong)("the deployed raft-rs", () => {
   test("shows its defects without Muchado, too", () => {
-    const printed = new Cargo(folderAt(crate), []).run("test", "--locked", "--test=findings");
+    const printed = new Cargo(requireFolderPath(crate), []).run("test", "--locked", "--test=findings");
     expect(printed).toContain("11 passed; 0 failed");
   });
 

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { muchado } from "../../../src/app/cli/test/fixtures/command.ts";
 import { instantiate } from "../../../src/index.ts";
-import { formerDigestsOf } from "../../../src/modelling/model/foreign-code.ts";
+import { legacyDigestsOf } from "../../../src/modelling/model/foreign-code.ts";
 import { lacksCargo } from "../../../src/systems/nodes/test/fixtures/cargo.ts";
 import { searchDropping, searchWhole, sightsIn } from "../../../src/systems/nodes/test/fixtures/searches.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
@@ -28,7 +28,7 @@ describe.skipIf(lacksCargo || !isLong)("raft-rs", () => {
   });
 
   test("still accepts the digest that released certificates name", () => {
-    expect(formerDigestsOf(basic.host.prepare!().digest)).toContain(
+    expect(legacyDigestsOf(basic.host.prepare!().digest)).toContain(
       "f41c12b980915ca1f90d668d581e637f6ca0165fc3c6d4f57ffd22bb868c9af8",
     );
   });

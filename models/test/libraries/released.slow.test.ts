@@ -7,13 +7,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { folder, muchado } from "../../../src/app/cli/test/fixtures/command.ts";
-import { certifiedDigestsOf } from "../../../src/app/runner/old-formats/edited-harnesses.ts";
+import { alternativeCertifiedDigests } from "../../../src/app/runner/old-formats/edited-harnesses.ts";
 import { getOrCreate } from "../../../src/base/get-or-create.ts";
 import { type CatalogEntry, instantiate } from "../../../src/index.ts";
-import { foreignCodeIn } from "../../../src/modelling/model/foreign-code.ts";
+import { foreignCodeDigestsIn } from "../../../src/modelling/model/foreign-code.ts";
 import { packageFolder } from "../../../src/modelling/model/stack.ts";
 import { lacksJava, lacksMaven } from "../../../src/systems/nodes/hosts/java/test/fixtures/java.ts";
-import { filesAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { sourceFilesBelow } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
 import { lacksPip } from "../../../src/systems/nodes/hosts/python/test/fixtures/python.ts";
 import { Cargo } from "../../../src/systems/nodes/hosts/rust/cargo.ts";
 import { digestOfCrate } from "../../../src/systems/nodes/hosts/rust/rust-digest.ts";
@@ -65,7 +65,7 @@ function digestWithoutBuild(path: string, choice: readonly string[]): string {
   const folder = join(packageFolder, "models/libraries", path);
   const crates = [folder, join(packageFolder, "harness/rust")];
   const manifests = crates.map((crate) => join(crate, "Cargo.toml"));
-  const sources = crates.flatMap((crate) => filesAt(join(crate, "src")));
+  const sources = crates.flatMap((crate) => sourceFilesBelow(join(crate, "src")));
   const files = [join(folder, "Cargo.lock"), ...manifests, ...sources].sort();
   const cargo = new Cargo(folder, []);
   const locals = manifests.map((manifest) => ({
@@ -82,7 +82,7 @@ function digestOf({ model, mutant }: CatalogEntry): string {
   const [crate, ...choice] = CRATES[model.name] ?? [];
   return getOrCreate(digests, model.name, () =>
     crate === undefined || isLong
-      ? foreignCodeIn(instantiate(model, mutant?.at.bounds, mutant?.at.faults).root)[0]!
+      ? foreignCodeDigestsIn(instantiate(model, mutant?.at.bounds, mutant?.at.faults).root)[0]!
       : digestWithoutBuild(crate, choice),
   );
 }
@@ -92,7 +92,7 @@ describe("a released certificate", () => {
     skip(IS_SKIPPED[name.split("/")[0]!] ?? false);
     const today = digestOf(target);
     const advice = `if its steps are as they were, put ${today} into edited-harnesses.json; otherwise raise its revision`;
-    expect([today, ...certifiedDigestsOf(today)], advice).toContain(digest);
+    expect([today, ...alternativeCertifiedDigests(today)], advice).toContain(digest);
   });
 
   test.for(sampleOf(config.runs, 1))(

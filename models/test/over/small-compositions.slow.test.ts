@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { explore, instantiate, judge } from "../../../src/index.ts";
-import { objectLines } from "../../../src/reports/traces/tree-text.ts";
+import { adoObjectLines } from "../../../src/reports/traces/tree-text.ts";
 import { theoremsOf } from "../../../src/systems/language/load.ts";
 import { documentsOf } from "../../../src/verdicts/trace/test/fixtures/documents.ts";
 import { loadCatalog, overOf } from "../../catalog.ts";
@@ -54,7 +54,7 @@ describe("a program over a protocol", () => {
     ["raft(servers = 2, terms = 2, entries = 1)", [2, 1]],
   ])("shows its objects as on the ADO, over %s", (over, clients) => {
     const { trace, nodes } = documentsOf(theoremOf(find("lock-taken-over"), over).model).get("never")!;
-    const seen = [trace.first, ...trace.steps].map(({ objects }) => objects!.flatMap(objectLines));
+    const seen = [trace.first, ...trace.steps].map(({ objects }) => objects!.flatMap(adoObjectLines));
     const changes = seen.filter((lines, i) => `${lines}` !== `${seen[i - 1]}`);
     const turn = (before: string, me: number): string[][] => [
       [`lk: owner = ${before}, owned by c${me}`, `└ pulled by c${me}`],

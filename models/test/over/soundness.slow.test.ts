@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, instantiate, type Model } from "../../../src/index.ts";
-import { AUDIT_WORK } from "../../../src/modelling/model/audit/audit.ts";
+import { AUDIT_WORK_BUDGET } from "../../../src/modelling/model/audit/audit.ts";
 import { theoremsOf } from "../../../src/systems/language/load.ts";
 import { isLong, scaled } from "../../../src/test/fixtures/tiers.ts";
 import { overOf } from "../../catalog.ts";
@@ -83,7 +83,7 @@ theorem network: ${one.claim} over ${one.protocol}, ballots = ${one.ballots})
 /** What has more states than this is left out. */
 const MAX_STATES = isLong ? 10_000 : 2500;
 /** The audit of a small search takes longer than the search. */
-const auditWork = AUDIT_WORK / 10;
+const auditWork = AUDIT_WORK_BUDGET / 10;
 
 function outcome(model: Model): "holds" | "violated" | undefined {
   const { ending, fault, violations } = explore(instantiate(model), { maxStates: MAX_STATES, auditWork });

@@ -6,25 +6,25 @@
 
 import type { LoadCatalog } from "../../modelling/model/catalog.ts";
 import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../verdicts/judge/exit-codes.ts";
-import { limitCalls } from "../runner/process/call-limit.ts";
-import { joinSupervisor, wasSignalled } from "../runner/process/command-thread.ts";
+import { setModelCallTimeout } from "../runner/process/call-limit.ts";
+import { connectToSupervisor, wasSignalled } from "../runner/process/command-thread.ts";
 import { exitProcess, reportUnexpectedExit } from "../runner/process/exit.ts";
-import { reportInterrupt, runPreparation } from "../runner/process/interrupts.ts";
+import { reportInterrupt, runExitingOnInterrupt } from "../runner/process/interrupts.ts";
 import { printRemark, reportCommandError } from "../runner/process/notices.ts";
 import { readToolVersion } from "../runner/process/tool-version.ts";
 import type { RawArguments } from "./options/command-line.ts";
-import type { Command } from "./options/flags.ts";
+import type { CommandName } from "./options/flags.ts";
 import { helpText, requestedHelp } from "./options/help.ts";
 import { readSeconds } from "./options/option-values.ts";
-import { optionWords } from "./options/option-words.ts";
-import { showNotices } from "./output/notices.ts";
-import { flush, guardStreams, print, proseWidth } from "./output/streams.ts";
+import { argumentsBeforeDoubleDash } from "./options/option-words.ts";
+import { installNoticePrinter } from "./output/notices.ts";
+import { flush, print, proseWidth, watchOutputErrors } from "./output/streams.ts";
 
 /** Runs the command in `words`, and ends the process. */
 export async function main(words: readonly string[], loadCatalog: LoadCatalog): Promise<never> {
-  joinSupervisor();
+  connectToSupervisor();
   reportUnexpectedExit();
-  guardStreams(({ code, message }) => {
+  watchOutputErrors(({ code, message }) => {
     printRemark(`the output cannot be written (${code ?? message})`);
     exitProcess(EXIT_ERROR);
   });
@@ -35,7 +35,7 @@ export async function main(words: readonly string[], loadCatalog: LoadCatalog): 
 
 /** Runs the command in `words`, and reports its errors.  @returns the exit code */
 export async function runCommandLine(words: readonly string[], loadCatalog: LoadCatalog): Promise<number> {
-  showNotices(words);
+  installNoticePrinter(words);
   // Ctrl-C also ends child processes, so a failure after it is no news.
   return dispatch(words, loadCatalog).then(
     async (exitCode) => ((await wasSignalled()) ? EXIT_INTERRUPTED : exitCode),
@@ -46,7 +46,7 @@ export async function runCommandLine(words: readonly string[], loadCatalog: Load
 /** Runs a command with its options, and returns the exit code. */
 type Handler = (typed: RawArguments, loadCatalog: LoadCatalog) => number | Promise<number>;
 
-const COMMANDS: { readonly [C in Command]: () => Promise<Handler> } = {
+const COMMANDS: { readonly [C in CommandName]: () => Promise<Handler> } = {
   init: async () => (await import("./commands/init.ts")).initCommand,
   check: async () => (await import("./commands/check.ts")).checkCommand,
   sweep: async () => (await import("./commands/sweep.ts")).sweepCommand,
@@ -71,12 +71,12 @@ const COMMANDS: { readonly [C in Command]: () => Promise<Handler> } = {
 
 async function dispatch(words: readonly string[], loadCatalog: LoadCatalog): Promise<number> {
   if (words[0] === "--get-yargs-completions") {
-    const { completions } = await import("./options/completions.ts");
+    const { shellCompletions } = await import("./options/completions.ts");
     // The words after it begin with the program's own name.
-    print((await completions(words.slice(2), loadCatalog)).map((word) => `${word}\n`).join(""));
+    print((await shellCompletions(words.slice(2), loadCatalog)).map((word) => `${word}\n`).join(""));
     return 0;
   }
-  if (optionWords(words).includes("--version")) {
+  if (argumentsBeforeDoubleDash(words).includes("--version")) {
     print(`${readToolVersion().version}\n`);
     return 0;
   }
@@ -85,7 +85,7 @@ async function dispatch(words: readonly string[], loadCatalog: LoadCatalog): Pro
     print(helpText(asked, proseWidth()));
     return 0;
   }
-  const carryOut = await runPreparation(() => loadCommand(words, loadCatalog));
+  const carryOut = await runExitingOnInterrupt(() => loadCommand(words, loadCatalog));
   return carryOut();
 }
 
@@ -96,7 +96,7 @@ async function loadCommand(
 ): Promise<() => number | Promise<number>> {
   const { readCommandLine } = await import("./options/command-line.ts");
   const { kind, typed } = readCommandLine(words);
-  limitCalls(readSeconds(typed, "step-seconds"));
+  setModelCallTimeout(readSeconds(typed, "step-seconds"));
   const command = await COMMANDS[kind]();
   return () => command(typed, loadCatalog);
 }

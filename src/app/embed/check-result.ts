@@ -2,10 +2,10 @@
 
 import { inspect } from "node:util";
 import { type ProofReport, proofReport } from "../../reports/runs/proof-document.ts";
-import { runText } from "../../reports/runs/run-text.ts";
-import { painter } from "../../reports/text/paint.ts";
+import { runReportText } from "../../reports/runs/run-text.ts";
+import { createTerminalStyler } from "../../reports/text/paint.ts";
 import type { PropertyResult, Run } from "../../verdicts/judge/run.ts";
-import { holdsFully } from "../../verdicts/judge/run.ts";
+import { holdsNonVacuously } from "../../verdicts/judge/run.ts";
 import type { Trace } from "../../verdicts/trace/trace.ts";
 
 /** The result of `check`: a run, with its first counterexample and its report as text. */
@@ -33,22 +33,23 @@ export interface ProofResult extends ProofReport {
   toString(): string;
 }
 
-export const checkResult = (run: Run): CheckResult =>
+export const toCheckResult = (run: Run): CheckResult =>
   makePrintable(
     run,
     { ...run },
     {
-      holds: holdsFully(run),
+      holds: holdsNonVacuously(run),
       counterexample: run.properties.find(({ verdict, isKnown }) => verdict === "violated" && !isKnown),
     },
   ) as CheckResult;
 
-export const proofResult = (run: Run): ProofResult =>
-  makePrintable(run, proofReport(run), { isProved: holdsFully(run) }) as ProofResult;
+export const toProofResult = (run: Run): ProofResult =>
+  makePrintable(run, proofReport(run), { isProved: holdsNonVacuously(run) }) as ProofResult;
 
 /** The added members are not enumerable, so comparisons, copies and JSON see only the data. */
 function makePrintable(run: Run, data: object, members: object): object {
-  const text = (): string => runText(run, { width: undefined, paint: painter(false), hasCoverage: false });
+  const text = (): string =>
+    runReportText(run, { width: undefined, paint: createTerminalStyler(false), hasCoverage: false });
   const all = { ...members, toString: text, [inspect.custom]: text };
   for (const name of Reflect.ownKeys(all))
     Object.defineProperty(data, name, { value: Reflect.get(all, name) });

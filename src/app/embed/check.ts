@@ -1,6 +1,6 @@
 /**
  * `embed` lets a test or a program call Muchado: `check()` in this file, `prove()` and `sweep()`. Each validates its options
- * (`require-options.ts`) and calls {@link runModel}. That hands a model object to the runner on this thread, and a file or a name to the
+ * (`require-options.ts`) and calls {@link verifyModel}. That hands a model object to the runner on this thread, and a file or a name to the
  * runner in a child process. `check-result.ts` makes the run a result that prints itself, and `matchers.ts` has the assertions on it.
  *
  * A violation is a result, not an exception. The module decides no verdict itself: it takes the same way through the runner as the
@@ -13,7 +13,7 @@ import { displayPath } from "../../modelling/model/stack.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import type { CheckFileOptions, CheckOptions, CheckRequest } from "../runner/plan/request.ts";
 import type { CheckResult } from "./check-result.ts";
-import { isSearchedInChild, requireOptions } from "./require-options.ts";
+import { isModelPathOrUrl, validateApiOptions } from "./require-options.ts";
 
 export type { CheckFileOptions, CheckOptions };
 
@@ -33,18 +33,18 @@ export async function check(
   model: Model | URL | string,
   options: CheckFileOptions = {},
 ): Promise<CheckResult> {
-  requireOptions("check", options, model);
+  validateApiOptions("check", options, model);
   // Every model imports this file, so it loads the runner only when it is called.
-  const { checkResult } = await import("./check-result.ts");
-  return checkResult(await runModel(model, options));
+  const { toCheckResult } = await import("./check-result.ts");
+  return toCheckResult(await verifyModel(model, options));
 }
 
 /** Checks, proves or sweeps one model: on this thread if it is in hand, and otherwise in a child process. */
-export async function runModel(
+export async function verifyModel(
   model: Model | URL | string,
   { signal, ...options }: CheckFileOptions & Omit<CheckRequest, "target">,
 ): Promise<Run> {
-  if (!isSearchedInChild(model))
+  if (!isModelPathOrUrl(model))
     return (await import("../runner/check-on-this-thread.ts")).checkOnThisThread(model, options);
   const { checkInChild } = await import("../runner/check-in-child.ts");
   const target = typeof model === "string" ? model : targetOf(model);

@@ -1,7 +1,7 @@
 /** The matchers `toHold`, `toViolate` and `toBeProved`, for `expect.extend` of vitest and jest. */
 
 import type { Run } from "../../verdicts/judge/run.ts";
-import { holdsFully } from "../../verdicts/judge/run.ts";
+import { holdsNonVacuously } from "../../verdicts/judge/run.ts";
 import type { CheckResult, ProofResult } from "./check-result.ts";
 
 interface Outcome {
@@ -20,7 +20,7 @@ interface Situation {
  */
 export function toHold(this: Situation, result: CheckResult): Outcome {
   requireResult("toHold", result);
-  const isPassed = this.isNot === true ? !isViolated(result) : holdsFully(result);
+  const isPassed = this.isNot === true ? !isViolated(result) : holdsNonVacuously(result);
   return {
     pass: isPassed,
     message: () => (this.isNot === true ? `expected a violation\n\n${result}` : `${result}`),

@@ -2,9 +2,9 @@
 
 import type { Model } from "../../modelling/model/model.ts";
 import type { ProveOptions } from "../runner/plan/request.ts";
-import { runModel } from "./check.ts";
+import { verifyModel } from "./check.ts";
 import type { ProofResult } from "./check-result.ts";
-import { requireOptions } from "./require-options.ts";
+import { validateApiOptions } from "./require-options.ts";
 
 export type { ProveOptions };
 
@@ -19,10 +19,10 @@ export async function prove<const B extends string>(
 ): Promise<ProofResult>;
 export async function prove(model: URL | string, options?: ProveOptions): Promise<ProofResult>;
 export async function prove(model: Model | URL | string, options: ProveOptions = {}): Promise<ProofResult> {
-  requireOptions("prove", options, model);
+  validateApiOptions("prove", options, model);
   const { solver, infer, seed, assumeInRange, fresh = false, ...rest } = options;
-  const { proofResult } = await import("./check-result.ts");
-  return proofResult(
-    await runModel(model, { ...rest, proving: { solver, infer, seed, assumeInRange }, isFresh: fresh }),
+  const { toProofResult } = await import("./check-result.ts");
+  return toProofResult(
+    await verifyModel(model, { ...rest, proving: { solver, infer, seed, assumeInRange }, isFresh: fresh }),
   );
 }

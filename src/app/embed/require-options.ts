@@ -82,11 +82,11 @@ const RULES: {
 };
 
 /** Whether another process searches the model. */
-export const isSearchedInChild = (model: unknown): model is URL | string =>
+export const isModelPathOrUrl = (model: unknown): model is URL | string =>
   typeof model === "string" || model instanceof URL;
 
 /** @throws TypeError */
-export function requireOptions(call: keyof typeof RULES, options: object, model: unknown): void {
+export function validateApiOptions(call: keyof typeof RULES, options: object, model: unknown): void {
   const rules: { readonly [name: string]: Rule } = RULES[call];
   const known = Object.keys(rules);
   for (const [name, value] of Object.entries(options)) {
@@ -98,13 +98,13 @@ export function requireOptions(call: keyof typeof RULES, options: object, model:
     const [wanted, accepts] = rules[name]!;
     if (!accepts(value)) throw new TypeError(`${call}: ${name} takes ${wanted}, not ${inspect(value)}`);
     if (
-      !isSearchedInChild(model) &&
+      !isModelPathOrUrl(model) &&
       (name === "signal" || name === "known" || (name === "workers" && call === "check"))
     )
       throw new TypeError(
         `${call}: ${name} needs the URL of a model file; the calling thread searches a model in hand`,
       );
   }
-  if (!isSearchedInChild(model) && typeof Object(model).system !== "function")
+  if (!isModelPathOrUrl(model) && typeof Object(model).system !== "function")
     throw new TypeError(`${call} takes a model, as model({ … }) makes it, or the URL of a model file`);
 }

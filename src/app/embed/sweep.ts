@@ -1,9 +1,9 @@
 /** The `sweep()` function, which searches for a defect without being told its bounds, from a test or a program. */
 
 import type { SweepOptions } from "../runner/plan/request.ts";
-import { runModel } from "./check.ts";
+import { verifyModel } from "./check.ts";
 import type { CheckResult } from "./check-result.ts";
-import { isSearchedInChild, requireOptions } from "./require-options.ts";
+import { isModelPathOrUrl, validateApiOptions } from "./require-options.ts";
 
 export type { SweepOptions };
 
@@ -14,10 +14,10 @@ export type { SweepOptions };
  * @throws as `check` does
  */
 export async function sweep(model: URL | string, options: SweepOptions = {}): Promise<CheckResult> {
-  if (!isSearchedInChild(model))
+  if (!isModelPathOrUrl(model))
     throw new TypeError("sweep takes the URL of a model file, since other threads load the model");
-  requireOptions("sweep", options, model);
+  validateApiOptions("sweep", options, model);
   const { bounds = {}, faults = {}, results: folder, seed, ...rest } = options;
-  const { checkResult } = await import("./check-result.ts");
-  return checkResult(await runModel(model, { ...rest, sweeping: { bounds, faults, folder, seed } }));
+  const { toCheckResult } = await import("./check-result.ts");
+  return toCheckResult(await verifyModel(model, { ...rest, sweeping: { bounds, faults, folder, seed } }));
 }

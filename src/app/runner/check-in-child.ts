@@ -7,10 +7,10 @@ import type { ResultsDocument } from "../../verdicts/judge/document.ts";
 import { runFromJson } from "../../verdicts/judge/document.ts";
 import type { CheckRequest } from "./plan/request.ts";
 import { type LaunchOptions, launchChild } from "./process/launch.ts";
-import type { Results } from "./run/run-jobs.ts";
+import type { AllRunResults } from "./run/run-jobs.ts";
 
 /** The results, or why there are none. */
-export type ChildReply = Results | { readonly error: string };
+export type ChildReply = AllRunResults | { readonly error: string };
 
 export interface ChildOptions extends LaunchOptions {
   /** When to interrupt the child, counted from its start. Unlike `maxSeconds`, this covers loading and all runs together. */

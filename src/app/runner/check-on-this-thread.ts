@@ -1,21 +1,21 @@
 /** Checks a model in hand: an object of the caller's, which has no file that other threads could load. */
 
 import { inspect } from "node:util";
-import { noteInHand } from "../../modelling/model/audit/row-watch.ts";
+import { markModelUninstrumented } from "../../modelling/model/audit/row-watch.ts";
 import type { Model } from "../../modelling/model/model.ts";
-import { DEFAULT_BYTES } from "../../search/explore/explore.ts";
+import { DEFAULT_SEARCH_MEMORY_BYTES } from "../../search/explore/explore.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import type { RunPlan, TimeoutGuard } from "./plan/plan-model.ts";
-import { planModel } from "./plan/plan-model.ts";
+import { planModelRun } from "./plan/plan-model.ts";
 import type { CheckOptions, ProofMode } from "./plan/request.ts";
 import { checkSettingsOf } from "./plan/request.ts";
 import { yieldToEventLoop } from "./process/event-loop.ts";
-import { releaseReservations } from "./process/release-memory.ts";
+import { releaseReservedMemory } from "./process/release-memory.ts";
 import { UsageError } from "./process/usage-error.ts";
-import { carryOut } from "./run/carry-out.ts";
-import { runUntilOverdue } from "./run/overdue.ts";
-import { NO_PROGRESS } from "./run/progress.ts";
-import { wholeMachine } from "./run/run-context.ts";
+import { executeRunPlan } from "./run/carry-out.ts";
+import { runWithHardTimeout } from "./run/overdue.ts";
+import { SILENT_PROGRESS_DISPLAY } from "./run/progress.ts";
+import { wholeMachineResources } from "./run/run-context.ts";
 
 /** Settles when the latest check has ended. Checks run one after another, since they share the thread and the caches of the engine. */
 let latest: Promise<unknown> = Promise.resolve();
@@ -32,10 +32,10 @@ export function checkOnThisThread(model: Model, options: CheckOptions & ProofMod
 
 async function checkNow(model: Model, options: CheckOptions & ProofMode): Promise<Run> {
   // Planning a proof starts the solver. A check starts nothing, and a collection would take longer than many checks do.
-  if (options.proving) await releaseReservations();
-  noteInHand(model);
+  if (options.proving) await releaseReservedMemory();
+  markModelUninstrumented(model);
   try {
-    const { reduce = "none", maxBytes = DEFAULT_BYTES } = options;
+    const { reduce = "none", maxBytes = DEFAULT_SEARCH_MEMORY_BYTES } = options;
     const settings = checkSettingsOf({
       ...options,
       target: model.name,
@@ -43,10 +43,14 @@ async function checkNow(model: Model, options: CheckOptions & ProofMode): Promis
       maxBytes,
       ...(!options.proving && { workers: 1 }),
     });
-    const guard: TimeoutGuard = (_, code) => runUntilOverdue(settings.limits, 0, code);
-    const planned = planModel({ name: model.name, model }, settings, guard);
+    const guard: TimeoutGuard = (_, code) => runWithHardTimeout(settings.limits, 0, code);
+    const planned = planModelRun({ name: model.name, model }, settings, guard);
     const plan = { ...planned, repeat: repeatCall(planned, options) };
-    return await carryOut(plan, settings, wholeMachine(new AbortController().signal, NO_PROGRESS.begin("")));
+    return await executeRunPlan(
+      plan,
+      settings,
+      wholeMachineResources(new AbortController().signal, SILENT_PROGRESS_DISPLAY.begin("")),
+    );
   } catch (error) {
     throw error instanceof UsageError ? (error.cause ?? error) : error;
   }

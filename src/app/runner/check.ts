@@ -9,19 +9,19 @@
  */
 
 import type { LoadCatalog } from "../../modelling/model/catalog.ts";
-import { planCheckpoints, withResumedTheorems } from "./checkpoints/checkpoints.ts";
+import { planCheckpoints, plansMatchingCheckpoints } from "./checkpoints/checkpoints.ts";
 import { DEFAULT_MACHINES } from "./plan/defaults.ts";
 import type { PlannedRun } from "./plan/plan.ts";
 import { planRuns } from "./plan/plan.ts";
 import type { CheckSettings } from "./plan/settings.ts";
-import { carryOut } from "./run/carry-out.ts";
-import type { Results, RunListener } from "./run/run-jobs.ts";
+import { executeRunPlan } from "./run/carry-out.ts";
+import type { AllRunResults, RunListener } from "./run/run-jobs.ts";
 import { runJobs } from "./run/run-jobs.ts";
-import type { Job } from "./run/scheduler.ts";
-import { sweepLazily } from "./sweep/sweep-lazily.ts";
+import type { RunJob } from "./run/scheduler.ts";
+import { importAndRunSweep } from "./sweep/sweep-lazily.ts";
 
 /** A Redis server that shares each search among several processes. */
-export interface Queue {
+export interface RedisQueueSettings {
   readonly url: string;
   /** How many there are. A sweep takes all that come. */
   readonly machines?: number | undefined;
@@ -32,12 +32,12 @@ export interface Queue {
  * @throws UsageError for a target, a bound or a file that is wrong; no search has begun then
  */
 export function checkTargets(
-  settings: CheckSettings & { readonly queue?: Queue },
+  settings: CheckSettings & { readonly queue?: RedisQueueSettings },
   loadCatalog: LoadCatalog,
   listener: RunListener,
-): Promise<Results> {
+): Promise<AllRunResults> {
   const { queue } = settings;
-  const planJobs = async (): Promise<Job[]> => {
+  const planJobs = async (): Promise<RunJob[]> => {
     const plans = await planRuns(
       {
         ...settings,
@@ -52,13 +52,13 @@ export function checkTargets(
   return runJobs(planJobs, settings, listener);
 }
 
-async function localJobs(asked: readonly PlannedRun[], settings: CheckSettings): Promise<Job[]> {
-  const plans = await withResumedTheorems(asked, settings.resume);
+async function localJobs(asked: readonly PlannedRun[], settings: CheckSettings): Promise<RunJob[]> {
+  const plans = await plansMatchingCheckpoints(asked, settings.resume);
   const checkpointsByRun = await planCheckpoints(plans, settings);
   return plans.map((planned, i) => {
     const checkpoints = checkpointsByRun[i];
     const plan = checkpoints?.planToResume(planned) ?? planned;
-    const run = plan.sweep === undefined ? carryOut : sweepLazily;
+    const run = plan.sweep === undefined ? executeRunPlan : importAndRunSweep;
     return { plan, carryOut: (resources) => run(plan, { ...settings, checkpoints }, resources) };
   });
 }
@@ -66,13 +66,18 @@ async function localJobs(asked: readonly PlannedRun[], settings: CheckSettings):
 async function queueJobs(
   plans: readonly PlannedRun[],
   settings: CheckSettings,
-  queue: Queue,
-): Promise<Job[]> {
-  const { planSharedSearches } = await import("./queue/lead-search.ts");
-  const searches = await planSharedSearches(plans, settings, queue.url, queue.machines ?? DEFAULT_MACHINES);
+  queue: RedisQueueSettings,
+): Promise<RunJob[]> {
+  const { planDistributedSearches } = await import("./queue/lead-search.ts");
+  const searches = await planDistributedSearches(
+    plans,
+    settings,
+    queue.url,
+    queue.machines ?? DEFAULT_MACHINES,
+  );
   return plans.map((plan, i) => ({
     plan,
-    carryOut: (resources) => carryOut(plan, { ...settings, machines: searches[i]! }, resources),
+    carryOut: (resources) => executeRunPlan(plan, { ...settings, machines: searches[i]! }, resources),
   }));
 }
 
@@ -80,13 +85,15 @@ async function sharedSweeps(
   plans: readonly PlannedRun[],
   settings: CheckSettings,
   url: string,
-): Promise<Job[]> {
+): Promise<RunJob[]> {
   const { QueueServer } = await import("./queue/server.ts");
-  const { planSharedSweep } = await import("./queue/lead-sweep.ts");
+  const { planDistributedSweep } = await import("./queue/lead-sweep.ts");
   const server = await QueueServer.connect("--queue", url);
-  const shares = await Promise.all(plans.map((plan) => planSharedSweep(plan, settings.stepSeconds, server)));
+  const shares = await Promise.all(
+    plans.map((plan) => planDistributedSweep(plan, settings.stepSeconds, server)),
+  );
   return plans.map((plan, i) => ({
     plan,
-    carryOut: (resources) => sweepLazily(plan, { ...settings, shareScouts: shares[i] }, resources),
+    carryOut: (resources) => importAndRunSweep(plan, { ...settings, shareScouts: shares[i] }, resources),
   }));
 }

@@ -3,14 +3,14 @@
 import { writeFileSync } from "node:fs";
 import type { LoadCatalog } from "../../modelling/model/catalog.ts";
 import { batchPieces, jsonPieces } from "../../modelling/schema/plain/json-text.ts";
-import { plural } from "../../reports/text/figures.ts";
+import { countWithNoun } from "../../reports/text/figures.ts";
 import { documentToJson } from "../../verdicts/judge/document.ts";
 import { EXIT_INTERRUPTED } from "../../verdicts/judge/exit-codes.ts";
 import { checkTargets } from "./check.ts";
-import { KnownFile } from "./files/known-file.ts";
+import { KnownViolationsFile } from "./files/known-file.ts";
 import type { CheckRequest } from "./plan/request.ts";
 import { checkSettingsOf } from "./plan/request.ts";
-import { joinSupervisor } from "./process/command-thread.ts";
+import { connectToSupervisor } from "./process/command-thread.ts";
 import { exitProcess, reportUnexpectedExit } from "./process/exit.ts";
 import { interrupt } from "./process/interrupts.ts";
 import { PROGRESS_PIPE, REPLY_PIPE } from "./process/launch.ts";
@@ -22,7 +22,7 @@ export async function main(
   loadCatalog: LoadCatalog,
 ): Promise<never> {
   const request = JSON.parse(json!) as CheckRequest;
-  joinSupervisor();
+  connectToSupervisor();
   reportUnexpectedExit();
   sendNoticesTo({ noAnswer: (_, error) => reply({ error }) });
   // An interrupt is lost while the model still loads, so it is repeated.
@@ -31,7 +31,8 @@ export async function main(
 }
 
 async function answer(request: CheckRequest, loadCatalog: LoadCatalog): Promise<number> {
-  const known = request.known === undefined ? undefined : await KnownFile.open({ path: request.known });
+  const known =
+    request.known === undefined ? undefined : await KnownViolationsFile.open({ path: request.known });
   const results = await checkTargets({ ...checkSettingsOf(request), known }, loadCatalog, {
     display,
     onRun() {},
@@ -42,9 +43,9 @@ async function answer(request: CheckRequest, loadCatalog: LoadCatalog): Promise<
 
 const display: ProgressDisplay = {
   begin: (title) => ({
-    show: ({ states, depth }) => report(`${title}: ${plural(states, "state")}, depth ${depth}`),
+    show: ({ states, depth }) => report(`${title}: ${countWithNoun(states, "state")}, depth ${depth}`),
     tell: (text) => report(`${title}: ${text}`),
-    showCount: (number, noun) => report(`${title}: ${plural(number, noun)}`),
+    showCount: (number, noun) => report(`${title}: ${countWithNoun(number, noun)}`),
     showStage: (text) => report(`${title}: ${text}`),
     end() {},
   }),

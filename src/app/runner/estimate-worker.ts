@@ -1,14 +1,14 @@
 /** A worker thread that estimates one check, so that the main one can be interrupted. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { buildModel, type ModelTask } from "../../search/explore/threads/model-task.ts";
+import { type ModelRebuildRecipe, rebuildModelInstance } from "../../search/explore/threads/model-task.ts";
 import { type CostEstimate, estimateCost, FaultyModel } from "../../verdicts/estimate/estimate.ts";
 import type { Reduction } from "../../verdicts/judge/run.ts";
-import type { Reducers } from "./plan/reductions.ts";
-import { allowedReducers } from "./plan/reductions.ts";
-import { serveTask } from "./process/task-thread.ts";
+import type { ReductionSetup } from "./plan/reductions.ts";
+import { allowedReductionSetup } from "./plan/reductions.ts";
+import { serveThreadTask } from "./process/task-thread.ts";
 
-export interface EstimateTask extends ModelTask {
+export interface EstimateTask extends ModelRebuildRecipe {
   readonly properties: readonly string[];
   readonly reductions: readonly Reduction[];
   readonly maxSeconds: number;
@@ -22,9 +22,10 @@ export type EstimateReply =
 async function* work(task: EstimateTask): AsyncGenerator<EstimateReply> {
   const { properties, reductions, maxSeconds } = task;
   // Smaller bounds may refuse a reduction: with no two nodes left, for instance.
-  const reductionAt = (instance: Instance): Reducers => allowedReducers(instance, properties, reductions);
+  const reductionAt = (instance: Instance): ReductionSetup =>
+    allowedReductionSetup(instance, properties, reductions);
   try {
-    const cost = estimateCost(await buildModel(task), { properties, maxSeconds, reductionAt });
+    const cost = estimateCost(await rebuildModelInstance(task), { properties, maxSeconds, reductionAt });
     yield { kind: "estimated", cost };
   } catch (error) {
     if (!(error instanceof FaultyModel)) throw error;
@@ -32,4 +33,4 @@ async function* work(task: EstimateTask): AsyncGenerator<EstimateReply> {
   }
 }
 
-void serveTask(work);
+void serveThreadTask(work);

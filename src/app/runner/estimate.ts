@@ -2,7 +2,7 @@
 
 import { waitForAbort } from "../../search/explore/paths/interruptible.ts";
 import type { EstimateReply, EstimateTask } from "./estimate-worker.ts";
-import { runTask } from "./process/task-thread.ts";
+import { runTaskInThread } from "./process/task-thread.ts";
 
 /** Runs the task in a worker thread; `undefined` after an interrupt. */
 export function estimateInThread(
@@ -10,8 +10,9 @@ export function estimateInThread(
   signal: AbortSignal,
 ): Promise<EstimateReply | undefined> {
   const script = new URL("./estimate-worker.js", import.meta.url);
-  const reply = runTask<EstimateReply>(script, task, { interrupt: signal }).then(({ replies, fault }) =>
-    fault === undefined ? replies[0] : ({ kind: "faulty", message: fault } as const),
+  const reply = runTaskInThread<EstimateReply>(script, task, { interrupt: signal }).then(
+    ({ replies, fault }) =>
+      fault === undefined ? replies[0] : ({ kind: "faulty", message: fault } as const),
   );
   // The thread is left running: Node 20 cannot end one that is loading modules.
   return Promise.race([waitForAbort(signal).then(() => undefined), reply]);

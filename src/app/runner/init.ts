@@ -17,7 +17,7 @@ export interface ProjectTemplate {
   readonly guide: string;
 }
 
-export const TEMPLATES = {
+export const PROJECT_TEMPLATES = {
   protocol: {
     about: "a model of a protocol with quorums, which refines the ADO",
     target: "model.ts",
@@ -51,7 +51,7 @@ export const TEMPLATES = {
   },
 } as const satisfies { readonly [kind: string]: ProjectTemplate };
 
-export type TemplateKind = keyof typeof TEMPLATES;
+export type TemplateKind = keyof typeof PROJECT_TEMPLATES;
 
 /** Where a project has the package, if it is installed in the project's own folder. */
 const INSTALLED = "node_modules/muchado";

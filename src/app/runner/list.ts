@@ -2,7 +2,7 @@
 
 import type { LoadCatalog } from "../../modelling/model/catalog.ts";
 import type { ListedTarget } from "../../reports/runs/listing.ts";
-import { buildTarget } from "./plan/plan.ts";
+import { buildTargetInstance } from "./plan/plan.ts";
 import { findTargets, modelFileOf } from "./targets/targets.ts";
 
 /** @throws UsageError for a target that is unknown, or cannot be built at its default bounds */
@@ -17,7 +17,7 @@ export async function listTargets(
       const { name } = target;
       listed.push({
         name,
-        instance: buildTarget(target, { bounds: {}, faults: {} }),
+        instance: buildTargetInstance(target, { bounds: {}, faults: {} }),
         entry: catalog.find(({ model }) => model.name === name),
         variants: catalog.flatMap(({ model, mutant }) =>
           mutant?.of === name || model.name.startsWith(`${name}/`) ? model.name : [],

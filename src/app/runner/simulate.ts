@@ -5,25 +5,25 @@ import { locateFailure } from "../../verdicts/judge/failure-place.ts";
 import type { PlannedRun } from "./plan/plan.ts";
 import { planRuns } from "./plan/plan.ts";
 import type { SimulationSettings } from "./plan/settings.ts";
-import type { Results, RunListener } from "./run/run-jobs.ts";
+import type { AllRunResults, RunListener } from "./run/run-jobs.ts";
 import { runJobs } from "./run/run-jobs.ts";
-import type { Job } from "./run/scheduler.ts";
-import { type RunSharedSimulation, simulateOne } from "./run/simulate-one.ts";
+import type { RunJob } from "./run/scheduler.ts";
+import { type DistributedSimulationRunner, runSimulationPlan } from "./run/simulate-one.ts";
 
 /** @throws UsageError */
 export function simulateTargets(
   settings: SimulationSettings,
   loadCatalog: LoadCatalog,
   listener: RunListener,
-): Promise<Results> {
+): Promise<AllRunResults> {
   const { queue } = settings;
-  const planJobs = async (): Promise<Job[]> => {
+  const planJobs = async (): Promise<RunJob[]> => {
     const plans = await planRuns(settings, loadCatalog, "simulate");
     const shares = queue === undefined ? [] : await sharesOf(plans, settings, queue);
     return plans.map((plan, i) => ({
       plan,
       carryOut: async (resources) =>
-        locateFailure(await simulateOne(plan, settings, resources, shares[i]), plan.instance),
+        locateFailure(await runSimulationPlan(plan, settings, resources, shares[i]), plan.instance),
     }));
   };
   return runJobs(planJobs, settings, listener);
@@ -34,9 +34,9 @@ async function sharesOf(
   plans: readonly PlannedRun[],
   settings: SimulationSettings,
   url: string,
-): Promise<RunSharedSimulation[]> {
+): Promise<DistributedSimulationRunner[]> {
   const { QueueServer } = await import("./queue/server.ts");
-  const { planSharedSimulation } = await import("./queue/lead-simulation.ts");
+  const { planDistributedSimulation } = await import("./queue/lead-simulation.ts");
   const server = await QueueServer.connect("--queue", url);
-  return Promise.all(plans.map((plan) => planSharedSimulation(plan, settings, server)));
+  return Promise.all(plans.map((plan) => planDistributedSimulation(plan, settings, server)));
 }

@@ -7,10 +7,10 @@
  */
 
 import fc from "fast-check";
-import { type Instance, instantiateInHand } from "../../modelling/model/instance.ts";
+import { type Instance, instantiateUninstrumented } from "../../modelling/model/instance.ts";
 import type { Model } from "../../modelling/model/model.ts";
 import { initialStates } from "../../modelling/model/plain.ts";
-import { DrivenRun, DrivenStep } from "./driven-run.ts";
+import { ModelBasedTestCommand, ModelBasedTestRun } from "./driven-run.ts";
 import type { DrivenSystem } from "./driven-system.ts";
 
 export type { DrivenSystem };
@@ -39,11 +39,11 @@ export async function drive<S, M extends Model>(
   system: DrivenSystem<S, M>,
   { bounds, faults, steps = STEPS, replayPath, ...parameters }: DriveOptions = {},
 ): Promise<void> {
-  const instance = instantiateInHand(model, bounds, faults);
+  const instance = instantiateUninstrumented(model, bounds, faults);
   requireFunctions(instance, system);
   const firstStates = initialStates(instance);
   const drawnSteps = instance.transitions.map((transition) =>
-    fc.nat().map((pick) => new DrivenStep<S>(instance, transition, pick)),
+    fc.nat().map((pick) => new ModelBasedTestCommand<S>(instance, transition, pick)),
   );
   const runs = fc.commands(drawnSteps, {
     maxCommands: steps,
@@ -55,7 +55,7 @@ export async function drive<S, M extends Model>(
   const property = fc.asyncProperty(starts, runs, async ({ state }, commands) => {
     const real = await system.start();
     try {
-      const run = new DrivenRun(instance, system, state, seen);
+      const run = new ModelBasedTestRun(instance, system, state, seen);
       await run.compare(real);
       await fc.asyncModelRun(async () => ({ model: run, real }), commands);
     } finally {
@@ -63,7 +63,7 @@ export async function drive<S, M extends Model>(
     }
   });
   await fc.assert(property, { includeErrorInReport: true, ...parameters } as fc.Parameters<
-    [Start, Iterable<fc.AsyncCommand<DrivenRun<S>, S>>]
+    [Start, Iterable<fc.AsyncCommand<ModelBasedTestRun<S>, S>>]
   >);
   if (seen.isAsked && !seen.isCompared) {
     const fields = instance.root.names.filter((name) => name !== "spent").join(", ");

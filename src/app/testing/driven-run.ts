@@ -5,19 +5,23 @@ import { auditPath } from "../../modelling/model/audit/audit.ts";
 import type { Instance, Transition } from "../../modelling/model/instance.ts";
 import { type PlainStep, stepsOfTransition } from "../../modelling/model/plain.ts";
 import { thrownText } from "../../modelling/model/thrown.ts";
-import { painter } from "../../reports/text/paint.ts";
+import { createTerminalStyler } from "../../reports/text/paint.ts";
 import { traceLines } from "../../reports/traces/trace-text.ts";
 import { describePath } from "../../verdicts/trace/describe-path.ts";
 import type { Trace } from "../../verdicts/trace/trace.ts";
 import type { DrivenSystem } from "./driven-system.ts";
-import { hasValues, observedDifference } from "./observed.ts";
+import { firstObservedStateMismatch, hasComparableValues } from "./observed.ts";
 
 /** The system did not do as the model: the message says what is different, and after which steps. */
 class Difference extends Error {
   override readonly name = "Difference";
 
   constructor(what: string, trace: Trace, cause?: unknown) {
-    const lines = traceLines(trace, { width: undefined, paint: painter(false), isVerbose: true });
+    const lines = traceLines(trace, {
+      width: undefined,
+      paint: createTerminalStyler(false),
+      isVerbose: true,
+    });
     super([what, ...lines].join("\n  "), { cause });
     // fast-check prints the stack, which is about this file and not about the system.
     this.stack = this.message;
@@ -34,7 +38,7 @@ export interface ObservationSummary {
 }
 
 /** The model's side of a run. */
-export class DrivenRun<S> {
+export class ModelBasedTestRun<S> {
   state: object;
   readonly #instance: Instance;
   readonly #system: DrivenSystem<S>;
@@ -68,10 +72,10 @@ export class DrivenRun<S> {
   /** @throws Difference where the system is not as the model's state */
   async compare(real: S): Promise<void> {
     const observed = await this.#system.observe(real);
-    const difference = observedDifference(this.#instance.root, this.state, observed);
+    const difference = firstObservedStateMismatch(this.#instance.root, this.state, observed);
     if (difference !== undefined) throw this.#difference(difference);
     this.#seen.isAsked = true;
-    this.#seen.isCompared ||= hasValues(this.#instance.root, observed);
+    this.#seen.isCompared ||= hasComparableValues(this.#instance.root, observed);
   }
 
   #difference(what: string, cause?: unknown): Difference {
@@ -87,7 +91,7 @@ export class DrivenRun<S> {
  * A step as fast-check draws it: an action, and a number that picks one of the action's enabled steps in the state that the run has
  * reached.
  */
-export class DrivenStep<S> implements fc.AsyncCommand<DrivenRun<S>, S> {
+export class ModelBasedTestCommand<S> implements fc.AsyncCommand<ModelBasedTestRun<S>, S> {
   readonly #instance: Instance;
   readonly #transition: Transition;
   readonly #pick: number;
@@ -100,19 +104,19 @@ export class DrivenStep<S> implements fc.AsyncCommand<DrivenRun<S>, S> {
   }
 
   /** Whether the action is enabled. */
-  check({ state }: Readonly<DrivenRun<S>>): boolean {
+  check({ state }: Readonly<ModelBasedTestRun<S>>): boolean {
     const steps = [...stepsOfTransition(this.#instance, this.#transition, state)];
     this.#step = steps[this.#pick % steps.length];
     return this.#step !== undefined;
   }
 
-  run(run: DrivenRun<S>, real: S): Promise<void> {
+  run(run: ModelBasedTestRun<S>, real: S): Promise<void> {
     return run.take(this.#step!, real);
   }
 
   /** fast-check takes the steps of one run again in others, and prints all of them in the end. */
-  [fc.cloneMethod](): DrivenStep<S> {
-    return new DrivenStep(this.#instance, this.#transition, this.#pick);
+  [fc.cloneMethod](): ModelBasedTestCommand<S> {
+    return new ModelBasedTestCommand(this.#instance, this.#transition, this.#pick);
   }
 
   toString(): string {

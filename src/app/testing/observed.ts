@@ -1,12 +1,17 @@
 /** Compares the observed state of a real system with that of a model. */
 
 import { isDeepStrictEqual } from "node:util";
-import { describeKind, join, noSuchFieldError, showValue } from "../../modelling/schema/drafts/errors.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
-import { CellsPlace } from "../../modelling/schema/types/array.ts";
+import {
+  describeKind,
+  joinFieldPath,
+  noSuchFieldError,
+  showValue,
+} from "../../modelling/schema/drafts/errors.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
+import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
 import { elementPath } from "../../modelling/schema/types/array-elements.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
-import { RowsPlace } from "../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";
 
 /**
@@ -14,12 +19,21 @@ import { SetPlace } from "../../modelling/schema/types/set.ts";
  * any order, or a `Set`.
  * @throws TypeError if something is seen that the state does not have
  */
-export function observedDifference(type: AnyType, expected: unknown, seen: unknown): string | undefined {
+export function firstObservedStateMismatch(
+  type: AnySchemaType,
+  expected: unknown,
+  seen: unknown,
+): string | undefined {
   const [first] = differencesOf(type, expected, seen, "");
   return first;
 }
 
-function* differencesOf(type: AnyType, expected: unknown, seen: unknown, path: string): Generator<string> {
+function* differencesOf(
+  type: AnySchemaType,
+  expected: unknown,
+  seen: unknown,
+  path: string,
+): Generator<string> {
   const where = path || "what is observed";
   if (type instanceof RecordPlace) {
     if (typeof seen !== "object" || seen === null) {
@@ -30,10 +44,10 @@ function* differencesOf(type: AnyType, expected: unknown, seen: unknown, path: s
       const field = type.fields.find(([known]) => known === name)?.[1];
       if (field === undefined)
         throw noSuchFieldError(path, name, path ? "the record" : "the model's state", type.names);
-      yield* differencesOf(field, Reflect.get(expected as object, name), value, join(path, name));
+      yield* differencesOf(field, Reflect.get(expected as object, name), value, joinFieldPath(path, name));
     }
-  } else if (type instanceof RowsPlace || type instanceof CellsPlace) {
-    const element = type instanceof RowsPlace ? type.row : type.item;
+  } else if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) {
+    const element = type instanceof NestedArrayPlace ? type.row : type.item;
     const elements = expected as readonly unknown[];
     if (!Array.isArray(seen) || seen.length !== elements.length)
       return yield differ(where, `${elements.length} elements`, seen);
@@ -48,13 +62,13 @@ function* differencesOf(type: AnyType, expected: unknown, seen: unknown, path: s
 const sortedTexts = (elements: Iterable<unknown>): string[] =>
   Array.from(elements, (element) => JSON.stringify(element)).sort();
 
-/** Whether something is seen that {@link observedDifference} compares, and not only records without fields. */
-export function hasValues(type: AnyType, seen: unknown): boolean {
+/** Whether something is seen that {@link firstObservedStateMismatch} compares, and not only records without fields. */
+export function hasComparableValues(type: AnySchemaType, seen: unknown): boolean {
   if (!(type instanceof RecordPlace)) return true;
   return type.fields.some(
     ([name, field]) =>
       Object.hasOwn(seen as object, name) &&
-      hasValues(field, (seen as { readonly [field: string]: unknown })[name]),
+      hasComparableValues(field, (seen as { readonly [field: string]: unknown })[name]),
   );
 }
 

@@ -1,47 +1,47 @@
 /** Words assumptions from the catalog, and finds them in it again. */
 
-import { COMPILED } from "./assumptions/compiled.ts";
-import { GO } from "./assumptions/go.ts";
-import { JAVA } from "./assumptions/java.ts";
-import { JAVASCRIPT } from "./assumptions/javascript.ts";
-import { NODES } from "./assumptions/nodes.ts";
-import { OBSERVATIONS } from "./assumptions/observations.ts";
-import { OWN_PROPERTIES } from "./assumptions/own-properties.ts";
-import { PROGRAM } from "./assumptions/program.ts";
-import { PROOFS } from "./assumptions/proofs.ts";
-import { PYTHON } from "./assumptions/python.ts";
+import { COMPILED_CODE_ASSUMPTIONS } from "./assumptions/compiled.ts";
+import { GO_ASSUMPTIONS } from "./assumptions/go.ts";
+import { JAVA_ASSUMPTIONS } from "./assumptions/java.ts";
+import { JAVASCRIPT_ASSUMPTIONS } from "./assumptions/javascript.ts";
+import { NODE_ASSUMPTIONS } from "./assumptions/nodes.ts";
+import { OBSERVATION_ASSUMPTIONS } from "./assumptions/observations.ts";
+import { USER_PROPERTY_ASSUMPTIONS } from "./assumptions/own-properties.ts";
+import { NODE_PROGRAM_ASSUMPTIONS } from "./assumptions/program.ts";
+import { PROOF_ASSUMPTIONS } from "./assumptions/proofs.ts";
+import { PYTHON_ASSUMPTIONS } from "./assumptions/python.ts";
 import { REDUCTION_ASSUMPTIONS } from "./assumptions/reductions.ts";
-import { RUST } from "./assumptions/rust.ts";
-import { WEBASSEMBLY } from "./assumptions/webassembly.ts";
-import type { ContractId } from "./contracts.ts";
-import type { Assumptions } from "./entries.ts";
+import { RUST_ASSUMPTIONS } from "./assumptions/rust.ts";
+import { WEBASSEMBLY_ASSUMPTIONS } from "./assumptions/webassembly.ts";
+import type { AssumptionContractId } from "./contracts.ts";
+import type { AssumptionsById } from "./entries.ts";
 import { fillTemplate, matchTemplate, type TemplateValues } from "./template.ts";
 
 const BY_ID = {
-  ...JAVASCRIPT,
-  ...PROGRAM,
-  ...GO,
-  ...JAVA,
-  ...PYTHON,
-  ...RUST,
-  ...WEBASSEMBLY,
-  ...COMPILED,
-  ...NODES,
-  ...OWN_PROPERTIES,
-  ...OBSERVATIONS,
+  ...JAVASCRIPT_ASSUMPTIONS,
+  ...NODE_PROGRAM_ASSUMPTIONS,
+  ...GO_ASSUMPTIONS,
+  ...JAVA_ASSUMPTIONS,
+  ...PYTHON_ASSUMPTIONS,
+  ...RUST_ASSUMPTIONS,
+  ...WEBASSEMBLY_ASSUMPTIONS,
+  ...COMPILED_CODE_ASSUMPTIONS,
+  ...NODE_ASSUMPTIONS,
+  ...USER_PROPERTY_ASSUMPTIONS,
+  ...OBSERVATION_ASSUMPTIONS,
   ...REDUCTION_ASSUMPTIONS,
-  ...PROOFS,
+  ...PROOF_ASSUMPTIONS,
 };
 
 export type AssumptionId = keyof typeof BY_ID;
-export const ASSUMPTIONS: Assumptions = BY_ID;
+export const ASSUMPTIONS: AssumptionsById = BY_ID;
 
 /** The sentence of an assumption. */
 export const assumptionText = (id: AssumptionId, particulars: TemplateValues = {}): string =>
   fillTemplate(BY_ID[id].sentence, particulars);
 
 /** The sentence of an assumption about these names, unless there are none. */
-export const assumptionsAbout = (id: AssumptionId, names: readonly string[]): string[] =>
+export const assumptionTextsAbout = (id: AssumptionId, names: readonly string[]): string[] =>
   names.length === 0 ? [] : [assumptionText(id, { names: names.join(", ") })];
 
 /** An assumption of a run, by its entry in the catalog. */
@@ -58,7 +58,7 @@ export interface RunAssumption {
 export function identifyAssumptions(sentences: readonly string[]): RunAssumption[] {
   const found = sentences.map((sentence) => matchTemplate(sentence, ASSUMPTIONS));
   // An assumption that several contracts share does not tell which of them the run has.
-  const named = new Set<ContractId>(
+  const named = new Set<AssumptionContractId>(
     found.flatMap((one) => (one?.entry.contracts?.length === 1 ? one.entry.contracts : [])),
   );
   return found.map((one, i) => {

@@ -3,7 +3,7 @@
  * chosen. They are the same in every such run, so a report names only the contract.
  */
 
-export const CONTRACTS = {
+export const ASSUMPTION_CONTRACTS = {
   javascript: "nodes of the host `javascript` have their own state, clock and timers",
   go: "nodes of `goProgram` keep all their state where the dump shows it",
   goroutines: "a Go node's goroutines and timers run in one fixed order for each input",
@@ -17,4 +17,4 @@ export const CONTRACTS = {
   observer: "`withObserver` sees every leader, commit and change of members",
 };
 
-export type ContractId = keyof typeof CONTRACTS;
+export type AssumptionContractId = keyof typeof ASSUMPTION_CONTRACTS;

@@ -7,7 +7,7 @@
  * host, and `properties.ts` and `rules.ts` explain what a violation names. No two entries have the same id.
  */
 
-import type { ContractId } from "./contracts.ts";
+import type { AssumptionContractId } from "./contracts.ts";
 
 export interface ExplanationEntry {
   /** One short line for a newcomer. */
@@ -22,14 +22,14 @@ export interface Assumption extends ExplanationEntry {
   /** The template of its sentence in a run's `assumptions`. */
   readonly sentence: string;
   /** The contracts that it is part of. One without any is particular to a run. */
-  readonly contracts?: readonly ContractId[];
+  readonly contracts?: readonly AssumptionContractId[];
   /** The template of its line in a brief report, if a user can act on it. */
   readonly note?: string;
 }
 
-export type Assumptions = { readonly [id: string]: Assumption };
+export type AssumptionsById = { readonly [id: string]: Assumption };
 
 /** A property or a rule. */
-export interface Requirement extends ExplanationEntry {
+export interface RequirementExplanation extends ExplanationEntry {
   readonly detail: string;
 }

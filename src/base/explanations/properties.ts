@@ -1,8 +1,8 @@
 /** The properties that Muchado provides: those of libraries and of the observer, of the bundled protocols, and of programs. */
 
-import type { Requirement } from "./entries.ts";
+import type { RequirementExplanation } from "./entries.ts";
 
-export const PROPERTIES: { readonly [id: string]: Requirement } = {
+export const PROPERTY_EXPLANATIONS: { readonly [id: string]: RequirementExplanation } = {
   "refines-ado": {
     summary: "the protocol acts like an atomic distributed object (ADO)",
     detail:

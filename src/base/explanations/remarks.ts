@@ -10,7 +10,7 @@ interface Restriction extends ExplanationEntry {
   readonly brief: string;
 }
 
-export const RESTRICTIONS = {
+export const SEARCH_RESTRICTION_REMARKS = {
   deviations: {
     summary: "only runs that are close to in-order delivery are searched",
     sentence:
@@ -82,10 +82,10 @@ const OTHERS = {
   },
 } satisfies { readonly [id: string]: Remark };
 
-const BY_ID = { ...RESTRICTIONS, ...OTHERS };
+const BY_ID = { ...SEARCH_RESTRICTION_REMARKS, ...OTHERS };
 
-export const REMARKS: { readonly [id: string]: Remark } = BY_ID;
+export const VERDICT_REMARKS: { readonly [id: string]: Remark } = BY_ID;
 
 /** The sentence of a remark. */
-export const remarkOn = (id: keyof typeof BY_ID, particulars: TemplateValues): string =>
+export const verdictRemarkText = (id: keyof typeof BY_ID, particulars: TemplateValues): string =>
   fillTemplate(BY_ID[id].sentence, particulars);

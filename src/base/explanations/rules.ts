@@ -1,9 +1,9 @@
 /** The rules that a violation of `refines-ado` names. */
 
-import type { ExplanationEntry, Requirement } from "./entries.ts";
+import type { ExplanationEntry, RequirementExplanation } from "./entries.ts";
 
 /** The guards of the ADO. Their exact wording stands beside their code, in `specifications/ado/guards.ts`. */
-export const GUARDS: { readonly [id: string]: ExplanationEntry } = {
+export const ADO_GUARD_EXPLANATIONS: { readonly [id: string]: ExplanationEntry } = {
   PullPre: {
     summary: "a new leader must keep every committed entry",
     example: "A node with an empty log wins an election after an entry was committed.",
@@ -26,7 +26,7 @@ export const GUARDS: { readonly [id: string]: ExplanationEntry } = {
 };
 
 /** The rules for changes of members, from Adore (Honoré et al., PLDI 2022). */
-export const MEMBER_RULES: { readonly [id: string]: Requirement } = {
+export const MEMBERSHIP_RULE_EXPLANATIONS: { readonly [id: string]: RequirementExplanation } = {
   R1: {
     summary: "the quorums of old and new voters must share a node",
     detail:

@@ -17,7 +17,7 @@ export function fillTemplate(template: string, particulars: TemplateValues): str
 }
 
 /** The template for a reader: values in capitals, and texts that may differ in brackets. */
-export function outlineTemplate(template: string): string {
+export function formatTemplateForReader(template: string): string {
   return template.replace(PLACE, (_, name: string, yes: string | undefined, no: string) =>
     yes === undefined ? name.toUpperCase() : `[${yes}${no && ` / ${no}`}]`,
   );

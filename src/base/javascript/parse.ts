@@ -32,11 +32,11 @@ function loadTypeScriptParser(): typeof Parser {
 type ParseOptions = Omit<Options, "ecmaVersion">;
 
 /** The syntax tree of some JavaScript, which is a script unless the options say otherwise.  @throws SyntaxError */
-export const parse = (code: string, options: ParseOptions = {}): Program =>
+export const parseJavaScript = (code: string, options: ParseOptions = {}): Program =>
   loadParser().parse(code, { ecmaVersion: "latest", ...options });
 
 /** The syntax tree of a module or of JSON; `undefined` for other files, and for syntax that only the bundler knows. */
-export function parseFile(file: string, text: string): AnyNode | undefined {
+export function parseJavaScriptFile(file: string, text: string): AnyNode | undefined {
   if (!/\.([cm]?[jt]s|json)$/.test(file)) return undefined;
   const parser = /ts$/.test(file) ? loadTypeScriptParser() : loadParser();
   const source = file.endsWith(".json") ? `(${text})` : text;

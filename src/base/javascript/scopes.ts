@@ -5,7 +5,14 @@
 
 import type { AnyNode, Function as FunctionNode } from "acorn";
 import { getOrCreate } from "../get-or-create.ts";
-import { assignedPatternOf, childrenOf, isClass, isFunction, namesIn, targetsIn } from "./syntax-tree.ts";
+import {
+  assignedPatternOf,
+  assignmentTargetsIn,
+  childrenOf,
+  isClass,
+  isFunction,
+  namesBoundByPattern,
+} from "./syntax-tree.ts";
 
 /** A declared name, or the `this`, `arguments` or `new.target` of a function. */
 export interface Variable {
@@ -111,7 +118,7 @@ class Collector {
     const isBody = isFunction(parent) && node === parent.body;
     const scope = OPENS_BLOCK.test(node.type) ? scopeIn(around, { isBody }) : around;
     declareNamesOf(node, scope);
-    for (const target of targetsIn(assignedPatternOf(node))) {
+    for (const target of assignmentTargetsIn(assignedPatternOf(node))) {
       if (target.type !== "Identifier") continue;
       this.#assigned.add(target);
       this.#mention(target, node, scope);
@@ -168,11 +175,11 @@ function scopeWithin(node: AnyNode, outer: Scope): Scope {
   if (!isFunction(node) && !isClass(node)) return outer;
   // The name of an expression has a scope of its own, so a parameter can hide it.
   const named = scopeIn(outer, { closure: node });
-  if (node.type.endsWith("Expression")) declare(named, namesIn(node.id), node);
+  if (node.type.endsWith("Expression")) declare(named, namesBoundByPattern(node.id), node);
   if (!isFunction(node)) return named;
   const scope = scopeIn(named);
   if (node.type !== "ArrowFunctionExpression") declare(scope, IMPLICIT_NAMES);
-  for (const parameter of node.params) declare(scope, namesIn(parameter), parameter);
+  for (const parameter of node.params) declare(scope, namesBoundByPattern(parameter), parameter);
   return scope;
 }
 
@@ -181,21 +188,21 @@ function declareNamesOf(node: AnyNode, scope: Scope): void {
   switch (node.type) {
     case "VariableDeclaration":
       for (const declarator of node.declarations)
-        for (const name of namesIn(declarator.id))
+        for (const name of namesBoundByPattern(declarator.id))
           declare(node.kind === "var" ? homeOfVar(name, scope) : scope, [name], declarator);
       break;
     case "FunctionDeclaration":
-      declare(scope, namesIn(node.id), node);
-      for (const name of namesIn(node.id)) {
+      declare(scope, namesBoundByPattern(node.id), node);
+      for (const name of namesBoundByPattern(node.id)) {
         const home = homeOfVar(name, scope);
         if (home !== scope) variableIn(home.hoisted, name, home).declarations.push(node);
       }
       break;
     case "ClassDeclaration":
-      declare(scope, namesIn(node.id), node);
+      declare(scope, namesBoundByPattern(node.id), node);
       break;
     case "CatchClause":
-      if (node.param) declare(scope, namesIn(node.param), node.param);
+      if (node.param) declare(scope, namesBoundByPattern(node.param), node.param);
       break;
     case "ImportDeclaration":
       for (const specifier of node.specifiers) declare(scope, [specifier.local.name], specifier);

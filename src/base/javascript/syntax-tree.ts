@@ -16,7 +16,7 @@ const isNode = (value: unknown): value is AnyNode =>
   typeof value === "object" && value !== null && "type" in value && "start" in value;
 
 /** A node and all that it contains, level by level. */
-export function nodesIn(root: AnyNode): AnyNode[] {
+export function allSyntaxNodesIn(root: AnyNode): AnyNode[] {
   const nodes = [root];
   for (const node of nodes) for (const child of childrenOf(node)) nodes.push(child);
   return nodes;
@@ -45,28 +45,28 @@ export function assignedPatternOf(node: AnyNode): AnyNode | undefined {
 }
 
 /** The variables and fields that get a value from a pattern, in the order of the text. */
-export function targetsIn(pattern: AnyNode | null | undefined): (Identifier | MemberExpression)[] {
+export function assignmentTargetsIn(pattern: AnyNode | null | undefined): (Identifier | MemberExpression)[] {
   switch (pattern?.type) {
     case "Identifier":
     case "MemberExpression":
       return [pattern];
     case "ObjectPattern":
-      return pattern.properties.flatMap(targetsIn);
+      return pattern.properties.flatMap(assignmentTargetsIn);
     case "ArrayPattern":
-      return pattern.elements.flatMap(targetsIn);
+      return pattern.elements.flatMap(assignmentTargetsIn);
     case "Property":
-      return targetsIn(pattern.value);
+      return assignmentTargetsIn(pattern.value);
     case "AssignmentPattern":
-      return targetsIn(pattern.left);
+      return assignmentTargetsIn(pattern.left);
     case "RestElement":
-      return targetsIn(pattern.argument);
+      return assignmentTargetsIn(pattern.argument);
     case "ParenthesizedExpression":
-      return targetsIn(pattern.expression);
+      return assignmentTargetsIn(pattern.expression);
     default:
       return [];
   }
 }
 
 /** The names that a pattern declares or assigns. */
-export const namesIn = (pattern: AnyNode | null | undefined): string[] =>
-  targetsIn(pattern).flatMap((target) => (target.type === "Identifier" ? target.name : []));
+export const namesBoundByPattern = (pattern: AnyNode | null | undefined): string[] =>
+  assignmentTargetsIn(pattern).flatMap((target) => (target.type === "Identifier" ? target.name : []));

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect } from "vitest";
 import { testForAll } from "../../test/fixtures/for-all.ts";
-import { type LongList, spliceList } from "../long-list.ts";
+import { type ChunkedList, spliceList } from "../long-list.ts";
 
 const sorted = Array.from({ length: 2500 }, (_, i) => 2 * i);
 
@@ -16,7 +16,7 @@ testForAll([fc.array(fc.tuple(fc.nat(4999), fc.boolean()), { maxLength: 40 })])(
       const [gone, come] = isGone ? [Math.min(1, plain.length - where), []] : [0, [value]];
       long = spliceList(long, where, gone, ...come);
       plain = plain.toSpliced(where, gone, ...come);
-      const list = long as unknown as LongList<number>;
+      const list = long as unknown as ChunkedList<number>;
       expect(list.count((other) => other < value)).toBe(where);
       expect([list.length, list.at(where)]).toEqual([plain.length, plain[where]]);
     }

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import {
-  allowedBytes,
+  allowedMemoryBytes,
   availableBytes,
   availableCores,
-  installedBytes,
+  installedMemoryBytes,
   type MachineResources,
 } from "../machine.ts";
 
@@ -23,7 +23,7 @@ function machine(platform: NodeJS.Platform, freeGib: number, files: Files = {}):
 
 const figuresOf = (one: MachineResources) => ({
   availableGib: availableBytes(one) / GIB,
-  allowedGib: allowedBytes(one) / GIB,
+  allowedGib: allowedMemoryBytes(one) / GIB,
   cores: availableCores(one),
 });
 
@@ -41,8 +41,8 @@ const statistics = (gibs: { readonly [name: string]: number }): string =>
 
 test("This machine has some memory and a core", () => {
   expect(availableBytes()).toBeGreaterThan(0);
-  expect(availableBytes()).toBeLessThanOrEqual(allowedBytes());
-  expect(allowedBytes()).toBeLessThanOrEqual(installedBytes());
+  expect(availableBytes()).toBeLessThanOrEqual(allowedMemoryBytes());
+  expect(allowedMemoryBytes()).toBeLessThanOrEqual(installedMemoryBytes());
   expect(availableCores()).toBeGreaterThanOrEqual(1);
 });
 

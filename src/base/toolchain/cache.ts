@@ -26,7 +26,7 @@ import { homedir, tmpdir, userInfo } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { writeAtomically } from "../atomic-write.ts";
-import { isLeadingThread } from "../leading-thread.ts";
+import { isMainOrCommandThread } from "../leading-thread.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
 /** The contents of a file in the cache; `undefined` if there is none that can be trusted. */
@@ -59,7 +59,7 @@ export function writeCached(name: string, contents: Uint8Array | string): boolea
  * @param options.isShielded whether a folder that only its owner can enter may hold files of any mode, as a toolchain leaves them
  * @throws Error if there is no cache
  */
-export function cachedFolder(name: string, { isShielded = false } = {}): string {
+export function trustedCacheSubfolder(name: string, { isShielded = false } = {}): string {
   const path = join(cacheFolder(), name);
   const stats = lstatSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return path;
@@ -73,15 +73,15 @@ export function cachedFolder(name: string, { isShielded = false } = {}): string 
 }
 
 /** A folder in the cache for a toolchain. If it cannot be written, as after `sudo`, a temporary folder takes its place. */
-export function toolCache(name: string): string {
-  const usual = cachedFolder(name, { isShielded: true });
-  const folder = canWrite(usual) ? usual : join(passingFolder(), name);
+export function toolchainCacheFolder(name: string): string {
+  const usual = trustedCacheSubfolder(name, { isShielded: true });
+  const folder = ensureWritableFolder(usual) ? usual : join(passingFolder(), name);
   mkdirSync(folder, { recursive: true, mode: PRIVATE_FOLDER });
   return folder;
 }
 
 /** Whether files can be put into a folder. It is made if it is missing. */
-export function canWrite(folder: string): boolean {
+export function ensureWritableFolder(folder: string): boolean {
   try {
     mkdirSync(folder, { recursive: true, mode: PRIVATE_FOLDER });
     accessSync(folder, constants.W_OK);
@@ -92,7 +92,7 @@ export function canWrite(folder: string): boolean {
 }
 
 /** Removes the write permission of group and others from a build's files, which a lax umask would leave. */
-export function protectFiles(folder: string): void {
+export function removeGroupAndOtherWrite(folder: string): void {
   for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
     const stats = lstatSync(join(folder, name));
     if (!stats.isSymbolicLink()) chmodSync(join(folder, name), stats.mode & ~(GROUP_WRITES | OTHERS_WRITE));
@@ -209,6 +209,6 @@ export function sendCacheNoticesTo(receiver: (text: string) => void): void {
 }
 
 function notice(text: string): void {
-  if (isLeadingThread && !told.has(text)) tell(text);
+  if (isMainOrCommandThread && !told.has(text)) tell(text);
   told.add(text);
 }

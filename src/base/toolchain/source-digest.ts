@@ -15,7 +15,7 @@ export interface DigestOptions {
  * SHA-256, in hexadecimal, of files with their paths from `folder`, and of any JSON that also decides what is built.
  * The order of the files does not count, and neither do the line endings of source code. Each byte of any other file does.
  */
-export function portableDigest(
+export function portableFilesDigest(
   folder: string,
   files: readonly string[],
   more: unknown,
@@ -24,7 +24,9 @@ export function portableDigest(
   const hashes = new Map(
     files.map((file) => [
       portablePath(folder, file),
-      sha256(replaced?.get(file) ?? (embedded?.has(file) ? readFileSync(file) : portableBytes(file))),
+      sha256(
+        replaced?.get(file) ?? (embedded?.has(file) ? readFileSync(file) : readNormalizedFileBytes(file)),
+      ),
     ]),
   );
   const named = [...hashes.keys()].sort().map((path) => [path, hashes.get(path)]);
@@ -32,10 +34,12 @@ export function portableDigest(
 }
 
 /** The bytes of a file, with LF for each CRLF if it is source code. */
-export function portableBytes(file: string): Buffer {
+export function readNormalizedFileBytes(file: string): Buffer {
   const bytes = readFileSync(file);
   // In latin1, each byte is one character.
-  return SOURCE_CODE.test(file) ? Buffer.from(withLineFeeds(bytes.toString("latin1")), "latin1") : bytes;
+  return SOURCE_CODE.test(file)
+    ? Buffer.from(normalizeLineEndings(bytes.toString("latin1")), "latin1")
+    : bytes;
 }
 
 /** The languages that read CRLF as LF, even within a literal. A shell does not. */
@@ -43,7 +47,7 @@ const SOURCE_CODE =
   /\.([cm]?[jt]s|[jt]sx|json|go|rs|java|kt|py|rb|[ch]|cc|[ch]pp|cxx|hh|s|toml)$|[\\/](Cargo\.lock|pom\.xml)$/;
 
 /** A text of a checkout on Windows as other systems have it. */
-export const withLineFeeds = (text: string): string => text.replaceAll("\r\n", "\n");
+export const normalizeLineEndings = (text: string): string => text.replaceAll("\r\n", "\n");
 
 /** The path of a file from a folder, with slashes. macOS may store an accent apart from its letter. */
 export const portablePath = (folder: string, file: string): string =>
@@ -53,7 +57,7 @@ const OF_FILE_MANAGERS = /^(\.DS_Store|\._.*|Thumbs\.db|[dD]esktop\.ini)$/;
 const OF_EDITORS = /^(.*~|#.*#|\.#.*|\..*\.sw[a-p])$/;
 
 /** Whether a file manager or an editor has left this file. A listing of a folder of sources should skip it. */
-export const isStrayFile = (path: string): boolean =>
+export const isEditorOrOsJunkFile = (path: string): boolean =>
   [OF_FILE_MANAGERS, OF_EDITORS].some((names) => names.test(basename(path)));
 
 const sha256 = (contents: string | Buffer): string => createHash("sha256").update(contents).digest("hex");

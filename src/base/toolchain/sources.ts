@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { isAbsolute, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { isStrayFile } from "./source-digest.ts";
+import { isEditorOrOsJunkFile } from "./source-digest.ts";
 
 /** Replaces `text`, which must occur exactly once in the sources, with `by`. */
 export interface Replacement {
@@ -50,13 +50,13 @@ function isBuildOutput(path: string): boolean {
     for (const one of readdirSync(folder, { withFileTypes: true })) {
       if (one.isDirectory()) folders.push(join(folder, one.name));
       else if (/\.[cm]?js$/.test(one.name)) hasJavaScript = true;
-      else if (!BESIDE_JAVASCRIPT.test(one.name) && !isStrayFile(one.name)) return false;
+      else if (!BESIDE_JAVASCRIPT.test(one.name) && !isEditorOrOsJunkFile(one.name)) return false;
     }
   return hasJavaScript;
 }
 
 /** An LF in the text also matches the CRLF of a checkout on Windows.  @throws CompileError unless the text occurs exactly once */
-export function replaceIn(texts: Map<string, string>, { text, by }: Replacement): void {
+export function replaceExactlyOnce(texts: Map<string, string>, { text, by }: Replacement): void {
   const spelledIn = (whole: string): string =>
     whole.includes(text) ? text : text.replaceAll(/\r?\n/g, "\r\n");
   const places = [...texts].flatMap(([path, whole]) =>

@@ -3,7 +3,7 @@
  * library for seconds, ask now and then whether their answer is still wanted.
  */
 
-import { noteError } from "../schema/drafts/alarm.ts";
+import { recordPendingError } from "../schema/drafts/alarm.ts";
 
 /** Thrown out of a property whose answer is no longer wanted. */
 export class Abandoned extends Error {
@@ -11,9 +11,9 @@ export class Abandoned extends Error {
 }
 
 /** A search sets `isAbandoned` while it calls a property. Other calls, such as those that explain a violation, are never broken off. */
-export const propertyCall: { isAbandoned: (() => boolean) | undefined } = { isAbandoned: undefined };
+export const propertyCancellation: { isAbandoned: (() => boolean) | undefined } = { isAbandoned: undefined };
 
 /** Call this where the property has no half-made result in its caches.  @throws Abandoned */
 export function throwIfAbandoned(): void {
-  if (propertyCall.isAbandoned?.()) throw noteError(new Abandoned("the search has stopped"));
+  if (propertyCancellation.isAbandoned?.()) throw recordPendingError(new Abandoned("the search has stopped"));
 }

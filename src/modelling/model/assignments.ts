@@ -13,5 +13,5 @@ export function assignmentsText(values: Assignments, separator = ", "): string {
 }
 
 /** Orders sizes roughly. */
-export const totalOf = (values: Assignments): number =>
+export const sumOfAssignedValues = (values: Assignments): number =>
   Object.values(values).reduce((sum, one) => sum + one, 0);

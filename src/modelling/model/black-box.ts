@@ -1,16 +1,16 @@
 /** What a system of black-box nodes needs from a run besides its steps. `systems/nodes/node-model.ts` makes such systems. */
 
-import type { AnyType } from "../schema/drafts/type.ts";
-import { notesIn } from "./foreign-code.ts";
+import type { AnySchemaType } from "../schema/drafts/type.ts";
+import { annotationsInType } from "./foreign-code.ts";
 import type { Instance } from "./instance.ts";
-import type { NamedStep, PlainStep, StepLabel } from "./plain.ts";
+import type { ActionWithChoice, PlainStep, StepLabel } from "./plain.ts";
 
 interface Path {
   readonly first: object;
   readonly steps: readonly PlainStep[];
 }
 
-export interface BlackBox {
+export interface BlackBoxNodes {
   /** With 0, the faults that the network is known to have, but that exist only in runs that name them. */
   readonly unnamedFaults: { readonly [fault: string]: 0 };
   /** Whether its bounds leave out runs, by deviations, a total of inputs or a prepared start. */
@@ -35,7 +35,7 @@ export interface BlackBox {
   verify(): Generator<void, boolean>;
   /** From now on, the first timer fires at any node, as in a search that has refuted `symmetric`.  @returns whether that is new */
   forgoSymmetry(): boolean;
-  stepper(instance: Instance): Stepper;
+  stepper(instance: Instance): BlackBoxStepper;
   /** The steps of a novelty search, which leaves out most states; `undefined` with deviations. */
   novelSteps(instance: Instance, first: Int32Array): Iterable<NovelStep> | undefined;
   /** Names the fields of a node that have the most distinct values, if its host can. */
@@ -43,7 +43,7 @@ export interface BlackBox {
   /** Whether two plain states differ at most in the texts of failures, which may have times or addresses. */
   areAlike(one: object, other: object): boolean;
   /** A state of the same model at other bounds, with local states that these nodes know. */
-  adopt(state: object, from: BlackBox): object;
+  adopt(state: object, from: BlackBoxNodes): object;
   /** The same steps without dropping, so that a trace shows every message and replays on a new instance. */
   withAllMessages(instance: Instance, path: Path): Path;
   /** Gives each node the inputs of a path anew, without remembered calls.  @returns what differs, if anything */
@@ -57,11 +57,11 @@ export interface BlackBox {
 }
 
 /** What random runs need of the nodes. States are packed. */
-export interface Stepper {
+export interface BlackBoxStepper {
   /** Writes the state after a step.  @returns whether the step is enabled */
-  take(step: NamedStep, before: Int32Array, after: Int32Array): boolean;
+  take(step: ActionWithChoice, before: Int32Array, after: Int32Array): boolean;
   /** The steps of a random run from the first state. The caller takes each in `state` before it asks for the next. */
-  scenario(state: Int32Array, seed: number): Iterable<NamedStep>;
+  scenario(state: Int32Array, seed: number): Iterable<ActionWithChoice>;
 }
 
 /** A step between packed states. */
@@ -83,9 +83,10 @@ export interface NodeInput {
 }
 
 /** By the field of the state that holds the nodes, which a wrapper keeps. */
-export const blackBoxesOfFields = new WeakMap<AnyType, BlackBox>();
+export const blackBoxesOfFields = new WeakMap<AnySchemaType, BlackBoxNodes>();
 
 /** The nodes of an instance, even if a wrapper has changed their system. */
-export const blackBoxesIn = ({ root }: Instance): BlackBox[] => notesIn(blackBoxesOfFields, root);
+export const blackBoxesIn = ({ root }: Instance): BlackBoxNodes[] =>
+  annotationsInType(blackBoxesOfFields, root);
 
 export const hasBlackBoxes = (instance: Instance): boolean => blackBoxesIn(instance).length > 0;

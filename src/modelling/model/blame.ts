@@ -6,18 +6,18 @@ export interface BlameSubject {
   readonly name: string;
 }
 
-export interface Blame {
+export interface FailureBlame {
   /** The code threw, broke its contract, or did not end. */
   readonly kind: "exception" | "breach" | "endless";
   readonly subject: BlameSubject;
 }
 
-export const blameAction = (kind: Blame["kind"], name: string): Blame => ({
+export const blameAction = (kind: FailureBlame["kind"], name: string): FailureBlame => ({
   kind,
   subject: { kind: "action", name },
 });
 
-export const blameProperty = (kind: Blame["kind"], name: string): Blame => ({
+export const blameProperty = (kind: FailureBlame["kind"], name: string): FailureBlame => ({
   kind,
   subject: { kind: "property", name },
 });

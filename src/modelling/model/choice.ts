@@ -4,24 +4,24 @@
  */
 
 import { StateMisuse } from "../schema/drafts/errors.ts";
-import { refusingPrototype } from "../schema/drafts/unknown-names.ts";
+import { unknownNameTrapPrototype } from "../schema/drafts/unknown-names.ts";
 
 /** A *choice*: a value for each parameter of an action. */
 export type ParameterValues = { readonly [parameter: string]: unknown };
 
 /** Makes a choice from `values`, each mapped by `shown`. Missing parameters are `undefined` until they are assigned. */
-export type MakeChoice = (
+export type ParameterValuesFactory = (
   values?: ParameterValues,
   shown?: (value: unknown) => unknown,
 ) => { [parameter: string]: unknown };
 
 /** @param isOptional whether the body may read this name although it is not a parameter of this action */
-export function choiceMaker(
+export function parameterValuesFactory(
   action: string,
   names: readonly string[],
   isOptional: (name: string) => boolean,
-): MakeChoice {
-  const prototype = refusingPrototype((_, name) =>
+): ParameterValuesFactory {
+  const prototype = unknownNameTrapPrototype((_, name) =>
     isOptional(name)
       ? undefined
       : new StateMisuse(`${name} is not a parameter of ${action}; it has ${names.join(", ") || "none"}`),
@@ -40,7 +40,7 @@ export function choiceMaker(
  * Expands a type structurally. A model's inferred type appears in its declaration file, which cannot name the types of
  * this package or those local to `system`. Types can be recursive, so the depth is limited.
  */
-export type Plain<V, Levels extends number = 5> = 0 extends Levels | (1 & V)
+export type ExpandedType<V, Levels extends number = 5> = 0 extends Levels | (1 & V)
   ? unknown
   : V extends string
     ? `${V}`
@@ -48,4 +48,4 @@ export type Plain<V, Levels extends number = 5> = 0 extends Levels | (1 & V)
       ? number
       : V extends boolean | null | undefined
         ? V
-        : { readonly [K in keyof V]: Plain<V[K], [0, 0, 1, 2, 3, 4][Levels]> };
+        : { readonly [K in keyof V]: ExpandedType<V[K], [0, 0, 1, 2, 3, 4][Levels]> };

@@ -8,7 +8,7 @@ import { type Bound, BoundsError, type Model, type System } from "./model.ts";
 export const MAX_BUDGET = 255;
 
 /** The model that a run with these settings checks; see {@link Model.at}. It keeps the name and the expected verdict of `model`. */
-export function modelAt(model: Model, bounds: Assignments, faults: Assignments): Model {
+export function modelForSettings(model: Model, bounds: Assignments, faults: Assignments): Model {
   const other = model.at?.(bounds, faults);
   if (other === undefined) return model;
   const { expected: _, ...rest } = other;
@@ -16,7 +16,7 @@ export function modelAt(model: Model, bounds: Assignments, faults: Assignments):
 }
 
 /** @param most the maximum of a bound whose declared maximum is smaller */
-export function chooseBounds(
+export function resolveBounds(
   model: Model,
   bounds: { readonly [name: string]: number },
   most = 0,
@@ -42,15 +42,17 @@ export function chooseBounds(
   };
 }
 
-export const isOff = (bound: Bound, value: number): boolean =>
+export const isOptionalBoundOff = (bound: Bound, value: number): boolean =>
   bound.isOptional === true && [value, bound.default, bound.simulated ?? 0].every((one) => one === 0);
 
 /** The chosen bounds without those that are off, so that a model can gain features and keep its earlier runs. */
-export function statedBounds(
+export function omitDisabledBounds(
   { bounds }: Model,
   chosen: { readonly [name: string]: number },
 ): { [name: string]: number } {
-  return Object.fromEntries(Object.entries(chosen).filter(([name, value]) => !isOff(bounds[name]!, value)));
+  return Object.fromEntries(
+    Object.entries(chosen).filter(([name, value]) => !isOptionalBoundOff(bounds[name]!, value)),
+  );
 }
 
 export class UnknownFault extends BoundsError {
@@ -62,7 +64,7 @@ export class UnknownFault extends BoundsError {
   }
 }
 
-export function chooseBudgets(
+export function resolveFaultBudgets(
   model: Model,
   system: System<unknown>,
   faults: { readonly [name: string]: number },

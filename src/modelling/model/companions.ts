@@ -16,12 +16,12 @@ interface Companion<A> {
 const companions = new WeakMap<object, Companion<unknown>>();
 const added = new WeakSet<object>();
 
-export function setCompanion<A>(specification: Specification<A>, companion: Companion<A>): void {
+export function setCompanionSpecification<A>(specification: Specification<A>, companion: Companion<A>): void {
   companions.set(specification, companion);
 }
 
 /** The properties, followed by their companions. If a name is taken, that of the accompanied property is added to it. */
-export function withCompanions(properties: readonly NamedProperty[]): NamedProperty[] {
+export function addCompanionProperties(properties: readonly NamedProperty[]): NamedProperty[] {
   const all = [...properties];
   for (const [name, property] of properties) {
     const companion = property.kind === "refines" && companions.get(property.specification);
@@ -38,10 +38,10 @@ export function withCompanions(properties: readonly NamedProperty[]): NamedPrope
 }
 
 /** Whether a property is a companion. The model's code does not declare it, so a proof cannot read it there. */
-export const isCompanion = (property: Property<unknown>): boolean => added.has(property);
+export const isCompanionProperty = (property: Property<unknown>): boolean => added.has(property);
 
 /** The name of the property that accompanies `property`; `undefined` if none does. */
-export function companionNameOf(
+export function companionPropertyName(
   properties: readonly NamedProperty[],
   property: Property<unknown>,
 ): string | undefined {

@@ -3,13 +3,13 @@
 const declarations = new WeakMap<object, Error>();
 
 /** Notes that the caller declares `thing`, and returns it. */
-export function noteDeclaration<T>(thing: T): T {
+export function recordDeclarationSite<T>(thing: T): T {
   if (Object(thing) === thing) declarations.set(thing as object, new Error());
   return thing;
 }
 
 /** An error with the stack of the declaration of a system, a property, or the body of an action. */
-export const declarationOf = (thing: unknown): Error | undefined => declarations.get(thing as object);
+export const declarationSiteOf = (thing: unknown): Error | undefined => declarations.get(thing as object);
 
 /** For a function in which Muchado has wrapped one of the model's, that one. */
-export const wrappedFunctions = new WeakMap<object, (...given: never[]) => unknown>();
+export const originalsByWrapper = new WeakMap<object, (...given: never[]) => unknown>();

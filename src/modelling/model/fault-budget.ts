@@ -1,17 +1,20 @@
 /** Limits how often a fault occurs, by a counter in the state. */
 
-import type { StagedBody } from "./stages.ts";
+import type { TwoStageActionBody } from "./stages.ts";
 
 interface Named {
   readonly name: string;
-  readonly body: StagedBody;
+  readonly body: TwoStageActionBody;
 }
 
 /** The transition of a fault, which counts its steps in the state. */
-export function withBudget<T extends Named>(transition: T, budget: number): T & { readonly budget: number } {
+export function budgetedFaultTransition<T extends Named>(
+  transition: T,
+  budget: number,
+): T & { readonly budget: number } {
   const { name, body } = transition;
   const counting =
-    (step: StagedBody): StagedBody =>
+    (step: TwoStageActionBody): TwoStageActionBody =>
     (state, choice) => {
       const { spent } = state as { spent: { [fault: string]: number } };
       if (spent[name] === budget) return false;

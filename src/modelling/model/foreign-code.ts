@@ -3,18 +3,18 @@
  * the state that it changes, because that part survives when the system is embedded in a larger one.
  */
 
-import type { AnyType } from "../schema/drafts/type.ts";
+import type { AnySchemaType } from "../schema/drafts/type.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import { RowsPlace } from "../schema/types/rows.ts";
-import type { RunAccount, System } from "./model.ts";
+import { NestedArrayPlace } from "../schema/types/rows.ts";
+import type { ModelRunRemarks, System } from "./model.ts";
 
-const digests = new WeakMap<AnyType, string>();
-const warnings = new WeakMap<AnyType, readonly string[]>();
-const assumptions = new WeakMap<AnyType, (run: CheckedSettings) => readonly string[]>();
-const accounts = new WeakMap<AnyType, AccountWithin>();
+const digests = new WeakMap<AnySchemaType, string>();
+const warnings = new WeakMap<AnySchemaType, readonly string[]>();
+const assumptions = new WeakMap<AnySchemaType, (run: CheckedSettings) => readonly string[]>();
+const accounts = new WeakMap<AnySchemaType, AccountWithin>();
 
 /** What a complete search says of some code within a wrapper's system; nothing if that is the code's own system. */
-type AccountWithin = (system: System<unknown>) => RunAccount | undefined;
+type AccountWithin = (system: System<unknown>) => ModelRunRemarks | undefined;
 
 /** What a run has checked. Its `properties` are those that it has not found violated. */
 export interface CheckedSettings {
@@ -25,10 +25,10 @@ export interface CheckedSettings {
 }
 
 /** The files from which this thread has read such code. */
-export const foreignFiles = new Set<string>();
+export const foreignCodeFiles = new Set<string>();
 
 /** By the digest of such code, that of the executable which this machine has built of it. */
-export const foreignExecutables = new Map<string, string>();
+export const executableDigestsByCode = new Map<string, string>();
 
 const formerDigests = new Map<string, () => readonly string[]>();
 
@@ -36,55 +36,62 @@ const formerDigests = new Map<string, () => readonly string[]>();
  * Offers the digests that earlier releases gave to the code that now has `digest`. A host calls this where it builds the code.
  * @param compute is called only for a certificate, a checkpoint or a part of a suite that does not have today's digest
  */
-export function offerFormerDigests(digest: string, compute: () => readonly string[]): void {
+export function registerLegacyDigests(digest: string, compute: () => readonly string[]): void {
   formerDigests.set(digest, compute);
 }
 
 /** The digests that earlier releases gave to the code that now has `digest`, as far as this thread has built it. */
-export const formerDigestsOf = (digest: string): readonly string[] => formerDigests.get(digest)?.() ?? [];
+export const legacyDigestsOf = (digest: string): readonly string[] => formerDigests.get(digest)?.() ?? [];
 
 /** Hears of each call of such code on this thread. Each has its own time limit, so work that makes many is not endless. */
-export const foreignCalls = {
+export const foreignCallHooks = {
   onReturn: (): void => {},
   /** Counts the work of a sweep. It gets the number of inputs that a call has replayed, which is 0 if its outcome was shared. */
   onCall: (_inputs: number): void => {},
 };
 
-export function noteForeignCode(part: AnyType, digest: string): void {
+export function attachForeignCodeDigest(part: AnySchemaType, digest: string): void {
   digests.set(part, digest);
 }
 
-export function noteForeignWarnings(part: AnyType, texts: readonly string[]): void {
+export function noteForeignWarnings(part: AnySchemaType, texts: readonly string[]): void {
   warnings.set(part, texts);
 }
 
-export function noteForeignAssumptions(part: AnyType, of: (run: CheckedSettings) => readonly string[]): void {
+export function noteForeignAssumptions(
+  part: AnySchemaType,
+  of: (run: CheckedSettings) => readonly string[],
+): void {
   assumptions.set(part, of);
 }
 
-export function noteForeignAccount(part: AnyType, of: AccountWithin): void {
+export function attachForeignRunRemarks(part: AnySchemaType, of: AccountWithin): void {
   accounts.set(part, of);
 }
 
-export const foreignAccountsIn = (system: System<unknown>): RunAccount[] =>
-  notesIn(accounts, system.state).flatMap((of) => of(system) ?? []);
+export const foreignRunRemarksIn = (system: System<unknown>): ModelRunRemarks[] =>
+  annotationsInType(accounts, system.state).flatMap((of) => of(system) ?? []);
 
 /** The digests attached to the parts of a state, in order. */
-export const foreignCodeIn = (type: AnyType): string[] => notesIn(digests, type);
+export const foreignCodeDigestsIn = (type: AnySchemaType): string[] => annotationsInType(digests, type);
 
 /** The warnings attached to the parts of a state, each once. */
-export const foreignWarningsIn = (type: AnyType): string[] => [...new Set(notesIn(warnings, type).flat())];
-
-/** The assumptions attached to the parts of a state, each once. */
-export const foreignAssumptionsIn = (type: AnyType, run: CheckedSettings): string[] => [
-  ...new Set(notesIn(assumptions, type).flatMap((of) => of(run))),
+export const foreignWarningsIn = (type: AnySchemaType): string[] => [
+  ...new Set(annotationsInType(warnings, type).flat()),
 ];
 
-export function notesIn<Note>(notes: WeakMap<AnyType, Note>, type: AnyType): Note[] {
+/** The assumptions attached to the parts of a state, each once. */
+export const foreignAssumptionsIn = (type: AnySchemaType, run: CheckedSettings): string[] => [
+  ...new Set(annotationsInType(assumptions, type).flatMap((of) => of(run))),
+];
+
+export function annotationsInType<Note>(notes: WeakMap<AnySchemaType, Note>, type: AnySchemaType): Note[] {
   const own = notes.get(type);
   if (own !== undefined) return [own];
-  if (type instanceof RowsPlace) return notesIn(notes, type.row);
-  return type instanceof RecordPlace ? type.fields.flatMap(([, field]) => notesIn(notes, field)) : [];
+  if (type instanceof NestedArrayPlace) return annotationsInType(notes, type.row);
+  return type instanceof RecordPlace
+    ? type.fields.flatMap(([, field]) => annotationsInType(notes, field))
+    : [];
 }
 
 /** Begins the line of an assumption, in a report and among the remarks of a model. */

@@ -3,43 +3,45 @@
  * words for its traces, and control of its nodes. It hands these over in its field `generated`.
  */
 
-import type { BlackBox } from "./black-box.ts";
+import type { BlackBoxNodes } from "./black-box.ts";
 import { type Instance, systemOf } from "./instance.ts";
 import type { System } from "./model.ts";
-import type { MakePackedSteps } from "./packed-steps.ts";
-import type { Summarize } from "./step-summary.ts";
+import type { PackedStepsFactory } from "./packed-steps.ts";
+import type { StepSummarizer } from "./step-summary.ts";
 
-export interface GeneratedParts {
+export interface GeneratedSystemHooks {
   /** All faults that a run can name, if the system has some only in runs that name them. */
   readonly faultNames?: readonly string[] | undefined;
   /** The search takes these in place of the bodies of the actions. */
-  readonly packedSteps?: MakePackedSteps | undefined;
-  readonly summarize?: Summarize;
-  readonly blackBox?: BlackBox;
+  readonly packedSteps?: PackedStepsFactory | undefined;
+  readonly summarize?: StepSummarizer;
+  readonly blackBox?: BlackBoxNodes;
 }
 
 /** The parts are right only for the system's own actions. The field is therefore not enumerable, and `{ ...system, actions }` lacks it. */
-export function setGeneratedParts(system: System<unknown>, parts: GeneratedParts): void {
+export function setGeneratedSystemHooks(system: System<unknown>, parts: GeneratedSystemHooks): void {
   Object.defineProperty(system, "generated", { value: parts, enumerable: false });
 }
 
 /** Empty for a written system. */
-export const generatedPartsOf = (instance: Instance): GeneratedParts => systemOf(instance)?.generated ?? {};
+export const generatedSystemHooksOf = (instance: Instance): GeneratedSystemHooks =>
+  systemOf(instance)?.generated ?? {};
 
-export const packedStepsOf = (instance: Instance): MakePackedSteps | undefined =>
-  generatedPartsOf(instance).packedSteps;
+export const packedStepsFactoryOf = (instance: Instance): PackedStepsFactory | undefined =>
+  generatedSystemHooksOf(instance).packedSteps;
 
-export const blackBoxOf = (instance: Instance): BlackBox | undefined => generatedPartsOf(instance).blackBox;
+export const blackBoxOf = (instance: Instance): BlackBoxNodes | undefined =>
+  generatedSystemHooksOf(instance).blackBox;
 
 /** The faults that a run could name and does not. They have no budget, not even 0. */
-export const unnamedFaultsOf = (instance: Instance): string[] =>
-  generatedPartsOf(instance).faultNames?.filter((name) => !(name in instance.budgets)) ?? [];
+export const unrequestedFaultNames = (instance: Instance): string[] =>
+  generatedSystemHooksOf(instance).faultNames?.filter((name) => !(name in instance.budgets)) ?? [];
 
 /** Whether an instance is a program on the ADO: its steps are packed, and its types decide whether clients are interchangeable. */
-export const isProgram = (instance: Instance): boolean =>
-  packedStepsOf(instance) !== undefined && blackBoxOf(instance) === undefined;
+export const isAdoProgram = (instance: Instance): boolean =>
+  packedStepsFactoryOf(instance) !== undefined && blackBoxOf(instance) === undefined;
 
 /** Whether random runs can be scenarios, which keep to no restriction and seldom reach the end of a run. */
-export const hasScenarios = (instance: Instance): boolean =>
+export const canRunScenarios = (instance: Instance): boolean =>
   blackBoxOf(instance)?.isRestricted === false &&
   instance.properties.every(([, { kind }]) => kind !== "atEnd");

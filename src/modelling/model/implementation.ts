@@ -8,7 +8,7 @@
 import type { RecordPlace } from "../schema/types/record.ts";
 import type { ModelReference } from "./load.ts";
 import type { Action, Bound } from "./model.ts";
-import type { CacheTree } from "./property.ts";
+import type { AdoCacheTree } from "./property.ts";
 
 /** A protocol that programs can run over. */
 export interface AdoImplementation {
@@ -52,7 +52,7 @@ export interface Cluster<S> {
   /** The names of the committed methods, in order. Only predicates use this. */
   committed(s: S): readonly string[];
   /** The rounds and method names of the abstract object. Only drawings use this. */
-  tree?(s: S): CacheTree;
+  tree?(s: S): AdoCacheTree;
   /** The client and its node crash and lose their volatile state. The node may continue without a client. */
   crash(s: S, client: number): void;
 }

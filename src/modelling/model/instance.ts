@@ -1,29 +1,35 @@
 /** Instantiates a model: fixes its bounds and fault budgets, and lays out its state in words. A search explores an instance. */
 
-import { shareOrders } from "../schema/common-order.ts";
+import { unifyDeclarationOrders } from "../schema/common-order.ts";
 import type { Domain } from "../schema/domain.ts";
 import { withBoundlessTypes, withTypeMode } from "../schema/drafts/boundless.ts";
-import { type Address, Allocator } from "../schema/drafts/layout.ts";
+import { BitAllocator, type PackedAddress } from "../schema/drafts/layout.ts";
 import { type AccessPatterns, noAccessPatterns } from "../schema/drafts/replaced-parts.ts";
-import type { AnyType } from "../schema/drafts/type.ts";
+import type { AnySchemaType } from "../schema/drafts/type.ts";
 import { internedTypesIn } from "../schema/parts.ts";
 import { asDomain } from "../schema/received.ts";
 import { addFaultCounters, positiveBudgets } from "../schema/types/counters.ts";
 import type { InternedType } from "../schema/types/interned.ts";
-import { fieldAddress, RecordPlace, SPENT } from "../schema/types/record.ts";
+import { FAULT_COUNTS_FIELD, fieldAddress, RecordPlace } from "../schema/types/record.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
-import { beginRowWatch, noteInHand } from "./audit/row-watch.ts";
-import { choiceMaker, type MakeChoice } from "./choice.ts";
-import { chooseBounds, chooseBudgets, MAX_BUDGET, modelAt, statedBounds } from "./chosen-bounds.ts";
-import { withCompanions } from "./companions.ts";
-import { declarationOf, wrappedFunctions } from "./declared.ts";
-import { withBudget } from "./fault-budget.ts";
+import { beginElementWriteWatch, markModelUninstrumented } from "./audit/row-watch.ts";
+import { type ParameterValuesFactory, parameterValuesFactory } from "./choice.ts";
+import {
+  MAX_BUDGET,
+  modelForSettings,
+  omitDisabledBounds,
+  resolveBounds,
+  resolveFaultBudgets,
+} from "./chosen-bounds.ts";
+import { addCompanionProperties } from "./companions.ts";
+import { declarationSiteOf, originalsByWrapper } from "./declared.ts";
+import { budgetedFaultTransition } from "./fault-budget.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Model, type System } from "./model.ts";
-import type { DrawnObject, Property } from "./property.ts";
-import type { StagedBody } from "./stages.ts";
-import { vocabulary } from "./vocabulary.ts";
+import type { AdoObjectDrawing, Property } from "./property.ts";
+import type { TwoStageActionBody } from "./stages.ts";
+import { modelBuilderFunctions } from "./vocabulary.ts";
 
 /** An action with its ordered parameters. A fault also counts its occurrences in the state. */
 export interface Transition {
@@ -39,8 +45,8 @@ export interface Transition {
   /** An error that holds the stack of its declaration, if `action` or `fault` made it. */
   readonly declaration: Error | undefined;
   /** Makes the object that the body gets as its `choice`. */
-  readonly makeChoice: MakeChoice;
-  readonly body: StagedBody;
+  readonly makeChoice: ParameterValuesFactory;
+  readonly body: TwoStageActionBody;
 }
 
 /** A model at given bounds and fault budgets, with the layout of its states. */
@@ -52,7 +58,7 @@ export interface Instance {
   readonly budgets: { readonly [fault: string]: number };
   /** The whole state: the system's, and how much of each fault budget is spent. */
   readonly root: RecordPlace<object, unknown>;
-  readonly address: Address;
+  readonly address: PackedAddress;
   /** Length of a packed state in 32-bit words. */
   readonly words: number;
   /** Whether a state fits in two 31-bit words, so that the visited table can store it inline. */
@@ -65,7 +71,7 @@ export interface Instance {
   /** Names of the properties that are the conjuncts of its invariant. */
   readonly conjuncts: readonly string[];
   /** The abstract objects in a state, for drawings; empty if the model declares none. */
-  drawObjects(state: unknown): readonly DrawnObject[];
+  drawObjects(state: unknown): readonly AdoObjectDrawing[];
   /** The observed access patterns of bodies, which drafts must support. */
   readonly accessPatterns: AccessPatterns;
   /** @deprecated The same object as {@link accessPatterns}. */
@@ -84,7 +90,7 @@ export const systemOf = (instance: Instance): System<unknown> | undefined =>
   instance.source.transitions === instance.transitions ? instance.source.system : undefined;
 
 /** The same instance of the full model, if its model omits unobservable steps; see {@link Model.whole}. */
-export function fullInstanceOf({ model, bounds, budgets }: Instance): Instance | undefined {
+export function unreducedInstanceOf({ model, bounds, budgets }: Instance): Instance | undefined {
   return model.whole && instantiate(model.whole(), bounds, budgets);
 }
 
@@ -94,33 +100,33 @@ const MAX_WORDS = 2 ** 16;
 /** The maximum number of parameter choices with separate fairness. */
 const MAX_FAIR_CHOICES = 1024;
 
-export { SPENT };
+export { FAULT_COUNTS_FIELD };
 
 /**
  * Builds a model at `bounds` and `faults`. Omitted values take their defaults.
  * @throws BoundsError for an unknown or invalid bound or fault; RangeError for a broken model.
  */
-export function instantiateInHand(
+export function instantiateUninstrumented(
   model: Model,
   bounds: Assignments = {},
   faults: Assignments = {},
 ): Instance {
-  noteInHand(model);
+  markModelUninstrumented(model);
   return instantiate(model, bounds, faults);
 }
 
-/** Like {@link instantiateInHand}, for a model that is built in, has sensors, or is known to be in hand. */
+/** Like {@link instantiateUninstrumented}, for a model that is built in, has sensors, or is known to be in hand. */
 export function instantiate(
   stated: Model,
   bounds: { readonly [name: string]: number } = {},
   faults: { readonly [name: string]: number } = {},
 ): Instance {
-  const model = modelAt(stated, bounds, faults);
-  const chosen = chooseBounds(model, bounds);
+  const model = modelForSettings(stated, bounds, faults);
+  const chosen = resolveBounds(model, bounds);
   // A copy, since a model may change what it gets, and is built from these bounds again.
   const system = model.system({ ...chosen }, faults);
   checkDeclarations(model, system);
-  const budgets = chooseBudgets(model, system, faults);
+  const budgets = resolveFaultBudgets(model, system, faults);
   const instance = build(model, { chosen, system, budgets }, layOut);
   if (instance.words > MAX_WORDS) {
     throw new BoundsError(
@@ -138,18 +144,18 @@ const ANY_NUMBER = 1_000_000_000;
  * limits, and every fault that is not given may occur any number of times.
  * @throws BoundsError for a bound or fault that the model does not have, or one that is too small; RangeError for a broken model
  */
-export function instantiatePlainly(
+export function instantiateBoundless(
   stated: Model,
   bounds: { readonly [name: string]: number } = {},
   faults: { readonly [name: string]: number } = {},
 ): Instance {
-  const model = modelAt(stated, bounds, faults);
+  const model = modelForSettings(stated, bounds, faults);
   return withBoundlessTypes(() => {
-    const chosen = chooseBounds(model, bounds, Number.MAX_SAFE_INTEGER);
+    const chosen = resolveBounds(model, bounds, Number.MAX_SAFE_INTEGER);
     const system = model.system({ ...chosen });
     checkDeclarations(model, system);
     const any = Object.fromEntries(Object.keys(system.faults ?? {}).map((name) => [name, ANY_NUMBER]));
-    const budgets = chooseBudgets(model, system, { ...any, ...faults }, ANY_NUMBER);
+    const budgets = resolveFaultBudgets(model, system, { ...any, ...faults }, ANY_NUMBER);
     return build(model, { chosen, system, budgets }, noLayout);
   });
 }
@@ -160,29 +166,29 @@ export function instantiatePlainly(
  */
 export function instantiateUnpacked(model: Model, bounds: Assignments, faults: Assignments): Instance {
   return withTypeMode("unpacked", () => {
-    const chosen = chooseBounds(model, bounds, Number.MAX_SAFE_INTEGER);
+    const chosen = resolveBounds(model, bounds, Number.MAX_SAFE_INTEGER);
     const system = model.system({ ...chosen }, faults);
     checkDeclarations(model, system);
     const known = Object.entries(faults).filter(([name]) => Object.hasOwn(system.faults ?? {}, name));
-    const budgets = chooseBudgets(model, system, Object.fromEntries(known), ANY_NUMBER);
+    const budgets = resolveFaultBudgets(model, system, Object.fromEntries(known), ANY_NUMBER);
     return build(model, { chosen, system, budgets }, noLayout);
   });
 }
 
 /** The type of the state, and those of the parameters. */
-export function typesOf({
+export function stateAndParameterTypes({
   root,
   init,
   transitions,
-}: Pick<Instance, "root" | "init" | "transitions">): AnyType[] {
+}: Pick<Instance, "root" | "init" | "transitions">): AnySchemaType[] {
   const domains = [init, ...transitions].flatMap(({ parameters }) => parameters.map(([, domain]) => domain));
   return [root, ...domains.flatMap(({ type, within }) => (within === undefined && type) || [])];
 }
 
 const noLayout = () => ({ address: {}, words: 0, isTiny: false });
 
-/** Whether these settings need {@link instantiatePlainly}. */
-export function isPlainOnly(
+/** Whether these settings need {@link instantiateBoundless}. */
+export function needsBoundlessInstance(
   model: Model,
   { bounds, faults }: { readonly bounds: Assignments; readonly faults: Assignments },
 ): boolean {
@@ -199,7 +205,7 @@ export function instanceAt(instance: Instance, bounds: Assignments, budgets = in
   const { model } = instance;
   const hasBounds = Object.entries(bounds).every(([name, value]) => instance.bounds[name] === value);
   if (hasBounds && budgets === instance.budgets) return instance;
-  return (isPlainOnly(model, { bounds, faults: {} }) ? instantiatePlainly : instantiate)(
+  return (needsBoundlessInstance(model, { bounds, faults: {} }) ? instantiateBoundless : instantiate)(
     model,
     bounds,
     budgets,
@@ -219,8 +225,10 @@ function build(
 ): Instance {
   const possible = positiveBudgets(Object.entries(budgets));
   const fields = Object.fromEntries(system.state.fields);
-  if (SPENT in fields)
-    throw new BoundsError(`${model.name}: "${SPENT}" is where fault budgets are kept; rename the field`);
+  if (FAULT_COUNTS_FIELD in fields)
+    throw new BoundsError(
+      `${model.name}: "${FAULT_COUNTS_FIELD}" is where fault budgets are kept; rename the field`,
+    );
   for (const name of Object.keys(budgets)) {
     if (name in system.actions) throw new RangeError(`${model.name}: ${name} is both an action and a fault`);
   }
@@ -228,23 +236,25 @@ function build(
   const all = Object.values({ ...system.actions, ...system.faults });
   const transitions = [
     ...Object.entries(system.actions).map(([name, action]) => transition(name, action, all)),
-    ...possible.map(([name, budget]) => withBudget(transition(name, system.faults![name]!, all), budget)),
+    ...possible.map(([name, budget]) =>
+      budgetedFaultTransition(transition(name, system.faults![name]!, all), budget),
+    ),
   ];
   const init = transition("init", system.init ?? { parameters: {}, body: () => {} }, all);
-  shareOrders(typesOf({ root, init, transitions }));
+  unifyDeclarationOrders(stateAndParameterTypes({ root, init, transitions }));
   const conjuncts = Object.entries(system.invariant ?? {}).map(
-    ([name, test]) => [name, vocabulary.always(test)] as const,
+    ([name, test]) => [name, modelBuilderFunctions.always(test)] as const,
   );
   const accessPatterns = noAccessPatterns();
   const instance: Instance = {
     model,
-    bounds: statedBounds(model, chosen),
+    bounds: omitDisabledBounds(model, chosen),
     budgets,
     root,
     ...layOut(root),
     init,
     transitions,
-    properties: withCompanions(
+    properties: addCompanionProperties(
       Object.entries({
         ...system.properties,
         ...system.extraProperties,
@@ -264,7 +274,7 @@ function build(
     source: { system, transitions },
   };
   checkParameters(instance);
-  beginRowWatch(instance);
+  beginElementWriteWatch(instance);
   return instance;
 }
 
@@ -304,8 +314,8 @@ export function compareStates(instance: Instance, a: Int32Array, b: Int32Array):
 }
 
 /** The address of a part of the state that parameters are drawn from, if it is in the state. */
-export function addressOfPart({ root, address }: Instance, within: AnyType): Address | undefined {
-  const search = (type: AnyType, at: Address): Address | undefined => {
+export function addressOfPart({ root, address }: Instance, within: AnySchemaType): PackedAddress | undefined {
+  const search = (type: AnySchemaType, at: PackedAddress): PackedAddress | undefined => {
     if (type === within) return at;
     if (!(type instanceof RecordPlace)) return undefined;
     for (const [name, field] of type.fields) {
@@ -339,17 +349,21 @@ function checkParameters(instance: Instance): void {
 }
 
 /** Counts the record fields within `type` whose type is the same object as `sought`. */
-function occurrences(type: AnyType, sought: AnyType): number {
+function occurrences(type: AnySchemaType, sought: AnySchemaType): number {
   if (type === sought) return 1;
   if (!(type instanceof RecordPlace)) return 0;
   return type.fields.reduce((sum, [, field]) => sum + occurrences(field, sought), 0);
 }
 
-function layOut(root: RecordPlace<object, unknown>): { address: Address; words: number; isTiny: boolean } {
-  const tiny = new Allocator(31);
+function layOut(root: RecordPlace<object, unknown>): {
+  address: PackedAddress;
+  words: number;
+  isTiny: boolean;
+} {
+  const tiny = new BitAllocator(31);
   const address = root.allocate(tiny);
   if (!tiny.wide && tiny.words <= 2) return { address, words: tiny.words, isTiny: true };
-  const space = new Allocator();
+  const space = new BitAllocator();
   return { address: root.allocate(space), words: space.words, isTiny: false };
 }
 
@@ -365,14 +379,14 @@ function transition(name: string, action: Action<unknown>, all: readonly Action<
   const domains = Object.entries(parameters).map(
     ([parameter, domain]) => [parameter, asDomain(domain, `parameter ${parameter} of ${name}`)] as const,
   );
-  const textOf = (code: object): string => String(wrappedFunctions.get(code) ?? code);
+  const textOf = (code: object): string => String(originalsByWrapper.get(code) ?? code);
   // Actions that share a body may differ in their parameters.
   const isOptional = (parameter: string): boolean =>
     all.some((other) => parameter in other.parameters && textOf(other.body) === textOf(body));
   return {
     name,
-    declaration: declarationOf(body),
-    makeChoice: choiceMaker(name, Object.keys(parameters), isOptional),
+    declaration: declarationSiteOf(body),
+    makeChoice: parameterValuesFactory(name, Object.keys(parameters), isOptional),
     budget: undefined,
     parameters: domains,
     mayBeAbsent,

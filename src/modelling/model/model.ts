@@ -8,17 +8,18 @@
  * Every verdict assumes that actions and properties depend only on the state and their parameters. `audit/` looks for code that does not.
  */
 
-import { ONE_OBJECT, requireNoMore } from "../schema/arguments.ts";
+import { ONE_OPTIONS_OBJECT_ADVICE, requireNoExtraArguments } from "../schema/arguments.ts";
 import type { Domain } from "../schema/domain.ts";
-import type { AnyType, ValueOf } from "../schema/drafts/type.ts";
+import type { AnySchemaType, ValueOf } from "../schema/drafts/type.ts";
 import type { RecordDraft } from "../schema/schema.ts";
 import type { RecordPlace } from "../schema/types/record.ts";
 import type {
+  AdoObjectDrawing,
   Always,
   Answer,
   AtEnd,
-  DrawnObject,
   Eventually,
+  EventuallyAlwaysProperty,
   EveryStep,
   Hints,
   InfinitelyOften,
@@ -28,14 +29,13 @@ import type {
   Refines,
   Sometimes,
   Specification,
-  Stable,
 } from "./property.ts";
 
 /** The draft that actions and properties of a state with fields `F` see. */
 export type State<F> = RecordDraft<F>;
 
 /** A parameter ranges over the values of a type, or over the current elements of a network or set. */
-export type Parameters = { readonly [name: string]: Domain<unknown> | AnyType };
+export type Parameters = { readonly [name: string]: Domain<unknown> | AnySchemaType };
 type ValueIn<P> = P extends Domain<infer V> ? V : ValueOf<P>;
 type Arguments<P> = { readonly [K in keyof P]: ValueIn<P[K]> };
 
@@ -58,7 +58,7 @@ export interface Action<D, _Choice = unknown> {
 }
 
 /** A model's summary of a complete run, beyond its properties. */
-export interface RunAccount {
+export interface ModelRunRemarks {
   /** Reasons why the run is vacuous. */
   readonly vacuous: readonly string[];
   /** Notes that accompany the verdict. */
@@ -108,9 +108,9 @@ export interface System<D, _Choices = unknown> {
    */
   readonly restsOn?: { readonly [claim: string]: readonly string[] };
   /** When a field or message is dead, for `--reduce dead`, by its path: `"nodes[*].votes"`. The search proves each claim. */
-  readonly dead?: { readonly [path: string]: IsDead<D> };
+  readonly dead?: { readonly [path: string]: DeadValuePredicate<D> };
   /** The abstract objects in a state, for drawings, where it has some. */
-  objects?(state: D): readonly DrawnObject[];
+  objects?(state: D): readonly AdoObjectDrawing[];
   /** Breaks ties between states for a report: the least cost wins. By default, all states cost the same. */
   cost?(state: object): number;
   /** Declares that all bodies and properties depend only on the state, as in `.ado` programs. This skips the checks. */
@@ -120,7 +120,7 @@ export interface System<D, _Choices = unknown> {
   /** Says which bounds are too small for what the system is meant to do. A run that holds shows these as warnings. */
   shortfalls?(): readonly string[];
   /** Summarizes a complete run from the counts of its notes; see {@link Action.tells}. */
-  account?(told: { readonly [what: string]: number }): RunAccount;
+  account?(told: { readonly [what: string]: number }): ModelRunRemarks;
   /** @internal Set if Muchado has generated the system. `generated-parts.ts` declares the other parts. */
   readonly generated?: { readonly faultNames?: readonly string[] | undefined };
 }
@@ -129,7 +129,7 @@ export interface System<D, _Choices = unknown> {
  * Whether nothing will read a value before it is overwritten. After the state it gets one index for each `[*]` of the
  * path, and then the message, if the path names a set of messages.
  */
-export type IsDead<D> = {
+export type DeadValuePredicate<D> = {
   // A method, so that systems of different states stay assignable, as they are with actions and properties.
   // biome-ignore lint/suspicious/noExplicitAny: what follows the state depends on the path, which is only a text
   test(state: D, ...place: any[]): boolean;
@@ -174,7 +174,7 @@ export interface Vocabulary<D> {
   /** In every fair run, the test holds infinitely often. */
   infinitelyOften(test: (state: D) => Answer): InfinitelyOften<D>;
   /** In every fair run, the test eventually holds forever. */
-  stable(test: (state: D) => Answer): Stable<D>;
+  stable(test: (state: D) => Answer): EventuallyAlwaysProperty<D>;
   /**
    * A parameter over the values of a domain that pass a read-only test. A guard on a single parameter is faster here
    * than in the body, which also runs for every choice of the other parameters.
@@ -259,7 +259,7 @@ export const model = <const B extends string, Choices = unknown>(
   parts: Model<B, Choices>,
   ...more: []
 ): Model<B, Choices> => {
-  requireNoMore("model(parts)", more, ONE_OBJECT);
+  requireNoExtraArguments("model(parts)", more, ONE_OPTIONS_OBJECT_ADVICE);
   return parts;
 };
 

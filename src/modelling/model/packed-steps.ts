@@ -19,4 +19,4 @@ export interface PackedSteps {
 }
 
 /** Called once for each search, when the numbers of interned values are settled. */
-export type MakePackedSteps = (instance: Instance) => PackedSteps;
+export type PackedStepsFactory = (instance: Instance) => PackedSteps;

@@ -4,17 +4,17 @@
  */
 
 import type { Domain } from "../schema/domain.ts";
-import { rethrowSwallowed, runMuted } from "../schema/drafts/alarm.ts";
-import { choosing } from "../schema/drafts/code-unit.ts";
+import { runRethrowingSwallowed, runWithSignalsMuted } from "../schema/drafts/alarm.ts";
+import { throwWriteWhileChoosing } from "../schema/drafts/code-unit.ts";
 import { StateMisuse } from "../schema/drafts/errors.ts";
-import type { AnyType } from "../schema/drafts/type.ts";
-import { isSame } from "../schema/plain/same.ts";
+import type { AnySchemaType } from "../schema/drafts/type.ts";
+import { hasSameJsonText } from "../schema/plain/same.ts";
 import { type RunUnwatched, rebindParts } from "../schema/same-parts.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import type { DraftObserver } from "./audit/strict/draft-observer.ts";
 import { strictDraft } from "./audit/strict/strict-draft.ts";
-import { StrictValues } from "./audit/strict/strict-values.ts";
-import { type Blame, blameAction } from "./blame.ts";
+import { StrictValueViews } from "./audit/strict/strict-values.ts";
+import { blameAction, type FailureBlame } from "./blame.ts";
 import type { ParameterValues } from "./choice.ts";
 import type { Instance, Transition } from "./instance.ts";
 import { thrownText } from "./thrown.ts";
@@ -29,7 +29,7 @@ export interface StepLabel {
 }
 
 /** An action with the values of its parameters. It identifies a step independently of the state. */
-export interface NamedStep {
+export interface ActionWithChoice {
   /** Index of the instance's transition. */
   readonly action: number;
   readonly choice: StepLabel["choice"];
@@ -45,7 +45,7 @@ export class ActionError extends Error {
   override readonly name = "ActionError";
   readonly label: StepLabel;
   readonly state: object;
-  readonly blame: Blame;
+  readonly blame: FailureBlame;
 
   constructor(label: StepLabel, state: object, cause: unknown) {
     super(`${label.text} threw ${thrownText(cause)}`, { cause });
@@ -57,7 +57,7 @@ export class ActionError extends Error {
 
 /** Whether two plain states are equal. */
 export function isSameState(a: object, b: object): boolean {
-  return isSame(a, b);
+  return hasSameJsonText(a, b);
 }
 
 /** The first states, in the order of the choices of `init`; no more than `most` of them. */
@@ -132,8 +132,8 @@ export class ReusableDraft {
     };
     try {
       const draft = strictDraft(this.root, plainDraftOf(this, { state: this.#shown }), observer);
-      const values = new StrictValues(this.root);
-      rethrowSwallowed(() =>
+      const values = new StrictValueViews(this.root);
+      runRethrowingSwallowed(() =>
         transition.body(
           draft,
           transition.makeChoice(choice, (value) => values.within(value)),
@@ -142,7 +142,7 @@ export class ReusableDraft {
     } catch (again) {
       if (again instanceof StateMisuse) return again;
     }
-    return missing === undefined ? cause : runMuted(missing);
+    return missing === undefined ? cause : runWithSignalsMuted(missing);
   }
 
   /** Calls `look` while the draft shows `state`. */
@@ -180,7 +180,7 @@ export interface TriedStep {
 }
 
 /** Every choice of the parameters of an action in a state, in order, but those whose error `isLeftOut`. */
-export function* tryChoices(
+export function* attemptActionSteps(
   instance: Instance,
   state: object,
   transition: Transition,
@@ -192,7 +192,7 @@ export function* tryChoices(
 }
 
 /** The values that each parameter of an action can have in a state, as printed. One without values guards all later ones. */
-export function openChoices(
+export function printedParameterValues(
   instance: Instance,
   state: object,
   { name: action, parameters }: Transition,
@@ -218,7 +218,7 @@ function* runAll(
 }
 
 /** Whether the values of a parameter can be anything, even parts of the state. */
-export function isUntyped([, { type, within }]: Transition["parameters"][number]): boolean {
+export function isUntypedParameter([, { type, within }]: Transition["parameters"][number]): boolean {
   return (type ?? within) === undefined;
 }
 
@@ -231,7 +231,7 @@ export function rebindChoice(
   unwatched?: RunUnwatched,
 ): unknown {
   return makeChoice(
-    parameters.some(isUntyped) ? rebindParts(draft, { ...choice }, unwatched) : choice,
+    parameters.some(isUntypedParameter) ? rebindParts(draft, { ...choice }, unwatched) : choice,
     shown,
   );
 }
@@ -249,7 +249,7 @@ function* tryAll(
     try {
       const draft = stage.show(state);
       const own = rebindChoice(draft, transition, choice);
-      enabled = rethrowSwallowed(() => {
+      enabled = runRethrowingSwallowed(() => {
         const answer: unknown = transition.body(draft, own);
         if (answer instanceof Promise) throw new TypeError("a body cannot be async");
         return answer;
@@ -315,10 +315,10 @@ function valuesOf(
   state: object,
   shown: ((value: unknown) => unknown) | undefined,
 ): readonly unknown[] {
-  const current = domain.within === undefined ? undefined : partWithin(stage.root, state, domain.within);
+  const current = domain.within === undefined ? undefined : statePartValue(stage.root, state, domain.within);
   try {
-    const values = rethrowSwallowed(() => domain.choices(current, stage.show(state), shown));
-    if (stage.state !== state) choosing();
+    const values = runRethrowingSwallowed(() => domain.choices(current, stage.show(state), shown));
+    if (stage.state !== state) throwWriteWhileChoosing();
     return values;
   } catch (cause) {
     throw new ActionError({ action, choice: {}, text: `${action}(${name}: …)` }, state, cause);
@@ -326,11 +326,11 @@ function valuesOf(
 }
 
 /** The plain value of the part `within` of a state. */
-export function partWithin(type: AnyType, value: unknown, within: AnyType): unknown {
+export function statePartValue(type: AnySchemaType, value: unknown, within: AnySchemaType): unknown {
   if (type === within) return value;
   if (!(type instanceof RecordPlace)) return undefined;
   for (const [name, field] of type.fields) {
-    const found = partWithin(field, (value as { [name: string]: unknown })[name], within);
+    const found = statePartValue(field, (value as { [name: string]: unknown })[name], within);
     if (found !== undefined) return found;
   }
   return undefined;

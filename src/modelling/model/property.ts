@@ -1,7 +1,7 @@
 /** The kinds of property: of states, terminal states, steps, abstractions and whole runs. */
 
 import { describeKind } from "../schema/drafts/errors.ts";
-import type { AnyType } from "../schema/drafts/type.ts";
+import type { AnySchemaType } from "../schema/drafts/type.ts";
 import { asJson } from "../schema/plain/json.ts";
 import { isSameData } from "../schema/plain/same.ts";
 
@@ -23,12 +23,12 @@ export interface Always<D> {
 const costly = new WeakSet<object>();
 
 /** Marks an invariant whose test may take seconds to fail, so that a search lets it fail as seldom as it can. */
-export function markCostly<P extends object>(property: P): P {
+export function markInvariantCostly<P extends object>(property: P): P {
   costly.add(property);
   return property;
 }
 
-export const isCostly = (property: object): boolean => costly.has(property);
+export const isCostlyInvariant = (property: object): boolean => costly.has(property);
 
 /** Holds if the test passes in every reachable terminal state: one that no action, faults aside, can change. */
 export interface AtEnd<D> {
@@ -68,13 +68,13 @@ export interface Specification<A> {
   /** A view as lines, for traces. */
   print(view: A): readonly string[];
   /** A view as a tree, for drawings, where it is one. */
-  tree?(view: A): CacheTree;
+  tree?(view: A): AdoCacheTree;
 }
 
 /** The caches of an abstract object: what was elected and invoked, on branches from the empty log. */
-export interface CacheTree {
+export interface AdoCacheTree {
   /** The latest election last, the methods of each after it in order. */
-  readonly caches: readonly DrawnCache[];
+  readonly caches: readonly AdoCacheDrawing[];
   /** The committed methods in order, as printed. */
   readonly log: readonly string[];
   /** What clients were told, as printed. */
@@ -82,15 +82,15 @@ export interface CacheTree {
 }
 
 /** One of several abstract objects in a state, prepared for drawing. */
-export interface DrawnObject {
+export interface AdoObjectDrawing {
   readonly name: string;
   /** Who owns its latest round, if anybody does. */
   readonly owner: string | null;
   /** The uncommitted caches. The log may be summarized by its resulting state. */
-  readonly tree: CacheTree;
+  readonly tree: AdoCacheTree;
 }
 
-export interface DrawnCache {
+export interface AdoCacheDrawing {
   readonly id: string;
   /** The id of the parent cache, which may be missing from the tree; `null` for the empty log. */
   readonly parent: string | null;
@@ -124,11 +124,11 @@ export function isWitness<D>({ test }: Sometimes<D>, state: D): boolean {
 }
 
 /** The explanation of a step that leaves the view unchanged. */
-export const STUTTER = { events: [] } satisfies Explanation;
+export const STUTTER_EXPLANATION = { events: [] } satisfies Explanation;
 
 /** Asks a specification to explain a step. @throws TypeError if the result is not an {@link Explanation} */
-export function explanationOf<A>(specification: Specification<A>, before: A, after: A): Explanation {
-  if (isSameData(before, after)) return STUTTER;
+export function explainAbstractStep<A>(specification: Specification<A>, before: A, after: A): Explanation {
+  if (isSameData(before, after)) return STUTTER_EXPLANATION;
   const explanation: unknown = specification.explain(before, after);
   if (typeof explanation === "object" && explanation !== null) {
     const { events, why } = explanation as { readonly events?: unknown; readonly why?: unknown };
@@ -146,8 +146,8 @@ export function explanationOf<A>(specification: Specification<A>, before: A, aft
 }
 
 /** Converts between an event and its qualified name, `property/event`. */
-export const eventName = (property: string, event: string): string => `${property}/${event}`;
-export const eventIn = (name: string): string => name.slice(name.lastIndexOf("/") + 1);
+export const qualifiedEventName = (property: string, event: string): string => `${property}/${event}`;
+export const unqualifiedEventName = (name: string): string => name.slice(name.lastIndexOf("/") + 1);
 
 /**
  * Holds if every step, seen through `view`, is one that the specification explains, or changes nothing there. The view
@@ -163,13 +163,13 @@ export interface Refines<D, A> {
  * Set by code that compares a node's log or a client's answer with a view. Nothing else ties a view to the data of its
  * model, so the search notes whether any of its properties has set it.
  */
-export const viewComparison = { hasHappened: false };
+export const viewComparedFlag = { hasHappened: false };
 
 /**
  * The view of a state as its specification gets it: plain data, in which sets and lists of the state are arrays.
  * @throws TypeError naming the part of the view that is no JSON value
  */
-export function viewIn<D, A>(property: Refines<D, A>, state: D): A {
+export function abstractViewAsJson<D, A>(property: Refines<D, A>, state: D): A {
   return asJson(property.view(state), "the view");
 }
 
@@ -193,13 +193,17 @@ export interface InfinitelyOften<D> {
 }
 
 /** Holds if, in every fair run, the test passes in all states from some point on. */
-export interface Stable<D> {
+export interface EventuallyAlwaysProperty<D> {
   readonly kind: "stable";
   test(state: D): Answer;
 }
 
 /** A liveness property. Runs are infinite: a terminal state repeats forever. */
-export type LivenessProperty<D> = Eventually<D> | LeadsTo<D> | InfinitelyOften<D> | Stable<D>;
+export type LivenessProperty<D> =
+  | Eventually<D>
+  | LeadsTo<D>
+  | InfinitelyOften<D>
+  | EventuallyAlwaysProperty<D>;
 
 /** Any property of a model with drafts `D`. The vocabulary of `system` builds them. */
 export type Property<D> =
@@ -212,7 +216,7 @@ export type Property<D> =
   | LivenessProperty<D>;
 
 /** A property that a state, or a step to it, can violate by itself. */
-export type StepProperty<D> = Exclude<Property<D>, Sometimes<D> | LivenessProperty<D>>;
+export type SafetyProperty<D> = Exclude<Property<D>, Sometimes<D> | LivenessProperty<D>>;
 
 export function isLivenessProperty<D>(property: Property<D>): property is LivenessProperty<D> {
   return ["eventually", "leadsTo", "infinitelyOften", "stable"].includes(property.kind);
@@ -223,10 +227,10 @@ export const dependsOnEnabledness = <D>(property: Property<D>): boolean =>
   property.kind === "atEnd" || isLivenessProperty(property);
 
 /** The names of a property's witnesses: the property itself, or its reported events as `property/event`. */
-export function witnessesOf(name: string, property: Property<unknown>): string[] {
+export function witnessNamesOf(name: string, property: Property<unknown>): string[] {
   if (property.kind === "sometimes") return [name];
   if (property.kind !== "refines") return [];
-  return (property.specification.witnesses ?? []).map((event) => eventName(name, event));
+  return (property.specification.witnesses ?? []).map((event) => qualifiedEventName(name, event));
 }
 
 /** Named conjuncts, each a test like that of `always`. As methods, they keep systems of different states assignable. */
@@ -236,9 +240,9 @@ export type Invariant<D> = { readonly [conjunct: string]: { test(state: D): Answ
 export type Hints<D> = {
   readonly [name: string]: {
     /** The types of its arguments after the state: nodes, ranges and names. */
-    readonly of?: readonly AnyType[];
+    readonly of?: readonly AnySchemaType[];
     /** The type of its value; by default a flag. */
-    readonly is?: AnyType;
+    readonly is?: AnySchemaType;
     // biome-ignore lint/suspicious/noExplicitAny: the types are values, in `of` and `is`
     value(state: D, ...given: any[]): any;
   };

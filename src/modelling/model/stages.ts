@@ -15,16 +15,16 @@ export interface DerivedField {
 
 type Body = (state: unknown, choice: unknown) => boolean | undefined | void;
 
-export interface Stages {
+export interface ActionBodyStages {
   readonly first: Body;
   readonly derived: DerivedField;
 }
 
 /** The stages are a field of the function, so that an action which gets another body loses them. */
-export type StagedBody = Body & { readonly stages?: Stages };
+export type TwoStageActionBody = Body & { readonly stages?: ActionBodyStages };
 
 /** The body that takes the step of `first`, and then updates the field. */
-export function stagedBody({ first, derived }: Stages): StagedBody {
+export function twoStageActionBody({ first, derived }: ActionBodyStages): TwoStageActionBody {
   const body: Body = (state, choice) => {
     const answer = first(state, choice);
     if (answer !== false) (state as { [name: string]: unknown })[derived.name] = derived.next(state);

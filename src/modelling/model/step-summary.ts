@@ -35,7 +35,7 @@ export interface SourceLine {
 }
 
 /** Words a step that is taken in the plain state `before`. */
-export type Summarize = (
+export type StepSummarizer = (
   before: object,
   step: PlainStep,
 ) => { readonly summary: StepSummary; readonly source?: SourceLine };

@@ -4,17 +4,17 @@ import type { Instance } from "./instance.ts";
 import { isTerminal, ReusableDraft, type StepLabel } from "./plain.ts";
 import {
   type Answer,
+  abstractViewAsJson,
   type Explanation,
-  explanationOf,
+  explainAbstractStep,
   isPassingAnswer,
   type Refines,
+  type SafetyProperty,
   type Specification,
-  type StepProperty,
-  viewIn,
 } from "./property.ts";
 
 /** Why a specification rejects the view of a first state; `undefined` if it accepts it. */
-export function checkFirstView<A>(specification: Specification<A>, view: A): string | undefined {
+export function checkInitialAbstractView<A>(specification: Specification<A>, view: A): string | undefined {
   return objection(specification.invariant?.(view)) ?? objection(specification.initial(view));
 }
 
@@ -26,16 +26,20 @@ function objection(answer: unknown): string | undefined {
 }
 
 /** The events that explain a step between two views, or why the specification rejects the step. */
-export function checkViewStep<A>(specification: Specification<A>, before: A, after: A): Explanation {
+export function checkAbstractStep<A>(specification: Specification<A>, before: A, after: A): Explanation {
   const why = objection(specification.invariant?.(after));
-  return why === undefined ? explanationOf(specification, before, after) : { why };
+  return why === undefined ? explainAbstractStep(specification, before, after) : { why };
 }
 
 /** Supplies the abstract view of a plain state. */
-export type ViewOf = (instance: Instance, property: Refines<unknown, unknown>, state: object) => unknown;
+export type AbstractViewProvider = (
+  instance: Instance,
+  property: Refines<unknown, unknown>,
+  state: object,
+) => unknown;
 
 /** A state and its predecessor. A first state has none. */
-export interface ReachedStep {
+export interface StateWithPredecessor {
   readonly before: object | undefined;
   readonly after: object;
 }
@@ -49,20 +53,20 @@ export interface StepsToViolation {
 }
 
 /** The approach of which only the last step is known. */
-export const lastStepOnly = ({ before, after }: ReachedStep): StepsToViolation =>
+export const traceOfLastStep = ({ before, after }: StateWithPredecessor): StepsToViolation =>
   before === undefined ? { first: after, steps: [] } : { first: before, steps: [{ after }] };
 
 /** Puts a violation into sentences. It is asked only when a trace is built. */
 type ExplainViolation = (instance: Instance, approach: StepsToViolation) => readonly string[] | undefined;
 
 /** A built-in property may explain its own violations. */
-export interface SelfExplaining {
+export interface SelfExplainingProperty {
   readonly kind: string;
   readonly explainViolation?: ExplainViolation;
 }
 
 /** The field is not enumerable, so that a copy of the property with another test lacks it. */
-export function setExplanation(property: SelfExplaining, explain: ExplainViolation): void {
+export function setViolationExplainer(property: SelfExplainingProperty, explain: ExplainViolation): void {
   Object.defineProperty(property, "explainViolation", { value: explain, enumerable: false });
 }
 
@@ -70,11 +74,11 @@ export function setExplanation(property: SelfExplaining, explain: ExplainViolati
  * Why a state, or the step to it, violates a property; `undefined` if it does not.
  * @param viewOf lets a caller that caches abstract views supply them.
  */
-export function violationAt(
+export function violationReasonAt(
   instance: Instance,
-  property: StepProperty<unknown>,
-  { before: from, after: to }: ReachedStep,
-  viewOf?: ViewOf,
+  property: SafetyProperty<unknown>,
+  { before: from, after: to }: StateWithPredecessor,
+  viewOf?: AbstractViewProvider,
 ): string | undefined {
   const stages = stagesOf(instance);
   const before = from && stages.before.show(from);
@@ -91,9 +95,9 @@ export function violationAt(
       return before === undefined ? undefined : inWords(property.test(before, after));
     case "refines": {
       const view = (state: object, draft: unknown): unknown =>
-        viewOf ? viewOf(instance, property, state) : viewIn(property, draft);
-      if (from === undefined) return checkFirstView(property.specification, view(to, after));
-      const explanation = checkViewStep(property.specification, view(from, before), view(to, after));
+        viewOf ? viewOf(instance, property, state) : abstractViewAsJson(property, draft);
+      if (from === undefined) return checkInitialAbstractView(property.specification, view(to, after));
+      const explanation = checkAbstractStep(property.specification, view(from, before), view(to, after));
       return "why" in explanation ? explanation.why : undefined;
     }
   }
@@ -117,11 +121,11 @@ function stagesOf(instance: Instance): Stages {
 }
 
 /** The message of a test that answers just `false`. */
-export const NO_REASON = "the property does not hold";
+export const DEFAULT_VIOLATION_MESSAGE = "the property does not hold";
 
 function inWords(answer: Answer): string | undefined {
   if (isPassingAnswer(answer)) return undefined;
-  return typeof answer === "string" && answer !== "" ? answer : NO_REASON;
+  return typeof answer === "string" && answer !== "" ? answer : DEFAULT_VIOLATION_MESSAGE;
 }
 
 /** The message for a violation in a terminal state. */

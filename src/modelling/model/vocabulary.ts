@@ -1,33 +1,39 @@
 /** Builds a system from the words that its author uses, such as `action` and `always`, and refuses their usual misuses. */
 
 import type { AnyFunction } from "../../base/javascript/function-source.ts";
-import { ONE_OBJECT, requireFlag, requireNamed, requireNoMore, requireOptions } from "../schema/arguments.ts";
-import { requireArity, requirePrinter, requireWholeChoice } from "../schema/drafts/callbacks.ts";
-import { isCallback, showValue } from "../schema/drafts/errors.ts";
+import {
+  ONE_OPTIONS_OBJECT_ADVICE,
+  rejectStringAsFlag,
+  requireEntriesAsProperties,
+  requireNoExtraArguments,
+  requireOptions,
+} from "../schema/arguments.ts";
+import { requireArity, requireParameterObjectUse, requirePrinter } from "../schema/drafts/callbacks.ts";
+import { areArrayCallbackArguments, showValue } from "../schema/drafts/errors.ts";
 import { asDomain, ComputedDomain, FilteredDomain } from "../schema/received.ts";
-import type { Fields } from "../schema/schema.ts";
+import type { RecordFieldTypes } from "../schema/schema.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import { requireStateKept } from "./audit/reassigned-state.ts";
-import type { Plain } from "./choice.ts";
-import { noteDeclaration, wrappedFunctions } from "./declared.ts";
+import { requireStateNotReplaced } from "./audit/reassigned-state.ts";
+import type { ExpandedType } from "./choice.ts";
+import { originalsByWrapper, recordDeclarationSite } from "./declared.ts";
 
 import type { Action, Fault, Parameters, Parts, State, System, Vocabulary } from "./model.ts";
 
-export const vocabulary: Vocabulary<unknown> = Object.freeze<Vocabulary<unknown>>({
+export const modelBuilderFunctions: Vocabulary<unknown> = Object.freeze<Vocabulary<unknown>>({
   action(parameters, body, options = {}, ...more) {
     if ("budget" in Object(options))
       throw new TypeError("an action has no budget: one that has is a fault(…)");
     const { fair, per } = requireOptions("an action", options, ["fair", "per"]);
-    requireNoMore("action(parameters, body, options)", more, ONE_OBJECT);
+    requireNoExtraArguments("action(parameters, body, options)", more, ONE_OPTIONS_OBJECT_ADVICE);
     return { parameters, body: asBody(body, parameters), ...(fair && { fair }), ...(per && { per }) };
   },
   fault(parameters, body, options = {}, ...more) {
     const { budget = 1 } = requireOptions("a fault", options, ["budget"]);
-    requireNoMore("fault(parameters, body, options)", more, ONE_OBJECT);
+    requireNoExtraArguments("fault(parameters, body, options)", more, ONE_OPTIONS_OBJECT_ADVICE);
     return { parameters, body: asBody(body, parameters), budget };
   },
   always(test, options, ...more) {
-    requireNoMore("always(test, options)", more, "join tests by &&");
+    requireNoExtraArguments("always(test, options)", more, "join tests by &&");
     requireArity(
       test,
       1,
@@ -36,19 +42,19 @@ export const vocabulary: Vocabulary<unknown> = Object.freeze<Vocabulary<unknown>
     );
     // Pass only the state: the user's test may have further parameters with defaults.
     const ofState: typeof test = (state) => test(state);
-    wrappedFunctions.set(ofState, test);
-    return vocabulary.alwaysEach(1, ofState, options);
+    originalsByWrapper.set(ofState, test);
+    return modelBuilderFunctions.alwaysEach(1, ofState, options);
   },
   alwaysEach(parts, test, options = {}, ...more) {
-    requireNoMore("alwaysEach(parts, test, options)", more, "join tests by &&");
+    requireNoExtraArguments("alwaysEach(parts, test, options)", more, "join tests by &&");
     const { isStable = false } = requireOptions("a property", options, ["isStable"]);
-    requireFlag("isStable", isStable);
+    rejectStringAsFlag("isStable", isStable);
     if (!Number.isSafeInteger(parts) || parts < 0)
       throw new TypeError(
         "alwaysEach takes the number of its parts: write alwaysEach(3, …) or alwaysEach(client.size, …)",
       );
     requireArity(test, 2, "the test of alwaysEach", "the state and the number of a part");
-    return noteDeclaration({ kind: "always", parts, isStable, test });
+    return recordDeclarationSite({ kind: "always", parts, isStable, test });
   },
   atEnd: (test, ...more) => ofStates("atEnd", test, more),
   sometimes: (test, ...more) => ofStates("sometimes", test, more),
@@ -68,11 +74,11 @@ export const vocabulary: Vocabulary<unknown> = Object.freeze<Vocabulary<unknown>
     return only("where(domain, test)", more, new FilteredDomain(asDomain(domain), test as never) as never);
   },
   chosen(choose, print = showValue, ...more) {
-    if (isCallback([choose, print, ...more])) return vocabulary.chosen(choose);
+    if (areArrayCallbackArguments([choose, print, ...more])) return modelBuilderFunctions.chosen(choose);
     requireArity(choose, 1, "the function of chosen", `the state: ${INDEPENDENT}`);
     if (typeof choose !== "function" || typeof print !== "function")
       throw new TypeError("chosen takes a function of the state, and perhaps one that prints a value");
-    requireNoMore("chosen(choose, print)", more, "filter within the first function");
+    requireNoExtraArguments("chosen(choose, print)", more, "filter within the first function");
     requirePrinter(print, "the second function of chosen");
     return new ComputedDomain(choose, print);
   },
@@ -89,9 +95,9 @@ const INDEPENDENT = "compare parameters with each other in the body";
 
 function asBody<B extends AnyFunction>(body: B, parameters: Parameters): B {
   requireArity(body, 2, "a body", "the state and one object with all parameters: write (s, { a, b }) => …");
-  requireWholeChoice(body, Object.keys(parameters ?? {}));
-  requireStateKept(body);
-  return noteDeclaration(body);
+  requireParameterObjectUse(body, Object.keys(parameters ?? {}));
+  requireStateNotReplaced(body);
+  return recordDeclarationSite(body);
 }
 
 /** A property that has only a test of one state. */
@@ -106,23 +112,27 @@ function ofStates<const K extends string, T>(
 
 /** Returns `made`.  @throws TypeError if the builder `call` got further arguments, which it would ignore */
 function only<const T>(call: string, more: readonly unknown[], made: T): T {
-  requireNoMore(call, more, "join tests by &&, and give fairness to actions");
-  return noteDeclaration(made);
+  requireNoExtraArguments(call, more, "join tests by &&, and give fairness to actions");
+  return recordDeclarationSite(made);
 }
 
 /** Builds a system from its state fields and a function that defines its actions, faults and properties. */
-export function system<const F extends Fields, A = Parts<State<F>>["actions"], L = unknown>(
+export function system<const F extends RecordFieldTypes, A = Parts<State<F>>["actions"], L = unknown>(
   fields: F,
   parts: (words: Vocabulary<State<F>>) => Parts<State<F>> & { readonly actions: A; readonly faults?: L },
   ...more: []
 ): System<State<F>, ChoicesOf<A & L>> {
-  requireNoMore("system(state, parts)", more, "return the actions, faults and properties from one function");
-  const made: Parts<State<F>> | undefined = parts(vocabulary as Vocabulary<State<F>>);
+  requireNoExtraArguments(
+    "system(state, parts)",
+    more,
+    "return the actions, faults and properties from one function",
+  );
+  const made: Parts<State<F>> | undefined = parts(modelBuilderFunctions as Vocabulary<State<F>>);
   if (typeof made !== "object")
     throw new TypeError("system(state, …) takes a function that returns the actions and properties");
-  return noteDeclaration({
-    state: new RecordPlace(requireNamed("the fields of the state", fields)),
-    ...requireNamed("the parts of a system", made),
+  return recordDeclarationSite({
+    state: new RecordPlace(requireEntriesAsProperties("the fields of the state", fields)),
+    ...requireEntriesAsProperties("the parts of a system", made),
   });
 }
 
@@ -135,6 +145,6 @@ type ChoicesOf<Actions> = {
   readonly [A in keyof Actions]-?: NonNullable<Actions[A]> extends
     | Action<infer _, infer C>
     | Fault<infer _, infer C>
-    ? Plain<C>
+    ? ExpandedType<C>
     : never;
 };

@@ -5,7 +5,7 @@
  */
 
 import { getOrCreate } from "../../base/get-or-create.ts";
-import { type AnyType, Scalar } from "./drafts/type.ts";
+import { type AnySchemaType, Scalar } from "./drafts/type.ts";
 import { internedTypesIn, typesIn } from "./parts.ts";
 import { RecordPlace } from "./types/record.ts";
 import { RecordValueType } from "./types/record-values.ts";
@@ -16,7 +16,7 @@ import { RangeType } from "./types/values.ts";
 const MAX_ELEMENTS = 1024;
 
 /** Gives the records and subsets in `roots` a common order.  @throws RangeError if the model has listed values in two */
-export function shareOrders(roots: readonly AnyType[]): void {
+export function unifyDeclarationOrders(roots: readonly AnySchemaType[]): void {
   const types = [...new Set(roots.flatMap(typesIn))]
     .filter((type) => type instanceof Scalar)
     .toSorted((a, b) => Number(b.wasListedEarly) - Number(a.wasListedEarly));
@@ -33,7 +33,7 @@ export function shareOrders(roots: readonly AnyType[]): void {
 }
 
 /** Whether some subset, and some record, has got another order than it declares. */
-export function findReorderings(roots: readonly AnyType[]): {
+export function findReorderedTypeKinds(roots: readonly AnySchemaType[]): {
   readonly subset: boolean;
   readonly record: boolean;
 } {

@@ -1,37 +1,37 @@
 /** Lists the differences between two values of a type, as a trace shows them for each step. */
 
-import { multisetDifference, startsWithRest, withoutCommonEnds } from "../../base/without.ts";
-import { join } from "./drafts/errors.ts";
-import type { AnyType } from "./drafts/type.ts";
-import { CellsPlace } from "./types/array.ts";
+import { multisetDifference, startsWithSuffixOf, stripCommonPrefixAndSuffix } from "../../base/without.ts";
+import { joinFieldPath } from "./drafts/errors.ts";
+import type { AnySchemaType } from "./drafts/type.ts";
+import { ScalarArrayPlace } from "./types/array.ts";
 import { elementPath } from "./types/array-elements.ts";
 import { InternedType } from "./types/interned.ts";
 import { ListPlace } from "./types/list.ts";
 import { RecordPlace } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
-import { RowsPlace } from "./types/rows.ts";
+import { NestedArrayPlace } from "./types/rows.ts";
 import { SetPlace } from "./types/set.ts";
 import { SubsetType } from "./types/subset.ts";
 import { OptionType, SequenceType } from "./types/values.ts";
-import { WideType } from "./types/wide.ts";
+import { InternedWideType } from "./types/wide.ts";
 
 /**
  * One line for each changed part, also inside immutable values: `acceptors[n1].promised: 0 → 1`, `sent.promise: +
  * promise{from: n1, ballot: 1}`, `log[0].ballot: 1 → 2`. Each line gives the path and then the change.
  */
-export function diff(type: AnyType, before: unknown, after: unknown, path = ""): string[] {
+export function stateDiffLines(type: AnySchemaType, before: unknown, after: unknown, path = ""): string[] {
   // The states of a trace share their unchanged parts, so the cost depends only on what a step changed.
   if (before === after) return [];
   if (type instanceof RecordPlace || type instanceof RecordValueType)
     return diffFields(type.fields, before, after, path);
-  if (type instanceof RowsPlace || type instanceof CellsPlace) {
-    const element: AnyType = type instanceof RowsPlace ? type.row : type.item;
+  if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) {
+    const element: AnySchemaType = type instanceof NestedArrayPlace ? type.row : type.item;
     const [was, is] = [before, after] as [unknown[], unknown[]];
-    return was.flatMap((value, i) => diff(element, value, is[i], elementPath(path, type.index, i)));
+    return was.flatMap((value, i) => stateDiffLines(element, value, is[i], elementPath(path, type.index, i)));
   }
   if (type instanceof SetPlace || type instanceof SubsetType) {
-    const item: AnyType = type instanceof SetPlace ? type.item : type.of;
-    const [was, is] = withoutCommonEnds(before as unknown[], after as unknown[]).map((elements) =>
+    const item: AnySchemaType = type instanceof SetPlace ? type.item : type.of;
+    const [was, is] = stripCommonPrefixAndSuffix(before as unknown[], after as unknown[]).map((elements) =>
       elements.map((element) => item.print(element)),
     );
     return membershipChanges(path, multisetDifference(was!, is!), multisetDifference(is!, was!));
@@ -41,8 +41,8 @@ export function diff(type: AnyType, before: unknown, after: unknown, path = ""):
   if (type instanceof ListPlace || type instanceof SequenceType)
     return diffItems(type.item, before as unknown[], after as unknown[], path) ?? whole;
   if (type instanceof OptionType && before !== null && after !== null)
-    return diff(type.some, before, after, path);
-  if (type instanceof WideType) return diff(type.of, before, after, path);
+    return stateDiffLines(type.some, before, after, path);
+  if (type instanceof InternedWideType) return stateDiffLines(type.of, before, after, path);
   if (type instanceof InternedType) {
     const [was, is] = [before, after].map((value) => type.print(value).split(PART));
     // A custom printer may omit the part that changed.
@@ -51,20 +51,20 @@ export function diff(type: AnyType, before: unknown, after: unknown, path = ""):
   }
   if (type instanceof VariantType) {
     const [was, is] = [before, after].map((value) => (value as { readonly type: string }).type);
-    if (was === is) return diff(type.variants.get(is!)!.record, before, after, path);
+    if (was === is) return stateDiffLines(type.variants.get(is!)!.record, before, after, path);
   }
   return whole;
 }
 
 function diffFields(
-  fields: readonly (readonly [string, AnyType])[],
+  fields: readonly (readonly [string, AnySchemaType])[],
   before: unknown,
   after: unknown,
   path: string,
 ): string[] {
   return fields.flatMap(([name, field]) => {
     const [was, is] = [before, after].map((value) => (value as { [field: string]: unknown })[name]);
-    return diff(field, was, is, join(path, name));
+    return stateDiffLines(field, was, is, joinFieldPath(path, name));
   });
 }
 
@@ -73,7 +73,7 @@ function diffFields(
  * `undefined`.
  */
 function diffItems(
-  item: AnyType,
+  item: AnySchemaType,
   was: readonly unknown[],
   is: readonly unknown[],
   path: string,
@@ -82,11 +82,11 @@ function diffItems(
   for (let gone = 0; gone <= was.length; gone++) {
     const kept = was.length - gone;
     if (kept === 0 && gone > 0 && is.length > 0) break;
-    if (startsWithRest(before!, after!, gone))
+    if (startsWithSuffixOf(before!, after!, gone))
       return membershipChanges(path, before!.slice(0, gone), after!.slice(kept));
   }
   if (was.length !== is.length) return undefined;
-  return was.flatMap((value, i) => diff(item, value, is[i], `${path}[${i}]`));
+  return was.flatMap((value, i) => stateDiffLines(item, value, is[i], `${path}[${i}]`));
 }
 
 /** The separator between the parts of a printed interned value. */

@@ -1,13 +1,13 @@
 /** The interface of a domain: the values that a parameter of an action ranges over. */
 
 import type { CodeUnit } from "./drafts/code-unit.ts";
-import type { Address, BitPosition } from "./drafts/layout.ts";
-import type { AnyType, Scalar } from "./drafts/type.ts";
+import type { BitPosition, PackedAddress } from "./drafts/layout.ts";
+import type { AnySchemaType, Scalar } from "./drafts/type.ts";
 
 /** The values a parameter takes in a state, in a fixed order. */
 export interface Domain<V> {
   /** The part of the state the values are drawn from; none for the values of a type. */
-  readonly within: AnyType | undefined;
+  readonly within: AnySchemaType | undefined;
   /** The type of the values, where they have one. */
   readonly type: Scalar<V> | undefined;
   /**
@@ -17,7 +17,7 @@ export interface Domain<V> {
   loopSource(
     unit: CodeUnit,
     words: string,
-    address: Address,
+    address: PackedAddress,
     body: (code: string, value: string) => string,
   ): string;
   /**
@@ -31,7 +31,7 @@ export interface Domain<V> {
   /** The printed names of the acting nodes that a value identifies. */
   nodesIn(value: V): readonly string[];
   /** A numbering of the values that holds in all states, if there is one. */
-  readonly numbering: Numbering<V> | undefined;
+  readonly numbering: DomainNumbering<V> | undefined;
   /** The same domain with `change` of each function that computes it. */
   withCode?(change: CodeTransform): Domain<V>;
 }
@@ -39,11 +39,11 @@ export interface Domain<V> {
 export type CodeTransform = <Code extends (...given: never[]) => unknown>(code: Code) => Code;
 
 /** Numbers the values of a domain from 0, independently of the state. */
-export interface Numbering<V> {
+export interface DomainNumbering<V> {
   readonly count: number;
   value(number: number): V;
   /** The bit that says whether a value is present, if it can be absent; `address` is that of `within`. */
-  bit?(address: Address, number: number): BitPosition;
+  bit?(address: PackedAddress, number: number): BitPosition;
   /** Whether the state allows a value to be chosen. If this is absent, it always does. */
   passes?(draft: unknown, value: V): boolean;
 }

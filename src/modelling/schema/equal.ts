@@ -1,13 +1,14 @@
 /** Structural equality for drafts and plain data. */
 
 import { types } from "node:util";
-import { elementsOf, UNORDERED } from "./drafts/collection.ts";
+import { iterableToArray, UNORDERED_COLLECTION_MARK } from "./drafts/collection.ts";
 import { StateMisuse } from "./drafts/errors.ts";
-import { isKeyOf } from "./plain/same.ts";
+import { isOwnEnumerableKey } from "./plain/same.ts";
 
 /** A test runner may have its own `Set` and `Map`, which `instanceof` would miss. */
 const isUnordered = (value: object): boolean =>
-  UNORDERED in value || (Symbol.toStringTag in value && (types.isSet(value) || types.isMap(value)));
+  UNORDERED_COLLECTION_MARK in value ||
+  (Symbol.toStringTag in value && (types.isSet(value) || types.isMap(value)));
 
 /**
  * Whether two values are deeply equal. Each may be a part of a state or plain data. Records are compared by their
@@ -25,7 +26,7 @@ function isEqual(a: unknown, b: unknown): boolean {
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
   if (Symbol.iterator in a || Symbol.iterator in b) {
     if (!(Symbol.iterator in a && Symbol.iterator in b)) return false;
-    const [all, others] = [elementsOf(a as Iterable<unknown>), elementsOf(b as Iterable<unknown>)];
+    const [all, others] = [iterableToArray(a as Iterable<unknown>), iterableToArray(b as Iterable<unknown>)];
     if (all.length !== others.length) return false;
     if (all.every((element, i) => isEqual(element, others[i]))) return true;
     if (!isUnordered(a) && !isUnordered(b)) return false;
@@ -40,7 +41,8 @@ function isEqual(a: unknown, b: unknown): boolean {
   return (
     names.length === others.length &&
     names.every(
-      (name, i) => (others[i] === name || isKeyOf(b, name)) && isEqual(a[name as never], b[name as never]),
+      (name, i) =>
+        (others[i] === name || isOwnEnumerableKey(b, name)) && isEqual(a[name as never], b[name as never]),
     )
   );
 }

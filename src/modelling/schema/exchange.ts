@@ -4,13 +4,18 @@ import { getOrCreate } from "../../base/get-or-create.ts";
 import type { CodeUnit } from "./drafts/code-unit.ts";
 import type { BitPosition } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
-import type { Leaf } from "./leaves.ts";
-import { type MovedIds, type Permutation, renamedCode, type ValueIds } from "./moved-ids.ts";
+import type { SchemaLeaf } from "./leaves.ts";
+import {
+  type IdPermutationEffect,
+  type Permutation,
+  permutedValueCode,
+  type ValueIdRenamer,
+} from "./moved-ids.ts";
 import { internedTypesIn } from "./parts.ts";
 import { transposition } from "./renaming.ts";
 import { InternedType } from "./types/interned.ts";
 import { SetPlace } from "./types/set.ts";
-import { WideType } from "./types/wide.ts";
+import { InternedWideType } from "./types/wide.ts";
 
 /** Up to this many entries, a function of codes is computed beforehand as a table. */
 const LARGEST_TABLE = 2 ** 12;
@@ -26,21 +31,21 @@ export interface BitMove {
 }
 
 /** The changes that swap two ids. All other bits stay as they are. */
-export interface IdExchange {
+export interface IdSwapPlan {
   readonly moves: readonly BitMove[];
   /** Sources of statements that rewrite parts without fixed positions, such as list elements, from `words` to `w`. */
   readonly rewrites: readonly ((unit: CodeUnit, words: string) => string)[];
 }
 
 /** A function from the codes of a type to whole numbers. */
-export type CodeMap = Int32Array | ((code: number) => number);
+export type ValueCodeMap = Int32Array | ((code: number) => number);
 
 /** What exchanging the ids `a` and `b` does to a state. */
-export function exchangeOf(ids: MovedIds, a: number, b: number): IdExchange {
+export function planIdSwap(ids: IdPermutationEffect, a: number, b: number): IdSwapPlan {
   const image = transposition(ids.sort, a, b);
-  const maps = new Map<ValueIds, CodeMap>();
+  const maps = new Map<ValueIdRenamer, ValueCodeMap>();
   const moves: BitMove[] = [];
-  const rewrites: IdExchange["rewrites"][number][] = [];
+  const rewrites: IdSwapPlan["rewrites"][number][] = [];
   for (const leaf of ids.leaves) {
     const target = ids.targetOf(leaf, image);
     const values = ids.valuesOf(leaf);
@@ -49,7 +54,7 @@ export function exchangeOf(ids: MovedIds, a: number, b: number): IdExchange {
   }
   return { moves, rewrites };
 
-  function move(leaf: Leaf, { address: to }: Leaf, map: CodeMap | undefined): void {
+  function move(leaf: SchemaLeaf, { address: to }: SchemaLeaf, map: ValueCodeMap | undefined): void {
     const { type, address: from } = leaf;
     if (type instanceof Scalar) {
       const [old, fresh] = [from as BitPosition, to as BitPosition];
@@ -58,7 +63,7 @@ export function exchangeOf(ids: MovedIds, a: number, b: number): IdExchange {
     } else if (!(type instanceof SetPlace) || type.sparse !== undefined) {
       const codes = type instanceof SetPlace ? type.sparse! : type;
       rewrites.push((unit, words) =>
-        codes.replaceSource(words, from, to, (code) => (map ? mapSource(unit, map, code) : code)),
+        codes.replaceSource(words, from, to, (code) => (map ? applyCodeMapSource(unit, map, code) : code)),
       );
     } else if (typeof map === "function") {
       const renamed = (value: unknown): unknown => ids.valuesOf(leaf)!.rename(value, image);
@@ -80,18 +85,20 @@ export function exchangeOf(ids: MovedIds, a: number, b: number): IdExchange {
   }
 }
 
-function mapOf(values: ValueIds, image: Permutation): CodeMap {
+function mapOf(values: ValueIdRenamer, image: Permutation): ValueCodeMap {
   const { type } = values;
-  if (type instanceof InternedType && !(type instanceof WideType)) return type.renaming(image);
-  return isTabular(type) ? tableOf(values, image) : codeMap(type, (code) => renamedCode(values, code, image));
+  if (type instanceof InternedType && !(type instanceof InternedWideType)) return type.renaming(image);
+  return canTabulateCodes(type)
+    ? permutedCodeTable(values, image)
+    : tabulateCodeMap(type, (code) => permutedValueCode(values, code, image));
 }
 
-const tables = new WeakMap<ValueIds, Map<string, Int32Array>>();
+const tables = new WeakMap<ValueIdRenamer, Map<string, Int32Array>>();
 
 /** The code of each value of a tabular type after a permutation. */
-export function tableOf(values: ValueIds, image: Permutation): Int32Array {
+export function permutedCodeTable(values: ValueIdRenamer, image: Permutation): Int32Array {
   const compute = (): Int32Array =>
-    Int32Array.from({ length: values.type.size }, (_, code) => renamedCode(values, code, image));
+    Int32Array.from({ length: values.type.size }, (_, code) => permutedValueCode(values, code, image));
   return getOrCreate(
     getOrCreate(tables, values, () => new Map()),
     image.join(),
@@ -103,23 +110,23 @@ function rewriteOf(
   type: Scalar<unknown>,
   from: BitPosition,
   to: BitPosition,
-  map: CodeMap,
-): IdExchange["rewrites"][number] {
+  map: ValueCodeMap,
+): IdSwapPlan["rewrites"][number] {
   const mask = 2 ** type.bits - 1;
   return (unit, words) => {
-    const renamed = mapSource(unit, map, `((${words}[${from.word}] >>> ${from.shift}) & ${mask})`);
+    const renamed = applyCodeMapSource(unit, map, `((${words}[${from.word}] >>> ${from.shift}) & ${mask})`);
     return `w[${to.word}] = (w[${to.word}] & ${~(mask << to.shift)}) | (${renamed} << ${to.shift});`;
   };
 }
 
 /** Whether a table can map all codes: there are few enough, and each is the code of a value. */
-export function isTabular(type: Scalar<unknown>): boolean {
+export function canTabulateCodes(type: Scalar<unknown>): boolean {
   return type.size <= LARGEST_TABLE && internedTypesIn(type).length === 0;
 }
 
 /** Makes `compute` fast, by a table or a memo. */
-export function codeMap(type: Scalar<unknown>, compute: (code: number) => number): CodeMap {
-  if (isTabular(type)) return Int32Array.from({ length: type.size }, (_, code) => compute(code));
+export function tabulateCodeMap(type: Scalar<unknown>, compute: (code: number) => number): ValueCodeMap {
+  if (canTabulateCodes(type)) return Int32Array.from({ length: type.size }, (_, code) => compute(code));
   const known = new Map<number, number>();
   return (code) => {
     let result = known.get(code);
@@ -133,7 +140,7 @@ export function codeMap(type: Scalar<unknown>, compute: (code: number) => number
 }
 
 /** Source of an expression that applies a map to `code`, itself a source. */
-export function mapSource(unit: CodeUnit, map: CodeMap, code: string): string {
+export function applyCodeMapSource(unit: CodeUnit, map: ValueCodeMap, code: string): string {
   const name = unit.bind(map, "map");
   return typeof map === "function" ? `${name}(${code})` : `${name}[${code}]`;
 }

@@ -1,12 +1,12 @@
 /** Flattens a value into printed fields, for tables that show a state. */
 
-import { join } from "./drafts/errors.ts";
-import type { AnyType } from "./drafts/type.ts";
-import { isSame } from "./plain/same.ts";
-import { CellsPlace } from "./types/array.ts";
+import { joinFieldPath } from "./drafts/errors.ts";
+import type { AnySchemaType } from "./drafts/type.ts";
+import { hasSameJsonText } from "./plain/same.ts";
+import { ScalarArrayPlace } from "./types/array.ts";
 import { elementPath } from "./types/array-elements.ts";
 import { RecordPlace } from "./types/record.ts";
-import { RowsPlace } from "./types/rows.ts";
+import { NestedArrayPlace } from "./types/rows.ts";
 import { SetPlace } from "./types/set.ts";
 
 /** A part printed as one text, or a set or network with one text for each element. */
@@ -15,14 +15,14 @@ export type PrintedField =
   | { readonly path: string; readonly elements: readonly string[] };
 
 /** The parts of a value in declaration order, with the same paths as in {@link diff}. */
-export function printedFields(type: AnyType, value: unknown, path = ""): PrintedField[] {
+export function printedFields(type: AnySchemaType, value: unknown, path = ""): PrintedField[] {
   if (type instanceof RecordPlace) {
     return type.fields.flatMap(([name, field]) =>
-      printedFields(field, (value as { [field: string]: unknown })[name], join(path, name)),
+      printedFields(field, (value as { [field: string]: unknown })[name], joinFieldPath(path, name)),
     );
   }
-  if (type instanceof RowsPlace || type instanceof CellsPlace) {
-    const element = type instanceof RowsPlace ? type.row : type.item;
+  if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) {
+    const element = type instanceof NestedArrayPlace ? type.row : type.item;
     return (value as unknown[]).flatMap((part, i) =>
       printedFields(element, part, elementPath(path, type.index, i)),
     );
@@ -34,10 +34,10 @@ export function printedFields(type: AnyType, value: unknown, path = ""): Printed
 }
 
 /** Caches printed texts by type. The states of a trace share unchanged sets, and the elements that stay in a set. */
-const known = new WeakMap<AnyType, WeakMap<object, string | readonly string[]>>();
+const known = new WeakMap<AnySchemaType, WeakMap<object, string | readonly string[]>>();
 
 /** Prints the elements of a set. The same array of elements yields the same array of texts. */
-export function printedElements(item: AnyType, elements: readonly unknown[]): readonly string[] {
+export function printedElements(item: AnySchemaType, elements: readonly unknown[]): readonly string[] {
   const texts = known.get(item) ?? new WeakMap<object, string | readonly string[]>();
   known.set(item, texts);
   const once = <T extends string | readonly string[]>(value: object, print: () => T): T => {
@@ -60,20 +60,25 @@ export function fieldLine(field: PrintedField): string {
 }
 
 /** The fields of `after` that differ from those of `before`. Both values have the given type. */
-export function changedFields(type: AnyType, before: unknown, after: unknown, path = ""): PrintedField[] {
+export function changedFields(
+  type: AnySchemaType,
+  before: unknown,
+  after: unknown,
+  path = "",
+): PrintedField[] {
   if (before === after) return [];
   if (type instanceof RecordPlace) {
     return type.fields.flatMap(([name, field]) => {
       const [was, is] = [before, after].map((value) => (value as { [field: string]: unknown })[name]);
-      return changedFields(field, was, is, join(path, name));
+      return changedFields(field, was, is, joinFieldPath(path, name));
     });
   }
-  if (type instanceof RowsPlace || type instanceof CellsPlace) {
-    const element = type instanceof RowsPlace ? type.row : type.item;
+  if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) {
+    const element = type instanceof NestedArrayPlace ? type.row : type.item;
     return (after as unknown[]).flatMap((part, i) =>
       changedFields(element, (before as unknown[])[i], part, elementPath(path, type.index, i)),
     );
   }
   const [was, is] = [before, after].map((value) => printedFields(type, value, path));
-  return isSame(was, is) ? [] : is!;
+  return hasSameJsonText(was, is) ? [] : is!;
 }

@@ -2,11 +2,11 @@
 
 import type { Domain } from "./domain.ts";
 import type { CodeUnit } from "./drafts/code-unit.ts";
-import type { Address } from "./drafts/layout.ts";
+import type { PackedAddress } from "./drafts/layout.ts";
 import type { Scalar } from "./drafts/type.ts";
 import type { Fifo, ListPlace } from "./types/list.ts";
 import { RecordValueType } from "./types/record-values.ts";
-import type { RowsPlace } from "./types/rows.ts";
+import type { NestedArrayPlace } from "./types/rows.ts";
 import { NodeType, type RangeType } from "./types/values.ts";
 
 /** The first message of a channel, with the channel's ends. */
@@ -17,11 +17,11 @@ export interface Head<V> {
 }
 
 /** The first message of each channel that is not empty. */
-export class Heads<V> implements Domain<Head<V>> {
+export class ChannelHeadsDomain<V> implements Domain<Head<V>> {
   readonly numbering = undefined;
-  readonly within: RowsPlace<readonly (readonly V[])[], readonly Fifo<V>[]>;
+  readonly within: NestedArrayPlace<readonly (readonly V[])[], readonly Fifo<V>[]>;
 
-  constructor(channels: RowsPlace<readonly (readonly V[])[], readonly Fifo<V>[]>) {
+  constructor(channels: NestedArrayPlace<readonly (readonly V[])[], readonly Fifo<V>[]>) {
     this.within = channels;
   }
 
@@ -33,14 +33,14 @@ export class Heads<V> implements Domain<Head<V>> {
   loopSource(
     unit: CodeUnit,
     words: string,
-    address: Address,
+    address: PackedAddress,
     body: (code: string, value: string) => string,
   ): string {
     const { fifo, from, to } = this.#parts;
     const decode = (code: string): string => fifo.item.decoderSource(unit, code);
-    return (address as readonly Address[])
+    return (address as readonly PackedAddress[])
       .flatMap((row, i) =>
-        (row as readonly Address[]).map((channel, j) => {
+        (row as readonly PackedAddress[]).map((channel, j) => {
           const pair = i * to.size + j;
           return fifo.headSource(words, channel, (head) => {
             const ends = `from: ${from.decode(i)}, to: ${to.decode(j)}`;
@@ -74,7 +74,7 @@ export class Heads<V> implements Domain<Head<V>> {
   }
 
   get #parts(): { from: RangeType; to: RangeType; fifo: ListPlace<V, Fifo<V>> } {
-    const row = this.within.row as unknown as RowsPlace<readonly V[], Fifo<V>>;
+    const row = this.within.row as unknown as NestedArrayPlace<readonly V[], Fifo<V>>;
     return { from: this.within.index, to: row.index, fifo: row.row as ListPlace<V, Fifo<V>> };
   }
 }

@@ -8,21 +8,27 @@
 
 import { getOrCreate } from "../../base/get-or-create.ts";
 import { hashText } from "../../base/hash-text.ts";
-import { maskOf } from "./drafts/bits.ts";
+import { statePartBitMask } from "./drafts/bits.ts";
 import type { CodeUnit } from "./drafts/code-unit.ts";
 import type { BitPosition } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
-import { type CodeMap, codeMap, isTabular, mapSource, tableOf } from "./exchange.ts";
-import type { Leaf } from "./leaves.ts";
-import type { MovedIds, ValueIds } from "./moved-ids.ts";
+import {
+  applyCodeMapSource,
+  canTabulateCodes,
+  permutedCodeTable,
+  tabulateCodeMap,
+  type ValueCodeMap,
+} from "./exchange.ts";
+import type { SchemaLeaf } from "./leaves.ts";
+import type { IdPermutationEffect, ValueIdRenamer } from "./moved-ids.ts";
 import { internedTypesIn } from "./parts.ts";
 import { transposition } from "./renaming.ts";
 import { InternedType } from "./types/interned.ts";
 import { SetPlace } from "./types/set.ts";
-import { WideType } from "./types/wide.ts";
+import { InternedWideType } from "./types/wide.ts";
 
 /** A part of an id's key: some bits of the state, mapped through the table if there is one. */
-export interface KeyBits {
+export interface IdSortKeyBits {
   readonly at: BitPosition;
   readonly bits: number;
   readonly table: Int32Array | undefined;
@@ -31,18 +37,18 @@ export interface KeyBits {
 }
 
 /** A part of an id's key that hashes a larger part of the state into 31 bits. */
-export interface KeyDigest {
+export interface IdSortKeyDigest {
   readonly width: 31;
   /** Source of statements that add it to `sum`. */
   source(unit: CodeUnit): string;
 }
 
 /** A field by which ids refer to each other: `relation[i][j]` is what it says of id `j` in the row of id `i`. */
-export type IdRelation = readonly (readonly KeyBits[])[];
+export type IdRelation = readonly (readonly IdSortKeyBits[])[];
 
-export interface IdKeys {
+export interface IdSortKeys {
   /** The pieces of each id's key. All ids have the same number of pieces, with the same widths. */
-  readonly pieces: readonly (readonly (KeyBits | KeyDigest)[])[];
+  readonly pieces: readonly (readonly (IdSortKeyBits | IdSortKeyDigest)[])[];
   /** They can tell apart ids whose pieces are equal. */
   readonly relations: readonly IdRelation[];
   /** Whether exchanging ids with equal pieces changes nothing. */
@@ -52,44 +58,44 @@ export interface IdKeys {
 }
 
 /** The key of each id of a sort, in a state of `words` words. */
-export function idKeysOf(ids: MovedIds, words: number): IdKeys {
+export function idSortKeysOf(ids: IdPermutationEffect, words: number): IdSortKeys {
   const keys = new KeyBuilder(ids, words);
   for (const leaf of ids.leaves) keys.add(leaf);
   return keys.finish();
 }
 
 class KeyBuilder {
-  readonly #ids: MovedIds;
+  readonly #ids: IdPermutationEffect;
   readonly #words: number;
   readonly #all: readonly number[];
-  readonly #pieces: (KeyBits | KeyDigest)[][];
+  readonly #pieces: (IdSortKeyBits | IdSortKeyDigest)[][];
   readonly #relations: IdRelation[] = [];
   /** Hashes of interned values come last, and only decide between ids whose signs are equal. */
-  readonly #hashes: ((id: number) => KeyDigest)[] = [];
+  readonly #hashes: ((id: number) => IdSortKeyDigest)[] = [];
   #areExact = true;
   #signs = 0;
 
-  constructor(ids: MovedIds, words: number) {
+  constructor(ids: IdPermutationEffect, words: number) {
     this.#ids = ids;
     this.#words = words;
     this.#all = Array.from({ length: ids.sort.size }, (_, id) => id);
     this.#pieces = this.#all.map(() => []);
   }
 
-  finish(): IdKeys {
+  finish(): IdSortKeys {
     const areSigns =
       this.#pieces[0]!.length === this.#signs && (this.#signs > 0 || this.#hashes.length === 0);
     for (const hash of this.#hashes) this.#push(hash);
     return { pieces: merge(this.#pieces), relations: this.#relations, areExact: this.#areExact, areSigns };
   }
 
-  add(leaf: Leaf): void {
+  add(leaf: SchemaLeaf): void {
     const ids = this.#ids;
     const owners = ids.indicesOf(leaf).map((i) => leaf.indices[i]!.code);
     const values = ids.valuesOf(leaf);
     // The leaves of the first id stand for those of the others.
     if (owners.some((id) => id > 0)) return;
-    const own = (id: number): Leaf => ids.targetOf(leaf, transposition(ids.sort, 0, id));
+    const own = (id: number): SchemaLeaf => ids.targetOf(leaf, transposition(ids.sort, 0, id));
     if (owners.length === 0) {
       if (values) this.#areExact = this.#addRoles(() => leaf, values) && this.#areExact;
     } else if (owners.length === 1 && values === undefined) {
@@ -101,12 +107,12 @@ class KeyBuilder {
     }
   }
 
-  #push(piece: (id: number) => KeyBits | KeyDigest): void {
+  #push(piece: (id: number) => IdSortKeyBits | IdSortKeyDigest): void {
     for (const [id, key] of this.#pieces.entries()) key.push(piece(id));
   }
 
   /** Adds a leaf that each id has for itself, and that holds no ids. */
-  #addBits(own: (id: number) => Leaf): void {
+  #addBits(own: (id: number) => SchemaLeaf): void {
     const { type } = own(0);
     if (type instanceof InternedType) {
       // Its numbers depend on which worker came first.
@@ -116,21 +122,21 @@ class KeyBuilder {
     } else if (type instanceof Scalar) {
       this.#push((id) => plain(own(id).address as BitPosition, type.bits));
     } else {
-      const occupied = this.#all.map((id) => bitsIn(maskOf(own(id), this.#words)));
+      const occupied = this.#all.map((id) => bitsIn(statePartBitMask(own(id), this.#words)));
       for (const i of occupied[0]!.keys()) this.#push((id) => plain(occupied[id]![i]!, 1));
     }
   }
 
   /** Adds the role that each id plays in the value of a leaf.  @returns whether ids with equal roles are alike there */
-  #addRoles(leafOf: (id: number) => Leaf, values: ValueIds): boolean {
+  #addRoles(leafOf: (id: number) => SchemaLeaf, values: ValueIdRenamer): boolean {
     const { type, address } = leafOf(0);
-    if (type instanceof InternedType && !(type instanceof WideType)) {
+    if (type instanceof InternedType && !(type instanceof InternedWideType)) {
       if (type.ids?.signOf === undefined) return false;
       this.#signs++;
       this.#push((id) => digestOf(leafOf(id), type.signsOf(id)));
       return false;
     }
-    if (!isTabular(values.type)) {
+    if (!canTabulateCodes(values.type)) {
       const isOpaque = internedTypesIn(values.type).some((inner) => inner.ids !== undefined);
       const isDense = type instanceof SetPlace && type.sparse === undefined;
       if (!isOpaque && !isDense) this.#push((id) => digestOf(leafOf(id), this.#roleHashes(values, id)));
@@ -161,9 +167,9 @@ class KeyBuilder {
   }
 
   /** Adds a leaf that each id has for itself, and that names ids. */
-  #addReferences(own: (id: number) => Leaf, values: ValueIds): void {
+  #addReferences(own: (id: number) => SchemaLeaf, values: ValueIdRenamer): void {
     this.#addRoles(own, values);
-    if (!isTabular(values.type)) return;
+    if (!canTabulateCodes(values.type)) return;
     const { type } = own(0);
     const { orbits } = this.#rolesIn(values);
     if (type instanceof Scalar) {
@@ -176,11 +182,11 @@ class KeyBuilder {
   }
 
   /** Adds a leaf that each pair of ids has. */
-  #addMatrix(first: Leaf): void {
+  #addMatrix(first: SchemaLeaf): void {
     const { type } = first;
     if (!(type instanceof Scalar) || internedTypesIn(type).length > 0) return;
     const moved = this.#ids.indicesOf(first);
-    const at = (...pair: number[]): Leaf =>
+    const at = (...pair: number[]): SchemaLeaf =>
       this.#ids.leafAt(
         first,
         first.indices.map(({ code }, k) => pair[moved.indexOf(k)] ?? code),
@@ -188,21 +194,23 @@ class KeyBuilder {
     this.#relate((i, j) => plain(at(i, j).address as BitPosition, type.bits));
   }
 
-  #relate(piece: (i: number, j: number) => KeyBits): void {
+  #relate(piece: (i: number, j: number) => IdSortKeyBits): void {
     this.#relations.push(this.#all.map((i) => this.#all.map((j) => piece(i, j))));
   }
 
-  #rolesIn(values: ValueIds): Roles {
+  #rolesIn(values: ValueIdRenamer): Roles {
     return getOrCreate(knownRoles, values, () => rolesIn(values, this.#ids));
   }
 
   /** Hashes a value as one id sees it: it knows itself, and does not tell the others apart. */
-  #roleHashes({ type, rename }: ValueIds, id: number): CodeMap {
+  #roleHashes({ type, rename }: ValueIdRenamer, id: number): ValueCodeMap {
     const image = this.#all.map((other) => (other === id ? 0 : 1));
     // A subset lists its elements by their ids, so the order of arrays must not count.
     const sorted = (_: string, part: unknown): unknown =>
       Array.isArray(part) ? part.map((item) => JSON.stringify(item, sorted)).sort() : part;
-    return codeMap(type, (code) => hashText(JSON.stringify(rename(type.decode(code), image), sorted)));
+    return tabulateCodeMap(type, (code) =>
+      hashText(JSON.stringify(rename(type.decode(code), image), sorted)),
+    );
   }
 }
 
@@ -213,10 +221,10 @@ interface Roles {
   readonly orbits: readonly Int32Array[];
 }
 
-const knownRoles = new WeakMap<ValueIds, Roles>();
+const knownRoles = new WeakMap<ValueIdRenamer, Roles>();
 
 /** Numbers the orbits of (id, code) pairs: two pairs get the same number if a permutation maps one to the other. */
-function rolesIn(values: ValueIds, { sort }: MovedIds): Roles {
+function rolesIn(values: ValueIdRenamer, { sort }: IdPermutationEffect): Roles {
   const { size } = values.type;
   const root = Array.from({ length: sort.size * size }, (_, pair) => pair);
   const find = (pair: number): number => {
@@ -225,7 +233,7 @@ function rolesIn(values: ValueIds, { sort }: MovedIds): Roles {
   };
   const images = Array.from({ length: sort.size - 1 }, (_, a) => {
     const image = transposition(sort, a, a + 1);
-    const codes = tableOf(values, image);
+    const codes = permutedCodeTable(values, image);
     for (let pair = 0; pair < root.length; pair++) {
       const [one, other] = [find(pair), find(image[Math.floor(pair / size)]! * size + codes[pair % size]!)];
       root[Math.max(one, other)] = Math.min(one, other);
@@ -248,17 +256,17 @@ function ownCodes(orbits: Int32Array): number[] {
     .sort((a, b) => orbits[a]! - orbits[b]!);
 }
 
-const plain = (at: BitPosition, bits: number): KeyBits => ({ at, bits, table: undefined, width: bits });
+const plain = (at: BitPosition, bits: number): IdSortKeyBits => ({ at, bits, table: undefined, width: bits });
 
-function pieceWithTable({ type, address }: Leaf, table: Int32Array): KeyBits {
+function pieceWithTable({ type, address }: SchemaLeaf, table: Int32Array): IdSortKeyBits {
   const width = 32 - Math.clz32(Math.max(...table));
   return { at: address as BitPosition, bits: (type as Scalar<unknown>).bits, table, width };
 }
 
 /** A hash of a leaf's value or elements. */
-function digestOf({ type, address }: Leaf, hashes: CodeMap): KeyDigest {
+function digestOf({ type, address }: SchemaLeaf, hashes: ValueCodeMap): IdSortKeyDigest {
   const source = (unit: CodeUnit): string => {
-    const hash = (code: string): string => mapSource(unit, hashes, code);
+    const hash = (code: string): string => applyCodeMapSource(unit, hashes, code);
     if (!(type instanceof Scalar))
       return (type instanceof SetPlace ? type.sparse! : type).sumSource("w", address, hash);
     const { word, shift } = address as BitPosition;
@@ -274,8 +282,8 @@ function bitsIn(mask: Int32Array): BitPosition[] {
 }
 
 /** Merges consecutive pieces whose bits are adjacent in the state for every id. */
-function merge(pieces: IdKeys["pieces"]): IdKeys["pieces"] {
-  const merged: (KeyBits | KeyDigest)[][] = pieces.map(() => []);
+function merge(pieces: IdSortKeys["pieces"]): IdSortKeys["pieces"] {
+  const merged: (IdSortKeyBits | IdSortKeyDigest)[][] = pieces.map(() => []);
   for (const i of pieces[0]!.keys()) {
     const follows = pieces.every((key, id) => {
       const last = merged[id]!.at(-1);
@@ -288,7 +296,7 @@ function merge(pieces: IdKeys["pieces"]): IdKeys["pieces"] {
         key.push(next);
         continue;
       }
-      const { at, bits } = key.pop() as KeyBits;
+      const { at, bits } = key.pop() as IdSortKeyBits;
       const width = bits + next.width;
       key.push({ at, bits: width, table: undefined, width });
     }
@@ -296,11 +304,11 @@ function merge(pieces: IdKeys["pieces"]): IdKeys["pieces"] {
   return merged;
 }
 
-function isPlain(piece: KeyBits | KeyDigest): piece is KeyBits {
+function isPlain(piece: IdSortKeyBits | IdSortKeyDigest): piece is IdSortKeyBits {
   return "at" in piece && piece.table === undefined;
 }
 
 /** Whether two pieces are adjacent in one word, and small enough to merge. */
-function areAdjacent(a: KeyBits, b: KeyBits): boolean {
+function areAdjacent(a: IdSortKeyBits, b: IdSortKeyBits): boolean {
   return a.at.word === b.at.word && a.at.shift + a.bits === b.at.shift && a.bits + b.bits < 32;
 }

@@ -1,44 +1,44 @@
 /** Lists the leaves of a state: the values, sets and lists that its records and arrays hold. Reductions work on these. */
 
-import { join } from "./drafts/errors.ts";
-import type { Address } from "./drafts/layout.ts";
-import { type AnyType, Scalar } from "./drafts/type.ts";
-import { CellsPlace } from "./types/array.ts";
+import { joinFieldPath } from "./drafts/errors.ts";
+import type { PackedAddress } from "./drafts/layout.ts";
+import { type AnySchemaType, Scalar } from "./drafts/type.ts";
+import { ScalarArrayPlace } from "./types/array.ts";
 import { elementPath } from "./types/array-elements.ts";
 import type { ListPlace } from "./types/list.ts";
 import { fieldAddress, RecordPlace } from "./types/record.ts";
-import { RowsPlace } from "./types/rows.ts";
+import { NestedArrayPlace } from "./types/rows.ts";
 import type { SetPlace } from "./types/set.ts";
 import type { Elements } from "./types/set-drafts.ts";
 import type { RangeType } from "./types/values.ts";
 
-export interface Leaf {
+export interface SchemaLeaf {
   readonly type: Scalar<unknown> | SetPlace<unknown, Elements<unknown>> | ListPlace<unknown, unknown>;
-  readonly address: Address;
+  readonly address: PackedAddress;
   /** `nodes[n1].accepted.ballot` */
   readonly path: string;
   /** The path without its indices, which the same field has in every row: `nodes[*].accepted.ballot`. */
   readonly pattern: string;
   /** What the stars of the pattern stand for. */
-  readonly indices: readonly LeafIndex[];
+  readonly indices: readonly LeafPathIndex[];
   /** The properties that lead from the draft of a state to the draft of the leaf. */
   readonly keys: readonly (string | number)[];
 }
 
 /** An index on the way to a leaf. */
-export interface LeafIndex {
+export interface LeafPathIndex {
   readonly type: RangeType;
   readonly code: number;
 }
 
-type Way = Omit<Leaf, "type" | "address">;
+type Way = Omit<SchemaLeaf, "type" | "address">;
 
 /** The leaves of a type, in declaration order. */
-export function leavesOf(root: AnyType, address: Address): Leaf[] {
+export function schemaLeavesOf(root: AnySchemaType, address: PackedAddress): SchemaLeaf[] {
   return leavesAt(root, address, { path: "", pattern: "", indices: [], keys: [] });
 }
 
-function leavesAt(type: AnyType, address: Address, way: Way): Leaf[] {
+function leavesAt(type: AnySchemaType, address: PackedAddress, way: Way): SchemaLeaf[] {
   const { path, pattern, indices, keys } = way;
   const element = (type: RangeType, code: number): Way => ({
     path: elementPath(path, type, code),
@@ -49,21 +49,22 @@ function leavesAt(type: AnyType, address: Address, way: Way): Leaf[] {
   if (type instanceof RecordPlace)
     return type.fields.flatMap(([name, field], i) =>
       leavesAt(field, fieldAddress(address, name), {
-        ...(type.nodes ? element(type.nodes, i) : { pattern: join(pattern, name), indices }),
-        path: join(path, name),
+        ...(type.nodes ? element(type.nodes, i) : { pattern: joinFieldPath(pattern, name), indices }),
+        path: joinFieldPath(path, name),
         keys: [...keys, name],
       }),
     );
-  if (type instanceof RowsPlace)
-    return (address as readonly Address[]).flatMap((row, i) =>
-      leavesAt(type.row as AnyType, row, element(type.index, i)),
+  if (type instanceof NestedArrayPlace)
+    return (address as readonly PackedAddress[]).flatMap((row, i) =>
+      leavesAt(type.row as AnySchemaType, row, element(type.index, i)),
     );
-  if (type instanceof CellsPlace)
+  if (type instanceof ScalarArrayPlace)
     return type.index
       .values()
       .flatMap((_, i) => leavesAt(type.item, type.positionOf(address, i), element(type.index, i)));
-  return [{ type: type as Leaf["type"], address, ...way }];
+  return [{ type: type as SchemaLeaf["type"], address, ...way }];
 }
 
 /** The type of a leaf's value, or of its elements. */
-export const leafValueType = ({ type }: Leaf): Scalar<unknown> => (type instanceof Scalar ? type : type.item);
+export const leafValueType = ({ type }: SchemaLeaf): Scalar<unknown> =>
+  type instanceof Scalar ? type : type.item;

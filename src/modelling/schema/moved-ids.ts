@@ -5,8 +5,8 @@
 
 import { getOrCreate } from "../../base/get-or-create.ts";
 import type { Scalar } from "./drafts/type.ts";
-import { type Leaf, leafValueType } from "./leaves.ts";
-import { containsSort, renameIds, type Sort, sortOf } from "./renaming.ts";
+import { leafValueType, type SchemaLeaf } from "./leaves.ts";
+import { containsSymmetrySort, renameIds, type SymmetrySort, symmetrySortOf } from "./renaming.ts";
 import { RecordValueType } from "./types/record-values.ts";
 import { unwrapWide } from "./types/wide.ts";
 
@@ -14,49 +14,55 @@ import { unwrapWide } from "./types/wide.ts";
 export type Permutation = readonly number[];
 
 /** The ids within the values of a leaf that a permutation moves. */
-export interface ValueIds {
+export interface ValueIdRenamer {
   readonly type: Scalar<unknown>;
   rename(value: unknown, image: Permutation): unknown;
 }
 
 /** The sites of a sort, in declaration order: `nodes[*].promised`, `sent.promise.from`, `leader (value)`. */
-export function sitesOf(leaves: readonly Leaf[], sort: Sort): string[] {
+export function idSitesOfSort(leaves: readonly SchemaLeaf[], sort: SymmetrySort): string[] {
   const sites = leaves.flatMap((leaf) => [
-    ...leaf.indices.flatMap(({ type }, i) => (sortOf(type)?.name === sort.name ? indexSite(leaf, i) : [])),
+    ...leaf.indices.flatMap(({ type }, i) =>
+      symmetrySortOf(type)?.name === sort.name ? idSiteOfIndex(leaf, i) : [],
+    ),
     ...valueSites(leaf, sort).map(({ site }) => site),
   ]);
   return [...new Set(sites)];
 }
 
 /** The pattern up to the field that follows an index, since a nested record belongs to one role. */
-export function indexSite({ pattern }: Leaf, index: number): string {
+export function idSiteOfIndex({ pattern }: SchemaLeaf, index: number): string {
   const parts = pattern.split("[*]");
   const [field] = /^(\.\w+)?/.exec(parts[index + 1]!)!;
   return `${parts.slice(0, index + 1).join("[*]")}[*]${field}`;
 }
 
 /** The site of the ids in a leaf that holds no record. */
-export const valueSite = ({ pattern }: Leaf): string => `${pattern} (value)`;
+export const idSiteOfValue = ({ pattern }: SchemaLeaf): string => `${pattern} (value)`;
 
 /** A record has one site for each of its fields that holds ids. */
-function valueSites(leaf: Leaf, sort: Sort): { readonly site: string; readonly field?: string }[] {
+function valueSites(
+  leaf: SchemaLeaf,
+  sort: SymmetrySort,
+): { readonly site: string; readonly field?: string }[] {
   const type = unwrapWide(leafValueType(leaf));
-  if (!(type instanceof RecordValueType)) return containsSort(type, sort) ? [{ site: valueSite(leaf) }] : [];
+  if (!(type instanceof RecordValueType))
+    return containsSymmetrySort(type, sort) ? [{ site: idSiteOfValue(leaf) }] : [];
   return type.fields.flatMap(([field, inner]) =>
-    containsSort(inner, sort) ? [{ site: `${leaf.pattern}.${field}`, field }] : [],
+    containsSymmetrySort(inner, sort) ? [{ site: `${leaf.pattern}.${field}`, field }] : [],
   );
 }
 
 /** Tells how permutations of one sort move the leaves of a state, and the ids in their values. */
-export class MovedIds {
-  readonly leaves: readonly Leaf[];
-  readonly sort: Sort;
+export class IdPermutationEffect {
+  readonly leaves: readonly SchemaLeaf[];
+  readonly sort: SymmetrySort;
   readonly #sites: readonly string[] | undefined;
-  readonly #byPlace: ReadonlyMap<string, Leaf>;
-  readonly #values = new Map<string, ValueIds | null>();
+  readonly #byPlace: ReadonlyMap<string, SchemaLeaf>;
+  readonly #values = new Map<string, ValueIdRenamer | null>();
 
   /** @param sites where the ids move; everywhere unless given */
-  constructor(leaves: readonly Leaf[], sort: Sort, sites?: readonly string[]) {
+  constructor(leaves: readonly SchemaLeaf[], sort: SymmetrySort, sites?: readonly string[]) {
     this.leaves = leaves;
     this.sort = sort;
     this.#sites = sites;
@@ -64,30 +70,30 @@ export class MovedIds {
   }
 
   /** The positions of the leaf's indices that move. */
-  indicesOf(leaf: Leaf): number[] {
+  indicesOf(leaf: SchemaLeaf): number[] {
     return leaf.indices.flatMap(({ type }, i) =>
-      sortOf(type)?.name === this.sort.name && this.#moves(indexSite(leaf, i)) ? i : [],
+      symmetrySortOf(type)?.name === this.sort.name && this.#moves(idSiteOfIndex(leaf, i)) ? i : [],
     );
   }
 
   /** The leaf that receives the value of `leaf`. */
-  targetOf(leaf: Leaf, image: Permutation): Leaf {
+  targetOf(leaf: SchemaLeaf, image: Permutation): SchemaLeaf {
     const moved = this.indicesOf(leaf);
     const codes = codesOf(leaf).map((code, i) => (moved.includes(i) ? image[code]! : code));
     return this.leafAt(leaf, codes);
   }
 
   /** The leaf that has the pattern of `leaf`, and these codes as its indices. */
-  leafAt(leaf: Leaf, codes: readonly number[]): Leaf {
+  leafAt(leaf: SchemaLeaf, codes: readonly number[]): SchemaLeaf {
     return this.#byPlace.get(placeOf(leaf, codes))!;
   }
 
   /** The ids that move in a leaf's values, if any do. All leaves of one pattern get the same object. */
-  valuesOf(leaf: Leaf): ValueIds | undefined {
+  valuesOf(leaf: SchemaLeaf): ValueIdRenamer | undefined {
     return getOrCreate(this.#values, leaf.pattern, () => this.#valuesOf(leaf)) ?? undefined;
   }
 
-  #valuesOf(leaf: Leaf): ValueIds | null {
+  #valuesOf(leaf: SchemaLeaf): ValueIdRenamer | null {
     const { sort } = this;
     const type = leafValueType(leaf);
     const all = valueSites(leaf, sort);
@@ -108,9 +114,12 @@ export class MovedIds {
   }
 }
 
-const codesOf = ({ indices }: Leaf): number[] => indices.map(({ code }) => code);
-const placeOf = ({ pattern }: Leaf, codes: readonly number[]): string => `${pattern} ${codes}`;
+const codesOf = ({ indices }: SchemaLeaf): number[] => indices.map(({ code }) => code);
+const placeOf = ({ pattern }: SchemaLeaf, codes: readonly number[]): string => `${pattern} ${codes}`;
 
 /** The code of a value after a permutation. */
-export const renamedCode = ({ type, rename }: ValueIds, code: number, image: Permutation): number =>
-  type.encode(rename(type.decode(code), image), "");
+export const permutedValueCode = (
+  { type, rename }: ValueIdRenamer,
+  code: number,
+  image: Permutation,
+): number => type.encode(rename(type.decode(code), image), "");

@@ -1,18 +1,18 @@
 /** Walks the tree of a type. */
 
-import { type AnyType, Scalar } from "./drafts/type.ts";
-import { CellsPlace } from "./types/array.ts";
+import { type AnySchemaType, Scalar } from "./drafts/type.ts";
+import { ScalarArrayPlace } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";
 import { ListPlace } from "./types/list.ts";
 import { RecordPlace } from "./types/record.ts";
-import { RowsPlace } from "./types/rows.ts";
+import { NestedArrayPlace } from "./types/rows.ts";
 import { SetPlace } from "./types/set.ts";
-import { WideType } from "./types/wide.ts";
+import { InternedWideType } from "./types/wide.ts";
 
 /** A type and the types of all its parts, each once. */
-export function typesIn(type: AnyType): AnyType[] {
-  const found = new Set<AnyType>();
-  const visit = (part: AnyType): void => {
+export function typesIn(type: AnySchemaType): AnySchemaType[] {
+  const found = new Set<AnySchemaType>();
+  const visit = (part: AnySchemaType): void => {
     if (found.has(part)) return;
     found.add(part);
     for (const inner of childTypesOf(part)) visit(inner);
@@ -22,18 +22,18 @@ export function typesIn(type: AnyType): AnyType[] {
 }
 
 /** The interned types within a type, each once. */
-export function internedTypesIn(type: AnyType): InternedType<unknown>[] {
+export function internedTypesIn(type: AnySchemaType): InternedType<unknown>[] {
   return typesIn(type).filter((part) => part instanceof InternedType);
 }
 
 /** The direct children of a type. */
-export function childTypesOf(type: AnyType): readonly AnyType[] {
+export function childTypesOf(type: AnySchemaType): readonly AnySchemaType[] {
   if (type instanceof RecordPlace)
     return [...(type.nodes ? [type.nodes] : []), ...type.fields.map(([, field]) => field)];
-  if (type instanceof CellsPlace) return [type.index, type.item];
-  if (type instanceof RowsPlace) return [type.index, type.row];
+  if (type instanceof ScalarArrayPlace) return [type.index, type.item];
+  if (type instanceof NestedArrayPlace) return [type.index, type.row];
   if (type instanceof SetPlace || type instanceof ListPlace) return [type.item];
-  if (type instanceof WideType) return [type.of];
+  if (type instanceof InternedWideType) return [type.of];
   if (type instanceof InternedType) return type.ids ? [type.ids.of] : type.inner;
   return type instanceof Scalar ? type.inner : [];
 }

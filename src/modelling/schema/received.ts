@@ -1,15 +1,22 @@
 /** The domains that action parameters range over: a type's values, the contents of a network or set, or computed values. */
 
-import { requireNoMore } from "./arguments.ts";
-import type { CodeTransform, Domain, Numbering } from "./domain.ts";
+import { requireNoExtraArguments } from "./arguments.ts";
+import type { CodeTransform, Domain, DomainNumbering } from "./domain.ts";
 import type { CodeUnit } from "./drafts/code-unit.ts";
 import { describeKind } from "./drafts/errors.ts";
-import type { Address, BitPosition } from "./drafts/layout.ts";
-import { type AnyType, MAX_CODES, type Scalar } from "./drafts/type.ts";
-import { type Head, Heads } from "./heads.ts";
-import type { AnyMessage, Bags, Channels, Message, Messages, MessageTypes } from "./schema.ts";
+import type { BitPosition, PackedAddress } from "./drafts/layout.ts";
+import { type AnySchemaType, MAX_SCALAR_DOMAIN_SIZE, type Scalar } from "./drafts/type.ts";
+import { ChannelHeadsDomain, type Head } from "./heads.ts";
+import type {
+  AnyMessage,
+  FifoChannelsType,
+  Message,
+  MessageBagsType,
+  MessageSetsType,
+  MessageTypes,
+} from "./schema.ts";
 import { RecordPlace } from "./types/record.ts";
-import { RowsPlace } from "./types/rows.ts";
+import { NestedArrayPlace } from "./types/rows.ts";
 import { SetPlace } from "./types/set.ts";
 import type { Elements } from "./types/set-drafts.ts";
 import { asScalar, NodeType } from "./types/values.ts";
@@ -27,7 +34,7 @@ class Values<V> implements Domain<V> {
   loopSource(
     unit: CodeUnit,
     _words: string,
-    _address: Address,
+    _address: PackedAddress,
     body: (code: string, value: string) => string,
   ): string {
     const code = unit.fresh("code");
@@ -41,7 +48,7 @@ class Values<V> implements Domain<V> {
     return this.#choices;
   }
 
-  get numbering(): Numbering<V> {
+  get numbering(): DomainNumbering<V> {
     return { count: this.type.size, value: (number) => this.type.decode(number) };
   }
 
@@ -69,7 +76,7 @@ class ElementsOf<V> implements Domain<V> {
   loopSource(
     unit: CodeUnit,
     words: string,
-    address: Address,
+    address: PackedAddress,
     body: (code: string, value: string) => string,
   ): string {
     return this.within.loopSource(unit, words, address, (element) => {
@@ -86,10 +93,10 @@ class ElementsOf<V> implements Domain<V> {
       : elements;
   }
 
-  get numbering(): Numbering<V> | undefined {
+  get numbering(): DomainNumbering<V> | undefined {
     const { item } = this.within;
     if (this.within.sparse !== undefined) return undefined;
-    const bit = (address: Address, number: number): BitPosition => this.within.bitOf(address, number)!;
+    const bit = (address: PackedAddress, number: number): BitPosition => this.within.bitOf(address, number)!;
     return { count: item.size, value: (number) => item.decode(number), bit };
   }
 
@@ -120,7 +127,7 @@ export class FilteredDomain<D, V> implements Domain<V> {
     };
   }
 
-  get within(): AnyType | undefined {
+  get within(): AnySchemaType | undefined {
     return this.#domain.within;
   }
 
@@ -131,7 +138,7 @@ export class FilteredDomain<D, V> implements Domain<V> {
   loopSource(
     unit: CodeUnit,
     words: string,
-    address: Address,
+    address: PackedAddress,
     body: (code: string, value: string) => string,
   ): string {
     if ((this.type ?? this.within) === undefined) {
@@ -157,7 +164,7 @@ export class FilteredDomain<D, V> implements Domain<V> {
       .filter((value) => this.#test(draft as D, shown(value)));
   }
 
-  get numbering(): Numbering<V> | undefined {
+  get numbering(): DomainNumbering<V> | undefined {
     const { numbering } = this.#domain;
     const passes = (draft: unknown, value: V): boolean =>
       numbering?.passes?.(draft, value) !== false && this.#test(draft as D, value);
@@ -194,7 +201,7 @@ export class ComputedDomain<D, V> implements Domain<V> {
   loopSource(
     unit: CodeUnit,
     words: string,
-    _address: Address,
+    _address: PackedAddress,
     body: (code: string, value: string) => string,
   ): string {
     const [values, i] = [unit.fresh("values"), unit.fresh("i")];
@@ -229,7 +236,7 @@ export class NestedDomain<V> implements Domain<V> {
     this.#path = path;
   }
 
-  get within(): AnyType | undefined {
+  get within(): AnySchemaType | undefined {
     return this.#domain.within;
   }
 
@@ -240,7 +247,7 @@ export class NestedDomain<V> implements Domain<V> {
   loopSource(
     unit: CodeUnit,
     words: string,
-    address: Address,
+    address: PackedAddress,
     body: (code: string, value: string) => string,
   ): string {
     const whole = unit.fresh("whole");
@@ -255,17 +262,17 @@ export class NestedDomain<V> implements Domain<V> {
   }
 
   choices(current: unknown, draft: unknown, shown?: (value: V) => V): readonly V[] {
-    return this.#domain.choices(current, partAt(draft, this.#path), shown);
+    return this.#domain.choices(current, draftPartAtPath(draft, this.#path), shown);
   }
 
   get isComputed(): boolean | undefined {
     return this.#domain.isComputed;
   }
 
-  get numbering(): Numbering<V> | undefined {
+  get numbering(): DomainNumbering<V> | undefined {
     const { numbering } = this.#domain;
     const passes = (draft: unknown, value: V): boolean =>
-      numbering?.passes?.(partAt(draft, this.#path), value) !== false;
+      numbering?.passes?.(draftPartAtPath(draft, this.#path), value) !== false;
     return numbering && { ...numbering, passes };
   }
 
@@ -279,22 +286,26 @@ export class NestedDomain<V> implements Domain<V> {
 }
 
 /** The part of a draft at the end of `path`. */
-export function partAt(draft: unknown, path: readonly string[]): unknown {
+export function draftPartAtPath(draft: unknown, path: readonly string[]): unknown {
   return path.reduce((whole, name) => (whole as { readonly [name: string]: unknown })[name], draft);
 }
 
 /** The messages of one type that can be received now: each that was ever sent, or each in flight in a bag. */
 export function received<M extends MessageTypes, K extends keyof M & string>(
-  network: Messages<M> | Bags<M>,
+  network: MessageSetsType<M> | MessageBagsType<M>,
   type: K,
 ): Domain<Message<M, K>>;
 /** The first message of each channel, as `{ from, to, message }`. Take it off with `s.links[from][to].shift()`. */
-export function received<M extends MessageTypes>(links: Channels<M>): Domain<Head<AnyMessage<M>>>;
+export function received<M extends MessageTypes>(links: FifoChannelsType<M>): Domain<Head<AnyMessage<M>>>;
 export function received(network: unknown, type?: string, ...more: []): Domain<unknown> {
-  requireNoMore("received(network, type)", more, "write an action for each type, and filter by where(…)");
-  if (network instanceof RowsPlace) {
+  requireNoExtraArguments(
+    "received(network, type)",
+    more,
+    "write an action for each type, and filter by where(…)",
+  );
+  if (network instanceof NestedArrayPlace) {
     if (type !== undefined) throw new TypeError("channels are received from whole: write received(links)");
-    return new Heads(network as never) as unknown as Domain<unknown>;
+    return new ChannelHeadsDomain(network as never) as unknown as Domain<unknown>;
   }
   if (!(network instanceof RecordPlace))
     throw new TypeError("received takes the network itself, which is a field of the state");
@@ -311,7 +322,7 @@ export function elementOf<V, D extends Elements<V>>(set: SetPlace<V, D>, ...more
     throw new TypeError(
       "elementOf takes a set that is a field of the state: for other values, write chosen((s) => …)",
     );
-  requireNoMore("elementOf(set)", more, "filter by where(…)");
+  requireNoExtraArguments("elementOf(set)", more, "filter by where(…)");
   return new ElementsOf(set as unknown as SetPlace<V, Elements<V>>);
 }
 
@@ -319,7 +330,7 @@ export function elementOf<V, D extends Elements<V>>(set: SetPlace<V, D>, ...more
  * Converts a parameter's declaration to a domain. A type stands for all its values.
  * @throws TypeError naming `what`, if it is neither a domain nor a type
  */
-export function asDomain(domain: Domain<unknown> | AnyType, what = "a domain"): Domain<unknown> {
+export function asDomain(domain: Domain<unknown> | AnySchemaType, what = "a domain"): Domain<unknown> {
   if (typeof domain !== "object" || !("loopSource" in domain || "allocate" in domain))
     throw new TypeError(`${what} is no type and no domain: write range(…), node(…), received(…)`);
   return "loopSource" in domain && "choices" in domain ? domain : new Values(few(asScalar(domain)));
@@ -327,7 +338,7 @@ export function asDomain(domain: Domain<unknown> | AnyType, what = "a domain"): 
 
 /** Returns `type`.  @throws RangeError if it has too many values to enumerate */
 function few<V>(type: Scalar<V>): Scalar<V> {
-  if (type.size <= MAX_CODES) return type;
+  if (type.size <= MAX_SCALAR_DOMAIN_SIZE) return type;
   throw new RangeError(
     `${type.domain} has ${type.size} values, which are too many for a parameter: draw it from what is in the state, by received(), elementOf() or chosen()`,
   );

@@ -9,25 +9,31 @@
  */
 
 import {
-  ONE_OBJECT,
-  requireNamed,
-  requireNoMore,
+  ONE_OPTIONS_OBJECT_ADVICE,
+  rejectMisspeltOptions,
+  requireEntriesAsProperties,
+  requireNoExtraArguments,
+  requireNoInitialArgument,
   requireOptions,
-  requireSpelling,
-  withoutInitial,
 } from "./arguments.ts";
 import { requireArity, requirePrinter } from "./drafts/callbacks.ts";
-import { isCallback, showValue } from "./drafts/errors.ts";
-import { type AnyType, type DraftOf, type Place, Scalar, type ValueOf } from "./drafts/type.ts";
-import { CellsPlace } from "./types/array.ts";
-import { wholeCapacity } from "./types/capacity.ts";
-import { type IdsWithin, type InternedType, JsonType } from "./types/interned.ts";
+import { areArrayCallbackArguments, showValue } from "./drafts/errors.ts";
+import {
+  type AnySchemaType,
+  type DraftOf,
+  type MutablePartType,
+  Scalar,
+  type ValueOf,
+} from "./drafts/type.ts";
+import { ScalarArrayPlace } from "./types/array.ts";
+import { floorCapacity } from "./types/capacity.ts";
+import { type EmbeddedNodeIds, InternedJsonType, type InternedType } from "./types/interned.ts";
 import { type Fifo, type ListDraft, ListPlace } from "./types/list.ts";
 import { RecordPlace } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
-import { RowsPlace } from "./types/rows.ts";
+import { NestedArrayPlace } from "./types/rows.ts";
 import { type SetOptions, SetPlace } from "./types/set.ts";
-import type { Bag, Sent, SetDraft } from "./types/set-drafts.ts";
+import type { MessageBag, SentMessageSet, SetDraft } from "./types/set-drafts.ts";
 import { SubsetType } from "./types/subset.ts";
 import {
   asScalar,
@@ -42,33 +48,33 @@ import {
   Volatile,
 } from "./types/values.ts";
 
-export type Fields = { readonly [name: string]: AnyType | Volatile<AnyType> };
+export type RecordFieldTypes = { readonly [name: string]: AnySchemaType | Volatile<AnySchemaType> };
 type Unmarked<T> = T extends Volatile<infer U> ? U : T;
 export type RecordValue<F> = { readonly [K in keyof F]: ValueOf<Unmarked<F[K]>> };
 /** Fields that can be assigned: values, and records and arrays of places, which are copied part by part. */
-type Assignable = Scalar<unknown> | RecordPlace<object, unknown> | RowsPlace<unknown, unknown>;
+type Assignable = Scalar<unknown> | RecordPlace<object, unknown> | NestedArrayPlace<unknown, unknown>;
 export type RecordDraft<F> = {
   -readonly [K in keyof F as Unmarked<F[K]> extends Assignable ? K : never]: DraftOf<Unmarked<F[K]>>;
 } & {
   readonly [K in keyof F as Unmarked<F[K]> extends Assignable ? never : K]: DraftOf<Unmarked<F[K]>>;
 };
-export type MessageTypes = { readonly [type: string]: { readonly [field: string]: AnyType } };
+export type MessageTypes = { readonly [type: string]: { readonly [field: string]: AnySchemaType } };
 /** A message of type `K`, as received: its fields and its type. */
 export type Message<M, K extends keyof M> = RecordValue<M[K]> & { readonly type: K };
 export type AnyMessage<M> = { [K in keyof M & string]: Message<M, K> }[keyof M & string];
 
 /** Integers from `low` to `high`, both included; initially `low`. */
 export const range = (low: number, high: number, ...more: []): RangeType =>
-  withoutInitial("range(low, high)", new RangeType(low, high), more);
+  requireNoInitialArgument("range(low, high)", new RangeType(low, high), more);
 
 /** Ids 0 … count−1 of interchangeable nodes; they print as `n1`, `n2`, … or with another prefix. */
 export const node = (count: number, prefix = "n", ...more: []): NodeType => {
-  if (isCallback([count, prefix, ...more])) return new NodeType(count, prefix);
+  if (areArrayCallbackArguments([count, prefix, ...more])) return new NodeType(count, prefix);
   if (typeof prefix !== "string")
     throw new TypeError(
       `node takes a count and a prefix such as "n", not ${showValue(prefix)}: ids begin at 0`,
     );
-  return withoutInitial("node(count, prefix)", new NodeType(count, prefix), more);
+  return requireNoInitialArgument("node(count, prefix)", new NodeType(count, prefix), more);
 };
 
 /** One of the given names; initially the first. */
@@ -83,22 +89,26 @@ export const interchangeable = <const N extends string>(...names: N[]): Intercha
   new InterchangeableType(names);
 
 /** A boolean; initially false. */
-export const flag = (...more: []): FlagType => withoutInitial("flag()", new FlagType(), more);
+export const flag = (...more: []): FlagType => requireNoInitialArgument("flag()", new FlagType(), more);
 
 /** `null` or a value; initially `null`. */
-export const option = <T extends AnyType>(some: T, ...more: []): OptionType<ValueOf<T>> =>
-  withoutInitial("option(type)", new OptionType(asScalar(some)), more);
+export const option = <T extends AnySchemaType>(some: T, ...more: []): OptionType<ValueOf<T>> =>
+  requireNoInitialArgument("option(type)", new OptionType(asScalar(some)), more);
 
 /** A short immutable sequence of at most `max` values, read and replaced whole; initially empty. */
-export const sequence = <T extends AnyType>(item: T, max: number, ...more: []): SequenceType<ValueOf<T>> =>
-  withoutInitial(
+export const sequence = <T extends AnySchemaType>(
+  item: T,
+  max: number,
+  ...more: []
+): SequenceType<ValueOf<T>> =>
+  requireNoInitialArgument(
     "sequence(type, max)",
-    new SequenceType(asScalar(item), wholeCapacity("the max of a sequence", max)),
+    new SequenceType(asScalar(item), floorCapacity("the max of a sequence", max)),
     more,
   );
 
 /** A subset of a small domain as a value: an ascending array of at least `atLeast` elements. */
-export const subset = <T extends AnyType>(
+export const subset = <T extends AnySchemaType>(
   of: T,
   options: { atLeast?: number | undefined; atMost?: number | undefined } = {},
   ...more: []
@@ -107,42 +117,52 @@ export const subset = <T extends AnyType>(
   if ([atLeast, atMost].some((end) => Number.isNaN(Number(end))))
     throw new TypeError(`the options of subset are ${showValue(options)}: write numbers`);
   const type = new SubsetType(asScalar(of), Math.ceil(atLeast), Math.floor(atMost));
-  return withoutInitial("subset(type, options)", type, more);
+  return requireNoInitialArgument("subset(type, options)", type, more);
 };
 
 /** The minimal majorities of some nodes. They suffice wherever more votes only add information. */
 export const majority = (nodes: NodeType, ...more: []): SubsetType<number> => {
   if (!(nodes instanceof Scalar))
     throw new TypeError(`majority takes the type of the nodes, such as node(3), not ${showValue(nodes)}`);
-  requireNoMore("majority(nodes)", more, "for other quorums, write subset(nodes, { atLeast, atMost })");
+  requireNoExtraArguments(
+    "majority(nodes)",
+    more,
+    "for other quorums, write subset(nodes, { atLeast, atMost })",
+  );
   const quorum = Math.floor(nodes.size / 2) + 1;
   return new SubsetType(nodes, quorum, quorum);
 };
 
 /** Named fields. Mark those that a crash loses with {@link volatile}. */
-export const record = <F extends Fields>(
+export const record = <F extends RecordFieldTypes>(
   fields: F,
   ...more: []
 ): RecordPlace<RecordValue<F>, RecordDraft<F>> =>
-  withoutInitial("record(fields)", new RecordPlace(requireNamed("the fields of a record", fields)), more);
+  requireNoInitialArgument(
+    "record(fields)",
+    new RecordPlace(requireEntriesAsProperties("the fields of a record", fields)),
+    more,
+  );
 
 /**
  * The states of nodes of different types, each in a field named after its node. For nodes of one type, prefer an array.
  * If all fields have one type, `nodes` may assign them to its ids, in order.
  */
-export const byNode = <F extends Fields>(
+export const recordKeyedByNode = <F extends RecordFieldTypes>(
   fields: F,
   nodes?: NodeType,
 ): RecordPlace<RecordValue<F>, RecordDraft<F>> => new RecordPlace(fields, { isByNode: true, nodes });
 
 /** The states of shared objects, each in a field named after its object. Traces show them beside the nodes. */
-export const byObject = <F extends Fields>(fields: F): RecordPlace<RecordValue<F>, RecordDraft<F>> =>
+export const recordKeyedBySharedObject = <F extends RecordFieldTypes>(
+  fields: F,
+): RecordPlace<RecordValue<F>, RecordDraft<F>> =>
   new RecordPlace(fields, { isByNode: true, areObjects: true });
 
 /** Marks a field of a record as lost when `forget` is called on the record; unmarked fields are durable. */
-export const volatile = <T extends AnyType>(type: T, ...more: []): Volatile<T> => {
+export const volatile = <T extends AnySchemaType>(type: T, ...more: []): Volatile<T> => {
   const marked = new Volatile(type);
-  withoutInitial("volatile(type)", type, more);
+  requireNoInitialArgument("volatile(type)", type, more);
   return marked;
 };
 
@@ -153,10 +173,10 @@ export const volatile = <T extends AnyType>(type: T, ...more: []): Volatile<T> =
  */
 export const interned = <V>(
   first: V,
-  options: { capacity?: number; print?: (value: V) => string; ids?: IdsWithin<V> } = {},
+  options: { capacity?: number; print?: (value: V) => string; ids?: EmbeddedNodeIds<V> } = {},
   ...more: []
 ): InternedType<V> => {
-  requireNoMore("interned(first, options)", more, ONE_OBJECT);
+  requireNoExtraArguments("interned(first, options)", more, ONE_OPTIONS_OBJECT_ADVICE);
   const {
     capacity = 2 ** 20,
     print = showValue,
@@ -164,64 +184,68 @@ export const interned = <V>(
   } = requireOptions("interned", options, ["capacity", "print", "ids"]);
   requirePrinter(print, "the print of interned", "print");
   if (ids) requireIds(ids);
-  return new JsonType(first, wholeCapacity("the capacity of interned", capacity), print, ids);
+  return new InternedJsonType(first, floorCapacity("the capacity of interned", capacity), print, ids);
 };
 
-function requireIds<V>(ids: IdsWithin<V>): void {
-  requireSpelling("ids", ids, ["of", "rename", "signOf"]);
+function requireIds<V>(ids: EmbeddedNodeIds<V>): void {
+  rejectMisspeltOptions("ids", ids, ["of", "rename", "signOf"]);
   if (!(ids.of instanceof Scalar) || typeof ids.rename !== "function")
     throw new TypeError("ids needs a type and a function: write { of: client, rename: (value, image) => … }");
   requireArity(ids.rename, 2, "rename", "a value and the image of each id", "rename");
   requireArity(ids.signOf, 2, "signOf", "a value and an id", "signOf");
 }
 
-type ArrayOf<T extends AnyType> =
-  T extends Scalar<unknown> ? CellsPlace<ValueOf<T>> : RowsPlace<ValueOf<T>, DraftOf<T>>;
+type ArrayOf<T extends AnySchemaType> =
+  T extends Scalar<unknown> ? ScalarArrayPlace<ValueOf<T>> : NestedArrayPlace<ValueOf<T>, DraftOf<T>>;
 
 /**
  * One element for each index: nodes, a range, or 0 … n−1. Elements that are records, sets, … are used as
  * `s.acceptors[n].promised`; elements that are plain values as `s.votes.get(n)`,
  * `s.votes.set(n, vote)` and `s.votes.values()`.
  */
-export function array<T extends AnyType>(index: RangeType | number, element: T, ...more: []): ArrayOf<T> {
+export function array<T extends AnySchemaType>(
+  index: RangeType | number,
+  element: T,
+  ...more: []
+): ArrayOf<T> {
   requireType(element);
   const indices = asIndex(index);
   const place =
     element instanceof Scalar
-      ? new CellsPlace(indices, element)
-      : new RowsPlace(indices, element as Place<unknown, unknown>);
-  return withoutInitial("array(index, type)", place, more) as unknown as ArrayOf<T>;
+      ? new ScalarArrayPlace(indices, element)
+      : new NestedArrayPlace(indices, element as MutablePartType<unknown, unknown>);
+  return requireNoInitialArgument("array(index, type)", place, more) as unknown as ArrayOf<T>;
 }
 
 /** A set of values, initially empty. Give `capacity` where the domain has more than about a thousand values. */
-export const set = <T extends AnyType>(
+export const set = <T extends AnySchemaType>(
   item: T,
   options: SetOptions = {},
   ...more: []
 ): SetPlace<ValueOf<T>, SetDraft<ValueOf<T>>> =>
-  withoutInitial(
+  requireNoInitialArgument(
     "set(type, options)",
     new SetPlace(asScalar(item), requireOptions("set", options, ["capacity"])),
     more,
   );
 
 /** A list of at most `max` values that is changed in place; initially empty. */
-export const list = <T extends AnyType>(
+export const list = <T extends AnySchemaType>(
   item: T,
   max: number,
   ...more: []
 ): ListPlace<ValueOf<T>, ListDraft<ValueOf<T>>> =>
-  withoutInitial(
+  requireNoInitialArgument(
     "list(type, max)",
-    new ListPlace(asScalar(item), wholeCapacity("the max of a list", max)),
+    new ListPlace(asScalar(item), floorCapacity("the max of a list", max)),
     more,
   );
 
 const NO_OPTIONS = "a network has no options; choose among messages, bags and channels, or write a fault";
 
-export type Messages<M extends MessageTypes> = RecordPlace<
+export type MessageSetsType<M extends MessageTypes> = RecordPlace<
   { readonly [K in keyof M]: readonly Message<M, K>[] },
-  { readonly [K in keyof M]: Sent<Message<M, K>> }
+  { readonly [K in keyof M]: SentMessageSet<Message<M, K>> }
 > & { readonly messages?: M };
 
 /**
@@ -233,37 +257,45 @@ export function messages<const M extends MessageTypes>(
   types: M,
   capacity: { readonly [K in keyof M]?: number } = {},
   ...more: []
-): Messages<M> {
-  requireNoMore("messages(types, capacities)", more, NO_OPTIONS);
+): MessageSetsType<M> {
+  requireNoExtraArguments("messages(types, capacities)", more, NO_OPTIONS);
   // Models may share their capacities, so one for an absent type is no mistake by itself.
-  requireSpelling("messages", capacity, Object.keys(types));
+  rejectMisspeltOptions("messages", capacity, Object.keys(types));
   const stray = Object.entries(capacity).find(
     ([name, most]) => !(name in types) && typeof (most ?? 0) !== "number",
   );
   if (stray !== undefined)
     throw new TypeError(`messages takes a capacity for each type, not ${stray[0]}: ${NO_OPTIONS}`);
-  const sets = Object.entries(requireNamed("the types of messages", types)).map(([type, fields]) => {
-    const most = capacity[type];
-    return [type, new SetPlace(message(type, fields), most === undefined ? {} : { capacity: most })];
-  });
-  return new RecordPlace(Object.fromEntries(sets)) as Messages<M>;
+  const sets = Object.entries(requireEntriesAsProperties("the types of messages", types)).map(
+    ([type, fields]) => {
+      const most = capacity[type];
+      return [type, new SetPlace(message(type, fields), most === undefined ? {} : { capacity: most })];
+    },
+  );
+  return new RecordPlace(Object.fromEntries(sets)) as MessageSetsType<M>;
 }
 
-export type Bags<M extends MessageTypes> = RecordPlace<
+export type MessageBagsType<M extends MessageTypes> = RecordPlace<
   { readonly [K in keyof M]: readonly Message<M, K>[] },
-  { readonly [K in keyof M]: Bag<Message<M, K>> }
+  { readonly [K in keyof M]: MessageBag<Message<M, K>> }
 > & { readonly messages?: M };
 
 /** Messages in flight, at most `capacity` of each type: a `send` adds a copy, `take` removes one; order is not kept. */
-export function bags<const M extends MessageTypes>(types: M, capacity: number, ...more: []): Bags<M> {
-  requireNoMore("bags(types, capacity)", more, NO_OPTIONS);
-  const sets = Object.entries(requireNamed("the types of messages", types)).map(([type, fields]) => {
-    return [type, new SetPlace(message(type, fields), { capacity, isBag: true })];
-  });
-  return new RecordPlace(Object.fromEntries(sets)) as Bags<M>;
+export function bags<const M extends MessageTypes>(
+  types: M,
+  capacity: number,
+  ...more: []
+): MessageBagsType<M> {
+  requireNoExtraArguments("bags(types, capacity)", more, NO_OPTIONS);
+  const sets = Object.entries(requireEntriesAsProperties("the types of messages", types)).map(
+    ([type, fields]) => {
+      return [type, new SetPlace(message(type, fields), { capacity, isBag: true })];
+    },
+  );
+  return new RecordPlace(Object.fromEntries(sets)) as MessageBagsType<M>;
 }
 
-export type Channels<M extends MessageTypes> = RowsPlace<
+export type FifoChannelsType<M extends MessageTypes> = NestedArrayPlace<
   readonly (readonly AnyMessage<M>[])[],
   readonly Fifo<AnyMessage<M>>[]
 > & { readonly messages?: M };
@@ -275,18 +307,21 @@ export function channels<const M extends MessageTypes>(
   types: M,
   capacity: number,
   ...more: []
-): Channels<M> {
-  requireNoMore("channels(from, to, types, capacity)", more, NO_OPTIONS);
+): FifoChannelsType<M> {
+  requireNoExtraArguments("channels(from, to, types, capacity)", more, NO_OPTIONS);
   const variants = new VariantType(
-    Object.entries(requireNamed("the types of messages", types)).map(([type, fields]) =>
+    Object.entries(requireEntriesAsProperties("the types of messages", types)).map(([type, fields]) =>
       message(type, fields),
     ),
   );
   const fifo = new ListPlace<unknown, unknown>(
     variants,
-    wholeCapacity("the capacity of a channel", capacity),
+    floorCapacity("the capacity of a channel", capacity),
   );
-  return new RowsPlace(asIndex(from), new RowsPlace(asIndex(to), fifo)) as unknown as Channels<M>;
+  return new NestedArrayPlace(
+    asIndex(from),
+    new NestedArrayPlace(asIndex(to), fifo),
+  ) as unknown as FifoChannelsType<M>;
 }
 
 /** The index type of an array; a number n stands for 0 … n−1. */
@@ -298,15 +333,14 @@ function asIndex(index: RangeType | number): RangeType {
 
 function message(
   type: string,
-  fields: { readonly [field: string]: AnyType },
+  fields: { readonly [field: string]: AnySchemaType },
 ): RecordValueType<{ readonly type: string }> {
   if ("type" in fields)
     throw new RangeError(`message ${type}: "type" is the message's own name, not a field`);
   return new RecordValueType(
-    Object.entries(requireNamed(`the fields of message ${type}`, fields)).map(([name, field]) => [
-      name,
-      asScalar(field),
-    ]),
+    Object.entries(requireEntriesAsProperties(`the fields of message ${type}`, fields)).map(
+      ([name, field]) => [name, asScalar(field)],
+    ),
     type,
   );
 }

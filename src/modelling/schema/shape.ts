@@ -1,62 +1,62 @@
 /** Describes a type as plain data, so that its values can be read without the model. */
 
-import type { AnyType } from "./drafts/type.ts";
-import { CellsPlace } from "./types/array.ts";
+import type { AnySchemaType } from "./drafts/type.ts";
+import { ScalarArrayPlace } from "./types/array.ts";
 import { ListPlace } from "./types/list.ts";
 import { RecordPlace } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
-import { RowsPlace } from "./types/rows.ts";
+import { NestedArrayPlace } from "./types/rows.ts";
 import { SetPlace } from "./types/set.ts";
 import { SubsetType } from "./types/subset.ts";
 import { EnumerationType, FlagType, NodeType, OptionType, RangeType, SequenceType } from "./types/values.ts";
 
 /** A JSON description of the structure of a state's plain data. */
-export type Shape =
+export type StateShape =
   | { readonly kind: "integer" | "name" | "flag" | "any" }
   /** An id counted from 0. It prints as the prefix followed by the id plus one. */
   | { readonly kind: "node"; readonly prefix: string }
   /** `null` or a value. */
-  | { readonly kind: "option"; readonly of: Shape }
-  | { readonly kind: "sequence" | "set" | "bag"; readonly of: Shape }
+  | { readonly kind: "option"; readonly of: StateShape }
+  | { readonly kind: "sequence" | "set" | "bag"; readonly of: StateShape }
   /** An array with one element for each index; `indices` has their printed names. */
-  | { readonly kind: "array"; readonly indices: readonly string[]; readonly of: Shape }
+  | { readonly kind: "array"; readonly indices: readonly string[]; readonly of: StateShape }
   /** With a tag it is a message, and `type` is the tag. */
   | {
       readonly kind: "record";
       readonly tag: string | null;
-      readonly fields: { readonly [field: string]: Shape };
+      readonly fields: { readonly [field: string]: StateShape };
     }
   /** One of several messages. */
-  | { readonly kind: "variant"; readonly of: readonly Shape[] };
+  | { readonly kind: "variant"; readonly of: readonly StateShape[] };
 
-export function shapeOf(type: AnyType): Shape {
+export function stateShapeOf(type: AnySchemaType): StateShape {
   if (type instanceof NodeType) return { kind: "node", prefix: type.prefix };
   if (type instanceof RangeType) return { kind: "integer" };
   if (type instanceof EnumerationType) return { kind: "name" };
   if (type instanceof FlagType) return { kind: "flag" };
-  if (type instanceof OptionType) return { kind: "option", of: shapeOf(type.some) };
+  if (type instanceof OptionType) return { kind: "option", of: stateShapeOf(type.some) };
   if (type instanceof SequenceType || type instanceof ListPlace)
-    return { kind: "sequence", of: shapeOf(type.item) };
-  if (type instanceof SubsetType) return { kind: "set", of: shapeOf(type.of) };
-  if (type instanceof SetPlace) return { kind: type.isBag ? "bag" : "set", of: shapeOf(type.item) };
-  if (type instanceof CellsPlace) return arrayOf(type.index, type.item);
-  if (type instanceof RowsPlace) return arrayOf(type.index, type.row);
+    return { kind: "sequence", of: stateShapeOf(type.item) };
+  if (type instanceof SubsetType) return { kind: "set", of: stateShapeOf(type.of) };
+  if (type instanceof SetPlace) return { kind: type.isBag ? "bag" : "set", of: stateShapeOf(type.item) };
+  if (type instanceof ScalarArrayPlace) return arrayOf(type.index, type.item);
+  if (type instanceof NestedArrayPlace) return arrayOf(type.index, type.row);
   if (type instanceof RecordPlace) return recordOf(null, type.fields);
   if (type instanceof RecordValueType) return recordOf(type.tag ?? null, type.fields);
   if (type instanceof VariantType) {
-    return { kind: "variant", of: [...type.variants.values()].map(({ record }) => shapeOf(record)) };
+    return { kind: "variant", of: [...type.variants.values()].map(({ record }) => stateShapeOf(record)) };
   }
   return { kind: "any" };
 }
 
-function arrayOf(index: RangeType, element: AnyType): Shape {
-  return { kind: "array", indices: index.values().map((i) => index.print(i)), of: shapeOf(element) };
+function arrayOf(index: RangeType, element: AnySchemaType): StateShape {
+  return { kind: "array", indices: index.values().map((i) => index.print(i)), of: stateShapeOf(element) };
 }
 
-function recordOf(tag: string | null, fields: readonly (readonly [string, AnyType])[]): Shape {
+function recordOf(tag: string | null, fields: readonly (readonly [string, AnySchemaType])[]): StateShape {
   return {
     kind: "record",
     tag,
-    fields: Object.fromEntries(fields.map(([name, field]) => [name, shapeOf(field)])),
+    fields: Object.fromEntries(fields.map(([name, field]) => [name, stateShapeOf(field)])),
   };
 }

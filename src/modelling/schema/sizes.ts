@@ -1,20 +1,20 @@
 /** Measures the parts of a state that can grow large: numbers, collections and interned values. */
 
-import { join } from "./drafts/errors.ts";
-import type { Address } from "./drafts/layout.ts";
-import type { AnyType } from "./drafts/type.ts";
-import { CellsPlace } from "./types/array.ts";
+import { joinFieldPath } from "./drafts/errors.ts";
+import type { PackedAddress } from "./drafts/layout.ts";
+import type { AnySchemaType } from "./drafts/type.ts";
+import { ScalarArrayPlace } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";
 import { ListPlace } from "./types/list.ts";
 import { fieldAddress, RecordPlace } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
-import { RowsPlace } from "./types/rows.ts";
+import { NestedArrayPlace } from "./types/rows.ts";
 import { SetPlace } from "./types/set.ts";
 import { NodeType, OptionType, RangeType, SequenceType } from "./types/values.ts";
-import { WideType } from "./types/wide.ts";
+import { InternedWideType } from "./types/wide.ts";
 
 /** A measurable part of a type. A value has one size for each occurrence of that part. */
-export interface MeasuredPart {
+export interface SizeMeasuredField {
   /** `nodes[*].log`, where `[*]` stands for all indices and elements. */
   readonly field: string;
   /** What is measured: the field's numeric value, its number of elements, or the length of its text. */
@@ -25,29 +25,29 @@ export interface MeasuredPart {
 }
 
 /** Receives each size with its measure. A given measure is always the same object. */
-type Note = (measure: MeasuredPart, size: number) => void;
+type Note = (measure: SizeMeasuredField, size: number) => void;
 /** Reports the sizes of the packed value at an address. */
-export type SizeGauge = (words: Int32Array, address: Address, note: Note) => void;
+export type SizeGauge = (words: Int32Array, address: PackedAddress, note: Note) => void;
 type ValueGauge = (value: unknown, note: Note) => void;
 
 /**
  * Creates a gauge for the parts of a type that can exceed their least size by `room` or more; `undefined` if none can.
  * A set is measured only if its elements are, because other sets are full once they hold their few possible elements.
  */
-export function gaugeOf(type: AnyType, room: number, field = ""): SizeGauge | undefined {
+export function sizeGaugeOf(type: AnySchemaType, room: number, field = ""): SizeGauge | undefined {
   if (type instanceof RecordPlace) {
     const gauges = type.fields.flatMap(([name, of]): SizeGauge[] => {
-      const gauge = gaugeOf(of, room, join(field, name));
+      const gauge = sizeGaugeOf(of, room, joinFieldPath(field, name));
       return gauge ? [(words, address, note) => gauge(words, fieldAddress(address, name), note)] : [];
     });
     return inTurn(gauges);
   }
-  if (type instanceof RowsPlace) {
-    const gauge = gaugeOf(type.row as AnyType, room, `${field}[*]`);
+  if (type instanceof NestedArrayPlace) {
+    const gauge = sizeGaugeOf(type.row as AnySchemaType, room, `${field}[*]`);
     return (
       gauge &&
       ((words, rows, note) => {
-        for (const row of rows as readonly Address[]) gauge(words, row, note);
+        for (const row of rows as readonly PackedAddress[]) gauge(words, row, note);
       })
     );
   }
@@ -55,15 +55,15 @@ export function gaugeOf(type: AnyType, room: number, field = ""): SizeGauge | un
   return gauge && ((words, address, note) => gauge(type.load(words, address), note));
 }
 
-function valueGaugeOf(type: AnyType, room: number, field: string): ValueGauge | undefined {
+function valueGaugeOf(type: AnySchemaType, room: number, field: string): ValueGauge | undefined {
   if (type instanceof NodeType) return undefined;
   if (type instanceof RangeType) {
-    const measure: MeasuredPart = { field, unit: "number", least: type.low, most: type.high };
+    const measure: SizeMeasuredField = { field, unit: "number", least: type.low, most: type.high };
     return type.size > room ? (value, note) => note(measure, value as number) : undefined;
   }
-  if (type instanceof WideType) return valueGaugeOf(type.of, room, field);
+  if (type instanceof InternedWideType) return valueGaugeOf(type.of, room, field);
   if (type instanceof InternedType) {
-    const measure: MeasuredPart = { field, unit: "characters", least: 0, most: null };
+    const measure: SizeMeasuredField = { field, unit: "characters", least: 0, most: null };
     return (value, note) => note(measure, type.lengthOf(value));
   }
   if (type instanceof SetPlace) {
@@ -71,13 +71,13 @@ function valueGaugeOf(type: AnyType, room: number, field: string): ValueGauge | 
     return items && inTurn([...elements(type.capacity), items]);
   }
   if (type instanceof ListPlace || type instanceof SequenceType) {
-    const items = inEach(type.item as AnyType);
+    const items = inEach(type.item as AnySchemaType);
     return inTurn([...elements(type.max), ...(items ? [items] : [])]);
   }
-  if (type instanceof CellsPlace) return inEach(type.item);
+  if (type instanceof ScalarArrayPlace) return inEach(type.item);
   if (type instanceof RecordValueType) {
     const gauges = type.fields.flatMap(([name, of]): ValueGauge[] => {
-      const gauge = valueGaugeOf(of as AnyType, room, join(field, name));
+      const gauge = valueGaugeOf(of as AnySchemaType, room, joinFieldPath(field, name));
       return gauge ? [(value, note) => gauge((value as { [name: string]: unknown })[name], note)] : [];
     });
     return inTurn(gauges);
@@ -96,11 +96,11 @@ function valueGaugeOf(type: AnyType, room: number, field: string): ValueGauge | 
   return undefined;
 
   function elements(most: number): ValueGauge[] {
-    const measure: MeasuredPart = { field, unit: "elements", least: 0, most };
+    const measure: SizeMeasuredField = { field, unit: "elements", least: 0, most };
     return most >= room ? [(value, note) => note(measure, (value as unknown[]).length)] : [];
   }
 
-  function inEach(item: AnyType): ValueGauge | undefined {
+  function inEach(item: AnySchemaType): ValueGauge | undefined {
     const gauge = valueGaugeOf(item, room, `${field}[*]`);
     return (
       gauge &&

@@ -2,7 +2,13 @@
 
 import { getOrCreate } from "../../base/get-or-create.ts";
 import type { InferredConjunct } from "../../verdicts/judge/proof.ts";
-import { type CodeStyle, expressionCode, keyCode, quantifierCode, taggedBody } from "./language/code.ts";
+import {
+  type ExpressionPrintStyle,
+  expressionCode,
+  objectKeyCode,
+  quantifierBodyWithTagTest,
+  quantifierCode,
+} from "./language/code.ts";
 import {
   type ClauseExpression,
   forAll,
@@ -10,17 +16,17 @@ import {
   operandsOf,
   type QuantifiedVariable,
   type Quantifier,
-  STATE,
+  STATE_VARIABLE,
   subexpressions,
   type VariableDomain,
 } from "./language/expression.ts";
-import { boundCode } from "./language/formulas.ts";
-import { BRANCH_NAMES } from "./language/refinement.ts";
+import { boundIdentifier } from "./language/formulas.ts";
+import { ADO_BRANCH_IDENTIFIERS } from "./language/refinement.ts";
 import type { ModelSignature } from "./language/signature.ts";
 import { singular } from "./language/templates.ts";
 import type { Clause } from "./separate/clause.ts";
 
-export interface ConjunctWording {
+export interface ConjunctPrintOptions {
   readonly signature: ModelSignature;
   /** The names of the model's properties and conjuncts. */
   readonly taken: readonly string[];
@@ -36,7 +42,7 @@ const RESERVED = ["s", "range", "Math", "await"];
 /** A deep clause stays alone, since the solver does better if it can leave that out. */
 export function groupIntoConjuncts(
   clauses: readonly Clause[],
-  { signature, taken, isTyped }: ConjunctWording,
+  { signature, taken, isTyped }: ConjunctPrintOptions,
 ): (InferredConjunct & { readonly clauses: readonly Clause[] })[] {
   const groups = new Map<unknown, Clause[]>();
   for (const clause of clauses.toSorted((a, b) => a.cost - b.cost))
@@ -44,8 +50,8 @@ export function groupIntoConjuncts(
   const names = new Set([...taken, ...Object.getOwnPropertyNames(Object.prototype)]);
   const reserved = [
     ...RESERVED,
-    ...(signature.refinement ? BRANCH_NAMES : []),
-    ...signature.free.map(boundCode),
+    ...(signature.refinement ? ADO_BRANCH_IDENTIFIERS : []),
+    ...signature.free.map(boundIdentifier),
     ...signature.hints.map(({ name }) => name),
   ];
   return [...groups.values()].map((group) => {
@@ -89,7 +95,7 @@ function unusedName(wishes: readonly string[], taken: ReadonlySet<string>): stri
 }
 
 /** A variable for a node goes through an array of the state where it can: `s.servers.every((server, n) => …)`. */
-class Readable implements CodeStyle {
+class Readable implements ExpressionPrintStyle {
   readonly isTyped: boolean;
   readonly #inScope: Set<string>;
   readonly #names = new Map<QuantifiedVariable, string>();
@@ -119,7 +125,9 @@ class Readable implements CodeStyle {
     const equations = (body.kind === "and" ? body.parts : [body]).map(operandsOf);
     const fields = equations.map(([field, value]) => {
       const code = expressionCode(value!, this);
-      return field!.kind !== "field" || field!.name === code ? code : `${keyCode(field!.name)}: ${code}`;
+      return field!.kind !== "field" || field!.name === code
+        ? code
+        : `${objectKeyCode(field!.name)}: ${code}`;
     });
     const set = binder.over as ClauseExpression;
     const element =
@@ -145,7 +153,7 @@ class Readable implements CodeStyle {
     if (position) this.#names.set(position, place!);
     if (through) this.#elements.set(variable, { array, name: element! });
     this.#used.delete(variable);
-    const body = expressionCode(taggedBody(quantifier), this);
+    const body = expressionCode(quantifierBodyWithTagTest(quantifier), this);
     const ifUsed = (one: QuantifiedVariable | undefined): string[] =>
       one && this.#used.has(one) ? [this.#names.get(one)!] : [];
     const parameters = through
@@ -182,7 +190,7 @@ function arrayThrough({
   body,
 }: Quantifier): { of: ClauseExpression; by: string; name: string } | undefined {
   const isPath = (part: ClauseExpression): boolean =>
-    part === STATE || (part.kind === "field" && isPath(part.of));
+    part === STATE_VARIABLE || (part.kind === "field" && isPath(part.of));
   for (const part of subexpressions(body))
     if (part.kind === "element" && part.index === variable && part.of.kind === "field" && isPath(part.of))
       if (

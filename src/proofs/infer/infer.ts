@@ -5,7 +5,7 @@
  * for a counterexample to induction. `separate` finds the cheapest clause that holds in the samples and excludes that counterexample, among
  * the clauses that `language` allows for the model. `proof-graph.ts` records what rests on which clause. When no counterexample is left,
  * `conjuncts.ts` and `invariant-code.ts` write the needed clauses as code. The runner gives that code to the prover, and brings the
- * prover's objections back to {@link Inference}.
+ * prover's objections back to {@link InvariantInference}.
  *
  * Nothing here is trusted: the prover takes the result as it takes an author's conjuncts. So a misleading sample, or a solver that gives
  * up, can cost a proof but cannot make a false one.
@@ -13,28 +13,28 @@
 
 import type { Assignments } from "../../modelling/model/assignments.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import { isSame } from "../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../modelling/schema/plain/same.ts";
 import type {
   InductionCounterexample,
   InferredConjunct,
   OpenObligation,
   Proof,
 } from "../../verdicts/judge/proof.ts";
-import { stepsTaken, withinSteps } from "../prove/logic/work.ts";
+import { runWithinWorkBudget, workStepsSpent } from "../prove/logic/work.ts";
 import { groupIntoConjuncts } from "./conjuncts.ts";
-import { type AddedConjuncts, functionCode, moduleCode } from "./invariant-code.ts";
+import { type AddedConjuncts, conjunctsFunctionCode, conjunctsModuleCode } from "./invariant-code.ts";
 import { wrapCode } from "./layout.ts";
 import { StateSampler, type ViolatingSample } from "./samples.ts";
 import {
   type Clause,
   hasInnerQuantifier,
-  hasSuccessorLinks,
+  hasSuccessorArithmetic,
   lengthClauses,
-  needsTree,
+  needsAdoTree,
 } from "./separate/clause.ts";
-import { type SampledSize, type StateSample, sizeAt } from "./separate/sizes.ts";
-import { SmallProofs } from "./small-proofs.ts";
-import { InferenceStuck, Strengthening } from "./strengthening.ts";
+import { type SampledInstance, type StateSample, sampledInstanceAt } from "./separate/sizes.ts";
+import { FiniteProofs } from "./small-proofs.ts";
+import { InferenceStuck, InvariantStrengthener } from "./strengthening.ts";
 
 /** The width of the beams that sample states. */
 const WIDTH = { guess: 50, inference: 100 };
@@ -55,10 +55,10 @@ export function guessConjunct(
   isTyped: boolean,
 ): InferredConjunct | undefined {
   const { bounds, trace } = proof.counterexample!;
-  return withinSteps(MAX_STEPS.guess, () => {
+  return runWithinWorkBudget(MAX_STEPS.guess, () => {
     const sampling = new StateSampler(instance, proof, { seed: 0, width: WIDTH.guess });
     const { signature, separator } = sampling;
-    const size = sizeAt(instance, signature, bounds)!;
+    const size = sampledInstanceAt(instance, signature, bounds)!;
     sampling.addAt(size, WIDTH.guess);
     const sought = { maxCost: MAX_GUESS_COST, deadEnds: [], isBanned: () => false, others: () => [] };
     const separate = (mayBeDeep: boolean) =>
@@ -77,16 +77,16 @@ export function guessConjunct(
 const namesOf = ({ properties }: Instance): string[] => properties.map(([name]) => name);
 
 /** How the search for clauses has ended. */
-export type InferenceEnding =
+export type InferenceOutcome =
   | { readonly kind: "inductive" }
   | { readonly kind: "violated"; readonly breach: ViolatingSample }
   | { readonly kind: "stuck"; readonly sample: StateSample | undefined };
 
-export class Inference {
+export class InvariantInference {
   readonly #instance: Instance;
   readonly #sampling: StateSampler;
-  readonly #proofs: SmallProofs;
-  readonly #strengthening: Strengthening;
+  readonly #proofs: FiniteProofs;
+  readonly #strengthening: InvariantStrengthener;
   /** What the prover has found, and the next call of {@link advance} takes in. */
   #pendingUpdate: (() => void) | undefined;
   #steps = 0;
@@ -99,8 +99,8 @@ export class Inference {
   constructor(instance: Instance, proof: Proof, seed: number) {
     this.#instance = instance;
     this.#sampling = new StateSampler(instance, proof, { seed, width: WIDTH.inference });
-    this.#proofs = new SmallProofs(proof, this.#sampling.sizes[0]!, this.#sampling.signature.refinement);
-    this.#strengthening = new Strengthening(this.#sampling, this.#proofs);
+    this.#proofs = new FiniteProofs(proof, this.#sampling.sizes[0]!, this.#sampling.signature.refinement);
+    this.#strengthening = new InvariantStrengthener(this.#sampling, this.#proofs);
   }
 
   get counterexamples(): number {
@@ -109,7 +109,7 @@ export class Inference {
 
   /** Whether finding other clauses is quicker than letting the prover try all its strategies. With the ADO's tree it takes minutes. */
   get isQuick(): boolean {
-    return !this.#clauses.some(needsTree);
+    return !this.#clauses.some(needsAdoTree);
   }
 
   get samples(): number {
@@ -117,10 +117,10 @@ export class Inference {
   }
 
   /** Does a part of the work.  @returns how it has ended, if it has */
-  advance(): InferenceEnding | undefined {
+  advance(): InferenceOutcome | undefined {
     const { reachable } = this.#sampling;
     const strengthening = this.#strengthening;
-    const start = stepsTaken();
+    const start = workStepsSpent();
     try {
       if (this.#steps === 0 && this.#sampling.firstBreach(reachable.filter((_, i) => i % EARLY_SHARE === 0)))
         return this.#violated();
@@ -139,15 +139,15 @@ export class Inference {
       if (!(error instanceof InferenceStuck)) throw error;
       return this.#violated() ?? { kind: "stuck", sample: error.sample };
     } finally {
-      this.#steps += stepsTaken() - start;
+      this.#steps += workStepsSpent() - start;
     }
   }
 
-  #violated(): InferenceEnding | undefined {
+  #violated(): InferenceOutcome | undefined {
     const sampling = this.#sampling;
     const breach =
       sampling.firstBreach(sampling.reachable) ??
-      withinSteps(MAX_STEPS.farSizes, () => sampling.findBreachAtFarSizes(WIDTH.inference));
+      runWithinWorkBudget(MAX_STEPS.farSizes, () => sampling.findBreachAtFarSizes(WIDTH.inference));
     return breach && { kind: "violated", breach };
   }
 
@@ -190,10 +190,10 @@ export class Inference {
       const [action, ...words] = obligation.name.split(" ");
       return this.#suspectsFor(action!, conjuncts.find(({ name }) => words.includes(name))?.clauses);
     });
-    const avoidsLinks = suspects.some(hasSuccessorLinks);
+    const avoidsLinks = suspects.some(hasSuccessorArithmetic);
     this.#lengths &&= this.#lengths.filter((clause) => !suspects.includes(clause));
     this.#strengthening.ban((clause) =>
-      avoidsLinks ? hasSuccessorLinks(clause) : suspects.some(({ key }) => key === clause.key),
+      avoidsLinks ? hasSuccessorArithmetic(clause) : suspects.some(({ key }) => key === clause.key),
     );
     return suspects.length > 0;
   }
@@ -206,7 +206,7 @@ export class Inference {
     const used = supports.flatMap(({ core }) => core);
     const kinds = [
       own?.filter((clause) => this.#lengths?.includes(clause)),
-      used.filter(hasSuccessorLinks),
+      used.filter(hasSuccessorArithmetic),
       own?.filter(hasInnerQuantifier),
       used.filter(hasInnerQuantifier).slice(-1),
       (own ?? used).slice(-1),
@@ -223,10 +223,10 @@ export class Inference {
   }
 
   /** The size with these bounds, at which the prover has found a state. It is sampled, and induction is tried there from now on. */
-  #sizeAt(bounds: Assignments): SampledSize {
+  #sizeAt(bounds: Assignments): SampledInstance {
     const { sizes, signature } = this.#sampling;
-    const known = sizes.find(({ instance }) => isSame(instance.bounds, bounds));
-    const size = known ?? sizeAt(this.#instance, signature, bounds)!;
+    const known = sizes.find(({ instance }) => hasSameJsonText(instance.bounds, bounds));
+    const size = known ?? sampledInstanceAt(this.#instance, signature, bounds)!;
     if (known === undefined) sizes.push(size);
     this.#strengthening.removeRefuted(this.#sampling.addAt(size, WIDTH.inference));
     return size;
@@ -242,7 +242,7 @@ export class Inference {
     const proofs = this.#proofs;
     const sizes = this.#sampling.sizes;
     proofs.assumesModel = false;
-    let clauses = this.#strengthening.graph.clauses.filter((clause) => !needsTree(clause));
+    let clauses = this.#strengthening.graph.clauses.filter((clause) => !needsAdoTree(clause));
     const isKept = (goal: Clause): boolean =>
       sizes.every((size) =>
         proofs.actions.every((action) => "core" in proofs.begin({ goal, size, action }, []).tryWith(clauses)),
@@ -263,10 +263,10 @@ export class Inference {
     const conjuncts = conjunctsIn(isTyped);
     return {
       conjuncts,
-      addition: { code: functionCode(conjunctsIn(false), signature, false), isAlone },
+      addition: { code: conjunctsFunctionCode(conjunctsIn(false), signature, false), isAlone },
       module: {
         extension: isTyped ? ".ts" : ".mjs",
-        codeWith: (imported) => moduleCode(conjuncts, signature, isTyped, imported),
+        codeWith: (imported) => conjunctsModuleCode(conjuncts, signature, isTyped, imported),
       },
     };
   }
@@ -275,6 +275,6 @@ export class Inference {
 export interface InferredInvariant {
   readonly conjuncts: readonly InferredConjunct[];
   readonly addition: AddedConjuncts;
-  /** See {@link moduleCode}. */
+  /** See {@link conjunctsModuleCode}. */
   readonly module: { readonly extension: string; readonly codeWith: (imported: string) => string };
 }

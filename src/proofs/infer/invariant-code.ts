@@ -6,10 +6,10 @@ import { node, range } from "../../modelling/schema/schema.ts";
 import { matchesBranch } from "../../specifications/refine/refines-ado.ts";
 import { withConjuncts } from "../../specifications/refine/with-conjuncts.ts";
 import type { InferredConjunct } from "../../verdicts/judge/proof.ts";
-import { keyCode } from "./language/code.ts";
+import { objectKeyCode } from "./language/code.ts";
 import { MISSING_TYPE_MARK } from "./language/copies.ts";
-import type { TypeForm } from "./language/forms.ts";
-import { boundCode } from "./language/formulas.ts";
+import type { ParametricType } from "./language/forms.ts";
+import { boundIdentifier } from "./language/formulas.ts";
 import type { ModelSignature } from "./language/signature.ts";
 
 /** Conjuncts as plain data, which another thread can add to its copy of the model. */
@@ -41,7 +41,10 @@ export const referenceWithConjuncts = (
 });
 
 /** The model of {@link referenceWithConjuncts}, for worker threads. */
-export async function loadModelWith([reference, addition]: [ModelReference, AddedConjuncts]): Promise<Model> {
+export async function loadModelWithConjuncts([reference, addition]: [
+  ModelReference,
+  AddedConjuncts,
+]): Promise<Model> {
   return modelWithConjuncts(await loadModel(reference), addition);
 }
 
@@ -50,7 +53,7 @@ const mentions = (code: string, name: string): boolean =>
   new RegExp(`(?<![\\w."])${name}\\b(?!: )`).test(code);
 
 /** The second argument of `withConjuncts`. */
-export function functionCode(
+export function conjunctsFunctionCode(
   conjuncts: readonly InferredConjunct[],
   signature: ModelSignature,
   isTyped: boolean,
@@ -59,8 +62,8 @@ export function functionCode(
   const refinement = mentions(object, "matchesBranch") ? signature.refinement : undefined;
   const body = refinement ? block([...refinement.declarations, `return ${object};`]) : `(${object})`;
   const bounds = signature.free
-    .filter((name) => mentions(body, boundCode(name)))
-    .map((name) => ({ name, code: boundCode(name), type: "number" }));
+    .filter((name) => mentions(body, boundIdentifier(name)))
+    .map((name) => ({ name, code: boundIdentifier(name), type: "number" }));
   const hints = signature.hints
     .filter(({ name }) => mentions(object, name))
     .map(({ name, given, result }) => {
@@ -87,7 +90,7 @@ export function functionCode(
 const block = (parts: readonly string[]): string => `{\n${parts.join("\n").replaceAll(/^/gm, "  ")}\n}`;
 
 /** A module that exports the model with its inferred conjuncts.  @param imported what follows `import`, and names it `model` */
-export function moduleCode(
+export function conjunctsModuleCode(
   conjuncts: readonly InferredConjunct[],
   signature: ModelSignature,
   isTyped: boolean,
@@ -102,7 +105,7 @@ export function moduleCode(
   ];
   const body = [
     ...(isTyped ? stateType : []),
-    `export default withConjuncts(model, ${functionCode(conjuncts, signature, isTyped)});`,
+    `export default withConjuncts(model, ${conjunctsFunctionCode(conjuncts, signature, isTyped)});`,
   ].join("\n");
   const types = ["Cells", "Elements", "Invariant", "ListDraft"].filter((name) => body.includes(`${name}<`));
   const functions = ["matchesBranch", "node", "range", "withConjuncts"].filter((name) =>
@@ -118,7 +121,7 @@ export function moduleCode(
 }
 
 /** The type of a draft. */
-function typeCode(form: TypeForm, tag?: string): string {
+function typeCode(form: ParametricType, tag?: string): string {
   switch (form.kind) {
     case "number":
       return "number";
@@ -129,7 +132,7 @@ function typeCode(form: TypeForm, tag?: string): string {
     case "option":
       return `${typeCode(form.some)} | null`;
     case "record": {
-      const fields = form.fields.map(([name, field]) => `${keyCode(name)}: ${typeCode(field)}`);
+      const fields = form.fields.map(([name, field]) => `${objectKeyCode(name)}: ${typeCode(field)}`);
       const all = tag === undefined ? fields : [`type: ${JSON.stringify(tag)}`, ...fields];
       return all.length === 0 ? "object" : `{ ${all.join("; ")} }`;
     }

@@ -1,21 +1,21 @@
 /** The clauses that have been learnt, and which of them each goal rests on. */
 
 import type { Clause } from "./separate/clause.ts";
-import type { SampledSize } from "./separate/sizes.ts";
+import type { SampledInstance } from "./separate/sizes.ts";
 
 /** A clause, or else the model's own properties and conjuncts. */
 export type InductionGoal = Clause | "model";
 
 /** That an action keeps a goal at a size. Without an action: that the first states satisfy it. */
-export interface SizedObligation {
+export interface FiniteObligation {
   readonly goal: InductionGoal;
-  readonly size: SampledSize;
+  readonly size: SampledInstance;
   readonly action: string | undefined;
   /** Set if the model's properties of states are left out, since clauses imply them. */
   readonly isImplied?: boolean;
 }
 
-export interface ObligationSupport extends SizedObligation {
+export interface ObligationSupport extends FiniteObligation {
   readonly core: readonly Clause[];
   /** Whether the solver has given up without a counterexample. Only the final proof counts, so that may pass. */
   readonly isGuess: boolean;
@@ -54,7 +54,7 @@ export class ProofGraph {
     return this.#supports.get(goal)!;
   }
 
-  isOpen({ goal, size, action }: SizedObligation): boolean {
+  isOpen({ goal, size, action }: FiniteObligation): boolean {
     return !this.supportsOf(goal).some((one) => one.size === size && one.action === action);
   }
 

@@ -4,20 +4,20 @@ import { firstDefined } from "../../base/first-defined.ts";
 import { Random } from "../../base/random.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
 import { enabledSteps, isSameState, type PlainStep } from "../../modelling/model/plain.ts";
-import type { StepProperty } from "../../modelling/model/property.ts";
-import { violationAt } from "../../modelling/model/violation.ts";
+import type { SafetyProperty } from "../../modelling/model/property.ts";
+import { violationReasonAt } from "../../modelling/model/violation.ts";
 import type { ProofScope } from "../../verdicts/judge/proof.ts";
-import { spendSteps } from "../prove/logic/work.ts";
+import { spendWorkSteps } from "../prove/logic/work.ts";
 import { ModelSignature } from "./language/signature.ts";
 import { type ReachedSample, sampleByBeamSearch } from "./separate/beam.ts";
-import { Separator } from "./separate/separator.ts";
-import { farSizes, type SampledSize, samplingSizes } from "./separate/sizes.ts";
+import { SeparatingClauseFinder } from "./separate/separator.ts";
+import { instancesToSample, largeSampledInstances, type SampledInstance } from "./separate/sizes.ts";
 
 /** A sample that breaks a property or a conjunct of the model, alone or as a step from its parent. */
 export interface ViolatingSample {
   readonly sample: ReachedSample;
   readonly name: string;
-  readonly property: StepProperty<unknown>;
+  readonly property: SafetyProperty<unknown>;
   readonly why: string;
 }
 
@@ -27,21 +27,21 @@ const STEPS_PER_TEST = 2000;
 
 export class StateSampler {
   readonly signature: ModelSignature;
-  readonly separator: Separator;
+  readonly separator: SeparatingClauseFinder;
   /** The sizes at which induction is tried. */
-  readonly sizes: SampledSize[];
+  readonly sizes: SampledInstance[];
   /** Further sizes that are sampled. */
-  readonly larger: SampledSize[];
+  readonly larger: SampledInstance[];
   readonly reachable: ReachedSample[] = [];
   readonly #scope: ProofScope;
   readonly #random: Random;
 
   constructor(instance: Instance, scope: ProofScope, { seed, width }: { seed: number; width: number }) {
     this.signature = new ModelSignature(instance, scope);
-    this.separator = new Separator(this.signature);
+    this.separator = new SeparatingClauseFinder(this.signature);
     this.#scope = scope;
     this.#random = new Random(seed);
-    const { tried, larger } = samplingSizes(instance, this.signature);
+    const { tried, larger } = instancesToSample(instance, this.signature);
     this.sizes = tried;
     this.larger = larger;
     this.addEverywhere(width);
@@ -58,7 +58,7 @@ export class StateSampler {
   }
 
   /** Samples one size with another beam, which starts at `from` if that is given. Clauses are tested on the new samples first. */
-  addAt(size: SampledSize, width: number, from?: object): ReachedSample[] {
+  addAt(size: SampledInstance, width: number, from?: object): ReachedSample[] {
     const found = sampleByBeamSearch(size, width, this.#random, from);
     if (from === undefined) this.reachable.push(...found);
     else if (found.length === 0) found.push({ state: from, size, parent: undefined });
@@ -68,7 +68,7 @@ export class StateSampler {
 
   /** Samples sizes beyond all others, only to look for a violation there. */
   findBreachAtFarSizes(width: number): ViolatingSample | undefined {
-    return firstDefined(farSizes(this.sizes[0]!.instance, this.signature), (size) =>
+    return firstDefined(largeSampledInstances(this.sizes[0]!.instance, this.signature), (size) =>
       this.firstBreach(sampleByBeamSearch(size, width, this.#random)),
     );
   }
@@ -85,8 +85,8 @@ export class StateSampler {
   #breachOf(names: readonly string[], samples: readonly ReachedSample[]): ViolatingSample | undefined {
     for (const sample of samples)
       for (const [name, own] of propertiesNamed(sample.size.instance, names)) {
-        spendSteps(STEPS_PER_TEST);
-        const property = own as StepProperty<unknown>;
+        spendWorkSteps(STEPS_PER_TEST);
+        const property = own as SafetyProperty<unknown>;
         const why = objectionTo(sample, property);
         if (why !== undefined) return { sample, name, property, why };
       }
@@ -97,21 +97,21 @@ export class StateSampler {
 /** Why a sample violates a property, if it does. A property that throws is left to the prover. */
 function objectionTo(
   { state, size, parent }: ReachedSample,
-  property: StepProperty<unknown>,
+  property: SafetyProperty<unknown>,
 ): string | undefined {
   // No step has led to a first sample. A refinement can still judge it, since it accepts a step that changes nothing.
   if (parent === undefined && property.kind === "step") return undefined;
   try {
-    return violationAt(size.instance, property, { before: parent?.state ?? state, after: state });
+    return violationReasonAt(size.instance, property, { before: parent?.state ?? state, after: state });
   } catch {
     return undefined;
   }
 }
 
 /** The run that has led to a sample. */
-export function pathTo({ state, size, parent }: ReachedSample): { first: object; steps: PlainStep[] } {
+export function traceToSample({ state, size, parent }: ReachedSample): { first: object; steps: PlainStep[] } {
   if (parent === undefined) return { first: state, steps: [] };
-  const path = pathTo(parent);
+  const path = traceToSample(parent);
   path.steps.push(
     [...enabledSteps(size.instance, parent.state)].find(({ after }) => isSameState(after, state))!,
   );

@@ -3,13 +3,17 @@
 import { getOrCreate } from "../../base/get-or-create.ts";
 import { Random } from "../../base/random.ts";
 import type { Proof } from "../../verdicts/judge/proof.ts";
-import { withinSteps } from "../prove/logic/work.ts";
+import { runWithinWorkBudget } from "../prove/logic/work.ts";
 import { Unprovable } from "../prove/values/execution.ts";
 import type { AdoRefinement } from "./language/refinement.ts";
-import type { ObligationSupport, SizedObligation } from "./proof-graph.ts";
-import { type Clause, excludes, needsTree } from "./separate/clause.ts";
-import type { SampledSize, StateSample } from "./separate/sizes.ts";
-import { FiniteInduction, IMPLICATION_ONLY, type InductionQuery } from "./solver/finite-induction.ts";
+import type { FiniteObligation, ObligationSupport } from "./proof-graph.ts";
+import { type Clause, clauseExcludesSample, needsAdoTree } from "./separate/clause.ts";
+import type { SampledInstance, StateSample } from "./separate/sizes.ts";
+import {
+  FiniteInduction,
+  IMPLICATION_PSEUDO_ACTION,
+  type InductionQuery,
+} from "./solver/finite-induction.ts";
 
 export interface SampleCounterexample {
   readonly before: StateSample;
@@ -27,7 +31,7 @@ const CONFLICTS = { firstSize: 3000, others: 700 };
 const OTHERS = 12;
 const GIVING_UP: InductionQuery = { assuming: () => undefined };
 
-export class SmallProofs {
+export class FiniteProofs {
   /** The actions and faults, and `undefined` for the first states. */
   readonly actions: readonly (string | undefined)[];
   /** The factor by which the limits in {@link CONFLICTS} are multiplied. */
@@ -35,12 +39,12 @@ export class SmallProofs {
   /** Whether the model's own claims may be assumed before a step. */
   assumesModel = true;
   readonly #proof: Proof;
-  readonly #first: SampledSize;
+  readonly #first: SampledInstance;
   readonly #refinement: AdoRefinement | undefined;
   /** `null` for a size that is too large to be written out. */
-  readonly #inductions = new Map<SampledSize, FiniteInduction | null>();
+  readonly #inductions = new Map<SampledInstance, FiniteInduction | null>();
 
-  constructor(proof: Proof, first: SampledSize, refinement: AdoRefinement | undefined) {
+  constructor(proof: Proof, first: SampledInstance, refinement: AdoRefinement | undefined) {
     this.actions = [...first.instance.transitions.map(({ name }) => name), undefined];
     this.#proof = proof;
     this.#first = first;
@@ -48,7 +52,7 @@ export class SmallProofs {
   }
 
   /** @param likely clauses that will probably be needed */
-  begin(duty: SizedObligation, likely: readonly Clause[]): SmallProof {
+  begin(duty: FiniteObligation, likely: readonly Clause[]): FiniteProof {
     const { goal, size, action, isImplied = false } = duty;
     const induction = getOrCreate(
       this.#inductions,
@@ -62,27 +66,27 @@ export class SmallProofs {
           assumesModel: this.assumesModel,
           // The prover can carry a branch of the ADO's tree over from another clause, but not from a property, which finds its position in
           // another way. So a clause about the tree must not rest on properties.
-          assumesProperties: goal === "model" || !needsTree(goal),
+          assumesProperties: goal === "model" || !needsAdoTree(goal),
           isImplied,
         }),
       );
     if (attempts === undefined) this.#inductions.set(size, null);
     const conflicts = this.patience * CONFLICTS[size === this.#first ? "firstSize" : "others"];
-    return new SmallProof(duty, attempts ?? [GIVING_UP], action === undefined ? [] : likely, conflicts);
+    return new FiniteProof(duty, attempts ?? [GIVING_UP], action === undefined ? [] : likely, conflicts);
   }
 }
 
 function tryToWriteOut<T>(code: () => T): T | undefined {
   try {
-    return withinSteps(MAX_STEPS, code);
+    return runWithinWorkBudget(MAX_STEPS, code);
   } catch (error) {
     if (error instanceof Unprovable) return undefined;
     throw error;
   }
 }
 
-export class SmallProof {
-  readonly #duty: SizedObligation;
+export class FiniteProof {
+  readonly #duty: FiniteObligation;
   readonly #attempts: readonly InductionQuery[];
   /** The latest support for each obligation of the duty. It is used again as long as all its clauses are assumed. */
   readonly #supports = new Map<InductionQuery, ObligationSupport>();
@@ -90,7 +94,7 @@ export class SmallProof {
   readonly #conflicts: number;
 
   constructor(
-    { goal, size, action, isImplied = false }: SizedObligation,
+    { goal, size, action, isImplied = false }: FiniteObligation,
     attempts: readonly InductionQuery[],
     likely: readonly Clause[],
     conflicts: number,
@@ -98,14 +102,16 @@ export class SmallProof {
     this.#duty = { goal, size, action, isImplied };
     this.#attempts = attempts;
     this.#assumed = new Set(
-      goal === "model" || action === undefined || action === IMPLICATION_ONLY ? likely : [goal, ...likely],
+      goal === "model" || action === undefined || action === IMPLICATION_PSEUDO_ACTION
+        ? likely
+        : [goal, ...likely],
     );
     this.#conflicts = conflicts;
   }
 
   /** This proof, split into one for each obligation. */
-  get parts(): SmallProof[] {
-    return this.#attempts.map((one) => new SmallProof(this.#duty, [one], [], this.#conflicts));
+  get parts(): FiniteProof[] {
+    return this.#attempts.map((one) => new FiniteProof(this.#duty, [one], [], this.#conflicts));
   }
 
   /** Tries to discharge the duty with some of the `usable` clauses, of which the earlier ones are preferred. */
@@ -145,7 +151,8 @@ export class SmallProof {
           isGuess: false,
         };
       const before = { state: answer.before, size };
-      const clause = action === undefined ? undefined : usable.find((one) => excludes(one, before));
+      const clause =
+        action === undefined ? undefined : usable.find((one) => clauseExcludesSample(one, before));
       if (clause === undefined) {
         const state = answer.after();
         let others: StateSample[] | undefined;
@@ -156,7 +163,7 @@ export class SmallProof {
           });
         return { before, after: state && { state, size }, others: () => (others ??= more()) };
       }
-      if (assumed.has(clause) && needsTree(clause)) return guess;
+      if (assumed.has(clause) && needsAdoTree(clause)) return guess;
       if (assumed.has(clause)) throw new Error("the circuit and the code of an inferred clause disagree");
       assumed.add(clause);
     }

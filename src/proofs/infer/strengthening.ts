@@ -11,20 +11,20 @@
  */
 
 import { getOrCreate } from "../../base/get-or-create.ts";
-import { withinSteps } from "../prove/logic/work.ts";
+import { runWithinWorkBudget } from "../prove/logic/work.ts";
 import {
+  type FiniteObligation,
   type InductionGoal,
   type ObligationSupport,
   ProofGraph,
-  type SizedObligation,
 } from "./proof-graph.ts";
 import type { StateSampler } from "./samples.ts";
-import { type Clause, excludes, hasInnerQuantifier, needsTree } from "./separate/clause.ts";
-import type { DeadEnd } from "./separate/hitting-set.ts";
+import { type Clause, clauseExcludesSample, hasInnerQuantifier, needsAdoTree } from "./separate/clause.ts";
+import type { DeadEndStep } from "./separate/hitting-set.ts";
 import type { ClauseCriteria } from "./separate/separator.ts";
-import type { SampledSize, StateSample } from "./separate/sizes.ts";
-import type { SampleCounterexample, SmallProof, SmallProofs } from "./small-proofs.ts";
-import { IMPLICATION_ONLY } from "./solver/finite-induction.ts";
+import type { SampledInstance, StateSample } from "./separate/sizes.ts";
+import type { FiniteProof, FiniteProofs, SampleCounterexample } from "./small-proofs.ts";
+import { IMPLICATION_PSEUDO_ACTION } from "./solver/finite-induction.ts";
 
 /** A state that no clause excludes, and from which a step breaks a claim of the model. */
 export class InferenceStuck extends Error {
@@ -48,15 +48,15 @@ const FIRST_SIZES = 3;
 /** The width of the beam from a state that cannot be excluded. */
 const WIDTH = 20;
 
-export class Strengthening {
+export class InvariantStrengthener {
   readonly graph = new ProofGraph();
   counterexamples = 0;
   /** The first state of the latest counterexample to the model's own claims. */
   latest: StateSample | undefined;
   readonly #sampling: StateSampler;
-  readonly #proofs: SmallProofs;
+  readonly #proofs: FiniteProofs;
   readonly #trusted = new Set<InductionGoal>(["model"]);
-  readonly #deadEnds: DeadEnd[] = [];
+  readonly #deadEnds: DeadEndStep[] = [];
   readonly #bans: ((clause: Clause) => boolean)[] = [];
   /** The clauses that inference has tried to do without, by the number of sizes at which it has tried. */
   readonly #examined = new Map<number, Set<Clause>>();
@@ -65,7 +65,7 @@ export class Strengthening {
   /** The supports that {@link #addShortcuts} has extended. Once there is one, inference no longer tries to do without clauses. */
   readonly #shortened = new Set<ObligationSupport>();
 
-  constructor(sampling: StateSampler, proofs: SmallProofs) {
+  constructor(sampling: StateSampler, proofs: FiniteProofs) {
     this.#sampling = sampling;
     this.#proofs = proofs;
   }
@@ -82,7 +82,7 @@ export class Strengthening {
   }
 
   /** Discharges a duty at some sizes; if there is none, tries to do without a clause. */
-  #advanceAt(sizes: readonly SampledSize[]): boolean {
+  #advanceAt(sizes: readonly SampledInstance[]): boolean {
     const { needed } = this.graph;
     const duty =
       this.#firstOpen([...needed.toReversed(), "model"], sizes) ?? this.#implication(needed, sizes);
@@ -105,8 +105,10 @@ export class Strengthening {
    * An open duty to derive the model's properties from the clauses alone, if a deep clause is needed. The prover shows a property of
    * quorums far sooner from the conjuncts than by induction.
    */
-  #implication(needed: readonly Clause[], sizes: readonly SampledSize[]): SizedObligation | undefined {
-    const duties = sizes.map((size): SizedObligation => ({ goal: "model", size, action: IMPLICATION_ONLY }));
+  #implication(needed: readonly Clause[], sizes: readonly SampledInstance[]): FiniteObligation | undefined {
+    const duties = sizes.map(
+      (size): FiniteObligation => ({ goal: "model", size, action: IMPLICATION_PSEUDO_ACTION }),
+    );
     return needed.some(({ isDeep }) => isDeep) ? duties.find((duty) => this.graph.isOpen(duty)) : undefined;
   }
 
@@ -124,11 +126,11 @@ export class Strengthening {
       .filter(
         (one) =>
           one.size === this.#sampling.sizes[0] &&
-          one.action !== IMPLICATION_ONLY &&
+          one.action !== IMPLICATION_PSEUDO_ACTION &&
           !this.#shortened.has(one),
       )
       .find(({ goal, core }) => core.some((clause) => clause.isDeep && clause !== goal));
-    if (support === undefined || !needed.some(needsTree)) return false;
+    if (support === undefined || !needed.some(needsAdoTree)) return false;
     const plain = this.#proofs.begin(support, []).parts.flatMap((part) => this.#plainCore(part));
     const shortened = { ...support, core: [...new Set([...support.core, ...plain])] };
     this.#shortened.add(shortened);
@@ -137,7 +139,7 @@ export class Strengthening {
   }
 
   /** Shallow clauses that are enough for `proof`, learning a few if need be. The result is empty if none are found. */
-  #plainCore(proof: SmallProof): readonly Clause[] {
+  #plainCore(proof: FiniteProof): readonly Clause[] {
     const { graph } = this;
     const old = graph.needed.filter(({ isDeep }) => !isDeep);
     for (let count = 0; count < MAX_SHORTCUTS; count++) {
@@ -165,17 +167,20 @@ export class Strengthening {
     const { graph } = this;
     // Clauses were banned because the prover could not decide obligations. Now it has refuted one, so the clauses may not be to blame.
     this.#bans.length = 0;
-    if (graph.needed.some((clause) => excludes(clause, before))) return;
-    const goal = graph.needed.find((clause) => after && excludes(clause, after)) ?? "model";
+    if (graph.needed.some((clause) => clauseExcludesSample(clause, before))) return;
+    const goal = graph.needed.find((clause) => after && clauseExcludesSample(clause, after)) ?? "model";
     const clause =
-      graph.clauses.find((one) => excludes(one, before)) ??
+      graph.clauses.find((one) => clauseExcludesSample(one, before)) ??
       this.#learn(goal, { before, after, others: () => [] });
     if (clause === undefined) return;
     const core = [...new Set([...this.#earlierCore({ goal, action }), clause])];
     graph.close({ goal, size: before.size, action, core, isGuess: true });
   }
 
-  #firstOpen(goals: readonly InductionGoal[], sizes: readonly SampledSize[]): SizedObligation | undefined {
+  #firstOpen(
+    goals: readonly InductionGoal[],
+    sizes: readonly SampledInstance[],
+  ): FiniteObligation | undefined {
     for (const size of sizes)
       for (const goal of goals)
         for (const action of this.#proofs.actions)
@@ -184,14 +189,14 @@ export class Strengthening {
   }
 
   /** The clauses that were enough for the same goal and action at other sizes. */
-  #earlierCore({ goal, action }: Omit<SizedObligation, "size">): Clause[] {
+  #earlierCore({ goal, action }: Omit<FiniteObligation, "size">): Clause[] {
     return this.graph.supportsOf(goal).flatMap((support) => (support.action === action ? support.core : []));
   }
 
   /** Closes a duty, learning clauses as needed. It stays open if its goal is removed, or a new deep clause must stand its trial first. */
-  #discharge(duty: SizedObligation): undefined {
+  #discharge(duty: FiniteObligation): undefined {
     const { graph } = this;
-    if (duty.action === IMPLICATION_ONLY) return this.#imply(duty);
+    if (duty.action === IMPLICATION_PSEUDO_ACTION) return this.#imply(duty);
     const { needed, clauses } = graph;
     const others = clauses
       .filter((clause) => !needed.includes(clause))
@@ -211,16 +216,18 @@ export class Strengthening {
    * Whether a duty may leave out the model's properties, which are costly to write out after each step. It may at the later sizes, if
    * clauses have implied the properties so far. Only that implication is then asked there.
    */
-  #isImplied({ goal, size }: SizedObligation): boolean {
+  #isImplied({ goal, size }: FiniteObligation): boolean {
     const first = this.#sampling.sizes.slice(0, FIRST_SIZES);
-    const implications = this.graph.supportsOf(goal).filter(({ action }) => action === IMPLICATION_ONLY);
+    const implications = this.graph
+      .supportsOf(goal)
+      .filter(({ action }) => action === IMPLICATION_PSEUDO_ACTION);
     return (
       !first.includes(size) && implications.length > 0 && implications.every(({ core }) => core.length > 0)
     );
   }
 
   /** Looks for clauses that imply the properties, with few inner quantifiers. If there are none, the duty closes with an empty core. */
-  #imply(duty: SizedObligation): undefined {
+  #imply(duty: FiniteObligation): undefined {
     const { graph } = this;
     const proof = this.#proofs.begin(duty, this.#earlierCore(duty));
     for (const usable = graph.clauses.filter((clause) => !hasInnerQuantifier(clause)); ; ) {
@@ -231,7 +238,7 @@ export class Strengthening {
           maxCost: MAX_COST.implying,
           mayBeDeep: false,
           deadEnds: this.#openDeadEnds("model"),
-        }) ?? graph.needed.find((one) => excludes(one, outcome.before));
+        }) ?? graph.needed.find((one) => clauseExcludesSample(one, outcome.before));
       if (clause === undefined) break;
       usable.push(clause);
     }
@@ -274,11 +281,13 @@ export class Strengthening {
   }
 
   /** The dead ends that still apply: all clauses hold in their first state, apart from `goal` if it is deep and on trial. */
-  #openDeadEnds(goal: InductionGoal): DeadEnd[] {
+  #openDeadEnds(goal: InductionGoal): DeadEndStep[] {
     const standing = this.graph.clauses.filter(
       (clause) => clause !== goal || !clause.isDeep || this.#trusted.has(goal),
     );
-    return this.#deadEnds.filter(({ before }) => !standing.some((clause) => excludes(clause, before)));
+    return this.#deadEnds.filter(
+      ({ before }) => !standing.some((clause) => clauseExcludesSample(clause, before)),
+    );
   }
 
   /** Adds the cheapest clause against a counterexample to the graph. */
@@ -291,7 +300,7 @@ export class Strengthening {
       others,
       isBanned: (clause: Clause) => this.#bans.some((test) => test(clause)),
     };
-    const clause = withinSteps(MAX_STEPS, () => this.#sampling.separator.separate(before, sought));
+    const clause = runWithinWorkBudget(MAX_STEPS, () => this.#sampling.separator.separate(before, sought));
     if (clause !== undefined) this.graph.add(clause);
     return clause;
   }
@@ -308,7 +317,7 @@ export class Strengthening {
 
   removeRefuted(samples: readonly StateSample[]): void {
     for (const clause of this.graph.clauses)
-      if (samples.some((sample) => excludes(clause, sample))) this.graph.remove(clause);
+      if (samples.some((sample) => clauseExcludesSample(clause, sample))) this.graph.remove(clause);
   }
 
   /** Lets the goals that rest on a clause rest on other needed ones that are no harder, if they all can. */
@@ -338,7 +347,9 @@ export class Strengthening {
   #premisesOf(goal: Clause, usable: readonly Clause[]): readonly Clause[] | undefined {
     let premises: readonly Clause[] = [];
     for (const size of this.#sampling.sizes) {
-      const outcome = this.#proofs.begin({ goal, size, action: IMPLICATION_ONLY }, premises).tryWith(usable);
+      const outcome = this.#proofs
+        .begin({ goal, size, action: IMPLICATION_PSEUDO_ACTION }, premises)
+        .tryWith(usable);
       if (!("core" in outcome) || outcome.isGuess) return undefined;
       premises = [...new Set([...premises, ...outcome.core])];
     }

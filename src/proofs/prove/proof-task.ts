@@ -20,6 +20,6 @@ export interface ProofTask extends ProofContext {
 }
 
 /** The key under which the cache of answers notes that these formulas were proved. */
-export const provedKeyOf = ({ pristineDigest, scope }: ProofTask): string | undefined =>
+export const proofCacheKey = ({ pristineDigest, scope }: ProofTask): string | undefined =>
   pristineDigest &&
   createHash("sha256").update(pristineDigest).update(JSON.stringify(scope)).digest("base64url");

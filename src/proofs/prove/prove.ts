@@ -12,8 +12,8 @@
  * counterexample is reported only once the real code has confirmed it. Code that the interpreter cannot follow is refused.
  */
 
-import { assumptionsAbout, assumptionText } from "../../base/explanations/assumptions.ts";
-import { type Assignments, assignmentsText, totalOf } from "../../modelling/model/assignments.ts";
+import { assumptionText, assumptionTextsAbout } from "../../base/explanations/assumptions.ts";
+import { type Assignments, assignmentsText, sumOfAssignedValues } from "../../modelling/model/assignments.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import {
   blankProof,
@@ -22,21 +22,26 @@ import {
   type Proof,
 } from "../../verdicts/judge/proof.ts";
 import { assumptionsAboutCode } from "./check/mistakes.ts";
-import { Difference, entryFunctionOf } from "./check/translation.ts";
+import { Difference, entryFunctionLocation } from "./check/translation.ts";
 import { TranslationCheck } from "./check/translation-check.ts";
-import { withinSteps } from "./logic/work.ts";
-import { type ProofTask, provedKeyOf } from "./proof-task.ts";
-import { QUICK_STRATEGIES, type Strategy, THOROUGH_STRATEGIES } from "./solver/strategies.ts";
-import { adviceFor, notImpliedMessage } from "./stages/advice.ts";
+import { runWithinWorkBudget } from "./logic/work.ts";
+import { type ProofTask, proofCacheKey } from "./proof-task.ts";
+import { QUICK_STRATEGIES, type SolverStrategy, THOROUGH_STRATEGIES } from "./solver/strategies.ts";
+import { unprovedCorollaryMessage, unprovedObligationAdvice } from "./stages/advice.ts";
 import { AllSizesTranslation } from "./stages/all-sizes.ts";
-import { difficultyAdvice } from "./stages/difficulty.ts";
+import { solverDifficultyAdvice } from "./stages/difficulty.ts";
 import { digestOfFormulas } from "./stages/digest.ts";
-import { MissedBranches } from "./stages/missed-branches.ts";
-import { MAX_PLAIN_STEPS, PlainInduction } from "./stages/plain-induction.ts";
-import { FAR_SIZE_OFFSETS, SmallSize, smallSizes, TooLarge } from "./stages/small-size.ts";
-import { unreadProperties } from "./stages/uncovered.ts";
+import { MissedBranchSearch } from "./stages/missed-branches.ts";
+import { ConcreteInductionCheck, MAX_CONCRETE_CHECK_STEPS } from "./stages/plain-induction.ts";
+import {
+  LARGER_INSTANCE_OFFSETS,
+  SmallInstanceInduction,
+  smallInstancesToTry,
+  TooLarge,
+} from "./stages/small-size.ts";
+import { untranslatableProperties } from "./stages/uncovered.ts";
 import type { Obligation } from "./system/obligations.ts";
-import { NOWHERE, Unprovable } from "./values/execution.ts";
+import { NO_CODE_LOCATION, Unprovable } from "./values/execution.ts";
 
 /** A query that proves an obligation, or one that fails to. */
 export interface SolverScript {
@@ -67,7 +72,7 @@ export class Prover {
   readonly #large: Instance[] = [];
   #all: AllSizesTranslation | undefined;
   /** The size of the search, which several stages use. */
-  #first: SmallSize | undefined;
+  #first: SmallInstanceInduction | undefined;
   /** For each free bound, the largest value at which a counterexample to the open obligations was sought. */
   readonly #soughtUpTo: { [bound: string]: number } = {};
   /** The properties outside the proof whose code could not be followed. */
@@ -95,8 +100,8 @@ export class Prover {
   get assumptions(): string[] {
     const parts = this.#task.scope.assumeInRange ? (this.#all?.overflowing ?? []) : [];
     return [
-      ...assumptionsAbout("in-range", parts),
-      ...assumptionsAbout("unread-properties", this.#unread),
+      ...assumptionTextsAbout("in-range", parts),
+      ...assumptionTextsAbout("unread-properties", this.#unread),
       ...this.#beyondCheck,
       ...(this.#all ? assumptionsAboutCode(this.#all, this.#task.instance) : []),
       assumptionText("exact-arithmetic"),
@@ -135,7 +140,7 @@ export class Prover {
     this.#all = all;
     const wasPristine = await this.#isPristine();
     // The note of an earlier proof only spares the search for counterexamples: each obligation still needs an answer of its own.
-    const key = isHasty ? undefined : provedKeyOf(this.#task);
+    const key = isHasty ? undefined : proofCacheKey(this.#task);
     const wasProved = key !== undefined && queries.memory.get(key) !== undefined;
     const early = wasProved || isHasty ? undefined : await this.#refuteAtFirstSize(all.actions);
     if (early !== undefined) return refutationFrom(early);
@@ -155,7 +160,7 @@ export class Prover {
     if (check.breaches.length === 0) await all.tryOpen(ALL);
     this.#stage = CHECKING;
     if (all.open.length === 0) {
-      const missed = new MissedBranches(check, all, this.#task, (at, use) =>
+      const missed = new MissedBranchSearch(check, all, this.#task, (at, use) =>
         this.#atSmallSize(at, use, WRITING.seek),
       );
       this.#beyondCheck = await missed.seek(instance.bounds);
@@ -178,7 +183,7 @@ export class Prover {
     const untested = check.uncompared.filter((name) => !this.neverEnabled.includes(name));
     if (untested.length > 0)
       throw new Unprovable(
-        NOWHERE,
+        NO_CODE_LOCATION,
         `the check of the translation found no state in which to compare ${untested.join(", ")}: let the least bounds give smaller states and shorter loops`,
       );
     await this.#requireUnchanged(wasPristine);
@@ -191,11 +196,11 @@ export class Prover {
     };
   }
 
-  async #tryAll(all: AllSizesTranslation, strategies: readonly Strategy[]): Promise<void> {
+  async #tryAll(all: AllSizesTranslation, strategies: readonly SolverStrategy[]): Promise<void> {
     const { tell } = this.#task;
     this.#stage = "stating the obligations";
     await all.stateObligations();
-    for (const claim of all.failedCorollaries) tell?.(notImpliedMessage(claim));
+    for (const claim of all.failedCorollaries) tell?.(unprovedCorollaryMessage(claim));
     this.#stage = "proving";
     await all.tryOpen(strategies, (name) => tell?.(`still open, trying harder: ${name}`));
   }
@@ -209,7 +214,7 @@ export class Prover {
     return {
       name: one.name,
       errors: await all.errorsOf(one),
-      advice: [...firstAdvice(all, one), ...(await adviceFor(one, lacking ?? [], queries))],
+      advice: [...firstAdvice(all, one), ...(await unprovedObligationAdvice(one, lacking ?? [], queries))],
     };
   }
 
@@ -227,10 +232,10 @@ export class Prover {
    */
   async #requireUnchanged(wasPristine: boolean): Promise<void> {
     const { instance, scope, pace } = this.#task;
-    this.#unread = await pace.run(() => unreadProperties(instance.model, scope));
+    this.#unread = await pace.run(() => untranslatableProperties(instance.model, scope));
     if (!wasPristine || !(await this.#isPristine()))
       throw new Unprovable(
-        NOWHERE,
+        NO_CODE_LOCATION,
         "the model is not the same once it has run: let it change no variable or object outside the state, at any bounds, and let its file do the same whenever it is loaded",
       );
   }
@@ -252,8 +257,8 @@ export class Prover {
     than?: Assignments,
   ): Promise<InductionCounterexample | undefined> {
     const { instance, scope } = this.#task;
-    for (const other of open.length === 0 ? [] : smallSizes(instance, scope.free, reach)) {
-      if (than !== undefined && totalOf(other.bounds) >= totalOf(than)) continue;
+    for (const other of open.length === 0 ? [] : smallInstancesToTry(instance, scope.free, reach)) {
+      if (than !== undefined && sumOfAssignedValues(other.bounds) >= sumOfAssignedValues(than)) continue;
       this.#stage = seekingText(other);
       const found = await this.#atSmallSize(other, async (size) => {
         const own = await size.refuteObligations(open, SMALL_STEPS.later);
@@ -280,14 +285,17 @@ export class Prover {
     const [beyond, refute] =
       open.length > 0
         ? [
-            Math.max(...FAR_SIZE_OFFSETS),
-            (size: SmallSize) => size.refuteObligations(open, SMALL_STEPS.later),
+            Math.max(...LARGER_INSTANCE_OFFSETS),
+            (size: SmallInstanceInduction) => size.refuteObligations(open, SMALL_STEPS.later),
           ]
-        : [SECOND_OPINION.beyond, (size: SmallSize) => size.refuteActions(actions, SECOND_OPINION.steps)];
+        : [
+            SECOND_OPINION.beyond,
+            (size: SmallInstanceInduction) => size.refuteActions(actions, SECOND_OPINION.steps),
+          ];
     const isLarge = (bounds: Assignments): boolean =>
       scope.free.some((name) => bounds[name]! > instance.bounds[name]! + beyond);
     const chosen = check.sizesOfNumbers.filter(isLarge).slice(0, SECOND_OPINION.sizes);
-    for (const bounds of chosen.sort((a, b) => totalOf(a) - totalOf(b))) {
+    for (const bounds of chosen.sort((a, b) => sumOfAssignedValues(a) - sumOfAssignedValues(b))) {
       const trial = await pace.run(() => check.trialAt(bounds));
       const found = trial && (await this.#atSmallSize(trial.instance, refute, WRITING.seek));
       if (found !== undefined) return found;
@@ -307,16 +315,16 @@ export class Prover {
     const [first] = check.breaches;
     if (first === undefined) return undefined;
     if (all.open.length === 0) {
-      const place = entryFunctionOf(all.obligations.step(first.action));
+      const place = entryFunctionLocation(all.obligations.step(first.action));
       throw new Difference(place, `${first.what}, and all obligations are proved`, first.occasion);
     }
     await pace.run(() => check.narrowBreach());
     for (const { instance, action, occasion } of check.breaches.slice(0, MAX_CONFIRMED)) {
-      const plain = new PlainInduction(instance, scope, all.unlimited);
+      const plain = new ConcreteInductionCheck(instance, scope, all.unlimited);
       const found = await pace.run(() =>
         action === undefined
           ? plain.atStart()
-          : withinSteps(MAX_PLAIN_STEPS, () => plain.from(occasion.state!, action)),
+          : runWithinWorkBudget(MAX_CONCRETE_CHECK_STEPS, () => plain.from(occasion.state!, action)),
       );
       if (found !== undefined) return found;
     }
@@ -326,7 +334,7 @@ export class Prover {
   /** Writes the model out at the size of `instance`, and passes that to `use`.  @returns `undefined` if it is too large there */
   async #atSmallSize<T>(
     instance: Instance,
-    use: (size: SmallSize) => Promise<T>,
+    use: (size: SmallInstanceInduction) => Promise<T>,
     maxSteps = WRITING.refute,
   ): Promise<T | undefined> {
     const { scope, pace, instance: first } = this.#task;
@@ -336,7 +344,8 @@ export class Prover {
     if (!isFirst && this.#large.some(isAtLeast)) return undefined;
     try {
       const setting = { ...this.#task, maxSteps, unlimited: this.#all!.unlimited };
-      const size = (isFirst && this.#first) || (await pace.run(() => new SmallSize(instance, setting)));
+      const size =
+        (isFirst && this.#first) || (await pace.run(() => new SmallInstanceInduction(instance, setting)));
       if (isFirst) this.#first = size;
       if (maxSteps === WRITING.refute && (await pace.run(() => size.isLarge))) this.#large.push(instance);
       return await use(size);
@@ -367,7 +376,7 @@ export class Prover {
   async #findsEnabled(action: string, reaches: readonly ("near" | "far")[]): Promise<boolean> {
     const { instance, scope } = this.#task;
     for (const reach of reaches)
-      for (const other of smallSizes(instance, scope.free, reach))
+      for (const other of smallInstancesToTry(instance, scope.free, reach))
         if (await this.#atSmallSize(other, (size) => size.enables(action, SMALL_STEPS.later))) return true;
     return false;
   }
@@ -378,8 +387,8 @@ const seekingText = ({ bounds }: Instance): string =>
 
 /** The advice that needs no solver. */
 const firstAdvice = (all: AllSizesTranslation, one: Obligation): string[] => [
-  ...(all.failedCorollaries.includes(one.claim) ? [notImpliedMessage(one.claim)] : []),
-  ...difficultyAdvice(all, one),
+  ...(all.failedCorollaries.includes(one.claim) ? [unprovedCorollaryMessage(one.claim)] : []),
+  ...solverDifficultyAdvice(all, one),
 ];
 
 const refutationFrom = (counterexample: InductionCounterexample): Partial<Proof> => ({

@@ -1,21 +1,26 @@
 /** Fits what a verdict leaves out and rests on into a few lines, and says where the rest is. */
 
 import type { Run } from "../../verdicts/judge/run.ts";
-import { plural } from "../text/figures.ts";
-import { assumedIds, notesOf, restrictionIds, restrictionLines } from "./caveats.ts";
+import { countWithNoun } from "../text/figures.ts";
+import {
+  actionableNotesOfRun,
+  assumptionIdsOfRun,
+  searchRestrictionIds,
+  searchRestrictionLines,
+} from "./caveats.ts";
 
 /** How many more lines and words a report has room for. */
-export interface ReportRoom {
+export interface ReportLengthBudget {
   readonly lines: number;
   readonly words: number;
 }
 
 /** That of a whole pass, without its warnings. */
-export const ROOM_OF_PASS: ReportRoom = { lines: 6, words: 80 };
+export const PASS_REPORT_BUDGET: ReportLengthBudget = { lines: 6, words: 80 };
 /** That of the caveats below a longer report. */
-export const ROOM_OF_CAVEATS: ReportRoom = { lines: 4, words: 80 };
+export const CAVEATS_REPORT_BUDGET: ReportLengthBudget = { lines: 4, words: 80 };
 
-export const roomAfter = (room: ReportRoom, lines: readonly string[]): ReportRoom => ({
+export const budgetAfterLines = (room: ReportLengthBudget, lines: readonly string[]): ReportLengthBudget => ({
   lines: room.lines - lines.length,
   words: lines.reduce((left, line) => left - line.split(" ").length, room.words),
 });
@@ -25,17 +30,17 @@ export const roomAfter = (room: ReportRoom, lines: readonly string[]): ReportRoo
  * The restrictions, the first doubt and the last line are printed even without room.
  * @param extras further notes, which matter less
  */
-export function briefLines(run: Run, room: ReportRoom, extras: readonly string[]): string[] {
-  const { doubts, assumed, omissions } = notesOf(run);
-  const needed = [...restrictionLines(run), ...doubts.slice(0, 1)];
+export function briefCaveatLines(run: Run, room: ReportLengthBudget, extras: readonly string[]): string[] {
+  const { doubts, assumed, omissions } = actionableNotesOfRun(run);
+  const needed = [...searchRestrictionLines(run), ...doubts.slice(0, 1)];
   const notes = [...doubts.slice(1), ...assumed, ...omissions, ...extras];
   const linesWith = (shown: readonly string[]): string[] => [
     ...needed,
     ...shown,
-    ...referenceLines(run, notes.length - shown.length),
+    ...assumptionReferenceLines(run, notes.length - shown.length),
   ];
   const fits = (shown: readonly string[]): boolean => {
-    const left = roomAfter(room, linesWith(shown));
+    const left = budgetAfterLines(room, linesWith(shown));
     return left.lines >= 0 && left.words >= 0;
   };
   // The count of the other notes takes room too, so all of them may fit where some do not.
@@ -46,14 +51,14 @@ export function briefLines(run: Run, room: ReportRoom, extras: readonly string[]
 }
 
 /** The line that says that a verdict rests on assumptions, and which command explains them and prints the `hidden` notes. */
-export function referenceLines(run: Run, hidden = 0): string[] {
+export function assumptionReferenceLines(run: Run, hidden = 0): string[] {
   const { assumptions = [] } = run;
-  const ids = [...assumedIds(run), ...restrictionIds(run)];
+  const ids = [...assumptionIdsOfRun(run), ...searchRestrictionIds(run)];
   const command = ids.length > 0 ? `muchado explain ${ids.join(" ")}` : "";
-  const assumed = assumptions.length > 0 ? `rests on ${plural(assumptions.length, "assumption")}` : "";
+  const assumed = assumptions.length > 0 ? `rests on ${countWithNoun(assumptions.length, "assumption")}` : "";
   const parts = [
     [assumed, command].filter(Boolean).join(": "),
-    hidden > 0 ? `--verbose prints ${plural(hidden, "more note")}` : "",
+    hidden > 0 ? `--verbose prints ${countWithNoun(hidden, "more note")}` : "",
   ].filter(Boolean);
   return parts.length > 0 ? [parts.join("; ")] : [];
 }

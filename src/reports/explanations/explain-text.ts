@@ -1,24 +1,24 @@
 /** Formats explanations for a terminal. */
 
-import { nearestTo } from "../../base/suggestion.ts";
-import type { Painter } from "../text/paint.ts";
-import { printable } from "../text/printable.ts";
-import { wrap } from "../text/wrap.ts";
-import { SECTIONS, TOPICS, type Topic } from "./topics.ts";
+import { closestSpelling } from "../../base/suggestion.ts";
+import type { TerminalStyler } from "../text/paint.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import { wrapText } from "../text/wrap.ts";
+import { HELP_TOPIC_SECTIONS, HELP_TOPICS, type HelpTopic } from "./topics.ts";
 
 interface Layout {
   readonly width: number;
-  readonly paint: Painter;
+  readonly paint: TerminalStyler;
 }
 
 /** Text with a hanging indent needs some room, however narrow the terminal is. */
 const MIN_WIDTH = 60;
 
 /** Each topic in full, except that a contract lists its assumptions by their summaries. */
-export function explainText(topics: readonly Topic[], { width, paint }: Layout): string {
+export function topicExplanationsText(topics: readonly HelpTopic[], { width, paint }: Layout): string {
   const room = Math.max(width, MIN_WIDTH);
   const texts = topics.map(({ id, summary, parts, members }) => [
-    wrap(`${id}: ${summary}`, room, 4).join("\n").replace(id, paint.strong(id)),
+    wrapText(`${id}: ${summary}`, room, 4).join("\n").replace(id, paint.strong(id)),
     ...columns(
       parts.map(({ label, text }) => [`${label}:`, text]),
       room,
@@ -27,16 +27,16 @@ export function explainText(topics: readonly Topic[], { width, paint }: Layout):
   ]);
   const first = topics.flatMap(({ members }) => members)[0];
   const advice = `A run assumes only what it uses of a contract, and --verbose prints that. For an example and a remedy: muchado explain ${first?.id}`;
-  return paragraphs(first ? [...texts, wrap(advice, room).map(paint.faint)] : texts);
+  return paragraphs(first ? [...texts, wrapText(advice, room).map(paint.faint)] : texts);
 }
 
 /** What can be explained. The assumptions are too many for a line each. */
-export function topicsText({ width, paint }: Layout): string {
+export function topicIndexText({ width, paint }: Layout): string {
   const room = Math.max(width, MIN_WIDTH);
-  const sections = Object.entries(SECTIONS).map(([title, topics]) => [
+  const sections = Object.entries(HELP_TOPIC_SECTIONS).map(([title, topics]) => [
     paint.strong(title),
-    ...(topics === SECTIONS["Assumptions of particular runs"]
-      ? wrap(`  ${topics.map(({ id }) => id).join(", ")}`, room, 2)
+    ...(topics === HELP_TOPIC_SECTIONS["Assumptions of particular runs"]
+      ? wrapText(`  ${topics.map(({ id }) => id).join(", ")}`, room, 2)
       : summaries(topics, room)),
   ]);
   sections.at(-1)!.push(paint.faint("For one of them: muchado explain ID"));
@@ -45,16 +45,16 @@ export function topicsText({ width, paint }: Layout): string {
 
 /** Says that `word` names no topic, and which may be meant. */
 export function unknownTopicText(word: string): string {
-  const ids = TOPICS.map(({ id }) => id);
+  const ids = HELP_TOPICS.map(({ id }) => id);
   const sought = word.toLowerCase();
   const spellings = new Map(ids.map((id) => [id.toLowerCase(), id]));
-  const near = spellings.get(nearestTo(sought, spellings.keys()) ?? "");
+  const near = spellings.get(closestSpelling(sought, spellings.keys()) ?? "");
   const meant = near ? [near] : ids.filter((id) => id.toLowerCase().includes(sought)).slice(0, MAX_SUGGESTED);
   const advice =
     meant.length > 0
       ? `did you mean ${meant.map((id) => `\`${id}\``).join(" or ")}?`
       : "`muchado explain` lists what has one";
-  return `there is no explanation of ${printable(JSON.stringify(word))}: ${advice}`;
+  return `there is no explanation of ${escapeUnprintable(JSON.stringify(word))}: ${advice}`;
 }
 
 const MAX_SUGGESTED = 4;
@@ -62,7 +62,7 @@ const MAX_SUGGESTED = 4;
 const paragraphs = (texts: readonly (readonly string[])[]): string =>
   `${texts.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 
-const summaries = (topics: readonly Topic[], width: number): string[] =>
+const summaries = (topics: readonly HelpTopic[], width: number): string[] =>
   columns(
     topics.map(({ id, summary }) => [id, summary]),
     width,
@@ -71,6 +71,6 @@ const summaries = (topics: readonly Topic[], width: number): string[] =>
 function columns(rows: readonly (readonly [string, string])[], width: number): string[] {
   const left = Math.max(...rows.map(([name]) => name.length));
   return rows.flatMap(([name, text]) =>
-    wrap(text, width - left - 4).map((line, i) => `  ${(i === 0 ? name : "").padEnd(left)}  ${line}`),
+    wrapText(text, width - left - 4).map((line, i) => `  ${(i === 0 ? name : "").padEnd(left)}  ${line}`),
   );
 }

@@ -3,7 +3,7 @@
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
 
 /** JSON with one input on each line; `undefined` if the trace is not one of black-box nodes. */
-export function inputsText({ target, property, nodes, trace }: TraceDocument): string | undefined {
+export function traceInputsJson({ target, property, nodes, trace }: TraceDocument): string | undefined {
   if (trace.first.inputs === undefined) return undefined;
   const all = [trace.first, ...trace.steps].flatMap(({ inputs = [] }, step) =>
     inputs.map((one) => ({ step, ...one })),

@@ -4,7 +4,7 @@
  * Each state's `#meta` describes the step to it. In a lasso, `loop` is the state that follows the last one.
  */
 
-import type { Shape } from "../../modelling/schema/shape.ts";
+import type { StateShape } from "../../modelling/schema/shape.ts";
 import type { DocumentedStep } from "../../verdicts/trace/trace.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
 
@@ -97,7 +97,7 @@ function nestedItf(document: TraceDocument) {
 }
 
 /** Encodes a value of a known shape. Numbers become big integers, which every reader accepts. */
-export function itfExpression(shape: Shape, value: unknown): ItfExpression {
+export function itfExpression(shape: StateShape, value: unknown): ItfExpression {
   switch (shape.kind) {
     case "integer":
       return integer(value as number);

@@ -5,7 +5,7 @@
 
 import { type Arrow, layOut } from "../../verdicts/trace/space-time.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
-import { captionOf } from "../traces/shown-reason.ts";
+import { traceDiagramCaption } from "../traces/shown-reason.ts";
 
 export function mermaidText(document: TraceDocument): string {
   const { property, target, trace } = document;
@@ -22,7 +22,7 @@ export function mermaidText(document: TraceDocument): string {
     const notes = [
       `${step} ${isFault ? "fault " : ""}${label}`,
       ...(waiting.get(step) ?? []).map(({ message }) => `sends ${message}`),
-      ...(step === trace.steps.length && property.why !== null ? [`✗ ${captionOf(document)}`] : []),
+      ...(step === trace.steps.length && property.why !== null ? [`✗ ${traceDiagramCaption(document)}`] : []),
     ];
     return [
       ...(hasLoop && loop.from === i ? ["loop for ever"] : []),

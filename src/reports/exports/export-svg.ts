@@ -4,7 +4,7 @@ import { type Arrow, type DiagramPoint, layOut, type SpaceTimeRow } from "../../
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
 import { configurationText } from "../runs/run-text.ts";
 import { truncate } from "../text/wrap.ts";
-import { captionOf } from "../traces/shown-reason.ts";
+import { traceDiagramCaption } from "../traces/shown-reason.ts";
 
 const CHARACTER = 7.3;
 const LONGEST_LABEL = 70;
@@ -41,7 +41,7 @@ const STYLE = `
 export function svgText(document: TraceDocument): string {
   const { target, property, trace } = document;
   const { width, height, lanes, rows, arrows } = layOut(document);
-  const why = captionOf(document) ?? "a witness";
+  const why = traceDiagramCaption(document) ?? "a witness";
   const heading = `${target}${configurationText(document)}`;
   const gutter =
     Math.ceil(

@@ -1,28 +1,28 @@
 /** Formats the calls and values of a history, shortened to fit a line. */
 
-import type { HistoryPlace } from "../../specifications/history/formats/history-file.ts";
-import { ANY_OF } from "../../specifications/history/objects/nondeterministic.ts";
+import type { HistoryFileLocation } from "../../specifications/history/formats/history-file.ts";
+import { ANY_OF_RESULT_FIELD } from "../../specifications/history/objects/nondeterministic.ts";
 import { loggedSetMembers } from "../../specifications/history/objects/value-set.ts";
 import { canonicalText, isList, type Value } from "../../specifications/history/operations/value.ts";
 import type { JudgedOperation } from "../../verdicts/judge/judge-history.ts";
-import { printable } from "../text/printable.ts";
+import { escapeUnprintable } from "../text/printable.ts";
 import { truncate } from "../text/wrap.ts";
 
 /** `write(1)` */
-export function callText({ method, args }: Pick<JudgedOperation, "method" | "args">): string {
-  return `${printable(method)}(${args.map(valueText).join(", ")})`;
+export function operationCallText({ method, args }: Pick<JudgedOperation, "method" | "args">): string {
+  return `${escapeUnprintable(method)}(${args.map(valueText).join(", ")})`;
 }
 
 /** `line 3`, or `line 3 of bob.jsonl` where files were joined. */
-export function historyPlaceText({ file, line }: HistoryPlace): string {
-  return file === undefined ? `line ${line}` : `line ${line} of ${printable(file)}`;
+export function historyLocationText({ file, line }: HistoryFileLocation): string {
+  return file === undefined ? `line ${line}` : `line ${line} of ${escapeUnprintable(file)}`;
 }
 
 const LONGEST_VALUE = 60;
 
 /** A value as JSON, shortened if it is long. */
 export function valueText(value: Value): string {
-  return truncate(printable(canonicalText(value)), LONGEST_VALUE);
+  return truncate(escapeUnprintable(canonicalText(value)), LONGEST_VALUE);
 }
 
 /** `would answer 7, not 8`. If two sets are too long to compare by eye, it names the members that differ. */
@@ -45,7 +45,9 @@ export function answerMismatchText(answer: Value, recorded: Value): string {
 /** Prints the answer that a call would give. A nondeterministic object may have several, or none. */
 function answerText(answer: Value): string {
   const several =
-    typeof answer === "object" && answer !== null && !isList(answer) ? answer[ANY_OF] : undefined;
+    typeof answer === "object" && answer !== null && !isList(answer)
+      ? answer[ANY_OF_RESULT_FIELD]
+      : undefined;
   if (several === undefined || !isList(several)) return valueText(answer);
   return truncate(several.map(valueText).join(" or "), LONGEST_VALUE) || "nothing";
 }

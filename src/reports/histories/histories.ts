@@ -2,11 +2,11 @@
 
 import type { HistoryJudgement } from "../../verdicts/judge/judge-history.ts";
 import type { IsolationJudgement } from "../../verdicts/judge/judge-isolation.ts";
-import { count } from "../text/figures.ts";
-import { printable } from "../text/printable.ts";
+import { formatCount } from "../text/figures.ts";
+import { escapeUnprintable } from "../text/printable.ts";
 
 /** The result for one of several histories. */
-export type BatchAnswer = { readonly file: string } & (
+export type HistoryBatchEntry = { readonly file: string } & (
   | { readonly kind: (HistoryJudgement | IsolationJudgement)["verdict"]; readonly printed: string }
   | {
       readonly kind: "unreadable" | "not looked at";
@@ -15,7 +15,7 @@ export type BatchAnswer = { readonly file: string } & (
     }
 );
 
-const KINDS: readonly BatchAnswer["kind"][] = [
+const KINDS: readonly HistoryBatchEntry["kind"][] = [
   "linearizable",
   "not-linearizable",
   "satisfied",
@@ -26,29 +26,31 @@ const KINDS: readonly BatchAnswer["kind"][] = [
 ];
 
 /** A summary line that counts the histories by result. */
-export function historiesText(answers: readonly BatchAnswer[]): string {
+export function historyBatchSummaryText(answers: readonly HistoryBatchEntry[]): string {
   const parts = KINDS.flatMap((kind) => {
     const number = answers.filter((answer) => answer.kind === kind).length;
-    return number === 0 ? [] : [`${count(number)} ${kind.replace("-", " ")}`];
+    return number === 0 ? [] : [`${formatCount(number)} ${kind.replace("-", " ")}`];
   });
-  return `${count(answers.length)} histories: ${parts.join(", ")}\n`;
+  return `${formatCount(answers.length)} histories: ${parts.join(", ")}\n`;
 }
 
 /** The warning for files that were checked one by one, and look like one run. */
-export function oneRunWarning([first, second, ...others]: readonly string[]): string {
+export function splitHistoryWarning([first, second, ...others]: readonly string[]): string {
   const names =
-    others.length === 0 ? `${first} and ${second}` : `${first}, ${second} and ${count(others.length)} more`;
-  return `warning: ${printable(names)} look like parts of one run, and each was checked alone; if they are, check them together with --join`;
+    others.length === 0
+      ? `${first} and ${second}`
+      : `${first}, ${second} and ${formatCount(others.length)} more`;
+  return `warning: ${escapeUnprintable(names)} look like parts of one run, and each was checked alone; if they are, check them together with --join`;
 }
 
 interface HistoriesAnswer {
   readonly tool: { readonly name: string; readonly version: string };
   readonly exitCode: number;
-  readonly answers: readonly BatchAnswer[];
+  readonly answers: readonly HistoryBatchEntry[];
 }
 
 /** One JSON document that contains the document of each history unchanged. */
-export function historiesDocument({ tool, exitCode, answers }: HistoriesAnswer): string {
+export function historyBatchJson({ tool, exitCode, answers }: HistoriesAnswer): string {
   const documents = answers.map((answer) => {
     if ("printed" in answer) return answer.printed.trimEnd();
     const { file: history, exitCode, message } = answer;
@@ -58,5 +60,5 @@ export function historiesDocument({ tool, exitCode, answers }: HistoriesAnswer):
 }
 
 /** The document of a history as text, with a final newline. Integers that JSON readers would round are written as strings. */
-export const documentText = (document: object): string =>
+export const historyDocumentJson = (document: object): string =>
   `${JSON.stringify(document, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value), 2)}\n`;

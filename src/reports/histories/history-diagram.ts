@@ -1,11 +1,11 @@
 /** Draws the operations of a history as bars on a timeline, to show their order and overlaps. */
 
 import type { HistoryExplanation, JudgedOperation } from "../../verdicts/judge/judge-history.ts";
-import { plural } from "../text/figures.ts";
-import type { Painter } from "../text/paint.ts";
-import { printable } from "../text/printable.ts";
+import { countWithNoun } from "../text/figures.ts";
+import type { TerminalStyler } from "../text/paint.ts";
+import { escapeUnprintable } from "../text/printable.ts";
 import { truncate } from "../text/wrap.ts";
-import { callText, valueText } from "./call-text.ts";
+import { operationCallText, valueText } from "./call-text.ts";
 
 /** The maximum number of operations shown. Those that ended last are chosen. */
 const MAX_OPERATIONS = 12;
@@ -16,11 +16,11 @@ const MIN_ROOM = 36;
 const INDENT = "  ";
 
 /** The last operations of the prefix that cannot be linearized, one a line, at most `room` columns wide. */
-export function diagramLines(
+export function historyDiagramLines(
   { operations: known, returning, position }: HistoryExplanation,
   operations: readonly JudgedOperation[],
   room: number,
-  paint: Painter,
+  paint: TerminalStyler,
 ): string[] {
   const endOf = ({ isPending, ended }: JudgedOperation): number =>
     isPending || ended === null || ended > position ? Infinity : ended;
@@ -45,7 +45,7 @@ export function diagramLines(
     const bar = `${" ".repeat(from)}├${"─".repeat(to - from - 1)}${isOpen ? "┄" : "┤"}`;
     const cells = [
       String(line),
-      truncate(printable(client), LONGEST_CLIENT),
+      truncate(escapeUnprintable(client), LONGEST_CLIENT),
       answeredText(operation, isOpen),
       bar,
     ];
@@ -69,7 +69,7 @@ export function diagramLines(
       .trimEnd();
   const omitted = known.length - shown.length;
   return [
-    ...(omitted === 0 ? [] : [paint.faint(`${INDENT}(${plural(omitted, "earlier call")} not shown)`)]),
+    ...(omitted === 0 ? [] : [paint.faint(`${INDENT}(${countWithNoun(omitted, "earlier call")} not shown)`)]),
     paint.faint(row(HEAD)),
     ...rows.map(({ cells, isReturning }) => (isReturning ? paint.bad(row(cells)) : row(cells))),
   ];
@@ -81,5 +81,5 @@ const HEAD = ["line", "client", "call", "time"];
 function answeredText(operation: JudgedOperation, isOpen: boolean): string {
   const { result } = operation;
   const answer = isOpen ? " → ?" : result === undefined ? "" : ` → ${valueText(result)}`;
-  return callText(operation) + answer;
+  return operationCallText(operation) + answer;
 }

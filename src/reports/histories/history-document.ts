@@ -3,7 +3,7 @@
 import type { HistoryJudgement, HistoryLimit } from "../../verdicts/judge/judge-history.ts";
 
 /** The complete result for one history. */
-export interface HistoryAnswer {
+export interface HistoryCheckResult {
   readonly tool: { readonly name: string; readonly version: string };
   readonly exitCode: number;
   readonly file: string;
@@ -17,7 +17,7 @@ export interface HistoryAnswer {
   readonly repeat: string;
 }
 
-export function historyDocument(answer: HistoryAnswer) {
+export function historyDocument(answer: HistoryCheckResult) {
   const { tool, exitCode, file, specification, judgement, limit, seconds, repeat } = answer;
   const { verdict, configurations, operations, linearization, explanation } = judgement;
   return {

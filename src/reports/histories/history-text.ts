@@ -1,26 +1,26 @@
 /** Formats the result of `muchado linearize` for a terminal: the verdict first, then the explanation. */
 
-import type { Attempt } from "../../specifications/history/linearizability/explain.ts";
+import type { FailedLinearization } from "../../specifications/history/linearizability/explain.ts";
 import { canonicalText } from "../../specifications/history/operations/value.ts";
-import type { HistoryEvidence } from "../../verdicts/judge/history-evidence.ts";
+import type { HistoryVacuityEvidence } from "../../verdicts/judge/history-evidence.ts";
 import type {
   HistoryExplanation,
   HistoryProgress,
   JudgedOperation,
 } from "../../verdicts/judge/judge-history.ts";
-import { count, durationText, plural } from "../text/figures.ts";
-import type { Painter } from "../text/paint.ts";
-import { printable } from "../text/printable.ts";
-import { shellWord } from "../text/shell-word.ts";
+import { countWithNoun, durationText, formatCount } from "../text/figures.ts";
+import type { TerminalStyler } from "../text/paint.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import { quoteShellWord } from "../text/shell-word.ts";
 import { truncate } from "../text/wrap.ts";
-import { answerMismatchText, callText, historyPlaceText, valueText } from "./call-text.ts";
-import { diagramLines } from "./history-diagram.ts";
-import type { HistoryAnswer } from "./history-document.ts";
+import { answerMismatchText, historyLocationText, operationCallText, valueText } from "./call-text.ts";
+import { historyDiagramLines } from "./history-diagram.ts";
+import type { HistoryCheckResult } from "./history-document.ts";
 
 export interface HistoryTextOptions {
   /** The terminal width; `undefined` if it is unknown. */
   readonly width: number | undefined;
-  readonly paint: Painter;
+  readonly paint: TerminalStyler;
 }
 
 const DEFAULT_WIDTH = 80;
@@ -36,19 +36,19 @@ const STATUS_COLOURS = {
 } as const;
 
 /** A line with the verdict and the figures, then indented lines. */
-export function historyText(answer: HistoryAnswer, { width, paint }: HistoryTextOptions): string {
+export function historyReportText(answer: HistoryCheckResult, { width, paint }: HistoryTextOptions): string {
   const room = wrapWidth(width);
   const { judgement, file, specification, repeat } = answer;
   const status = judgement.verdict.replace("-", " ");
   const lines = [
-    `${paint[STATUS_COLOURS[judgement.verdict]](status)} ${paint.strong(printable(file))} (${printable(specification)}): ${figures(answer)}`,
-    ...evidenceLines(judgement, "call", judgement.operations.length === 0),
+    `${paint[STATUS_COLOURS[judgement.verdict]](status)} ${paint.strong(escapeUnprintable(file))} (${escapeUnprintable(specification)}): ${figures(answer)}`,
+    ...neverSucceededCallLines(judgement, "call", judgement.operations.length === 0),
     ...(answer.limit !== null ? [`  ${describeLimit(answer.limit)}: it may be linearizable or not`] : []),
     ...(judgement.progress === null ? [] : wrapIndented(progressText(judgement.progress), room, "  ")),
     ...(judgement.explanation === null
       ? []
       : explanationLines(judgement.explanation, judgement.operations, room, paint)),
-    paint.faint(`  repeat: ${printable(repeat)}`),
+    paint.faint(`  repeat: ${escapeUnprintable(repeat)}`),
   ];
   return `${lines.join("\n")}\n`;
 }
@@ -61,22 +61,22 @@ export function wrapWidth(width: number | undefined): number {
 function figures({
   judgement: { operations, configurations, linearization },
   seconds,
-}: HistoryAnswer): string {
+}: HistoryCheckResult): string {
   const pending = operations.filter(({ isPending }) => isPending).length;
   const effective = linearization?.filter((operation) => operations[operation]!.isPending).length;
-  const ofThem = effective === undefined ? "" : ` of which ${count(effective)} took effect`;
+  const ofThem = effective === undefined ? "" : ` of which ${formatCount(effective)} took effect`;
   return [
-    plural(operations.length, "operation"),
-    plural(new Set(operations.map(({ client }) => client)).size, "client"),
-    ...(pending === 0 ? [] : [`${count(pending)} pending${ofThem}`]),
-    ...(configurations === 0 ? [] : [plural(configurations, "configuration")]),
+    countWithNoun(operations.length, "operation"),
+    countWithNoun(new Set(operations.map(({ client }) => client)).size, "client"),
+    ...(pending === 0 ? [] : [`${formatCount(pending)} pending${ofThem}`]),
+    ...(configurations === 0 ? [] : [countWithNoun(configurations, "configuration")]),
     durationText(seconds),
   ].join(", ");
 }
 
 /** Says which kinds of calls never ended in ok, and whether that leaves nothing to decide. */
-export function evidenceLines(
-  { lacking, neverSucceeded, isVacuous }: HistoryEvidence & { readonly isVacuous: boolean },
+export function neverSucceededCallLines(
+  { lacking, neverSucceeded, isVacuous }: HistoryVacuityEvidence & { readonly isVacuous: boolean },
   what: "call" | "transaction",
   isEmpty: boolean,
 ): string[] {
@@ -85,12 +85,12 @@ export function evidenceLines(
     ...(isVacuous ? ["  there was nothing to decide: no read ended in ok"] : []),
     ...(neverSucceeded.length === 0
       ? []
-      : [`  tried, but never ended in ok: ${neverSucceeded.map(printable).join(", ")}`]),
+      : [`  tried, but never ended in ok: ${neverSucceeded.map(escapeUnprintable).join(", ")}`]),
   ];
 }
 
 /** Says which limit ended a search. */
-export function describeLimit(limit: HistoryAnswer["limit"]): string {
+export function describeLimit(limit: HistoryCheckResult["limit"]): string {
   switch (limit) {
     case "interrupted":
       return "interrupted";
@@ -114,33 +114,33 @@ function progressText({
       ? "no order was found yet for the first answers"
       : isInOrderOfTime
         ? `an order explains all answers before line ${line}`
-        : `an order explains ${plural(explained, "answer")}, up to the time of the answer in ` +
-          `${historyPlaceText({ ...place, line })}; the lines are not in the order of time`;
+        : `an order explains ${countWithNoun(explained, "answer")}, up to the time of the answer in ` +
+          `${historyLocationText({ ...place, line })}; the lines are not in the order of time`;
   if (parts === 1) return some;
-  return `${count(decided)} of ${count(parts)} independent parts are linearizable; of the next one, ${some}`;
+  return `${formatCount(decided)} of ${formatCount(parts)} independent parts are linearizable; of the next one, ${some}`;
 }
 
 function explanationLines(
   explanation: HistoryExplanation,
   operations: readonly JudgedOperation[],
   room: number,
-  paint: Painter,
+  paint: TerminalStyler,
 ): string[] {
   const { part, returning, isShortest, attempts, unwritten } = explanation;
-  const whose = part === "" ? "" : ` of ${printable(part)}`;
+  const whose = part === "" ? "" : ` of ${escapeUnprintable(part)}`;
   const rest = isShortest
     ? "without this answer, one does"
     : "whether that is so before is not known, since the search for the shortest such part was cut";
   const answered = operations[returning]!;
   const claim =
     unwritten === undefined
-      ? `No order of the calls${whose} explains their answers up to ${historyPlaceText(explanation)}, ` +
+      ? `No order of the calls${whose} explains their answers up to ${historyLocationText(explanation)}, ` +
         `where ${stepText(answered)} ${resultText(answered)}; ${rest}.`
-      : `No order of the calls${whose} explains ${historyPlaceText(explanation)}, where ${stepText(answered)} ` +
+      : `No order of the calls${whose} explains ${historyLocationText(explanation)}, where ${stepText(answered)} ` +
         `${resultText(answered)}: nobody had written ${valueText(unwritten)} by then.`;
   return [
     ...wrapIndented(claim, room, "  "),
-    ...diagramLines(explanation, operations, room, paint),
+    ...historyDiagramLines(explanation, operations, room, paint),
     ...(attempts.length === 0 ? [] : ["  The orders that get furthest:"]),
     ...attempts.flatMap((attempt, i) => attemptLines(attempt, i + 1, operations, room)),
     ...hintsOf(explanation).flatMap((hint) => wrapIndented(hint, room, "  ")),
@@ -151,14 +151,14 @@ function explanationLines(
 function hintsOf({ failed, initial, isNullRead }: HistoryExplanation): string[] {
   const hints: string[] = [];
   if (failed !== null) {
-    const call = `${callText(failed)} by ${printable(failed.client)}`;
+    const call = `${operationCallText(failed)} by ${escapeUnprintable(failed.client)}`;
     hints.push(
-      `${historyPlaceText(failed).replace("line", "Line")} calls ${call}, which is recorded as failed; what may have taken effect all the same, ` +
+      `${historyLocationText(failed).replace("line", "Line")} calls ${call}, which is recorded as failed; what may have taken effect all the same, ` +
         "such as a request that timed out, has to end in info.",
     );
   }
   if (initial !== undefined) {
-    const value = shellWord(printable(canonicalText(initial)));
+    const value = quoteShellWord(escapeUnprintable(canonicalText(initial)));
     hints.push(`If the object began with ${valueText(initial)}, say so: --initial ${value}`);
   }
   if (isNullRead)
@@ -173,7 +173,7 @@ function resultText({ result }: JudgedOperation): string {
 }
 
 function attemptLines(
-  { steps, state, stuck, answer }: Attempt,
+  { steps, state, stuck, answer }: FailedLinearization,
   number: number,
   operations: readonly JudgedOperation[],
   room: number,
@@ -183,18 +183,18 @@ function attemptLines(
     const step = operations[operation]!;
     return step.isPending ? `${stepText(step)} (pending)` : stepText(step);
   });
-  const order = [...(before === 0 ? [] : [plural(before, "call")]), ...told];
+  const order = [...(before === 0 ? [] : [countWithNoun(before, "call")]), ...told];
   const next = operations[stuck]!;
   const story = order.length === 0 ? "At first" : `${order.join(", ")}; then`;
   const wrong =
-    `the state is ${truncate(printable(state), LONGEST_STATE)}, and the next, ${stepText(next)}, ` +
+    `the state is ${truncate(escapeUnprintable(state), LONGEST_STATE)}, and the next, ${stepText(next)}, ` +
     answerMismatchText(answer, next.result ?? null);
   const [first, ...more] = wrapIndented(`${story} ${wrong}`, room, "     ");
   return [`  ${number}. ${first!.trimStart()}`, ...more];
 }
 
 const stepText = (operation: JudgedOperation): string =>
-  `${callText(operation)} by ${printable(operation.client)}`;
+  `${operationCallText(operation)} by ${escapeUnprintable(operation.client)}`;
 
 /** Wraps text into indented lines of at most `width` columns. A longer word gets a line of its own. */
 export function wrapIndented(text: string, width: number, indent: string): string[] {

@@ -1,17 +1,17 @@
 /** Formats the result of an isolation check, `muchado linearize --consistency LEVEL`, as JSON. */
 
-import type { OrderingReason } from "../../specifications/history/isolation/explain-order.ts";
+import type { TransactionDependency } from "../../specifications/history/isolation/explain-order.ts";
 import type { IsolationJudgement } from "../../verdicts/judge/judge-isolation.ts";
 import {
-  doubtText,
-  type IsolationProblem,
-  problemOfAnomaly,
-  problemOfConflict,
+  type AnomalyExplanation,
+  ambiguousWriterText,
+  explainConflictCycle,
+  explainIsolationAnomaly,
   type ReasonTree,
 } from "./isolation-reasons.ts";
 
 /** The complete result of an isolation check. */
-export interface IsolationAnswer {
+export interface IsolationCheckResult {
   readonly tool: { readonly name: string; readonly version: string };
   readonly exitCode: number;
   readonly file: string;
@@ -26,11 +26,11 @@ export interface IsolationAnswer {
 /** The maximum number of anomalies that are listed. The rest are only counted. */
 const MAX_ANOMALIES = 1000;
 
-export function isolationDocument(answer: IsolationAnswer) {
+export function isolationDocument(answer: IsolationCheckResult) {
   const { tool, exitCode, file, judgement, limit, seconds, repeat } = answer;
   const { level, verdict, transactions, order, anomalies, conflicts, doubts } = judgement;
   const lineOf = (index: number): number => transactions[index]!.line;
-  const told = (problem: IsolationProblem) => ({
+  const told = (problem: AnomalyExplanation) => ({
     /** As Adya or Elle calls it, such as G1a or lost-update. */
     name: problem.name,
     /** The reasons call them T1, T2 and so on. A step has its kind, its key, and what was read or written. */
@@ -72,23 +72,23 @@ export function isolationDocument(answer: IsolationAnswer) {
     anomalyCount: anomalies.length + conflicts.length,
     anomalies: [
       ...anomalies.slice(0, MAX_ANOMALIES).map((anomaly) => ({
-        ...told(problemOfAnomaly(anomaly)),
+        ...told(explainIsolationAnomaly(anomaly)),
         key: anomaly.key,
         value: anomaly.value,
         cycle: [],
       })),
       ...conflicts.map((conflict) => ({
-        ...told(problemOfConflict(conflict, transactions)),
+        ...told(explainConflictCycle(conflict, transactions)),
         key: null,
         value: null,
         /** Transactions by their lines, each of which comes before the next. */
-        cycle: conflict.cycle.map(({ from, to, kind, key, value }: OrderingReason) => {
+        cycle: conflict.cycle.map(({ from, to, kind, key, value }: TransactionDependency) => {
           return { from: lineOf(from), to: lineOf(to), kind, key, value };
         }),
       })),
     ],
     /** Why the history does not say enough. */
-    doubts: doubts.map((doubt) => doubtText(doubt, transactions)),
+    doubts: doubts.map((doubt) => ambiguousWriterText(doubt, transactions)),
     repeat,
   };
 }

@@ -1,7 +1,7 @@
 /** Explains isolation anomalies and dependency cycles in sentences. */
 
-import type { Conflict } from "../../specifications/history/isolation/check-isolation.ts";
-import type { OrderingReason } from "../../specifications/history/isolation/explain-order.ts";
+import type { UnorderableTransactions } from "../../specifications/history/isolation/check-isolation.ts";
+import type { TransactionDependency } from "../../specifications/history/isolation/explain-order.ts";
 import type {
   AmbiguousWriter,
   Anomaly,
@@ -10,9 +10,9 @@ import type {
 import { nameOfKey } from "../../specifications/history/operations/recording.ts";
 import { isList, isSameValue, type Value } from "../../specifications/history/operations/value.ts";
 import type { JudgedTransaction } from "../../verdicts/judge/judge-isolation.ts";
-import { printable } from "../text/printable.ts";
+import { escapeUnprintable } from "../text/printable.ts";
 import { truncate } from "../text/wrap.ts";
-import { historyPlaceText, valueText } from "./call-text.ts";
+import { historyLocationText, valueText } from "./call-text.ts";
 
 /** A sentence, with the reasons that support it. */
 export interface ReasonTree {
@@ -21,7 +21,7 @@ export interface ReasonTree {
 }
 
 /** An anomaly among some transactions. Its text calls them T1, T2 and so on, in the order of `transactions`. */
-export interface IsolationProblem {
+export interface AnomalyExplanation {
   /** Its name in the literature, or in Elle. */
   readonly name: string;
   readonly transactions: readonly number[];
@@ -40,7 +40,7 @@ const NAMES: { readonly [Kind in AnomalyKind]: string } = {
   "lost-update": "lost-update",
 };
 
-export function problemOfAnomaly(anomaly: Anomaly): IsolationProblem {
+export function explainIsolationAnomaly(anomaly: Anomaly): AnomalyExplanation {
   const { kind, key, value, other } = anomaly;
   const transactions = [...anomaly.transactions].sort((a, b) => a - b);
   const [first, second] = anomaly.transactions.map((index) => nameIn(transactions, index));
@@ -61,10 +61,10 @@ export function problemOfAnomaly(anomaly: Anomaly): IsolationProblem {
   return { name: NAMES[kind], transactions, reasons: [{ text: texts[kind], because: [] }] };
 }
 
-export function problemOfConflict(
-  { transactions, cycle }: Conflict,
+export function explainConflictCycle(
+  { transactions, cycle }: UnorderableTransactions,
   known: readonly JudgedTransaction[],
-): IsolationProblem {
+): AnomalyExplanation {
   const isAnyOrder = cycle.length === 0;
   const reasons = isAnyOrder
     ? [{ text: "Whatever the order of their writes, some of them read what they should not.", because: [] }]
@@ -73,15 +73,16 @@ export function problemOfConflict(
 }
 
 /** Names a cycle by the kinds of its edges, after Adya (1999) and with Elle's suffixes. */
-function nameOfCycle(cycle: readonly OrderingReason[]): string {
-  const has = (kind: OrderingReason["kind"]): number => cycle.filter((link) => link.kind === kind).length;
+function nameOfCycle(cycle: readonly TransactionDependency[]): string {
+  const has = (kind: TransactionDependency["kind"]): number =>
+    cycle.filter((link) => link.kind === kind).length;
   const name =
     has("missed") > 1 ? "G2-item" : has("missed") === 1 ? "G-single" : has("read") > 0 ? "G1c" : "G0";
   return has("time") > 0 ? `${name}-realtime` : has("session") > 0 ? `${name}-process` : name;
 }
 
 function reasonOf(
-  link: OrderingReason,
+  link: TransactionDependency,
   named: readonly number[],
   known: readonly JudgedTransaction[],
 ): ReasonTree {
@@ -119,11 +120,11 @@ function reasonOf(
   }
 }
 
-export function doubtText(
+export function ambiguousWriterText(
   { kind, key, value, transactions }: AmbiguousWriter,
   known: readonly JudgedTransaction[],
 ): string {
-  const lines = transactions.slice(0, 2).map((index) => historyPlaceText(known[index]!));
+  const lines = transactions.slice(0, 2).map((index) => historyLocationText(known[index]!));
   const name = keyText(key);
   return kind === "repeated-append"
     ? `${valueText(value)} was appended to ${name} more than once (${[...new Set(lines)].join(", ")}), so a read does not show who appended it.`
@@ -133,7 +134,7 @@ export function doubtText(
 const nameIn = (transactions: readonly number[], index: number): string =>
   `T${transactions.indexOf(index) + 1}`;
 
-const keyText = (key: Value): string => truncate(printable(nameOfKey(key)), LONGEST_KEY);
+const keyText = (key: Value): string => truncate(escapeUnprintable(nameOfKey(key)), LONGEST_KEY);
 
 const readText = (key: Value, value: Value): string => `read(${keyText(key)}) → ${readValueText(value)}`;
 
@@ -155,7 +156,7 @@ function readValueText(value: Value): string {
 }
 
 /** `read(x) → 1, write(x, 2)` */
-export function stepsText({ steps, outcome }: JudgedTransaction): string {
+export function transactionStepsText({ steps, outcome }: JudgedTransaction): string {
   return steps
     .map(({ kind, key, value }) => {
       if (kind !== "read") return `${kind}(${keyText(key)}, ${valueText(value)})`;

@@ -18,8 +18,12 @@ import {
   type Property,
 } from "../../modelling/model/property.ts";
 import { thrownText } from "../../modelling/model/thrown.ts";
-import { type ReachedStep, type StepsToViolation, violationAt } from "../../modelling/model/violation.ts";
-import { diff } from "../../modelling/schema/diff.ts";
+import {
+  type StateWithPredecessor,
+  type StepsToViolation,
+  violationReasonAt,
+} from "../../modelling/model/violation.ts";
+import { stateDiffLines } from "../../modelling/schema/diff.ts";
 import type { Path } from "../../search/explore/paths/find-paths.ts";
 import { explainViolation } from "../../specifications/refine/explain-violation.ts";
 import { describePath } from "../../verdicts/trace/describe-path.ts";
@@ -27,16 +31,16 @@ import { documentTrace, type Origin, propertyNamed } from "../../verdicts/trace/
 import { replay } from "../../verdicts/trace/replay.ts";
 import type { DocumentedStep } from "../../verdicts/trace/trace.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
-import { refusalLines } from "../runs/replay-text.ts";
-import { plural } from "../text/figures.ts";
+import { disabledStepReasonLines } from "../runs/replay-text.ts";
+import { countWithNoun } from "../text/figures.ts";
 import {
   type ChoicePath,
-  DEFAULT_PROPERTIES,
-  type EnabledMoves,
-  type PathStory,
-  type PropertyMark,
-  type TracePath,
-  violationMark,
+  DEFAULT_PROPERTIES_WILDCARD,
+  type EnabledStepList,
+  type PathDescription,
+  type ReplayedTracePath,
+  type StepPropertyStatus,
+  violatedPropertyStatus,
 } from "./page-data.ts";
 
 /** The model does not have this path. The message says how far it exists. */
@@ -53,7 +57,7 @@ interface PathEnd {
   readonly step: PlainStep | undefined;
 }
 
-export class Explorer {
+export class ExplorerBackend {
   readonly #instance: Instance;
   readonly #origin: Origin;
   readonly #firsts: readonly object[];
@@ -72,11 +76,11 @@ export class Explorer {
   /** What is watched unless the user chooses: all that a check would check. */
   get watchedByDefault(): string {
     const { defaultProperties } = this.#instance;
-    return defaultProperties.length > 1 ? DEFAULT_PROPERTIES : (defaultProperties[0] ?? "");
+    return defaultProperties.length > 1 ? DEFAULT_PROPERTIES_WILDCARD : (defaultProperties[0] ?? "");
   }
 
   /** Describes a path. `watched` names a property or the default ones, or is empty.  @throws NoSuchWay */
-  story(way: ChoicePath, watched: string): PathStory {
+  story(way: ChoicePath, watched: string): PathDescription {
     const places = way.map((_, i) => this.#placeAt(way.slice(0, i + 1)));
     const path: Path = {
       first: places[0]!.state,
@@ -99,14 +103,14 @@ export class Explorer {
   }
 
   /** The enabled steps at the end of a path, in the order in which paths number them.  @throws NoSuchWay */
-  moves(way: ChoicePath, watched: string): EnabledMoves {
+  moves(way: ChoicePath, watched: string): EnabledStepList {
     const { state } = this.#placeAt(way);
     const { steps, fault } = this.#stepsAt(state);
     const moves = steps.map(({ label, after }) => ({
       label: label.text,
       action: label.action,
       isFault: this.#instance.transitions.find(({ name }) => name === label.action)!.budget !== undefined,
-      changes: diff(this.#instance.root, state, after),
+      changes: stateDiffLines(this.#instance.root, state, after),
       mark: this.#mark(watched, { before: state, after }),
     }));
     return { moves, fault };
@@ -129,7 +133,7 @@ export class Explorer {
   }
 
   /** Finds the path of a trace by the labels of its steps, as far as the model can follow it. */
-  retrace(document: TraceDocument): TracePath {
+  retrace(document: TraceDocument): ReplayedTracePath {
     const { first, steps: recorded } = document.trace;
     const start = this.#firsts.findIndex((state) => isSameState(state, first.state));
     if (start < 0 && this.#firsts.length > 1) return { way: [0], remark: this.#otherwise(document) };
@@ -159,7 +163,7 @@ export class Explorer {
     const replayed =
       propertyNamed(this.#instance, document.property.name) && replay(this.#instance, document);
     const refusal = replayed?.step === step ? replayed.refusal : null;
-    const why = refusal === null ? `${label} is not enabled` : refusalLines(refusal).join(" ");
+    const why = refusal === null ? `${label} is not enabled` : disabledStepReasonLines(refusal).join(" ");
     return `The trace can be followed to step ${step - 1} of ${document.trace.steps.length}: ${why}.`;
   }
 
@@ -183,16 +187,16 @@ export class Explorer {
     if (way.length <= 1) {
       const state = this.#firsts[choice];
       if (state === undefined)
-        throw new NoSuchPath(`the model has only ${plural(this.#firsts.length, "first state")}`);
+        throw new NoSuchPath(`the model has only ${countWithNoun(this.#firsts.length, "first state")}`);
       return { state, step: undefined };
     }
     const { state } = this.#placeAt(way.slice(0, -1));
     const { steps } = this.#stepsAt(state);
     const step = steps[choice];
     if (step !== undefined) return { state: step.after, step };
-    const taken = plural(way.length - 2, "step");
+    const taken = countWithNoun(way.length - 2, "step");
     throw new NoSuchPath(
-      `after ${taken}, only ${plural(steps.length, "step")} can be taken: is it a way through another model?`,
+      `after ${taken}, only ${countWithNoun(steps.length, "step")} can be taken: is it a way through another model?`,
     );
   }
 
@@ -208,10 +212,14 @@ export class Explorer {
   }
 
   /** @param approach the path that ends with `arrival`, if a violation is to be explained */
-  #mark(watched: string, arrival: ReachedStep, approach?: StepsToViolation): PropertyMark | null {
+  #mark(
+    watched: string,
+    arrival: StateWithPredecessor,
+    approach?: StepsToViolation,
+  ): StepPropertyStatus | null {
     const property = this.#property(watched);
     if (property === undefined)
-      return watched === DEFAULT_PROPERTIES ? this.#markOfDefaults(arrival, approach) : null;
+      return watched === DEFAULT_PROPERTIES_WILDCARD ? this.#markOfDefaults(arrival, approach) : null;
     try {
       return this.#answer(watched, property, arrival, approach);
     } catch (error) {
@@ -220,7 +228,7 @@ export class Explorer {
   }
 
   /** The mark of the first default property that is violated, with its name. */
-  #markOfDefaults(arrival: ReachedStep, approach: StepsToViolation | undefined): PropertyMark {
+  #markOfDefaults(arrival: StateWithPredecessor, approach: StepsToViolation | undefined): StepPropertyStatus {
     for (const name of this.#instance.defaultProperties) {
       const mark = this.#mark(name, arrival, approach);
       if (mark?.tone === "bad") return { ...mark, text: `${name}: ${mark.text}` };
@@ -231,9 +239,9 @@ export class Explorer {
   #answer(
     watched: string,
     property: Property<unknown>,
-    arrival: ReachedStep,
+    arrival: StateWithPredecessor,
     approach?: StepsToViolation,
-  ): PropertyMark {
+  ): StepPropertyStatus {
     if (property.kind === "sometimes") {
       return isWitness(property, plainDraftOf(this.#instance, { state: arrival.after }))
         ? { tone: "good", text: `${watched} is witnessed` }
@@ -246,9 +254,9 @@ export class Explorer {
         text: `${watched}, which whole runs have to meet, is ${isMet ? "" : "not "}met here`,
       };
     }
-    const why = violationAt(this.#instance, property, arrival);
+    const why = violationReasonAt(this.#instance, property, arrival);
     if (why === undefined) return { tone: "good", text: `${watched}: holds here` };
     const explained = approach && explainViolation(this.#instance, property, why, approach);
-    return violationMark(watched, why, explained?.explanation);
+    return violatedPropertyStatus(watched, why, explained?.explanation);
   }
 }

@@ -16,7 +16,7 @@ export interface FieldRow {
   readonly paths: readonly (string | undefined)[];
 }
 
-export interface FieldArrangement {
+export interface FieldTableLayout {
   /** One table for each set of indices, such as `n1`, `n2`, `n3`. */
   readonly arrays: readonly FieldTable[];
   /** The paths of the fields that are not in an array. */
@@ -24,7 +24,7 @@ export interface FieldArrangement {
 }
 
 /** Arranges paths such as `nodes[n1].accepted.ballot`, in their order. */
-export function arrangeFields(paths: readonly string[]): FieldArrangement {
+export function arrangeFieldsInTables(paths: readonly string[]): FieldTableLayout {
   const arrays = new Map<string, Map<string, Map<string, string>>>();
   const single: string[] = [];
   for (const path of paths) {

@@ -8,13 +8,13 @@
  * text.
  */
 
-import { reasonParts } from "../../verdicts/trace/reason-parts.ts";
+import { splitViolationReason } from "../../verdicts/trace/reason-parts.ts";
 import type { StoredTrace } from "../../verdicts/trace/stored-trace.ts";
 import type { DocumentedTrace } from "../../verdicts/trace/trace.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
 
 /** The id of the element that holds a page's data as JSON. */
-export const DATA_ID = "muchado-data";
+export const PAGE_DATA_ELEMENT_ID = "muchado-data";
 
 /** The traces to show, starting with the first. If there are none, the page shows `answer`, the report of the runs. */
 export interface TracePage {
@@ -29,12 +29,12 @@ export interface ExplorerPage extends Pick<TraceDocument, "tool" | "target" | "b
   readonly about: string;
   /** The properties that can be watched. */
   readonly properties: readonly string[];
-  /** The property that is watched initially; empty for none, or {@link DEFAULT_PROPERTIES}. */
+  /** The property that is watched initially; empty for none, or {@link DEFAULT_PROPERTIES_WILDCARD}. */
   readonly watched: string;
 }
 
 /** Stands for all properties that a check has by default, where the name of one is expected. */
-export const DEFAULT_PROPERTIES = "*";
+export const DEFAULT_PROPERTIES_WILDCARD = "*";
 
 /**
  * A path as indices: that of the first state, and then that of each step among the enabled ones. The engine keeps both orders
@@ -43,7 +43,7 @@ export const DEFAULT_PROPERTIES = "*";
 export type ChoicePath = readonly number[];
 
 /** The result of a property for a step and the state that it leads to. */
-export interface PropertyMark {
+export interface StepPropertyStatus {
   /** `plain` is neutral: a state that is no witness, or one that a liveness property cannot judge alone. */
   readonly tone: "good" | "bad" | "plain" | "loop";
   readonly text: string;
@@ -55,17 +55,21 @@ export interface PropertyMark {
   readonly sequel?: readonly string[];
 }
 
-export function violationMark(property: string, why: string, explanation?: readonly string[]): PropertyMark {
+export function violatedPropertyStatus(
+  property: string,
+  why: string,
+  explanation?: readonly string[],
+): StepPropertyStatus {
   if (explanation !== undefined) return { tone: "bad", text: why, explanation };
-  const { sentence, sequel } = reasonParts(property, why);
+  const { sentence, sequel } = splitViolationReason(property, why);
   return sequel.length === 0 ? { tone: "bad", text: why } : { tone: "bad", text: sentence, sequel };
 }
 
 /** The description of a path. */
-export interface PathStory extends DocumentedTrace {
+export interface PathDescription extends DocumentedTrace {
   readonly nodes: readonly string[];
   /** One for each state if a property is watched; otherwise empty. */
-  readonly marks: readonly PropertyMark[];
+  readonly marks: readonly StepPropertyStatus[];
   /** How many first states there are. */
   readonly firstStates: number;
 }
@@ -77,18 +81,18 @@ export interface EnabledStep {
   readonly isFault: boolean;
   readonly changes: readonly string[];
   /** The watched property's result if the step is taken. */
-  readonly mark: PropertyMark | null;
+  readonly mark: StepPropertyStatus | null;
 }
 
 /** The enabled steps of a state. */
-export interface EnabledMoves {
+export interface EnabledStepList {
   readonly moves: readonly EnabledStep[];
   /** The error of an action that threw in this state, so that its later steps are missing; `null` if none did. */
   readonly fault: string | null;
 }
 
 /** The path of a trace in the model, as far as the model can follow it. */
-export interface TracePath {
+export interface ReplayedTracePath {
   readonly way: ChoicePath;
   /** Why the path ends early or reaches other states; `null` if it matches the whole trace. */
   readonly remark: string | null;

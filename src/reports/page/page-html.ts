@@ -1,7 +1,7 @@
 /** Writes a page as one self-contained file. Its Content Security Policy forbids loading parts from elsewhere. */
 
 import { createHash } from "node:crypto";
-import { DATA_ID } from "./page-data.ts";
+import { PAGE_DATA_ELEMENT_ID } from "./page-data.ts";
 
 /** What a page is made of besides its data. */
 export interface PageParts {
@@ -37,7 +37,7 @@ export function pageHtml(data: object, { title, script, style, asksServer }: Pag
 </head>
 <body>
 <noscript>This page needs its own script, which is part of the file.</noscript>
-<script type="application/json" id="${DATA_ID}">${scriptSafe(JSON.stringify(data))}</script>
+<script type="application/json" id="${PAGE_DATA_ELEMENT_ID}">${scriptSafe(JSON.stringify(data))}</script>
 <script>${script}</script>
 </body>
 </html>

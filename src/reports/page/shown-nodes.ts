@@ -5,12 +5,12 @@ import { membersOf, showMembers } from "../../specifications/refine/members.ts";
 import { committedCount, type Entry } from "../../specifications/refine/observation.ts";
 import { type Observed, showEntry } from "../../specifications/refine/observed.ts";
 import type { LocalState } from "../../systems/nodes/calls/values.ts";
-import type { Requests } from "../../systems/nodes/steps/requests.ts";
+import type { ClientRequests } from "../../systems/nodes/steps/requests.ts";
 
 /** The parts of a state of black-box nodes that a page draws. */
 export interface ClusterState {
   readonly nodes: readonly LocalState[];
-  readonly requests: Requests;
+  readonly requests: ClientRequests;
   readonly ado: Observed;
 }
 
@@ -34,9 +34,10 @@ export function logCellsOf({ nodes, ado }: ClusterState, node: number): LogCell[
   return entries.map((entry, i) => ({ entry, isCommitted: i < count, isCompacted: i < compacted }));
 }
 
-export const entryText = (entry: Entry | undefined): string => (entry === undefined ? "?" : showEntry(entry));
+export const logEntryText = (entry: Entry | undefined): string =>
+  entry === undefined ? "?" : showEntry(entry);
 
-export const isUp = ({ _host }: LocalState): boolean => _host.identity !== undefined;
+export const isNodeUp = ({ _host }: LocalState): boolean => _host.identity !== undefined;
 
 /** `undefined` if the node shows no members. */
 export function membersText(local: LocalState): string | undefined {
@@ -45,8 +46,11 @@ export function membersText(local: LocalState): string | undefined {
 }
 
 /** Whether another entry than this one has been committed at an index, counted from 0. */
-export const isContested = ({ ado }: ClusterState, { entry }: LogCell, index: number): boolean =>
-  index < ado.committed.length && entryText(ado.committed[index]) !== entryText(entry);
+export const conflictsWithCommittedEntry = (
+  { ado }: ClusterState,
+  { entry }: LogCell,
+  index: number,
+): boolean => index < ado.committed.length && logEntryText(ado.committed[index]) !== logEntryText(entry);
 
 /** The positions in the ADO's tree of the entries that are committed, whether or not the ADO has allowed that. */
 export function committedPositions(state: ClusterState): Set<string> {
@@ -61,26 +65,26 @@ export function committedPositions(state: ClusterState): Set<string> {
 }
 
 /** For each state, what the step into it does, in a few words each: `n1 leads term 2`, `n1 commits 2:r1`, `c1 gets 0`. */
-export function milestones(states: readonly ClusterState[]): string[][] {
+export function clusterMilestonesByStep(states: readonly ClusterState[]): string[][] {
   let before = states[0]!;
   return states.map((state) => {
     const told = milestonesBetween(before, state);
     // A node that restarts is compared with what it was before its crash.
-    const isDown = (local: LocalState): boolean => !isUp(local) && !hasFailed(local);
+    const isDown = (local: LocalState): boolean => !isNodeUp(local) && !hasNodeFailed(local);
     before = { ...state, nodes: state.nodes.map((local, i) => (isDown(local) ? before.nodes[i]! : local)) };
     return told;
   });
 }
 
-export const hasFailed = ({ _host }: LocalState): boolean => _host.failure !== undefined;
+export const hasNodeFailed = ({ _host }: LocalState): boolean => _host.failure !== undefined;
 
 function milestonesBetween(before: ClusterState, after: ClusterState): string[] {
   const ofNodes = after.nodes.flatMap((local, node) => {
-    if (hasFailed(local) && !hasFailed(before.nodes[node]!)) return `${showOwner(node)} fails`;
-    if (!isUp(local) || !isUp(before.nodes[node]!)) return [];
+    if (hasNodeFailed(local) && !hasNodeFailed(before.nodes[node]!)) return `${showOwner(node)} fails`;
+    if (!isNodeUp(local) || !isNodeUp(before.nodes[node]!)) return [];
     const [was, is] = [logCellsOf(before, node), logCellsOf(after, node)];
     const differs = (others: readonly LogCell[]) => (cell: LogCell, i: number) =>
-      i >= others.length || entryText(cell.entry) !== entryText(others[i]!.entry);
+      i >= others.length || logEntryText(cell.entry) !== logEntryText(others[i]!.entry);
     const verbs = {
       loses: was.filter(differs(is)),
       appends: is.filter((cell, i) => !cell.isCompacted && differs(was)(cell, i)),
@@ -90,7 +94,7 @@ function milestonesBetween(before: ClusterState, after: ClusterState): string[] 
       ...(isElected(before, after, node) ? [`leads term ${local.term ?? 1}`] : []),
       ...(before.nodes[node]!.leads && !local.leads ? ["steps down"] : []),
       ...Object.entries(verbs).flatMap(([verb, cells]) =>
-        cells.length === 0 ? [] : `${verb} ${cells.map(({ entry }) => entryText(entry)).join(", ")}`,
+        cells.length === 0 ? [] : `${verb} ${cells.map(({ entry }) => logEntryText(entry)).join(", ")}`,
       ),
       ...(membersText(local) === membersText(before.nodes[node]!)
         ? []
@@ -115,14 +119,14 @@ function isElected(before: ClusterState, after: ClusterState, node: number): boo
  * The earlier step that an election or a commit at step `at` contradicts: the other election for its term, the commit of an entry
  * that the leader lacks, the commit of another entry, or the election of a later leader without the entry. Either may be the mistake.
  */
-export function contradictedStep(states: readonly ClusterState[], at: number): number | undefined {
+export function earlierConflictingStep(states: readonly ClusterState[], at: number): number | undefined {
   const [before, after] = [states[at - 1]!, states[at]!];
   const firstWhere = (test: (state: ClusterState) => boolean): number | undefined => {
     const step = states.slice(0, at).findIndex(test);
     return step < 0 ? undefined : step;
   };
   const lacks = (cells: readonly LogCell[], entry: Entry | undefined, i: number): boolean =>
-    entryText(cells[i]?.entry) !== entryText(entry);
+    logEntryText(cells[i]?.entry) !== logEntryText(entry);
   const steps = after.nodes.flatMap(({ term = 1 }, node) => {
     const cells = logCellsOf(after, node);
     if (isElected(before, after, node))
@@ -136,7 +140,9 @@ export function contradictedStep(states: readonly ClusterState[], at: number): n
     const entry = cells[last]?.entry;
     if (entry === undefined || logCellsOf(before, node)[last]?.isCommitted) return [];
     return [
-      firstWhere((state) => cells.some((cell, i) => cell.isCommitted && isContested(state, cell, i))),
+      firstWhere((state) =>
+        cells.some((cell, i) => cell.isCommitted && conflictsWithCommittedEntry(state, cell, i)),
+      ),
       firstWhere((state) =>
         state.nodes.some(
           (other, id) =>

@@ -1,9 +1,9 @@
 /** Assigns a column and a row to each cache of a tree: the root at the left, and branches below each other. */
 
-import type { CacheTree, DrawnCache } from "../../modelling/model/property.ts";
+import type { AdoCacheDrawing, AdoCacheTree } from "../../modelling/model/property.ts";
 
-export interface PlacedCache {
-  readonly cache: DrawnCache;
+export interface PositionedCacheNode {
+  readonly cache: AdoCacheDrawing;
   /** The distance from the root, which is at column 0 and row 0. */
   readonly column: number;
   readonly row: number;
@@ -12,19 +12,24 @@ export interface PlacedCache {
 }
 
 export interface TreeLayout {
-  readonly placed: readonly PlacedCache[];
+  readonly placed: readonly PositionedCacheNode[];
   readonly columns: number;
   readonly rows: number;
 }
 
 /** Puts the first child of a cache in the same row, and its other children below. Later rounds are below earlier ones. */
-export function treeLayout({ caches }: CacheTree): TreeLayout {
+export function treeLayout({ caches }: AdoCacheTree): TreeLayout {
   const ids = new Set(caches.map(({ id }) => id));
-  const isAstray = ({ id, parent }: DrawnCache): boolean =>
+  const isAstray = ({ id, parent }: AdoCacheDrawing): boolean =>
     parent !== null && (parent === id || !ids.has(parent));
-  const placed: PlacedCache[] = [];
+  const placed: PositionedCacheNode[] = [];
   let rows = 0;
-  const place = (cache: DrawnCache, column: number, row: number, from: PlacedCache["from"]): void => {
+  const place = (
+    cache: AdoCacheDrawing,
+    column: number,
+    row: number,
+    from: PositionedCacheNode["from"],
+  ): void => {
     if (placed.some((other) => other.cache.id === cache.id)) return;
     placed.push({ cache, column, row, from });
     placeAll(
@@ -32,7 +37,7 @@ export function treeLayout({ caches }: CacheTree): TreeLayout {
       { column, row },
     );
   };
-  const placeAll = (children: readonly DrawnCache[], from: { column: number; row: number }): void => {
+  const placeAll = (children: readonly AdoCacheDrawing[], from: { column: number; row: number }): void => {
     for (const [i, child] of children.entries()) {
       const row = i === 0 ? from.row : rows;
       rows = Math.max(rows, row + 1);

@@ -1,9 +1,9 @@
 /** Formats complaints as GitHub workflow commands: log lines that become annotations of a pull request. */
 
-import { type Complaint, complaintsOf, severityOf } from "../../verdicts/gate/complaints.ts";
-import { plural } from "../text/figures.ts";
-import { printable } from "../text/printable.ts";
-import { type FileLocation, type PipelineReport, runTitle } from "./pipeline-report.ts";
+import { type SuiteDiagnostic, severityOf, suiteDiagnosticsOf } from "../../verdicts/gate/complaints.ts";
+import { countWithNoun } from "../text/figures.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import { type CiReport, type FileLocation, runTitle } from "./pipeline-report.ts";
 
 /** GitHub shows at most this many annotations of one level for a step. */
 const MAX_OF_A_LEVEL = 10;
@@ -12,8 +12,8 @@ const MAX_CHARACTERS = 4000;
 type Level = "error" | "warning";
 
 /** One line for each complaint. If there are too many, the last line counts the rest. */
-export function annotations(report: PipelineReport): string {
-  const complaints = complaintsOf(report.outcome);
+export function githubAnnotationsText(report: CiReport): string {
+  const complaints = suiteDiagnosticsOf(report.outcome);
   return (["error", "warning"] as const)
     .flatMap((level) => {
       const ofLevel = complaints.filter((complaint) => severityOf(complaint.rule) === level);
@@ -23,14 +23,20 @@ export function annotations(report: PipelineReport): string {
       return [
         ...shown.map((complaint) => annotation(complaint, report)),
         ...(isTooMany
-          ? [command(level, {}, `${plural(rest, "more complaint")}: the summary and the log list them all`)]
+          ? [
+              command(
+                level,
+                {},
+                `${countWithNoun(rest, "more complaint")}: the summary and the log list them all`,
+              ),
+            ]
           : []),
       ];
     })
     .join("");
 }
 
-function annotation(complaint: Complaint, { outcome, sources }: PipelineReport): string {
+function annotation(complaint: SuiteDiagnostic, { outcome, sources }: CiReport): string {
   const { rule, run, property, message } = complaint;
   const about = run === null ? "" : runTitle(outcome.runs[run]!);
   const source = run === null ? undefined : sources[run];
@@ -58,7 +64,7 @@ function annotation(complaint: Complaint, { outcome, sources }: PipelineReport):
 
 function command(level: Level, properties: { readonly [name: string]: string }, text: string): string {
   const pairs = Object.entries(properties).map(([name, value]) => `${name}=${escapeProperty(value)}`);
-  const lines = text.split("\n").map(printable).join("\n").slice(0, MAX_CHARACTERS);
+  const lines = text.split("\n").map(escapeUnprintable).join("\n").slice(0, MAX_CHARACTERS);
   return `::${level}${pairs.length > 0 ? ` ${pairs.join(",")}` : ""}::${escapeText(lines)}\n`;
 }
 
@@ -67,5 +73,5 @@ function escapeText(text: string): string {
 }
 
 function escapeProperty(text: string): string {
-  return escapeText(printable(text)).replaceAll(":", "%3A").replaceAll(",", "%2C");
+  return escapeText(escapeUnprintable(text)).replaceAll(":", "%3A").replaceAll(",", "%2C");
 }

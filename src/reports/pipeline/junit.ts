@@ -3,22 +3,22 @@
  * failed gate.
  */
 
-import { NO_REASON } from "../../modelling/model/violation.ts";
+import { DEFAULT_VIOLATION_MESSAGE } from "../../modelling/model/violation.ts";
 import type { GateFailure } from "../../verdicts/gate/gates.ts";
 import { mutantResultOf, type TriedMutant, unexpectedResults } from "../../verdicts/gate/mutants.ts";
-import { shortfallOf } from "../../verdicts/judge/proof.ts";
+import { incompleteProofReason } from "../../verdicts/judge/proof.ts";
 import {
   earlyEndText,
-  lacksAnswer,
+  isRunUndecided,
   type PropertyResult,
   type Run,
-  suspicionsOf,
+  unconfirmedViolationTexts,
 } from "../../verdicts/judge/run.ts";
-import { configurationText, runText } from "../runs/run-text.ts";
+import { configurationText, runReportText } from "../runs/run-text.ts";
 import { sweepWithoutViolation } from "../runs/sweep-text.ts";
-import { painter } from "../text/paint.ts";
+import { createTerminalStyler } from "../text/paint.ts";
 import { type XmlElement, xmlDocument, xmlElement } from "../text/xml.ts";
-import { type PipelineReport, runTitle } from "./pipeline-report.ts";
+import { type CiReport, runTitle } from "./pipeline-report.ts";
 
 /** How a case ended, unless it passed. */
 type End = { readonly kind: "skipped" | "error" | "failure"; readonly type: string; readonly text: string };
@@ -40,7 +40,7 @@ interface Suite {
 }
 
 /** One document that the schema of Jenkins' JUnit reader accepts. */
-export function junitXml({ outcome, startedAt }: PipelineReport): string {
+export function junitXml({ outcome, startedAt }: CiReport): string {
   const { runs, mutants, failures } = outcome;
   const ofMutants = mutants.flatMap(unexpectedResults);
   const suites = [
@@ -135,7 +135,12 @@ function suiteOfRun(run: Run, failures: readonly GateFailure[]): Suite {
       workers,
       repeat: run.repeat,
     },
-    output: runText(run, { width: undefined, paint: painter(false), hasCoverage: false, isVerbose: true }),
+    output: runReportText(run, {
+      width: undefined,
+      paint: createTerminalStyler(false),
+      hasCoverage: false,
+      isVerbose: true,
+    }),
   };
 }
 
@@ -150,13 +155,13 @@ function endOfSearch(run: Run): End | undefined {
     const text = failure.step === null ? failure.message : `${failure.message}\nat the step ${failure.step}`;
     return { kind: "error", type: "failure", text };
   }
-  if (!lacksAnswer(run)) return undefined;
+  if (!isRunUndecided(run)) return undefined;
   if (proof !== undefined && limit === null)
-    return { kind: "failure", type: proof.verdict, text: shortfallOf(proof) };
+    return { kind: "failure", type: proof.verdict, text: incompleteProofReason(proof) };
   return {
     kind: "skipped",
     type: "inconclusive",
-    text: `inconclusive: ${suspicionsOf(run)[0] ?? earlyEndText(limit)}`,
+    text: `inconclusive: ${unconfirmedViolationTexts(run)[0] ?? earlyEndText(limit)}`,
   };
 }
 
@@ -167,9 +172,13 @@ function endOf({ verdict, why, trace, isKnown }: PropertyResult, { expected }: R
     case "violated": {
       if (expected === "violated") return undefined;
       if (isKnown)
-        return { kind: "skipped", type: "known", text: `violated in known ways: ${why ?? NO_REASON}` };
+        return {
+          kind: "skipped",
+          type: "known",
+          text: `violated in known ways: ${why ?? DEFAULT_VIOLATION_MESSAGE}`,
+        };
       const steps = trace?.steps.map(({ label }, i) => `${i + 1}  ${label}`) ?? [];
-      const text = [why ?? NO_REASON, ...steps].join("\n");
+      const text = [why ?? DEFAULT_VIOLATION_MESSAGE, ...steps].join("\n");
       return { kind: "failure", type: "violated", text };
     }
     case "inconclusive":

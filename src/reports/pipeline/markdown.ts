@@ -1,17 +1,17 @@
 /** Formats the outcome of `muchado ci` as Markdown, for the summary page of a build. */
 
-import { type Complaint, complaintsOf } from "../../verdicts/gate/complaints.ts";
+import { type SuiteDiagnostic, suiteDiagnosticsOf } from "../../verdicts/gate/complaints.ts";
 import { type Run, tracesOf } from "../../verdicts/judge/run.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
 import { mermaidText } from "../exports/export-mermaid.ts";
-import { knownLines } from "../runs/known-text.ts";
-import { statusOf, undecidedLines } from "../runs/run-text.ts";
-import { sweepFigures, sweepLines, sweepWithoutViolation } from "../runs/sweep-text.ts";
-import { count, durationText, plural } from "../text/figures.ts";
-import { painter } from "../text/paint.ts";
-import { printable, printableLines } from "../text/printable.ts";
+import { knownViolationLines } from "../runs/known-text.ts";
+import { runStatusOf, undecidedPropertyLines } from "../runs/run-text.ts";
+import { sweepReportLines, sweepStatisticsText, sweepWithoutViolation } from "../runs/sweep-text.ts";
+import { countWithNoun, durationText, formatCount } from "../text/figures.ts";
+import { createTerminalStyler } from "../text/paint.ts";
+import { escapeUnprintable, printableLines } from "../text/printable.ts";
 import { traceLines } from "../traces/trace-text.ts";
-import { type PipelineReport, runTitle } from "./pipeline-report.ts";
+import { type CiReport, runTitle } from "./pipeline-report.ts";
 
 export interface MarkdownOptions {
   /** The size limit. Sections beyond it are left out, with a note. */
@@ -19,12 +19,9 @@ export interface MarkdownOptions {
 }
 
 /** A headline, a table of the runs, and a section for each complaint. */
-export function markdownSummary(
-  report: PipelineReport,
-  { maxBytes = Infinity }: MarkdownOptions = {},
-): string {
+export function markdownSummary(report: CiReport, { maxBytes = Infinity }: MarkdownOptions = {}): string {
   const { outcome } = report;
-  const complaints = complaintsOf(outcome);
+  const complaints = suiteDiagnosticsOf(outcome);
   const head = `## Muchado: ${headline(outcome.exitCode, complaints)}\n\n`;
   const sections = [
     table(outcome.runs),
@@ -35,7 +32,7 @@ export function markdownSummary(
   ];
   let text = head;
   let left = 0;
-  const note = (): string => `\n${plural(left, "part")} left out: there is no room for more here.\n`;
+  const note = (): string => `\n${countWithNoun(left, "part")} left out: there is no room for more here.\n`;
   for (const part of sections.filter((part) => part !== "")) {
     if (left > 0 || Buffer.byteLength(text + part) + 100 > maxBytes) left++;
     else text += part;
@@ -44,20 +41,20 @@ export function markdownSummary(
   return Buffer.byteLength(whole) <= maxBytes ? whole : "";
 }
 
-function headline(exitCode: number, complaints: readonly Complaint[]): string {
+function headline(exitCode: number, complaints: readonly SuiteDiagnostic[]): string {
   if (exitCode === 0) return "everything is as it should be";
-  return `${plural(complaints.length, "complaint")} (exit code ${exitCode})`;
+  return `${countWithNoun(complaints.length, "complaint")} (exit code ${exitCode})`;
 }
 
 function table(runs: readonly Run[]): string {
   if (runs.length === 0) return "";
   const rows = runs.map((run) => [
-    `**${statusOf(run)}**`,
+    `**${runStatusOf(run)}**`,
     // A table ends a cell at a pipe even within a code span. Elsewhere the backslash would be shown.
     code(runTitle(run)).replaceAll("|", "\\|"),
     ...(sweepWithoutViolation(run)
       ? ["", "", ""]
-      : [count(run.states), count(run.transitions), String(run.depth)]),
+      : [formatCount(run.states), formatCount(run.transitions), String(run.depth)]),
     durationText(run.seconds),
   ]);
   const lines = [
@@ -72,7 +69,7 @@ function table(runs: readonly Run[]): string {
 function swept(run: Run): string {
   const sweep = sweepWithoutViolation(run);
   if (sweep === undefined) return "";
-  const lines = [sweepFigures(sweep), ...sweepLines(run, sweep)];
+  const lines = [sweepStatisticsText(sweep), ...sweepReportLines(run, sweep)];
   return `### Sweep of ${code(runTitle(run))}\n\n${codeBlock(lines.join("\n"), "text")}\n\n`;
 }
 
@@ -80,7 +77,7 @@ function swept(run: Run): string {
 function passedOver(run: Run): string {
   if ((run.known ?? run.skipped) === undefined) return "";
   const warnings = (run.warnings ?? []).map((warning) => `warning: ${warning}`);
-  const lines = [...warnings, ...knownLines(run)].map(printable);
+  const lines = [...warnings, ...knownViolationLines(run)].map(escapeUnprintable);
   return `### Passed over in ${code(runTitle(run))}\n\n${codeBlock(lines.join("\n"), "text")}\n\n`;
 }
 
@@ -91,13 +88,13 @@ function assumptionList(runs: readonly Run[]): string {
   return items.length === 0 ? "" : `${items.join("")}\n`;
 }
 
-function section(complaint: Complaint, { outcome, sources }: PipelineReport): string {
+function section(complaint: SuiteDiagnostic, { outcome, sources }: CiReport): string {
   const { rule, run: index, property, message } = complaint;
   const source = index === null ? undefined : sources[index];
   const run = index === null ? undefined : outcome.runs[index];
   const title = [rule, ...(run ? [code(runTitle(run))] : []), ...(property === null ? [] : [code(property)])];
   const trace = run && tracesOf(run).findings.find(({ name }) => name === property)?.trace;
-  const steps = trace ? traceLines(trace, { width: undefined, paint: painter(false) }) : [];
+  const steps = trace ? traceLines(trace, { width: undefined, paint: createTerminalStyler(false) }) : [];
   const result = run?.properties.find(({ name }) => name === property);
   const explanation = result?.why === message ? result.explanation : undefined;
   // The lines after a reason's first sentence, such as a stack, are no part of its explanation.
@@ -106,9 +103,9 @@ function section(complaint: Complaint, { outcome, sources }: PipelineReport): st
     `### ${title.join(" ")}`,
     told.includes("\n") ? codeBlock(printableLines(told).join("\n"), "text") : code(told),
     ...diagram(source?.traces.find((document) => document.property.name === property)),
-    ...(run ? undecidedLines(run).map(code) : []),
+    ...(run ? undecidedPropertyLines(run).map(code) : []),
     ...(steps.length > 0 ? [codeBlock(steps.join("\n"), "text")] : []),
-    ...(run ? [codeBlock(printable(run.repeat), "sh")] : []),
+    ...(run ? [codeBlock(escapeUnprintable(run.repeat), "sh")] : []),
   ];
   return `${parts.join("\n\n")}\n\n`;
 }
@@ -127,7 +124,7 @@ function diagram(document: TraceDocument | undefined): string[] {
 
 /** A code span that is safe from markup. */
 function code(text: string): string {
-  const plain = printable(text);
+  const plain = escapeUnprintable(text);
   const ticks = "`".repeat(longestRun(plain) + 1);
   const padding = plain.startsWith("`") || plain.endsWith("`") ? " " : "";
   return ticks + padding + plain + padding + ticks;

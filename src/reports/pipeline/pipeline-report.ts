@@ -5,10 +5,10 @@ import type { Run } from "../../verdicts/judge/run.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
 import { configurationText } from "../runs/run-text.ts";
 
-export interface PipelineReport {
+export interface CiReport {
   readonly outcome: SuiteOutcome;
   /** For each run of the outcome, in its order. */
-  readonly sources: readonly RunSource[];
+  readonly sources: readonly RunLocationsAndTraces[];
   readonly startedAt: Date;
   /**
    * The configuration file, which locates complaints that have no other file. Its path is written like {@link
@@ -18,7 +18,7 @@ export interface PipelineReport {
 }
 
 /** The source locations of a run's model, and its full traces. */
-export interface RunSource {
+export interface RunLocationsAndTraces {
   /** The path from the repository root, with `/` between folders; `undefined` for a model outside the repository. */
   readonly file: string | undefined;
   /** The line at fault if no action is: a line of a log. */

@@ -6,24 +6,24 @@
 import { createHash } from "node:crypto";
 import { jsonText } from "../../modelling/schema/plain/json-text.ts";
 import {
-  type Complaint,
-  type ComplaintRule,
-  complaintsOf,
-  RULES,
+  DIAGNOSTIC_RULE_DESCRIPTIONS,
+  type DiagnosticRule,
+  type SuiteDiagnostic,
   severityOf,
+  suiteDiagnosticsOf,
 } from "../../verdicts/gate/complaints.ts";
 import { EXIT_ERROR } from "../../verdicts/judge/exit-codes.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import type { DocumentedStep } from "../../verdicts/trace/trace.ts";
-import { printable, printableLines } from "../text/printable.ts";
-import { type FileLocation, type PipelineReport, type RunSource, runTitle } from "./pipeline-report.ts";
+import { escapeUnprintable, printableLines } from "../text/printable.ts";
+import { type CiReport, type FileLocation, type RunLocationsAndTraces, runTitle } from "./pipeline-report.ts";
 
 const SCHEMA = "https://json.schemastore.org/sarif-2.1.0.json";
 
-const RULE_NAMES = Object.keys(RULES) as ComplaintRule[];
+const RULE_NAMES = Object.keys(DIAGNOSTIC_RULE_DESCRIPTIONS) as DiagnosticRule[];
 
 /** The description and the help text of each rule. Result viewers show both. */
-const EXPLANATIONS: { readonly [R in ComplaintRule]: readonly [full: string, help: string] } = {
+const EXPLANATIONS: { readonly [R in DiagnosticRule]: readonly [full: string, help: string] } = {
   failure: [
     "An action or a property threw an exception or never came to an end, or the tool itself broke, so there is no verdict.",
     "The message says where it was thrown. Mend the model, and run it again.",
@@ -59,10 +59,10 @@ const EXPLANATIONS: { readonly [R in ComplaintRule]: readonly [full: string, hel
 };
 
 /** One document with one run. */
-export function sarifLog(report: PipelineReport): string {
+export function sarifLog(report: CiReport): string {
   const { outcome, startedAt } = report;
   const { tool, exitCode } = outcome;
-  const complaints = complaintsOf(outcome);
+  const complaints = suiteDiagnosticsOf(outcome);
   const notifications = complaints
     .filter(({ rule }) => rule === "failure")
     .map((complaint) => ({ level: "error", message: { text: statement(complaint, outcome.runs) } }));
@@ -92,11 +92,11 @@ export function sarifLog(report: PipelineReport): string {
   return jsonText(log);
 }
 
-function describeRule(rule: ComplaintRule): object {
+function describeRule(rule: DiagnosticRule): object {
   const [full, help] = EXPLANATIONS[rule];
   return {
     id: rule,
-    shortDescription: { text: RULES[rule] },
+    shortDescription: { text: DIAGNOSTIC_RULE_DESCRIPTIONS[rule] },
     fullDescription: { text: full },
     help: { text: help },
     defaultConfiguration: { level: severityOf(rule) },
@@ -107,7 +107,7 @@ function describeRule(rule: ComplaintRule): object {
  * Makes fingerprints, which identify a result across runs. GitHub reads only `primaryLocationLineHash`. By default it would
  * hash the source line, which all results of one action share.
  */
-function fingerprints(): (complaint: Complaint, runs: readonly Run[]) => object {
+function fingerprints(): (complaint: SuiteDiagnostic, runs: readonly Run[]) => object {
   const seen = new Map<string, number>();
   return ({ rule, run, property, message }, runs) => {
     const about = [rule, run === null ? "" : runTitle(runs[run]!), property ?? ""].join("|");
@@ -115,7 +115,7 @@ function fingerprints(): (complaint: Complaint, runs: readonly Run[]) => object 
     const hash = digest(property === null ? `${about}|${message.replaceAll(/\d+/g, "")}` : about);
     const number = (seen.get(hash) ?? 0) + 1;
     seen.set(hash, number);
-    return { "muchado/v1": printable(about), primaryLocationLineHash: `${hash}:${number}` };
+    return { "muchado/v1": escapeUnprintable(about), primaryLocationLineHash: `${hash}:${number}` };
   };
 }
 
@@ -124,8 +124,8 @@ function digest(text: string): string {
 }
 
 function describeComplaint(
-  complaint: Complaint,
-  { outcome, sources, configuration }: PipelineReport,
+  complaint: SuiteDiagnostic,
+  { outcome, sources, configuration }: CiReport,
 ): object {
   const { rule, property } = complaint;
   const source = complaint.run === null ? undefined : sources[complaint.run];
@@ -143,7 +143,7 @@ function describeComplaint(
   };
 }
 
-function statement({ run, property, message }: Complaint, runs: readonly Run[]): string {
+function statement({ run, property, message }: SuiteDiagnostic, runs: readonly Run[]): string {
   const about = [run === null ? undefined : runTitle(runs[run]!), property ?? undefined];
   return messageText([...about.filter((part) => part !== undefined), message].join(": "));
 }
@@ -152,7 +152,7 @@ function statement({ run, property, message }: Complaint, runs: readonly Run[]):
 const ENVIRONMENT = "environment";
 
 interface Surroundings {
-  readonly source: RunSource | undefined;
+  readonly source: RunLocationsAndTraces | undefined;
   /** The location of steps whose own location is unknown. */
   readonly location: FileLocation;
 }
@@ -162,7 +162,7 @@ function codeFlow(steps: readonly DocumentedStep[], surroundings: Surroundings):
   const nodes = [...new Set(steps.map(nodeOf))].sort();
   return {
     threadFlows: nodes.map((node) => ({
-      id: printable(node),
+      id: escapeUnprintable(node),
       locations: steps.flatMap((step, i) =>
         nodeOf(step) === node ? [flowLocation(step, i + 1, i === steps.length - 1, surroundings)] : [],
       ),
@@ -181,7 +181,7 @@ function flowLocation(
   return {
     location: {
       ...locationOf(source?.actions[action] ?? location),
-      logicalLocations: [{ name: printable(action), kind: "function" }],
+      logicalLocations: [{ name: escapeUnprintable(action), kind: "function" }],
       message: { text },
     },
     executionOrder: order,

@@ -1,12 +1,14 @@
 /** Formats how often each action, fault and event happened, for `--coverage`. */
 
 import type { Coverage } from "../../verdicts/judge/run.ts";
-import { count } from "../text/figures.ts";
-import { printable } from "../text/printable.ts";
+import { formatCount } from "../text/figures.ts";
+import { escapeUnprintable } from "../text/printable.ts";
 
 export function coverageLines({ actions, faults, events }: Coverage): string[] {
   const table = (title: string, counts: { readonly [name: string]: number }): string[] => {
-    const rows = Object.entries(counts).map(([name, number]) => [printable(name), count(number)] as const);
+    const rows = Object.entries(counts).map(
+      ([name, number]) => [escapeUnprintable(name), formatCount(number)] as const,
+    );
     const width = Math.max(...rows.map(([, number]) => number.length));
     return rows.length === 0
       ? []

@@ -2,10 +2,17 @@
 
 import { assignmentsText } from "../../modelling/model/assignments.ts";
 import type { CostEstimate } from "../../verdicts/estimate/estimate.ts";
-import { bytesText, count, durationText, plural, roughDurationText, roundedFigure } from "../text/figures.ts";
-import { printable } from "../text/printable.ts";
+import {
+  bytesText,
+  compactNumberText,
+  countWithNoun,
+  durationText,
+  formatCount,
+  roughDurationText,
+} from "../text/figures.ts";
+import { escapeUnprintable } from "../text/printable.ts";
 
-export interface EstimatedCheck extends CostEstimate {
+export interface CheckCostEstimate extends CostEstimate {
   readonly target: string;
   readonly bounds: { readonly [name: string]: number };
   readonly faults: { readonly [name: string]: number };
@@ -16,24 +23,31 @@ export interface EstimatedCheck extends CostEstimate {
 /** How many of the measured runs are shown, largest first. */
 const SHOWN = 5;
 
-export function estimateText(check: EstimatedCheck): string {
+export function costEstimateText(check: CheckCostEstimate): string {
   const { target, bounds, faults, repeat, measured } = check;
   const largest = measured.toSorted((a, b) => b.states - a.states).slice(0, SHOWN);
   const lines = [
-    `${printable(target)} ${printable(assignmentsText({ ...bounds, ...faults }))}`,
+    `${escapeUnprintable(target)} ${escapeUnprintable(assignmentsText({ ...bounds, ...faults }))}`,
     ...costLines(check).map((line) => `  ${line}`),
-    ...(largest.length > 0 ? [`  from ${plural(measured.length, "smaller run")}, the largest:`] : []),
+    ...(largest.length > 0 ? [`  from ${countWithNoun(measured.length, "smaller run")}, the largest:`] : []),
     ...largest.map(
       ({ bounds, faults, states, seconds }) =>
-        `    ${printable(assignmentsText({ ...bounds, ...faults }))}: ${count(states)} states, ${durationText(seconds)}`,
+        `    ${escapeUnprintable(assignmentsText({ ...bounds, ...faults }))}: ${formatCount(states)} states, ${durationText(seconds)}`,
     ),
-    `  check: ${printable(repeat)}`,
+    `  check: ${escapeUnprintable(repeat)}`,
   ];
   return `${lines.join("\n")}\n`;
 }
 
-function costLines({ isExact, atLeast, hasSizes, states, seconds, bytes: memory }: EstimatedCheck): string[] {
-  const seen = `states   at least ${count(atLeast)}: the check had not finished by then`;
+function costLines({
+  isExact,
+  atLeast,
+  hasSizes,
+  states,
+  seconds,
+  bytes: memory,
+}: CheckCostEstimate): string[] {
+  const seen = `states   at least ${formatCount(atLeast)}: the check had not finished by then`;
   if (states === undefined || seconds === undefined || memory === undefined) {
     const why = hasSizes
       ? "the smaller runs are too few or too far from it; --max-seconds gives them more time"
@@ -44,17 +58,17 @@ function costLines({ isExact, atLeast, hasSizes, states, seconds, bytes: memory 
     `time     ${roughDurationText(seconds.value)}, with one worker`,
     `memory   ${bytesText(memory.value)}`,
   ];
-  if (isExact) return [`states   ${count(states.value)}, counted: the check came to its end`, ...cost];
-  const guess = [`states   ${roundedFigure(states.value)}`, ...cost];
+  if (isExact) return [`states   ${formatCount(states.value)}, counted: the check came to its end`, ...cost];
+  const guess = [`states   ${compactNumberText(states.value)}`, ...cost];
   return [seen, "a guess, which can be far too low:", ...guess.map((line) => `  ${line}`)];
 }
 
 /** Described by `estimate.schema.json`. */
-export function estimateDocument(
+export function costEstimateDocument(
   tool: { readonly name: string; readonly version: string },
-  estimates: readonly EstimatedCheck[],
+  estimates: readonly CheckCostEstimate[],
 ) {
-  const orNull = ({ hasSizes: _, states, seconds, bytes, ...rest }: EstimatedCheck) => {
+  const orNull = ({ hasSizes: _, states, seconds, bytes, ...rest }: CheckCostEstimate) => {
     return { ...rest, states: states ?? null, seconds: seconds ?? null, bytes: bytes ?? null };
   };
   return { tool, estimates: estimates.map(orNull) };

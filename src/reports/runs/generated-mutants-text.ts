@@ -2,22 +2,22 @@
 
 import { getOrCreate } from "../../base/get-or-create.ts";
 import {
-  type Catch,
-  type CutOffSearch,
-  caughtBeyondText,
+  caughtAtLargerBoundText,
   type GeneratedMutant,
-  type GeneratedMutants,
-  generatedMutantsExitCode,
   type MutantFate,
-  type UnchangedCode,
+  type MutantKillingCheck,
+  type MutationTestResult,
+  mutationTestExitCode,
+  type UndecidedMutantSearch,
+  type UnmutatedCode,
 } from "../../verdicts/gate/generated-mutants.ts";
 import { runToJson } from "../../verdicts/judge/document.ts";
-import { earlyEndText, holdsFully } from "../../verdicts/judge/run.ts";
-import { count, durationText, plural } from "../text/figures.ts";
-import { printable } from "../text/printable.ts";
-import type { TextOptions } from "../text/text-options.ts";
-import { wrap } from "../text/wrap.ts";
-import { runText } from "./run-text.ts";
+import { earlyEndText, holdsNonVacuously } from "../../verdicts/judge/run.ts";
+import { countWithNoun, durationText, formatCount } from "../text/figures.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import type { TextReportOptions } from "../text/text-options.ts";
+import { wrapText } from "../text/wrap.ts";
+import { runReportText } from "./run-text.ts";
 
 /** The mutants that are listed, from the least to the most telling, and what each group means. */
 const GROUPS: readonly (readonly [MutantFate, string])[] = [
@@ -36,7 +36,7 @@ const GROUPS: readonly (readonly [MutantFate, string])[] = [
   ["caught beyond", "Caught only at larger bounds: the check would pass such a mistake. Raise its bounds."],
 ];
 
-const UNCHANGED: readonly (readonly [UnchangedCode["why"], string])[] = [
+const UNCHANGED: readonly (readonly [UnmutatedCode["why"], string])[] = [
   ["not parsed", "Not changed: these files have syntax that Muchado can run but not edit."],
   ["not run", "Not changed: no step of the check was seen to run the functions at these lines."],
 ];
@@ -46,38 +46,40 @@ const FOREIGN =
 
 const FAILING_BEYOND = "The target itself fails at these larger bounds, so no mutant was tried there.";
 
-export function generatedMutantsText(generated: GeneratedMutants, options: TextOptions): string {
+export function generatedMutantsText(generated: MutationTestResult, options: TextReportOptions): string {
   const { runs, mutants, unchanged = [], failingBeyond = [] } = generated;
   const { paint, width = Infinity } = options;
-  const checks = runs.map((run) => runText(run, { ...options, isQuiet: true }));
+  const checks = runs.map((run) => runReportText(run, { ...options, isQuiet: true }));
   const groups = GROUPS.flatMap(([fate, heading]) => {
     const own = mutants.filter((mutant) => mutant.fate === fate);
-    const title = wrap(heading, width).map(fate === "caught beyond" ? paint.bad : paint.strong);
+    const title = wrapText(heading, width).map(fate === "caught beyond" ? paint.bad : paint.strong);
     return own.length === 0
       ? []
       : ["", ...title, ...own.flatMap((mutant) => mutantLines(mutant, runs.length > 1))];
   });
   const omitted = UNCHANGED.flatMap(([why, heading]) => {
     const own = unchanged.filter((code) => code.why === why);
-    return own.length === 0 ? [] : ["", ...wrap(heading, width).map(paint.strong), ...placeLines(own, width)];
+    return own.length === 0
+      ? []
+      : ["", ...wrapText(heading, width).map(paint.strong), ...placeLines(own, width)];
   });
-  if (generated.hasForeignCode) omitted.push("", ...wrap(FOREIGN, width).map(paint.strong));
+  if (generated.hasForeignCode) omitted.push("", ...wrapText(FOREIGN, width).map(paint.strong));
   if (failingBeyond.length > 0)
-    omitted.push("", ...wrap(FAILING_BEYOND, width).map(paint.strong), ...failingBeyond.map(failureLine));
-  const end = wrap(printable(summary(generated)), width, 2);
+    omitted.push("", ...wrapText(FAILING_BEYOND, width).map(paint.strong), ...failingBeyond.map(failureLine));
+  const end = wrapText(escapeUnprintable(summary(generated)), width, 2);
   return checks.join("") + [...omitted, ...groups, "", ...end, ""].join("\n");
 }
 
 /** `votes.ts at nodes=4: agreed` */
-const failureLine = ({ target, raised, by }: Catch): string =>
-  printable(`  ${target} at ${raised!.name}=${raised!.to}: ${by}`);
+const failureLine = ({ target, raised, by }: MutantKillingCheck): string =>
+  escapeUnprintable(`  ${target} at ${raised!.name}=${raised!.to}: ${by}`);
 
 /** The lines of each file: `zab.ts:12, 40`. */
-function placeLines(places: readonly UnchangedCode[], width: number): string[] {
+function placeLines(places: readonly UnmutatedCode[], width: number): string[] {
   const lines = new Map<string, Set<number>>();
   for (const { file, line } of places) getOrCreate(lines, file, () => new Set()).add(line);
   return [...lines].flatMap(([file, own]) =>
-    wrap(printable(`${file}:${[...own].join(", ")}`), width - 2, 2).map((line) => `  ${line}`),
+    wrapText(escapeUnprintable(`${file}:${[...own].join(", ")}`), width - 2, 2).map((line) => `  ${line}`),
   );
 }
 
@@ -88,20 +90,20 @@ function mutantLines(mutant: GeneratedMutant, namesTarget: boolean): string[] {
     `  ${file}:${line}:${column}: ${kind}`,
     `    - ${before}`,
     ...(after === "" ? [] : [`    + ${after}`]),
-    ...(caught?.raised ? [`    ${caughtBeyondText(caught.raised)} by ${caught.by}${where}`] : []),
+    ...(caught?.raised ? [`    ${caughtAtLargerBoundText(caught.raised)} by ${caught.by}${where}`] : []),
     ...(cutOff ? [`    ${cutOffText(cutOff)}`] : []),
-  ].map(printable);
+  ].map(escapeUnprintable);
 }
 
 /** `passes at the target's bounds; cut off at nodes=4, views=3 after 20,000 states` */
-function cutOffText(searches: readonly CutOffSearch[]): string {
+function cutOffText(searches: readonly UndecidedMutantSearch[]): string {
   const raised = new Set(searches.flatMap(({ raised }) => (raised ? `${raised.name}=${raised.to}` : [])));
   const where =
     raised.size === 0
       ? "cut off at the target's bounds"
       : `passes at the target's bounds; cut off at ${[...raised].join(", ")}`;
   const states = Math.max(...searches.map(({ states = 0 }) => states));
-  return states === 0 ? where : `${where} after ${plural(states, "state")}`;
+  return states === 0 ? where : `${where} after ${countWithNoun(states, "state")}`;
 }
 
 /** How the summary counts each fate, for one mutant and for several. */
@@ -114,28 +116,29 @@ const COUNTED: { readonly [Fate in MutantFate]: readonly [one: string, several?:
   "not tried": ["not tried"],
 };
 
-function summary({ target, runs, mutants, limit, seconds }: GeneratedMutants): string {
+function summary({ target, runs, mutants, limit, seconds }: MutationTestResult): string {
   if (mutants.length === 0 && limit !== null)
     return `${target}: ${earlyEndText(limit)} before any mutant was tried`;
-  if (!runs.every(holdsFully)) return `${target}: no mutant was tried, since the target itself does not pass`;
+  if (!runs.every(holdsNonVacuously))
+    return `${target}: no mutant was tried, since the target itself does not pass`;
   if (mutants.length === 0) return `${target}: no mutant could be made`;
   const parts = Object.entries(COUNTED).flatMap(([fate, [one, several = one]]) => {
     const { length } = mutants.filter((mutant) => mutant.fate === fate);
-    return length === 0 ? [] : `${count(length)} ${length === 1 ? one : several}`;
+    return length === 0 ? [] : `${formatCount(length)} ${length === 1 ? one : several}`;
   });
   const untried = mutants.find(({ fate }) => fate === "not tried");
   const end =
     limit === null ? "" : `; ${earlyEndText(limit)}${untried ? ` at ${untried.file}:${untried.line}` : ""}`;
-  return `${plural(mutants.length, "mutant")} of ${target} in ${durationText(seconds)}: ${parts.join(", ")}${end}`;
+  return `${countWithNoun(mutants.length, "mutant")} of ${target} in ${durationText(seconds)}: ${parts.join(", ")}${end}`;
 }
 
 /** One JSON document. */
-export const generatedMutantsDocument = (all: readonly GeneratedMutants[]) => ({
-  exitCode: generatedMutantsExitCode(all),
+export const generatedMutantsDocument = (all: readonly MutationTestResult[]) => ({
+  exitCode: mutationTestExitCode(all),
   targets: all.map(generatedMutantsJson),
 });
 
-export const generatedMutantsJson = (generated: GeneratedMutants) => ({
+export const generatedMutantsJson = (generated: MutationTestResult) => ({
   ...generated,
   runs: generated.runs.map(runToJson),
 });

@@ -1,18 +1,18 @@
 /** The lines about conjuncts that Muchado has guessed or inferred. Code is never wrapped, so that it can be pasted. */
 
 import type { InferredConjunct, Proof } from "../../verdicts/judge/proof.ts";
-import type { Painter } from "../text/paint.ts";
-import { printable, printableLines } from "../text/printable.ts";
-import { wrap } from "../text/wrap.ts";
+import type { TerminalStyler } from "../text/paint.ts";
+import { escapeUnprintable, printableLines } from "../text/printable.ts";
+import { wrapText } from "../text/wrap.ts";
 
 /** Names the file with the inferred conjuncts among the files of a run. */
-export const INFERRED_FILE = "inferred conjuncts";
+export const INFERRED_CONJUNCTS_FILE_KEY = "inferred conjuncts";
 
 const codeLines = ({ name, code }: InferredConjunct): string[] =>
   printableLines(`${name}: ${code},`).map((line) => `  ${line}`);
 
 /** What to do about a counterexample to induction. */
-export function adviceLines(
+export function inductionAdviceLines(
   { guess, inferred }: Proof,
   wrapped: (lines: readonly string[]) => string[],
 ): string[] {
@@ -25,11 +25,11 @@ export function adviceLines(
   return [...wrapped([`${advice}, or try --infer. A guess, from sampled states:`]), ...codeLines(guess)];
 }
 
-export function inferredLines(
+export function inferredConjunctLines(
   { verdict, inferred }: Proof,
   options: {
     readonly width: number | undefined;
-    readonly paint: Painter;
+    readonly paint: TerminalStyler;
     readonly traceFiles?: ReadonlyMap<string, string>;
   },
 ): string[] {
@@ -37,10 +37,10 @@ export function inferredLines(
   const standing = inferred.areProved
     ? "inferred, and proved by themselves:"
     : "inferred from sampled states, and not proved:";
-  const file = options.traceFiles?.get(INFERRED_FILE);
+  const file = options.traceFiles?.get(INFERRED_CONJUNCTS_FILE_KEY);
   return [
-    ...wrap(verdict === "proved" ? "inferred:" : standing, (options.width ?? Infinity) - 2, 2),
+    ...wrapText(verdict === "proved" ? "inferred:" : standing, (options.width ?? Infinity) - 2, 2),
     ...inferred.conjuncts.flatMap(codeLines),
-    ...(file === undefined ? [] : [options.paint.faint(`written to: ${printable(file)}`)]),
+    ...(file === undefined ? [] : [options.paint.faint(`written to: ${escapeUnprintable(file)}`)]),
   ];
 }

@@ -7,9 +7,9 @@ import {
   unexpectedResults,
 } from "../../verdicts/gate/mutants.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
-import { count } from "../text/figures.ts";
-import type { Painter } from "../text/paint.ts";
-import { printable } from "../text/printable.ts";
+import { formatCount } from "../text/figures.ts";
+import type { TerminalStyler } from "../text/paint.ts";
+import { escapeUnprintable } from "../text/printable.ts";
 
 /** The violated property with the shortest counterexample, and its length. */
 function caught({ properties }: Run): { by: string; why: string | null; length: number } | undefined {
@@ -19,27 +19,29 @@ function caught({ properties }: Run): { by: string; why: string | null; length: 
 }
 
 /** The lines for one mutant. */
-export function matrixText(tried: TriedMutant, paint: Painter): string {
+export function killMatrixRowText(tried: TriedMutant, paint: TerminalStyler): string {
   const { mutant, runs } = tried;
   const lines = runs.map(({ at, run }) => {
     const found = caught(run);
     const how =
       found === undefined ? "" : ` by ${found.by} in ${found.length} steps: ${found.why?.split("\n")[0]}`;
-    return `  ${mutantResultOf(run)} at ${showBounds(at)}${how} (${count(run.states)} states)`;
+    return `  ${mutantResultOf(run)} at ${showBounds(at)}${how} (${formatCount(run.states)} states)`;
   });
-  const wrong = unexpectedResults(tried).map((message) => paint.bad(printable(`  UNEXPECTED: ${message}`)));
+  const wrong = unexpectedResults(tried).map((message) =>
+    paint.bad(escapeUnprintable(`  UNEXPECTED: ${message}`)),
+  );
   const survives = mutant.survives === undefined ? [] : [`  expected to survive: ${mutant.survives}`];
   const title = `${mutant.model.name}: ${mutant.model.about}`;
-  return `${[...[title, ...lines, ...survives].map(printable), ...wrong].join("\n")}\n`;
+  return `${[...[title, ...lines, ...survives].map(escapeUnprintable), ...wrong].join("\n")}\n`;
 }
 
 /** One JSON document. */
-export const matrixDocument = (tried: readonly TriedMutant[]) => ({ mutants: matrixRows(tried) });
+export const killMatrixDocument = (tried: readonly TriedMutant[]) => ({ mutants: killMatrixRows(tried) });
 
 /** How one mutant has fared. */
 export interface MutantJson extends ReturnType<typeof matrixRow> {}
 
-export const matrixRows = (tried: readonly TriedMutant[]): MutantJson[] => tried.map(matrixRow);
+export const killMatrixRows = (tried: readonly TriedMutant[]): MutantJson[] => tried.map(matrixRow);
 
 function matrixRow({ mutant, runs }: TriedMutant) {
   const found = caught(runs[0]!.run);

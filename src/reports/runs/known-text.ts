@@ -1,10 +1,10 @@
 /** Words what a run has passed over: known violations, and skipped properties. */
 
-import { NO_REASON } from "../../modelling/model/violation.ts";
+import { DEFAULT_VIOLATION_MESSAGE } from "../../modelling/model/violation.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
-import type { KnownSummary, Violation } from "../../verdicts/judge/violations.ts";
-import { count, plural } from "../text/figures.ts";
-import { signatureLines } from "../traces/violation-text.ts";
+import type { KnownViolationsSummary, Violation } from "../../verdicts/judge/violations.ts";
+import { countWithNoun, formatCount } from "../text/figures.ts";
+import { violationSignatureLines } from "../traces/violation-text.ts";
 
 export const nothingViolatedText = ({ violations = [] }: Run): string =>
   violations.length > 0 ? "nothing new is violated" : "nothing is violated";
@@ -16,7 +16,7 @@ const hasFailedPastViolation = ({ failure, properties }: Run): boolean =>
   failure?.blame !== undefined && properties.some(({ verdict }) => verdict === "violated");
 
 /** The lines are neither indented nor printable yet. */
-export function knownLines(run: Run): string[] {
+export function knownViolationLines(run: Run): string[] {
   const { violations = [], known, skipped, expected, repeat } = run;
   const passing = violations.filter(({ isKnown }) => isKnown);
   const fresh = violations.length - passing.length;
@@ -28,9 +28,9 @@ export function knownLines(run: Run): string[] {
   const mayHide = passing.filter(isOfRuns).map(({ signature }) => signature.property);
   return [
     ...passing.flatMap((one) => [
-      `${wordFor(one)} ${one.id}: ${(one.explanation?.[0] ?? one.why ?? NO_REASON).split("\n")[0]}`,
+      `${wordFor(one)} ${one.id}: ${(one.explanation?.[0] ?? one.why ?? DEFAULT_VIOLATION_MESSAGE).split("\n")[0]}`,
       // The violations of a theorem often have the same message.
-      ...(one.signature.procedures ? signatureLines(one.signature).map((line) => `  ${line}`) : []),
+      ...(one.signature.procedures ? violationSignatureLines(one.signature).map((line) => `  ${line}`) : []),
     ]),
     ...(known?.gone ?? []).map((id) => `gone ${id}`),
     ...(known?.accepted && known.unmet.length > 0 ? [unmetLine(known)] : []),
@@ -40,18 +40,22 @@ export function knownLines(run: Run): string[] {
     ...(known && run.failure === null ? [tally(known, passing.length, fresh)] : []),
     ...(!known && fresh > 0 && expected === "holds" && isCommand
       ? [
-          `${plural(fresh, "distinct violation")}; --accept lets ${fresh === 1 ? "it" : "them"} pass from now on`,
+          `${countWithNoun(fresh, "distinct violation")}; --accept lets ${fresh === 1 ? "it" : "them"} pass from now on`,
         ]
       : []),
   ];
 }
 
 /** Only a user who updates the file needs their ids. */
-const unmetLine = ({ unmet }: KnownSummary): string =>
+const unmetLine = ({ unmet }: KnownViolationsSummary): string =>
   `neither met nor ruled out: ${unmet.join(", ")}; if one is fixed, check its bounds from the file with --accept, or add --forget ID`;
 
 /** `muchado.known.json: 1 new, 2 known, 1 gone; --accept updates it` */
-function tally({ file, gone, unmet, accepted }: KnownSummary, passing: number, fresh: number): string {
+function tally(
+  { file, gone, unmet, accepted }: KnownViolationsSummary,
+  passing: number,
+  fresh: number,
+): string {
   const parts = [
     [fresh, "new"],
     [accepted?.length ?? 0, "added"],
@@ -59,7 +63,7 @@ function tally({ file, gone, unmet, accepted }: KnownSummary, passing: number, f
     [gone.length, accepted ? "gone and removed" : "gone"],
     [unmet.length, "neither met nor ruled out"],
   ] as const;
-  const counts = parts.flatMap(([number, what]) => (number > 0 ? `${count(number)} ${what}` : []));
+  const counts = parts.flatMap(([number, what]) => (number > 0 ? `${formatCount(number)} ${what}` : []));
   const remedy = !accepted && fresh + gone.length > 0 ? "; --accept updates it" : "";
   return `${file}: ${counts.join(", ") || "nothing to add"}${remedy}`;
 }

@@ -1,12 +1,12 @@
 /** Formats the catalog and single targets for `muchado list`, as text and as JSON. */
 
 import type { CatalogEntry } from "../../modelling/model/catalog.ts";
-import { unnamedFaultsOf } from "../../modelling/model/generated-parts.ts";
+import { unrequestedFaultNames } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Bound, Model } from "../../modelling/model/model.ts";
-import { plural } from "../text/figures.ts";
-import { printable } from "../text/printable.ts";
-import { wrap } from "../text/wrap.ts";
+import { countWithNoun } from "../text/figures.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import { wrapText } from "../text/wrap.ts";
 
 /** A target at its default bounds. */
 export interface ListedTarget {
@@ -28,7 +28,7 @@ const TITLES = {
 const INDENT = "  ";
 
 /** The names of the targets, kind by kind. Mutants and findings are only counted. */
-export function overviewText(catalog: readonly CatalogEntry[], width: number): string {
+export function catalogOverviewText(catalog: readonly CatalogEntry[], width: number): string {
   const others = catalog.filter(({ kind }) => kind !== "mutant");
   const main = others.filter(({ model }) => !model.name.includes("/"));
   const kinds = Object.entries(TITLES).flatMap(([kind, title]) => {
@@ -36,20 +36,23 @@ export function overviewText(catalog: readonly CatalogEntry[], width: number): s
     return names.length === 0 ? [] : [title, ...wrapIndented(names.join(", "), width)];
   });
   const counts = [
-    plural(catalog.length - others.length, "mutant"),
-    plural(others.length - main.length, "variant"),
+    countWithNoun(catalog.length - others.length, "mutant"),
+    countWithNoun(others.length - main.length, "variant"),
   ];
   const more = [
     `There are also ${counts[0]}, and ${counts[1]} of libraries that show a finding or avoid it.`,
     "`muchado list TARGET` has the bounds, faults, properties and variants of a target or a file.",
   ];
-  return [...kinds, "", ...more.flatMap((line) => wrap(line, width)), ""].join("\n");
+  return [...kinds, "", ...more.flatMap((line) => wrapText(line, width)), ""].join("\n");
 }
 
 /** A paragraph for each target, with its bounds. */
 export function catalogText(catalog: readonly CatalogEntry[], width: number): string {
   const lines = catalog.flatMap(({ kind, model, mutant }) => [
-    ...wrap(printable(`${model.name} (${mutant === undefined ? kind : `mutant of ${mutant.of}`})`), width),
+    ...wrapText(
+      escapeUnprintable(`${model.name} (${mutant === undefined ? kind : `mutant of ${mutant.of}`})`),
+      width,
+    ),
     ...wrapIndented(model.about, width),
     ...wrapIndented(Object.entries<Bound>(model.bounds).map(boundText).join(" "), width),
   ]);
@@ -57,10 +60,10 @@ export function catalogText(catalog: readonly CatalogEntry[], width: number): st
 }
 
 /** What a user can choose about one target. */
-export function targetText({ name, instance, variants }: ListedTarget, width: number): string {
+export function targetOptionsText({ name, instance, variants }: ListedTarget, width: number): string {
   const { model, budgets, properties, defaultProperties } = instance;
   const others = properties.map(([one]) => one).filter((one) => !defaultProperties.includes(one));
-  const faults = [...Object.keys(budgets), ...unnamedFaultsOf(instance)].map(
+  const faults = [...Object.keys(budgets), ...unrequestedFaultNames(instance)].map(
     (fault) => `${fault}=${budgets[fault] ?? 0}`,
   );
   const sections: readonly (readonly [string, readonly string[]])[] = [
@@ -75,9 +78,13 @@ export function targetText({ name, instance, variants }: ListedTarget, width: nu
   ];
   const lines = sections.flatMap(([title, texts]) => {
     const body = texts.flatMap((text) => wrapIndented(text, width));
-    return body.length === 0 ? [] : [...wrap(title, width), ...body];
+    return body.length === 0 ? [] : [...wrapText(title, width), ...body];
   });
-  const head = wrap(printable([name, model.about].filter(Boolean).join(": ")), width, 2 * INDENT.length);
+  const head = wrapText(
+    escapeUnprintable([name, model.about].filter(Boolean).join(": ")),
+    width,
+    2 * INDENT.length,
+  );
   return [...head, ...lines, ""].join("\n");
 }
 
@@ -85,10 +92,10 @@ const boundText = ([name, bound]: readonly [string, Bound]): string =>
   `${name}=${bound.default} (${bound.min}..${bound.max})`;
 
 const wrapIndented = (text: string, width: number): string[] =>
-  text === "" ? [] : wrap(printable(text), width - INDENT.length).map((line) => INDENT + line);
+  text === "" ? [] : wrapText(escapeUnprintable(text), width - INDENT.length).map((line) => INDENT + line);
 
 /** One JSON document. */
-export interface ListDocument {
+export interface TargetListDocument {
   readonly targets: readonly TargetJson[];
 }
 
@@ -107,11 +114,11 @@ interface TargetJson {
   readonly defaultProperties?: readonly string[];
 }
 
-export const listDocument = (catalog: readonly CatalogEntry[]): ListDocument => ({
+export const catalogListDocument = (catalog: readonly CatalogEntry[]): TargetListDocument => ({
   targets: catalog.map((entry) => targetJson(entry.model.name, entry.model, entry)),
 });
 
-export const targetsDocument = (targets: readonly ListedTarget[]): ListDocument => ({
+export const targetListDocument = (targets: readonly ListedTarget[]): TargetListDocument => ({
   targets: targets.map(({ name, instance, entry }) => ({
     ...targetJson(name, instance.model, entry),
     faults: instance.budgets,

@@ -1,12 +1,12 @@
 /** Converts the validation of a log to a `Run`, so that `muchado ci` reports it like a search. */
 
-import { emptyRun } from "../../verdicts/judge/blank-run.ts";
+import { blankRunWithoutModel } from "../../verdicts/judge/blank-run.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import type { Validation } from "../../verdicts/validate/validate.ts";
-import { refusalText } from "./validation.ts";
+import { logRejectionText } from "./validation.ts";
 
 /** What a report needs besides the validation itself. */
-export interface LogRunContext {
+export interface LogValidationRunContext {
   readonly log: string;
   readonly target: string;
   readonly seconds: number;
@@ -17,12 +17,12 @@ export interface LogRunContext {
 const EXPLAINED = "explained";
 
 /** The validation as a run. Each step is an event of the log, or was filled in. */
-export function runOfLog(validation: Validation, context: LogRunContext): Run {
+export function runFromLogValidation(validation: Validation, context: LogValidationRunContext): Run {
   const { verdict, limit, events, others, explained, filled, violations, instance } = validation;
   const isViolated = verdict === "not explained" || violations.length > 0;
   const isKnown = { explained: "holds", "not explained": "violated", inconclusive: "inconclusive" } as const;
   return {
-    ...unreadLog(context),
+    ...unvalidatedLogRun(context),
     bounds: instance.bounds,
     verdict: isViolated ? "violated" : isKnown[verdict],
     limit: limit === "places" ? "states" : limit,
@@ -33,7 +33,7 @@ export function runOfLog(validation: Validation, context: LogRunContext): Run {
         kind: "always",
         verdict: isKnown[verdict],
         trace: null,
-        why: verdict === "explained" ? null : refusalText(validation),
+        why: verdict === "explained" ? null : logRejectionText(validation),
       },
       ...violations.map(({ property, why, explanation, event }) => ({
         name: property,
@@ -52,9 +52,9 @@ export function runOfLog(validation: Validation, context: LogRunContext): Run {
 }
 
 /** An inconclusive run, for a log that has not been validated. */
-export function unreadLog({ log, target, seconds, repeat }: LogRunContext): Run {
+export function unvalidatedLogRun({ log, target, seconds, repeat }: LogValidationRunContext): Run {
   return {
-    ...emptyRun({ target: `${log} by ${target}`, workers: 1, seconds, repeat }),
+    ...blankRunWithoutModel({ target: `${log} by ${target}`, workers: 1, seconds, repeat }),
     theorem: `the log is a run of ${target}`,
   };
 }

@@ -1,12 +1,16 @@
 /** The lines that describe the proof of a program in `.ado`, where they differ from those of other models. */
-import { type FailedSteps, lineWithNames, type ProgramProof } from "../../verdicts/judge/proof.ts";
-import type { Painter } from "../text/paint.ts";
-import { printable, printableLines } from "../text/printable.ts";
+import {
+  labeledNameListLine,
+  type ProgramProof,
+  type ProgramProofCounterexample,
+} from "../../verdicts/judge/proof.ts";
+import type { TerminalStyler } from "../text/paint.ts";
+import { escapeUnprintable, printableLines } from "../text/printable.ts";
 
 type Wrapper = (lines: readonly string[]) => string[];
 
 /** What a finished proof covers, and the guesses that it needs. */
-export function coveredLines(
+export function proofCoverageLines(
   { calls, uncalled = [], needed }: ProgramProof,
   faults: readonly string[],
 ): string[] {
@@ -18,7 +22,7 @@ export function coveredLines(
   return [
     `each client may call ${calls.join(", ")} in any order, any number of times, with any arguments`,
     ...(isFresh ? ["but no two calls pass the same value as fresh"] : []),
-    ...lineWithNames("not called, and so not covered", uncalled),
+    ...labeledNameListLine("not called, and so not covered", uncalled),
     ...(faults.includes("late") ? ["any number of requests may arrive late, each at any later moment"] : []),
     "no call has a run-time error",
     ...(needed === undefined ? [] : listed),
@@ -26,8 +30,8 @@ export function coveredLines(
 }
 
 export function failedStepsLines(
-  { obligation, why, steps, state, advice, given }: FailedSteps,
-  paint: Painter,
+  { obligation, why, steps, state, advice, given }: ProgramProofCounterexample,
+  paint: TerminalStyler,
   wrapped: Wrapper,
 ): string[] {
   const indented = (lines: readonly string[]): string[] => wrapped(lines.map((line) => `  ${line}`));
@@ -51,6 +55,6 @@ export function failedStepsLines(
     ...(steps.length === 0 ? [] : ["which ends in:"]),
     ...indented(state),
     ...wrapped([`${advice} To search for the run on the ADO, check the theorem with:`]),
-    `  ${printable(given)}`,
+    `  ${escapeUnprintable(given)}`,
   ];
 }

@@ -1,8 +1,15 @@
 /** Formats the progress of a search for a terminal or a log file. */
 
 import type { Progress } from "../../search/explore/explore.ts";
-import { bytesText, count, durationText, plural, roughDurationText, roundedFigure } from "../text/figures.ts";
-import { printable } from "../text/printable.ts";
+import {
+  bytesText,
+  compactNumberText,
+  countWithNoun,
+  durationText,
+  formatCount,
+  roughDurationText,
+} from "../text/figures.ts";
+import { escapeUnprintable } from "../text/printable.ts";
 import type { ProgressRate } from "./progress-rate.ts";
 
 /** One line of at most `width` columns. The least important parts are dropped first. */
@@ -10,14 +17,14 @@ export function progressLine(title: string, progress: Progress, pace: ProgressRa
   const left = pace.secondsLeft;
   // The parts in display order, each with its priority.
   const parts: [number, string][] = [
-    [2, printable(title)],
-    [7, `${roundedFigure(progress.states)} states`],
-    [6, `${roundedFigure(pace.rate)}/s`],
+    [2, escapeUnprintable(title)],
+    [7, `${compactNumberText(progress.states)} states`],
+    [6, `${compactNumberText(pace.rate)}/s`],
     [5, `level ${progress.depth}`],
-    [1, `${roundedFigure(progress.frontier)} to go in it`],
+    [1, `${compactNumberText(progress.frontier)} to go in it`],
     [4, bytesText(progress.bytes)],
     [3, left === undefined ? "" : `${roughDurationText(left)} left`],
-    [4.5, progress.restarts ? plural(progress.restarts, "restart") : ""],
+    [4.5, progress.restarts ? countWithNoun(progress.restarts, "restart") : ""],
     [0, progress.growing === undefined ? "" : stillGrowing(progress.growing)],
   ];
   const shown = parts.filter(([, text]) => text !== "");
@@ -36,30 +43,30 @@ export function progressLine(title: string, progress: Progress, pace: ProgressRa
 export function progressSentence(title: string, progress: Progress, pace: ProgressRate): string {
   const left = pace.secondsLeft;
   return [
-    `${printable(title)}: ${plural(progress.states, "state")}`,
-    `${roundedFigure(pace.rate)}/s`,
+    `${escapeUnprintable(title)}: ${countWithNoun(progress.states, "state")}`,
+    `${compactNumberText(pace.rate)}/s`,
     `level ${progress.depth}`,
-    `${count(progress.frontier)} to go in it`,
+    `${formatCount(progress.frontier)} to go in it`,
     bytesText(progress.bytes),
     ...(left === undefined ? [] : [`${roughDurationText(left)} left`]),
-    ...(progress.restarts ? [`after ${plural(progress.restarts, "restart")}`] : []),
+    ...(progress.restarts ? [`after ${countWithNoun(progress.restarts, "restart")}`] : []),
     ...(progress.growing === undefined ? [] : [stillGrowing(progress.growing)]),
   ].join(", ");
 }
 
-const stillGrowing = (field: string): string => `${printable(field)} is still growing`;
+const stillGrowing = (field: string): string => `${escapeUnprintable(field)} is still growing`;
 
 /** A progress sentence for work that reports only a count. */
-export function countSentence(
+export function countProgressSentence(
   title: string,
   number: number,
   noun: string,
   seconds: number,
   workers?: number,
 ): string {
-  const by = workers === undefined ? "" : ` with ${plural(workers, "worker")}`;
-  return `${printable(title)}: ${plural(number, noun)} in ${durationText(seconds)}${by}`;
+  const by = workers === undefined ? "" : ` with ${countWithNoun(workers, "worker")}`;
+  return `${escapeUnprintable(title)}: ${countWithNoun(number, noun)} in ${durationText(seconds)}${by}`;
 }
 
-export const stageSentence = (title: string, stage: string, seconds: number): string =>
-  printable(`${title}: ${durationText(seconds)}, ${stage}`);
+export const stageProgressSentence = (title: string, stage: string, seconds: number): string =>
+  escapeUnprintable(`${title}: ${durationText(seconds)}, ${stage}`);

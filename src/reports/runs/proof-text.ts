@@ -1,24 +1,24 @@
 /** The lines that describe a proof. */
 
 import { assignmentsText } from "../../modelling/model/assignments.ts";
-import { NO_REASON } from "../../modelling/model/violation.ts";
+import { DEFAULT_VIOLATION_MESSAGE } from "../../modelling/model/violation.ts";
 import {
   type InductionCounterexample,
-  lineWithNames,
+  labeledNameListLine,
   type Proof,
   type TranslationTest,
 } from "../../verdicts/judge/proof.ts";
-import { earlyEndText, type Limit, type Run } from "../../verdicts/judge/run.ts";
-import { NO_COUNTEREXAMPLE } from "../../verdicts/judge/vacuity.ts";
-import { count, durationText, plural } from "../text/figures.ts";
-import { printable, printableLines } from "../text/printable.ts";
-import { wrap } from "../text/wrap.ts";
-import { type TraceOptions, traceLines } from "../traces/trace-text.ts";
-import { adviceLines } from "./inference-text.ts";
-import { coveredLines, failedStepsLines } from "./program-proof-text.ts";
+import { earlyEndText, type Run, type SearchLimitKind } from "../../verdicts/judge/run.ts";
+import { NO_COUNTEREXAMPLE_MESSAGE } from "../../verdicts/judge/vacuity.ts";
+import { countWithNoun, durationText, formatCount } from "../text/figures.ts";
+import { escapeUnprintable, printableLines } from "../text/printable.ts";
+import { wrapText } from "../text/wrap.ts";
+import { type TraceTextOptions, traceLines } from "../traces/trace-text.ts";
+import { inductionAdviceLines } from "./inference-text.ts";
+import { failedStepsLines, proofCoverageLines } from "./program-proof-text.ts";
 
 /** `nodes=any, inherited=0; faults: crash=any` */
-export function scopeText({ free, fixed, faults }: Proof, budgets: Run["faults"]): string {
+export function proofScopeText({ free, fixed, faults }: Proof, budgets: Run["faults"]): string {
   const any = (names: readonly string[]): string[] => names.map((name) => `${name}=any`);
   const struck = Object.keys(budgets)
     .map((name) => `${name}=${faults.includes(name) ? "any" : 0}`)
@@ -27,25 +27,25 @@ export function scopeText({ free, fixed, faults }: Proof, budgets: Run["faults"]
   return [bounds, struck && `faults: ${struck}`].filter(Boolean).join("; ");
 }
 
-export function proofFigures(
+export function proofStatisticsText(
   { conjuncts, obligations, recalled, solver, program }: Proof,
   seconds: number,
 ): string {
-  const unchanged = recalled === 0 ? "" : ` (${count(recalled)} unchanged)`;
+  const unchanged = recalled === 0 ? "" : ` (${formatCount(recalled)} unchanged)`;
   return [
     program
-      ? `${plural(conjuncts.length, "invariant")} written, ${count(program.guessed)} guessed`
-      : plural(conjuncts.length, "conjunct"),
-    ...(obligations === 0 ? [] : [plural(obligations, "obligation") + unchanged]),
+      ? `${countWithNoun(conjuncts.length, "invariant")} written, ${formatCount(program.guessed)} guessed`
+      : countWithNoun(conjuncts.length, "conjunct"),
+    ...(obligations === 0 ? [] : [countWithNoun(obligations, "obligation") + unchanged]),
     durationText(seconds) + (solver === null ? "" : ` with ${solver}`),
   ].join(", ");
 }
 
 /** The lines below the head of a run, without their indent. */
-export function proofLines(
+export function proofReportLines(
   run: Run,
   proof: Proof,
-  options: TraceOptions & { readonly isVerbose?: boolean },
+  options: TraceTextOptions & { readonly isVerbose?: boolean },
 ): string[] {
   const { theorem, limit, vacuous } = run;
   const {
@@ -61,12 +61,12 @@ export function proofLines(
     program,
   } = proof;
   const wrapped = (lines: readonly string[]): string[] =>
-    lines.flatMap((line) => wrap(printable(line), (options.width ?? Infinity) - 2, 2));
+    lines.flatMap((line) => wrapText(escapeUnprintable(line), (options.width ?? Infinity) - 2, 2));
   if (counterexample !== null)
     return [
       ...counterexampleLines(counterexample, options, wrapped),
       ...wrapped(proof.inferred === undefined ? aboutSize(run, counterexample) : []),
-      ...adviceLines(proof, wrapped),
+      ...inductionAdviceLines(proof, wrapped),
     ];
   if (program?.failure) return failedStepsLines(program.failure, options.paint, wrapped);
   // The refusal of a program points into its line, so it is not wrapped.
@@ -74,14 +74,14 @@ export function proofLines(
   if (verdict === "proved")
     return wrapped([
       `${free.length === 0 ? "at these bounds" : "at all these sizes"}: ${theorem ?? (properties.length > 0 ? properties : conjuncts).join(", ")}`,
-      ...(program ? coveredLines(program, proof.faults) : []),
+      ...(program ? proofCoverageLines(program, proof.faults) : []),
       ...stayedFixedLines(proof),
       ...items("but not where system throws:", proof.leftOut),
       ...items("but not where the model is invalid, as at:", proof.invalidFrom ?? []),
-      ...lineWithNames("not covered, so check these", uncovered),
-      ...lineWithNames("taken to have no capacity", unlimited),
+      ...labeledNameListLine("not covered, so check these", uncovered),
+      ...labeledNameListLine("taken to have no capacity", unlimited),
       ...vacuous.map((what) =>
-        what === NO_COUNTEREXAMPLE || program
+        what === NO_COUNTEREXAMPLE_MESSAGE || program
           ? `vacuous: ${what}`
           : `vacuous: ${what}, in any state that the solver found`,
       ),
@@ -99,9 +99,9 @@ export function proofLines(
         `- ${name}`,
         ...[...errors, ...advice].map((line) => `    ${line}`),
       ]),
-    ...(open.length > MAX_OPEN ? [`- and ${count(open.length - MAX_OPEN)} more`] : []),
+    ...(open.length > MAX_OPEN ? [`- and ${formatCount(open.length - MAX_OPEN)} more`] : []),
     ...(open.some(({ errors }) => errors.length > 0)
-      ? lineWithNames("taken to have no capacity", unlimited)
+      ? labeledNameListLine("taken to have no capacity", unlimited)
       : []),
     ...(limit === null ? aboutLargerSizes(proof) : [afterLimit(limit, proof)]),
   ]);
@@ -126,7 +126,7 @@ function aboutSize(searched: Run, { bounds }: InductionCounterexample): string[]
   ];
 }
 
-function afterLimit(limit: Limit, { open, inferred }: Proof): string {
+function afterLimit(limit: SearchLimitKind, { open, inferred }: Proof): string {
   if (inferred !== undefined)
     return "Inference begins anew in each run. Give it several times as long, or help it: put the conjuncts that you believe under invariant, and run prove without --infer to see what they lack.";
   const again = `Run it again${limit === "time" ? " with more time" : ""}: unless you give --fresh, the solver's answers are kept`;
@@ -150,15 +150,15 @@ const MAX_ITEMS = 6;
 function items(heading: string, lines: readonly string[]): string[] {
   const more = lines.length - MAX_ITEMS;
   const shown =
-    more > 1 ? [...lines.slice(0, MAX_ITEMS), `and ${count(more)} more, which --json lists`] : lines;
+    more > 1 ? [...lines.slice(0, MAX_ITEMS), `and ${formatCount(more)} more, which --json lists`] : lines;
   return lines.length === 0 ? [] : [heading, ...shown.map((line) => `- ${line}`)];
 }
 
 function translationLines({ sizes, steps, branches, untaken }: TranslationTest, isVerbose = false): string[] {
-  const tested = `the formulas agree with the code on ${plural(steps, "step")} at ${plural(sizes, "size")}`;
+  const tested = `the formulas agree with the code on ${countWithNoun(steps, "step")} at ${countWithNoun(sizes, "size")}`;
   if (untaken.length > 0 && !isVerbose)
     return [
-      `${tested}; no state took ${untaken.length === 1 ? "one branch" : `${count(untaken.length)} branches`} (--verbose)`,
+      `${tested}; no state took ${untaken.length === 1 ? "one branch" : `${formatCount(untaken.length)} branches`} (--verbose)`,
     ];
   if (untaken.length > 0) return items(`${tested}; no state took these branches:`, untaken);
   return [branches === 0 ? tested : `${tested}, which take every branch`];
@@ -176,16 +176,16 @@ function counterexampleLines(
     isOverflow,
     trace,
   }: InductionCounterexample,
-  options: TraceOptions,
+  options: TraceTextOptions,
   wrapped: (lines: readonly string[]) => string[],
 ): string[] {
   const [reason = "", ...more] = printableLines(why ?? "");
   const size = assignmentsText(bounds);
   return [
     ...wrapped([
-      `cannot show that ${obligation}${size && ` (${size})`}${reason === NO_REASON ? "" : `: ${reason}`}`,
+      `cannot show that ${obligation}${size && ` (${size})`}${reason === DEFAULT_VIOLATION_MESSAGE ? "" : `: ${reason}`}`,
       ...more,
-      ...explanation.map(printable),
+      ...explanation.map(escapeUnprintable),
     ]).map(options.paint.bad),
     ...traceLines(trace, options, kind === "refines" ? reason : undefined),
     ...wrapped([

@@ -2,7 +2,7 @@
 
 import { ASSUMPTION_PREFIX } from "../../modelling/model/foreign-code.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
-import { plural } from "../text/figures.ts";
+import { countWithNoun } from "../text/figures.ts";
 
 const NAMES = { symmetry: "symmetry", roles: "roles", dead: "dead values", order: "partial order" };
 
@@ -34,6 +34,6 @@ export const briefDeadValueAdvice = ({ deadValueAdvice = [] }: Run): string[] =>
 /** A run that has failed may have refuted a declaration, so it does not list what is dead. */
 function deadLines({ dead, restarts, failure }: Run): string[] {
   if (dead === undefined || failure !== null) return [];
-  const again = restarts === undefined ? "" : `; wrong guesses cost ${plural(restarts, "restart")}`;
+  const again = restarts === undefined ? "" : `; wrong guesses cost ${countWithNoun(restarts, "restart")}`;
   return [`reduced by dead values: ${dead.join(", ") || "none were found"}${again}`];
 }

@@ -1,14 +1,14 @@
 /** Formats the result of `muchado replay`. */
 
 import { ASSUMED_STATE_NOTE, unprovedStepText } from "../../verdicts/trace/assumed-state.ts";
-import { reasonParts } from "../../verdicts/trace/reason-parts.ts";
-import type { Refusal, Replay } from "../../verdicts/trace/replay.ts";
-import { isJustRun, type TraceDocument } from "../../verdicts/trace/trace-document.ts";
-import { plural } from "../text/figures.ts";
-import { printable } from "../text/printable.ts";
-import { reasonLines } from "../traces/reason-lines.ts";
-import { shownReason } from "../traces/shown-reason.ts";
-import { sequelLines, type TraceOptions, traceLines } from "../traces/trace-text.ts";
+import { splitViolationReason } from "../../verdicts/trace/reason-parts.ts";
+import type { Replay, StepRefusalReason } from "../../verdicts/trace/replay.ts";
+import { isPlainRunTrace, type TraceDocument } from "../../verdicts/trace/trace-document.ts";
+import { countWithNoun } from "../text/figures.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import { violationReasonLines } from "../traces/reason-lines.ts";
+import { displayedViolationReason } from "../traces/shown-reason.ts";
+import { type TraceTextOptions, traceLines, violationAftermathLines } from "../traces/trace-text.ts";
 import { configurationText } from "./run-text.ts";
 
 /** The maximum number of lines of a list. */
@@ -18,22 +18,22 @@ const MAX_LINES = 12;
 export function replayText(
   replay: Replay,
   document: TraceDocument,
-  { target, ...options }: TraceOptions & { readonly target: string },
+  { target, ...options }: TraceTextOptions & { readonly target: string },
 ): string {
   const { paint } = options;
   const { bounds, faults } = document;
-  const where = `${paint.strong(printable(target))}${configurationText({ bounds, faults })}`;
+  const where = `${paint.strong(escapeUnprintable(target))}${configurationText({ bounds, faults })}`;
   const linesOf = { fails: failingLines, holds: holdingLines, diverges: divergingLines }[replay.outcome];
   return `${[...linesOf(replay, document, { ...options, where }), ...differenceLines(replay)].join("\n")}\n`;
 }
 
-interface Heading extends TraceOptions {
+interface Heading extends TraceTextOptions {
   /** The model and its bounds. */
   readonly where: string;
 }
 
 const isWitness = (property: TraceDocument["property"]): boolean =>
-  property.verdict === "holds" && !isJustRun({ property });
+  property.verdict === "holds" && !isPlainRunTrace({ property });
 
 function failingLines(
   { step, why, explanation, difference }: Replay,
@@ -41,12 +41,12 @@ function failingLines(
   heading: Heading,
 ): string[] {
   const { where, paint } = heading;
-  const name = printable(property.name);
+  const name = escapeUnprintable(property.name);
   const all = trace.steps.length;
   if (isWitness(property))
-    return [`${paint.good("still a witness")} of ${name}: ${where}, after ${plural(all, "step")}`];
-  const shown = shownReason(why, { trace }) ?? "";
-  const { sentence, sequel } = reasonParts(property.name, shown);
+    return [`${paint.good("still a witness")} of ${name}: ${where}, after ${countWithNoun(all, "step")}`];
+  const shown = displayedViolationReason(why, { trace }) ?? "";
+  const { sentence, sequel } = splitViolationReason(property.name, shown);
   const reason = { name: property.name, why: shown, ...(explanation && { explanation }) };
   // The stored steps are true of the model only as long as it does what it did. Any edit may move their lines.
   const unplaced = { ...trace, steps: trace.steps.map(({ source: _, ...one }) => one) };
@@ -57,11 +57,14 @@ function failingLines(
   const when = step !== null && step < all ? `already at step ${step} of ${all}` : `at step ${step}`;
   return [
     `${paint.bad("still fails")}: ${where}, ${when}`,
-    ...reasonLines(reason, heading),
+    ...violationReasonLines(reason, heading),
     ...(trace.first.isAssumed
-      ? [`  not inductive: ${printable(unprovedStepText(trace, property.name))}`, `  ${ASSUMED_STATE_NOTE}`]
+      ? [
+          `  not inductive: ${escapeUnprintable(unprovedStepText(trace, property.name))}`,
+          `  ${ASSUMED_STATE_NOTE}`,
+        ]
       : []),
-    ...[...steps, ...sequelLines(sequel, heading)].map((line) => `  ${line}`),
+    ...[...steps, ...violationAftermathLines(sequel, heading)].map((line) => `  ${line}`),
   ];
 }
 
@@ -72,9 +75,10 @@ function holdingLines(
 ): string[] {
   const [verdict, finding] = isWitness(property)
     ? [paint.doubtful("no longer a witness"), "is not seen at the end"]
-    : [paint.good(isJustRun({ property }) ? "can be followed" : "no longer fails"), "holds in each"];
+    : [paint.good(isPlainRunTrace({ property }) ? "can be followed" : "no longer fails"), "holds in each"];
   const steps = trace.steps.length === 1 ? "its step" : `all ${trace.steps.length} steps`;
-  const rest = why === null ? `and ${printable(property.name)} ${finding}` : `but ${printable(why)}`;
+  const rest =
+    why === null ? `and ${escapeUnprintable(property.name)} ${finding}` : `but ${escapeUnprintable(why)}`;
   return [`${verdict}: ${where}`, `  ${steps} can be taken, ${rest}`];
 }
 
@@ -86,7 +90,7 @@ function divergingLines(
   const reason =
     trace.first.isAssumed && step === 0
       ? ["the model's conjuncts or types now exclude the assumed state"]
-      : refusalLines(refusal!);
+      : disabledStepReasonLines(refusal!);
   return [
     `${paint.doubtful("diverges")}: ${where}, at step ${step} of ${trace.steps.length}`,
     ...reason.map((line) => `  ${line}`),
@@ -105,24 +109,24 @@ function differenceLines({ difference }: Replay): string[] {
 }
 
 /** Why a step cannot be taken, followed by what its guard read or by the available choices. */
-export function refusalLines(refusal: Refusal): string[] {
+export function disabledStepReasonLines(refusal: StepRefusalReason): string[] {
   switch (refusal.kind) {
     case "first state":
       return ["the model does not start in the first state of the trace"];
     case "no action":
-      return [`${printable(refusal.action)}: there is no such action or fault`];
+      return [`${escapeUnprintable(refusal.action)}: there is no such action or fault`];
     case "other parameters":
       return [
-        `${printable(refusal.label)} cannot be taken: ${[
-          ...refusal.missing.map((name) => `it does not say what ${printable(name)} is`),
-          ...refusal.unknown.map((name) => `there is no parameter ${printable(name)}`),
+        `${escapeUnprintable(refusal.label)} cannot be taken: ${[
+          ...refusal.missing.map((name) => `it does not say what ${escapeUnprintable(name)} is`),
+          ...refusal.unknown.map((name) => `there is no parameter ${escapeUnprintable(name)}`),
         ].join(", and ")}`,
       ];
     case "no choice":
       return choiceLines(refusal);
     case "guard":
       return [
-        `${printable(refusal.label)} cannot be taken: its guard refuses${refusal.read.length === 0 ? "" : ", having read"}`,
+        `${escapeUnprintable(refusal.label)} cannot be taken: its guard refuses${refusal.read.length === 0 ? "" : ", having read"}`,
         ...truncateLines(refusal.read).map((line) => `  ${line}`),
       ];
   }
@@ -133,9 +137,9 @@ function choiceLines({
   parameter,
   choices,
   standing = [],
-}: Refusal & { kind: "no choice" }): string[] {
-  const open = `${printable(parameter)} can be ${choices.length === 0 ? "nothing here" : "only"}`;
-  const begin = `${printable(label)} cannot be taken: `;
+}: StepRefusalReason & { kind: "no choice" }): string[] {
+  const open = `${escapeUnprintable(parameter)} can be ${choices.length === 0 ? "nothing here" : "only"}`;
+  const begin = `${escapeUnprintable(label)} cannot be taken: `;
   return [
     ...(standing.length === 0
       ? [`${begin}${open}`]
@@ -145,7 +149,7 @@ function choiceLines({
 }
 
 export function truncateLines(lines: readonly string[]): string[] {
-  const shown = lines.slice(0, MAX_LINES).map(printable);
+  const shown = lines.slice(0, MAX_LINES).map(escapeUnprintable);
   return lines.length > MAX_LINES ? [...shown, `and ${lines.length - MAX_LINES} more`] : shown;
 }
 

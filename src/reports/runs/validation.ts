@@ -8,16 +8,16 @@ import {
   EXIT_VACUOUS,
   EXIT_VIOLATED,
 } from "../../verdicts/judge/exit-codes.ts";
-import type { EventRefusal, OtherState } from "../../verdicts/validate/refusals.ts";
+import type { EventRefusal, StateMismatchRefusal } from "../../verdicts/validate/refusals.ts";
 import type { Validation } from "../../verdicts/validate/validate.ts";
-import { count, plural } from "../text/figures.ts";
-import type { Painter } from "../text/paint.ts";
-import { printable } from "../text/printable.ts";
-import { refusalLines, truncateLines } from "./replay-text.ts";
-import { configurationText, logFiguresText } from "./run-text.ts";
+import { countWithNoun, formatCount } from "../text/figures.ts";
+import type { TerminalStyler } from "../text/paint.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import { disabledStepReasonLines, truncateLines } from "./replay-text.ts";
+import { configurationText, logStatisticsText } from "./run-text.ts";
 
 /** What a report needs besides the validation itself. */
-export interface ValidationContext {
+export interface LogValidationReportContext {
   readonly tool: { readonly name: string; readonly version: string };
   readonly log: string;
   readonly target: string;
@@ -37,32 +37,34 @@ const LOGGED_ADVICE =
   "Far fewer steps are tried if the mapping lists the actions that the log always shows, as `logged`.";
 const WITH_ADVICE = "Far fewer steps are tried if the mapping says more of each event, in `with` or `after`.";
 
-export function validationText(
+export function logValidationText(
   validation: Validation,
-  { log, target, seconds, repeat, file }: ValidationContext,
-  paint: Painter,
+  { log, target, seconds, repeat, file }: LogValidationReportContext,
+  paint: TerminalStyler,
 ): string {
   const { verdict, events, others, sorted, violations, instance } = validation;
   const violated = violations.length > 0 && verdict === "explained";
   const passed =
     events === 0 && verdict === "explained" ? paint.doubtful("vacuous") : paint[COLOURS[verdict]](verdict);
   const head = violated ? paint.bad("explained, and violated") : passed;
-  const where = `${paint.strong(printable(target))}${configurationText({ bounds: instance.bounds, faults: {} })}`;
+  const where = `${paint.strong(escapeUnprintable(target))}${configurationText({ bounds: instance.bounds, faults: {} })}`;
   const lines = [
-    `${head} ${printable(log)} by ${where}: ${logFiguresText(validation, seconds)}`,
-    ...(others > 0 ? [`  ${plural(others, "more event")} ignored by the mapping`] : []),
+    `${head} ${escapeUnprintable(log)} by ${where}: ${logStatisticsText(validation, seconds)}`,
+    ...(others > 0 ? [`  ${countWithNoun(others, "more event")} ignored by the mapping`] : []),
     ...(events === 0 ? ["  there was nothing to explain: does the mapping know the events?"] : []),
     ...(sorted.length > 0
-      ? [`  the lines of ${plural(sorted.length, "node")} were out of order, and were sorted by vector clock`]
+      ? [
+          `  the lines of ${countWithNoun(sorted.length, "node")} were out of order, and were sorted by vector clock`,
+        ]
       : []),
     ...violations.flatMap(({ property, why, explanation: [happened = why, ...rule] = [], event }) => [
-      `  ${paint.bad(printable(property))}: ${printable(happened)}`,
-      ...rule.map((line) => `    ${printable(line)}`),
-      `    ${event === undefined ? "in the first state" : `after ${printable(event.place)}`}`,
+      `  ${paint.bad(escapeUnprintable(property))}: ${escapeUnprintable(happened)}`,
+      ...rule.map((line) => `    ${escapeUnprintable(line)}`),
+      `    ${event === undefined ? "in the first state" : `after ${escapeUnprintable(event.place)}`}`,
     ]),
     ...endLines(validation).map((line) => `  ${line}`),
-    ...(file === undefined ? [] : [paint.faint(`  run: muchado show ${printable(file)}`)]),
-    paint.faint(`  repeat: ${printable(repeat)}`),
+    ...(file === undefined ? [] : [paint.faint(`  run: muchado show ${escapeUnprintable(file)}`)]),
+    paint.faint(`  repeat: ${escapeUnprintable(repeat)}`),
   ];
   return `${lines.join("\n")}\n`;
 }
@@ -78,24 +80,24 @@ const OUTCOMES = new Map([
 ]);
 
 /** A summary line that counts independent logs by their exit codes. */
-export function logsText(exitCodes: readonly number[]): string {
+export function logBatchSummaryText(exitCodes: readonly number[]): string {
   const parts = [...OUTCOMES].flatMap(([code, outcome]) => {
     const number = exitCodes.filter((other) => other === code).length;
-    return number === 0 ? [] : [`${count(number)} ${outcome}`];
+    return number === 0 ? [] : [`${formatCount(number)} ${outcome}`];
   });
-  return `${plural(exitCodes.length, "log")}: ${parts.join(", ")}\n`;
+  return `${countWithNoun(exitCodes.length, "log")}: ${parts.join(", ")}\n`;
 }
 
 /** Why there is no run of the model, or not yet one, in lines. */
-export const refusalText = (validation: Validation): string => endLines(validation).join("\n");
+export const logRejectionText = (validation: Validation): string => endLines(validation).join("\n");
 
 /** Where the run ends, and why it does. */
 function endLines(validation: Validation): string[] {
   const { verdict, limit, isExhaustive, isCutByBack, refusals, explained, unlogged, limits } = validation;
   if (verdict === "explained") return [];
-  const ways = `at most ${plural(limits.fill, "more step")} filled in`;
+  const ways = `at most ${countWithNoun(limits.fill, "more step")} filled in`;
   const back = Math.min(limits.back, Math.max(1, explained));
-  const last = back === 1 ? "the last event" : `the last ${plural(back, "event")}`;
+  const last = back === 1 ? "the last event" : `the last ${countWithNoun(back, "event")}`;
   const earlier = isCutByBack ? " Of earlier choices, only some were revised: raise --back." : "";
   const advised = `raise --max-states, or lower ${unlogged.length > 0 ? "--fill or " : ""}--back`;
   const searched =
@@ -116,21 +118,21 @@ function endLines(validation: Validation): string[] {
 }
 
 function eventLines({ event, refusals }: EventRefusal): string[] {
-  const text = printable(
+  const text = escapeUnprintable(
     withBigIntegers(event.value, (digits) => `\0${digits}`).replace(/"\\u0000(-?\d+)"/g, "$1"),
   );
   const shown = text.length > LONGEST_EVENT ? `${text.slice(0, LONGEST_EVENT)}…` : text;
   const left = refusals.length - MAX_REFUSALS;
   return [
-    `${printable(event.place)} cannot come next: ${shown}`,
+    `${escapeUnprintable(event.place)} cannot come next: ${shown}`,
     ...refusals
       .slice(0, MAX_REFUSALS)
       .flatMap((refusal) =>
         refusal.kind === "other state"
           ? otherStateLines(refusal).map((line) => `  ${line}`)
-          : refusalLines(refusal).map((line) => `  ${line}`),
+          : disabledStepReasonLines(refusal).map((line) => `  ${line}`),
       ),
-    ...(left > 0 ? [`  and ${plural(left, "more action")}`] : []),
+    ...(left > 0 ? [`  and ${countWithNoun(left, "more action")}`] : []),
   ];
 }
 
@@ -138,17 +140,19 @@ function eventLines({ event, refusals }: EventRefusal): string[] {
 const withBigIntegers = (value: unknown, textOf: (integer: bigint) => string): string =>
   JSON.stringify(value, (_, part: unknown) => (typeof part === "bigint" ? textOf(part) : part));
 
-function otherStateLines({ label, why, read = [] }: OtherState): string[] {
+function otherStateLines({ label, why, read = [] }: StateMismatchRefusal): string[] {
   const what =
-    label === "" ? "without a step, the state is another" : `${printable(label)} leads to another state`;
-  const reason = why !== undefined ? `: ${printable(why)}` : read.length > 0 ? ", which has" : "";
+    label === ""
+      ? "without a step, the state is another"
+      : `${escapeUnprintable(label)} leads to another state`;
+  const reason = why !== undefined ? `: ${escapeUnprintable(why)}` : read.length > 0 ? ", which has" : "";
   return [`${what} than the event says${reason}`, ...truncateLines(read).map((line) => `  ${line}`)];
 }
 
 /** What `muchado validate --json` prints. */
-export function validationDocument(
+export function logValidationDocument(
   { instance, run, limits, limit, refusals, violations, ...answer }: Validation,
-  { tool, log, target, seconds, exitCode, repeat }: ValidationContext,
+  { tool, log, target, seconds, exitCode, repeat }: LogValidationReportContext,
 ) {
   return {
     tool,

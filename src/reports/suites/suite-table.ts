@@ -1,15 +1,15 @@
 /** Formats several runs as a table: a row for each run, grouped by what the runs show. */
 
-import { hasOnlyKnown, holdsFully, type Run } from "../../verdicts/judge/run.ts";
+import { hasOnlyKnownViolations, holdsNonVacuously, type Run } from "../../verdicts/judge/run.ts";
 import { NO_TRAP } from "../../verdicts/triage/signature.ts";
 import { caveatsOf } from "../caveats/caveats.ts";
 import { reductionsText } from "../runs/reduction-lines.ts";
-import { STATUS_COLOURS, statusOf } from "../runs/run-text.ts";
-import { count, plural } from "../text/figures.ts";
-import { limitText } from "../text/limit-text.ts";
-import { printable } from "../text/printable.ts";
-import type { TextOptions } from "../text/text-options.ts";
-import { wrap } from "../text/wrap.ts";
+import { runStatusOf, STATUS_COLOURS } from "../runs/run-text.ts";
+import { countWithNoun, formatCount } from "../text/figures.ts";
+import { limitReachedText } from "../text/limit-text.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import type { TextReportOptions } from "../text/text-options.ts";
+import { wrapText } from "../text/wrap.ts";
 
 const MARKS = { good: "✓", bad: "✗", doubtful: "?" };
 /** Where nothing is wrapped, the notes of a row still move to a line of their own beyond this width. */
@@ -40,18 +40,22 @@ const TITLES = GROUPS.map(([title]) => title).toSpliced(3, 0, OTHERS);
 const titleOf = (run: Run): string => GROUPS.findLast(([, takes]) => takes(run))?.[0] ?? OTHERS;
 
 /** Whether the run has ended as it should. */
-export const hasPassed = (run: Run): boolean => STATUS_COLOURS[statusOf(run)] === "good";
+export const hasRunPassed = (run: Run): boolean => STATUS_COLOURS[runStatusOf(run)] === "good";
 
 /** Whether its row says all that a reader must know, so that the run needs no report of its own. */
 export function needsOnlyTableRow(run: Run): boolean {
-  const status = statusOf(run);
+  const status = runStatusOf(run);
   return (
     (status === "holds" || status === "refuted") && run.warnings === undefined && run.known === undefined
   );
 }
 
 /** @param gated the runs that have failed a gate of `muchado ci` */
-export function tableLines(runs: readonly Run[], options: TextOptions, gated: readonly Run[] = []): string[] {
+export function suiteTableLines(
+  runs: readonly Run[],
+  options: TextReportOptions,
+  gated: readonly Run[] = [],
+): string[] {
   const groups = TITLES.map((title) => ({ title, own: runs.filter((run) => titleOf(run) === title) }));
   const shown = groups.filter(({ own }) => own.length > 0);
   return shown.flatMap(({ title, own }) => [
@@ -60,17 +64,23 @@ export function tableLines(runs: readonly Run[], options: TextOptions, gated: re
   ]);
 }
 
-function rowLines(runs: readonly Run[], { width, paint }: TextOptions, gated: readonly Run[]): string[] {
-  const rows = runs.map((run) => [run.target, boundsText(run), outcomeOf(run)].map(printable));
+function rowLines(
+  runs: readonly Run[],
+  { width, paint }: TextReportOptions,
+  gated: readonly Run[],
+): string[] {
+  const rows = runs.map((run) => [run.target, boundsText(run), outcomeOf(run)].map(escapeUnprintable));
   const room = (width ?? Infinity) - MARGIN.length;
   const usualRoom = (width ?? USUAL_WIDTH) - MARGIN.length;
   return alignColumns(rows, room).flatMap((row, i) => {
     const run = runs[i]!;
-    const notes = printable([...(gated.includes(run) ? ["fails a gate"] : []), ...notesOn(run)].join("; "));
+    const notes = escapeUnprintable(
+      [...(gated.includes(run) ? ["fails a gate"] : []), ...notesOn(run)].join("; "),
+    );
     const whole = notes === "" ? row : `${row}, ${notes}`;
     const parts = whole.length <= usualRoom || notes === "" ? [whole] : [row, GAP + notes];
-    const [first, ...more] = parts.flatMap((part) => wrap(part, room, GAP.length));
-    const colour = gated.includes(run) ? "bad" : STATUS_COLOURS[statusOf(run)];
+    const [first, ...more] = parts.flatMap((part) => wrapText(part, room, GAP.length));
+    const colour = gated.includes(run) ? "bad" : STATUS_COLOURS[runStatusOf(run)];
     return [`  ${paint[colour](MARKS[colour])} ${first}`, ...more.map((line) => MARGIN + line)];
   });
 }
@@ -91,27 +101,28 @@ export function boundsText({ bounds, unbounded = [], faults, proof, sweep }: Run
 }
 
 function outcomeOf(run: Run): string {
-  const status = statusOf(run);
+  const status = runStatusOf(run);
   if (status === "holds")
     return run.log
-      ? plural(run.log.events, "event")
-      : `${count(run.states)} ${run.states === 1 ? "state" : "states"}`;
+      ? countWithNoun(run.log.events, "event")
+      : `${formatCount(run.states)} ${run.states === 1 ? "state" : "states"}`;
   if (status === "refuted") return "violated, as expected";
-  if (status === "known") return plural(run.violations!.length, "known violation");
-  return [status, causeOf(run)].filter(Boolean).join(": ");
+  if (status === "known") return countWithNoun(run.violations!.length, "known violation");
+  return [status, runStopCauseText(run)].filter(Boolean).join(": ");
 }
 
 /** The properties with a new violation, or the limit that has stopped it. */
-export function causeOf(run: Run): string | undefined {
+export function runStopCauseText(run: Run): string | undefined {
   const { verdict, properties, limit, failure } = run;
   if (failure !== null) return undefined;
-  if (verdict !== "violated" || hasOnlyKnown(run)) return limit === null ? undefined : limitText(limit);
+  if (verdict !== "violated" || hasOnlyKnownViolations(run))
+    return limit === null ? undefined : limitReachedText(limit);
   return properties.flatMap((one) => (one.verdict === "violated" && !one.isKnown ? one.name : [])).join(", ");
 }
 
 /** What makes a pass say less than it seems to. */
 function notesOn(run: Run): string[] {
-  if (!holdsFully(run) || run.proof || run.log) return [];
+  if (!holdsNonVacuously(run) || run.proof || run.log) return [];
   const { reductions } = run;
   return [
     ...(run.warnings === undefined ? [] : ["with a warning above"]),

@@ -1,18 +1,18 @@
 /** Formats the end of several runs: their table, what follows from them, the result, and what to do about each failure. */
 
 import { assignmentsText } from "../../modelling/model/assignments.ts";
-import type { Composed } from "../../verdicts/judge/compose.ts";
+import type { ComposedTheorem } from "../../verdicts/judge/compose.ts";
 import type { ResultsDocument } from "../../verdicts/judge/document.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
-import { statusOf } from "../runs/run-text.ts";
-import { count, durationText, plural } from "../text/figures.ts";
-import { printable } from "../text/printable.ts";
-import type { TextOptions } from "../text/text-options.ts";
-import { wrap } from "../text/wrap.ts";
-import { causeOf, hasPassed, needsOnlyTableRow, tableLines } from "./suite-table.ts";
+import { runStatusOf } from "../runs/run-text.ts";
+import { countWithNoun, durationText, formatCount } from "../text/figures.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import type { TextReportOptions } from "../text/text-options.ts";
+import { wrapText } from "../text/wrap.ts";
+import { hasRunPassed, needsOnlyTableRow, runStopCauseText, suiteTableLines } from "./suite-table.ts";
 
 /** Several runs that have ended. */
-export interface EndedSuite extends Pick<ResultsDocument, "runs" | "exitCode" | "composed"> {
+export interface FinishedSuiteResults extends Pick<ResultsDocument, "runs" | "exitCode" | "composed"> {
   readonly seconds: number;
   /** How many more runs were planned, and never began. */
   readonly missing?: number;
@@ -21,16 +21,20 @@ export interface EndedSuite extends Pick<ResultsDocument, "runs" | "exitCode" | 
 }
 
 /** @param more further results, such as those of mutants and gates */
-export function suiteText(suite: EndedSuite, options: TextOptions, more: readonly string[] = []): string {
+export function suiteText(
+  suite: FinishedSuiteResults,
+  options: TextReportOptions,
+  more: readonly string[] = [],
+): string {
   const { runs, exitCode, composed = [], gated = [] } = suite;
   const { width = Infinity, paint, isVerbose } = options;
   const wrapped = (lines: readonly string[]): string[] =>
-    lines.flatMap((line) => wrap(printable(line), width, 2));
+    lines.flatMap((line) => wrapText(escapeUnprintable(line), width, 2));
   const results = [...(runs.length > 0 || more.length === 0 ? [tally(suite)] : []), ...more].join("; ");
   const result = exitCode === 0 ? results : `${results} (exit code ${exitCode})`;
   const lines = [
     ...(runs.every(needsOnlyTableRow) && !isVerbose ? [] : [""]),
-    ...tableLines(runs, options, gated),
+    ...suiteTableLines(runs, options, gated),
     ...wrapped(isVerbose ? composedInFull(composed) : composedBriefly(composed)),
     ...wrapped([result]).map(exitCode === 0 ? paint.good : paint.bad),
     ...(exitCode === 0 ? [] : runs.flatMap((run) => (gated.includes(run) ? [] : failureLines(run, width)))),
@@ -39,16 +43,16 @@ export function suiteText(suite: EndedSuite, options: TextOptions, more: readonl
 }
 
 /** `20 of 22 passed in 9 s: 1 violated, 1 inconclusive` */
-function tally({ runs, seconds, missing = 0, gated = [] }: EndedSuite): string {
-  const passed = runs.filter((run) => hasPassed(run) && !gated.includes(run));
-  const statuses = runs.filter((run) => !hasPassed(run)).map(statusOf);
+function tally({ runs, seconds, missing = 0, gated = [] }: FinishedSuiteResults): string {
+  const passed = runs.filter((run) => hasRunPassed(run) && !gated.includes(run));
+  const statuses = runs.filter((run) => !hasRunPassed(run)).map(runStatusOf);
   const others = [
     ...[...new Set(statuses)].map(
-      (status) => `${count(statuses.filter((one) => one === status).length)} ${status}`,
+      (status) => `${formatCount(statuses.filter((one) => one === status).length)} ${status}`,
     ),
-    ...(missing > 0 ? [`interrupted, ${plural(missing, "run")} not begun`] : []),
+    ...(missing > 0 ? [`interrupted, ${countWithNoun(missing, "run")} not begun`] : []),
   ];
-  const head = `${count(passed.length)} of ${count(runs.length + missing)} passed in ${durationText(seconds)}`;
+  const head = `${formatCount(passed.length)} of ${formatCount(runs.length + missing)} passed in ${durationText(seconds)}`;
   return others.length === 0 ? head : `${head}: ${others.join(", ")}`;
 }
 
@@ -62,18 +66,21 @@ const REMEDIES: { readonly [status: string]: string } = {
 
 /** The command stays in one piece, so that it can be copied. */
 function failureLines(run: Run, width: number): string[] {
-  if (hasPassed(run) || run.limit === "interrupted" || run.limit === "runs") return [];
-  const status = statusOf(run);
-  const cause = run.failure?.message.split("\n")[0] ?? causeOf(run) ?? run.vacuous[0];
+  if (hasRunPassed(run) || run.limit === "interrupted" || run.limit === "runs") return [];
+  const status = runStatusOf(run);
+  const cause = run.failure?.message.split("\n")[0] ?? runStopCauseText(run) ?? run.vacuous[0];
   const head = `${status} ${run.target}${cause === undefined ? "" : `: ${cause}`}`;
   const remedy = (cause === undefined ? undefined : REMEDIES[status]) ?? "read its report above";
-  return [...wrap(printable(head), width, 4), printable(`  ${remedy}; repeat: ${run.repeat}`)];
+  return [
+    ...wrapText(escapeUnprintable(head), width, 4),
+    escapeUnprintable(`  ${remedy}; repeat: ${run.repeat}`),
+  ];
 }
 
-function composedBriefly(composed: readonly Composed[]): string[] {
+function composedBriefly(composed: readonly ComposedTheorem[]): string[] {
   if (composed.length <= 1) return composedInFull(composed);
-  const programs = plural(new Set(composed.map(({ program }) => program)).size, "theorem");
-  const protocols = plural(new Set(composed.map(({ protocol }) => protocol)).size, "protocol");
+  const programs = countWithNoun(new Set(composed.map(({ program }) => program)).size, "theorem");
+  const protocols = countWithNoun(new Set(composed.map(({ protocol }) => protocol)).size, "protocol");
   const assuming = new Set(composed.flatMap((one) => (one.assumesNoLateRequests ? one.program : []))).size;
   const condition = assuming === 0 ? "" : `, ${assuming} only if no request arrives late`;
   return [
@@ -82,9 +89,9 @@ function composedBriefly(composed: readonly Composed[]): string[] {
 }
 
 /** The theorems that follow from a run of a program and a run of a protocol. */
-function composedInFull(composed: readonly Composed[]): string[] {
+function composedInFull(composed: readonly ComposedTheorem[]): string[] {
   if (composed.length === 0) return [];
-  const scope = (fixed: Composed["bounds"], free: readonly string[] = []): string =>
+  const scope = (fixed: ComposedTheorem["bounds"], free: readonly string[] = []): string =>
     [...free.map((name) => `${name}=any`), assignmentsText(fixed)].filter(Boolean).join(", ");
   const isProved = composed.every(({ free, clusterFree }) => free && clusterFree);
   return [

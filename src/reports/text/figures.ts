@@ -1,16 +1,16 @@
 /** Formats counts, sizes and durations for people. */
 
-import { count } from "../../base/format-count.ts";
+import { formatCount } from "../../base/format-count.ts";
 
-export { count };
+export { formatCount };
 
 /** `one run`, `2 runs` */
-export function plural(value: number, noun: string): string {
-  return `${value === 1 ? "one" : count(value)} ${noun}${value === 1 ? "" : "s"}`;
+export function countWithNoun(value: number, noun: string): string {
+  return `${value === 1 ? "one" : formatCount(value)} ${noun}${value === 1 ? "" : "s"}`;
 }
 
 /** `12.3 M`, at most six characters below 1000 T. */
-export function roundedFigure(value: number): string {
+export function compactNumberText(value: number): string {
   if (value < 999.5) return value.toFixed(0);
   return formatInUnits(value, 1000, ["k", "M", "G", "T"]);
 }

@@ -2,7 +2,7 @@
 
 import { styleText } from "node:util";
 
-export interface Painter {
+export interface TerminalStyler {
   good(text: string): string;
   bad(text: string): string;
   doubtful(text: string): string;
@@ -12,7 +12,7 @@ export interface Painter {
 
 const STYLES = { good: "green", bad: "red", doubtful: "yellow", strong: "bold", faint: "dim" } as const;
 
-export function painter(hasColor: boolean): Painter {
+export function createTerminalStyler(hasColor: boolean): TerminalStyler {
   const paint = (meaning: keyof typeof STYLES) => (text: string) =>
     hasColor ? styleText(STYLES[meaning], text, { validateStream: false }) : text;
   return {

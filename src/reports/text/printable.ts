@@ -10,7 +10,7 @@ const LOG_COMMAND = /(?<=^\s*):(?=:[a-z][\w-]*(?:[ ]|::|$))|(?<=#)#(?=(?:vso|tea
  * `text` on one line. It escapes control and formatting characters, so that a model cannot move the cursor; lone surrogates
  * and noncharacters, which no document can hold; and CI log commands.
  */
-export function printable(text: string): string {
+export function escapeUnprintable(text: string): string {
   const plain = text.replaceAll(
     /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\p{Noncharacter_Code_Point}]/gu,
     (character) => {
@@ -28,5 +28,5 @@ function unicodeEscape(character: string): string {
 
 /** The lines of `text`, each printable. */
 export function printableLines(text: string): string[] {
-  return text.split("\n").map(printable);
+  return text.split("\n").map(escapeUnprintable);
 }

@@ -1,10 +1,10 @@
-import type { Painter } from "./paint.ts";
+import type { TerminalStyler } from "./paint.ts";
 
 /** How a run is laid out as text. */
-export interface TextOptions {
+export interface TextReportOptions {
   /** The terminal width; `undefined` disables wrapping. */
   readonly width: number | undefined;
-  readonly paint: Painter;
+  readonly paint: TerminalStyler;
   /** Whether to tell how often each action, fault and event happened. */
   readonly hasCoverage: boolean;
   /** Whether to print every assumption of a pass, and every field of a trace. */

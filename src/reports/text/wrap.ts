@@ -2,7 +2,7 @@
  * Wraps `text` into lines of at most `width` characters, at spaces where possible. Continuation lines are indented by `hang`
  * spaces, so that the start of the next text stands out.
  */
-export function wrap(text: string, width: number, hang = 0): string[] {
+export function wrapText(text: string, width: number, hang = 0): string[] {
   const lines: string[] = [];
   const margin = " ".repeat(hang);
   let rest = text;

@@ -1,6 +1,6 @@
 /** Builds XML from a tree of elements and escapes all text, so that a model's output cannot inject markup. */
 
-import { printable, printableLines } from "./printable.ts";
+import { escapeUnprintable, printableLines } from "./printable.ts";
 
 export interface XmlElement {
   readonly name: string;
@@ -23,7 +23,7 @@ export function xmlDocument(root: XmlElement): string {
 
 function print({ name, attributes, content }: XmlElement, margin: string): string {
   const pairs = Object.entries(attributes).map(
-    ([attribute, value]) => ` ${attribute}="${escaped(printable(String(value)))}"`,
+    ([attribute, value]) => ` ${attribute}="${escaped(escapeUnprintable(String(value)))}"`,
   );
   const start = `${margin}<${name}${pairs.join("")}`;
   if (content.length === 0) return `${start}/>\n`;

@@ -1,9 +1,9 @@
 /** Prints what is wrong: the name of the property, and its explanation or else its reason. */
 
-import { reasonParts } from "../../verdicts/trace/reason-parts.ts";
-import { printable } from "../text/printable.ts";
-import { wrap } from "../text/wrap.ts";
-import type { TraceOptions } from "./trace-text.ts";
+import { splitViolationReason } from "../../verdicts/trace/reason-parts.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import { wrapText } from "../text/wrap.ts";
+import type { TraceTextOptions } from "./trace-text.ts";
 
 const MIN_WIDTH = 40;
 const MARGIN = "    ";
@@ -16,25 +16,25 @@ export interface ViolationReason {
   readonly explanation?: readonly string[] | undefined;
 }
 
-/** The lines are indented. They leave out what happens after the last step; see `sequelLines`. */
-export function reasonLines(
+/** The lines are indented. They leave out what happens after the last step; see `violationAftermathLines`. */
+export function violationReasonLines(
   { name, title: heading = name, why, explanation = [] }: ViolationReason,
-  { width, paint, isVerbose }: TraceOptions,
+  { width, paint, isVerbose }: TraceTextOptions,
   colour: "good" | "bad" = "bad",
 ): string[] {
-  const { sentence, details } = reasonParts(name, why ?? "");
+  const { sentence, details } = splitViolationReason(name, why ?? "");
   const isExplained = explanation.length > 0;
   const [first, ...more] = (isExplained && !isVerbose ? explanation : [sentence, ...explanation]).map(
-    printable,
+    escapeUnprintable,
   );
   const room = Math.max(MIN_WIDTH, width ?? Infinity);
-  const title = printable(heading);
+  const title = escapeUnprintable(heading);
   const [head, ...rest] = [`  ${title}: ${first}`, ...more.map((line) => MARGIN + line)].flatMap((line) =>
-    wrap(line, room, MARGIN.length),
+    wrapText(line, room, MARGIN.length),
   );
   return [
     head!.replace(title, () => paint[colour](title)),
     ...rest,
-    ...details.map((line) => MARGIN + printable(line)),
+    ...details.map((line) => MARGIN + escapeUnprintable(line)),
   ];
 }

@@ -1,12 +1,12 @@
 /** Prints a trace with one line for each step: who, what, and its effect. */
 
 import type { SourceLine, StepSummary } from "../../modelling/model/step-summary.ts";
-import { callRows } from "../../verdicts/trace/call-rows.ts";
+import { groupStepsIntoRows } from "../../verdicts/trace/call-rows.ts";
 import { loopMarkerLines } from "../../verdicts/trace/describe-loop.ts";
-import { firstLabel, type Trace, type TraceStep } from "../../verdicts/trace/trace.ts";
-import { printable } from "../text/printable.ts";
-import type { TextOptions } from "../text/text-options.ts";
-import { wrap } from "../text/wrap.ts";
+import { firstStateLabel, type Trace, type TraceStep } from "../../verdicts/trace/trace.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import type { TextReportOptions } from "../text/text-options.ts";
+import { wrapText } from "../text/wrap.ts";
 
 /** A longer cause pushes its own effects to the right, and not those of all steps. */
 const WIDEST_ALIGNED_CAUSE = 48;
@@ -20,7 +20,7 @@ const INDENT = 2;
 const HANG = 2;
 
 /** Which part of a trace is printed. */
-export interface Excerpt {
+export interface TraceExcerpt {
   /** The first and the last step; 0 is the first state. */
   readonly from?: number;
   readonly to?: number;
@@ -43,15 +43,15 @@ interface Row {
 type Summarized = TraceStep & { readonly summary: StepSummary };
 
 /** Traces of releases have no summaries. A counterexample to induction needs every field, since no run explains its state. */
-export function hasSummaries({ first, steps }: Trace): boolean {
+export function hasStepSummaries({ first, steps }: Trace): boolean {
   return !first.isAssumed && steps.length > 0 && steps.every(({ summary }) => summary !== undefined);
 }
 
-/** The lines of a trace that {@link hasSummaries}. */
-export function stepLines(
+/** The lines of a trace that {@link hasStepSummaries}. */
+export function stepSummaryLines(
   trace: Trace,
-  excerpt: Excerpt,
-  options: Pick<TextOptions, "width" | "paint">,
+  excerpt: TraceExcerpt,
+  options: Pick<TextReportOptions, "width" | "paint">,
 ): string[] {
   const rows = rowsOf(trace, excerpt);
   const widest = (text: (row: Row) => string, most = Infinity): number =>
@@ -72,7 +72,7 @@ export function stepLines(
   });
 }
 
-function rowsOf(trace: Trace, { from = 0, to = Infinity, wrongAt }: Excerpt): Row[] {
+function rowsOf(trace: Trace, { from = 0, to = Infinity, wrongAt }: TraceExcerpt): Row[] {
   const steps = trace.steps as readonly Summarized[];
   const remarksOn = (number: number): string[] => {
     const { firstWrong } = steps[number - 1]!;
@@ -81,7 +81,7 @@ function rowsOf(trace: Trace, { from = 0, to = Infinity, wrongAt }: Excerpt): Ro
       ...loopMarkerLines(trace, number),
     ];
   };
-  const calls = callRows(steps, {
+  const calls = groupStepsIntoRows(steps, {
     from: Math.max(1, from),
     to: Math.min(to, steps.length),
     endsRow: (number) => remarksOn(number).length > 0,
@@ -90,12 +90,15 @@ function rowsOf(trace: Trace, { from = 0, to = Infinity, wrongAt }: Excerpt): Ro
   const rows = calls.map(
     ({ first, last, actor = "", source, cause, effects }): Row => ({
       number: first === last ? `${first}` : `${first}–${last}`,
-      actor: printable(actor),
-      place: source === undefined ? "" : printable(isOneFile ? `:${source.line}` : sourceLineText(source)),
-      cause: printable(cause),
-      effects: effects.map(printable),
+      actor: escapeUnprintable(actor),
+      place:
+        source === undefined
+          ? ""
+          : escapeUnprintable(isOneFile ? `:${source.line}` : sourceLocationText(source)),
+      cause: escapeUnprintable(cause),
+      effects: effects.map(escapeUnprintable),
       isWrong: last === wrongAt,
-      remarks: remarksOn(last).map(printable),
+      remarks: remarksOn(last).map(escapeUnprintable),
     }),
   );
   return [...(from === 0 ? firstRows(trace) : []), ...rows];
@@ -105,14 +108,21 @@ function rowsOf(trace: Trace, { from = 0, to = Infinity, wrongAt }: Excerpt): Ro
 function firstRows(trace: Trace): Row[] {
   const { first } = trace;
   const remarks = [...(first.isOnly ? [] : (first.chosen ?? [])), ...loopMarkerLines(trace, 0)].map(
-    printable,
+    escapeUnprintable,
   );
-  const row = { number: "0", actor: "", place: "", cause: firstLabel(first), effects: [], isWrong: false };
+  const row = {
+    number: "0",
+    actor: "",
+    place: "",
+    cause: firstStateLabel(first),
+    effects: [],
+    isWrong: false,
+  };
   return remarks.length === 0 ? [] : [{ ...row, remarks }];
 }
 
 /** `bank.ado:27`. A bundled program may be built without the name of its file. */
-export const sourceLineText = ({ file, line }: SourceLine): string =>
+export const sourceLocationText = ({ file, line }: SourceLine): string =>
   file === "" ? `line ${line}` : `${file}:${line}`;
 
 /** The columns before the cause, the indent of further lines, and the width of the column of causes. */
@@ -129,7 +139,7 @@ function wrapEffects(text: string, width: number): string[] {
     const last = lines.at(-1);
     if (last !== undefined && last.length + 1 + effect.length <= width)
       lines[lines.length - 1] = `${last} ${effect}`;
-    else lines.push(...wrap(last === undefined ? effect : " ".repeat(HANG) + effect, width, 2 * HANG));
+    else lines.push(...wrapText(last === undefined ? effect : " ".repeat(HANG) + effect, width, 2 * HANG));
   }
   return lines;
 }
@@ -137,11 +147,11 @@ function wrapEffects(text: string, width: number): string[] {
 function linesOf(
   { cause, effects, isWrong, remarks }: Row,
   { head, margin, causes }: Layout,
-  { width, paint }: Pick<TextOptions, "width" | "paint">,
+  { width, paint }: Pick<TextReportOptions, "width" | "paint">,
 ): string[] {
   const room = Math.max(MIN_WIDTH, (width ?? Infinity) - INDENT);
   const indented = (text: string, indent: number): string[] =>
-    wrap(text, Math.max(MIN_EFFECT_WIDTH, room - indent), HANG).map((line) => " ".repeat(indent) + line);
+    wrapText(text, Math.max(MIN_EFFECT_WIDTH, room - indent), HANG).map((line) => " ".repeat(indent) + line);
   const tint = (line: string): string => (isWrong ? paint.bad(line) : line);
   const told = `${isWrong ? "✗" : " "} ${effects.join("; ")}`.trimEnd();
   const left = `${head}${cause.padEnd(causes)} `;
@@ -154,7 +164,7 @@ function linesOf(
     ];
   }
   const lines = [
-    ...wrap(head + cause, room, margin + HANG),
+    ...wrapText(head + cause, room, margin + HANG),
     ...(told === "" ? [] : indented(told.trimStart(), margin)),
   ];
   return [...lines.map(tint), ...below];

@@ -2,11 +2,11 @@
 
 import { fieldLine } from "../../modelling/schema/fields.ts";
 import { loopMarkerLines } from "../../verdicts/trace/describe-loop.ts";
-import { reasonParts } from "../../verdicts/trace/reason-parts.ts";
-import { type DocumentedState, type DocumentedStep, firstLabel } from "../../verdicts/trace/trace.ts";
+import { splitViolationReason } from "../../verdicts/trace/reason-parts.ts";
+import { type DocumentedState, type DocumentedStep, firstStateLabel } from "../../verdicts/trace/trace.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
-import { changeLines, firstWrongIn, type ShownState } from "./trace-text.ts";
-import { objectLines, treeLines } from "./tree-text.ts";
+import { type DisplayedTraceState, firstWrongStepAnnotation, stepChangeLines } from "./trace-text.ts";
+import { adoObjectLines, cacheTreeLines } from "./tree-text.ts";
 
 export interface TraceSelection {
   /** Whether to show all fields of each state instead of only the changes. */
@@ -21,23 +21,25 @@ export interface TraceSelection {
 }
 
 /** The selected states. Omits a state in which the selected field is unchanged, unless it is the last. */
-export function selectStates(
+export function selectTraceStates(
   { property, trace }: TraceDocument,
   { isFull, isVerbose, only, from, to }: TraceSelection,
-): ShownState[] {
+): DisplayedTraceState[] {
   const { first, steps } = trace;
-  const isIn = (text: string): boolean => only === undefined || isPartOf(text, only);
+  const isIn = (text: string): boolean => only === undefined || startsWithFieldPath(text, only);
   const fields = new Map<string, string>();
   const states = [first, ...steps];
-  const all = states.map((state, number): ShownState & { readonly hasChange: boolean } => {
+  const all = states.map((state, number): DisplayedTraceState & { readonly hasChange: boolean } => {
     for (const field of state.fields) fields.set(field.path, fieldLine(field));
     const step = number === 0 ? undefined : (state as DocumentedStep);
     const changes = (step?.changes ?? first.chosen ?? []).filter(isIn);
     const told =
-      step === undefined || only !== undefined ? changes : changeLines(step, isVerbose || first.isAssumed);
+      step === undefined || only !== undefined
+        ? changes
+        : stepChangeLines(step, isVerbose || first.isAssumed);
     return {
       number,
-      label: step === undefined ? firstLabel(first) : stepHeading(step),
+      label: step === undefined ? firstStateLabel(first) : stepHeading(step),
       fields: [
         ...(isFull ? wholeState(fields, step === undefined ? [] : changes, isIn) : told.map(withCallOnce)),
         ...(isFull && only === undefined ? (step?.notes ?? []) : []),
@@ -46,7 +48,7 @@ export function selectStates(
       events: step?.events ?? [],
       view: abstractLines(state, number === 0 ? undefined : states[number - 1]),
       hasChange: number === 0 || changes.length > 0,
-      ...(step && firstWrongIn(step)),
+      ...(step && firstWrongStepAnnotation(step)),
       ...(number === steps.length && property.why !== null && { wrong: wrongIn(property, property.why) }),
     };
   });
@@ -61,19 +63,19 @@ function abstractLines(
   { tree, objects, view }: DocumentedState,
   before: DocumentedState | undefined,
 ): readonly string[] | null {
-  if (tree !== null) return treeLines(tree);
+  if (tree !== null) return cacheTreeLines(tree);
   if (objects === undefined) return view;
-  const known = new Set((before?.objects ?? []).map((object) => objectLines(object).join("\n")));
-  return objects.map(objectLines).flatMap((lines) => (known.has(lines.join("\n")) ? [] : lines));
+  const known = new Set((before?.objects ?? []).map((object) => adoObjectLines(object).join("\n")));
+  return objects.map(adoObjectLines).flatMap((lines) => (known.has(lines.join("\n")) ? [] : lines));
 }
 
 /** The paths of all fields of a state. */
-export function pathsOf({ trace }: TraceDocument): string[] {
+export function stateFieldPaths({ trace }: TraceDocument): string[] {
   return trace.first.fields.map(({ path }) => path);
 }
 
 /** Whether `text` starts with the path `whole` or a path inside it. */
-export function isPartOf(text: string, whole: string): boolean {
+export function startsWithFieldPath(text: string, whole: string): boolean {
   return text.startsWith(whole) && /^($|[.[:])/.test(text.slice(whole.length));
 }
 
@@ -97,7 +99,7 @@ function wholeState(
   isIn: (text: string) => boolean,
 ): string[] {
   return [...fields].flatMap(([path, whole]) => {
-    const own = changes.filter((change) => isPartOf(change, path));
+    const own = changes.filter((change) => startsWithFieldPath(change, path));
     const text = whole.slice(path.length + ": ".length);
     if (own.length === 0) return isIn(whole) ? [`  ${whole}`] : [];
     const [first] = own;
@@ -106,8 +108,11 @@ function wholeState(
   });
 }
 
-function wrongIn({ kind, name }: TraceDocument["property"], why: string): NonNullable<ShownState["wrong"]> {
-  const { sentence, sequel } = reasonParts(name, why);
+function wrongIn(
+  { kind, name }: TraceDocument["property"],
+  why: string,
+): NonNullable<DisplayedTraceState["wrong"]> {
+  const { sentence, sequel } = splitViolationReason(name, why);
   const what = sequel.length === 0 ? why : sentence;
   return kind === "refines" ? { level: "abstract", what } : { level: "concrete", what: `${name}: ${what}` };
 }

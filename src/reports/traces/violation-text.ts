@@ -1,17 +1,21 @@
 /** Prints the violations of a run: what is wrong, the trace, where it is stored, and what to run next. */
 
 import type { PropertyResult, Run } from "../../verdicts/judge/run.ts";
-import { reasonParts } from "../../verdicts/trace/reason-parts.ts";
-import { isBareSignature, neededNames, type Signature } from "../../verdicts/triage/signature.ts";
-import { plural } from "../text/figures.ts";
-import { limitText } from "../text/limit-text.ts";
-import type { Painter } from "../text/paint.ts";
-import { printable } from "../text/printable.ts";
-import { shellWord } from "../text/shell-word.ts";
-import type { TextOptions } from "../text/text-options.ts";
-import { withLossCommand } from "./loss-command.ts";
-import { reasonLines } from "./reason-lines.ts";
-import { sequelLines, traceLines } from "./trace-text.ts";
+import { splitViolationReason } from "../../verdicts/trace/reason-parts.ts";
+import {
+  isBareSignature,
+  namesNeededByViolation,
+  type ViolationSignature,
+} from "../../verdicts/triage/signature.ts";
+import { countWithNoun } from "../text/figures.ts";
+import { limitReachedText } from "../text/limit-text.ts";
+import type { TerminalStyler } from "../text/paint.ts";
+import { escapeUnprintable } from "../text/printable.ts";
+import { quoteShellWord } from "../text/shell-word.ts";
+import type { TextReportOptions } from "../text/text-options.ts";
+import { extractLossCheckCommand } from "./loss-command.ts";
+import { violationReasonLines } from "./reason-lines.ts";
+import { traceLines, violationAftermathLines } from "./trace-text.ts";
 
 /** A violation as it is printed. A distinct one has its id as its `title`. */
 interface Shown extends Omit<PropertyResult, "verdict"> {
@@ -30,7 +34,10 @@ function shownViolations({ properties, violations, repeat: ofRun }: Run): readon
     .map(({ id, signature, repeat, isKnown: _, ...violation }) => {
       const name = signature.property;
       const { missingSteps } = properties.find((one) => one.name === name) ?? {};
-      const notes = [...signatureLines(signature), ...(repeat !== ofRun ? [`found by: ${repeat}`] : [])];
+      const notes = [
+        ...violationSignatureLines(signature),
+        ...(repeat !== ofRun ? [`found by: ${repeat}`] : []),
+      ];
       return {
         ...violation,
         name,
@@ -43,16 +50,16 @@ function shownViolations({ properties, violations, repeat: ofRun }: Run): readon
 }
 
 /** What sets a violation apart from the others, unless its reason says that. */
-export function signatureLines(signature: Signature): string[] {
+export function violationSignatureLines(signature: ViolationSignature): string[] {
   const { at } = signature;
   if (isBareSignature(signature)) return ["seen only behind another violation, from which it may follow"];
-  const needs = neededNames(signature);
+  const needs = namesNeededByViolation(signature);
   return needs.length === 0
     ? []
     : [`needs: ${needs.join(", ")}${at === undefined ? "" : `; ends with: ${at}`}`];
 }
 
-export function violationLines(run: Run, options: TextOptions): string[] {
+export function violationLines(run: Run, options: TextReportOptions): string[] {
   const { paint, traceFiles } = options;
   const { limit } = run;
   const violations = shownViolations(run);
@@ -61,21 +68,21 @@ export function violationLines(run: Run, options: TextOptions): string[] {
   const kept = violations.find(({ trace }) => trace !== null);
   const lines = violations.flatMap((violation) => {
     const { name, title = name, kind, why, trace, missingSteps, notes = [] } = violation;
-    const { sentence, sequel } = reasonParts(name, why ?? "");
-    const broken = kind === "refines" ? printable(sentence) : undefined;
-    const loss = withLossCommand(violation, violation.repeat ?? run.repeat);
+    const { sentence, sequel } = splitViolationReason(name, why ?? "");
+    const broken = kind === "refines" ? escapeUnprintable(sentence) : undefined;
+    const loss = extractLossCheckCommand(violation, violation.repeat ?? run.repeat);
     return [
-      ...reasonLines(loss.reason, options),
+      ...violationReasonLines(loss.reason, options),
       ...(trace === null ? [] : traceLines(trace, options, broken).map((line) => `  ${line}`)),
-      ...sequelLines(sequel, options).map((line) => `  ${line}`),
+      ...violationAftermathLines(sequel, options).map((line) => `  ${line}`),
       ...(missingSteps === undefined
         ? []
         : [
-            `  ${limitText(limit)}: the counterexample has ${plural(missingSteps, "step")}, but was not reconstructed`,
+            `  ${limitReachedText(limit)}: the counterexample has ${countWithNoun(missingSteps, "step")}, but was not reconstructed`,
           ]),
-      ...notes.map((note) => paint.faint(`  ${printable(note)}`)),
+      ...notes.map((note) => paint.faint(`  ${escapeUnprintable(note)}`)),
       ...loss.lines,
-      ...fileLines(traceFiles?.get(title), paint, "  "),
+      ...traceFileHintLines(traceFiles?.get(title), paint, "  "),
       ...(violation === kept ? next : []),
     ];
   });
@@ -84,7 +91,7 @@ export function violationLines(run: Run, options: TextOptions): string[] {
 }
 
 /** The commands that take the last violation: in one line, or one below the other in a narrow terminal. */
-function nextCommands({ width = Infinity, paint, isVerbose }: TextOptions): string[] {
+function nextCommands({ width = Infinity, paint, isVerbose }: TextReportOptions): string[] {
   const commands = [
     "diagram: muchado show --html trace.html",
     ...(isVerbose ? [] : ["every field: muchado show --verbose"]),
@@ -94,9 +101,10 @@ function nextCommands({ width = Infinity, paint, isVerbose }: TextOptions): stri
   return (line.length <= width ? [line] : commands.map((command) => `  ${command}`)).map(paint.faint);
 }
 
-export function fileLines(file: string | undefined, paint: Painter, indent = ""): string[] {
+export function traceFileHintLines(file: string | undefined, paint: TerminalStyler, indent = ""): string[] {
   if (file === undefined) return [];
-  return [`trace: ${printable(file)}`, `show: muchado show ${printable(shellWord(file))}`].map((line) =>
-    paint.faint(indent + line),
-  );
+  return [
+    `trace: ${escapeUnprintable(file)}`,
+    `show: muchado show ${escapeUnprintable(quoteShellWord(file))}`,
+  ].map((line) => paint.faint(indent + line));
 }

@@ -10,18 +10,18 @@
 
 import { type Instance, internedTypes, propertiesNamed } from "../../modelling/model/instance.ts";
 import { isLivenessProperty } from "../../modelling/model/property.ts";
-import { addCounts, addEvents, mergeAccessPatterns } from "../explore/breadth-first/report.ts";
+import { mergeAccessPatterns, sumEventCounts, sumTransitionCounts } from "../explore/breadth-first/report.ts";
 import type { Exploration, ExploreOptions, SearchEnding } from "../explore/explore.ts";
 import { leastFindings } from "../explore/properties/finding.ts";
-import { gatherPaths } from "./gather-paths.ts";
+import { gatherPathsFromPartitions } from "./gather-paths.ts";
 import type {
+  CoordinatorCommand,
   CoordinatorLink,
-  CoordinatorOrder,
+  LevelFinishedReport,
   PartitionFindings,
   PartitionReport,
-  SettledReport,
 } from "./messages.ts";
-import { type PartitionCallbacks, PartitionReports, sumOf } from "./partition-reports.ts";
+import { type PartitionCallbacks, PartitionReportCollector, sumField } from "./partition-reports.ts";
 
 export interface CoordinatorOptions
   extends PartitionCallbacks,
@@ -57,14 +57,14 @@ export async function coordinateSearch(
   options: CoordinatorOptions,
 ): Promise<Exploration | undefined> {
   const { link, partitions, patience, groups = [] } = options;
-  const reports = new PartitionReports(link, partitions, options);
+  const reports = new PartitionReportCollector(link, partitions, options);
   const ordered = await leadLevels(reports, options);
   const ends = await reports.stop({ kind: "stop", ending: ordered });
   Object.assign(instance.accessPatterns, mergeAccessPatterns([instance, ...ends]));
   const outcomes = ends.flatMap(({ outcome }) => outcome ?? []);
   if (outcomes.length < ends.length) return undefined;
   const outcome = uniteOutcomes(instance, outcomes, ordered);
-  const memory = await gatherPaths(instance, outcome, async (depth, targets) => {
+  const memory = await gatherPathsFromPartitions(instance, outcome, async (depth, targets) => {
     // Initial states need no paths, so there is no reason to wait for a missing machine.
     if (ends.length < partitions && outcome.depth <= 0) return undefined;
     const answers = await reports.ask({ kind: "retrace", depth, targets }, "retraced", patience);
@@ -74,17 +74,20 @@ export async function coordinateSearch(
 }
 
 /** Runs the protocol level by level.  @returns why the search should stop */
-async function leadLevels(reports: PartitionReports, options: CoordinatorOptions): Promise<SearchEnding> {
+async function leadLevels(
+  reports: PartitionReportCollector,
+  options: CoordinatorOptions,
+): Promise<SearchEnding> {
   const { signal, checkpoints, maxStates = Infinity } = options;
   const hasTooMany = (): boolean => reports.progress.states > maxStates;
-  const ask = <Kind extends PartitionReport["kind"]>(order: CoordinatorOrder | undefined, kind: Kind) =>
+  const ask = <Kind extends PartitionReport["kind"]>(order: CoordinatorCommand | undefined, kind: Kind) =>
     reports.ask(order, kind, signal, () => reports.hasEnded || (kind !== "saved" && hasTooMany()));
-  let advance: CoordinatorOrder | undefined;
+  let advance: CoordinatorCommand | undefined;
   let savedAt = performance.now();
   while (await ask(advance, "expanded")) {
     const level = await ask({ kind: "settle" }, "settled");
     if (level === undefined) break;
-    if (sumOf(level, "balance") !== 0) throw new Error("states were lost between the machines");
+    if (sumField(level, "balance") !== 0) throw new Error("states were lost between the machines");
     const ending = endingAfter(level, options);
     if (ending === "complete" || ending === "violation") return ending;
     const { depth, stateMask } = level[0]!;
@@ -103,12 +106,12 @@ async function leadLevels(reports: PartitionReports, options: CoordinatorOptions
 }
 
 function endingAfter(
-  level: readonly SettledReport[],
+  level: readonly LevelFinishedReport[],
   { maxStates = Infinity, maxDepth = Infinity, pastViolations }: CoordinatorOptions,
 ): SearchEnding | undefined {
   if (!pastViolations && level.some(({ isViolated }) => isViolated)) return "violation";
   if (!level.some(({ hasNewStates }) => hasNewStates)) return "complete";
-  if (sumOf(level, "states") > maxStates) return "states";
+  if (sumField(level, "states") > maxStates) return "states";
   return level[0]!.depth + 1 >= maxDepth ? "depth" : undefined;
 }
 
@@ -131,18 +134,18 @@ function uniteOutcomes(
         );
   return {
     ending: UNORDERED.find((ending) => all.some((one) => one.ending === ending)) ?? ordered,
-    workers: sumOf(all, "workers"),
-    states: sumOf(all, "states"),
-    transitions: sumOf(all, "transitions"),
-    bytes: sumOf(all, "bytes"),
+    workers: sumField(all, "workers"),
+    states: sumField(all, "states"),
+    transitions: sumField(all, "transitions"),
+    bytes: sumField(all, "bytes"),
     depth: Math.max(...all.map(({ depth }) => depth)),
-    fired: addCounts(
+    fired: sumTransitionCounts(
       instance,
       all.map(({ fired }) => fired),
     ),
-    events: addEvents(all.map(({ events }) => events)),
-    ends: addEvents(all.map(({ ends }) => ends)),
-    told: addEvents(all.map(({ told }) => told)),
+    events: sumEventCounts(all.map(({ events }) => events)),
+    ends: sumEventCounts(all.map(({ ends }) => ends)),
+    told: sumEventCounts(all.map(({ told }) => told)),
     hasCompared: all.some(({ hasCompared }) => hasCompared),
     violations: least("violations"),
     witnesses: least("witnesses"),

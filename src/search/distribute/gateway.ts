@@ -7,19 +7,19 @@ import { MessageChannel } from "node:worker_threads";
 import {
   type OutgoingStates,
   type PartitionId,
-  type RouterTask,
-  TrafficIndex,
+  type PartitionRouterSetup,
+  PartitionTrafficIndex,
 } from "../explore/kernel/partition-router.ts";
 import { sharedWords } from "../explore/steps/words.ts";
 
 /** Pieces that may wait for each worker; the rest stays in the inbox, which slows the senders down. */
 const MAX_WAITING = 8;
 
-export class Gateway {
+export class PartitionNetworkGateway {
   /** One for each worker. */
-  readonly routers: readonly RouterTask[];
+  readonly routers: readonly PartitionRouterSetup[];
   readonly #channels: readonly MessageChannel[];
-  readonly #traffic = sharedWords(TrafficIndex.length);
+  readonly #traffic = sharedWords(PartitionTrafficIndex.length);
   #sent = 0;
   #isClosed = false;
   #sleepers: (() => void)[] = [];
@@ -33,7 +33,7 @@ export class Gateway {
         if (outgoing !== null) {
           this.#sent++;
           await send(outgoing);
-          Atomics.sub(this.#traffic, TrafficIndex.unsent, 1);
+          Atomics.sub(this.#traffic, PartitionTrafficIndex.unsent, 1);
         }
         this.#lookAgain();
       });
@@ -50,7 +50,7 @@ export class Gateway {
     if (this.#isClosed) return;
     const workers = this.#channels.length;
     this.#channels[this.#read("given") % workers]!.port1.postMessage(piece, [piece.buffer as ArrayBuffer]);
-    Atomics.add(this.#traffic, TrafficIndex.given, 1);
+    Atomics.add(this.#traffic, PartitionTrafficIndex.given, 1);
     this.wakeWorkers();
     await this.#until(() => this.#read("given") - this.#read("taken") < MAX_WAITING * workers);
   }
@@ -67,14 +67,14 @@ export class Gateway {
 
   /** Lets the next level begin, and resolves when the workers can take pieces of it. */
   async advance(): Promise<void> {
-    Atomics.store(this.#traffic, TrafficIndex.mayAdvance, 1);
+    Atomics.store(this.#traffic, PartitionTrafficIndex.mayAdvance, 1);
     this.wakeWorkers();
     await this.#until(() => this.#read("mayAdvance") === 0);
   }
 
   wakeWorkers(): void {
-    Atomics.add(this.#traffic, TrafficIndex.wakeUps, 1);
-    Atomics.notify(this.#traffic, TrafficIndex.wakeUps);
+    Atomics.add(this.#traffic, PartitionTrafficIndex.wakeUps, 1);
+    Atomics.notify(this.#traffic, PartitionTrafficIndex.wakeUps);
   }
 
   /** Called when the search has ended. */
@@ -84,8 +84,8 @@ export class Gateway {
     this.#lookAgain();
   }
 
-  #read(word: keyof typeof TrafficIndex): number {
-    return Atomics.load(this.#traffic, TrafficIndex[word]);
+  #read(word: keyof typeof PartitionTrafficIndex): number {
+    return Atomics.load(this.#traffic, PartitionTrafficIndex[word]);
   }
 
   async #until(holds: () => boolean): Promise<boolean> {

@@ -4,7 +4,7 @@
  */
 
 import { compareStates, type Instance } from "../../modelling/model/instance.ts";
-import { BLOCK_STATES, reserveMemory, type SearchMemory } from "../explore/kernel/search-memory.ts";
+import { reserveMemory, type SearchMemory, STATES_PER_BLOCK } from "../explore/kernel/search-memory.ts";
 import type { PartitionFindings } from "./messages.ts";
 
 /** Predecessors of `targets` at a depth, each with the position of its target; `undefined` if time is up. */
@@ -13,7 +13,7 @@ type FindPredecessors = (
   targets: readonly Int32Array[],
 ) => Promise<readonly (readonly [number, Int32Array])[] | undefined>;
 
-export async function gatherPaths(
+export async function gatherPathsFromPartitions(
   instance: Instance,
   { violations, witnesses, fault }: PartitionFindings,
   findPredecessors: FindPredecessors,
@@ -38,14 +38,14 @@ function memoryOf(instance: Instance, levels: readonly (readonly Int32Array[])[]
   const { words } = instance;
   const starts = new Int32Array(levels.length + 1);
   for (const [depth, { length }] of levels.entries())
-    starts[depth + 1] = starts[depth]! + Math.ceil(length / BLOCK_STATES);
+    starts[depth + 1] = starts[depth]! + Math.ceil(length / STATES_PER_BLOCK);
   const fill = new Int32Array(starts.at(-1)!);
-  const arena = new Int32Array(fill.length * BLOCK_STATES * words);
+  const arena = new Int32Array(fill.length * STATES_PER_BLOCK * words);
   for (const [depth, states] of levels.entries()) {
     for (const [i, state] of states.entries()) {
-      const index = starts[depth]! * BLOCK_STATES + i;
+      const index = starts[depth]! * STATES_PER_BLOCK + i;
       arena.set(state, index * words);
-      fill[Math.floor(index / BLOCK_STATES)]!++;
+      fill[Math.floor(index / STATES_PER_BLOCK)]!++;
     }
   }
   return { ...reserveMemory(instance, 0, 1), kept: words, tuples: [], levels: starts, fill, arena };

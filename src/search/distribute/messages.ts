@@ -12,7 +12,7 @@
 import type { AccessPatterns } from "../../modelling/schema/drafts/replaced-parts.ts";
 import type { Exploration, Progress, SearchEnding } from "../explore/explore.ts";
 
-export type CoordinatorOrder =
+export type CoordinatorCommand =
   | { readonly kind: "advance"; readonly stateMask: Int32Array }
   | { readonly kind: "settle" }
   | { readonly kind: "save" }
@@ -25,7 +25,7 @@ export interface StatesMessage {
 }
 
 /** A partition at the end of a level. */
-export interface SettledReport {
+export interface LevelFinishedReport {
   readonly kind: "settled";
   readonly depth: number;
   readonly states: number;
@@ -40,7 +40,7 @@ export interface SettledReport {
 /** What a partition has found. */
 export type PartitionFindings = Omit<Exploration, "memory" | "snapshot" | "groups" | "order">;
 
-export interface EndedReport {
+export interface PartitionEndReport {
   readonly kind: "ended";
   /** Missing if the search must restart with these `accessPatterns`. */
   readonly outcome: PartitionFindings | undefined;
@@ -50,14 +50,14 @@ export interface EndedReport {
 export type PartitionReport =
   | { readonly kind: "progress"; readonly progress: Progress }
   | { readonly kind: "expanded" }
-  | SettledReport
+  | LevelFinishedReport
   | { readonly kind: "saved" }
-  | EndedReport
+  | PartitionEndReport
   /** The least predecessor of each target, by the target's position. */
   | { readonly kind: "retraced"; readonly predecessors: readonly (readonly [number, Int32Array])[] }
   | { readonly kind: "failed"; readonly why: string };
 
-export interface ReceivedReport {
+export interface ReceivedPartitionReport {
   readonly from: number;
   readonly report: PartitionReport;
 }
@@ -67,12 +67,12 @@ export interface PartitionLink {
   /** Resolves when the piece is in the inbox of partition `to`, and that inbox has room for more. */
   send(to: number, piece: StatesMessage): Promise<void>;
   report(report: PartitionReport): Promise<void>;
-  receive(): Promise<CoordinatorOrder | StatesMessage>;
+  receive(): Promise<CoordinatorCommand | StatesMessage>;
 }
 
 /** The coordinator's end. */
 export interface CoordinatorLink {
   /** Puts an order into all inboxes at the same moment, so that no piece that it causes can overtake it. */
-  order(order: CoordinatorOrder): Promise<void>;
-  receive(): Promise<ReceivedReport>;
+  order(order: CoordinatorCommand): Promise<void>;
+  receive(): Promise<ReceivedPartitionReport>;
 }

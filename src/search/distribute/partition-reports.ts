@@ -1,7 +1,7 @@
 /** Sends the coordinator's orders, and collects the partitions' reports. */
 
 import type { Progress } from "../explore/explore.ts";
-import type { CoordinatorLink, CoordinatorOrder, EndedReport, PartitionReport } from "./messages.ts";
+import type { CoordinatorCommand, CoordinatorLink, PartitionEndReport, PartitionReport } from "./messages.ts";
 
 type Answer<Kind> = Extract<PartitionReport, { readonly kind: Kind }>;
 
@@ -17,7 +17,7 @@ export interface PartitionCallbacks {
  */
 const LONGEST_SILENCE = 200;
 
-export class PartitionReports {
+export class PartitionReportCollector {
   readonly #link: CoordinatorLink;
   readonly #count: number;
   readonly #observers: PartitionCallbacks;
@@ -42,10 +42,10 @@ export class PartitionReports {
   get progress(): Progress {
     const all = this.#all("progress").map(({ progress }) => progress);
     return {
-      states: sumOf(all, "states"),
-      transitions: sumOf(all, "transitions"),
-      frontier: sumOf(all, "frontier"),
-      bytes: sumOf(all, "bytes"),
+      states: sumField(all, "states"),
+      transitions: sumField(all, "transitions"),
+      frontier: sumField(all, "frontier"),
+      bytes: sumField(all, "bytes"),
       depth: Math.max(0, ...all.map(({ depth }) => depth)),
     };
   }
@@ -55,7 +55,7 @@ export class PartitionReports {
    * @returns `undefined` once `signal` is aborted or `isInVain` says so
    */
   async ask<Kind extends PartitionReport["kind"]>(
-    order: CoordinatorOrder | undefined,
+    order: CoordinatorCommand | undefined,
     kind: Kind,
     signal: AbortSignal,
     isInVain = (): boolean => false,
@@ -70,7 +70,7 @@ export class PartitionReports {
   }
 
   /** Stops the search, and waits for the partitions that have begun: at least one. */
-  async stop(order: CoordinatorOrder): Promise<EndedReport[]> {
+  async stop(order: CoordinatorCommand): Promise<PartitionEndReport[]> {
     await this.#link.order(order);
     while (this.#all("ended").length < Math.max(1, this.#latest.size)) await this.#receive();
     return this.#all("ended");
@@ -107,7 +107,7 @@ export class PartitionReports {
   }
 }
 
-export function sumOf<Field extends string>(
+export function sumField<Field extends string>(
   all: readonly { readonly [field in Field]: number }[],
   field: Field,
 ): number {

@@ -8,17 +8,17 @@ import type { Snapshot } from "../explore/checkpoints/snapshot.ts";
 import { exploreOnce, type ParallelOptions } from "../explore/explore.ts";
 import type { PartitionId } from "../explore/kernel/partition-router.ts";
 import {
-  ControlIndex,
   countStates,
   hasNextLevel,
+  SearchControlIndex,
   StopReason,
   stopSearch,
 } from "../explore/kernel/search-memory.ts";
 import type { RunningSearch } from "../explore/options.ts";
 import { BackwardPathFinder } from "../explore/paths/backward-path-finder.ts";
 import { runUntilAborted, waitForAbort } from "../explore/paths/interruptible.ts";
-import { Gateway } from "./gateway.ts";
-import type { CoordinatorOrder, PartitionLink, SettledReport, StatesMessage } from "./messages.ts";
+import { PartitionNetworkGateway } from "./gateway.ts";
+import type { CoordinatorCommand, LevelFinishedReport, PartitionLink, StatesMessage } from "./messages.ts";
 
 type SearchOption = "workers" | "reference" | "properties" | "groups" | "maxBytes" | "stepSeconds" | "resume";
 
@@ -39,7 +39,7 @@ export function servePartition(instance: Instance, options: PartitionOptions): P
 class Partition {
   readonly #instance: Instance;
   readonly #options: PartitionOptions;
-  readonly #gateway: Gateway;
+  readonly #gateway: PartitionNetworkGateway;
   readonly #cut = new AbortController();
   #searched: Promise<void> | undefined;
   #pathsBack: BackwardPathFinder | undefined;
@@ -48,7 +48,7 @@ class Partition {
     const { partitionId, workers, link } = options;
     this.#instance = instance;
     this.#options = options;
-    this.#gateway = new Gateway(partitionId, workers, ({ to, piece }) =>
+    this.#gateway = new PartitionNetworkGateway(partitionId, workers, ({ to, piece }) =>
       this.#guard(link.send(to, { kind: "piece", piece })),
     );
   }
@@ -86,7 +86,7 @@ class Partition {
     while (!signal.aborted) await this.#follow(await link.receive(), search);
   }
 
-  async #follow(message: CoordinatorOrder | StatesMessage, search: RunningSearch): Promise<void> {
+  async #follow(message: CoordinatorCommand | StatesMessage, search: RunningSearch): Promise<void> {
     const { link, signal } = this.#options;
     const gateway = this.#gateway;
     switch (message.kind) {
@@ -126,14 +126,14 @@ class Partition {
     if (await this.#gateway.expanded()) await this.#options.link.report({ kind: "expanded" });
   }
 
-  #status({ memory }: RunningSearch): SettledReport {
+  #status({ memory }: RunningSearch): LevelFinishedReport {
     const { control, stateMask } = memory;
     return {
       kind: "settled",
-      depth: control[ControlIndex.depth]!,
+      depth: control[SearchControlIndex.depth]!,
       states: countStates(memory),
       hasNewStates: hasNextLevel(memory),
-      isViolated: control[ControlIndex.violated] === 1,
+      isViolated: control[SearchControlIndex.violated] === 1,
       stateMask: stateMask.slice(),
       balance: this.#gateway.balance,
     };

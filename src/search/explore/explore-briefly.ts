@@ -3,8 +3,8 @@
  * and the model. If the time runs out, the work is discarded and the workers search from the start.
  */
 
-import { findCachedAnswers, guarded } from "../../modelling/model/audit/audit.ts";
-import { isProgram } from "../../modelling/model/generated-parts.ts";
+import { findUnsoundCaching, runWithPatchedBuiltIns } from "../../modelling/model/audit/audit.ts";
+import { isAdoProgram } from "../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate } from "../../modelling/model/instance.ts";
 import type { FinishedSearch } from "./explore.ts";
 import { type ExploreOptions, explore } from "./explore.ts";
@@ -24,7 +24,7 @@ const ENDING_MILLISECONDS = 200;
 /** The extra time if the run has no time limit: the audit of all states can take longer than their search. */
 const AUDITING_MILLISECONDS = 1500;
 /** The longest that a brief search takes, unless it `canWait`. */
-export const BRIEF_SECONDS = (MILLISECONDS / MIN_SHARE + ENDING_MILLISECONDS) / 1000;
+export const BRIEF_SEARCH_SECONDS = (MILLISECONDS / MIN_SHARE + ENDING_MILLISECONDS) / 1000;
 /**
  * The limits for programs. A worker starts later, since it compiles the program again, and most programs have few
  * states.
@@ -37,7 +37,7 @@ const MAX_AUDIT_MILLISECONDS = 500;
 /**
  * Searches until all states are seen or a property is violated; `undefined` if that takes too long or ends in any other
  * way.
- * @param canWait whether it may take longer than {@link BRIEF_SECONDS}
+ * @param canWait whether it may take longer than {@link BRIEF_SEARCH_SECONDS}
  */
 export function exploreBriefly(
   instance: Instance,
@@ -45,7 +45,7 @@ export function exploreBriefly(
   canWait = false,
 ): FinishedSearch | undefined {
   const { states, milliseconds } =
-    canWait && isProgram(instance)
+    canWait && isAdoProgram(instance)
       ? PROGRAM_LIMITS
       : { states: STATES, milliseconds: MILLISECONDS / Math.max(MIN_SHARE, shareOfProcessor()) };
   try {
@@ -77,7 +77,7 @@ export function auditBeforeSearch(instance: Instance): FinishedSearch | undefine
   try {
     return callWithTimeout(MAX_AUDIT_MILLISECONDS, () => {
       const own = instantiate(instance.model, instance.bounds, instance.budgets);
-      const caching = findCachedAnswers(own);
+      const caching = findUnsoundCaching(own);
       if (caching === undefined) return undefined;
       const fault = { ...caching, step: null, depth: -1 };
       const exploration = explore(own, { properties: [], maxBytes: BYTES, maxStates: 1 });
@@ -102,7 +102,7 @@ function callWithTimeout<T>(timeout: number, task: () => T): T {
     throw new Error("a step ends the process");
   };
   try {
-    return guarded(() => withinTime(timeout, task));
+    return runWithPatchedBuiltIns(() => withinTime(timeout, task));
   } finally {
     process.exit = exit;
   }

@@ -12,24 +12,24 @@
  * (`reduce/`). It checks them as it goes, and starts again with a corrected guess if one is wrong.
  */
 
-import { guarded } from "../../modelling/model/audit/audit.ts";
+import { runWithPatchedBuiltIns } from "../../modelling/model/audit/audit.ts";
 import { warnOfUnknownProperties } from "../../modelling/model/chosen-properties.ts";
 import { type Instance, internedTypes } from "../../modelling/model/instance.ts";
 import type { Progress } from "./breadth-first/progress.ts";
 import { mergeReports, type SearchReport, splitEventCounts } from "./breadth-first/report.ts";
 import { Search } from "./breadth-first/search.ts";
-import type { Setting } from "./breadth-first/search-options.ts";
+import type { SharedSearchOptions } from "./breadth-first/search-options.ts";
 import { type Snapshot, takeSnapshot } from "./checkpoints/snapshot.ts";
 import { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
-import { type DeadValues, reviseRules } from "./dead/rules.ts";
-import { stateMapOf } from "./dead/state-map.ts";
-import { PATIENCE_MILLISECONDS } from "./dead/watched-call.ts";
+import { type DeadValues, reviseDeadValueRules } from "./dead/rules.ts";
+import { stateBitLayoutOf } from "./dead/state-map.ts";
+import { SPECULATIVE_RUN_MILLISECONDS } from "./dead/watched-call.ts";
 import {
   bytesUsed,
-  ControlIndex,
   countStates,
   hasNextLevel,
   reserveMemory,
+  SearchControlIndex,
   type SearchMemory,
   StopReason,
   stopSearch,
@@ -37,14 +37,14 @@ import {
 import type { ExploreHereOptions, ExploreOptions, ParallelOptions } from "./options.ts";
 import { type Interruptible, runToCompletion } from "./paths/interruptible.ts";
 import type { Finding } from "./properties/finding.ts";
-import type { Independence } from "./reduce/stubborn.ts";
+import type { IndependenceObservations } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
-import { LOOKS_PER_SECOND, SearchWatch } from "./search-watch.ts";
+import { SEARCH_POLLS_PER_SECOND, SearchWatch } from "./search-watch.ts";
 import type { ModelError } from "./steps/model-error.ts";
 import { TimedOut } from "./steps/within-time.ts";
 import { DeadValueHangWatch } from "./threads/dead-value-hang-watch.ts";
-import { modelTask } from "./threads/model-task.ts";
-import { newThreads } from "./threads/spare-threads.ts";
+import { modelRebuildRecipeOf } from "./threads/model-task.ts";
+import { leaseFreshThreads } from "./threads/spare-threads.ts";
 import { WorkerGroup } from "./threads/worker-group.ts";
 
 export type { ExploreHereOptions, ExploreOptions, ParallelOptions, Progress };
@@ -97,7 +97,7 @@ export interface Exploration {
   /** The rules by which dead values were reset, if that reduction was on. They were proved in every expanded state. */
   readonly dead?: DeadValues | undefined;
   /** The dependence between steps that partial-order reduction used, if it was on. */
-  readonly order: Independence | undefined;
+  readonly order: IndependenceObservations | undefined;
 }
 
 /** A search that has ended, and the instance that it searched. */
@@ -111,7 +111,7 @@ const GIBIBYTE = 2 ** 30;
  * The memory limit of a search whose caller sets none. It is modest because the caller may be another program, and a process that has
  * reserved most of the memory cannot start other processes.
  */
-export const DEFAULT_BYTES = 4 * GIBIBYTE;
+export const DEFAULT_SEARCH_MEMORY_BYTES = 4 * GIBIBYTE;
 /** The bounds for a worker's heap limit. */
 const MIN_HEAP_BYTES = GIBIBYTE / 2;
 const MAX_HEAP_BYTES = 4 * GIBIBYTE;
@@ -121,7 +121,7 @@ const MAX_HEAP_BYTES = 4 * GIBIBYTE;
  * @throws RangeError if there is no memory, or `order` was observed for other groups
  */
 export function explore(instance: Instance, options: ExploreHereOptions = {}): Exploration {
-  return guarded(() => runToCompletion(exploreInterruptibly(instance, options)));
+  return runWithPatchedBuiltIns(() => runToCompletion(exploreInterruptibly(instance, options)));
 }
 
 /** The form of {@link explore} that yields now and then. */
@@ -131,7 +131,7 @@ export function* exploreInterruptibly(
 ): Interruptible<Exploration> {
   const { until = Infinity, isSpent, auditWork, isTrusting } = options;
   let earlierStates = 0;
-  for (let attempt = options, patience = PATIENCE_MILLISECONDS; ; ) {
+  for (let attempt = options, patience = SPECULATIVE_RUN_MILLISECONDS; ; ) {
     const setting = prepareSearch(instance, attempt, 1);
     const search = new Search(instance, { ...setting, worker: 0, until, isSpent, auditWork, isTrusting });
     let found: SearchReport;
@@ -192,15 +192,15 @@ export async function exploreOnce(
   const unsettled = earlier?.settled.unsettled ?? [];
   const before =
     earlier === undefined ? [] : [{ ...earlier, settled: { ...earlier.settled, unsettled: [] } }];
-  if (control[ControlIndex.depth]! >= limits.maxDepth) stopSearch(memory, StopReason.depth);
-  const task = modelTask(instance, options.reference);
+  if (control[SearchControlIndex.depth]! >= limits.maxDepth) stopSearch(memory, StopReason.depth);
+  const task = modelRebuildRecipeOf(instance, options.reference);
   const heapBytes = Math.min(MAX_HEAP_BYTES, Math.max(MIN_HEAP_BYTES, limits.maxBytes / (2 * workers)));
   const workerGroup = await WorkerGroup.start(task, {
     heapBytes,
     ...setting,
     unsettled,
     others,
-    lease: (wanted) => options.spare?.lease(wanted, instance) ?? newThreads(wanted),
+    lease: (wanted) => options.spare?.lease(wanted, instance) ?? leaseFreshThreads(wanted),
     canPause: partition?.canPause ?? snapshots !== undefined,
     routers: partition?.routers,
   });
@@ -208,7 +208,7 @@ export async function exploreOnce(
     mergeReports(instance, [...before, ...reports]);
   const schedule =
     snapshots &&
-    new SnapshotSchedule(snapshots, workerGroup, LOOKS_PER_SECOND, (found) =>
+    new SnapshotSchedule(snapshots, workerGroup, SEARCH_POLLS_PER_SECOND, (found) =>
       mustRestart(setting) ? undefined : takeSnapshot(instance, setting, uniteReports(found)),
     );
   partition?.onStart({
@@ -216,7 +216,7 @@ export async function exploreOnce(
     snapshot: () =>
       new Promise((resolve) =>
         workerGroup.pause((found) => {
-          if (control[ControlIndex.stop] === StopReason.none)
+          if (control[SearchControlIndex.stop] === StopReason.none)
             resolve(takeSnapshot(instance, setting, uniteReports(found)));
         }),
       ),
@@ -228,7 +228,7 @@ export async function exploreOnce(
       // The workers may have finished the search and been in their last audit. Their findings are lost with them, so the search counts as
       // stopped by the limit.
       if (["complete", "violation"].includes(endingOf(control)))
-        Atomics.store(control, ControlIndex.stop, watch.abortReason);
+        Atomics.store(control, SearchControlIndex.stop, watch.abortReason);
       return summarize(instance, setting, uniteReports([]));
     }
     if ("worker" in ended) {
@@ -253,32 +253,35 @@ export async function exploreOnce(
 }
 
 /** Whether the search must start again with what it has learnt. */
-function mustRestart({ memory }: Setting): boolean {
+function mustRestart({ memory }: SharedSearchOptions): boolean {
   return (
-    memory.control[ControlIndex.stop] === StopReason.restart || memory.control[ControlIndex.refuted] === 1
+    memory.control[SearchControlIndex.stop] === StopReason.restart ||
+    memory.control[SearchControlIndex.refuted] === 1
   );
 }
 
-type RevisedReductions = Pick<Setting, "order" | "dead">;
+type RevisedReductions = Pick<SharedSearchOptions, "order" | "dead">;
 
 /** The reductions for the next attempt: the dependence that this one has observed, and the dead-value rules as corrected by it. */
 function revisedReductions(
   instance: Instance,
-  { dead, memory }: Setting,
+  { dead, memory }: SharedSearchOptions,
   { order, refutations = [] }: SearchReport,
 ): RevisedReductions {
   if (dead === undefined || refutations.length === 0) return { order, dead };
   return {
     order,
-    dead: reviseRules(dead, refutations, countStates(memory), (rule) => stateMapOf(instance).familyOf(rule)),
+    dead: reviseDeadValueRules(dead, refutations, countStates(memory), (rule) =>
+      stateBitLayoutOf(instance).familyOf(rule),
+    ),
   };
 }
 
-function prepareSearch(instance: Instance, options: ExploreOptions, workers: number): Setting {
+function prepareSearch(instance: Instance, options: ExploreOptions, workers: number): SharedSearchOptions {
   const {
     maxStates = Infinity,
     maxDepth = Infinity,
-    maxBytes = DEFAULT_BYTES,
+    maxBytes = DEFAULT_SEARCH_MEMORY_BYTES,
     pastViolations = false,
   } = options;
   const properties = options.properties ?? instance.defaultProperties;
@@ -301,21 +304,21 @@ function prepareSearch(instance: Instance, options: ExploreOptions, workers: num
 
 function summarize(
   instance: Instance,
-  { memory, properties, groups, dead, order }: Setting,
+  { memory, properties, groups, dead, order }: SharedSearchOptions,
   found: SearchReport,
   snapshot?: Snapshot,
 ): Exploration {
   const { control } = memory;
   const { fault, findings } = found;
   // The search keeps no dead messages, so it misses an action that occurs only for them. If that is known to occur, it counts once.
-  const known = control[ControlIndex.stop] === StopReason.complete ? dead?.receivers : undefined;
+  const known = control[SearchControlIndex.stop] === StopReason.complete ? dead?.receivers : undefined;
   const fired = found.fired.map((count, action) => (count === 0 && known?.includes(action) ? 1 : count));
   return {
     ending: endingOf(control),
-    workers: control[ControlIndex.awake]!,
+    workers: control[SearchControlIndex.awake]!,
     states: countStates(memory),
     transitions: fired.reduce((sum, count) => sum + count, 0),
-    depth: control[ControlIndex.depth]! + (hasNextLevel(memory) ? 1 : 0),
+    depth: control[SearchControlIndex.depth]! + (hasNextLevel(memory) ? 1 : 0),
     bytes: bytesUsed(memory, internedTypes(instance)),
     fired,
     ...findings,
@@ -330,6 +333,6 @@ function summarize(
 }
 
 function endingOf(control: Int32Array): SearchEnding {
-  const [ending] = Object.entries(StopReason).find(([, code]) => code === control[ControlIndex.stop])!;
+  const [ending] = Object.entries(StopReason).find(([, code]) => code === control[SearchControlIndex.stop])!;
   return ending as SearchEnding;
 }

@@ -7,10 +7,10 @@ import type { Progress } from "./breadth-first/progress.ts";
 import type { SearchReport } from "./breadth-first/report.ts";
 import type { Snapshot, SnapshotOptions } from "./checkpoints/snapshot.ts";
 import type { DeadValues } from "./dead/rules.ts";
-import type { RouterTask } from "./kernel/partition-router.ts";
+import type { PartitionRouterSetup } from "./kernel/partition-router.ts";
 import type { SearchMemory } from "./kernel/search-memory.ts";
-import type { DiskOptions } from "./kernel/spill-file.ts";
-import type { Independence } from "./reduce/stubborn.ts";
+import type { SpillFileOptions } from "./kernel/spill-file.ts";
+import type { IndependenceObservations } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import type { SpareThreads } from "./threads/spare-threads.ts";
 
@@ -23,9 +23,9 @@ export interface ExploreOptions extends Partial<Limits> {
   /** The rules for dead-value reduction, as `findDeadValues` returns them. */
   readonly dead?: DeadValues | undefined;
   /** The dependence between steps for partial-order reduction, as `findIndependence` returns it. */
-  readonly order?: Independence | undefined;
+  readonly order?: IndependenceObservations | undefined;
   /** A file for the states; memory then holds only the latest of them. */
-  readonly disk?: DiskOptions | undefined;
+  readonly disk?: SpillFileOptions | undefined;
 }
 
 /** Options of a search on the calling thread. */
@@ -64,7 +64,7 @@ export interface ParallelOptions extends ExploreOptions {
   readonly resume?: (instance: Instance, memory: SearchMemory, maxBytes: number) => SearchReport;
   /** @internal Makes the search one partition of a search on several machines. */
   readonly partition?: {
-    readonly routers: readonly RouterTask[];
+    readonly routers: readonly PartitionRouterSetup[];
     /** Whether snapshots will be asked for. */
     readonly canPause: boolean;
     onStart(search: RunningSearch): void;

@@ -8,11 +8,11 @@ import { hasBlackBoxes } from "../../modelling/model/black-box.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../../modelling/model/instance.ts";
 import { type Always, isWitness, type Property } from "../../modelling/model/property.ts";
 import { explore } from "./explore.ts";
-import { type Independence, StubbornSteps } from "./reduce/stubborn.ts";
+import { type IndependenceObservations, StubbornSteps } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { EnabledSteps } from "./steps/enabled-steps.ts";
 import { PackedView } from "./steps/packed-view.ts";
-import { firstStates, sampleStates, successorsUnlessThrown } from "./steps/sample.ts";
+import { packedInitialStatesOrNone, sampleStates, successorsUnlessThrown } from "./steps/sample.ts";
 
 /** How many states are sampled. */
 const SAMPLES = 1000;
@@ -47,7 +47,7 @@ export function findIndependence(
   properties: readonly string[] = instance.defaultProperties,
   groups: readonly IdGroup[] = [],
   statesTried = STATES_TRIED,
-): Independence {
+): IndependenceObservations {
   const checked = propertiesNamed(instance, properties);
   const refusal = `${instance.model.name}: --reduce order is not possible`;
   if (hasBlackBoxes(instance))
@@ -58,7 +58,7 @@ export function findIndependence(
       throw new NoOrder(`${refusal} with ${name}, ${sort}; choose other properties with --property`);
   }
   const steps = new EnabledSteps(instance);
-  const first = firstStates(instance);
+  const first = packedInitialStatesOrNone(instance);
   const states = [
     ...first.filter((state) => successorsUnlessThrown(steps, state)),
     ...sampleStates(steps, first, Math.min(SAMPLES, statesTried)),
@@ -122,7 +122,11 @@ function requireStable(
   instance: Instance,
   name: string,
   property: Always<unknown>,
-  { states, steps, order }: { states: readonly Int32Array[]; steps: EnabledSteps; order: Independence },
+  {
+    states,
+    steps,
+    order,
+  }: { states: readonly Int32Array[]; steps: EnabledSteps; order: IndependenceObservations },
 ): void {
   const view = new PackedView(instance);
   const { growing } = new StubbornSteps(instance, order);

@@ -1,14 +1,14 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import { setWorkersPaused } from "./breadth-first/barrier.ts";
-import { GrowthWatch } from "./breadth-first/growing-field.ts";
+import { FieldGrowthWatch } from "./breadth-first/growing-field.ts";
 import { progressOf } from "./breadth-first/progress.ts";
 import type { SearchReport } from "./breadth-first/report.ts";
-import type { Setting } from "./breadth-first/search-options.ts";
+import type { SharedSearchOptions } from "./breadth-first/search-options.ts";
 import type { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
-import { PATIENCE_MILLISECONDS } from "./dead/watched-call.ts";
+import { SPECULATIVE_RUN_MILLISECONDS } from "./dead/watched-call.ts";
 import { readState } from "./kernel/read-state.ts";
 import {
-  ControlIndex,
+  SearchControlIndex,
   type SearchMemory,
   StopReason,
   stopSearch,
@@ -17,20 +17,20 @@ import {
 import type { ParallelOptions } from "./options.ts";
 import { WorkerActivity } from "./steps/worker-activity.ts";
 import { DeadValueHangWatch } from "./threads/dead-value-hang-watch.ts";
-import { EndlessWatch } from "./threads/endless.ts";
-import type { modelTask } from "./threads/model-task.ts";
-import { STEP_SECONDS } from "./threads/watchdog.ts";
+import { ModelHangWatch } from "./threads/endless.ts";
+import type { modelRebuildRecipeOf } from "./threads/model-task.ts";
+import { DEFAULT_STEP_TIMEOUT_SECONDS } from "./threads/watchdog.ts";
 import type { WorkerGroup } from "./threads/worker-group.ts";
 
 const LOOK_MILLISECONDS = 100;
-export const LOOKS_PER_SECOND = 1000 / LOOK_MILLISECONDS;
+export const SEARCH_POLLS_PER_SECOND = 1000 / LOOK_MILLISECONDS;
 const SECONDS_BETWEEN_GROWTH = 10;
 /** How long the workers may take to load the model. It is generous, since loading is slow on a busy machine. */
 const MAX_LOADING_SECONDS = 120;
 
 interface WatchedSearch {
-  readonly setting: Setting;
-  readonly task: ReturnType<typeof modelTask>;
+  readonly setting: SharedSearchOptions;
+  readonly task: ReturnType<typeof modelRebuildRecipeOf>;
   readonly workerGroup: WorkerGroup;
   readonly schedule: SnapshotSchedule | undefined;
   /** What a resumed search had found before. */
@@ -42,13 +42,13 @@ export class SearchWatch {
   readonly #options: ParallelOptions;
   readonly #search: WatchedSearch;
   readonly #stepSeconds: number;
-  readonly #growth: GrowthWatch;
-  readonly #endless: EndlessWatch;
+  readonly #growth: FieldGrowthWatch;
+  readonly #endless: ModelHangWatch;
   readonly #endlessOnDead: DeadValueHangWatch;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(instance: Instance, options: ParallelOptions, search: WatchedSearch) {
-    const { workers, signal, stepSeconds = STEP_SECONDS } = options;
+    const { workers, signal, stepSeconds = DEFAULT_STEP_TIMEOUT_SECONDS } = options;
     const { memory } = search.setting;
     this.#instance = instance;
     this.#options = options;
@@ -56,10 +56,10 @@ export class SearchWatch {
     this.#stepSeconds = stepSeconds;
     signal?.addEventListener("abort", this.#abort);
     if (signal?.aborted) this.#abort();
-    this.#growth = new GrowthWatch(instance, memory, LOOKS_PER_SECOND * SECONDS_BETWEEN_GROWTH);
-    this.#endless = new EndlessWatch(instance, search.task, {
+    this.#growth = new FieldGrowthWatch(instance, memory, SEARCH_POLLS_PER_SECOND * SECONDS_BETWEEN_GROWTH);
+    this.#endless = new ModelHangWatch(instance, search.task, {
       seconds: stepSeconds,
-      looks: stepSeconds * LOOKS_PER_SECOND,
+      looks: stepSeconds * SEARCH_POLLS_PER_SECOND,
       activities: Array.from(
         { length: workers },
         (_, worker) =>
@@ -85,7 +85,7 @@ export class SearchWatch {
     const notLoaded = new Promise<never>((_, reject) => {
       this.#timer = setInterval(() => {
         this.#look();
-        if (!this.#search.workerGroup.hasLoaded && ++looks > MAX_LOADING_SECONDS * LOOKS_PER_SECOND)
+        if (!this.#search.workerGroup.hasLoaded && ++looks > MAX_LOADING_SECONDS * SEARCH_POLLS_PER_SECOND)
           reject(new Error(`some thread did not load the model within ${MAX_LOADING_SECONDS} s`));
       }, LOOK_MILLISECONDS);
     });
@@ -113,9 +113,11 @@ export class SearchWatch {
     setWorkersPaused(memory, !signal?.aborted && this.#options.isHeld?.() === true);
     schedule?.look();
     // Workers that are held make no progress, and are not to be blamed for that.
-    if (memory.control[ControlIndex.held] === 1) return;
+    if (memory.control[SearchControlIndex.held] === 1) return;
     this.#endless.look();
-    this.#endlessOnDead.look(Math.min(PATIENCE_MILLISECONDS, 500 * this.#stepSeconds) / LOOK_MILLISECONDS);
+    this.#endlessOnDead.look(
+      Math.min(SPECULATIVE_RUN_MILLISECONDS, 500 * this.#stepSeconds) / LOOK_MILLISECONDS,
+    );
   }
 }
 

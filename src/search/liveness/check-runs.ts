@@ -11,15 +11,15 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { LivenessProperty } from "../../modelling/model/property.ts";
 import type { Exploration } from "../explore/explore.ts";
-import { Paths } from "../explore/paths/find-paths.ts";
+import { ShortestPathBuilder } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
-import { ComponentMark, FairComponents } from "./fair-components.ts";
-import { FairLoop, type GraphStep } from "./fair-loop.ts";
-import { rulesOutViolation } from "./forward-pass.ts";
+import { FairComponents, SccStateMark } from "./fair-components.ts";
+import { FairCycleBuilder, type GraphStep } from "./fair-loop.ts";
+import { provesLivenessInOnePass } from "./forward-pass.ts";
 import { type Lasso, replayLasso } from "./lasso.ts";
-import { ShortestStem } from "./shortest-stem.ts";
+import { ShortestLassoStemSearch } from "./shortest-stem.ts";
 import { graphOf } from "./state-graph.ts";
-import { UsedUpBounds } from "./used-up-bounds.ts";
+import { BoundExhaustionCheck } from "./used-up-bounds.ts";
 import { violationPatternOf } from "./violation-pattern.ts";
 
 /** An inconclusive result: every violating run stops or loops only because a bound is used up. */
@@ -49,7 +49,7 @@ export function* findViolatingRun(
     throw new RangeError("runs are judged after a search that is complete and was not reduced");
   const run = yield* searchRuns(instance, searched, property);
   if (run === undefined) return undefined;
-  const bounds = new UsedUpBounds(instance);
+  const bounds = new BoundExhaustionCheck(instance);
   const why = bounds.on(run);
   if (why === undefined) return run;
   const other = yield* searchRuns(instance, searched, property, (state) => bounds.in(state));
@@ -57,7 +57,7 @@ export function* findViolatingRun(
 }
 
 /** Whether some reachable state passes the first test of a `leadsTo`. If none does, the property holds vacuously. */
-export function* isEverTriggered(
+export function* isLeadsToTriggerReachable(
   instance: Instance,
   { memory }: Pick<Searched, "memory">,
   property: LivenessProperty<unknown>,
@@ -84,24 +84,26 @@ function* searchRuns(
 ): Interruptible<Lasso | undefined> {
   const graph = graphOf(instance, searched.memory);
   const pattern = violationPatternOf(instance, property);
-  if (yield* rulesOutViolation(graph, pattern)) return undefined;
+  if (yield* provesLivenessInOnePass(graph, pattern)) return undefined;
   const components = new FairComponents(graph, pattern, isCutOff);
   yield* components.search();
   const { found, marks } = components;
   if (found.size === 0) return undefined;
   // Prefer a loop or a deadlock: a run that merely stops taking unfair actions explains less.
-  const informative = new Set([...found].filter((mark) => mark !== ComponentMark.rest));
+  const informative = new Set([...found].filter((mark) => mark !== SccStateMark.rest));
   const sought = informative.size > 0 ? informative : found;
-  const stem = yield* new ShortestStem(instance, graph, pattern, { marks, sought }).find();
+  const stem = yield* new ShortestLassoStemSearch(instance, graph, pattern, { marks, sought }).find();
   const last = stem.at(-1)!;
   const loop: readonly GraphStep[] =
-    marks[last]! <= ComponentMark.component ? yield* new FairLoop(graph, pattern, marks).from(last) : [];
+    marks[last]! <= SccStateMark.component
+      ? yield* new FairCycleBuilder(graph, pattern, marks).from(last)
+      : [];
   const [start, ...rest] = stem.map((index) => graph.look(index).slice());
   const goal = { depth: graph.depthOf(stem[0]!), state: start!, step: undefined };
   const steps = [
     ...rest.map((state) => ({ state, constraint: undefined })),
     ...loop.map(({ to, constraint }) => ({ state: graph.look(to).slice(), constraint })),
   ];
-  const path = yield* new Paths(instance, searched, [goal]).to(goal);
+  const path = yield* new ShortestPathBuilder(instance, searched, [goal]).to(goal);
   return yield* replayLasso(instance, graph.fairness, property, { path, steps, loopSteps: loop.length });
 }

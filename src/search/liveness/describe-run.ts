@@ -3,14 +3,14 @@
 import type { Lasso, MetConstraint } from "./lasso.ts";
 
 /** The part of a run that repeats for ever. */
-export interface Loop {
+export interface LassoLoop {
   /** The number of the state that the last step returns to; that of the last state if the run stutters there. @minimum 0 */
   readonly from: number;
   /** How the loop satisfies each fairness constraint. */
   readonly fair: readonly MetConstraint[];
 }
 
-export function loopOf({ path, loopSteps, constraints }: Lasso): Loop {
+export function lassoLoopOf({ path, loopSteps, constraints }: Lasso): LassoLoop {
   return { from: path.steps.length - loopSteps, fair: constraints };
 }
 

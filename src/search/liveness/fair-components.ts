@@ -8,13 +8,13 @@
  */
 
 import type { Interruptible } from "../explore/paths/interruptible.ts";
-import { FairnessRows } from "./fairness-rows.ts";
+import { SccFairnessStack } from "./fairness-rows.ts";
 import { IntStack } from "./int-stack.ts";
 import type { StateGraph } from "./state-graph.ts";
 import type { ViolationPattern } from "./violation-pattern.ts";
 
 /** The classification of a state. While its component is open, its mark is its position on the stack, from 1. */
-export const ComponentMark = {
+export const SccStateMark = {
   unseen: 0,
   /** A violating run can pass through this state, but cannot stay. */
   transient: -1,
@@ -38,13 +38,13 @@ const NO_LOOP = { weak: true, strong: undefined };
 const SLICE = 256;
 
 export class FairComponents {
-  /** The {@link ComponentMark} of each state, by index. */
+  /** The {@link SccStateMark} of each state, by index. */
   readonly marks: Int32Array;
   /** The marks given to states in which a violating run can stay. */
   readonly found = new Set<number>();
   readonly #graph: StateGraph;
   readonly #pattern: ViolationPattern;
-  readonly #rows: FairnessRows;
+  readonly #rows: SccFairnessStack;
   readonly #enabled: Int32Array;
   /** Whether a bound disables actions in a state, so that its enabled set is unreliable. */
   readonly #isCutOff: ((state: Int32Array) => boolean) | undefined;
@@ -58,14 +58,14 @@ export class FairComponents {
    * lies the complement of its position.
    */
   readonly #ahead = new IntStack();
-  #nextComponent: number = ComponentMark.component;
+  #nextComponent: number = SccStateMark.component;
   #expanded = 0;
 
   constructor(graph: StateGraph, pattern: ViolationPattern, isCutOff?: (state: Int32Array) => boolean) {
     this.#graph = graph;
     this.#pattern = pattern;
     this.#isCutOff = isCutOff;
-    this.#rows = new FairnessRows(graph.fairness);
+    this.#rows = new SccFairnessStack(graph.fairness);
     this.#enabled = new Int32Array(this.#rows.words);
     this.marks = new Int32Array(graph.size);
   }
@@ -74,9 +74,9 @@ export class FairComponents {
   *search(): Interruptible<void> {
     const { starts, isStart, isInside } = this.#pattern;
     for (const index of this.#graph.indices(starts === "first states" ? 0 : undefined)) {
-      if (this.marks[index] !== ComponentMark.unseen) continue;
+      if (this.marks[index] !== SccStateMark.unseen) continue;
       const state = this.#graph.look(index);
-      if (!isInside(state)) this.marks[index] = ComponentMark.outside;
+      if (!isInside(state)) this.marks[index] = SccStateMark.outside;
       else if (isStart(state)) yield* this.#from(index);
     }
   }
@@ -93,7 +93,7 @@ export class FairComponents {
       const met = this.#ahead.pop();
       const mark = this.marks[next]!;
       if (mark > 0) this.#join(mark, met);
-      else if (mark === ComponentMark.unseen) this.#visit(next, met);
+      else if (mark === SccStateMark.unseen) this.#visit(next, met);
       if (this.#expanded > SLICE) {
         this.#expanded = 0;
         yield;
@@ -118,11 +118,11 @@ export class FairComponents {
       const target = targets[i]!;
       const mark = marks[target]!;
       if (mark > 0) this.#join(mark, constraints[i]!);
-      else if (mark === ComponentMark.unseen) {
+      else if (mark === SccStateMark.unseen) {
         if (this.#pattern.isInside(this.#graph.look(target))) {
           this.#ahead.push(constraints[i]!);
           this.#ahead.push(target);
-        } else marks[target] = ComponentMark.outside;
+        } else marks[target] = SccStateMark.outside;
       }
     }
   }
@@ -186,18 +186,18 @@ export class FairComponents {
       for (const member of members) marks[member & INDEX] = component;
       return;
     }
-    for (const member of members) marks[member & INDEX] = ComponentMark.unseen;
+    for (const member of members) marks[member & INDEX] = SccStateMark.unseen;
     for (const member of out) this.#leave(member);
     for (const member of members)
-      if (marks[member & INDEX] === ComponentMark.unseen) yield* this.#from(member & INDEX);
+      if (marks[member & INDEX] === SccStateMark.unseen) yield* this.#from(member & INDEX);
   }
 
   /** Marks a state that lies on no fair loop. A run may still stutter there. */
   #leave(member: number): void {
     const mark =
-      member & IS_END ? ComponentMark.end : member & IS_REST ? ComponentMark.rest : ComponentMark.transient;
+      member & IS_END ? SccStateMark.end : member & IS_REST ? SccStateMark.rest : SccStateMark.transient;
     this.marks[member & INDEX] = mark;
-    if (mark !== ComponentMark.transient) this.found.add(mark);
+    if (mark !== SccStateMark.transient) this.found.add(mark);
   }
 
   /** Whether a state enables any constraint of the bit set `some`. */

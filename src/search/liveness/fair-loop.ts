@@ -17,7 +17,7 @@ const SLICE = 256;
  * Walks greedily to the nearest open obligation: a step that meets a constraint, a state that disables a weak one, or
  * an accepting state. When none is left, it returns to its start. The result depends only on the order of steps.
  */
-export class FairLoop {
+export class FairCycleBuilder {
   readonly #graph: StateGraph;
   readonly #pattern: ViolationPattern;
   readonly #marks: Int32Array;

@@ -8,7 +8,7 @@ import { IntStack } from "./int-stack.ts";
  * *due* if it is weak and enabled in all states of the component, or strong and enabled in one. The component is fair
  * if a step within it meets each due constraint.
  */
-export class FairnessRows {
+export class SccFairnessStack {
   /** The length of a row, in words. */
   readonly words: number;
   /** An extra constraint that is met by visiting an accepting state. */

@@ -11,7 +11,10 @@ import type { ViolationPattern } from "./violation-pattern.ts";
 const SLICE = 256;
 
 /** Whether the pass proves the property: no step of a violating run leads back, and no such run can stutter. */
-export function* rulesOutViolation(graph: StateGraph, pattern: ViolationPattern): Interruptible<boolean> {
+export function* provesLivenessInOnePass(
+  graph: StateGraph,
+  pattern: ViolationPattern,
+): Interruptible<boolean> {
   const { starts, isStart, isInside, isAccepting } = pattern;
   const reached = new Uint8Array(graph.size);
   let expanded = 0;

@@ -2,13 +2,13 @@
 
 import { compareStates, type Instance } from "../../modelling/model/instance.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
-import { ComponentMark } from "./fair-components.ts";
+import { SccStateMark } from "./fair-components.ts";
 import { IntStack } from "./int-stack.ts";
 import type { StateGraph } from "./state-graph.ts";
 import type { ViolationPattern } from "./violation-pattern.ts";
 
 /** The marks of all states, and the marks at which the stem may end. */
-export interface StemTargets {
+export interface LassoStemTargets {
   readonly marks: Int32Array;
   readonly sought: ReadonlySet<number>;
 }
@@ -21,16 +21,16 @@ const SLICE = 256;
  * distance from an initial state. Ties go to the least states, compared from the end, so the result does not depend on
  * the number of workers.
  */
-export class ShortestStem {
+export class ShortestLassoStemSearch {
   readonly #instance: Instance;
   readonly #graph: StateGraph;
   readonly #pattern: ViolationPattern;
-  readonly #marked: StemTargets;
+  readonly #marked: LassoStemTargets;
   readonly #arrived: Uint8Array;
   /** The visited states, by the length of their path from an initial state. */
   readonly #levels: IntStack[] = [];
 
-  constructor(instance: Instance, graph: StateGraph, pattern: ViolationPattern, marked: StemTargets) {
+  constructor(instance: Instance, graph: StateGraph, pattern: ViolationPattern, marked: LassoStemTargets) {
     this.#instance = instance;
     this.#graph = graph;
     this.#pattern = pattern;
@@ -65,7 +65,7 @@ export class ShortestStem {
   }
 
   #arrive(index: number, level: IntStack): void {
-    const isInside = ![ComponentMark.unseen, ComponentMark.outside].includes(this.#marked.marks[index] as 0);
+    const isInside = ![SccStateMark.unseen, SccStateMark.outside].includes(this.#marked.marks[index] as 0);
     if (!isInside || this.#arrived[index] === 1) return;
     this.#arrived[index] = 1;
     level.push(index);

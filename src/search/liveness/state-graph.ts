@@ -2,26 +2,26 @@
 
 import type { Instance } from "../../modelling/model/instance.ts";
 import { CodeUnit } from "../../modelling/schema/drafts/code-unit.ts";
-import { locateStates } from "../explore/kernel/index-states.ts";
+import { buildStateIndexTable } from "../explore/kernel/index-states.ts";
 import { KernelSource } from "../explore/kernel/kernel-source.ts";
-import { readState, storedSource } from "../explore/kernel/read-state.ts";
+import { readState, storedStateAccessSource } from "../explore/kernel/read-state.ts";
 import {
-  BLOCK_STATES,
-  ControlIndex,
+  SearchControlIndex,
   type SearchMemory,
-  shareWords,
+  STATES_PER_BLOCK,
+  wordsPerTableShare,
 } from "../explore/kernel/search-memory.ts";
 import {
-  hasMarkSource,
+  hasFingerprintSource,
   homeSlotSource,
-  markSource,
-  ownerSource,
+  ownerWorkerSource,
+  slotFingerprintSource,
   stateOffsetSource,
   TABLE_SIZE_SOURCE,
 } from "../explore/kernel/visited-table-source.ts";
 import { Disagreement } from "../explore/paths/find-paths.ts";
-import { draftSource, everyWordSource } from "../explore/steps/word-source.ts";
-import { growWords, offHeap } from "../explore/steps/words.ts";
+import { everyWordSource, stateDraftSource } from "../explore/steps/word-source.ts";
+import { allocateOffHeapWords, growWords } from "../explore/steps/words.ts";
 import { FairnessConstraints } from "./fairness.ts";
 
 const FIRST_CAPACITY = 64;
@@ -35,7 +35,7 @@ const graphs = new WeakMap<SearchMemory, StateGraph>();
 export function graphOf(instance: Instance, memory: SearchMemory): StateGraph {
   const known = graphs.get(memory);
   if (known !== undefined) return known;
-  const graph = new StateGraph(instance, locateStates(memory), new FairnessConstraints(instance));
+  const graph = new StateGraph(instance, buildStateIndexTable(memory), new FairnessConstraints(instance));
   graphs.set(memory, graph);
   return graph;
 }
@@ -64,7 +64,7 @@ export class StateGraph {
     this.parts = new Int32Array(FIRST_CAPACITY * memory.kept);
     this.#memory = memory;
     this.#looked = new Int32Array(memory.words);
-    this.size = memory.control[ControlIndex.blocks]! * BLOCK_STATES;
+    this.size = memory.control[SearchControlIndex.blocks]! * STATES_PER_BLOCK;
     this.expand = compile(instance, memory, constraints, this);
   }
 
@@ -72,9 +72,10 @@ export class StateGraph {
   *indices(depth?: number): Generator<number> {
     const { control, fill, levels } = this.#memory;
     const [from, to] =
-      depth === undefined ? [0, control[ControlIndex.blocks]!] : [levels[depth]!, levels[depth + 1]!];
+      depth === undefined ? [0, control[SearchControlIndex.blocks]!] : [levels[depth]!, levels[depth + 1]!];
     for (let block = from; block < to; block++)
-      for (let index = block * BLOCK_STATES, end = index + fill[block]!; index < end; index++) yield index;
+      for (let index = block * STATES_PER_BLOCK, end = index + fill[block]!; index < end; index++)
+        yield index;
   }
 
   /** The words of a state. The next call overwrites them. */
@@ -84,20 +85,20 @@ export class StateGraph {
 
   /** The index that separates the states at `depth` from those at smaller depths, which all lie below it. */
   firstOf(depth: number): number {
-    return this.#memory.levels[depth]! * BLOCK_STATES;
+    return this.#memory.levels[depth]! * STATES_PER_BLOCK;
   }
 
   /** The depth of the deepest states. */
   get depth(): number {
-    return this.#memory.control[ControlIndex.depth]!;
+    return this.#memory.control[SearchControlIndex.depth]!;
   }
 
   /** The distance of a state from the initial states. */
   depthOf(index: number): number {
     const { control, levels } = this.#memory;
-    const block = Math.floor(index / BLOCK_STATES);
+    const block = Math.floor(index / STATES_PER_BLOCK);
     let depth = 0;
-    let above = control[ControlIndex.depth]! + 1;
+    let above = control[SearchControlIndex.depth]! + 1;
     while (above - depth > 1) {
       const middle = (depth + above) >>> 1;
       if (levels[middle]! <= block) depth = middle;
@@ -121,7 +122,7 @@ function compile(
 ): StateGraph["expand"] {
   const { words, transitions } = instance;
   const { workers, kept, slotWords } = memory;
-  const unit = new CodeUnit(offHeap(words), undefined, instance.accessPatterns, true);
+  const unit = new CodeUnit(allocateOffHeapWords(words), undefined, instance.accessPatterns, true);
   const found = unit.bind(graph, "graph");
   const numbers = unit.bind(constraints, "constraints");
   const source = KernelSource.forSuccessors(unit, instance, {
@@ -134,14 +135,14 @@ function compile(
     },
   });
   const actions = source.actions(false);
-  const draft = draftSource(unit, instance);
+  const draft = stateDraftSource(unit, instance);
   const sources = source.kept(memory);
-  const stored = storedSource(unit, memory, "state");
-  const home = `${ownerSource("tag", workers)} * ${shareWords(memory)} + ${homeSlotSource(memory, "tag")}`;
+  const stored = storedStateAccessSource(unit, memory, "state");
+  const home = `${ownerWorkerSource("tag", workers)} * ${wordsPerTableShare(memory)} + ${homeSlotSource(memory, "tag")}`;
   return unit.evaluate(`(() => {
     const draft = ${draft};
     const table = ${unit.bind(memory.table, "table")};
-    const offHeap = ${unit.bind(offHeap, "offHeap")};
+    const offHeap = ${unit.bind(allocateOffHeapWords, "offHeap")};
     const control = ${unit.bind(memory.control, "control")};
     ${TABLE_SIZE_SOURCE}
     let met = -1, count = 0, hasAction = false, touched = 0;
@@ -179,11 +180,11 @@ function compile(
       return ${everyWordSource(kept, (i) => `${stored.words}[at + ${i}] === parts[part + ${i}]`)};
     }
     function find(tag, part) {
-      const mark = ${markSource(memory, "tag")};
+      const mark = ${slotFingerprintSource(memory, "tag")};
       for (let at = ${home}; ; at += ${slotWords}) {
         const entry = table[at];
         if (entry === 0) ${unit.bind(lost, "lost")}();
-        if (!(${hasMarkSource(memory, "entry", "mark")})) continue;
+        if (!(${hasFingerprintSource(memory, "entry", "mark")})) continue;
         const state = ${stateOffsetSource(memory, "entry")};
         if (isAt(state, part)) return state / ${kept};
       }

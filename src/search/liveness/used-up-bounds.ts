@@ -4,7 +4,7 @@
  * cut off by the bound.
  */
 
-import { variantOf } from "../../modelling/model/audit/row-watch.ts";
+import { registerModelVariant } from "../../modelling/model/audit/row-watch.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate } from "../../modelling/model/instance.ts";
 import {
@@ -24,7 +24,7 @@ interface Larger {
   readonly hasSameStates: boolean;
 }
 
-export class UsedUpBounds {
+export class BoundExhaustionCheck {
   readonly #instance: Instance;
   readonly #larger: readonly Larger[];
 
@@ -85,7 +85,7 @@ function largerBy(smaller: Instance, name: string): Larger | undefined {
   if (bound.runsOut === false) return undefined;
   try {
     const wider = { ...model, bounds: { ...model.bounds, [name]: { ...bound, max: next } } };
-    const instance = instantiate(variantOf(model, wider), { ...bounds, [name]: next }, budgets);
+    const instance = instantiate(registerModelVariant(model, wider), { ...bounds, [name]: next }, budgets);
     const hasSameStates = isSameState(root.initial, instance.root.initial);
     const isSize = !hasSameStates || actorsOf(instance) !== actorsOf(smaller);
     if (isSize && bound.runsOut !== true) return undefined;

@@ -1,18 +1,18 @@
 /** Infers who takes a step from what it changes, because models do not declare this. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import type { Address } from "../../modelling/schema/drafts/layout.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
-import { CellsPlace } from "../../modelling/schema/types/array.ts";
+import type { PackedAddress } from "../../modelling/schema/drafts/layout.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
+import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
 import { fieldAddress, RecordPlace } from "../../modelling/schema/types/record.ts";
-import { RowsPlace } from "../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
 import { NodeType } from "../../modelling/schema/types/values.ts";
 
 /**
  * The agents of a model are its nodes, its faults, and each action that changes no node. A step belongs to the first
  * node whose element it changes in some array.
  */
-export class Agents {
+export class SchedulingAgents {
   readonly names: readonly string[];
   /** The bits that belong to each node. */
   readonly #masks: readonly Int32Array[];
@@ -47,14 +47,19 @@ export class Agents {
 type Mark = (mask: Int32Array) => void;
 
 /** Calls back for each element of each array that nodes index. */
-function collect(type: AnyType, address: Address, found: (node: string, mark: Mark) => void): void {
+function collect(
+  type: AnySchemaType,
+  address: PackedAddress,
+  found: (node: string, mark: Mark) => void,
+): void {
   if (type instanceof RecordPlace) {
     for (const [name, field] of type.fields) collect(field, fieldAddress(address, name), found);
   }
-  if (!(type instanceof CellsPlace || type instanceof RowsPlace)) return;
+  if (!(type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace)) return;
   for (let i = 0; i < type.index.size; i++) {
     if (type.index instanceof NodeType)
       found(type.index.print(type.index.decode(i)), (mask) => type.markElement(mask, address, i));
-    else if (type instanceof RowsPlace) collect(type.row, (address as readonly Address[])[i]!, found);
+    else if (type instanceof NestedArrayPlace)
+      collect(type.row, (address as readonly PackedAddress[])[i]!, found);
   }
 }

@@ -1,9 +1,9 @@
 /** The walker for ordinary models, whose steps are cheap. */
 
-import { AUDIT_WORK, Audit } from "../../modelling/model/audit/audit.ts";
+import { AUDIT_WORK_BUDGET, ModelCodeAudit } from "../../modelling/model/audit/audit.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import type { NamedStep } from "../../modelling/model/plain.ts";
-import { spreadIndices } from "../explore/breadth-first/visited-states.ts";
+import type { ActionWithChoice } from "../../modelling/model/plain.ts";
+import { bisectionOrderIndices } from "../explore/breadth-first/visited-states.ts";
 import { EnabledSteps } from "../explore/steps/enabled-steps.ts";
 import type { WorkerActivity } from "../explore/steps/worker-activity.ts";
 import { type PackedPath, Walker } from "./walker.ts";
@@ -22,7 +22,7 @@ export class EagerWalker extends Walker {
   #moves = new Int32Array(64);
   #count = 0;
   #audited = 0;
-  readonly #audit: Audit | undefined;
+  readonly #audit: ModelCodeAudit | undefined;
   readonly state: Int32Array;
 
   /** @param isAudited whether it notes states for {@link audit} */
@@ -38,7 +38,7 @@ export class EagerWalker extends Walker {
     this.state = this.#steps.before;
     this.#after = new Int32Array(instance.words);
     if (isAudited)
-      this.#audit = new Audit(instance, properties, this.fired, ({ state }) => {
+      this.#audit = new ModelCodeAudit(instance, properties, this.fired, ({ state }) => {
         this.#steps.before.set(state);
         activity.takeStepsOf(state);
       });
@@ -62,11 +62,16 @@ export class EagerWalker extends Walker {
     const { words } = this.instance;
     const count = this.length + 1;
     const walked = this.path().states;
-    const states = [...spreadIndices(count)].map((i) => ({
+    const states = [...bisectionOrderIndices(count)].map((i) => ({
       state: walked.subarray(i * words, (i + 1) * words),
       depth: i,
     }));
-    this.#audit!.auditVisited({ count, states: () => states, maxWork: AUDIT_WORK, sampleMilliseconds: 0 });
+    this.#audit!.auditVisited({
+      count,
+      states: () => states,
+      maxWork: AUDIT_WORK_BUDGET,
+      sampleMilliseconds: 0,
+    });
     this.#audit!.auditNoted();
   }
 
@@ -80,7 +85,7 @@ export class EagerWalker extends Walker {
     this.look();
   }
 
-  follow(name: NamedStep, isLoose: boolean): void {
+  follow(name: ActionWithChoice, isLoose: boolean): void {
     const exact = this.#offered(this.#steps.find(name));
     const step = exact < 0 && isLoose ? this.#offered(this.#steps.findLike(name)) : exact;
     if (step >= 0) this.take(step);
@@ -90,7 +95,7 @@ export class EagerWalker extends Walker {
     return step < 0 ? -1 : this.#moves.subarray(0, this.#count).indexOf(step);
   }
 
-  nameSteps({ actions, states, taken }: PackedPath): NamedStep[] {
+  nameSteps({ actions, states, taken }: PackedPath): ActionWithChoice[] {
     const { words } = this.instance;
     return Array.from(actions.subarray(0, taken), (action, i) => {
       this.#steps.before.set(states.subarray(i * words, (i + 1) * words));
@@ -98,7 +103,7 @@ export class EagerWalker extends Walker {
     });
   }
 
-  stepsAt({ states }: PackedPath, i: number): NamedStep[] {
+  stepsAt({ states }: PackedPath, i: number): ActionWithChoice[] {
     const { words } = this.instance;
     const steps = this.#steps;
     steps.before.set(states.subarray(i * words, (i + 1) * words));

@@ -6,22 +6,22 @@ import { workerPool } from "../explore/threads/worker-pool.ts";
 export const SIMULATION_WORKER_URL = new URL("./worker.js", import.meta.url);
 
 /** The part of a pool that a simulation uses. The pool's own type would force Node's types on all users of the package. */
-export interface Threads {
+export interface SimulationThreadPool {
   run(task: object): Promise<unknown>;
   destroy(): Promise<void>;
 }
 
 /** Starts a thread when none is idle. Never terminates a thread before its first task ends, because it may be loading. */
 export class IdleThreads {
-  readonly #idle: Threads[] = [];
+  readonly #idle: SimulationThreadPool[] = [];
   #isDismissed = false;
 
-  async take(): Promise<Threads> {
+  async take(): Promise<SimulationThreadPool> {
     return this.#idle.pop() ?? workerPool({ module: SIMULATION_WORKER_URL, threads: 1 });
   }
 
   /** Returns a finished thread to the pool. */
-  async giveBack(thread: Threads): Promise<void> {
+  async giveBack(thread: SimulationThreadPool): Promise<void> {
     if (this.#isDismissed) await thread.destroy();
     else this.#idle.push(thread);
   }

@@ -1,9 +1,9 @@
 /** Simulates black-box nodes. Random runs meet new local states without end, so each round of runs forgets the calls before it. */
 
-import { hasScenarios } from "../../modelling/model/generated-parts.ts";
+import { canRunScenarios } from "../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate } from "../../modelling/model/instance.ts";
-import { addCounts, addEvents } from "../explore/breadth-first/report.ts";
-import { BATCH_RUNS } from "./shared.ts";
+import { sumEventCounts, sumTransitionCounts } from "../explore/breadth-first/report.ts";
+import { RUNS_PER_BATCH } from "./shared.ts";
 import { type ParallelSimulationOptions, type SimulationResult, simulateParallel } from "./simulate.ts";
 import type { StrategyName } from "./strategy.ts";
 
@@ -12,7 +12,7 @@ const STEPS_OF_ROUND = 50_000;
 
 /** Scenarios share most of their calls. */
 export const runsPerUnitCost = (instance: Instance, strategy: StrategyName): number =>
-  strategy === "scenarios" && hasScenarios(instance) ? 8 : 1;
+  strategy === "scenarios" && canRunScenarios(instance) ? 8 : 1;
 
 export async function simulateInRounds(
   instance: Instance,
@@ -20,7 +20,7 @@ export async function simulateInRounds(
 ): Promise<SimulationResult> {
   const { model, bounds, budgets } = instance;
   const steps = STEPS_OF_ROUND * runsPerUnitCost(instance, options.strategy);
-  const runs = BATCH_RUNS * Math.max(options.workers, Math.ceil(steps / options.steps / BATCH_RUNS));
+  const runs = RUNS_PER_BATCH * Math.max(options.workers, Math.ceil(steps / options.steps / RUNS_PER_BATCH));
   let total: SimulationResult | undefined;
   for (let from = options.from; from < options.to && (total?.ending ?? "runs") === "runs"; from += runs) {
     const before = total?.runs ?? 0;
@@ -42,8 +42,8 @@ function sumOf(instance: Instance, earlier: SimulationResult, later: SimulationR
     runs: earlier.runs + later.runs,
     taken: earlier.taken + later.taken,
     longest: Math.max(earlier.longest, later.longest),
-    fired: addCounts(instance, [earlier.fired, later.fired]),
-    events: addEvents([earlier.events, later.events]),
+    fired: sumTransitionCounts(instance, [earlier.fired, later.fired]),
+    events: sumEventCounts([earlier.events, later.events]),
     witnesses: [...earlier.witnesses, ...later.witnesses],
   };
 }

@@ -5,21 +5,21 @@ import type { Instance } from "../../modelling/model/instance.ts";
 import { enabledSteps, initialStates, isSameState, type PlainStep } from "../../modelling/model/plain.ts";
 import type { Path } from "../explore/paths/find-paths.ts";
 
-export const KEEP_MODES = ["all", "covering"] as const;
+export const RUN_FILTER_MODES = ["all", "covering"] as const;
 
-export interface KeptRunsOptions {
+export interface RandomRunsOptions {
   readonly seed: number;
   readonly runs: number;
   /** The maximum length of a run. */
   readonly steps: number;
   /** Whether to keep `all` runs, or only those that cover a new action or a new pair of consecutive actions. */
-  readonly keep: (typeof KEEP_MODES)[number];
+  readonly keep: (typeof RUN_FILTER_MODES)[number];
 }
 
 /** Draws runs one at a time. Yields `undefined` for a discarded run. */
-export function* keptRuns(
+export function* generateRandomRuns(
   instance: Instance,
-  { seed, runs, steps, keep }: KeptRunsOptions,
+  { seed, runs, steps, keep }: RandomRunsOptions,
 ): Generator<Path | undefined> {
   const firstStates = initialStates(instance);
   const covered = new Set<string>();

@@ -1,19 +1,19 @@
 /** A walker for black-box nodes, where each step costs a real call: it runs only the step that the strategy has chosen. */
 
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
-import type { NamedStep } from "../../modelling/model/plain.ts";
+import type { ActionWithChoice } from "../../modelling/model/plain.ts";
 import { parameterChoices, ReusableDraft } from "../../modelling/model/plain.ts";
 import { type PackedPath, Walker } from "./walker.ts";
 
 /** A step that may or may not be enabled. Without a choice, it stands for all steps of a fault, which take calls to list. */
 interface Candidate {
   readonly action: number;
-  readonly choice?: NamedStep["choice"];
+  readonly choice?: ActionWithChoice["choice"];
   agent?: number;
 }
 
 /** The steps of each path, for the walker that shrinks it. */
-const namesOf = new WeakMap<PackedPath, NamedStep[]>();
+const namesOf = new WeakMap<PackedPath, ActionWithChoice[]>();
 
 export class LazyWalker extends Walker {
   readonly state = new Int32Array(this.instance.words);
@@ -25,7 +25,7 @@ export class LazyWalker extends Walker {
   #listed: Candidate[] | undefined;
   /** The other candidates, while the strategy chooses among the steps of one fault. */
   #postponed: Candidate[] = [];
-  readonly #names: NamedStep[] = [];
+  readonly #names: ActionWithChoice[] = [];
 
   get count(): number {
     return this.#candidates.length;
@@ -54,20 +54,20 @@ export class LazyWalker extends Walker {
     if (!hasActions) this.report(this.monitor.left(this.state));
   }
 
-  follow(step: NamedStep, isLoose: boolean): void {
+  follow(step: ActionWithChoice, isLoose: boolean): void {
     if (this.#try(step) !== "disabled" || !isLoose) return;
     for (const other of this.#stepsOf(step.action)) if (this.#try(other) !== "disabled") return;
   }
 
-  override scenario(seed: number): Iterable<NamedStep> {
+  override scenario(seed: number): Iterable<ActionWithChoice> {
     return this.#stepper.scenario(this.state, seed);
   }
 
-  nameSteps(path: PackedPath): NamedStep[] {
+  nameSteps(path: PackedPath): ActionWithChoice[] {
     return namesOf.get(path)!;
   }
 
-  stepsAt({ states }: PackedPath, i: number): NamedStep[] {
+  stepsAt({ states }: PackedPath, i: number): ActionWithChoice[] {
     const { root, address, words, transitions } = this.instance;
     this.#plain = root.load(states.subarray(i * words, (i + 1) * words), address);
     return transitions.flatMap((_, action) => this.#stepsOf(action));
@@ -107,13 +107,13 @@ export class LazyWalker extends Walker {
     return this.#listed;
   }
 
-  #stepsOf(action: number): NamedStep[] {
+  #stepsOf(action: number): ActionWithChoice[] {
     const all = parameterChoices(this.#stage, this.instance.transitions[action]!, this.#current);
     return Array.from(all, (choice) => ({ action, choice }));
   }
 
   /** Checks a step, and takes it if it changes the state. One that ends the walk counts as taken. */
-  #try(step: NamedStep): "taken" | "stutters" | "disabled" {
+  #try(step: ActionWithChoice): "taken" | "stutters" | "disabled" {
     const after = this.#after;
     this.activity.takeStepsOf(this.state);
     if (!this.#stepper.take(step, this.state, after)) return "disabled";

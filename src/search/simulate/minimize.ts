@@ -1,11 +1,11 @@
 /** Shrinks the path to a finding: fewest steps first, then fewest faults, then fewest switches between agents. */
 
 import fc from "fast-check";
-import type { NamedStep } from "../../modelling/model/plain.ts";
+import type { ActionWithChoice } from "../../modelling/model/plain.ts";
 import {
-  GivenWalk,
   runWalk,
   type ScriptedWalk,
+  ScriptedWalkRunner,
   type Walk,
   WalkArbitrary,
   type WalkFinding,
@@ -29,7 +29,7 @@ const ATTEMPTS_OF_RUN = 20;
  * random runs and repeats. The result may violate a different property, and need not be the shortest path.
  * @param seed of the random runs
  */
-export function minimize(
+export function minimizeWalkFinding(
   walker: Walker,
   finding: WalkFinding,
   options: MinimizeOptions & { readonly seed: number },
@@ -69,7 +69,7 @@ function improve(
   let left = attempts;
   const isBetter = (given: ScriptedWalk): boolean => {
     left--;
-    const walk = new GivenWalk(goal, given);
+    const walk = new ScriptedWalkRunner(goal, given);
     if (survives(walker, walk) || compare(walker, walk.finding!.path, best.path) >= 0) return false;
     best = walk.finding!;
     return true;
@@ -134,13 +134,13 @@ function* variations(walker: Walker, path: PackedPath): Generator<ScriptedWalk> 
 }
 
 /** Yields the steps with one chunk removed, using ever smaller chunks and starting from the end. */
-function* removals(steps: readonly NamedStep[]): Generator<NamedStep[]> {
+function* removals(steps: readonly ActionWithChoice[]): Generator<ActionWithChoice[]> {
   for (let size = steps.length >> 1; size >= 1; size >>= 1) {
     for (let end = steps.length; end > 0; end -= size) yield steps.toSpliced(Math.max(0, end - size), size);
   }
 }
 
-function* withoutPairs(steps: readonly NamedStep[]): Generator<NamedStep[]> {
+function* withoutPairs(steps: readonly ActionWithChoice[]): Generator<ActionWithChoice[]> {
   for (let i = 0; i < steps.length; i++) {
     for (let j = i + 1; j < steps.length; j++) yield steps.toSpliced(j, 1).toSpliced(i, 1);
   }

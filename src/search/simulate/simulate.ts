@@ -11,18 +11,18 @@
 import { warnOfUnknownProperties } from "../../modelling/model/chosen-properties.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { ModelReference } from "../../modelling/model/load.ts";
-import { addEvents } from "../explore/breadth-first/report.ts";
+import { sumEventCounts } from "../explore/breadth-first/report.ts";
 import { WorkerActivity } from "../explore/steps/worker-activity.ts";
-import { EndlessWatch } from "../explore/threads/endless.ts";
-import { type ModelTask, modelTask } from "../explore/threads/model-task.ts";
+import { ModelHangWatch } from "../explore/threads/endless.ts";
+import { type ModelRebuildRecipe, modelRebuildRecipeOf } from "../explore/threads/model-task.ts";
 import { workerPool } from "../explore/threads/worker-pool.ts";
 import { type IdleThreads, SIMULATION_WORKER_URL } from "./idle-threads.ts";
 import {
-  newControlBlock,
+  newSimulationControlBlock,
   newThreadBuffers,
   type SharedBuffers,
-  SharedControlIndex,
-  SharedCountIndex,
+  SimulationControlIndex,
+  SimulationCounterIndex,
 } from "./shared.ts";
 import type { FoundPath, SimulationModelError, SimulationOptions, SimulationReport } from "./simulation.ts";
 
@@ -60,12 +60,12 @@ export interface SimulationResult extends SimulationProgress {
 }
 
 /** The task of one worker thread. */
-export interface SimulationTask extends ModelTask {
+export interface SimulationTask extends ModelRebuildRecipe {
   readonly options: SimulationOptions;
   readonly shared: SharedBuffers;
 }
 
-/** Values of {@link SharedControlIndex.stop}. */
+/** Values of {@link SimulationControlIndex.stop}. */
 const STOP = { time: 2, interrupted: 3 } as const;
 const PROGRESS_MILLISECONDS = 100;
 const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
@@ -76,7 +76,7 @@ const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
 export async function simulate(instance: Instance, options: SimulationOptions): Promise<SimulationResult> {
   warnOfUnknownProperties(instance, options.properties);
   const { Simulation } = await import("./simulation.ts");
-  const shared = { control: newControlBlock(options.from), ...newThreadBuffers(instance.words) };
+  const shared = { control: newSimulationControlBlock(options.from), ...newThreadBuffers(instance.words) };
   return summarize([new Simulation(instance, options, shared).work()], shared.control, [shared.counts]);
 }
 
@@ -85,18 +85,18 @@ export async function simulateParallel(
   instance: Instance,
   { workers, reference, stepSeconds, idleThreads, onProgress, signal, ...options }: ParallelSimulationOptions,
 ): Promise<SimulationResult> {
-  const control = newControlBlock(options.from);
+  const control = newSimulationControlBlock(options.from);
   const threads = Array.from({ length: workers }, () => newThreadBuffers(instance.words));
   const counts = threads.map((thread) => thread.counts);
   const pool = await (idleThreads?.take() ?? workerPool({ module: SIMULATION_WORKER_URL, threads: workers }));
   let isAtRest = false;
   const onAbort = (): void => {
     const reason = signal?.reason === "time" ? STOP.time : STOP.interrupted;
-    Atomics.compareExchange(control, SharedControlIndex.stop, 0, reason);
+    Atomics.compareExchange(control, SimulationControlIndex.stop, 0, reason);
   };
   signal?.addEventListener("abort", onAbort);
-  const model = modelTask(instance, reference);
-  const endless = new EndlessWatch(instance, model, {
+  const model = modelRebuildRecipeOf(instance, reference);
+  const endless = new ModelHangWatch(instance, model, {
     seconds: stepSeconds,
     looks: stepSeconds * LOOKS_PER_SECOND,
     activities: threads.map(({ activity }) => new WorkerActivity(activity, 0, instance.words)),
@@ -123,7 +123,7 @@ export async function simulateParallel(
       return summarize(ended, control, counts);
     }
     const { message, blame, step, state } = ended.fault;
-    const run = counts[ended.worker]![SharedCountIndex.run]!;
+    const run = counts[ended.worker]![SimulationCounterIndex.run]!;
     return cut({ message, blame, step, state: instance.root.load(state, instance.address), run });
   } finally {
     clearInterval(watch);
@@ -135,8 +135,8 @@ export async function simulateParallel(
 
 function progressOf(counts: readonly Float64Array[]): SimulationProgress {
   const sum = (at: number): number => counts.reduce((total, own) => total + own[at]!, 0);
-  const longest = Math.max(...counts.map((own) => own[SharedCountIndex.longest]!));
-  return { runs: sum(SharedCountIndex.runs), taken: sum(SharedCountIndex.taken), longest };
+  const longest = Math.max(...counts.map((own) => own[SimulationCounterIndex.longest]!));
+  return { runs: sum(SimulationCounterIndex.runs), taken: sum(SimulationCounterIndex.taken), longest };
 }
 
 function summarize(
@@ -157,7 +157,7 @@ function summarize(
     ...progressOf(counts),
     ending: endingOf(control, { fault, violation }),
     fired: reports[0]!.fired.map((_, i) => reports.reduce((total, { fired }) => total + fired[i]!, 0)),
-    events: addEvents(reports.map(({ events }) => events)),
+    events: sumEventCounts(reports.map(({ events }) => events)),
     violation,
     witnesses: [...new Set(witnesses.map(({ property }) => property))].map(
       (name) => least(witnesses.filter(({ property }) => property === name))!,
@@ -172,6 +172,6 @@ function endingOf(
 ): SimulationResult["ending"] {
   if (fault !== undefined) return "fault";
   if (violation !== undefined) return "violation";
-  if (control[SharedControlIndex.stop] === STOP.time) return "time";
-  return control[SharedControlIndex.stop] === STOP.interrupted ? "interrupted" : "runs";
+  if (control[SimulationControlIndex.stop] === STOP.time) return "time";
+  return control[SimulationControlIndex.stop] === STOP.interrupted ? "interrupted" : "runs";
 }

@@ -2,21 +2,26 @@
 
 import fc from "fast-check";
 import { Abandoned } from "../../modelling/model/abandoned.ts";
-import { guarded, watching } from "../../modelling/model/audit/audit.ts";
-import type { Blame } from "../../modelling/model/blame.ts";
+import { runWithPatchedBuiltIns, runWithPurityGuards } from "../../modelling/model/audit/audit.ts";
+import type { FailureBlame } from "../../modelling/model/blame.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { enabledSteps } from "../../modelling/model/plain.ts";
-import { witnessesOf } from "../../modelling/model/property.ts";
-import { runMuted } from "../../modelling/schema/drafts/alarm.ts";
+import { witnessNamesOf } from "../../modelling/model/property.ts";
+import { runWithSignalsMuted } from "../../modelling/schema/drafts/alarm.ts";
 import { splitEventCounts } from "../explore/breadth-first/report.ts";
 import { modelErrorOf } from "../explore/steps/model-error.ts";
 import { WorkerActivity } from "../explore/steps/worker-activity.ts";
 import { EagerWalker } from "./eager-walker.ts";
 import { LazyWalker } from "./lazy-walker.ts";
-import { type MinimizeOptions, minimize } from "./minimize.ts";
+import { type MinimizeOptions, minimizeWalkFinding } from "./minimize.ts";
 import { PropertyMonitor } from "./property-monitor.ts";
-import { BATCH_RUNS, type SharedBuffers, SharedControlIndex, SharedCountIndex } from "./shared.ts";
+import {
+  RUNS_PER_BATCH,
+  type SharedBuffers,
+  SimulationControlIndex,
+  SimulationCounterIndex,
+} from "./shared.ts";
 import type { StrategyName } from "./strategy.ts";
 import { runWalk, type Walk, WalkArbitrary, type WalkFinding } from "./walk.ts";
 import type { Walker } from "./walker.ts";
@@ -67,7 +72,7 @@ export interface FoundPath {
 /** A broken model: a body or property that threw, or a body that broke its contract. */
 export interface SimulationModelError {
   readonly message: string;
-  readonly blame: Blame | undefined;
+  readonly blame: FailureBlame | undefined;
   /** The label of the step, if known. */
   readonly step: string | null;
   readonly state: object;
@@ -102,7 +107,7 @@ export class Simulation {
     this.#activity = new WorkerActivity(shared.activity, 0, instance.words);
     this.#activity.watchForeignCalls();
     const isBlackBox = blackBoxOf(instance) !== undefined;
-    const isStopped = (): boolean => Atomics.load(shared.control, SharedControlIndex.stop) !== 0;
+    const isStopped = (): boolean => Atomics.load(shared.control, SimulationControlIndex.stop) !== 0;
     const walker = (isAudited: boolean): Walker =>
       isBlackBox
         ? new LazyWalker(instance, options.properties, this.#activity, isStopped)
@@ -111,22 +116,22 @@ export class Simulation {
     this.#shrinker = walker(false);
     this.#lastMonitor = new PropertyMonitor(instance, options.askedLast ?? [], this.#activity, isStopped);
     this.#attempts = isBlackBox ? BLACK_BOX_ATTEMPTS : ATTEMPTS;
-    const witnesses = instance.properties.flatMap(([name, property]) => witnessesOf(name, property));
+    const witnesses = instance.properties.flatMap(([name, property]) => witnessNamesOf(name, property));
     this.#wanted = new Set(witnesses.filter((name) => !options.witnessed?.includes(name)));
   }
 
   /** Takes batches of runs until none is left, or any thread has a finding in an earlier batch. */
   work(): SimulationReport {
-    return guarded(() => this.#work());
+    return runWithPatchedBuiltIns(() => this.#work());
   }
 
   #work(): SimulationReport {
     const { control } = this.#shared;
     while (!this.#isStopped()) {
-      const batch = Atomics.add(control, SharedControlIndex.nextBatch, 1);
-      const first = batch * BATCH_RUNS;
+      const batch = Atomics.add(control, SimulationControlIndex.nextBatch, 1);
+      const first = batch * RUNS_PER_BATCH;
       if (first >= Math.min(this.#options.to, this.#leastRun)) break;
-      if (first + BATCH_RUNS > this.#options.from) this.#batch(batch);
+      if (first + RUNS_PER_BATCH > this.#options.from) this.#batch(batch);
     }
     if (!this.#isBroken) {
       this.#guard(this.#options.from, () => {
@@ -149,7 +154,7 @@ export class Simulation {
   #batch(batch: number): void {
     const { from, to, seed, steps: longest, strategy, isSpent } = this.#options;
     const { counts } = this.#shared;
-    const start = batch * BATCH_RUNS;
+    const start = batch * RUNS_PER_BATCH;
     const skipped = Math.max(0, from - start);
     const isStopped = (): boolean => this.#isStopped();
     const fresh = new Map<string, WalkFinding & { readonly run: number }>();
@@ -162,8 +167,9 @@ export class Simulation {
     };
     const property = fc.property(walks, (walk) => {
       if (isStopped() || run > this.#leastRun) return true;
-      if (isSpent?.(counts[SharedCountIndex.runs]! + counts[SharedCountIndex.taken]!)) this.#tell(run);
-      counts[SharedCountIndex.run] = run;
+      if (isSpent?.(counts[SimulationCounterIndex.runs]! + counts[SimulationCounterIndex.taken]!))
+        this.#tell(run);
+      counts[SimulationCounterIndex.run] = run;
       const isFine = this.#guard(
         run,
         () => runWalk(this.#walker, walk, onWitness) && this.#walker.satisfies(this.#lastMonitor),
@@ -180,7 +186,7 @@ export class Simulation {
     });
     const details = fc.check<[Walk]>(property, {
       seed: seedOf(seed, batch),
-      numRuns: Math.min(BATCH_RUNS, to - start) - skipped,
+      numRuns: Math.min(RUNS_PER_BATCH, to - start) - skipped,
       ...(skipped > 0 && { path: String(skipped) }),
       verbose: fc.VerbosityLevel.None,
     });
@@ -198,25 +204,25 @@ export class Simulation {
   }
 
   get #leastRun(): number {
-    return Atomics.load(this.#shared.control, SharedControlIndex.leastRun);
+    return Atomics.load(this.#shared.control, SimulationControlIndex.leastRun);
   }
 
   #isStopped(): boolean {
-    return this.#isBroken || Atomics.load(this.#shared.control, SharedControlIndex.stop) !== 0;
+    return this.#isBroken || Atomics.load(this.#shared.control, SimulationControlIndex.stop) !== 0;
   }
 
   #count(taken: number): void {
     const { counts } = this.#shared;
-    counts[SharedCountIndex.runs]!++;
-    counts[SharedCountIndex.taken]! += taken;
-    counts[SharedCountIndex.longest] = Math.max(counts[SharedCountIndex.longest]!, taken);
+    counts[SimulationCounterIndex.runs]!++;
+    counts[SimulationCounterIndex.taken]! += taken;
+    counts[SimulationCounterIndex.longest] = Math.max(counts[SimulationCounterIndex.longest]!, taken);
   }
 
   /** Tells all threads that later runs need not be done. */
   #tell(run: number): void {
     const { control } = this.#shared;
     for (let least = this.#leastRun; run < least; least = this.#leastRun) {
-      Atomics.compareExchange(control, SharedControlIndex.leastRun, least, run);
+      Atomics.compareExchange(control, SimulationControlIndex.leastRun, least, run);
     }
   }
 
@@ -225,7 +231,9 @@ export class Simulation {
     const isStopped = (): boolean => this.#isStopped();
     const { property, path } = this.#options.isRaw
       ? found
-      : runMuted(() => minimize(this.#shrinker, found, { ...options, seed: run, isStopped }));
+      : runWithSignalsMuted(() =>
+          minimizeWalkFinding(this.#shrinker, found, { ...options, seed: run, isStopped }),
+        );
     return {
       property,
       run,
@@ -240,7 +248,7 @@ export class Simulation {
   /** Runs model code. An exception ends the simulation as an error in the model. */
   #guard(run: number, code: () => boolean): boolean {
     try {
-      return watching(code);
+      return runWithPurityGuards(code);
     } catch (error) {
       if (error instanceof Abandoned) return true;
       const { root, address } = this.#instance;

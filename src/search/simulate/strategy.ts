@@ -1,11 +1,11 @@
 /** The strategies by which a random walk chooses its next step. */
 
 import type { Random } from "fast-check";
-import { hasScenarios } from "../../modelling/model/generated-parts.ts";
+import { canRunScenarios } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 
 /** The candidate steps: those that change the state, as far as the walker knows. */
-export interface Candidates {
+export interface CandidateSteps {
   readonly count: number;
   /** The action of the i-th step. The steps of one action are contiguous. */
   action(i: number): number;
@@ -15,7 +15,7 @@ export interface Candidates {
 }
 
 /** The index of the chosen step; `position` counts the steps taken before. */
-export type ChooseStep = (candidates: Candidates, position: number) => number;
+export type ChooseStep = (candidates: CandidateSteps, position: number) => number;
 
 /** Creates the chooser for a walk of at most `steps` steps among `agents` agents. */
 type Strategy = (random: Random, walk: { readonly steps: number; readonly agents: number }) => ChooseStep;
@@ -102,7 +102,7 @@ const priorities: Strategy = (random, { steps, agents }) => {
   const ranks = Array.from({ length: agents }, () => random.nextDouble());
   const changes = new Set(Array.from({ length: PRIORITY_CHANGES }, () => any(random, steps)));
   let lowest = 0;
-  const first = (candidates: Candidates): number => {
+  const first = (candidates: CandidateSteps): number => {
     let best = candidates.agent(0);
     for (let i = 1; i < candidates.count; i++) {
       if (ranks[candidates.agent(i)]! > ranks[best]!) best = candidates.agent(i);
@@ -130,7 +130,7 @@ const PURE = {
 export type StrategyName = keyof typeof PURE | "mixed" | "scenarios";
 
 export const defaultStrategy = (instance: Instance): StrategyName =>
-  hasScenarios(instance) ? "scenarios" : "mixed";
+  canRunScenarios(instance) ? "scenarios" : "mixed";
 
 /** The names of all strategies. */
 export const STRATEGIES = ["mixed", ...Object.keys(PURE), "scenarios"] as StrategyName[];
@@ -158,7 +158,7 @@ function any(random: Random, count: number): number {
  */
 function among(
   random: Random,
-  candidates: Candidates,
+  candidates: CandidateSteps,
   isWanted: (i: number) => boolean,
   oddsOf: (action: number) => number = () => 1,
 ): number {

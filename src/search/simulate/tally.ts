@@ -3,7 +3,7 @@
  * single thread would not have reached do not count.
  */
 
-import { addEvents } from "../explore/breadth-first/report.ts";
+import { sumEventCounts } from "../explore/breadth-first/report.ts";
 import type { SimulationProgress, SimulationResult } from "./simulate.ts";
 
 /** A range of run numbers. */
@@ -116,7 +116,7 @@ export class RunRangeTally {
       taken: taken + report.taken,
       longest: Math.max(longest, report.longest),
       fired: fired.map((count, i) => count + report.fired[i]!),
-      events: addEvents([events, report.events]),
+      events: sumEventCounts([events, report.events]),
       failing: report.failing,
       witnesses: new Map([...report.witnesses, ...witnesses]),
     };

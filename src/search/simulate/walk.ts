@@ -4,8 +4,8 @@
  */
 
 import fc from "fast-check";
-import { hasScenarios } from "../../modelling/model/generated-parts.ts";
-import type { NamedStep } from "../../modelling/model/plain.ts";
+import { canRunScenarios } from "../../modelling/model/generated-parts.ts";
+import type { ActionWithChoice } from "../../modelling/model/plain.ts";
 import { MAX_SEED } from "./shared.ts";
 import { type ChooseStep, type StrategyName, stepChooser } from "./strategy.ts";
 import type { PackedPath, Walker } from "./walker.ts";
@@ -39,13 +39,13 @@ export type WalkGoal = "violation" | { readonly witness: string };
 /** A walk with predetermined steps. */
 export interface ScriptedWalk {
   readonly first: number;
-  readonly steps: readonly NamedStep[];
+  readonly steps: readonly ActionWithChoice[];
   /** Whether to replace a disabled step with another choice of the same action. */
   readonly isLoose?: boolean;
 }
 
 /** Executes predetermined steps, skipping those that are disabled when the walk reaches them. */
-export class GivenWalk implements Walk {
+export class ScriptedWalkRunner implements Walk {
   finding: WalkFinding | undefined;
   readonly #goal: WalkGoal;
   readonly #given: ScriptedWalk;
@@ -96,7 +96,7 @@ class DrawnWalk implements Walk {
     const random = this.#random.clone();
     random.nextInt(0, 1); // what the first state was drawn from
     const goesOn = (): boolean => walker.length < steps && !walker.hasEnded && !isStopped();
-    if (strategy === "scenarios" && hasScenarios(walker.instance)) {
+    if (strategy === "scenarios" && canRunScenarios(walker.instance)) {
       for (const step of walker.scenario!(random.nextInt(0, MAX_SEED))) {
         if (!goesOn()) return;
         yield stepCommand((there) => there.follow(step, false));

@@ -1,14 +1,14 @@
 /** Walks through a model: holds the current state, offers its steps to a strategy, and records the path. */
 
-import { watching } from "../../modelling/model/audit/audit.ts";
+import { runWithPurityGuards } from "../../modelling/model/audit/audit.ts";
 import { type Instance, packState } from "../../modelling/model/instance.ts";
-import type { NamedStep } from "../../modelling/model/plain.ts";
+import type { ActionWithChoice } from "../../modelling/model/plain.ts";
 import { initialStates } from "../../modelling/model/plain.ts";
 import { growWords } from "../explore/steps/words.ts";
 import type { WorkerActivity } from "../explore/steps/worker-activity.ts";
-import { Agents } from "./agents.ts";
+import { SchedulingAgents } from "./agents.ts";
 import { type MonitorFindings, PropertyMonitor } from "./property-monitor.ts";
-import type { Candidates } from "./strategy.ts";
+import type { CandidateSteps } from "./strategy.ts";
 
 /** A path of packed states. */
 export interface PackedPath {
@@ -22,9 +22,9 @@ export interface PackedPath {
   readonly taken: number;
 }
 
-export abstract class Walker implements Candidates {
+export abstract class Walker implements CandidateSteps {
   readonly instance: Instance;
-  readonly agents: Agents;
+  readonly agents: SchedulingAgents;
   readonly monitor: PropertyMonitor;
   /** The number of checked steps, by transition. */
   readonly fired: Float64Array;
@@ -50,12 +50,14 @@ export abstract class Walker implements Candidates {
   ) {
     this.activity = activity;
     this.instance = instance;
-    this.agents = new Agents(instance);
+    this.agents = new SchedulingAgents(instance);
     this.monitor = new PropertyMonitor(instance, properties, activity, isStopped);
     this.fired = new Float64Array(instance.transitions.length);
     this.#states = new Int32Array(65 * instance.words);
     activity.makeFirstStates();
-    this.#firstStates = watching(() => initialStates(instance)).map((state) => packState(instance, state));
+    this.#firstStates = runWithPurityGuards(() => initialStates(instance)).map((state) =>
+      packState(instance, state),
+    );
   }
 
   /** How many first states there are. */
@@ -92,13 +94,13 @@ export abstract class Walker implements Candidates {
   /** Takes the i-th candidate step, or strikes it out if it turns out not to be enabled. */
   abstract take(i: number): void;
   /** Takes a step if it is enabled.  @param isLoose whether the most similar step of the same action will do otherwise */
-  abstract follow(name: NamedStep, isLoose: boolean): void;
+  abstract follow(name: ActionWithChoice, isLoose: boolean): void;
   /** The steps of a walk that the model itself draws, if it can. */
-  scenario?(seed: number): Iterable<NamedStep>;
+  scenario?(seed: number): Iterable<ActionWithChoice>;
   /** Names the steps that a path takes, without a last step that is only checked. Discards the current walk. */
-  abstract nameSteps(path: PackedPath): NamedStep[];
+  abstract nameSteps(path: PackedPath): ActionWithChoice[];
   /** The alternatives to the i-th step of a path. Discards the current walk. */
-  abstract stepsAt(path: PackedPath, i: number): NamedStep[];
+  abstract stepsAt(path: PackedPath, i: number): ActionWithChoice[];
   /** Looks for mistakes in the model's code.  @throws ActionError or Misread */
   audit(): void {}
 

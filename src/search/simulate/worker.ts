@@ -3,15 +3,15 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import { labelThread } from "../explore/calls/watch-threads.ts";
 import { threadLabelOf } from "../explore/threads/endless.ts";
-import { buildModel } from "../explore/threads/model-task.ts";
+import { rebuildModelInstance } from "../explore/threads/model-task.ts";
 import type { SimulationTask } from "./simulate.ts";
 import { Simulation, type SimulationReport } from "./simulation.ts";
 
 /** All tasks of a thread use the same instance. */
 let instance: Promise<Instance> | undefined;
 
-export default async function work(task: SimulationTask): Promise<SimulationReport> {
+export default async function runSimulationTask(task: SimulationTask): Promise<SimulationReport> {
   labelThread(threadLabelOf(task));
-  instance ??= buildModel(task);
+  instance ??= rebuildModelInstance(task);
   return new Simulation(await instance, task.options, task.shared).work();
 }

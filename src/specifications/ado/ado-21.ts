@@ -15,7 +15,7 @@ export type CacheId = string;
 /** Marks a time that some client preempted without winning it. */
 export const NO_OWNER = -1;
 
-export interface Cache {
+export interface AdoCache {
   readonly id: CacheId;
   readonly method: Method;
 }
@@ -23,9 +23,9 @@ export interface Cache {
 /** All parts are plain values; lists of pairs stand for maps and are sorted by key. */
 export interface Ado21 {
   /** The committed methods in order. */
-  readonly persist: readonly Cache[];
+  readonly persist: readonly AdoCache[];
   /** The uncommitted methods, sorted by cache id. */
-  readonly tree: readonly Cache[];
+  readonly tree: readonly AdoCache[];
   /** The next cache of each client that has pulled. */
   readonly next: readonly (readonly [client: number, id: CacheId])[];
   /** The owner of each time, or {@link NO_OWNER}. */
@@ -38,7 +38,7 @@ export const EMPTY_ADO: Ado21 = { persist: [], tree: [], next: [], owners: [] };
 export const childCacheId = (parent: CacheId, client: number, time: number): CacheId =>
   parent === "" ? `${client}:${time}` : `${parent}/${client}:${time}`;
 
-export const parentOf = (id: CacheId): CacheId => id.slice(0, Math.max(0, id.lastIndexOf("/")));
+export const parentCacheId = (id: CacheId): CacheId => id.slice(0, Math.max(0, id.lastIndexOf("/")));
 
 /** The time of a cache; 0 for the root. */
 export const cacheTime = (id: CacheId): number => (id === "" ? 0 : Number(id.slice(id.lastIndexOf(":") + 1)));
@@ -50,31 +50,34 @@ export const isDescendant = (id: CacheId, ancestor: CacheId): boolean =>
   ancestor === "" ? id !== "" : id.startsWith(`${ancestor}/`);
 
 /** The id of the last committed cache, at which the tree of uncommitted ones begins. */
-export const rootOf = ({ persist }: Ado21): CacheId => persist.at(-1)?.id ?? "";
+export const lastCommittedCacheId = ({ persist }: Ado21): CacheId => persist.at(-1)?.id ?? "";
 
 const canContinueAt = (ado: Ado21, id: CacheId): boolean =>
-  id === rootOf(ado) || ado.tree.some((cache) => cache.id === id);
+  id === lastCommittedCacheId(ado) || ado.tree.some((cache) => cache.id === id);
 
 const ownerAt = ({ owners }: Ado21, time: number): number | undefined =>
   owners.find(([t]) => t === time)?.[1];
 
 /** The places where a pull can continue: the end of the log and every cache of the tree. */
-export const pullPlaces = (ado: Ado21): CacheId[] => [rootOf(ado), ...ado.tree.map(({ id }) => id)];
+export const pullableCacheIds = (ado: Ado21): CacheId[] => [
+  lastCommittedCacheId(ado),
+  ...ado.tree.map(({ id }) => id),
+];
 
 /** The times up to `last` that a pull can still win: first the preempted ones without an owner, then the untried ones. */
-export function openTimes(ado: Ado21, last: number): number[] {
+export function winnablePullTimes(ado: Ado21, last: number): number[] {
   const times = ado.owners.filter(([, owner]) => owner === NO_OWNER).map(([time]) => time);
-  return [...times, ...untriedTimes(ado, last)];
+  return [...times, ...untriedPullTimes(ado, last)];
 }
 
 /** The times after the latest one that a pull has tried, up to `last`. */
-export function untriedTimes({ owners }: Ado21, last: number): number[] {
+export function untriedPullTimes({ owners }: Ado21, last: number): number[] {
   const latest = owners.at(-1)?.[0] ?? 0;
   return Array.from({ length: Math.max(0, last - latest) }, (_, i) => latest + 1 + i);
 }
 
 /** Pull+ : `client` wins `time` and continues after `at`; `undefined` where it cannot. */
-export function pull(ado: Ado21, client: number, time: number, at: CacheId): Ado21 | undefined {
+export function applyAdoPull(ado: Ado21, client: number, time: number, at: CacheId): Ado21 | undefined {
   if ((ownerAt(ado, time) ?? NO_OWNER) !== NO_OWNER || !canContinueAt(ado, at) || cacheTime(at) >= time)
     return undefined;
   const owners = put(voteNoOwner(ado.owners, time - 1), time, client);
@@ -82,15 +85,15 @@ export function pull(ado: Ado21, client: number, time: number, at: CacheId): Ado
 }
 
 /** Pull* : someone preempts all times up to `time` without winning one; `undefined` if the time was tried before. */
-export function preempt(ado: Ado21, time: number): Ado21 | undefined {
+export function applyAdoPreempt(ado: Ado21, time: number): Ado21 | undefined {
   if (ownerAt(ado, time) !== undefined) return undefined;
   return { ...ado, owners: voteNoOwner(ado.owners, time) };
 }
 
 /** Invoke+ : adds a method at the client's next cache; `undefined` if it has none or its branch was pruned. */
-export function invoke(ado: Ado21, client: number, method: Method): Ado21 | undefined {
+export function applyAdoInvoke(ado: Ado21, client: number, method: Method): Ado21 | undefined {
   const id = nextCacheOf(ado, client);
-  if (id === undefined || !canContinueAt(ado, parentOf(id))) return undefined;
+  if (id === undefined || !canContinueAt(ado, parentCacheId(id))) return undefined;
   const tree = [...ado.tree, { id, method }].sort((a, b) => (a.id < b.id ? -1 : 1));
   return { ...ado, tree, next: put(ado.next, client, childCacheId(id, client, cacheTime(id))) };
 }
@@ -106,12 +109,12 @@ export function pushableCaches(ado: Ado21, client: number): CacheId[] {
 }
 
 /** Push+ : commits the branch up to `at` and prunes what does not come after it; `undefined` where it cannot. */
-export function push(ado: Ado21, client: number, at: CacheId): Ado21 | undefined {
-  return pushableCaches(ado, client).includes(at) ? commit(ado, at) : undefined;
+export function applyAdoPush(ado: Ado21, client: number, at: CacheId): Ado21 | undefined {
+  return pushableCaches(ado, client).includes(at) ? commitAdoBranch(ado, at) : undefined;
 }
 
 /** Commits the branch up to `at` and prunes the tree, without checking who may push. */
-export function commit(ado: Ado21, at: CacheId): Ado21 {
+export function commitAdoBranch(ado: Ado21, at: CacheId): Ado21 {
   return {
     ...ado,
     persist: [...ado.persist, ...branchTo(ado, at)],
@@ -120,12 +123,12 @@ export function commit(ado: Ado21, at: CacheId): Ado21 {
 }
 
 /** The methods that a client sees: the log, then its branch up to `at`. */
-export function methodsUpTo(ado: Ado21, at: CacheId): Method[] {
+export function methodsUpToCache(ado: Ado21, at: CacheId): Method[] {
   return [...ado.persist, ...branchTo(ado, at)].map(({ method }) => method);
 }
 
 /** The uncommitted caches up to `at`, in order. */
-function branchTo({ tree }: Ado21, at: CacheId): Cache[] {
+function branchTo({ tree }: Ado21, at: CacheId): AdoCache[] {
   return tree.filter(({ id }) => id === at || isDescendant(at, id)).sort((a, b) => a.id.length - b.id.length);
 }
 

@@ -1,7 +1,7 @@
 /**
  * The atomic distributed object (ADO) specifies consensus without messages: a client *pulls* to become the owner of a time,
  * *invokes* methods, and *pushes* to commit them. This file is ADO-R, the ADO by rounds, against which protocols are checked step by
- * step. A round has one owner, adopts a position as its parent, appends methods and commits a prefix of them. `eventsBetween`
+ * step. A round has one owner, adopts a position as its parent, appends methods and commits a prefix of them. `adoEventsBetween`
  * derives the events of a step, `refusal` holds the guards, and `apply` takes an event. The guards keep the invariant that no round
  * adopts a position below a commit of an earlier round, so the committed log only grows. They do not depend on the order in which
  * rounds are created, so ADO-R also allows late elections and late commits. With one method a round, the guards are those of LiDO
@@ -100,7 +100,7 @@ export function branchPositions(rounds: AdoR, position: Position): Position[] {
 }
 
 /** Why the parents do not lead from a position of the tree back to the root; `undefined` if they do. */
-export function brokenBranch(rounds: AdoR, position: Position): string | undefined {
+export function whyAdoBranchIsBroken(rounds: AdoR, position: Position): string | undefined {
   let own = roundAt(rounds, position.round);
   for (let left = rounds.length; own !== undefined; left--) {
     const { round, parent } = own;
@@ -187,7 +187,7 @@ export function apply(rounds: AdoR, event: AdoEvent): AdoR {
  * the pushes come last. If the ADO allows the events in any order, it allows this one: a pull needs only methods of earlier rounds,
  * and a pull and a push that exclude each other do so in either order.
  */
-export function eventsBetween(before: AdoR, after: AdoR): readonly AdoEvent[] | string {
+export function adoEventsBetween(before: AdoR, after: AdoR): readonly AdoEvent[] | string {
   const events: AdoEvent[] = [];
   const pushes: AdoEvent[] = [];
   for (const was of before) {
@@ -217,7 +217,7 @@ export function showRound({ round, owner, parent, methods, committed }: Round): 
 }
 
 /** The committed methods as text, or an error message if a committed position is not in the tree. */
-export function showLog(rounds: AdoR): string[] {
+export function showCommittedMethods(rounds: AdoR): string[] {
   try {
     return persist(rounds).map(showMethod);
   } catch (error) {

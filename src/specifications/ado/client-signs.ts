@@ -3,14 +3,14 @@
 import { hashText } from "../../base/hash-text.ts";
 import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import { type CondensedObject, invokedCount, latestOwner } from "./condensed.ts";
+import { type CondensedAdo, invocationsSincePull, latestOwner } from "./condensed.ts";
 
 /**
  * A hash of the client's role in the object. The more clients it tells apart, the fewer symmetric copies a search visits.
  * @param hashOfState hashes the client's role in one state of the object
  */
-export function clientHash(
-  object: CondensedObject,
+export function clientSymmetryHash(
+  object: CondensedAdo,
   client: number,
   hashOfState: (state: Method) => number,
 ): number {
@@ -18,7 +18,7 @@ export function clientHash(
   const { ado, committed, invokers } = object;
   let hash =
     Math.imul(hashOfState(committed), 31) +
-    4 * invokedCount(object, client) +
+    4 * invocationsSincePull(object, client) +
     (invokers.includes(client) ? 2 : 0);
   for (const { method } of ado.tree) hash += hashOfState((method as readonly Method[])[0]!);
   for (const next of ado.next) if (next[0] === client) hash += hashText(timesOf(next[1]));

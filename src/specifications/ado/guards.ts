@@ -9,7 +9,7 @@ const guards: { readonly [name: string]: string } = {
 };
 
 /** The guard that a reason such as `PullPre: …` names, in plain English; `undefined` if it names none. */
-export function guardInWords(reason: string): string | undefined {
+export function explainAdoGuard(reason: string): string | undefined {
   const [, name = ""] = /^(\w+): /.exec(reason) ?? [];
   return Object.hasOwn(guards, name) ? guards[name] : undefined;
 }

@@ -1,50 +1,55 @@
 /** Interns condensed objects, and converts between their plain values and the trees that operations work on. */
 
 import { getOrCreate } from "../../base/get-or-create.ts";
-import { type CacheId, cacheTime, childCacheId, NO_OWNER, parentOf } from "./ado-21.ts";
+import { type CacheId, cacheTime, childCacheId, NO_OWNER, parentCacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import { type CondensedObject, latestOwner, type RemainingUse, UNLIMITED_TIMES } from "./condensed.ts";
+import {
+  type CondensedAdo,
+  latestOwner,
+  type RemainingClientRights,
+  UNLIMITED_PULL_TIMES,
+} from "./condensed.ts";
 import type { InternedValue, ValueInterner } from "./known-values.ts";
 import {
   type CacheBranch,
-  flattenUnpushable,
+  type CachePruningFacts,
+  CacheTreeInterner,
+  type CacheTreeNode,
+  flattenUnpushableCaches,
   type InternedTreeNode,
-  type Pruning,
-  SharedCaches,
-  type TreeNode,
 } from "./shared-caches.ts";
-import { hasPosition, type PullTarget, pullTargetsOf } from "./spots.ts";
+import { hasClientPosition, type PullTarget, pullTargetsOf } from "./spots.ts";
 
 /** An object that an operation has changed and that is not condensed yet. */
-export interface UncondensedObject extends Pick<Pruning, "owner" | "open" | "canPush" | "rank"> {
+export interface UncondensedAdo extends Pick<CachePruningFacts, "owner" | "open" | "canPush" | "rank"> {
   readonly committed: InternedValue;
   readonly left: number;
-  readonly root: TreeNode;
+  readonly root: CacheTreeNode;
   readonly invokers: readonly number[];
-  readonly invoked: CondensedObject["invoked"];
+  readonly invoked: CondensedAdo["invoked"];
 }
 
 /** An interned condensed object. Its times are renumbered already, so `rank` is the identity. */
-export interface InternedObject extends UncondensedObject {
+export interface InternedAdo extends UncondensedAdo {
   readonly root: InternedTreeNode;
-  readonly plain: CondensedObject;
+  readonly plain: CondensedAdo;
   readonly spots: readonly PullTarget[];
-  /** The cached results of {@link ObjectStore.claimed}, by client and claim. */
-  readonly claimed: (InternedObject | undefined)[];
+  /** The cached results of {@link AdoInterner.claimed}, by client and claim. */
+  readonly claimed: (InternedAdo | undefined)[];
 }
 
-type Parts = Omit<InternedObject, "plain" | "spots" | "claimed" | "canPush" | "rank">;
+type Parts = Omit<InternedAdo, "plain" | "spots" | "claimed" | "canPush" | "rank">;
 
-const CLAIMS: readonly RemainingUse[] = ["gone", "none", "push", "invoke"];
+const CLAIMS: readonly RemainingClientRights[] = ["gone", "none", "push", "invoke"];
 
 const sameTime = (time: number): number => time;
 
-export class ObjectStore {
+export class AdoInterner {
   /** Whether only the owner of the latest time may still invoke, so that other clients' positions are dropped. */
   readonly hasOwnersOnly: boolean;
-  readonly #caches = new SharedCaches();
-  readonly #objects = new Map<string, InternedObject>();
-  #known = new WeakMap<CondensedObject, InternedObject>();
+  readonly #caches = new CacheTreeInterner();
+  readonly #objects = new Map<string, InternedAdo>();
+  #known = new WeakMap<CondensedAdo, InternedAdo>();
 
   constructor(hasOwnersOnly: boolean) {
     this.hasOwnersOnly = hasOwnersOnly;
@@ -65,25 +70,25 @@ export class ObjectStore {
    * {@link condense} for an object that is condensed already. It caches the result, since most operations ask for the same
    * few.
    */
-  claimed(object: CondensedObject, client: number, claim: RemainingUse): InternedObject {
+  claimed(object: CondensedAdo, client: number, claim: RemainingClientRights): InternedAdo {
     const before = this.of(object);
     const at = (client - 1) * CLAIMS.length + CLAIMS.indexOf(claim);
     before.claimed[at] ??=
-      before.owner === client || hasPosition(before.root, client)
+      before.owner === client || hasClientPosition(before.root, client)
         ? this.condense(before, client, claim)
         : before;
     return before.claimed[at];
   }
 
   /** Condenses and interns an object. `claim` says what `client` may still do with it. */
-  condense(object: UncondensedObject, client: number, claim: RemainingUse): InternedObject {
+  condense(object: UncondensedAdo, client: number, claim: RemainingClientRights): InternedAdo {
     const { committed, left, open, rank } = object;
     const isDropped = claim === "gone" || claim === "none";
     const owner = claim === "gone" && object.owner === client ? 0 : object.owner;
     const others = object.invokers.filter((other) => other !== client);
     const all = claim === "invoke" ? [...others, client].sort((a, b) => a - b) : others;
     const invokers = this.hasOwnersOnly ? all.filter((other) => other === owner) : all;
-    const pruning: Pruning = {
+    const pruning: CachePruningFacts = {
       owner,
       canPush: object.canPush && !(isDropped && client === object.owner),
       invokers,
@@ -94,20 +99,22 @@ export class ObjectStore {
     };
     const pruned = this.#caches.prune(object.root, committed, pruning);
     const root =
-      left === UNLIMITED_TIMES ? this.#caches.prune(flattenUnpushable(pruned), committed, pruning) : pruned;
-    const isOwned = owner > 0 && (open > 0 || hasPosition(root, owner));
+      left === UNLIMITED_PULL_TIMES
+        ? this.#caches.prune(flattenUnpushableCaches(pruned), committed, pruning)
+        : pruned;
+    const isOwned = owner > 0 && (open > 0 || hasClientPosition(root, owner));
     return this.#intern({
       committed,
       left,
       open,
       owner: isOwned ? owner : 0,
       root,
-      invokers: invokers.filter((other) => hasPosition(root, other)),
-      invoked: object.invoked.filter(([other]) => hasPosition(root, other)),
+      invokers: invokers.filter((other) => hasClientPosition(root, other)),
+      invoked: object.invoked.filter(([other]) => hasClientPosition(root, other)),
     });
   }
 
-  #intern(parts: Parts): InternedObject {
+  #intern(parts: Parts): InternedAdo {
     const { committed, left, open, owner, root, invokers, invoked } = parts;
     const above = root.above.map(({ number }) => number).join();
     const key = `${committed.number} ${left} ${open} ${owner} ${above} ${root.next.join()} ${invokers.join()} ${invoked.join()}`;
@@ -134,14 +141,14 @@ export class ObjectStore {
   }
 
   /** The interned object for a plain value. */
-  of(object: CondensedObject): InternedObject {
+  of(object: CondensedAdo): InternedAdo {
     const known = this.#known.get(object);
     if (known !== undefined) return known;
     const { committed, left, ado, invokers, invoked } = object;
     const { values } = this.#caches;
-    const subtreeAt = (at: CacheId): TreeNode => ({
+    const subtreeAt = (at: CacheId): CacheTreeNode => ({
       above: ado.tree
-        .filter(({ id }) => id !== "" && parentOf(id) === at)
+        .filter(({ id }) => id !== "" && parentCacheId(id) === at)
         .map(({ id, method }): CacheBranch => {
           const [state, answer] = method as readonly [Method, Method];
           const owner = Math.max(0, Number(id.slice(id.lastIndexOf("/") + 1, id.lastIndexOf(":"))));
@@ -149,7 +156,7 @@ export class ObjectStore {
           return { time: cacheTime(id), owner, state: one, answer: other, ...subtreeAt(id) };
         }),
       next: ado.next.flatMap(([client, id]) =>
-        parentOf(id) === at ? [[client, cacheTime(id)] as const] : [],
+        parentCacheId(id) === at ? [[client, cacheTime(id)] as const] : [],
       ),
     });
     const owner = latestOwner(object);
@@ -161,7 +168,7 @@ export class ObjectStore {
   }
 }
 
-function plainOf(object: Parts, spots: readonly PullTarget[]): CondensedObject {
+function plainOf(object: Parts, spots: readonly PullTarget[]): CondensedAdo {
   const { committed, left, open, owner, invokers, invoked } = object;
   const next: (readonly [number, CacheId])[] = [];
   for (const spot of spots)

@@ -10,12 +10,12 @@ import { type InternedValue, ValueInterner } from "./known-values.ts";
 export type ClientPositions = readonly (readonly [client: number, time: number])[];
 
 /** A node of the tree, which is the end of the log or a cache: its children, and the clients positioned at it. */
-export interface TreeNode {
+export interface CacheTreeNode {
   readonly above: readonly CacheBranch[];
   readonly next: ClientPositions;
 }
 
-export interface CacheBranch extends TreeNode {
+export interface CacheBranch extends CacheTreeNode {
   readonly time: number;
   /** The client that can push the cache; 0 for none. */
   readonly owner: number;
@@ -32,12 +32,12 @@ export interface InternedBranch extends CacheBranch {
   readonly text: string;
 }
 
-export interface InternedTreeNode extends TreeNode {
+export interface InternedTreeNode extends CacheTreeNode {
   readonly above: readonly InternedBranch[];
 }
 
 /** The facts about an object that decide which parts of its tree are kept. */
-export interface Pruning {
+export interface CachePruningFacts {
   /** The owner of the latest time; 0 if there is none, or it is gone. */
   readonly owner: number;
   /** Whether the owner can still push its caches. */
@@ -54,13 +54,18 @@ export interface Pruning {
   readonly rank: (time: number) => number;
 }
 
-export class SharedCaches {
+export class CacheTreeInterner {
   readonly values = new ValueInterner();
   readonly #branches = new Map<string, InternedBranch>();
   #count = 0;
 
   /** Prunes the subtree of a place whose state is `state`. `isOwned`: the owner can push this cache or an ancestor. */
-  prune(place: TreeNode, state: InternedValue, pruning: Pruning, isOwned = false): InternedTreeNode {
+  prune(
+    place: CacheTreeNode,
+    state: InternedValue,
+    pruning: CachePruningFacts,
+    isOwned = false,
+  ): InternedTreeNode {
     const { owner, canPush, invokers, dropped, open, hasTimesLeft, rank } = pruning;
     const next: (readonly [number, number])[] = [];
     for (const [client, time] of place.next) {
@@ -124,10 +129,10 @@ export class SharedCaches {
  * late: only a pull can use such a cache, and sees only its state, and the next commit prunes it wherever it stands. Retries
  * that lead to the same states again then lead to the same tree.
  */
-export function flattenUnpushable(root: TreeNode): TreeNode {
-  const pushable = ({ above }: TreeNode): CacheBranch[] => above.filter(({ owner }) => owner > 0);
+export function flattenUnpushableCaches(root: CacheTreeNode): CacheTreeNode {
+  const pushable = ({ above }: CacheTreeNode): CacheBranch[] => above.filter(({ owner }) => owner > 0);
   const byState = new Map<InternedValue, CacheBranch>();
-  const collect = ({ above }: TreeNode): void => {
+  const collect = ({ above }: CacheTreeNode): void => {
     for (const cache of above.filter(({ owner }) => owner === 0)) {
       const same = byState.get(cache.state) ?? { above: [], next: [] };
       const merged = { above: [...same.above, ...pushable(cache)], next: [...same.next, ...cache.next] };

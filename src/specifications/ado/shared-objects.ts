@@ -6,21 +6,26 @@
 import { getOrCreate } from "../../base/get-or-create.ts";
 import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import { type CondensedObject, type RemainingUse, timesAfter, UNLIMITED_TIMES } from "./condensed.ts";
+import {
+  type CondensedAdo,
+  type RemainingClientRights,
+  remainingPullTimes,
+  UNLIMITED_PULL_TIMES,
+} from "./condensed.ts";
 import type { InternedValue } from "./known-values.ts";
-import { ObjectStore, type UncondensedObject } from "./object-store.ts";
-import type { CacheBranch, ClientPositions, TreeNode } from "./shared-caches.ts";
-import { entryOfClient, replaceAt } from "./spots.ts";
+import { AdoInterner, type UncondensedAdo } from "./object-store.ts";
+import type { CacheBranch, CacheTreeNode, ClientPositions } from "./shared-caches.ts";
+import { clientPositionEntry, replaceCacheTreeNode } from "./spots.ts";
 
 /** Gives the condensed object after an operation, for what the client may still do with it. */
-export type CondenseResult = (claim: RemainingUse) => CondensedObject;
+export type AdoForRemainingRights = (claim: RemainingClientRights) => CondensedAdo;
 
-export interface InternedOutcome {
-  readonly after: CondenseResult;
+export interface AdoOperationOutcome {
+  readonly after: AdoForRemainingRights;
   readonly seen: Method;
 }
 
-export interface WonPull extends InternedOutcome {
+export interface SuccessfulPullOutcome extends AdoOperationOutcome {
   /** The cache that the client adopts; empty for the end of the log. */
   readonly at: CacheId;
   /** How many untried times the pull skips. They stay open, without an owner. */
@@ -36,15 +41,15 @@ export interface ClientPermutation {
   readonly restate: (state: Method) => Method;
 }
 
-export class SharedObjects {
-  readonly #store: ObjectStore;
+export class InternedAdoOperations {
+  readonly #store: AdoInterner;
   /** The cached effects of methods, by request and then by state. */
   #effects = new WeakMap<object, Map<Method, unknown>>();
   /** The cached results of each `restate`. */
   #restated = new WeakMap<ClientPermutation["restate"], Map<InternedValue, InternedValue>>();
 
   constructor(hasOwnersOnly = false) {
-    this.#store = new ObjectStore(hasOwnersOnly);
+    this.#store = new AdoInterner(hasOwnersOnly);
   }
 
   get hasOwnersOnly(): boolean {
@@ -64,12 +69,12 @@ export class SharedObjects {
   }
 
   /** The interned object that equals `object`. */
-  same(object: CondensedObject): CondensedObject {
+  same(object: CondensedAdo): CondensedAdo {
     return this.#store.of(object).plain;
   }
 
   /** Condenses the object. `claim` says what `client` may still do with it. */
-  condense(object: CondensedObject, client: number, claim: RemainingUse): CondensedObject {
+  condense(object: CondensedAdo, client: number, claim: RemainingClientRights): CondensedAdo {
     return this.#store.claimed(object, client, claim).plain;
   }
 
@@ -77,22 +82,23 @@ export class SharedObjects {
    * All outcomes of a successful pull that skips at least `from` untried times, and fewer than `to`. The client receives the
    * state that it adopts.
    */
-  pulls(object: CondensedObject, client: number, from = 0, to = Infinity): WonPull[] {
+  pulls(object: CondensedAdo, client: number, from = 0, to = Infinity): SuccessfulPullOutcome[] {
     const before = this.#store.claimed(object, client, "none");
     const { open, owner, left, spots } = before;
     const latest = open + (owner > 0 ? 1 : 0);
     const invoked = before.invoked.filter(([other]) => other !== client);
-    const wins: WonPull[] = [];
+    const wins: SuccessfulPullOutcome[] = [];
     /** Adds the outcomes in which the client wins `time`. Its next cache gets the time `own`. */
-    const win = (time: number, own: number, skipped: number, change: Partial<UncondensedObject>): void => {
+    const win = (time: number, own: number, skipped: number, change: Partial<UncondensedAdo>): void => {
       for (const { id, path, time: earlier, state } of spots) {
         if (earlier >= time) continue;
-        const root = replaceAt(before.root as TreeNode, path, ({ above, next }) => ({
+        const root = replaceCacheTreeNode(before.root as CacheTreeNode, path, ({ above, next }) => ({
           above,
           next: [...next, [client, own]],
         }));
-        const uncondensed: UncondensedObject = { ...before, invoked, ...change, root };
-        const after: CondenseResult = (claim) => this.#store.condense(uncondensed, client, claim).plain;
+        const uncondensed: UncondensedAdo = { ...before, invoked, ...change, root };
+        const after: AdoForRemainingRights = (claim) =>
+          this.#store.condense(uncondensed, client, claim).plain;
         wins.push({ after, seen: state.value, at: id, skipped, owner: uncondensed.owner });
       }
     };
@@ -106,7 +112,7 @@ export class SharedObjects {
         open: open + skipped,
         owner: client,
         canPush: false,
-        left: timesAfter(left, skipped + 1),
+        left: remainingPullTimes(left, skipped + 1),
       };
       win(latest + skipped + 1, open + skipped, skipped, change);
     }
@@ -114,8 +120,8 @@ export class SharedObjects {
   }
 
   /** All outcomes of a successful pull that takes a new time beside the bounded ones, so that as many are left as before. */
-  extraPulls(object: CondensedObject, client: number): WonPull[] {
-    const left = object.left === UNLIMITED_TIMES ? UNLIMITED_TIMES : object.left + 1;
+  extraPulls(object: CondensedAdo, client: number): SuccessfulPullOutcome[] {
+    const left = object.left === UNLIMITED_PULL_TIMES ? UNLIMITED_PULL_TIMES : object.left + 1;
     // A pull at an open time would keep the extra time.
     return this.pulls({ ...object, left }, client, 0, 1).filter(
       ({ after }) => after("invoke").left === object.left,
@@ -123,7 +129,7 @@ export class SharedObjects {
   }
 
   /** All outcomes of a failed pull by `client` that preempts the owner of the latest time. Each uses up 1 to `most` times. */
-  preempted(object: CondensedObject, client: number, most = object.left): CondenseResult[] {
+  preempted(object: CondensedAdo, client: number, most = object.left): AdoForRemainingRights[] {
     const before = this.#store.of(object);
     return Array.from({ length: Math.min(before.left, most) }, (_, i) => {
       const spent = i + 1;
@@ -134,8 +140,8 @@ export class SharedObjects {
   }
 
   /** The state on which the client's next method would run; `undefined` if it cannot invoke. */
-  stateForNext(object: CondensedObject, client: number): Method | undefined {
-    return this.#store.of(object).spots.find(({ next }) => entryOfClient(next, client))?.state.value;
+  stateForNext(object: CondensedAdo, client: number): Method | undefined {
+    return this.#store.of(object).spots.find(({ next }) => clientPositionEntry(next, client))?.state.value;
   }
 
   /** Caches the result of `run`, which must depend only on the request and the state. */
@@ -146,16 +152,16 @@ export class SharedObjects {
 
   /** The client invokes a method that leads to `state` and returns `answer`. */
   invokes(
-    object: CondensedObject,
+    object: CondensedAdo,
     client: number,
     state: Method,
     answer: Method,
     isCounted: boolean,
-  ): CondenseResult {
+  ): AdoForRemainingRights {
     const before = this.#store.of(object);
-    const { path, next } = before.spots.find((spot) => entryOfClient(spot.next, client))!;
+    const { path, next } = before.spots.find((spot) => clientPositionEntry(spot.next, client))!;
     const { values } = this.#store;
-    const own = entryOfClient(next, client)!;
+    const own = clientPositionEntry(next, client)!;
     const cache: CacheBranch = {
       time: own[1],
       owner: before.owner === client ? client : 0,
@@ -164,7 +170,7 @@ export class SharedObjects {
       above: [],
       next: [own],
     };
-    const root = replaceAt(before.root as TreeNode, path, (place) => ({
+    const root = replaceCacheTreeNode(before.root as CacheTreeNode, path, (place) => ({
       above: [...place.above, cache],
       next: place.next.filter((one) => one !== own),
     }));
@@ -177,17 +183,18 @@ export class SharedObjects {
   }
 
   /** All outcomes of a successful push, each with the number of methods it commits. The client receives the last one's answer. */
-  pushes(object: CondensedObject, client: number): (InternedOutcome & { readonly count: number })[] {
+  pushes(object: CondensedAdo, client: number): (AdoOperationOutcome & { readonly count: number })[] {
     const before = this.#store.of(object);
-    const found: (InternedOutcome & { readonly count: number })[] = [];
-    const visit = ({ above }: TreeNode, count: number): void => {
+    const found: (AdoOperationOutcome & { readonly count: number })[] = [];
+    const visit = ({ above }: CacheTreeNode, count: number): void => {
       for (const cache of above) {
         if (cache.owner === client) {
           // The commit closes the open times up to this cache's. Later ones stay open, and are renumbered.
           const open = before.open - cache.time;
           const rank = (time: number): number => Math.max(0, time - cache.time);
           const uncondensed = { ...before, committed: cache.state, root: cache, open, rank };
-          const after: CondenseResult = (claim) => this.#store.condense(uncondensed, client, claim).plain;
+          const after: AdoForRemainingRights = (claim) =>
+            this.#store.condense(uncondensed, client, claim).plain;
           found.push({ after, seen: cache.answer.value, count });
         }
         visit(cache, count + 1);
@@ -198,7 +205,7 @@ export class SharedObjects {
   }
 
   /** The object with its clients permuted. The answers in its caches must not name clients. */
-  renamed(object: CondensedObject, { nameOf, restate }: ClientPermutation): CondensedObject {
+  renamed(object: CondensedAdo, { nameOf, restate }: ClientPermutation): CondensedAdo {
     const before = this.#store.of(object);
     const { values } = this.#store;
     const rename = (client: number): number => (client > 0 ? nameOf(client) : 0);
@@ -207,7 +214,7 @@ export class SharedObjects {
     const states = getOrCreate(this.#restated, restate, () => new Map<InternedValue, InternedValue>());
     const stateOf = (state: InternedValue): InternedValue =>
       getOrCreate(states, state, () => values.of(restate(state.value)));
-    const place = ({ above, next }: TreeNode): TreeNode => ({
+    const place = ({ above, next }: CacheTreeNode): CacheTreeNode => ({
       above: above.map((cache) => ({
         ...cache,
         ...place(cache),
@@ -229,8 +236,8 @@ export class SharedObjects {
 }
 
 /** Adds one to the count of `client`. */
-function countInvocation(invoked: CondensedObject["invoked"], client: number): CondensedObject["invoked"] {
-  const count = entryOfClient(invoked, client)?.[1] ?? 0;
+function countInvocation(invoked: CondensedAdo["invoked"], client: number): CondensedAdo["invoked"] {
+  const count = clientPositionEntry(invoked, client)?.[1] ?? 0;
   const others = invoked.filter(([other]) => other !== client);
   return [...others, [client, count + 1] as const].sort(([a], [b]) => a - b);
 }

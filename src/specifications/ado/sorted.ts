@@ -7,14 +7,14 @@
 
 import {
   type Ado21,
+  applyAdoInvoke,
+  applyAdoPull,
+  applyAdoPush,
   type CacheId,
-  commit,
+  commitAdoBranch,
   EMPTY_ADO,
-  invoke,
+  lastCommittedCacheId,
   nextCacheOf,
-  pull,
-  push,
-  rootOf,
 } from "./ado-21.ts";
 import { type AdoR, type Position, persist, positionExists, roundAt, showPosition } from "./ado-r.ts";
 
@@ -29,19 +29,19 @@ export function replaySorted(rounds: AdoR): Ado21 | string {
   for (const { round, owner, parent, methods, committed } of rounds) {
     const refused = (what: string): string => `ADO-21, rounds in order: round ${round} cannot ${what}`;
     const hasParent = parent.round < round && positionExists(rounds, parent);
-    const pulled = hasParent ? pull(ado, owner, round, cacheAt(parent)) : undefined;
+    const pulled = hasParent ? applyAdoPull(ado, owner, round, cacheAt(parent)) : undefined;
     if (pulled === undefined) return refused(`pull at ${showPosition(parent)}`);
     ado = pulled;
     for (const [i, method] of methods.entries()) {
       caches.set(showPosition({ round, index: i + 1 }), nextCacheOf(ado, owner)!);
-      const invoked = invoke(ado, owner, method);
+      const invoked = applyAdoInvoke(ado, owner, method);
       if (invoked === undefined) return refused(`invoke method ${i + 1}`);
       ado = invoked;
     }
     if (committed < 0) continue;
     if (committed > methods.length) return refused(`push (${round},${committed})`);
     const target = cacheAt({ round, index: committed });
-    const pushed = committed === 0 ? pushInherited(ado, target) : push(ado, owner, target);
+    const pushed = committed === 0 ? pushInherited(ado, target) : applyAdoPush(ado, owner, target);
     if (pushed === undefined) return refused(`push (${round},${committed})`);
     ado = pushed;
   }
@@ -55,6 +55,6 @@ export function replaySorted(rounds: AdoR): Ado21 | string {
 
 /** Commits only what a round adopted. The published ADO-21 has no such step: its push commits a method of the pusher. */
 function pushInherited(ado: Ado21, target: CacheId): Ado21 | undefined {
-  if (target === rootOf(ado)) return ado;
-  return ado.tree.some(({ id }) => id === target) ? commit(ado, target) : undefined;
+  if (target === lastCommittedCacheId(ado)) return ado;
+  return ado.tree.some(({ id }) => id === target) ? commitAdoBranch(ado, target) : undefined;
 }

@@ -2,9 +2,9 @@
 
 import { type CacheId, childCacheId } from "./ado-21.ts";
 import type { InternedValue } from "./known-values.ts";
-import type { ClientPositions, TreeNode } from "./shared-caches.ts";
+import type { CacheTreeNode, ClientPositions } from "./shared-caches.ts";
 
-export interface PullTarget extends TreeNode {
+export interface PullTarget extends CacheTreeNode {
   /** Empty for the end of the log. */
   readonly id: CacheId;
   /** The indices of the children that lead here from the end of the log. */
@@ -20,11 +20,11 @@ export function pullTargetsOf({
   root,
   committed,
 }: {
-  readonly root: TreeNode;
+  readonly root: CacheTreeNode;
   readonly committed: InternedValue;
 }): PullTarget[] {
   const caches: PullTarget[] = [];
-  const visit = (at: CacheId, path: readonly number[], { above }: TreeNode): void => {
+  const visit = (at: CacheId, path: readonly number[], { above }: CacheTreeNode): void => {
     for (const [i, cache] of above.entries()) {
       // A cache without an owner gets a negative number, which only has to differ from those of its siblings.
       const id = childCacheId(at, cache.owner > 0 ? cache.owner : -1 - i, cache.time);
@@ -41,21 +41,28 @@ export function pullTargetsOf({
 }
 
 /** A copy of the tree in which `change` has replaced the place at the end of `path`. */
-export function replaceAt<P extends TreeNode>(
+export function replaceCacheTreeNode<P extends CacheTreeNode>(
   place: P,
   path: readonly number[],
-  change: (place: TreeNode) => TreeNode,
+  change: (place: CacheTreeNode) => CacheTreeNode,
 ): P {
   const [first, ...rest] = path;
   if (first === undefined) return { ...place, ...change(place) };
-  return { ...place, above: place.above.with(first, replaceAt(place.above[first]!, rest, change)) };
+  return {
+    ...place,
+    above: place.above.with(first, replaceCacheTreeNode(place.above[first]!, rest, change)),
+  };
 }
 
 /** Whether the client has a position in the tree. */
-export function hasPosition({ above, next }: TreeNode, client: number): boolean {
-  return entryOfClient(next, client) !== undefined || above.some((cache) => hasPosition(cache, client));
+export function hasClientPosition({ above, next }: CacheTreeNode, client: number): boolean {
+  return (
+    clientPositionEntry(next, client) !== undefined || above.some((cache) => hasClientPosition(cache, client))
+  );
 }
 
 /** The entry of `client` in a list of pairs, if it has one. */
-export const entryOfClient = (next: ClientPositions, client: number): ClientPositions[number] | undefined =>
-  next.find((one) => one[0] === client);
+export const clientPositionEntry = (
+  next: ClientPositions,
+  client: number,
+): ClientPositions[number] | undefined => next.find((one) => one[0] === client);

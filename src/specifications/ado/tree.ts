@@ -1,27 +1,27 @@
 /** Turns ADO-R into a tree for display. An election is a child of the position it adopted, and its methods follow it. */
 
-import type { CacheTree, DrawnCache } from "../../modelling/model/property.ts";
+import type { AdoCacheDrawing, AdoCacheTree } from "../../modelling/model/property.ts";
 import {
   type AdoR,
   type Position,
   positionExists,
   roundAt,
-  showLog,
+  showCommittedMethods,
   showMethod,
   showOwner,
   showPosition,
 } from "./ado-r.ts";
 
 /** The tree of the rounds. Index 0 of a round is its election. */
-export function drawTree(rounds: AdoR, answers: readonly string[] = []): CacheTree {
+export function cacheTreeOfRounds(rounds: AdoR, answers: readonly string[] = []): AdoCacheTree {
   const committed = new Set(
     rounds.flatMap(({ round, committed: index }) => committedUpTo(rounds, { round, index })),
   );
   const cache = (
     position: Position,
     parent: Position,
-    rest: Pick<DrawnCache, "kind" | "owner" | "label">,
-  ): DrawnCache => ({
+    rest: Pick<AdoCacheDrawing, "kind" | "owner" | "label">,
+  ): AdoCacheDrawing => ({
     id: showPosition(position),
     parent: parent.round === 0 ? null : showPosition(parent),
     round: position.round,
@@ -41,7 +41,7 @@ export function drawTree(rounds: AdoR, answers: readonly string[] = []): CacheTr
       ),
     ];
   });
-  return { caches, log: showLog(rounds), answers };
+  return { caches, log: showCommittedMethods(rounds), answers };
 }
 
 /** The ids that a commit of `position` covers: all elections and methods on its branch that exist in the tree. */

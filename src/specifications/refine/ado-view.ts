@@ -18,19 +18,19 @@ export interface Answered {
 }
 
 /** Names the part of a view that does not fit {@link AdoView}; `undefined` if all do. Models are not always type-checked. */
-export function wrongShape(view: unknown): string | undefined {
+export function adoViewShapeProblem(view: unknown): string | undefined {
   const { rounds, answers } = Object(view) as AdoView;
   return (
-    wrongRounds(rounds) ??
+    roundsShapeProblem(rounds) ??
     wrongList(answers, "answers") ??
-    firstDefined(answers, (answer, i) => wrongPosition(answer?.at, `answers[${i}].at`))
+    firstDefined(answers, (answer, i) => positionShapeProblem(answer?.at, `answers[${i}].at`))
   );
 }
 
-export const isAdoView = (view: unknown): view is AdoView => wrongShape(view) === undefined;
+export const isAdoView = (view: unknown): view is AdoView => adoViewShapeProblem(view) === undefined;
 
-/** Like {@link wrongShape}, for the rounds of a view. */
-export function wrongRounds(rounds: AdoR): string | undefined {
+/** Like {@link adoViewShapeProblem}, for the rounds of a view. */
+export function roundsShapeProblem(rounds: AdoR): string | undefined {
   return wrongList(rounds, "rounds") ?? firstDefined(rounds, (_, i) => wrongRound(rounds, i));
 }
 
@@ -40,7 +40,7 @@ function wrongRound(rounds: AdoR, i: number): string | undefined {
   return (
     wrongWhole(round, 1, `${path}.round`) ??
     wrongWhole(owner, 0, `${path}.owner`) ??
-    wrongPosition(parent, `${path}.parent`) ??
+    positionShapeProblem(parent, `${path}.parent`) ??
     wrongList(methods, `${path}.methods`) ??
     wrongWhole(committed, -1, `${path}.committed`) ??
     (i > 0 && round <= rounds[i - 1]!.round
@@ -50,7 +50,7 @@ function wrongRound(rounds: AdoR, i: number): string | undefined {
 }
 
 /** Why a round's commit index is impossible; `undefined` if it is valid. */
-export function wrongCommit({ round, methods, committed }: Round): string | undefined {
+export function commitIndexProblem({ round, methods, committed }: Round): string | undefined {
   if (committed <= methods.length) return undefined;
   return `${showPosition({ round, index: committed })} is committed, and round ${round} has ${methods.length} methods`;
 }
@@ -64,6 +64,6 @@ function wrongWhole(value: unknown, least: number, path: string): string | undef
   return `the view's ${path} is ${showValue(value)}, and not a whole number from ${least}`;
 }
 
-export function wrongPosition(value: Partial<Position> | undefined, path: string): string | undefined {
+export function positionShapeProblem(value: Partial<Position> | undefined, path: string): string | undefined {
   return wrongWhole(value?.round, 0, `${path}.round`) ?? wrongWhole(value?.index, 0, `${path}.index`);
 }

@@ -22,12 +22,17 @@ import {
   showMethod,
   showOwner,
 } from "../ado/ado-r.ts";
-import { countProposed, NO_TERM, paxosEntry } from "./ballot-report.ts";
+import { countProposedSlots, NO_TERM, paxosEntry } from "./ballot-report.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
-import { methodOfEntry, NO_OP, type Observed, showEntries, withObjection } from "./observed.ts";
-import { checkLearners, objectToCommit, observeApplied, observeCommitted } from "./observed-commits.ts";
+import { methodOfEntry, NO_OP, type Observed, showEntries, withPropertyViolation } from "./observed.ts";
+import {
+  checkLearners,
+  observeApplied,
+  observeCommitted,
+  recordCommitViolation,
+} from "./observed-commits.ts";
 import { type RoundTree, whyCommitIsRefused, whyLeaderIsRefused } from "./observed-reasons.ts";
-import { advanceRounds, NOT_IN_TREE, observeOwner } from "./observed-rounds.ts";
+import { advanceObservedRounds, NOT_IN_ADO_TREE_MESSAGE, observeTermLeader } from "./observed-rounds.ts";
 
 /** A node with its whole log. */
 interface Acceptor {
@@ -57,8 +62,8 @@ export function observePaxosNode(before: Observed, node: number, seen: Observati
   const known = compacted > before.committed.length ? logOf(before.rounds, led ?? term) : before.committed;
   if (compacted > known.length) {
     const why = `${who} has compacted ${compacted} entries, which no node has committed`;
-    const refused = withObjection(objectToCommit(before, why), "log-match", why);
-    return led === undefined ? refused : observeOwner(before, refused, { node, term: led });
+    const refused = withPropertyViolation(recordCommitViolation(before, why), "log-match", why);
+    return led === undefined ? refused : observeTermLeader(before, refused, { node, term: led });
   }
   const snapshot = known.slice(0, compacted);
   const log = [...snapshot, ...(seen.log ?? [])];
@@ -67,17 +72,20 @@ export function observePaxosNode(before: Observed, node: number, seen: Observati
   const count = committedCount(seen);
   const held = log.slice(0, count).filter((entry) => entry.term === NO_TERM);
   const own = proposedLog?.map((value) => paxosEntry(value));
-  const proposals = [...snapshot, ...(own ?? log.slice(compacted, compacted + countProposed(seen)))];
+  const proposals = [...snapshot, ...(own ?? log.slice(compacted, compacted + countProposedSlots(seen)))];
   const isLearnt = (i: number): boolean =>
     typeof ballots !== "number" && (own ? i < compacted : ballots[i] === 0);
   let observed =
     led === undefined ? before : observeProposer(before, { node, term: led, proposals, isLearnt });
   if (held.length < count)
-    return objectToCommit(observed, `${who} has committed ${count} entries, and holds only ${held.length}`);
+    return recordCommitViolation(
+      observed,
+      `${who} has committed ${count} entries, and holds only ${held.length}`,
+    );
   observed = observeCommitted(observeDecision(observed, acceptor, held), node, held);
   const unproposed = whatNoLeaderProposed(observed, acceptor, count);
   if (unproposed !== undefined)
-    observed = withObjection(
+    observed = withPropertyViolation(
       observed,
       "log-match",
       `${who} holds ${unproposed} (it is no branch of the ADO)`,
@@ -104,13 +112,17 @@ function observeProposer(before: Observed, leader: Proposer): Observed {
     .map(({ count }) => before.committed.slice(0, count))
     .find((entries) => !startsWith(log, entries));
   const after = lacked
-    ? withObjection(
+    ? withPropertyViolation(
         before,
         "refines-ado",
         `${what}, but ${showEntries(lacked)} was committed in an earlier term`,
       )
-    : advanceRounds(before, next, () => `${what}, but ${whyLeaderIsRefused(treeOf(rounds), round, log)}`);
-  return observeOwner(before, after, leader);
+    : advanceObservedRounds(
+        before,
+        next,
+        () => `${what}, but ${whyLeaderIsRefused(treeOf(rounds), round, log)}`,
+      );
+  return observeTermLeader(before, after, leader);
 }
 
 /** The latest position of a round before `term` whose values begin a log. */
@@ -134,7 +146,11 @@ function observeDecision(before: Observed, acceptor: Acceptor, decided: readonly
   const holders = rounds.filter(({ round }) => round <= highest && startsWith(logOf(rounds, round), decided));
   const attempts = holders.map((round) => commitIn(before, round, { decided, what }));
   const allowed = attempts.findLast(({ wrong }) => wrong === before.wrong);
-  return allowed ?? attempts.at(-1) ?? withObjection(before, "refines-ado", `${what}, but ${NOT_IN_TREE}`);
+  return (
+    allowed ??
+    attempts.at(-1) ??
+    withPropertyViolation(before, "refines-ado", `${what}, but ${NOT_IN_ADO_TREE_MESSAGE}`)
+  );
 }
 
 /** The observer after a commit of entries with which the log of this round begins. */
@@ -146,14 +162,14 @@ function commitIn(
   const { rounds } = before;
   const at = { round, index: decided.length - logTo(rounds, parent).length };
   const why = (): string => `${what}, but ${whyCommitIsRefused(treeOf(rounds), at, decided)}`;
-  if (at.index >= 0) return advanceRounds(before, apply(rounds, { kind: "push", ...at }), why);
+  if (at.index >= 0) return advanceObservedRounds(before, apply(rounds, { kind: "push", ...at }), why);
   const lacking = rounds.find(
     (later) => later.round > round && !startsWith(logTo(rounds, later.parent), decided),
   );
   if (lacking === undefined)
     return { ...before, waiting: [...(before.waiting ?? []), { round, count: decided.length }] };
   const leader = `${showOwner(lacking.owner)} was elected for term ${lacking.round}`;
-  return withObjection(before, "refines-ado", `${what}, but ${leader} without these entries`);
+  return withPropertyViolation(before, "refines-ado", `${what}, but ${leader} without these entries`);
 }
 
 /** Words the undecided entries of a node that the leader of their ballot has not proposed; `undefined` if there are none. */

@@ -6,7 +6,7 @@
 import { didYouMean } from "../../base/suggestion.ts";
 import { showValue } from "../../modelling/schema/drafts/errors.ts";
 import type { Method } from "../ado/ado-r.ts";
-import { refuseField, requireWholeNumber } from "./refusals.ts";
+import { requireWholeNumber, throwInvalidField } from "./refusals.ts";
 
 /** A whole number, or a list of them with the most significant first, as in `[round, id]`. `null`, `[]` and zeros mean none. */
 export type Ballot = number | readonly number[] | null;
@@ -94,7 +94,7 @@ export function readPaxosReport(observation: Fields): Derived {
   requireKnownFields("paxos", report, FIELDS);
   const { promise, leads, slots, proposer, decided } = report;
   const compacted = report.compacted ?? undefined;
-  if (typeof leads !== "boolean") refuseField("the observed paxos.leads", leads, "true or false");
+  if (typeof leads !== "boolean") throwInvalidField("the observed paxos.leads", leads, "true or false");
   requireWholeNumber(decided, 0, "the observed paxos.decided");
   if (compacted !== undefined) requireWholeNumber(compacted, 0, "the observed paxos.compacted");
   const counts = { ...(compacted !== undefined && { compacted }), committed: decided } as Counts;
@@ -123,10 +123,10 @@ function refuseLeaderOfNoBallot(ballot: unknown, path: string): never {
 function readProposer({ promise, slots, proposer }: Fields): Proposed {
   if ((slots ?? null) === null)
     throw new TypeError("the observed paxos has proposer and no slots: give a ballot for each slot");
-  if (!isObject(proposer)) refuseField("the observed paxos.proposer", proposer, "{ ballot, log }");
+  if (!isObject(proposer)) throwInvalidField("the observed paxos.proposer", proposer, "{ ballot, log }");
   requireKnownFields("paxos.proposer", proposer, ["ballot", "log"]);
   const { ballot, log } = proposer;
-  if (!Array.isArray(log)) refuseField("the observed paxos.proposer.log", log, "a list of values");
+  if (!Array.isArray(log)) throwInvalidField("the observed paxos.proposer.log", log, "a list of values");
   const proposedIn = termLike(promise, ballot, "proposer.ballot");
   if (proposedIn === 0) refuseLeaderOfNoBallot(ballot, "proposer.ballot");
   return { proposedIn, proposedLog: log };
@@ -151,7 +151,11 @@ function requireKnownFields(path: string, fields: Fields, known: readonly string
 
 function readLog({ promise, leads, accepted, log }: Fields): Accepted {
   if (!Array.isArray(log))
-    refuseField("the observed paxos.log", log, "a list of values, unless paxos.slots has a ballot for each");
+    throwInvalidField(
+      "the observed paxos.log",
+      log,
+      "a list of values, unless paxos.slots has a ballot for each",
+    );
   if (accepted === undefined && (leads || log.length > 0))
     throw new TypeError(
       "the observed paxos has log and no accepted: give the ballot of the whole log, or slots with a ballot for each",
@@ -164,12 +168,12 @@ function readSlots({ promise, accepted, log, slots }: Fields, counts: Counts): A
     throw new TypeError(
       "the observed paxos has slots, which take the place of accepted and log: give one or the other",
     );
-  if (!Array.isArray(slots)) refuseField("the observed paxos.slots", slots, "a list");
+  if (!Array.isArray(slots)) throwInvalidField("the observed paxos.slots", slots, "a list");
   const { compacted = 0, committed } = counts;
   const read = slots.map((slot: unknown, i) => {
     if (slot === null) return { entry: EMPTY_SLOT, term: 0 };
     if (!isObject(slot))
-      refuseField(`the observed paxos.slots[${i}]`, slot, "{ ballot, value }, or null if it is empty");
+      throwInvalidField(`the observed paxos.slots[${i}]`, slot, "{ ballot, value }, or null if it is empty");
     requireKnownFields(`paxos.slots[${i}]`, slot, ["ballot", "value"]);
     const term = termLike(promise, slot.ballot, `slots[${i}].ballot`);
     // A node may learn a decided value, and keep the ballot of another that it had accepted there.
@@ -180,14 +184,14 @@ function readSlots({ promise, accepted, log, slots }: Fields, counts: Counts): A
 }
 
 /** How many of a leader's slots after the compacted ones are decided or of its own ballot, without a gap. */
-export function countProposed({ term, log = [], acceptedIn }: Partial<Derived>): number {
+export function countProposedSlots({ term, log = [], acceptedIn }: Partial<Derived>): number {
   if (!Array.isArray(acceptedIn)) return log.length;
   const end = log.findIndex((entry, i) => entry.term !== NO_TERM || ![0, term].includes(acceptedIn[i]));
   return end < 0 ? log.length : end;
 }
 
 function refuseGap(leader: Derived): void {
-  const gap = countProposed(leader);
+  const gap = countProposedSlots(leader);
   const later = [leader.acceptedIn].flat().indexOf(leader.term, gap + 1);
   if (later >= 0)
     throw new TypeError(
@@ -199,7 +203,7 @@ function refuseGap(leader: Derived): void {
 function termLike(promise: unknown, ballot: unknown, path: string): number {
   const term = termOf(ballot, path);
   if (term > 0 && termOf(promise, "promise") > 0 && [promise].flat().length !== [ballot].flat().length)
-    refuseField(
+    throwInvalidField(
       `the observed paxos.${path}`,
       ballot,
       `a ballot with as many parts as the promise ${showValue(promise)}`,
@@ -212,10 +216,14 @@ function termOf(ballot: unknown, path: string): number {
   const what = `the observed paxos.${path}`;
   const parts: unknown[] = [ballot ?? []].flat();
   if (!parts.every((part): part is number => Number.isSafeInteger(part) && (part as number) >= 0))
-    refuseField(what, ballot, "null for none, a whole number from 0, or a list of those such as [round, id]");
+    throwInvalidField(
+      what,
+      ballot,
+      "null for none, a whole number from 0, or a list of those such as [round, id]",
+    );
   const term = parts.reduce((sum, part) => sum * BASE + part, 0);
   if (parts.slice(1).some((part) => part >= BASE) || !Number.isSafeInteger(term))
-    refuseField(
+    throwInvalidField(
       what,
       ballot,
       `a short list whose later parts are below ${BASE}: give the number of a node in place of its id`,

@@ -7,9 +7,9 @@ import { isSameData } from "../../modelling/schema/plain/same.ts";
 import { branch, showOwner } from "../ado/ado-r.ts";
 import type { AdoView } from "./ado-view.ts";
 import { NO_TERM } from "./ballot-report.ts";
-import { lossBetween, wrongTree } from "./keeps-commits.ts";
+import { describeLostCommit, roundTreeProblem } from "./keeps-commits.ts";
 import { methodOfEntry, type Observed, showEntries } from "./observed.ts";
-import { NOT_IN_TREE } from "./observed-rounds.ts";
+import { NOT_IN_ADO_TREE_MESSAGE } from "./observed-rounds.ts";
 
 const VIEW_IS_WRONG = "The view is likely wrong";
 
@@ -70,7 +70,7 @@ const ANY_RISK = "the next leader may then lack a committed entry";
 const LOOK = /^To look for a loss, check with --property (.+)\. It may take larger bounds\.$/;
 
 /** The property that a sentence of an explanation recommends; `undefined` for any other sentence. */
-export const lossPropertyIn = (sentence: string): string | undefined => LOOK.exec(sentence)?.[1];
+export const recommendedPropertyIn = (sentence: string): string | undefined => LOOK.exec(sentence)?.[1];
 
 function brokenRule(why: string, lossProperty: string | undefined): string[] {
   return [
@@ -82,22 +82,22 @@ function brokenRule(why: string, lossProperty: string | undefined): string[] {
 }
 
 /** The sentence that blames a written view for a reason; none if the protocol is the likelier cause. */
-export function blameView(why: string): string[] {
+export function faultyViewAdvice(why: string): string[] {
   const advice = lookUp(MISTAKES, why);
   return advice === undefined ? [] : [`${VIEW_IS_WRONG}: ${advice}.`];
 }
 
 /** The diagnosis of a step between two written views, which the ADO has refused for the reason `why`. */
-export function diagnoseStep(
+export function diagnoseRefusedStep(
   why: string,
   [before, after]: readonly [AdoView, AdoView],
   lossProperty: string | undefined,
 ): string[] {
-  const blame = blameView(why);
+  const blame = faultyViewAdvice(why);
   if (blame.length > 0) return blame;
-  const senseless = wrongTree(after) ?? wrongTree(before);
+  const senseless = roundTreeProblem(after) ?? roundTreeProblem(before);
   if (senseless !== undefined) return [`${VIEW_IS_WRONG}: ${senseless}.`];
-  const loss = lossBetween(before, after);
+  const loss = describeLostCommit(before, after);
   return loss === undefined ? brokenRule(why, lossProperty) : [`An entry is lost: ${loss}.`];
 }
 
@@ -109,7 +109,7 @@ const TWO_COMMITS =
  * objections must tell what is lost.
  * @param hasAgreement whether the model has the property `agreement`, which compares commits without the ADO
  */
-export function diagnoseObjection(why: string, observed: Observed, hasAgreement: boolean): string[] {
+export function diagnoseObserverViolation(why: string, observed: Observed, hasAgreement: boolean): string[] {
   const { rounds, strays, committed, wrong } = observed;
   const objections = Object.values(wrong);
   if (objections.some((one) => TWO_COMMITS.test(one)))
@@ -119,7 +119,7 @@ export function diagnoseObjection(why: string, observed: Observed, hasAgreement:
   const led = [...rounds, ...strays].map(({ round }) => round);
   const hasUnledEntry =
     led.length === 0 || committed.some(({ term }) => term !== NO_TERM && !led.includes(term));
-  if (hasUnledEntry && why.includes(NOT_IN_TREE))
+  if (hasUnledEntry && why.includes(NOT_IN_ADO_TREE_MESSAGE))
     return [
       `${VIEW_IS_WRONG}: no node was seen to lead the term of an entry. Check \`leads\` and \`term\` in \`observe\`.`,
     ];

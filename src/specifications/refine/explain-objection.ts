@@ -1,6 +1,6 @@
 /** Completes an objection of the observer, which says what happened, with the rule that it breaks. */
 
-import { demandFor } from "./explain-refinement.ts";
+import { ruleRequirementFor } from "./explain-refinement.ts";
 
 /** The observer's own rules, by the reasons that it gives for them. */
 const DEMANDS: readonly (readonly [reason: RegExp, demand: string])[] = [
@@ -63,7 +63,7 @@ const RULE_REMARK = / \((?:Adore's R\d|[^()]* the ADO(?:'s tree)?)\)$/;
 const ENTRY = /(?:\[|entry |applied |index \d+: )\d+:/;
 
 /** What happened and what the rule demands; `undefined` for an objection that needs no rule, such as a trap. */
-export function explainObjection(why: string): string[] | undefined {
+export function explainObserverViolation(why: string): string[] | undefined {
   const [happened, demand] = splitAtFormula(why) ?? [
     why.replace(RULE_REMARK, ""),
     DEMANDS.find(([reason]) => reason.test(why))?.[1],
@@ -83,7 +83,7 @@ export function explainObjection(why: string): string[] | undefined {
 function splitAtFormula(why: string): readonly [happened: string, demand: string] | undefined {
   if (!why.endsWith(")")) return undefined;
   for (const { index } of why.matchAll(/ \((?=PullPre|PushPre|InvokePre|round |the |a )/g)) {
-    const demand = demandFor(why.slice(index + 2, -1));
+    const demand = ruleRequirementFor(why.slice(index + 2, -1));
     if (demand !== undefined) return [why.slice(0, index), demand.replaceAll(/\bround\b/g, "term")];
   }
   return undefined;

@@ -14,10 +14,10 @@ import {
   showMethod,
   showOwner,
 } from "../ado/ado-r.ts";
-import { renameNodes } from "./node-names.ts";
+import { replaceNodeNamePrefix } from "./node-names.ts";
 
 /** The rounds on both sides of the refused step. */
-export interface RoundsAround {
+export interface RoundsBeforeAndAfter {
   readonly before: AdoR;
   readonly after: AdoR;
   /** What the model's names for the owners begin with, if not `n`. */
@@ -28,7 +28,7 @@ interface Rule {
   /** Matches the reasons that the search gives when this rule is broken. */
   readonly reason: RegExp;
   /** A sentence on what happened, and perhaps hints. `numbers` and `texts` are the groups that `reason` has captured. */
-  happened(rounds: RoundsAround, numbers: Numbers, texts: readonly string[]): readonly string[];
+  happened(rounds: RoundsBeforeAndAfter, numbers: Numbers, texts: readonly string[]): readonly string[];
   readonly demand: string;
 }
 
@@ -114,7 +114,9 @@ const RULES: readonly Rule[] = [
     reason: /^the owner of round (\d+) changed$/,
     happened(rounds, [round]) {
       const [was, is] = roundBeforeAndAfter(rounds, round).map(({ owner }) => showOwner(owner));
-      return [renameNodes(`${is} leads round ${round}, which ${was} has won before.`, rounds.prefix)];
+      return [
+        replaceNodeNamePrefix(`${is} leads round ${round}, which ${was} has won before.`, rounds.prefix),
+      ];
     },
     demand: "A round has only one leader (refines-ado).",
   },
@@ -237,7 +239,7 @@ const RULES: readonly Rule[] = [
 ];
 
 /** What happened, what the rule demands, and perhaps a hint; `undefined` if no rule of the ADO gives this reason. */
-export function explainRefinement(why: string, rounds: RoundsAround): string[] | undefined {
+export function explainRefinementFailure(why: string, rounds: RoundsBeforeAndAfter): string[] | undefined {
   const rule = RULES.find(({ reason }) => reason.test(why));
   if (rule === undefined) return undefined;
   const texts = rule.reason.exec(why)!.slice(1);
@@ -246,7 +248,7 @@ export function explainRefinement(why: string, rounds: RoundsAround): string[] |
 }
 
 /** What the rule demands that gives this reason; `undefined` if there is none. */
-export const demandFor = (why: string): string | undefined =>
+export const ruleRequirementFor = (why: string): string | undefined =>
   RULES.find(({ reason }) => reason.test(why))?.demand;
 
 /**
@@ -261,13 +263,13 @@ function hintForZeroCommit(rounds: AdoR, index: number): string[] {
 }
 
 /** The first round after `least` that the step has pulled with this parent. */
-function newRoundAt({ before, after }: RoundsAround, parent: Position, least = 0): number {
+function newRoundAt({ before, after }: RoundsBeforeAndAfter, parent: Position, least = 0): number {
   return after.find(
     (one) => one.round > least && !roundAt(before, one.round) && isSameData(one.parent, parent),
   )!.round;
 }
 
-const roundBeforeAndAfter = ({ before, after }: RoundsAround, round: number) =>
+const roundBeforeAndAfter = ({ before, after }: RoundsBeforeAndAfter, round: number) =>
   [roundAt(before, round)!, roundAt(after, round)!] as const;
 
 const entryCountText = (count: number): string => ["no entry", "one entry"][count] ?? `${count} entries`;

@@ -1,16 +1,20 @@
 /** Puts the violation of a built-in rule into sentences, for the terminal and the page alike. */
 
-import { companionNameOf, isCompanion } from "../../modelling/model/companions.ts";
+import { companionPropertyName, isCompanionProperty } from "../../modelling/model/companions.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { plainDraftOf } from "../../modelling/model/plain.ts";
-import { type Property, viewIn } from "../../modelling/model/property.ts";
-import type { SelfExplaining, StepsToViolation, ViewOf } from "../../modelling/model/violation.ts";
+import { abstractViewAsJson, type Property } from "../../modelling/model/property.ts";
+import type {
+  AbstractViewProvider,
+  SelfExplainingProperty,
+  StepsToViolation,
+} from "../../modelling/model/violation.ts";
 import { type AdoView, isAdoView } from "./ado-view.ts";
-import { blameView, diagnoseObjection, diagnoseStep } from "./diagnosis.ts";
-import { explainObjection } from "./explain-objection.ts";
-import { explainRefinement } from "./explain-refinement.ts";
-import { ownerPrefixIn, renameNodes } from "./node-names.ts";
-import { type HasObserver, hasObserver, observedNodesOf } from "./observer-parts.ts";
+import { diagnoseObserverViolation, diagnoseRefusedStep, faultyViewAdvice } from "./diagnosis.ts";
+import { explainObserverViolation } from "./explain-objection.ts";
+import { explainRefinementFailure } from "./explain-refinement.ts";
+import { inferOwnerNamePrefix, replaceNodeNamePrefix } from "./node-names.ts";
+import { hasObserver, observedNodeTypeOf, type StateWithObserver } from "./observer-parts.ts";
 import { isAdoSpecification } from "./refines-ado.ts";
 
 /**
@@ -20,10 +24,11 @@ import { isAdoSpecification } from "./refines-ado.ts";
  */
 export function explainViolation(
   instance: Instance,
-  property: Property<unknown> & SelfExplaining,
+  property: Property<unknown> & SelfExplainingProperty,
   why: string,
   approach: StepsToViolation,
-  viewOf: ViewOf = (_, refinement, state) => viewIn(refinement, plainDraftOf(instance, { state })),
+  viewOf: AbstractViewProvider = (_, refinement, state) =>
+    abstractViewAsJson(refinement, plainDraftOf(instance, { state })),
 ): { readonly explanation?: readonly string[] } {
   try {
     const explanation =
@@ -41,16 +46,18 @@ function explainByReason(
   property: Property<unknown>,
   why: string,
   approach: StepsToViolation,
-  viewOf: ViewOf,
+  viewOf: AbstractViewProvider,
 ): readonly string[] | undefined {
   const { first, steps, isAssumed } = approach;
   const after = steps.at(-1)?.after ?? first;
-  if (hasObserver(instance) && Object.values((after as HasObserver).ado.wrong).includes(why)) {
+  if (hasObserver(instance) && Object.values((after as StateWithObserver).ado.wrong).includes(why)) {
     const hasAgreement = instance.properties.some(([name]) => name === "agreement");
     const isDiagnosed = property.kind === "refines" && !isAssumed;
-    return explainObjection(why)
-      ?.map((sentence) => renameNodes(sentence, observedNodesOf(instance)?.prefix))
-      .concat(isDiagnosed ? diagnoseObjection(why, (after as HasObserver).ado, hasAgreement) : []);
+    return explainObserverViolation(why)
+      ?.map((sentence) => replaceNodeNamePrefix(sentence, observedNodeTypeOf(instance)?.prefix))
+      .concat(
+        isDiagnosed ? diagnoseObserverViolation(why, (after as StateWithObserver).ado, hasAgreement) : [],
+      );
   }
   // A property that compares logs with the tree has no view, so it borrows that of the model's refinement.
   const candidates = property.kind === "refines" ? [property] : instance.properties.map(([, other]) => other);
@@ -59,15 +66,15 @@ function explainByReason(
     const viewAt = (state: object): unknown => viewOf(instance, one, state);
     const views = [viewAt(steps.at(-2)?.after ?? first), viewAt(after)] as [AdoView, AdoView];
     const isOfAdo = isAdoSpecification(one.specification);
-    if (!isOfAdo && !isCompanion(one) && !views.every(isAdoView)) continue;
+    if (!isOfAdo && !isCompanionProperty(one) && !views.every(isAdoView)) continue;
     const [was, is] = views.map((view) => (isAdoView(view) ? view.rounds : []));
-    const prefix = ownerPrefixIn(instance, approach, viewAt);
-    const explanation = explainRefinement(why, { before: was!, after: is!, prefix });
+    const prefix = inferOwnerNamePrefix(instance, approach, viewAt);
+    const explanation = explainRefinementFailure(why, { before: was!, after: is!, prefix });
     if (explanation === undefined || isAssumed) return explanation;
     const diagnosis =
-      one === property && !isCompanion(one)
-        ? diagnoseStep(why, views, companionNameOf(instance.properties, one))
-        : blameView(why);
+      one === property && !isCompanionProperty(one)
+        ? diagnoseRefusedStep(why, views, companionPropertyName(instance.properties, one))
+        : faultyViewAdvice(why);
     return [...explanation, ...diagnosis];
   }
   return undefined;

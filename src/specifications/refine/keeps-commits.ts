@@ -6,18 +6,18 @@
 import { firstDefined } from "../../base/first-defined.ts";
 import type { Specification } from "../../modelling/model/property.ts";
 import { isSameData } from "../../modelling/schema/plain/same.ts";
-import { branch, brokenBranch, type Method, positionExists } from "../ado/ado-r.ts";
-import { type AdoView, wrongCommit, wrongShape } from "./ado-view.ts";
+import { branch, type Method, positionExists, whyAdoBranchIsBroken } from "../ado/ado-r.ts";
+import { type AdoView, adoViewShapeProblem, commitIndexProblem } from "./ado-view.ts";
 import { logText } from "./explain-refinement.ts";
 
-export const KEEPS_COMMITS = "keeps-commits";
+export const KEEPS_COMMITS_PROPERTY = "keeps-commits";
 
 /** Every model that refines `ado` has a property with this specification. It shows its views as `ado` does. */
-export function keepsCommits({ print, tree }: Specification<AdoView>): Specification<AdoView> {
+export function keepsCommitsSpecification({ print, tree }: Specification<AdoView>): Specification<AdoView> {
   const objection = (before: AdoView, after: AdoView): string | undefined => {
-    const senseless = wrongTree(after) ?? wrongTree(before);
+    const senseless = roundTreeProblem(after) ?? roundTreeProblem(before);
     if (senseless !== undefined) return senseless;
-    const loss = lossBetween(before, after);
+    const loss = describeLostCommit(before, after);
     return loss && `a commit is lost: ${loss}`;
   };
   return {
@@ -33,19 +33,19 @@ export function keepsCommits({ print, tree }: Specification<AdoView>): Specifica
 }
 
 /** Why a view does not give the log of each of its rounds; `undefined` if it does. */
-export function wrongTree(view: AdoView): string | undefined {
+export function roundTreeProblem(view: AdoView): string | undefined {
   return (
-    wrongShape(view) ??
-    firstDefined(view.rounds, wrongCommit) ??
-    firstDefined(view.rounds, ({ round }) => brokenBranch(view.rounds, { round, index: 0 }))
+    adoViewShapeProblem(view) ??
+    firstDefined(view.rounds, commitIndexProblem) ??
+    firstDefined(view.rounds, ({ round }) => whyAdoBranchIsBroken(view.rounds, { round, index: 0 }))
   );
 }
 
 /**
  * Words a commit of either view with which the latest round's log does not begin after the step; `undefined` if there is none. An
- * earlier round may lack a commit without harm, since its leader is deposed. Neither view may have a {@link wrongTree}.
+ * earlier round may lack a commit without harm, since its leader is deposed. Neither view may have a {@link roundTreeProblem}.
  */
-export function lossBetween(before: AdoView, after: AdoView): string | undefined {
+export function describeLostCommit(before: AdoView, after: AdoView): string | undefined {
   const latest = after.rounds.at(-1);
   const log = latest ? branch(after.rounds, { round: latest.round, index: latest.methods.length }) : [];
   const lost = [before, after]

@@ -12,18 +12,18 @@ import { isAdoView } from "./ado-view.ts";
 const LOG_OR_NODE = /\[[^\]]*\]|"[^"]*"|(?<![\w:.-])n(\d+)\b/g;
 
 /** A text of the ADO or the observer, with `prefix` in place of the n in the names of nodes. */
-export const renameNodes = (text: string, prefix = "n"): string =>
+export const replaceNodeNamePrefix = (text: string, prefix = "n"): string =>
   text.replaceAll(LOG_OR_NODE, (whole, number?: string) => (number === undefined ? whole : prefix + number));
 
 /** A line of a printed view, with `prefix` in the name of its round's owner. */
-export const renameOwner = (line: string, prefix: string): string =>
+export const replaceOwnerNamePrefix = (line: string, prefix: string): string =>
   line.replace(/^(round \d+ of )\D+(?=\d+ after \()/, (_, start: string) => start + prefix);
 
 /**
  * What the names of the owners in a written view begin with. An owner is a mere number, which need not stand for a node of the
  * model. It is taken for one if every step that opens a round has a node with the owner's number as a parameter.
  */
-export function ownerPrefixIn(
+export function inferOwnerNamePrefix(
   { transitions }: Instance,
   { first, steps }: { readonly first: object; readonly steps: readonly ChosenStep[] },
   viewAt: (state: object) => unknown,

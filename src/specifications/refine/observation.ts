@@ -1,12 +1,12 @@
 /** What a harness or a model tells about one node. Muchado derives the ADO from these observations alone. */
 
 import { getOrCreate } from "../../base/get-or-create.ts";
-import { nearestTo } from "../../base/suggestion.ts";
+import { closestSpelling } from "../../base/suggestion.ts";
 import { noSuchFieldError } from "../../modelling/schema/drafts/errors.ts";
 import type { Method } from "../ado/ado-r.ts";
 import { hasPaxosReport, type PaxosReport, readPaxosReport } from "./ballot-report.ts";
 import { type Members, membersOf } from "./members.ts";
-import { refuseField, requireWholeNumber } from "./refusals.ts";
+import { requireWholeNumber, throwInvalidField } from "./refusals.ts";
 
 /** A node as its own code sees it. All fields are optional, and further fields show in traces and properties. */
 export interface Observation {
@@ -46,7 +46,7 @@ export interface Entry {
  */
 export function asObservation(given: unknown, nodes: number): Observation {
   if (typeof given !== "object" || given === null || Array.isArray(given))
-    refuseField("the observation", given, "an object such as { term: 1, leads: false }");
+    throwInvalidField("the observation", given, "an object such as { term: 1, leads: false }");
   const fields = given as { readonly [name: string]: unknown };
   if (hasPaxosReport(fields)) return asPaxosObservation(fields, nodes);
   const [term, leads, log, compacted, committed, applied] = OBSERVATION_FIELDS.map(
@@ -55,11 +55,11 @@ export function asObservation(given: unknown, nodes: number): Observation {
   for (const [name, value] of Object.entries({ term, compacted, committed }))
     if (value !== undefined) requireWholeNumber(value, 0, `the observed ${name}`);
   if (leads !== undefined && typeof leads !== "boolean")
-    refuseField("the observed leads", leads, "true or false");
+    throwInvalidField("the observed leads", leads, "true or false");
   if (applied !== undefined && !Array.isArray(applied))
     requireWholeNumber(applied, 0, "the observed applied");
-  if (log !== undefined && !Array.isArray(log)) refuseField("the observed log", log, "a list");
-  if (leads === true && term === 0) refuseField("the term of a leader", term, "a whole number from 1");
+  if (log !== undefined && !Array.isArray(log)) throwInvalidField("the observed log", log, "a list");
+  if (leads === true && term === 0) throwInvalidField("the term of a leader", term, "a whole number from 1");
   const entries = (log as readonly (Partial<Entry> | null)[] | undefined)?.map((entry, i): Entry => {
     if (entry?.term === undefined && ["promise", "accepted", "decided"].some((name) => name in fields))
       throw new TypeError(
@@ -101,7 +101,7 @@ function asMembers(given: Members, nodes: number): Members {
   const lists = ROLES.map((role) => {
     const list: unknown = given[role as keyof Members] ?? [];
     if (!Array.isArray(list) || !list.every((node) => Number.isInteger(node) && node >= 0 && node < nodes))
-      refuseField(
+      throwInvalidField(
         `the observed members.${role}`,
         list,
         `a list of nodes, which are numbered from 0 to ${nodes - 1}`,
@@ -132,7 +132,7 @@ function refuseNearMiss(name: string, value: unknown, fields: object): void {
   const isLeading = typeof value === "boolean" && /^(is_?)?lead(er|ing)$/i.test(name);
   const meant = isLeading
     ? "leads"
-    : getOrCreate(meanings, name, () => nearestTo(name, OBSERVATION_FIELDS) ?? null);
+    : getOrCreate(meanings, name, () => closestSpelling(name, OBSERVATION_FIELDS) ?? null);
   if (meant !== null && !(meant in fields))
     throw new TypeError(`the observation has ${name} and no ${meant}: rename it, or give both`);
 }

@@ -7,18 +7,18 @@ import { isSameData } from "../../modelling/schema/plain/same.ts";
 import { type Method, showMethod, showOwner } from "../ado/ado-r.ts";
 import { isQuorum, showMembers } from "./members.ts";
 import type { Entry, Observation } from "./observation.ts";
-import { type Observed, showEntries, showEntry, withObjection } from "./observed.ts";
+import { type Observed, showEntries, showEntry, withPropertyViolation } from "./observed.ts";
 
 const objectToDisagreement = (observed: Observed, why: string): Observed =>
-  withObjection(observed, "agreement", why);
+  withPropertyViolation(observed, "agreement", why);
 
 /**
  * Objects to a commit that the observer cannot follow. It objects for every property about commits, because a run may check only one
  * of them.
  */
-export const objectToCommit = (observed: Observed, why: string): Observed =>
+export const recordCommitViolation = (observed: Observed, why: string): Observed =>
   ["agreement", "committed-on-quorum", "refines-ado"].reduce(
-    (result, property) => withObjection(result, property, why),
+    (result, property) => withPropertyViolation(result, property, why),
     observed,
   );
 
@@ -27,7 +27,7 @@ export function observeCommitted(before: Observed, node: number, committed: read
   const at = firstDifference(committed, before.committed);
   if (at < 0) return committed.length > before.committed.length ? { ...before, committed } : before;
   const [is, was] = [committed, before.committed].map((entries) => showEntry(entries[at]!));
-  return objectToCommit(
+  return recordCommitViolation(
     before,
     `two values are committed at index ${at + 1}: ${was}, and ${is} at ${showOwner(node)}`,
   );
@@ -97,7 +97,7 @@ function firstDifference<T>(a: readonly T[], b: readonly T[]): number {
 }
 
 /** Whether a node holds the committed entries. One that cannot be observed, because it is down, counts as one that does. */
-export function holdsLog(seen: Observation | undefined, committed: readonly Entry[]): boolean {
+export function hasCommittedEntries(seen: Observation | undefined, committed: readonly Entry[]): boolean {
   const { log = [], compacted = 0 } = seen ?? {};
   return seen === undefined || committed.slice(compacted).every((entry, i) => isSameData(entry, log[i]));
 }
@@ -142,13 +142,13 @@ export function checkCommitQuorum(
   quorum: (voters: number) => number,
 ): Observed {
   const { committed, committedBy } = observed;
-  const holds = nodes.map((seen) => holdsLog(seen, committed));
+  const holds = nodes.map((seen) => hasCommittedEntries(seen, committed));
   if (isHeldByQuorum(observed, holds, quorum) || isEachSlotHeld(observed, nodes, quorum)) return observed;
   const holders = holds.flatMap((isHolder, node) => (isHolder ? showOwner(node) : []));
   const held = holders.length === 0 ? "no node holds it" : `it is held only by ${holders.join(" and ")}`;
   const among =
     committedBy === undefined ? "" : ` among the voters ${committedBy.map(showMembers).join(" or ")}`;
-  return withObjection(
+  return withPropertyViolation(
     observed,
     "committed-on-quorum",
     `${showEntries(committed)} is committed${among}, but ${held}`,

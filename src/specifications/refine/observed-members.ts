@@ -10,11 +10,11 @@ import { distinctByJson, isSameData } from "../../modelling/schema/plain/same.ts
 import { roundAt, showOwner } from "../ado/ado-r.ts";
 import { largerQuorumSize, type Members, quorumsOverlap, showMembers } from "./members.ts";
 import type { Entry } from "./observation.ts";
-import { type LeftConfiguration, type Observed, withObjection } from "./observed.ts";
-import { entriesTo } from "./observed-rounds.ts";
+import { type FormerConfiguration, type Observed, withPropertyViolation } from "./observed.ts";
+import { logEntriesUpTo } from "./observed-rounds.ts";
 
 /** A node after a step, with its whole log. */
-export interface NodeAfterStep {
+export interface NodeStateAfterStep {
   readonly node: number;
   readonly term: number;
   readonly leads: boolean;
@@ -29,7 +29,7 @@ export interface NodeAfterStep {
  * @param before the observer before it saw the node
  * @param after the observer that has seen the node's log and what it has committed
  */
-export function observeMembers(before: Observed, after: Observed, member: NodeAfterStep): Observed {
+export function observeMembers(before: Observed, after: Observed, member: NodeStateAfterStep): Observed {
   const { node, term, leads, members } = member;
   const now = withoutLearners(members);
   const { configurations: known = [], changes = [] } = before;
@@ -38,9 +38,9 @@ export function observeMembers(before: Observed, after: Observed, member: NodeAf
   const configurations = Array.from({ length }, (_, at) => (at === node ? now : (known[at] ?? null)));
   const round = roundAt(before.rounds, term);
   const hasLeft = round?.owner === node && !leads && !isSameData(earlier, now);
-  const held = hasLeft && entriesTo(before.rounds, { round: term, index: round.methods.length });
+  const held = hasLeft && logEntriesUpTo(before.rounds, { round: term, index: round.methods.length });
   const observed: Observed = {
-    ...trackLeftConfigurations(after, held ? [{ members: earlier, count: held.length }] : []),
+    ...trackFormerConfigurations(after, held ? [{ members: earlier, count: held.length }] : []),
     configurations,
     changes: changes.filter(({ index }) => index > after.committed.length),
     ...(after.committed.length > before.committed.length && {
@@ -60,9 +60,9 @@ export function observeMembers(before: Observed, after: Observed, member: NodeAf
 const withoutLearners = ({ learners: _learners, ...voting }: Members): Members => voting;
 
 /** Adds configurations that leaders have left, and drops those that can have committed nothing new. */
-export function trackLeftConfigurations(
+export function trackFormerConfigurations(
   { forgotten = [], ...observed }: Observed,
-  more: readonly LeftConfiguration[],
+  more: readonly FormerConfiguration[],
 ): Observed {
   const open = [...forgotten, ...more]
     .filter(({ count }) => count > observed.committed.length)
@@ -76,7 +76,7 @@ export function trackLeftConfigurations(
  */
 function committersOf(
   { rounds, committed, configurations = [], forgotten = [] }: Observed,
-  { node, term, leads }: NodeAfterStep,
+  { node, term, leads }: NodeStateAfterStep,
   own: readonly Members[],
 ): readonly Members[] {
   if (leads) return own;
@@ -90,12 +90,12 @@ function committersOf(
 }
 
 const objectToRefinement = (observed: Observed, why: string | undefined): Observed =>
-  why === undefined ? observed : withObjection(observed, "refines-ado", why);
+  why === undefined ? observed : withPropertyViolation(observed, "refines-ado", why);
 
 /** Why an election breaks R1: its quorum need not include a node that holds the latest commit. `undefined` if it must include one. */
 function objectionToElection(
   { committed, committedBy, forgotten = [] }: Observed,
-  { node, term, log, quorum }: NodeAfterStep,
+  { node, term, log, quorum }: NodeStateAfterStep,
   acted: readonly Members[],
 ): string | undefined {
   if (committedBy === undefined || term <= committed.at(-1)!.term) return undefined;
@@ -120,7 +120,7 @@ interface Change {
 /** Checks a leader's change of voters against R1, R2 and R3, and records it until it is committed. */
 function observeChange(
   observed: Observed,
-  { node, term, log, quorum }: NodeAfterStep,
+  { node, term, log, quorum }: NodeStateAfterStep,
   { from, to, index }: Change,
 ): Observed {
   const { committed, changes = [] } = observed;

@@ -18,9 +18,9 @@ import {
   showOwner,
 } from "../ado/ado-r.ts";
 import type { Entry } from "./observation.ts";
-import { methodOfEntry, NO_OP, type Observed, showEntries, withObjection } from "./observed.ts";
+import { methodOfEntry, NO_OP, type Observed, showEntries, withPropertyViolation } from "./observed.ts";
 import { type RoundTree, whyCommitIsRefused, whyLeaderIsRefused } from "./observed-reasons.ts";
-import { explainStep } from "./refines-ado.ts";
+import { matchAdoStep } from "./refines-ado.ts";
 
 /** A node with its whole log. */
 export interface NodeWithLog {
@@ -33,7 +33,7 @@ export interface NodeWithLog {
   readonly isHeldByAll: boolean;
 }
 
-export const NOT_IN_TREE = "no valid leader had these entries (they are not in the ADO's tree)";
+export const NOT_IN_ADO_TREE_MESSAGE = "no valid leader had these entries (they are not in the ADO's tree)";
 
 /** Pulls the round of a leader, and invokes the entries that it has appended. */
 export function observeLeader(before: Observed, leader: NodeWithLog): Observed {
@@ -52,15 +52,17 @@ export function observeLeader(before: Observed, leader: NodeWithLog): Observed {
   const what = `${showOwner(owner)} leads term ${term} with the log ${showEntries(log)}`;
   const advanced =
     objectToMissingCommits(before, log, what) ??
-    advanceRounds(before, rounds, (tree) => `${what}, but ${whyLeaderIsRefused(tree, round, log)}`);
+    advanceObservedRounds(before, rounds, (tree) => `${what}, but ${whyLeaderIsRefused(tree, round, log)}`);
   // The ADO sees only where the adopted entries end, and not what they are.
-  const isInvented = !isKnown && advanced.rounds === rounds && !isBranch(rounds, log);
-  const after = isInvented ? withObjection(before, "refines-ado", `${what}, but ${NOT_IN_TREE}`) : advanced;
-  return observeOwner(before, after, leader);
+  const isInvented = !isKnown && advanced.rounds === rounds && !isLogInRoundTree(rounds, log);
+  const after = isInvented
+    ? withPropertyViolation(before, "refines-ado", `${what}, but ${NOT_IN_ADO_TREE_MESSAGE}`)
+    : advanced;
+  return observeTermLeader(before, after, leader);
 }
 
 /** Objects to the second leader of a term, and remembers the first one even if the ADO has no round for it. */
-export function observeOwner(
+export function observeTermLeader(
   before: Observed,
   after: Observed,
   { node: owner, term }: Pick<NodeWithLog, "node" | "term">,
@@ -71,7 +73,7 @@ export function observeOwner(
       ? after
       : { ...after, strays: [...after.strays, { round: term, owner }] };
   const both = `${showOwner(first.owner)} and ${showOwner(owner)} both lead term ${term}`;
-  return first.owner === owner ? after : withObjection(after, "one-leader", both);
+  return first.owner === owner ? after : withPropertyViolation(after, "one-leader", both);
 }
 
 /**
@@ -99,15 +101,15 @@ export function observePush(before: Observed, holder: NodeWithLog, count: number
     branchPositions(rounds, last).some((at) => comparePositions(at, end) === 0);
   if (committed.length === 0 || isWithin(best(rounds))) return before;
   const what = `${showOwner(node)} commits ${showEntries(committed)}`;
-  if (!isBranch(rounds, committed))
-    return withObjection(before, "refines-ado", `${what}, but ${NOT_IN_TREE}`);
+  if (!isLogInRoundTree(rounds, committed))
+    return withPropertyViolation(before, "refines-ado", `${what}, but ${NOT_IN_ADO_TREE_MESSAGE}`);
   if (count <= heldByAll && startsWith(before.committed, committed)) return before;
   const lacking = objectToMissingCommits(before, committed, what);
   if (lacking !== undefined) return lacking;
   const adopter = reaccepts && rounds.findLast(({ round, parent }) => round <= term && isWithin(parent));
   const at = adopter ? { round: adopter.round, index: 0 } : end;
   if (at.index <= roundAt(rounds, at.round)!.committed) return before;
-  const after = advanceRounds(
+  const after = advanceObservedRounds(
     before,
     apply(rounds, { kind: "push", ...at }),
     (tree) => `${what}, but ${whyCommitIsRefused(tree, at, committed)}`,
@@ -120,32 +122,36 @@ export function observePush(before: Observed, holder: NodeWithLog, count: number
 function objectToMissingCommits(before: Observed, log: readonly Entry[], what: string): Observed | undefined {
   const held = before.committed.slice(0, before.heldByAll ?? 0);
   if (startsWith(log, held)) return undefined;
-  return withObjection(before, "refines-ado", `${what}, but ${showEntries(held)} was committed on all nodes`);
+  return withPropertyViolation(
+    before,
+    "refines-ado",
+    `${what}, but ${showEntries(held)} was committed on all nodes`,
+  );
 }
 
 const startsWith = (log: readonly Entry[], first: readonly Entry[]): boolean =>
   isSameData(log.slice(0, first.length), first);
 
 /** Moves the observer to `rounds` if the ADO allows that step. Otherwise it objects in Raft's words, followed by the ADO's formula. */
-export function advanceRounds(
+export function advanceObservedRounds(
   before: Observed,
   rounds: AdoR,
   inWords: (tree: RoundTree) => string,
 ): Observed {
-  const step = explainStep(before.rounds, rounds);
+  const step = matchAdoStep(before.rounds, rounds);
   if (!("why" in step)) return { ...before, rounds };
-  const sentence = inWords({ rounds: before.rounds, logTo: (end) => entriesTo(before.rounds, end) });
-  return withObjection(before, "refines-ado", `${sentence} (${step.why})`);
+  const sentence = inWords({ rounds: before.rounds, logTo: (end) => logEntriesUpTo(before.rounds, end) });
+  return withPropertyViolation(before, "refines-ado", `${sentence} (${step.why})`);
 }
 
 /** Whether a log is a path from the root of the ADO's tree. */
-export const isBranch = (rounds: AdoR, log: readonly Entry[]): boolean =>
+export const isLogInRoundTree = (rounds: AdoR, log: readonly Entry[]): boolean =>
   isBranchUpTo(rounds, endOf(log), log);
 
 /** Whether the branch up to a position is this log. */
 function isBranchUpTo(rounds: AdoR, end: Position, log: readonly Entry[]): boolean {
   const named = (entries: readonly Entry[]) => entries.map((entry) => [entry.term, methodOfEntry(entry)]);
-  return positionExists(rounds, end) && isSameData(named(entriesTo(rounds, end)), named(log));
+  return positionExists(rounds, end) && isSameData(named(logEntriesUpTo(rounds, end)), named(log));
 }
 
 /** Where a log ends in the tree. */
@@ -154,7 +160,7 @@ function endOf(log: readonly Entry[]): Position {
   return { round, index: log.filter(({ term }) => term === round).length };
 }
 
-export function entriesTo(rounds: AdoR, end: Position): Entry[] {
+export function logEntriesUpTo(rounds: AdoR, end: Position): Entry[] {
   return branchPositions(rounds, end).map(({ round, index }) => {
     const method = roundAt(rounds, round)!.methods[index - 1]!;
     return { term: round, value: method === NO_OP ? null : method };

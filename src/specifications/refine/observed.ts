@@ -22,15 +22,15 @@ export interface Observed {
   /** The latest commit needs a quorum of one of these: a step can both commit and change the voters, in either order. */
   readonly committedBy?: readonly Members[];
   /** The configurations that leaders have left, as in a crash, and on which they may have committed more than any node has shown. */
-  readonly forgotten?: readonly LeftConfiguration[];
+  readonly forgotten?: readonly FormerConfiguration[];
   /** The entries that have changed their leaders' voters, and are not committed. */
   readonly changes?: readonly { readonly term: number; readonly index: number }[];
   /** Why the last step violates a property, by the property's name. */
-  readonly wrong: Objections;
+  readonly wrong: ViolationsByProperty;
 }
 
 /** A configuration that a leader has left, and whose quorum may have committed entries that no node has shown yet. */
-export interface LeftConfiguration {
+export interface FormerConfiguration {
   readonly members: Members;
   /** The most entries that it can have committed. */
   readonly count: number;
@@ -38,12 +38,18 @@ export interface LeftConfiguration {
   readonly hasCommitted?: true;
 }
 
-export type Objections = { readonly [property: string]: string };
+export type ViolationsByProperty = { readonly [property: string]: string };
 
-export const NOTHING_OBSERVED: Observed = { rounds: [], strays: [], committed: [], applied: [], wrong: {} };
+export const INITIAL_OBSERVER_STATE: Observed = {
+  rounds: [],
+  strays: [],
+  committed: [],
+  applied: [],
+  wrong: {},
+};
 
 /** Records that the step violates `property`. If the step has a reason for that property already, the earlier one is kept. */
-export function withObjection(observed: Observed, property: string, why: string): Observed {
+export function withPropertyViolation(observed: Observed, property: string, why: string): Observed {
   return { ...observed, wrong: { [property]: why, ...observed.wrong } };
 }
 

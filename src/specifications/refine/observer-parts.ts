@@ -2,18 +2,18 @@
 
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Vocabulary } from "../../modelling/model/model.ts";
-import type { DrawnObject, Property, Specification } from "../../modelling/model/property.ts";
+import type { AdoObjectDrawing, Property, Specification } from "../../modelling/model/property.ts";
 import { InternedType } from "../../modelling/schema/types/interned.ts";
 import type { NodeType } from "../../modelling/schema/types/values.ts";
 import { type Round, showRound } from "../ado/ado-r.ts";
-import { drawTree } from "../ado/tree.ts";
+import { cacheTreeOfRounds } from "../ado/tree.ts";
 import type { AdoView } from "./ado-view.ts";
-import { renameOwner } from "./node-names.ts";
-import { NOTHING_OBSERVED, type Observed } from "./observed.ts";
+import { replaceOwnerNamePrefix } from "./node-names.ts";
+import { INITIAL_OBSERVER_STATE, type Observed } from "./observed.ts";
 import { adoSpecification } from "./refines-ado.ts";
 
 /** A state with the observer's field. */
-export interface HasObserver {
+export interface StateWithObserver {
   ado: Observed;
 }
 
@@ -21,8 +21,8 @@ class ObserverType extends InternedType<Observed> {
   readonly nodes: NodeType | undefined;
 
   constructor(capacity: number, nodes: NodeType | undefined) {
-    const print = (round: Round): string => renameOwner(showRound(round), nodes?.prefix ?? "n");
-    super(NOTHING_OBSERVED, capacity, ({ rounds }) => rounds.map(print).join("; "));
+    const print = (round: Round): string => replaceOwnerNamePrefix(showRound(round), nodes?.prefix ?? "n");
+    super(INITIAL_OBSERVER_STATE, capacity, ({ rounds }) => rounds.map(print).join("; "));
     this.nodes = nodes;
   }
 }
@@ -35,7 +35,7 @@ function observerOf({ root }: Instance): ObserverType | undefined {
 export const hasObserver = (instance: Instance): boolean => observerOf(instance) !== undefined;
 
 /** The nodes that a model has given to `withObserver`; `undefined` for any other model, also that of a library. */
-export const observedNodesOf = (instance: Instance): NodeType | undefined => observerOf(instance)?.nodes;
+export const observedNodeTypeOf = (instance: Instance): NodeType | undefined => observerOf(instance)?.nodes;
 
 /** @param nodes the model's own type of nodes, whose names reports use */
 export function observerType(capacity: number, nodes?: NodeType): InternedType<Observed> {
@@ -43,7 +43,7 @@ export function observerType(capacity: number, nodes?: NodeType): InternedType<O
 }
 
 /** An invariant that holds unless the observer has recorded that the last step violates the property `name`. */
-export function noObjectionInvariant<D extends HasObserver>(
+export function observerInvariant<D extends StateWithObserver>(
   { always }: Vocabulary<D>,
   name: string,
 ): Property<D> {
@@ -54,7 +54,7 @@ export function noObjectionInvariant<D extends HasObserver>(
  * The built-in properties of an observed system, by name.
  * @param mustCommit whether a run without an invoke and a push is vacuous
  */
-export function observerProperties<D extends HasObserver>(
+export function observerProperties<D extends StateWithObserver>(
   words: Vocabulary<D>,
   mustCommit: boolean,
 ): { readonly [name: string]: Property<D> } {
@@ -66,15 +66,15 @@ export function observerProperties<D extends HasObserver>(
     events: mustCommit ? ["InvokeOk", "PushOk"] : ["PullOk"],
   };
   return {
-    "one-leader": noObjectionInvariant(words, "one-leader"),
-    agreement: noObjectionInvariant(words, "agreement"),
-    "committed-on-quorum": noObjectionInvariant(words, "committed-on-quorum"),
-    "log-match": noObjectionInvariant(words, "log-match"),
+    "one-leader": observerInvariant(words, "one-leader"),
+    agreement: observerInvariant(words, "agreement"),
+    "committed-on-quorum": observerInvariant(words, "committed-on-quorum"),
+    "log-match": observerInvariant(words, "log-match"),
     "refines-ado": words.refines(specification, observedView),
   };
 }
 
-const observedView = ({ ado: { rounds, wrong } }: HasObserver) => ({
+const observedView = ({ ado: { rounds, wrong } }: StateWithObserver) => ({
   rounds,
   answers: [],
   refused: wrong["refines-ado"] ?? null,
@@ -84,7 +84,7 @@ const observedView = ({ ado: { rounds, wrong } }: HasObserver) => ({
 export const isObserverRefinement = ({ view }: { readonly view: unknown }): boolean => view === observedView;
 
 /** Draws the observer's tree of rounds. It is an object of the system, so that the trace of any property shows it. */
-export function drawObserved({ ado: { rounds } }: HasObserver): DrawnObject[] {
-  const tree = drawTree(rounds);
+export function drawObserverRoundTree({ ado: { rounds } }: StateWithObserver): AdoObjectDrawing[] {
+  const tree = cacheTreeOfRounds(rounds);
   return [{ name: "ado", owner: tree.caches.at(-1)?.owner ?? null, tree }];
 }

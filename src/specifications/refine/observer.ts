@@ -5,52 +5,57 @@ import { observePaxosNode } from "./ballot-observer.ts";
 import { majorityOf, membersOf } from "./members.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
 import {
-  type LeftConfiguration,
-  type Objections,
+  type FormerConfiguration,
   type Observed,
   showEntries,
-  withObjection,
+  type ViolationsByProperty,
+  withPropertyViolation,
 } from "./observed.ts";
-import { checkLearners, objectToCommit, observeApplied, observeCommitted } from "./observed-commits.ts";
-import { type NodeAfterStep, observeMembers, trackLeftConfigurations } from "./observed-members.ts";
 import {
-  entriesTo,
-  isBranch,
+  checkLearners,
+  observeApplied,
+  observeCommitted,
+  recordCommitViolation,
+} from "./observed-commits.ts";
+import { type NodeStateAfterStep, observeMembers, trackFormerConfigurations } from "./observed-members.ts";
+import {
+  isLogInRoundTree,
+  logEntriesUpTo,
   type NodeWithLog,
   observeLeader,
-  observeOwner,
   observePush,
+  observeTermLeader,
 } from "./observed-rounds.ts";
 
 /** What the observer learns in a step. */
 export interface StepObservation {
   readonly nodes: readonly (readonly [node: number, observation: Observation])[];
   /** The configurations of a call that has committed and was interrupted. Its commit may first show later, at any node. */
-  readonly interrupted?: readonly LeftConfiguration[];
+  readonly interrupted?: readonly FormerConfiguration[];
   /** What else is wrong with the step. */
-  readonly wrong?: Objections;
+  readonly wrong?: ViolationsByProperty;
 }
 
 /** What the observer must know besides a sight. */
-type Context = Pick<NodeWithLog, "reaccepts" | "isHeldByAll"> & Pick<NodeAfterStep, "quorum">;
+type Context = Pick<NodeWithLog, "reaccepts" | "isHeldByAll"> & Pick<NodeStateAfterStep, "quorum">;
 
 /**
  * The observer after a step. Finding out whether all nodes hold the committed entries takes a look at every node, so a caller first
- * leaves out `isHeldByAll`. If the result {@link mayBeExcused} and all nodes do hold them, it calls again with that option.
+ * leaves out `isHeldByAll`. If the result {@link isRefusedCommitStep} and all nodes do hold them, it calls again with that option.
  */
 export function advanceObserver(
   before: Observed,
   { nodes, interrupted, wrong = {} }: StepObservation,
   { reaccepts = false, isHeldByAll = false, quorum = majorityOf }: Partial<Context> = {},
 ): Observed {
-  let observed = { ...(interrupted ? trackLeftConfigurations(before, interrupted) : before), wrong };
-  for (const [node, seen] of inObservedOrder(nodes))
+  let observed = { ...(interrupted ? trackFormerConfigurations(before, interrupted) : before), wrong };
+  for (const [node, seen] of sortEarliestLeaderFirst(nodes))
     observed = observeNode(observed, node, seen, { reaccepts, isHeldByAll, quorum });
   return observed;
 }
 
 /** In one step of a model, followers and later leaders may already hold what a leader appends, so the earliest leader comes first. */
-export const inObservedOrder = (nodes: StepObservation["nodes"]): StepObservation["nodes"] =>
+export const sortEarliestLeaderFirst = (nodes: StepObservation["nodes"]): StepObservation["nodes"] =>
   nodes.toSorted(([, a], [, b]) => ledTermOf(a) - ledTermOf(b));
 
 /** The term that a node leads. For a follower it is above all terms. */
@@ -58,7 +63,7 @@ const ledTermOf = ({ term = 1, leads, proposedIn }: Observation): number =>
   proposedIn ?? (leads ? term : Number.MAX_SAFE_INTEGER);
 
 /** Whether the ADO has refused a step that commits more entries. Such a commit may still be safe, if all nodes hold the entries. */
-export const mayBeExcused = (before: Observed, after: Observed): boolean =>
+export const isRefusedCommitStep = (before: Observed, after: Observed): boolean =>
   "refines-ado" in after.wrong && after.committed.length > before.committed.length;
 
 /** The observer after it has seen one node. */
@@ -69,8 +74,8 @@ export function observeNode(before: Observed, node: number, seen: Observation, c
   const log = wholeLog(before, seen);
   if (log === undefined) {
     const why = `${who} has compacted ${compacted} entries, which no node has committed`;
-    const refused = withObjection(objectToCommit(before, why), "log-match", why);
-    return seen.leads ? observeOwner(before, refused, { node, term }) : refused;
+    const refused = withPropertyViolation(recordCommitViolation(before, why), "log-match", why);
+    return seen.leads ? observeTermLeader(before, refused, { node, term }) : refused;
   }
   const holder = { node, term, log, ...context };
   const count = committedCount(seen);
@@ -79,14 +84,14 @@ export function observeNode(before: Observed, node: number, seen: Observation, c
   const members = membersOf(seen);
   if (members)
     observed = observeMembers(before, observed, { ...holder, leads: seen.leads ?? false, members });
-  if (!isBranch(observed.rounds, log))
-    observed = withObjection(
+  if (!isLogInRoundTree(observed.rounds, log))
+    observed = withPropertyViolation(
       observed,
       "log-match",
       `${who} holds ${showEntries(log)}, which no valid leader had (it is no branch of the ADO)`,
     );
   if (seen.log !== undefined && count > log.length)
-    observed = objectToCommit(
+    observed = recordCommitViolation(
       observed,
       `${who} has committed ${count} entries, and holds only ${log.length}`,
     );
@@ -98,6 +103,6 @@ function wholeLog({ rounds, committed }: Observed, seen: Observation): readonly 
   const { log = [], compacted = 0, term = 1 } = seen;
   // A leader can commit and compact in one step.
   const own = compacted > committed.length && roundAt(rounds, term);
-  const known = own ? entriesTo(rounds, { round: term, index: own.methods.length }) : committed;
+  const known = own ? logEntriesUpTo(rounds, { round: term, index: own.methods.length }) : committed;
   return compacted > known.length ? undefined : [...known.slice(0, compacted), ...log];
 }

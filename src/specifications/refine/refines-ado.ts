@@ -10,41 +10,45 @@
  */
 
 import { firstDefined } from "../../base/first-defined.ts";
-import { setCompanion } from "../../modelling/model/companions.ts";
-import { type Explanation, type Specification, viewComparison } from "../../modelling/model/property.ts";
-import { ONE_OBJECT, requireNoMore, requireSpelling } from "../../modelling/schema/arguments.ts";
+import { setCompanionSpecification } from "../../modelling/model/companions.ts";
+import { type Explanation, type Specification, viewComparedFlag } from "../../modelling/model/property.ts";
+import {
+  ONE_OPTIONS_OBJECT_ADVICE,
+  rejectMisspeltOptions,
+  requireNoExtraArguments,
+} from "../../modelling/schema/arguments.ts";
 import { requireArity } from "../../modelling/schema/drafts/callbacks.ts";
 import { isSameData } from "../../modelling/schema/plain/same.ts";
 import {
   type AdoR,
   type AdoROptions,
+  adoEventsBetween,
   apply,
   best,
   branch,
   branchPositions,
-  brokenBranch,
   comparePositions,
-  eventsBetween,
   type Method,
   type Position,
   persist,
   positionExists,
   refusal,
-  showLog,
+  showCommittedMethods,
   showPosition,
   showRound,
+  whyAdoBranchIsBroken,
 } from "../ado/ado-r.ts";
-import { drawTree } from "../ado/tree.ts";
+import { cacheTreeOfRounds } from "../ado/tree.ts";
 import {
   type AdoView,
   type Answered,
+  adoViewShapeProblem,
+  commitIndexProblem,
   isAdoView,
-  wrongCommit,
-  wrongPosition,
-  wrongRounds,
-  wrongShape,
+  positionShapeProblem,
+  roundsShapeProblem,
 } from "./ado-view.ts";
-import { KEEPS_COMMITS, keepsCommits } from "./keeps-commits.ts";
+import { KEEPS_COMMITS_PROPERTY, keepsCommitsSpecification } from "./keeps-commits.ts";
 
 /** Requirements on a protocol beyond the guards of the ADO. */
 export interface RefinesAdoOptions extends AdoROptions {
@@ -65,30 +69,35 @@ export interface RefinesAdoOptions extends AdoROptions {
  * it step by step, because its owners are pre-empted permanently.
  */
 export function adoSpecification(options: RefinesAdoOptions = {}, ...more: []): Specification<AdoView> {
-  requireNoMore("adoSpecification(options)", more, ONE_OBJECT);
+  requireNoExtraArguments("adoSpecification(options)", more, ONE_OPTIONS_OBJECT_ADVICE);
   requireValidOptions(options);
   const specification: Specification<AdoView> = {
     initial(view) {
-      if (!isAdoView(view)) return wrongShape(view);
+      if (!isAdoView(view)) return adoViewShapeProblem(view);
       const [round] = view.rounds;
       return round && `the first state has ${showRound(round)} already`;
     },
     invariant: (view) =>
-      wrongShape(view) ??
-      firstDefined(view.rounds, wrongCommit) ??
+      adoViewShapeProblem(view) ??
+      firstDefined(view.rounds, commitIndexProblem) ??
       firstDefined(view.answers, (answer) => wrongAnswer(view.rounds, answer, options)),
     explain(before, after) {
       // A trace or the explorer may go on from a view that was refused.
-      const why = wrongShape(after) ?? wrongShape(before) ?? wrongCommittedLog(before.rounds);
-      return why === undefined ? explainStep(before.rounds, after.rounds, options) : { why };
+      const why =
+        adoViewShapeProblem(after) ?? adoViewShapeProblem(before) ?? wrongCommittedLog(before.rounds);
+      return why === undefined ? matchAdoStep(before.rounds, after.rounds, options) : { why };
     },
     events: [...EVENTS, ...(options.events ?? [])],
     witnesses: options.events ?? [],
     ...(options.outcomes ? { outcomes: options.outcomes } : {}),
     print: printView,
-    tree: (view) => (isAdoView(view) ? drawTree(view.rounds, view.answers.map(showAnswer)) : drawTree([])),
+    tree: (view) =>
+      isAdoView(view) ? cacheTreeOfRounds(view.rounds, view.answers.map(showAnswer)) : cacheTreeOfRounds([]),
   };
-  setCompanion(specification, { name: KEEPS_COMMITS, specification: keepsCommits(specification) });
+  setCompanionSpecification(specification, {
+    name: KEEPS_COMMITS_PROPERTY,
+    specification: keepsCommitsSpecification(specification),
+  });
   adoSpecifications.set(specification, { options, made: { ...specification } });
   return specification;
 }
@@ -120,8 +129,8 @@ export const isAdoSpecification = (specification: object): boolean =>
   adoOptionsOf(specification) !== undefined;
 
 /** The names of the events that lead from `before` to `after`, or why the ADO refuses the step. */
-export function explainStep(before: AdoR, after: AdoR, options: AdoROptions = {}): Explanation {
-  const events = eventsBetween(before, after);
+export function matchAdoStep(before: AdoR, after: AdoR, options: AdoROptions = {}): Explanation {
+  const events = adoEventsBetween(before, after);
   if (typeof events === "string") return { why: events };
   const names: string[] = [];
   let rounds = before;
@@ -134,7 +143,7 @@ export function explainStep(before: AdoR, after: AdoR, options: AdoROptions = {}
     if (event.kind === "push") names.push("PushOk", ...(isLate ? ["LatePush"] : []));
     rounds = apply(rounds, event);
   }
-  const broken = brokenBranch(after, best(after));
+  const broken = whyAdoBranchIsBroken(after, best(after));
   if (broken !== undefined) return { why: broken };
   const [was, is] = [persist(before), persist(after)];
   const isPrefix = isSameData(was, is.slice(0, was.length));
@@ -145,13 +154,13 @@ export function explainStep(before: AdoR, after: AdoR, options: AdoROptions = {}
 
 /** Why rounds have no committed log; `undefined` if they have one. */
 const wrongCommittedLog = (rounds: AdoR): string | undefined =>
-  firstDefined(rounds, wrongCommit) ?? brokenBranch(rounds, best(rounds));
+  firstDefined(rounds, commitIndexProblem) ?? whyAdoBranchIsBroken(rounds, best(rounds));
 
 /** Why a client's answer is false: its position is not committed, or its result is not that of the log. `undefined` if it is true. */
 function wrongAnswer(rounds: AdoR, { at, result }: Answered, options: RefinesAdoOptions): string | undefined {
   // The search warns if no property has compared the view with the data of the model.
-  viewComparison.hasHappened = true;
-  const broken = brokenBranch(rounds, best(rounds)) ?? brokenBranch(rounds, at);
+  viewComparedFlag.hasHappened = true;
+  const broken = whyAdoBranchIsBroken(rounds, best(rounds)) ?? whyAdoBranchIsBroken(rounds, at);
   if (broken !== undefined) return broken;
   const isOnBranch = branchPositions(rounds, best(rounds)).some(
     (position) => comparePositions(position, at) === 0,
@@ -181,7 +190,7 @@ export function matchesBranch(
   { where, at, content }: HeldLog,
   replay: (methods: readonly Method[]) => unknown,
 ): true | string {
-  viewComparison.hasHappened = true;
+  viewComparedFlag.hasHappened = true;
   let methods: Method[];
   try {
     if (!positionExists(rounds, at))
@@ -189,7 +198,10 @@ export function matchesBranch(
     methods = branch(rounds, at);
   } catch (error) {
     // This runs for most states of a search, so its arguments are examined only when they fail.
-    const why = wrongRounds(rounds) ?? wrongPosition(at, `position of ${where}`) ?? brokenBranch(rounds, at);
+    const why =
+      roundsShapeProblem(rounds) ??
+      positionShapeProblem(at, `position of ${where}`) ??
+      whyAdoBranchIsBroken(rounds, at);
     if (why === undefined) throw error;
     return why;
   }
@@ -200,7 +212,13 @@ export function matchesBranch(
 
 /** @throws TypeError for an option that is misspelt or has a wrong value */
 function requireValidOptions(options: RefinesAdoOptions): void {
-  requireSpelling("adoSpecification", options, ["leastPush", "result", "events", "outcomes", "isAbstract"]);
+  rejectMisspeltOptions("adoSpecification", options, [
+    "leastPush",
+    "result",
+    "events",
+    "outcomes",
+    "isAbstract",
+  ]);
   requireArity(options.result, 1, "result", "the methods", "result");
   const leastPush: unknown = options.leastPush ?? 0;
   if (Object(leastPush) === leastPush || Number.isNaN(Number(leastPush)))
@@ -212,13 +230,13 @@ function requireValidOptions(options: RefinesAdoOptions): void {
 }
 
 function printView(view: AdoView): string[] {
-  const why = wrongShape(view);
+  const why = adoViewShapeProblem(view);
   if (why !== undefined) return [why];
   const { rounds, answers } = view;
   const told = answers.map(showAnswer);
   return [
     ...rounds.map(showRound),
-    `committed: [${showLog(rounds).join(", ")}]`,
+    `committed: [${showCommittedMethods(rounds).join(", ")}]`,
     ...(told.length > 0 ? [`answered OK: ${told.join(", ")}`] : []),
   ];
 }

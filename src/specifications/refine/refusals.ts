@@ -4,9 +4,9 @@ import { showValue } from "../../modelling/schema/drafts/errors.ts";
 
 export function requireWholeNumber(value: unknown, least: number, what: string): void {
   if (!Number.isSafeInteger(value) || (value as number) < least)
-    refuseField(what, value, `a whole number from ${least}`);
+    throwInvalidField(what, value, `a whole number from ${least}`);
 }
 
-export function refuseField(what: string, value: unknown, wanted: string): never {
+export function throwInvalidField(what: string, value: unknown, wanted: string): never {
   throw new TypeError(`${what} is ${showValue(value)}, and must be ${wanted}`);
 }

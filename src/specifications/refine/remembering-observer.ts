@@ -8,8 +8,8 @@ import { DataTrie } from "../../modelling/schema/plain/data-trie.ts";
 import { asJson } from "../../modelling/schema/plain/json.ts";
 import { asObservation, type Observation } from "./observation.ts";
 import type { Observed } from "./observed.ts";
-import { checkCommitQuorum, holdsLog } from "./observed-commits.ts";
-import { advanceObserver, inObservedOrder, mayBeExcused, observeNode } from "./observer.ts";
+import { checkCommitQuorum, hasCommittedEntries } from "./observed-commits.ts";
+import { advanceObserver, isRefusedCommitStep, observeNode, sortEarliestLeaderFirst } from "./observer.ts";
 
 /** After so many new results, all are dropped, to limit the memory. */
 const MAX_KEPT = 2 ** 18;
@@ -25,7 +25,7 @@ interface Rules {
   readonly quorum: (voters: number) => number;
 }
 
-export class RememberingObserver {
+export class MemoizingObserver {
   readonly #rules: Rules;
   #reports = new DataTrie<Report>();
   /** By the observer's value and the reports of all nodes: its value after the step. */
@@ -70,8 +70,8 @@ export class RememberingObserver {
     const seen = reports.map((report) => report.seen);
     const nodes = [...seen.entries()];
     let after = Object.keys(before.wrong).length === 0 ? before : this.#canonical({ ...before, wrong: {} });
-    for (const [node, one] of inObservedOrder(nodes)) after = this.#takeNode(after, node, one);
-    if (mayBeExcused(before, after) && seen.every((one) => holdsLog(one, after.committed)))
+    for (const [node, one] of sortEarliestLeaderFirst(nodes)) after = this.#takeNode(after, node, one);
+    if (isRefusedCommitStep(before, after) && seen.every((one) => hasCommittedEntries(one, after.committed)))
       after = advanceObserver(before, { nodes }, { ...this.#rules, isHeldByAll: true });
     this.#kept++;
     return checkCommitQuorum(after, seen, this.#rules.quorum);

@@ -1,14 +1,18 @@
 /** Adds history to a model, for a proof: fields that record what has happened, and that only its conjuncts read. */
 
-import { noteDeclaration, wrappedFunctions } from "../../modelling/model/declared.ts";
+import { originalsByWrapper, recordDeclarationSite } from "../../modelling/model/declared.ts";
 import type { Action, Model, State, System } from "../../modelling/model/model.ts";
 import type { Invariant } from "../../modelling/model/property.ts";
-import { requireNamed, requireNoMore, requireOptions } from "../../modelling/schema/arguments.ts";
+import {
+  requireEntriesAsProperties,
+  requireNoExtraArguments,
+  requireOptions,
+} from "../../modelling/schema/arguments.ts";
 import { requireArity } from "../../modelling/schema/drafts/callbacks.ts";
-import type { Fields } from "../../modelling/schema/schema.ts";
+import type { RecordFieldTypes } from "../../modelling/schema/schema.ts";
 
 /** What a proof adds to a system whose draft is `D`. */
-export interface HistoryParts<D, F extends Fields = Fields> {
+export interface HistoryParts<D, F extends RecordFieldTypes = RecordFieldTypes> {
   /** Further fields of the state. */
   readonly fields: F;
   /** By the name of an action, a fault or `init`: what runs after each of its steps. It may write only to `fields`. */
@@ -23,36 +27,45 @@ export interface HistoryParts<D, F extends Fields = Fields> {
  * The same model with history. Its runs are those of `model`: a proof refuses it if a step or a property reads the history, or
  * if an update writes to another field.
  */
-// biome-ignore lint/suspicious/noExplicitAny: a model does not keep the type of its state
-export function withHistory<const B extends string, const F extends Fields, Choices = unknown, D = any>(
+export function withHistory<
+  const B extends string,
+  const F extends RecordFieldTypes,
+  Choices = unknown,
+  // biome-ignore lint/suspicious/noExplicitAny: a model does not keep the type of its state
+  D = any,
+>(
   model: Model<B, Choices>,
   history: (bounds: { readonly [K in B]: number }, system: System<D>) => HistoryParts<D, F>,
   ...more: []
 ): Model<B, Choices> {
-  requireNoMore("withHistory(model, history)", more, "return the fields and their updates from one function");
+  requireNoExtraArguments(
+    "withHistory(model, history)",
+    more,
+    "return the fields and their updates from one function",
+  );
   requireArity(history, 2, "the function of withHistory", "the bounds and the system");
   return {
     ...model,
     system(bounds, budgets) {
       const system = model.system(bounds, budgets);
-      return systemWithHistory(system, () => history(bounds, system));
+      return withHistoryVariables(system, () => history(bounds, system));
     },
   };
 }
 
 /**
- * Adds the fields and updates of `history` to a system. The prover does not interpret this function: it substitutes `addHistory` of
+ * Adds the fields and updates of `history` to a system. The prover does not interpret this function: it substitutes `addHistoryVariables` of
  * `proofs/prove/system/history.ts`, which keeps the updates apart from the actions.
  */
-export function systemWithHistory<D, F extends Fields>(
+export function withHistoryVariables<D, F extends RecordFieldTypes>(
   system: System<D>,
   history: () => HistoryParts<D, F>,
 ): System<D> {
   const parts = history();
   requireOptions("history", parts, ["fields", "after", "invariant", "restsOn"]);
   const { state, init = { parameters: {}, body() {} }, actions, faults = {} } = system;
-  const fields = requireNamed("the fields of history", parts.fields);
-  const after = requireNamed("after", parts.after);
+  const fields = requireEntriesAsProperties("the fields of history", parts.fields);
+  const after = requireEntriesAsProperties("after", parts.after);
   if (state.keys.length < state.names.length)
     throw new TypeError("the model has history already: add all at once");
   requireNewNames("field", fields, state.names);
@@ -98,6 +111,6 @@ function withUpdateAfter<D, A extends Action<D>>(
     if (answer !== false) update(state as never, choice);
     return answer;
   };
-  wrappedFunctions.set(body, step);
-  return { ...action, body: noteDeclaration(body) };
+  originalsByWrapper.set(body, step);
+  return { ...action, body: recordDeclarationSite(body) };
 }

@@ -1,21 +1,31 @@
 /** Checks an ordinary model against the ADO by observing its nodes, as a harness does. */
 
 import { assumptionText } from "../../base/explanations/assumptions.ts";
-import { wrappedFunctions } from "../../modelling/model/declared.ts";
+import { originalsByWrapper } from "../../modelling/model/declared.ts";
 import { noteForeignAssumptions } from "../../modelling/model/foreign-code.ts";
 import type { Action, System, Vocabulary } from "../../modelling/model/model.ts";
-import { type StagedBody, stagedBody } from "../../modelling/model/stages.ts";
-import { vocabulary } from "../../modelling/model/vocabulary.ts";
-import { ONE_OBJECT, requireFlag, requireNoMore, requireSpelling } from "../../modelling/schema/arguments.ts";
+import { type TwoStageActionBody, twoStageActionBody } from "../../modelling/model/stages.ts";
+import { modelBuilderFunctions } from "../../modelling/model/vocabulary.ts";
+import {
+  ONE_OPTIONS_OBJECT_ADVICE,
+  rejectMisspeltOptions,
+  rejectStringAsFlag,
+  requireNoExtraArguments,
+} from "../../modelling/schema/arguments.ts";
 import { requireArity } from "../../modelling/schema/drafts/callbacks.ts";
-import { requireLimit } from "../../modelling/schema/types/capacity.ts";
+import { requireNonNegativeLimit } from "../../modelling/schema/types/capacity.ts";
 import type { NodeType } from "../../modelling/schema/types/values.ts";
 import { observerAssumptions } from "./assumed.ts";
 import { majorityOf } from "./members.ts";
 import type { Observation } from "./observation.ts";
 import type { Observed } from "./observed.ts";
-import { drawObserved, type HasObserver, observerProperties, observerType } from "./observer-parts.ts";
-import { RememberingObserver } from "./remembering-observer.ts";
+import {
+  drawObserverRoundTree,
+  observerProperties,
+  observerType,
+  type StateWithObserver,
+} from "./observer-parts.ts";
+import { MemoizingObserver } from "./remembering-observer.ts";
 
 /** The options of `withObserver`: the nodes, and how to observe each. */
 export interface ObserveOptions<D> {
@@ -40,12 +50,12 @@ export function withObserver<D, Choices>(
   options: ObserveOptions<D>,
   ...more: []
 ): System<D, Choices> {
-  requireNoMore("withObserver(system, options)", more, ONE_OBJECT);
-  requireSpelling("withObserver", options, ["nodes", "observe", "quorum", "reaccepts"]);
+  requireNoExtraArguments("withObserver(system, options)", more, ONE_OPTIONS_OBJECT_ADVICE);
+  rejectMisspeltOptions("withObserver", options, ["nodes", "observe", "quorum", "reaccepts"]);
   const { nodes, quorum: given = majorityOf(nodes.size), reaccepts = false } = options;
-  requireLimit("the quorum of withObserver", given);
+  requireNonNegativeLimit("the quorum of withObserver", given);
   const quorum = (voters: number): number => options.quorum ?? majorityOf(voters);
-  requireFlag("reaccepts", reaccepts);
+  rejectStringAsFlag("reaccepts", reaccepts);
   requireArity(options.observe, 2, "observe", "the state and a node", "observe");
   if (inner.state.names.includes("ado"))
     throw new RangeError("the observer needs the field ado: rename yours");
@@ -54,26 +64,26 @@ export function withObserver<D, Choices>(
     ...observerAssumptions(reaccepts),
     ...(isPermuted ? [assumptionText("observed-ids")] : []),
   ]);
-  const observer = new RememberingObserver({ reaccepts, quorum });
+  const observer = new MemoizingObserver({ reaccepts, quorum });
   const ids = nodes.values();
-  const next = (state: D & HasObserver): Observed =>
+  const next = (state: D & StateWithObserver): Observed =>
     observer.after(
       state.ado,
       ids.map((node) => options.observe(state, node)),
     );
   const derived = { name: "ado", type: ado, next };
   const withObservation = <A extends Action<D>>(action: A): A => {
-    const body = stagedBody({ first: action.body as StagedBody, derived });
-    wrappedFunctions.set(body, wrappedFunctions.get(action.body) ?? action.body);
+    const body = twoStageActionBody({ first: action.body as TwoStageActionBody, derived });
+    originalsByWrapper.set(body, originalsByWrapper.get(action.body) ?? action.body);
     return { ...action, body };
   };
   const allWithObservation = <A extends Action<D>>(actions: { readonly [name: string]: A } = {}) =>
     Object.fromEntries(Object.entries(actions).map(([name, action]) => [name, withObservation(action)]));
-  const words = vocabulary as Vocabulary<D & HasObserver>;
-  const properties = observerProperties<D & HasObserver>(words, true);
+  const words = modelBuilderFunctions as Vocabulary<D & StateWithObserver>;
+  const properties = observerProperties<D & StateWithObserver>(words, true);
   const replaced = Object.keys(inner.properties ?? {}).filter((name) => name in properties);
   return {
-    objects: (state) => drawObserved(state as HasObserver),
+    objects: (state) => drawObserverRoundTree(state as StateWithObserver),
     ...inner,
     state: inner.state.with({ ado }),
     init: withObservation(inner.init ?? { parameters: {}, body() {} }),

@@ -1,13 +1,13 @@
 /** Warns of message types that may not reach the nodes that the model intends. */
 
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { NodeType } from "../../modelling/schema/types/values.ts";
 import { unwrapWide } from "../../modelling/schema/types/wide.ts";
 
-type MessageFields = { readonly [type: string]: { readonly [field: string]: AnyType } };
+type MessageFields = { readonly [type: string]: { readonly [field: string]: AnySchemaType } };
 
 /** @param isTaken whether receiving a message removes it from the network */
-export const addressWarnings = (messages: MessageFields, isTaken: boolean): string[] => [
+export const messageAddressingWarnings = (messages: MessageFields, isTaken: boolean): string[] => [
   ...(isTaken ? lostBroadcasts(messages) : []),
   ...oddAddresses(messages),
 ];

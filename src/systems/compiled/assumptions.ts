@@ -1,11 +1,11 @@
 /** Lists the assumptions that a verdict about compiled nodes rests on. */
 
-import { assumptionsAbout, assumptionText } from "../../base/explanations/assumptions.ts";
+import { assumptionText, assumptionTextsAbout } from "../../base/explanations/assumptions.ts";
 import type { CheckedSettings } from "../../modelling/model/foreign-code.ts";
-import { mayBeOfRust } from "./wasm/producers.ts";
+import { mayBeCompiledFromRust } from "./wasm/producers.ts";
 
 export const assumptionsOfRust = (module: Uint8Array): string[] =>
-  mayBeOfRust(module) ? [assumptionText("rust-checks")] : [];
+  mayBeCompiledFromRust(module) ? [assumptionText("rust-checks")] : [];
 
 interface CompiledFacts {
   readonly module: Uint8Array;
@@ -17,7 +17,7 @@ interface CompiledFacts {
   readonly crashesAnywhere: boolean;
 }
 
-export function compiledAssumptions(
+export function compiledCodeAssumptions(
   facts: CompiledFacts,
   { properties, budgets }: CheckedSettings,
 ): string[] {
@@ -30,6 +30,6 @@ export function compiledAssumptions(
     ...(describesItself ? [assumptionText("compiled-structs")] : []),
     ...(properties.includes("no-trap") ? [] : [assumptionText("compiled-traps")]),
     ...(canCrash && !crashesAnywhere ? [assumptionText("compiled-late-crashes")] : []),
-    ...assumptionsAbout("compiled-volatile", canCrash ? volatileFields : []),
+    ...assumptionTextsAbout("compiled-volatile", canCrash ? volatileFields : []),
   ];
 }

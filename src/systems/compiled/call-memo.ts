@@ -10,7 +10,7 @@ const MOST = 1_000_000;
 export type OutcomesByCall<Outcome> = Map<string, Map<unknown, Outcome>>;
 type Trie = Map<number, unknown>;
 
-export class CallMemo<Outcome> {
+export class HandlerCallCache<Outcome> {
   #states: Trie = new Map();
   #kept = 0;
 

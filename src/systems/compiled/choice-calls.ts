@@ -3,19 +3,19 @@
 import type { ParameterValues } from "../../modelling/model/choice.ts";
 import type { Action, Parameters } from "../../modelling/model/model.ts";
 import { showValue } from "../../modelling/schema/drafts/errors.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { asDomain } from "../../modelling/schema/received.ts";
 import type { CType } from "./debug/c-type.ts";
 import type { DebugInfo } from "./debug/debug-info.ts";
 import type { HandlerCall } from "./node-runner.ts";
-import { isNumber, Marshal } from "./structs/marshal.ts";
-import { signaturesOf } from "./structs/struct-choice.ts";
+import { isEncodedAsNumber, StructMarshaller } from "./structs/marshal.ts";
+import { functionSignaturesOf } from "./structs/struct-choice.ts";
 
-export type ChoiceToCall = (choice: ParameterValues) => HandlerCall | undefined;
+export type ChoiceToHandlerCall = (choice: ParameterValues) => HandlerCall | undefined;
 
 /** An action that calls a function. Its body is built later, once its name is known. */
-export interface CallAction extends Action<never> {
-  callsOf(name: string): ChoiceToCall;
+export interface HandlerCallAction extends Action<never> {
+  callsOf(name: string): ChoiceToHandlerCall;
   /** The names of the function's arguments after the state. */
   readonly given: readonly string[];
   /** The type of the message that it receives, if any. */
@@ -27,7 +27,7 @@ const NO_VALUES: readonly number[] = [];
 const INT: CType = { kind: "integer", size: 4, isSigned: true };
 
 /** Maps a choice to a call with its message. A node does not receive its own broadcast. */
-export function messageCalls(handler: string): ChoiceToCall {
+export function messageCallMapper(handler: string): ChoiceToHandlerCall {
   return (choice) => {
     const message = choice.message as { readonly type: string };
     if (!("to" in message) && "from" in message && message.from === choice.at) return undefined;
@@ -37,12 +37,12 @@ export function messageCalls(handler: string): ChoiceToCall {
 }
 
 /** Maps a choice to a call with arguments.  @throws TypeError if a parameter cannot be passed to the function */
-export function argumentCalls(
+export function argumentCallMapper(
   handler: string,
   parameters: Parameters,
   debug: DebugInfo | undefined,
-): ChoiceToCall {
-  const taken = debug && signaturesOf(debug, handler)[0]?.parameters;
+): ChoiceToHandlerCall {
+  const taken = debug && functionSignaturesOf(debug, handler)[0]?.parameters;
   const numbers = Object.keys(parameters)
     .filter((name) => name !== "at")
     .map((name, i) => {
@@ -54,15 +54,15 @@ export function argumentCalls(
 }
 
 /** Encodes a parameter as a C integer. A `chosen` parameter has no type, so only its values can be checked. */
-function encoderOf(path: string, type: AnyType | undefined, c: CType): (value: unknown) => number {
-  if (type && !isNumber(type))
+function encoderOf(path: string, type: AnySchemaType | undefined, c: CType): (value: unknown) => number {
+  if (type && !isEncodedAsNumber(type))
     throw new TypeError(
       `${path} has a type that no argument can have: use range, node, flag, oneOf or subset`,
     );
   if ((c.kind !== "integer" && c.kind !== "enum") || c.size > 4)
     throw new TypeError(`${path} has to be an enum or a whole number of up to 32 bits in the code`);
   const encode = type
-    ? new Marshal().number(path, type, c)
+    ? new StructMarshaller().number(path, type, c)
     : (value: unknown) => (typeof value === "boolean" ? Number(value) : (value as number));
   const count = 2 ** (8 * c.size);
   const low = c.isSigned ? -count / 2 : 0;

@@ -7,17 +7,26 @@ import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { writeAtomically } from "../../base/atomic-write.ts";
-import { isLeadingThread } from "../../base/leading-thread.ts";
+import { isMainOrCommandThread } from "../../base/leading-thread.ts";
 import { isFile, readWithIncludes } from "../../base/toolchain/c-sources.ts";
 import { readCached, writeCached } from "../../base/toolchain/cache.ts";
-import { brokerAddress } from "../../base/toolchain/processes/broker.ts";
-import { runToEnd } from "../../base/toolchain/processes/run-to-end.ts";
-import { withLineFeeds } from "../../base/toolchain/source-digest.ts";
-import { CompileError, type Replacement, replaceIn, sourcePathOf } from "../../base/toolchain/sources.ts";
-import { foreignExecutables, foreignFiles, offerFormerDigests } from "../../modelling/model/foreign-code.ts";
+import { processBrokerAddress } from "../../base/toolchain/processes/broker.ts";
+import { runToolToCompletion } from "../../base/toolchain/processes/run-to-end.ts";
+import { normalizeLineEndings } from "../../base/toolchain/source-digest.ts";
+import {
+  CompileError,
+  type Replacement,
+  replaceExactlyOnce,
+  sourcePathOf,
+} from "../../base/toolchain/sources.ts";
+import {
+  executableDigestsByCode,
+  foreignCodeFiles,
+  registerLegacyDigests,
+} from "../../modelling/model/foreign-code.ts";
 import { requireOptions } from "../../modelling/schema/arguments.ts";
-import { digestOfBehaviour } from "./wasm/wasm-sections.ts";
-import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
+import { strippedModuleDigest } from "./wasm/wasm-sections.ts";
+import { analyzePortability, type PortabilityFindings } from "./widths/width-warnings.ts";
 
 /** C sources, with the macros and options to compile them with. */
 export interface Sources {
@@ -32,11 +41,11 @@ export interface Sources {
 }
 
 /** Returns them.  @throws TypeError for an unknown key */
-export const requireSources = (sources: Sources): Sources =>
+export const validateSourceOptions = (sources: Sources): Sources =>
   requireOptions("code", sources, ["files", "defines", "replace", "options"]);
 
 /** The input of the compiler. File names are relative to `folder`. */
-export interface Compilation {
+export interface CompilerInput {
   readonly folder: string;
   readonly texts: { readonly [file: string]: string };
   readonly command: readonly string[];
@@ -59,14 +68,14 @@ void __assert_fail(const char *text, const char *file, int line, const char *fun
 `;
 
 /** Code of Muchado's own that is compiled with the sources. Its names do not depend on where Muchado is installed. */
-export interface Runtime {
+export interface RuntimeSupportSources {
   /** By file name. */
   readonly texts: { readonly [file: string]: string };
   /** The last arguments of the command: the files to compile, and options. */
   readonly command: readonly string[];
 }
 
-const ASSERTIONS: Runtime = { texts: { [SUPPORT]: SUPPORT_TEXT }, command: [SUPPORT] };
+const ASSERTIONS: RuntimeSupportSources = { texts: { [SUPPORT]: SUPPORT_TEXT }, command: [SUPPORT] };
 
 /**
  * The options turn on the sanitizer of undefined behaviour. The stack comes first in memory, so that an overflow traps. `-O2`
@@ -118,7 +127,7 @@ const FINDINGS_VERSION = 3;
 export interface CompiledCode {
   readonly module: Uint8Array;
   /** The places where the code may behave differently on a 64-bit machine. */
-  readonly findings: WidthFindings;
+  readonly findings: PortabilityFindings;
 }
 
 /** The compiler's output: the module, and each file's syntax tree in JSON. A tree that it could not print is empty. */
@@ -131,7 +140,7 @@ interface Made {
  * The module that sources compile to, from the cache if they were compiled before.
  * @throws CompileError
  */
-export function compile(sources: Sources): CompiledCode {
+export function compileAndAnalyzeSources(sources: Sources): CompiledCode {
   const compilation = compilationOf(sources);
   const { texts, command } = compilation;
   const name = cacheName(compilation);
@@ -140,19 +149,19 @@ export function compile(sources: Sources): CompiledCode {
   if (keptModule && keptFindings) return { module: keptModule, findings: JSON.parse(String(keptFindings)) };
   const given = { ...compilation, texts: { ...texts, [`${LIMITS_FOLDER}/stdint.h`]: LIMITS_TEXT } };
   const { module, trees } = compileWithClang(given) ?? compileWithPackage(given);
-  const findings = widthFindings({ trees, texts, options: command });
+  const findings = analyzePortability({ trees, texts, options: command });
   writeCached(`${name}.wasm`, module);
   writeCached(`${name}.json`, JSON.stringify(findings));
   // The digest of the sources misses such a library or header, so checkpoints and certificates must not go by that alone.
-  if (mayReadOutside(command)) foreignExecutables.set(codeDigest(sources), digestOfBehaviour(module));
+  if (mayReadOutside(command)) executableDigestsByCode.set(codeDigest(sources), strippedModuleDigest(module));
   return { module, findings };
 }
 
 /**
- * Like {@link compile}, with another runtime and without the findings, which take most of the time.
+ * Like {@link compileAndAnalyzeSources}, with another runtime and without the findings, which take most of the time.
  * @throws CompileError
  */
-export function compileModule(sources: Sources, runtime: Runtime): Uint8Array {
+export function compileWithRuntime(sources: Sources, runtime: RuntimeSupportSources): Uint8Array {
   const compilation = { ...compilationOf(sources, runtime), treeCommands: [] };
   const name = cacheName(compilation);
   const kept = currentModule(name, compilation.command);
@@ -177,19 +186,19 @@ const mayReadOutside = (command: readonly string[]): boolean =>
   hasClang();
 
 /** The answer while no process can be started. A worker may trust the cache, which the leading thread has just renewed. */
-let isClangFound = isLeadingThread;
+let isClangFound = isMainOrCommandThread;
 
 function hasClang(): boolean {
   const { error, status } = spawnSync("clang", ["--version"]);
   if (!isOutOfMemory(error)) isClangFound = status === 0;
   // The code is compiled again whenever the model is built, and searches may have reserved the memory by then.
-  if (isClangFound) brokerAddress();
+  if (isClangFound) processBrokerAddress();
   return isClangFound;
 }
 
 const isOutOfMemory = (error: NodeJS.ErrnoException | undefined): boolean => error?.code === "ENOMEM";
 
-function cacheName({ texts, command }: Compilation): string {
+function cacheName({ texts, command }: CompilerInput): string {
   const key = JSON.stringify([texts, OPTIONS, PRECISE, FINDINGS_VERSION, command]);
   return createHash("sha256").update(key).digest("hex");
 }
@@ -204,14 +213,14 @@ export function codeDigest(code: Sources | Uint8Array, runtime = ASSERTIONS): st
   const { texts, command } = compilationOf(code, runtime);
   const own = Object.entries(texts).map(([file, text]) => [
     file,
-    file in runtime.texts ? "" : withLineFeeds(text),
+    file in runtime.texts ? "" : normalizeLineEndings(text),
   ]);
   const digest = digestOfTexts(Object.fromEntries(own), command);
-  offerFormerDigests(digest, () => [digestOfTexts(texts, command)]);
+  registerLegacyDigests(digest, () => [digestOfTexts(texts, command)]);
   return digest;
 }
 
-const digestOfTexts = (texts: Compilation["texts"], command: readonly string[]): string =>
+const digestOfTexts = (texts: CompilerInput["texts"], command: readonly string[]): string =>
   createHash("sha256")
     .update(JSON.stringify([{ ...texts, [SUPPORT]: "" }, command]))
     .digest("hex");
@@ -225,22 +234,22 @@ export function sourceFiles(sources: Sources): string[] {
   return Object.keys(texts).map((file) => join(folder, file));
 }
 
-function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
-  const { files, defines = {}, options = [], replace = [] } = requireSources(sources);
+function compilationOf(sources: Sources, runtime = ASSERTIONS): CompilerInput {
+  const { files, defines = {}, options = [], replace = [] } = validateSourceOptions(sources);
   const paths = files.map(sourcePathOf);
   const { folders, headers, others } = splitOptions(options);
   const macros = Object.entries(defines).map(macroOption);
   const found = readWithIncludes([...paths, ...headers.map(({ path }) => path)], {
     searched: folders.map(({ path }) => path),
     options: [...macros, ...others],
-    onPath: (path) => foreignFiles.add(path),
+    onPath: (path) => foreignCodeFiles.add(path),
   });
   // The compiler gets copies of the files that were read here, and the digest covers those.
   const used = folders.filter(({ path }) => [...found.keys()].some((file) => file.startsWith(path + sep)));
   const folder = commonFolder([...[...found.keys()].map(dirname), ...used.map(({ path }) => path)]);
   const named = (path: string): string => relative(folder, path).split(sep).join("/") || ".";
   const includes = [...used, ...headers].flatMap(({ flag, path }) => [flag, named(path)]);
-  for (const one of replace) replaceIn(found, one);
+  for (const one of replace) replaceExactlyOnce(found, one);
   const texts = Object.fromEntries([...found].map(([path, text]) => [named(path), text]));
   const given = [...macros, ...others, ...includes];
   const command = [...given, "-o", OUT, ...paths.map(named), ...runtime.command];
@@ -302,7 +311,7 @@ function commonFolder(folders: readonly string[]): string {
 }
 
 /** Compiles with the machine's `clang`; `undefined` if there is none that targets WebAssembly with a C library. */
-function compileWithClang({ texts, command, treeCommands }: Compilation): Made | undefined {
+function compileWithClang({ texts, command, treeCommands }: CompilerInput): Made | undefined {
   return inFolder((folder) => {
     const clang = (options: readonly string[]) => runClang(["--target=wasm32-wasi", ...options], folder);
     writeAtomically(
@@ -331,12 +340,12 @@ function runClang(
 ): { isSuccess: boolean; stdout: Buffer; stderr: string } {
   const { error, status, stdout, stderr } = spawnSync("clang", options, { cwd: folder, maxBuffer: 2 ** 31 });
   if (!isOutOfMemory(error)) return { isSuccess: status === 0, stdout, stderr: String(stderr) };
-  const ending = runToEnd({ command: ["clang", ...options], folder, env: { ...process.env } });
+  const ending = runToolToCompletion({ command: ["clang", ...options], folder, env: { ...process.env } });
   return { ...ending, stdout: Buffer.from(ending.stdout) };
 }
 
 /** Compiles with `@yowasp/clang`. That needs a child process: the package is asynchronous, but models are built synchronously. */
-function compileWithPackage({ texts, command, treeCommands }: Compilation): Made {
+function compileWithPackage({ texts, command, treeCommands }: CompilerInput): Made {
   return inFolder((folder) => {
     const script = fileURLToPath(new URL("./clang-package.js", import.meta.url));
     const out = join(folder, OUT);
@@ -352,7 +361,7 @@ function compileWithPackage({ texts, command, treeCommands }: Compilation): Made
       prints,
     });
     writeAtomically(join(folder, TASK), input);
-    const { isSuccess, how, stderr } = runToEnd({
+    const { isSuccess, how, stderr } = runToolToCompletion({
       command: [process.execPath, script, join(folder, TASK)],
       folder: process.cwd(),
       env: { ...process.env },

@@ -2,13 +2,18 @@
 
 import { requireOptions } from "../../modelling/schema/arguments.ts";
 import { requireArity } from "../../modelling/schema/drafts/callbacks.ts";
-import type { Bags, Fields, Messages, MessageTypes } from "../../modelling/schema/schema.ts";
+import type {
+  MessageBagsType,
+  MessageSetsType,
+  MessageTypes,
+  RecordFieldTypes,
+} from "../../modelling/schema/schema.ts";
 import type { NodeType } from "../../modelling/schema/types/values.ts";
-import { requireSources, type Sources } from "./compile.ts";
+import { type Sources, validateSourceOptions } from "./compile.ts";
 import type { HostFunctions } from "./host.ts";
 
 /** The code, the state and the network of a system of compiled nodes. */
-export interface CompiledNodes<F extends Fields, M extends MessageTypes> {
+export interface CompiledNodes<F extends RecordFieldTypes, M extends MessageTypes> {
   /** C sources, or a module of another language. */
   readonly code: Sources | Uint8Array;
   readonly nodes: NodeType;
@@ -22,7 +27,7 @@ export interface CompiledNodes<F extends Fields, M extends MessageTypes> {
    * The messages, named after their structs. If the struct lacks the field `to`, it is the first argument of the sending
    * function. If it lacks the field `from`, the handler gets it after the message.
    */
-  readonly network: Messages<M> | Bags<M>;
+  readonly network: MessageSetsType<M> | MessageBagsType<M>;
   /** The message type that each imported function sends. By default, `send_vote` sends a `vote`. */
   readonly senders?: { readonly [name: string]: keyof M & string };
   /** The imported function that stores part of the state, given its address and size; `persist` by default. */
@@ -32,9 +37,9 @@ export interface CompiledNodes<F extends Fields, M extends MessageTypes> {
 }
 
 /** @throws TypeError for an option that would be ignored */
-export function checkCompiledNodes(compiled: CompiledNodes<Fields, MessageTypes>): void {
+export function validateCompiledNodeOptions(compiled: CompiledNodes<RecordFieldTypes, MessageTypes>): void {
   const known = ["code", "nodes", "struct", "state", "fixed", "network", "senders", "persist", "host"];
   const { code, fixed = {} } = requireOptions("compiledSystem", compiled, known);
-  if (!(code instanceof Uint8Array)) requireSources(code);
+  if (!(code instanceof Uint8Array)) validateSourceOptions(code);
   for (const [field, of] of Object.entries(fixed)) requireArity(of, 1, `fixed.${field}`, "the node", field);
 }

@@ -22,8 +22,14 @@ import type {
   Vocabulary,
 } from "../../modelling/model/model.ts";
 import { system } from "../../modelling/model/vocabulary.ts";
-import { requireNoMore } from "../../modelling/schema/arguments.ts";
-import type { array, Fields, interned, Messages, MessageTypes } from "../../modelling/schema/schema.ts";
+import { requireNoExtraArguments } from "../../modelling/schema/arguments.ts";
+import type {
+  array,
+  interned,
+  MessageSetsType,
+  MessageTypes,
+  RecordFieldTypes,
+} from "../../modelling/schema/schema.ts";
 import type { RecordPlace } from "../../modelling/schema/types/record.ts";
 import type { CompiledNodes } from "./compiled-nodes.ts";
 import { CompiledNodeActions } from "./node-actions.ts";
@@ -33,16 +39,16 @@ export type { Sources } from "./compile.ts";
 export type { CompiledNodes } from "./compiled-nodes.ts";
 
 /** The fields of a state of compiled nodes. */
-export type CompiledFields<F extends Fields, M extends MessageTypes> = {
+export type CompiledFields<F extends RecordFieldTypes, M extends MessageTypes> = {
   readonly nodes: ReturnType<typeof array<RecordPlace<object, State<F>>>>;
   /** The durable state of each node. */
   readonly disk: ReturnType<typeof array<RecordPlace<object, State<F>>>>;
-  readonly network: Messages<M>;
+  readonly network: MessageSetsType<M>;
   /** The message of the code's trap; empty until there is one. */
   readonly trap: ReturnType<typeof interned<string>>;
 };
 
-type CompiledState<F extends Fields, M extends MessageTypes> = State<CompiledFields<F, M>>;
+type CompiledState<F extends RecordFieldTypes, M extends MessageTypes> = State<CompiledFields<F, M>>;
 
 /** The usual vocabulary, with builders of actions that call the code. An action calls the function of the same name. */
 export interface CompiledVocabulary<D, M extends MessageTypes> extends Vocabulary<D> {
@@ -55,17 +61,17 @@ export interface CompiledVocabulary<D, M extends MessageTypes> extends Vocabular
 }
 
 /** Builds a system whose nodes run compiled code, and whose actions call its functions. */
-export function compiledSystem<const F extends Fields, const M extends MessageTypes>(
+export function compiledSystem<const F extends RecordFieldTypes, const M extends MessageTypes>(
   compiled: CompiledNodes<F, M>,
   parts: (words: CompiledVocabulary<CompiledState<F, M>, M>) => Parts<CompiledState<F, M>>,
   ...more: []
 ): System<CompiledState<F, M>> {
-  requireNoMore(
+  requireNoExtraArguments(
     "compiledSystem(nodes, parts)",
     more,
     "return the actions, faults and properties from one function",
   );
-  const nodes = new CompiledNodeActions(compiled as unknown as CompiledNodes<Fields, MessageTypes>);
+  const nodes = new CompiledNodeActions(compiled as unknown as CompiledNodes<RecordFieldTypes, MessageTypes>);
   return system(nodes.fields as never, (words: Vocabulary<never>) => {
     const made = parts({ ...words, ...nodes.words(words as never) } as never);
     return nodes.complete(made as never, words) as never;

@@ -14,19 +14,22 @@ export interface CrashPoint {
     readonly effects: readonly CallEffect[];
   };
   /** Further crashes, each during the restart after the previous one, with the effects of that restart so far. */
-  readonly restarts?: Restarts;
+  readonly restarts?: InterruptedRestarts;
 }
 
-export type Restarts = readonly (readonly CallEffect[])[];
+export type InterruptedRestarts = readonly (readonly CallEffect[])[];
 
 /** Gives the prefixes of a call's effects after which a crash must be tried, because no crash between two calls has the same result. */
-export type CrashPrefixes = (effects: readonly CallEffect[], call: HandlerCall) => (readonly CallEffect[])[];
+export type CrashPrefixSelector = (
+  effects: readonly CallEffect[],
+  call: HandlerCall,
+) => (readonly CallEffect[])[];
 
 const prefixesOf = (effects: readonly CallEffect[], least: number, most: number): (readonly CallEffect[])[] =>
   Array.from({ length: most - least + 1 }, (_, i) => effects.slice(0, least + i));
 
 /** The nonempty prefixes that end before the last store. They suffice if a message that never arrives is as good as one never sent. */
-export const prefixesBeforeLastStore: CrashPrefixes = (effects) =>
+export const effectPrefixesBeforeLastStore: CrashPrefixSelector = (effects) =>
   prefixesOf(
     effects,
     1,
@@ -35,13 +38,16 @@ export const prefixesBeforeLastStore: CrashPrefixes = (effects) =>
 
 /**
  * Chooses the crash points that a model's properties need. For a property of progress, an unsent message differs from an
- * undelivered one, so a call can crash before each effect. A property that only reads the network gets {@link prefixesBeforeLastStore},
+ * undelivered one, so a call can crash before each effect. A property that only reads the network gets {@link effectPrefixesBeforeLastStore},
  * since a view may take a message as the record of what its sender has stored.
  * @param isTaken whether a call removes its message from the network, so that a crash before its first effect loses it
  */
-export function crashPrefixesFor({ properties = {} }: Parts<unknown>, isTaken: boolean): CrashPrefixes {
+export function crashPrefixSelectorFor(
+  { properties = {} }: Parts<unknown>,
+  isTaken: boolean,
+): CrashPrefixSelector {
   if (!Object.values(properties).some((one) => one && dependsOnEnabledness(one)))
-    return prefixesBeforeLastStore;
+    return effectPrefixesBeforeLastStore;
   return (effects, { message }) =>
     prefixesOf(effects, isTaken && message !== undefined ? 0 : 1, effects.length - 1);
 }

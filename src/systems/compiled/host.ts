@@ -8,7 +8,7 @@ export interface HostFunctions {
 }
 
 /** The module's imports: the host's functions, and stubs for WASI that keep the code deterministic. */
-export function importsOf(
+export function buildWasmImports(
   module: WebAssembly.Module,
   host: HostFunctions,
   memory: () => DataView,
@@ -19,7 +19,7 @@ export function importsOf(
     const known = from === "wasi_snapshot_preview1" ? systemCall(name, memory) : host[name];
     if (from === "muchado") {
       imports[from][name] = (text) => {
-        throw new FailedAssertion(textAt(memory(), text!));
+        throw new FailedAssertion(readCString(memory(), text!));
       };
     } else if (known === undefined) {
       throw new TypeError(`the code calls ${name}, which nobody provides: say what it does, under \`host\``);
@@ -44,7 +44,7 @@ function systemCall(name: string, memory: () => DataView): HostFunctions[string]
   };
 }
 
-export function textAt(memory: DataView, at: number): string {
+export function readCString(memory: DataView, at: number): string {
   const bytes = new Uint8Array(memory.buffer, at);
   return new TextDecoder().decode(bytes.slice(0, bytes.indexOf(0)));
 }

@@ -4,16 +4,26 @@
  */
 
 import type { CStruct } from "./debug/c-type.ts";
-import { codeStart, type DebugInfo, debugInfoOf } from "./debug/debug-info.ts";
-import { type HostFunctions, importsOf, textAt } from "./host.ts";
-import { allocatorOf, Heap, NeedsRoom, PAGE } from "./memory/heap.ts";
-import { HiddenState } from "./memory/hidden-state.ts";
-import { NO_STACK, refuseNull, type StackRange, stackOf } from "./memory/stack.ts";
-import { markBits } from "./structs/bit-fields.ts";
-import { selfDescribedStructs } from "./structs/struct-layouts.ts";
-import { ImpureCode, TRACED_FRAMES, Trap, trapOf } from "./trap.ts";
-import { ADDED_EXPORTS, HOOK_EVENT, installHook, instrumentWasm } from "./wasm/instrument.ts";
-import { outlineOf } from "./wasm/outline.ts";
+import { codeSectionOffset, type DebugInfo, debugInfoOf } from "./debug/debug-info.ts";
+import { buildWasmImports, type HostFunctions, readCString } from "./host.ts";
+import {
+  findAllocatorFunctions,
+  MemoryGrowthRequest,
+  WASM_PAGE_BYTES,
+  WasmHeapTracker,
+} from "./memory/heap.ts";
+import { HiddenStateDetector } from "./memory/hidden-state.ts";
+import { EMPTY_STACK_RANGE, haltOnNullAccess, type StackRange, stackRangeOf } from "./memory/stack.ts";
+import { markNonPaddingBits } from "./structs/bit-fields.ts";
+import { exportedStructLayouts } from "./structs/struct-layouts.ts";
+import { convertErrorToTrap, ImpureCode, TRAP_STACK_TRACE_LIMIT, Trap } from "./trap.ts";
+import {
+  INSTRUMENTATION_EVENT,
+  INSTRUMENTATION_EXPORTS,
+  installInstrumentationHook,
+  instrumentWasm,
+} from "./wasm/instrument.ts";
+import { readWasmModuleOutline } from "./wasm/outline.ts";
 
 /** How many iterations all loops of one call may take together. */
 const MAX_ROUNDS = 10_000_000;
@@ -23,7 +33,7 @@ const FILLINGS = [0x00, 0xa5];
 type Handler = (...values: number[]) => unknown;
 
 /** A call of a handler. It gets the state, then the input if there is one, and then the values. */
-export interface MachineCall {
+export interface WasmHandlerCall {
   readonly handler: string;
   readonly hasInput: boolean;
   readonly values: readonly number[];
@@ -34,9 +44,9 @@ export class WasmMachine {
   readonly #exports: { readonly [name: string]: unknown };
   readonly #memory: WebAssembly.Memory;
   readonly #rounds: WebAssembly.Global;
-  readonly #heap: Heap;
-  readonly #hidden: HiddenState;
-  readonly #stack: StackRange = NO_STACK;
+  readonly #heap: WasmHeapTracker;
+  readonly #hidden: HiddenStateDetector;
+  readonly #stack: StackRange = EMPTY_STACK_RANGE;
   /** A mask of the bits of the node's struct that are not padding. */
   readonly #significant: Uint8Array;
   /** The bytes at the end of the memory that hold the input, the state before the call, and the state. */
@@ -52,38 +62,39 @@ export class WasmMachine {
     layout: (debug: DebugInfo | undefined) => { struct: CStruct; inputSize: number },
     host: HostFunctions,
   ) {
-    const outline = outlineOf(module);
-    const instrumented = instrumentWasm(module, outline, allocatorOf(outline.functionNames));
-    const start = codeStart(module);
+    const outline = readWasmModuleOutline(module);
+    const instrumented = instrumentWasm(module, outline, findAllocatorFunctions(outline.functionNames));
+    const start = codeSectionOffset(module);
     this.#place = (place) => instrumented.originalPlace(place) - start;
     const compiled = new WebAssembly.Module(instrumented.module);
     const view = (): DataView => new DataView(this.#memory.buffer);
-    const { exports } = new WebAssembly.Instance(compiled, importsOf(compiled, host, view));
+    const { exports } = new WebAssembly.Instance(compiled, buildWasmImports(compiled, host, view));
     if (!(exports.memory instanceof WebAssembly.Memory))
       throw new TypeError("the module does not export its memory: export it under the name `memory`");
     this.#exports = exports;
     this.#memory = exports.memory;
-    this.#heap = new Heap(this.#memory);
-    installHook(exports, (first, second, event) => {
-      if (event !== HOOK_EVENT.nearNull) return this.#heap.notice(event, first, second);
-      refuseNull(this.#stack);
+    this.#heap = new WasmHeapTracker(this.#memory);
+    installInstrumentationHook(exports, (first, second, event) => {
+      if (event !== INSTRUMENTATION_EVENT.nearNull) return this.#heap.notice(event, first, second);
+      haltOnNullAccess(this.#stack);
       return first;
     });
-    this.#rounds = exports[ADDED_EXPORTS.rounds] as WebAssembly.Global;
+    this.#rounds = exports[INSTRUMENTATION_EXPORTS.rounds] as WebAssembly.Global;
     this.#rounds.value = MAX_ROUNDS;
     // A module without `_initialize` may export its constructors, and leave them to its host.
     const constructors = "_initialize" in exports ? "_initialize" : "__wasm_call_ctors";
-    for (const name of [ADDED_EXPORTS.start, constructors]) (exports[name] as Handler | undefined)?.();
-    this.debug = debugInfoOf(module) ?? selfDescribedStructs(exports, (place) => textAt(view(), place));
+    for (const name of [INSTRUMENTATION_EXPORTS.start, constructors])
+      (exports[name] as Handler | undefined)?.();
+    this.debug = debugInfoOf(module) ?? exportedStructLayouts(exports, (place) => readCString(view(), place));
     const loaded = { exports, outline, debug: this.debug };
-    this.#stack = stackOf(loaded);
-    this.#hidden = new HiddenState({ ...loaded, heap: this.#heap, stack: this.#stack });
+    this.#stack = stackRangeOf(loaded);
+    this.#hidden = new HiddenStateDetector({ ...loaded, heap: this.#heap, stack: this.#stack });
     this.#heap.seal();
     const { struct, inputSize } = layout(this.debug);
-    this.#significant = markBits(new Uint8Array(struct.size), 0, struct);
+    this.#significant = markNonPaddingBits(new Uint8Array(struct.size), 0, struct);
     this.#inputSize = roundUp(inputSize, 16);
-    this.#frameSize = roundUp(this.#inputSize + 2 * roundUp(struct.size, 16), PAGE);
-    this.#grow(this.#frameSize / PAGE);
+    this.#frameSize = roundUp(this.#inputSize + 2 * roundUp(struct.size, 16), WASM_PAGE_BYTES);
+    this.#grow(this.#frameSize / WASM_PAGE_BYTES);
   }
 
   /** The address of the node's state. It is at the end of the memory, so that an overrun traps. A call can move it. */
@@ -169,7 +180,7 @@ export class WasmMachine {
    * @param onRepeat called before each repetition of the call; only the last two runs count
    * @throws Trap if the code traps; ImpureCode if it depends on more than its state and input
    */
-  call(call: MachineCall, onRepeat: () => void): void {
+  call(call: WasmHandlerCall, onRepeat: () => void): void {
     this.#bytes.copyWithin(this.#before, this.self, this.self + this.#selfSize);
     const input = this.#bytes.slice(this.input, call.hasInput ? this.#before : this.input);
     const again = (): void => {
@@ -182,7 +193,7 @@ export class WasmMachine {
         this.#callTwice(call, again);
         return;
       } catch (error) {
-        if (!(error instanceof NeedsRoom)) throw error;
+        if (!(error instanceof MemoryGrowthRequest)) throw error;
         const before = this.#before;
         this.#grow(this.#heap.widen(error));
         this.#bytes.copyWithin(this.#before, before, before + this.#selfSize);
@@ -198,7 +209,7 @@ export class WasmMachine {
   }
 
   /** Runs a call twice, with different bytes in uninitialized memory. Different results show that it reads such memory. */
-  #callTwice(call: MachineCall, again: () => void): void {
+  #callTwice(call: WasmHandlerCall, again: () => void): void {
     const firstTrap = this.#run(call, FILLINGS[0]!);
     const first = this.withoutPadding(0, this.#selfSize);
     again();
@@ -218,17 +229,17 @@ export class WasmMachine {
   }
 
   /** Runs a handler once, and undoes its changes outside the state. */
-  #run({ handler, hasInput, values }: MachineCall, filling: number): Trap | undefined {
+  #run({ handler, hasInput, values }: WasmHandlerCall, filling: number): Trap | undefined {
     this.#rounds.value = MAX_ROUNDS;
     this.#hidden.prepare(this.#bytes, filling);
     const { stackTraceLimit } = Error;
-    Error.stackTraceLimit = TRACED_FRAMES;
+    Error.stackTraceLimit = TRAP_STACK_TRACE_LIMIT;
     try {
       (this.#exports[handler] as Handler)(this.self, ...(hasInput ? [this.input] : []), ...values);
     } catch (error) {
       // Code that traps cannot clean up after itself.
       this.#hidden.restore(this.#bytes);
-      const trap = trapOf(error, {
+      const trap = convertErrorToTrap(error, {
         debug: this.debug,
         placeOf: this.#place,
         rounds: this.#rounds.value as number,

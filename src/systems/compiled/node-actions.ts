@@ -2,42 +2,58 @@
 
 import type { ParameterValues } from "../../modelling/model/choice.ts";
 import {
+  attachForeignCodeDigest,
   noteForeignAssumptions,
-  noteForeignCode,
   noteForeignWarnings,
 } from "../../modelling/model/foreign-code.ts";
 import type { Parameters, Parts, Vocabulary } from "../../modelling/model/model.ts";
-import { ONE_OBJECT, requireNoMore } from "../../modelling/schema/arguments.ts";
-import { claimOutOfRange } from "../../modelling/schema/drafts/errors.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import { ONE_OPTIONS_OBJECT_ADVICE, requireNoExtraArguments } from "../../modelling/schema/arguments.ts";
+import { acknowledgeOutOfRange } from "../../modelling/schema/drafts/errors.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { asDomain, received } from "../../modelling/schema/received.ts";
 import {
   array,
-  type Fields,
   interned,
-  type Messages,
+  type MessageSetsType,
   type MessageTypes,
+  type RecordFieldTypes,
 } from "../../modelling/schema/schema.ts";
 import type { RecordPlace } from "../../modelling/schema/types/record.ts";
 import type { RecordValueType } from "../../modelling/schema/types/record-values.ts";
 import type { SetPlace } from "../../modelling/schema/types/set.ts";
 import { type NodeType, Volatile } from "../../modelling/schema/types/values.ts";
 import { unwrapWide } from "../../modelling/schema/types/wide.ts";
-import { addressWarnings } from "./address-warnings.ts";
-import { compiledAssumptions } from "./assumptions.ts";
-import { argumentCalls, type CallAction, type ChoiceToCall, messageCalls } from "./choice-calls.ts";
-import { codeDigest, compile } from "./compile.ts";
-import { type CompiledNodes, checkCompiledNodes } from "./compiled-nodes.ts";
-import { type CrashPoint, crashPrefixesFor, prefixesBeforeLastStore, showCrashPoint } from "./crash-point.ts";
+import { messageAddressingWarnings } from "./address-warnings.ts";
+import { compiledCodeAssumptions } from "./assumptions.ts";
+import {
+  argumentCallMapper,
+  type ChoiceToHandlerCall,
+  type HandlerCallAction,
+  messageCallMapper,
+} from "./choice-calls.ts";
+import { codeDigest, compileAndAnalyzeSources } from "./compile.ts";
+import { type CompiledNodes, validateCompiledNodeOptions } from "./compiled-nodes.ts";
+import {
+  type CrashPoint,
+  crashPrefixSelectorFor,
+  effectPrefixesBeforeLastStore,
+  showCrashPoint,
+} from "./crash-point.ts";
 import { durableFields } from "./durable-fields.ts";
-import { NodePlace, packedBitsOf } from "./node-place.ts";
-import { type CallEffect, type HandlerCall, NO_EFFECTS, type NodeDrafts, NodeRunner } from "./node-runner.ts";
-import { NodeSteps } from "./node-steps.ts";
-import { chargeRestartCrashes, RestartCrashes } from "./restart-crashes.ts";
-import { withInitialDisk } from "./storing-init.ts";
+import { PackedNodeRecordType, packedBitsOf } from "./node-place.ts";
+import {
+  type CallEffect,
+  CompiledNodeRunner,
+  type HandlerCall,
+  NO_EFFECTS,
+  type NodeDrafts,
+} from "./node-runner.ts";
+import { MemoizedNodeSteps } from "./node-steps.ts";
+import { CrashesDuringRestart, chargeRestartCrashes } from "./restart-crashes.ts";
+import { withPersistedInitialState } from "./storing-init.ts";
 import { Trap } from "./trap.ts";
 import { largestNumberIn } from "./widths/largest-number.ts";
-import { fieldWarnings, sourceWarnings } from "./widths/width-warnings.ts";
+import { fieldPortabilityWarnings, sourcePortabilityWarnings } from "./widths/width-warnings.ts";
 
 /** A draft of the state, whatever the fields. */
 interface Draft {
@@ -52,14 +68,14 @@ interface Draft {
 const FAIR_CALL = 'for fairness, write { ...action, fair: "weak" }';
 
 export class CompiledNodeActions {
-  readonly fields: Fields;
-  readonly #compiled: CompiledNodes<Fields, MessageTypes>;
-  readonly #node: NodePlace;
+  readonly fields: RecordFieldTypes;
+  readonly #compiled: CompiledNodes<RecordFieldTypes, MessageTypes>;
+  readonly #node: PackedNodeRecordType;
   // The code is loaded once the actions are known, because their functions tell which structs are meant.
-  #runner!: NodeRunner;
-  #steps!: NodeSteps;
-  #restarts!: RestartCrashes;
-  #prefixesOf = prefixesBeforeLastStore;
+  #runner!: CompiledNodeRunner;
+  #steps!: MemoizedNodeSteps;
+  #restarts!: CrashesDuringRestart;
+  #prefixesOf = effectPrefixesBeforeLastStore;
   readonly #restartNames: string[] = [];
   /** The parameter `point` of each crash. It identifies the crash among the faults, whose names are known only later. */
   readonly #points = new Set<unknown>();
@@ -69,25 +85,25 @@ export class CompiledNodeActions {
   readonly #durable: RecordPlace<object, unknown>;
   /** For each node, the crash point between two calls. */
   readonly #idlePoints: readonly CrashPoint[];
-  readonly #network: Messages<MessageTypes>;
-  readonly #messages: { readonly [type: string]: { readonly [field: string]: AnyType } };
+  readonly #network: MessageSetsType<MessageTypes>;
+  readonly #messages: { readonly [type: string]: { readonly [field: string]: AnySchemaType } };
   /** Whether receiving a message removes it from the network. */
   readonly #isTaken: boolean;
-  readonly #calls: { readonly parameters: Parameters; readonly callOf: ChoiceToCall }[] = [];
+  readonly #calls: { readonly parameters: Parameters; readonly callOf: ChoiceToHandlerCall }[] = [];
 
-  constructor(compiled: CompiledNodes<Fields, MessageTypes>) {
-    checkCompiledNodes(compiled);
+  constructor(compiled: CompiledNodes<RecordFieldTypes, MessageTypes>) {
+    validateCompiledNodeOptions(compiled);
     const { code, nodes, state, network } = compiled;
     this.#compiled = compiled;
-    const node = new NodePlace(state);
+    const node = new PackedNodeRecordType(state);
     this.#node = node;
-    noteForeignCode(node, codeDigest(code));
-    const durable = new NodePlace(durableFields(state));
+    attachForeignCodeDigest(node, codeDigest(code));
+    const durable = new PackedNodeRecordType(durableFields(state));
     this.#durable = durable;
     const hasDisk = durable.fields.length > 0;
     this.#nodes = nodes;
     this.#idlePoints = nodes.values().map((at) => ({ at, node: nodes.print(at) }));
-    this.#network = network as Messages<MessageTypes>;
+    this.#network = network as MessageSetsType<MessageTypes>;
     const sets = this.#network.fields as unknown as readonly [string, SetPlace<object, never>][];
     this.#isTaken = sets.some(([, { isBag }]) => isBag);
     this.#messages = Object.fromEntries(
@@ -104,7 +120,7 @@ export class CompiledNodeActions {
     };
   }
 
-  #load(calls: readonly (readonly [string, CallAction])[]): void {
+  #load(calls: readonly (readonly [string, HandlerCallAction])[]): void {
     const {
       code,
       state,
@@ -119,8 +135,9 @@ export class CompiledNodeActions {
       const receivers = calls.filter(([, { receives }]) => receives === type).map(([name]) => name);
       return [type, { fields, receivers, senders: named.length > 0 ? named : [`send_${type}`] }] as const;
     });
-    const built = code instanceof Uint8Array ? { module: code, findings: undefined } : compile(code);
-    this.#runner = new NodeRunner({
+    const built =
+      code instanceof Uint8Array ? { module: code, findings: undefined } : compileAndAnalyzeSources(code);
+    this.#runner = new CompiledNodeRunner({
       module: built.module,
       handlers: [...calls.map(([name]) => name), ...this.#restartNames],
       struct,
@@ -131,29 +148,29 @@ export class CompiledNodeActions {
       persist: [persist],
       host,
     });
-    this.#steps = new NodeSteps(this.#runner, this.#prefixesOf);
-    this.#restarts = new RestartCrashes(this.#runner, this.#durable, this.#isTaken, this.#prefixesOf);
+    this.#steps = new MemoizedNodeSteps(this.#runner, this.#prefixesOf);
+    this.#restarts = new CrashesDuringRestart(this.#runner, this.#durable, this.#isTaken, this.#prefixesOf);
     const { warnings, structs } = this.#runner;
     const widths = built.findings
-      ? sourceWarnings(built.findings, this.#largestInput(calls))
-      : fieldWarnings(structs);
+      ? sourcePortabilityWarnings(built.findings, this.#largestInput(calls))
+      : fieldPortabilityWarnings(structs);
     noteForeignWarnings(this.#node, [
       ...warnings,
       ...widths,
-      ...addressWarnings(this.#messages, this.#isTaken),
+      ...messageAddressingWarnings(this.#messages, this.#isTaken),
     ]);
     const facts = {
       module: built.module,
       describesItself: this.#runner.machine.defines("structs"),
       crashes: [...this.#faultNames.values()],
       volatileFields: Object.keys(state).filter((name) => state[name] instanceof Volatile),
-      crashesAnywhere: this.#prefixesOf !== prefixesBeforeLastStore,
+      crashesAnywhere: this.#prefixesOf !== effectPrefixesBeforeLastStore,
     };
-    noteForeignAssumptions(this.#node, (run) => compiledAssumptions(facts, run));
+    noteForeignAssumptions(this.#node, (run) => compiledCodeAssumptions(facts, run));
   }
 
   /** The largest number that the model gives the code in a field or an argument. */
-  #largestInput(calls: readonly (readonly [string, CallAction])[]): number {
+  #largestInput(calls: readonly (readonly [string, HandlerCallAction])[]): number {
     const { fixed = {}, nodes } = this.#compiled;
     const parameters = calls.flatMap(([, call]) => (call.receives ? [] : Object.values(call.parameters)));
     const types = [
@@ -167,8 +184,8 @@ export class CompiledNodeActions {
 
   words({ chosen, fault }: Vocabulary<unknown>): object {
     return {
-      receives: (type: string, ...more: []): CallAction => {
-        requireNoMore("receives(type)", more, FAIR_CALL);
+      receives: (type: string, ...more: []): HandlerCallAction => {
+        requireNoExtraArguments("receives(type)", more, FAIR_CALL);
         const fields = this.#messages[type];
         if (fields === undefined)
           throw new TypeError(
@@ -180,21 +197,21 @@ export class CompiledNodeActions {
           given: ["message"],
           receives: type,
           body: () => false,
-          callsOf: messageCalls,
+          callsOf: messageCallMapper,
         };
       },
-      called: (parameters: Parameters = {}, ...more: []): CallAction => {
-        requireNoMore("called(parameters)", more, FAIR_CALL);
+      called: (parameters: Parameters = {}, ...more: []): HandlerCallAction => {
+        requireNoExtraArguments("called(parameters)", more, FAIR_CALL);
         return {
           parameters: { at: this.#nodes, ...parameters },
           given: Object.keys(parameters).filter((name) => name !== "at"),
           receives: undefined,
           body: () => false,
-          callsOf: (name) => argumentCalls(name, parameters, this.#runner.machine.debug),
+          callsOf: (name) => argumentCallMapper(name, parameters, this.#runner.machine.debug),
         };
       },
       crash: (restart: string, options?: { budget?: number }, ...more: []) => {
-        requireNoMore("crash(restart, options)", more, ONE_OBJECT);
+        requireNoExtraArguments("crash(restart, options)", more, ONE_OPTIONS_OBJECT_ADVICE);
         this.#restartNames.push(restart);
         const point = Object.assign(
           chosen(
@@ -219,9 +236,9 @@ export class CompiledNodeActions {
   complete(made: Parts<unknown>, { always }: Vocabulary<unknown>): Parts<unknown> {
     for (const [name, { parameters }] of Object.entries(made.faults ?? {}))
       if (this.#points.has(parameters.point)) this.#faultNames.set(parameters.point, name);
-    this.#prefixesOf = crashPrefixesFor(made, this.#isTaken);
+    this.#prefixesOf = crashPrefixSelectorFor(made, this.#isTaken);
     const named = Object.entries(made.actions).filter(
-      (entry): entry is [string, CallAction] => "callsOf" in entry[1],
+      (entry): entry is [string, HandlerCallAction] => "callsOf" in entry[1],
     );
     this.#load(named);
     for (const name of this.#restartNames) this.#runner.machine.requireHandler(name);
@@ -239,7 +256,9 @@ export class CompiledNodeActions {
     return {
       ...made,
       ...(made.init &&
-        this.#durable.fields.length > 0 && { init: withInitialDisk(made.init, this.fields.disk as AnyType) }),
+        this.#durable.fields.length > 0 && {
+          init: withPersistedInitialState(made.init, this.fields.disk as AnySchemaType),
+        }),
       actions: { ...made.actions, ...Object.fromEntries(calls) },
       properties: {
         "no-trap": always((s) => (s as Draft).trap === "" || (s as Draft).trap),
@@ -268,7 +287,8 @@ export class CompiledNodeActions {
     try {
       s.network[type]!.send(message);
     } catch (error) {
-      if (claimOutOfRange(error)) throw new Trap(`${handler} sends a ${type} in which ${error.message}`);
+      if (acknowledgeOutOfRange(error))
+        throw new Trap(`${handler} sends a ${type} in which ${error.message}`);
       throw error;
     }
   }
@@ -333,7 +353,7 @@ export class CompiledNodeActions {
     try {
       this.#runner.store(this.#disksOf(s)?.[at], effects);
     } catch (error) {
-      if (claimOutOfRange(error)) throw new Trap(`${handler} leaves ${error.message}`);
+      if (acknowledgeOutOfRange(error)) throw new Trap(`${handler} leaves ${error.message}`);
       throw error;
     }
   }

@@ -1,11 +1,11 @@
 /** A record type for a node's state whose packed bits can be read and written at once. They are the key for memoized calls. */
 
 import type { CodeUnit } from "../../modelling/schema/drafts/code-unit.ts";
-import type { Address } from "../../modelling/schema/drafts/layout.ts";
+import type { PackedAddress } from "../../modelling/schema/drafts/layout.ts";
 import { fieldAddress, RecordPlace } from "../../modelling/schema/types/record.ts";
 
 /** The positions of a record's bits in the words of a state. */
-export interface NodeBits {
+export interface PackedNodeBits {
   readonly words: readonly number[];
   readonly masks: readonly number[];
   /** Copies the bits, one number for each word. */
@@ -13,12 +13,12 @@ export interface NodeBits {
   store(bits: readonly number[], from: number): void;
 }
 
-const bitsOf = new WeakMap<object, NodeBits>();
+const bitsOf = new WeakMap<object, PackedNodeBits>();
 
-/** The packed bits of a draft of a {@link NodePlace}; `undefined` if the draft is plain data. */
-export const packedBitsOf = (draft: object): NodeBits | undefined => bitsOf.get(draft);
+/** The packed bits of a draft of a {@link PackedNodeRecordType}; `undefined` if the draft is plain data. */
+export const packedBitsOf = (draft: object): PackedNodeBits | undefined => bitsOf.get(draft);
 
-export class NodePlace extends RecordPlace<object, unknown> {
+export class PackedNodeRecordType extends RecordPlace<object, unknown> {
   override accessor(unit: CodeUnit): string {
     const record = super.accessor(unit);
     const notes = (note: (word: string, mask: string) => string): string =>
@@ -60,7 +60,7 @@ export class NodePlace extends RecordPlace<object, unknown> {
   }
 
   /** The words that hold the record at `address`, each with a mask of the record's bits. */
-  spans(address: Address, length: number): Pick<NodeBits, "words" | "masks"> {
+  spans(address: PackedAddress, length: number): Pick<PackedNodeBits, "words" | "masks"> {
     const mask = new Int32Array(length);
     for (const [name, type] of this.fields) type.mark(mask, fieldAddress(address, name));
     const words = [...mask.keys()].filter((word) => mask[word] !== 0);

@@ -1,14 +1,19 @@
 /** Runs a node's step in compiled code: writes its fields into the struct, calls the handler, and reads the fields back. */
 
-import { claimOutOfRange } from "../../modelling/schema/drafts/errors.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import { acknowledgeOutOfRange } from "../../modelling/schema/drafts/errors.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import type { CStruct } from "./debug/c-type.ts";
 import type { HostFunctions } from "./host.ts";
 import { WasmMachine } from "./machine.ts";
-import { markBits } from "./structs/bit-fields.ts";
-import { Marshal, type ReadStruct, type UpdateFromStruct, type WriteStruct } from "./structs/marshal.ts";
-import { chooseStruct, type WantedStruct } from "./structs/struct-choice.ts";
+import { markNonPaddingBits } from "./structs/bit-fields.ts";
+import {
+  type CopyChangedStructFields,
+  type ReadStruct,
+  StructMarshaller,
+  type WriteStruct,
+} from "./structs/marshal.ts";
+import { type ExpectedStruct, resolveStructDefinition } from "./structs/struct-choice.ts";
 import { ImpureCode, Trap } from "./trap.ts";
 
 /** A side effect of a call. */
@@ -28,14 +33,14 @@ interface Made {
 
 export interface MessageType {
   /** The fields of the struct, plus `from` and `to` if the host supplies them. */
-  readonly fields: { readonly [name: string]: AnyType };
+  readonly fields: { readonly [name: string]: AnySchemaType };
   /** The functions that the code calls to send it. */
   readonly senders: readonly string[];
   /** The functions that the model calls with it. */
   readonly receivers: readonly string[];
 }
 
-export interface RunnerOptions {
+export interface NodeRunnerOptions {
   readonly module: Uint8Array;
   /** The functions that the model calls. */
   readonly handlers: readonly string[];
@@ -83,15 +88,15 @@ interface FixedField {
   readonly mask: Uint8Array;
 }
 
-export class NodeRunner {
+export class CompiledNodeRunner {
   readonly machine: WasmMachine;
   /** The structs of the node and of the messages. */
   readonly structs: CStruct[] = [];
   readonly warnings: string[] = [];
   readonly #write: WriteStruct;
-  readonly #update: UpdateFromStruct;
+  readonly #update: CopyChangedStructFields;
   readonly #writeDisk: WriteStruct | undefined;
-  readonly #updateDisk: UpdateFromStruct | undefined;
+  readonly #updateDisk: CopyChangedStructFields | undefined;
   readonly #messages = new Map<string, MessageStruct>();
   /** The size of the node's struct in bytes, rounded up to whole words. */
   readonly #size: number;
@@ -107,9 +112,9 @@ export class NodeRunner {
   #effects: CallEffect[] = [];
   #at = 0;
 
-  constructor(options: RunnerOptions) {
+  constructor(options: NodeRunnerOptions) {
     const { module, handlers, struct, state, durable, fixed, messages, persist } = options;
-    const marshal = new Marshal();
+    const marshal = new StructMarshaller();
     const host: { [name: string]: HostFunctions[string] } = { ...options.host };
     for (const name of persist) host[name] = (place, size) => this.#persist(place!, size);
     for (const [type, { senders }] of Object.entries(messages)) {
@@ -119,8 +124,8 @@ export class NodeRunner {
     this.machine = new WasmMachine(
       module,
       (debug) => {
-        const choose = (wanted: WantedStruct): CStruct => {
-          const { struct, warnings } = chooseStruct(debug, wanted);
+        const choose = (wanted: ExpectedStruct): CStruct => {
+          const { struct, warnings } = resolveStructDefinition(debug, wanted);
           this.structs.push(struct);
           this.warnings.push(...warnings);
           return struct;
@@ -156,7 +161,7 @@ export class NodeRunner {
     this.#fixed = Object.entries(fixed).map(([name, of]) => {
       const write = marshal.writeField(layout, name);
       const { offset, type } = layout.fields.find((field) => field.name === name)!;
-      return { name, write, of, mask: markBits(new Uint8Array(offset + type.size), offset, type) };
+      return { name, write, of, mask: markNonPaddingBits(new Uint8Array(offset + type.size), offset, type) };
     });
     this.warnings.push(...marshal.warnings);
     for (const name of Object.keys(host).filter((one) => this.machine.defines(one)))
@@ -284,7 +289,7 @@ export class NodeRunner {
       if (change) this.#update(change, this.#size, 0, drafts.node);
       this.store(drafts.disk, effects);
     } catch (error) {
-      if (claimOutOfRange(error)) throw new Trap(`${handler} leaves ${error.message}`);
+      if (acknowledgeOutOfRange(error)) throw new Trap(`${handler} leaves ${error.message}`);
       throw error;
     }
     return change || effects.length > 0 ? effects : NO_EFFECTS;
@@ -322,9 +327,9 @@ export class NodeRunner {
 export const NO_EFFECTS: readonly CallEffect[] = Object.freeze([]);
 
 function messageStruct(
-  marshal: Marshal,
+  marshal: StructMarshaller,
   struct: CStruct,
-  fields: { readonly [name: string]: AnyType },
+  fields: { readonly [name: string]: AnySchemaType },
 ): MessageStruct {
   const isOwn = (name: string): boolean => struct.fields.some((field) => field.name === name);
   const [isFor, isFrom] = ["to", "from"].map((name) => name in fields && !isOwn(name));

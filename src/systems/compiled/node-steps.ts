@@ -1,14 +1,14 @@
 /** Memoizes the steps of nodes: the compiled code runs only the first time for each state and input. */
 
-import { CallMemo, type OutcomesByCall } from "./call-memo.ts";
-import type { CrashPrefixes } from "./crash-point.ts";
-import { type NodeBits, packedBitsOf } from "./node-place.ts";
+import { HandlerCallCache, type OutcomesByCall } from "./call-memo.ts";
+import type { CrashPrefixSelector } from "./crash-point.ts";
+import { type PackedNodeBits, packedBitsOf } from "./node-place.ts";
 import {
   type CallEffect,
+  type CompiledNodeRunner,
   type HandlerCall,
   NO_EFFECTS,
   type NodeDrafts,
-  type NodeRunner,
 } from "./node-runner.ts";
 import { Trap } from "./trap.ts";
 
@@ -22,21 +22,21 @@ interface Outcome {
 
 const IDLE: Outcome = { after: undefined, effects: NO_EFFECTS, trap: undefined };
 
-export class NodeSteps {
+export class MemoizedNodeSteps {
   /**
    * Whether a crash during any call so far would matter. The search tries a state's actions before its faults, so the flag is
    * set before a crash needs it.
    */
   canBeCut = false;
-  readonly #runner: NodeRunner;
-  readonly #prefixesOf: CrashPrefixes;
-  readonly #memo = new CallMemo<Outcome>();
+  readonly #runner: CompiledNodeRunner;
+  readonly #prefixesOf: CrashPrefixSelector;
+  readonly #memo = new HandlerCallCache<Outcome>();
   /** For each node, the bits of its latest state and the cached calls for them. Most calls follow one on the same state. */
   readonly #last: { bits: number[]; calls: OutcomesByCall<Outcome> }[] = [];
   /** A spare array for the bits of the current state. */
   #free: number[] = [];
 
-  constructor(runner: NodeRunner, prefixesOf: CrashPrefixes) {
+  constructor(runner: CompiledNodeRunner, prefixesOf: CrashPrefixSelector) {
     this.#runner = runner;
     this.#prefixesOf = prefixesOf;
   }
@@ -112,7 +112,7 @@ export class NodeSteps {
   }
 }
 
-function load(bits: number[], at: number, node: NodeBits, disk: NodeBits | undefined): void {
+function load(bits: number[], at: number, node: PackedNodeBits, disk: PackedNodeBits | undefined): void {
   bits[0] = at;
   node.load(bits, 1);
   disk?.load(bits, 1 + node.words.length);

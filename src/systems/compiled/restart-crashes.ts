@@ -3,29 +3,29 @@
  * them counts against the budget.
  */
 
-import { claimOutOfRange } from "../../modelling/schema/drafts/errors.ts";
+import { acknowledgeOutOfRange } from "../../modelling/schema/drafts/errors.ts";
 import type { RecordPlace } from "../../modelling/schema/types/record.ts";
-import { CallMemo } from "./call-memo.ts";
-import type { CrashPoint, CrashPrefixes, Restarts } from "./crash-point.ts";
+import { HandlerCallCache } from "./call-memo.ts";
+import type { CrashPoint, CrashPrefixSelector, InterruptedRestarts } from "./crash-point.ts";
 import { packedBitsOf } from "./node-place.ts";
-import type { CallEffect, NodeRunner } from "./node-runner.ts";
+import type { CallEffect, CompiledNodeRunner } from "./node-runner.ts";
 
 /** The most consecutive crashes in restarts. One more is listed, so that `charge` can refuse a budget that reaches it. */
 const MAX_IN_A_ROW = 4;
 
-export class RestartCrashes {
-  readonly #runner: NodeRunner;
+export class CrashesDuringRestart {
+  readonly #runner: CompiledNodeRunner;
   readonly #durable: RecordPlace<object, unknown>;
   /** Whether the network keeps duplicates of a message. */
   readonly #isCounted: boolean;
-  readonly #prefixesOf: CrashPrefixes;
-  readonly #memo = new CallMemo<readonly Restarts[]>();
+  readonly #prefixesOf: CrashPrefixSelector;
+  readonly #memo = new HandlerCallCache<readonly InterruptedRestarts[]>();
 
   constructor(
-    runner: NodeRunner,
+    runner: CompiledNodeRunner,
     durable: RecordPlace<object, unknown>,
     isCounted: boolean,
-    prefixesOf: CrashPrefixes,
+    prefixesOf: CrashPrefixSelector,
   ) {
     this.#runner = runner;
     this.#durable = durable;
@@ -46,7 +46,7 @@ export class RestartCrashes {
     return all;
   }
 
-  #recall(point: CrashPoint, handler: string, disk: object): readonly Restarts[] {
+  #recall(point: CrashPoint, handler: string, disk: object): readonly InterruptedRestarts[] {
     const bits = packedBitsOf(disk);
     if (bits === undefined) return this.#find(point, handler, disk);
     const key = [point.at];
@@ -63,10 +63,10 @@ export class RestartCrashes {
   }
 
   /** Searches breadth first. Among sequences that store and send the same, it keeps the one with the fewest crashes. */
-  #find({ at, during }: CrashPoint, handler: string, disk: object): readonly Restarts[] {
+  #find({ at, during }: CrashPoint, handler: string, disk: object): readonly InterruptedRestarts[] {
     const call = { handler, at, values: [] };
     const first = this.#stored(disk, during?.effects ?? []);
-    const found = [{ disk: first, restarts: [] as Restarts }];
+    const found = [{ disk: first, restarts: [] as InterruptedRestarts }];
     const seen = new Set([JSON.stringify([first, []])]);
     for (const before of found) {
       if (before.disk === undefined || before.restarts.length > MAX_IN_A_ROW) continue;
@@ -92,7 +92,7 @@ export class RestartCrashes {
       this.#runner.store(copy, effects);
       return copy;
     } catch (error) {
-      if (claimOutOfRange(error)) return undefined;
+      if (acknowledgeOutOfRange(error)) return undefined;
       throw error;
     }
   }
@@ -117,7 +117,7 @@ export function chargeRestartCrashes(
     // A body cannot read its budget, but the counter's range ends there, so an overflow shows that it is used up.
     spent[fault] += restarts.length + 1;
   } catch (error) {
-    if (claimOutOfRange(error)) return false;
+    if (acknowledgeOutOfRange(error)) return false;
     throw error;
   }
   spent[fault]--;

@@ -1,22 +1,22 @@
 /** Wraps `init` so that the nodes' initial state is also on their disks, except for the parts of a disk that `init` writes. */
 
 import type { Action } from "../../modelling/model/model.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
-import { CellsPlace } from "../../modelling/schema/types/array.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
+import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
-import { RowsPlace } from "../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
 
 type Draft = { [key: string | symbol]: unknown };
 
 /** @param disk the type of the durable state of all nodes */
-export function withInitialDisk(init: Action<unknown>, disk: AnyType): Action<unknown> {
+export function withPersistedInitialState(init: Action<unknown>, disk: AnySchemaType): Action<unknown> {
   const root = new RecordPlace({ disk });
   return {
     ...init,
     body(s, choice) {
       const written = new Set<string>();
       const answer = init.body(recordWrites(s as Draft, root, "", written), choice);
-      const copy = (type: AnyType, path: string, { from, to }: { from: Draft; to: Draft }): void => {
+      const copy = (type: AnySchemaType, path: string, { from, to }: { from: Draft; to: Draft }): void => {
         for (const [key, part] of partsOf(type)) {
           if (written.has(`${path}.${key}`)) continue;
           if (partsOf(part).size === 0) to[key] = from[key];
@@ -31,7 +31,7 @@ export function withInitialDisk(init: Action<unknown>, disk: AnyType): Action<un
 }
 
 /** Wraps a draft to record the paths that are written. Comparing values would miss a write of the same value. */
-function recordWrites(draft: Draft, type: AnyType, path: string, written: Set<string>): Draft {
+function recordWrites(draft: Draft, type: AnySchemaType, path: string, written: Set<string>): Draft {
   const parts = partsOf(type);
   if (parts.size === 0) return draft;
   const view = (Array.isArray(draft) ? [] : {}) as Draft;
@@ -46,7 +46,8 @@ function recordWrites(draft: Draft, type: AnyType, path: string, written: Set<st
         if (typeof value !== "function")
           return part ? recordWrites(value as Draft, part, where, written) : value;
         return (...given: number[]) => {
-          if (type instanceof CellsPlace && key === "set") written.add(`${path}.${keyOf(type, given[0]!)}`);
+          if (type instanceof ScalarArrayPlace && key === "set")
+            written.add(`${path}.${keyOf(type, given[0]!)}`);
           return value.apply(draft, given);
         };
       },
@@ -60,11 +61,12 @@ function recordWrites(draft: Draft, type: AnyType, path: string, written: Set<st
 }
 
 /** The parts of a record or an array by their keys in its draft; a value has none. */
-function partsOf(type: AnyType): ReadonlyMap<string, AnyType> {
+function partsOf(type: AnySchemaType): ReadonlyMap<string, AnySchemaType> {
   if (type instanceof RecordPlace) return new Map(type.fields);
-  if (type instanceof RowsPlace) return new Map(type.index.values().map((i) => [String(i), type.row]));
-  if (type instanceof CellsPlace) return new Map(type.index.values().map((i) => [keyOf(type, i), type.item]));
+  if (type instanceof NestedArrayPlace) return new Map(type.index.values().map((i) => [String(i), type.row]));
+  if (type instanceof ScalarArrayPlace)
+    return new Map(type.index.values().map((i) => [keyOf(type, i), type.item]));
   return new Map();
 }
 
-const keyOf = ({ index }: CellsPlace<unknown>, i: number): string => String(i - Math.min(0, index.low));
+const keyOf = ({ index }: ScalarArrayPlace<unknown>, i: number): string => String(i - Math.min(0, index.low));

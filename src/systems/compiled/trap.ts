@@ -1,9 +1,9 @@
 /** The errors of compiled code, and how to find the function and line where one happened. */
 
-import type { CodeRange, DebugInfo } from "./debug/debug-info.ts";
+import type { DebugInfo, FunctionCodeRange } from "./debug/debug-info.ts";
 
 /** A trap's line comes from the stack trace, and a Rust panic is about a dozen calls below that line. */
-export const TRACED_FRAMES = 40;
+export const TRAP_STACK_TRACE_LIMIT = 40;
 
 /** The code trapped, or produced a value out of range. The message says what happened and where. */
 export class Trap extends Error {
@@ -25,7 +25,7 @@ export class Halt extends Error {
   override readonly name = "Halt";
 }
 
-export interface TrapSite {
+export interface TrapLocationContext {
   readonly debug: DebugInfo | undefined;
   /** Maps an offset in the instrumented module to the offset in the original code section. */
   placeOf(place: number): number;
@@ -46,7 +46,7 @@ const KINDS: readonly (readonly [RegExp, string])[] = [
 const REASON = /^__clang_trap_msg\$[^$]*\$/;
 
 /** Adds a line for each of clang's checks. The line table has none, so a trap would get the line of the preceding code. */
-export function withLinesOfChecks(debug: DebugInfo): DebugInfo {
+export function addSanitizerCheckLines(debug: DebugInfo): DebugInfo {
   const checks = debug.functions.flatMap(({ name, low, calledAt }) =>
     REASON.test(name) && calledAt ? [{ address: low, ...calledAt }] : [],
   );
@@ -57,7 +57,7 @@ export function withLinesOfChecks(debug: DebugInfo): DebugInfo {
 const PANIC = /^panic_(?:nounwind_)?fmt$/;
 
 /** Converts an error to a {@link Trap} if the code caused it. Returns any other error as it is. */
-export function trapOf(error: unknown, { debug, placeOf, rounds }: TrapSite): unknown {
+export function convertErrorToTrap(error: unknown, { debug, placeOf, rounds }: TrapLocationContext): unknown {
   const isTrap =
     error instanceof WebAssembly.RuntimeError ||
     error instanceof FailedAssertion ||
@@ -110,11 +110,11 @@ function describeCaller(code: CodeMap, places: readonly number[]): string {
 const lineAt = ({ lines }: CodeMap, place: number) =>
   lines.findLast(({ address, line }) => address <= place && line > 0);
 
-const rangesAround = ({ functions }: CodeMap, place: number): CodeRange[] =>
+const rangesAround = ({ functions }: CodeMap, place: number): FunctionCodeRange[] =>
   functions.filter(({ low, high }) => place >= low && place < high);
 
 /** The functions whose code contains a place, the shortest first. */
-const functionsAt = (code: CodeMap, place: number): CodeRange[] =>
+const functionsAt = (code: CodeMap, place: number): FunctionCodeRange[] =>
   rangesAround(code, place).sort((a, b) => a.high - a.low - (b.high - b.low));
 
 /** The calls that the compiler has inlined at a place, the innermost first. */

@@ -15,13 +15,13 @@ import type { ModelReference } from "../../modelling/model/load.ts";
 import type { Model } from "../../modelling/model/model.ts";
 import { EvaluationError } from "./compile/evaluate.ts";
 import type { ReadFile } from "./parser/join-imports.ts";
-import { readProgram } from "./read-program.ts";
+import { parseAndCheckProgram } from "./read-program.ts";
 import type { LogEntry, ReplicatedLog } from "./replicated-object.ts";
 import { type ProgramCall, type ProgramClient, RunnableProgram } from "./runnable-program.ts";
 import { errorAt, formatError, formatErrors, type LanguageError } from "./syntax/errors.ts";
-import { compileNamedTheorem, theoremReference } from "./theorem/load-theorem.ts";
+import { compileNamedTheorem, theoremModelReference } from "./theorem/load-theorem.ts";
 import { theoremModel } from "./theorem/theorem-model.ts";
-import { type FindProtocol, protocolErrors } from "./types/check-protocol.ts";
+import { type FindProtocol, theoremProtocolErrors } from "./types/check-protocol.ts";
 
 /** A theorem as a model that can be checked. */
 export interface TheoremEntry {
@@ -37,7 +37,7 @@ export interface TheoremEntry {
 
 /** The protocols that the theorems of a program run over, each once; none for a program with errors. */
 export function protocolsOf(source: string, file = "", read?: ReadFile): string[] {
-  const checked = readProgram(source, file, read);
+  const checked = parseAndCheckProgram(source, file, read);
   if (!("typed" in checked)) return [];
   const theorems = [...checked.typed.names.theorems.values()];
   return [
@@ -57,18 +57,18 @@ export function theoremsOf(
   known?: readonly string[],
   read?: ReadFile,
 ): { readonly errors: readonly LanguageError[] } | { readonly entries: readonly TheoremEntry[] } {
-  const checked = readProgram(source, file, read);
+  const checked = parseAndCheckProgram(source, file, read);
   if (!("typed" in checked) || checked.errors.length > 0) return { errors: checked.errors };
   const { typed } = checked;
-  const errors = known === undefined ? [] : protocolErrors(typed, findProtocol, known);
+  const errors = known === undefined ? [] : theoremProtocolErrors(typed, findProtocol, known);
   if (errors.length > 0) return { errors };
   const { program } = typed;
   const entryOf = (name: string): TheoremEntry => {
     const compiled = compileNamedTheorem(typed, name);
     const over = compiled.protocol && findProtocol(compiled.protocol.name);
     const found = { program, name, ...(over?.kind === "implementation" && { over: over.reference }) };
-    const reference = theoremReference(found);
-    const origin = theoremReference({ ...found, program: { ...program, file: "" } });
+    const reference = theoremModelReference(found);
+    const origin = theoremModelReference({ ...found, program: { ...program, file: "" } });
     const model = theoremModel(compiled, over);
     const runnable = new RunnableProgram(typed, compiled);
     return { kind: "theorem", name, model, reference, origin, program: runnable };

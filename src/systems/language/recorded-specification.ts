@@ -3,7 +3,7 @@
 import { didYouMean } from "../../base/suggestion.ts";
 import type { Specification } from "../../specifications/history/objects/specifications.ts";
 import type { History } from "../../specifications/history/operations/history.ts";
-import { recordingOf, type Shape } from "../../specifications/history/operations/recording.ts";
+import { type RecordedMethodFormat, recordingOf } from "../../specifications/history/operations/recording.ts";
 import type { SequentialObject } from "../../specifications/history/operations/sequential-object.ts";
 import {
   canonicalText,
@@ -11,13 +11,18 @@ import {
   isList,
 } from "../../specifications/history/operations/value.ts";
 import { allConstants, type CompiledAdo, compileAdo } from "./compile/flow.ts";
-import { callOf, specificationOf } from "./compile/specification.ts";
+import { adoAsSequentialObject, encodeSpecificationCall } from "./compile/specification.ts";
 import type { Value } from "./compile/values.ts";
 import { parseWithImports, type ReadFile } from "./parser/join-imports.ts";
-import { readProgram } from "./read-program.ts";
-import { type MethodForms, methodFormsOf, type RecordedForm, recordedForm } from "./recorded-value.ts";
-import type { Ado } from "./syntax/ast.ts";
-import { fileAt, formatErrors } from "./syntax/errors.ts";
+import { parseAndCheckProgram } from "./read-program.ts";
+import {
+  type HistoryValueCodec,
+  historyValueCodecOf,
+  type MethodHistoryCodecs,
+  methodHistoryCodecsOf,
+} from "./recorded-value.ts";
+import type { AdoDeclaration } from "./syntax/ast.ts";
+import { fileContainingSpan, formatErrors } from "./syntax/errors.ts";
 import type { TypedProgram } from "./types/typed.ts";
 import type { Type } from "./types/types.ts";
 
@@ -27,7 +32,11 @@ export class NoSpecification extends Error {
 }
 
 /** The texts of the files that a program imports, by their paths, as far as they can be read. */
-export function importedTexts(file: string, source: string, readFile: ReadFile): ReadonlyMap<string, string> {
+export function readImportedSources(
+  file: string,
+  source: string,
+  readFile: ReadFile,
+): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
   parseWithImports(source, file, (path) => {
     const text = readFile(path);
@@ -39,13 +48,13 @@ export function importedTexts(file: string, source: string, readFile: ReadFile):
 
 /** The ADO `name` of a program as something to compare recorded histories with; if no name is given, the only one.
  *  @throws NoSpecification */
-export function specificationIn(
+export function loadAdoSpecification(
   file: string,
   source: string,
   name: string | undefined,
   readFile?: ReadFile,
 ): Specification {
-  const read = readProgram(source, file, readFile);
+  const read = parseAndCheckProgram(source, file, readFile);
   if (!("typed" in read) || read.errors.length > 0) throw new NoSpecification(formatErrors(read.errors));
   // The calls come from the history, so those of the program tell nothing about types.
   const typed = { ...read.typed, uses: [] };
@@ -56,14 +65,16 @@ export function specificationIn(
   if (anyField !== undefined) {
     const { line, column } = anyField.initial.span;
     throw new NoSpecification(
-      `${fileAt(typed.program, anyField.initial.span)}:${line}:${column}: a specification begins in one state, and \`${anyField.name.text}\` of ${chosen} may begin as anything; give it a value`,
+      `${fileContainingSpan(typed.program, anyField.initial.span)}:${line}:${column}: a specification begins in one state, and \`${anyField.name.text}\` of ${chosen} may begin as anything; give it a value`,
     );
   }
   const substitution = new Map(open.map((key) => [key, typed.unifier.fresh()]));
   const ado = compileAdo(typed, { ado: chosen, substitution }, allConstants(typed, new Map()));
-  const forms = new Map([...methods].map(([method, signature]) => [method, methodFormsOf(typed, signature)]));
+  const forms = new Map(
+    [...methods].map(([method, signature]) => [method, methodHistoryCodecsOf(typed, signature)]),
+  );
   const object = recordedObject(ado, forms);
-  const fieldForms = [...fields].map(([field, type]) => [field, recordedForm(typed, type)] as const);
+  const fieldForms = [...fields].map(([field, type]) => [field, historyValueCodecOf(typed, type)] as const);
   return {
     name: `${file}:${chosen}`,
     about: `the object ${chosen}, its methods run one at a time`,
@@ -78,7 +89,7 @@ export function specificationIn(
 }
 
 /** Answers and states are recorded by their types, and only numbers, truth values and strings are recorded alike. */
-function refuseMismatches({ mismatches, unifier }: TypedProgram, ado: Ado): void {
+function refuseMismatches({ mismatches, unifier }: TypedProgram, ado: AdoDeclaration): void {
   const isScalar = (type: Type): boolean => ["int", "bool", "string"].includes(unifier.look(type).kind);
   const wrong = mismatches.filter(
     ({ found, wanted, span }) =>
@@ -111,7 +122,7 @@ function chosenAdo(file: string, { ados, dapps }: TypedProgram, name: string | u
 const list = (names: readonly string[]): string => names.join(", ");
 
 /** Events have the only argument as it is or in a list, several in a list. */
-function shapeOf({ parameters, result }: MethodForms): Shape {
+function shapeOf({ parameters, result }: MethodHistoryCodecs): RecordedMethodFormat {
   const argsOfList = (args: readonly HistoryValue[]) =>
     args.length === parameters.length ? normalizeValues(parameters, args) : undefined;
   const words = parameters.map((parameter) => parameter.words);
@@ -135,7 +146,7 @@ function shapeOf({ parameters, result }: MethodForms): Shape {
 
 /** Each value in the one way in which the object's own are written; `undefined` if one cannot be. */
 function normalizeValues(
-  forms: readonly RecordedForm[],
+  forms: readonly HistoryValueCodec[],
   recorded: readonly HistoryValue[],
 ): readonly HistoryValue[] | undefined {
   const values = forms.map((form, i) => form.read(recorded[i]!));
@@ -145,9 +156,9 @@ function normalizeValues(
 /** The object with arguments and results as they are recorded; the caller stands before the arguments. */
 function recordedObject(
   ado: CompiledAdo,
-  forms: ReadonlyMap<string, MethodForms>,
+  forms: ReadonlyMap<string, MethodHistoryCodecs>,
 ): SequentialObject<readonly Value[]> {
-  const object = specificationOf(ado);
+  const object = adoAsSequentialObject(ado);
   return {
     ...object,
     apply(state, method, [me, request, ...given]) {
@@ -165,7 +176,7 @@ function recordedObject(
 /** The state with what `value` says: the field, where there is one, or an object of some fields.  @throws RangeError */
 function stateWith(
   state: readonly Value[],
-  fields: readonly (readonly [string, RecordedForm])[],
+  fields: readonly (readonly [string, HistoryValueCodec])[],
   value: HistoryValue,
 ): readonly Value[] {
   const alone = fields.length === 1 ? fields[0]![1].read(value) : undefined;
@@ -198,6 +209,9 @@ function withCallers(ado: CompiledAdo, history: History): History {
   return history.map((operation, call) => {
     const { client, method, args } = operation;
     const caller = { me: numberOf.get(client)!, call };
-    return { ...operation, ...callOf(ado, method, args as unknown as readonly Value[], caller) };
+    return {
+      ...operation,
+      ...encodeSpecificationCall(ado, method, args as unknown as readonly Value[], caller),
+    };
   });
 }

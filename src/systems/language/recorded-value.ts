@@ -8,17 +8,17 @@ import {
 } from "../../specifications/history/operations/value.ts";
 import {
   compareValues,
-  isKind,
+  isValueOfKind,
   type MapValue,
-  nothingValue,
   sameValue,
+  unitValue,
   type Value,
 } from "./compile/values.ts";
-import type { Signature, TypedProgram } from "./types/typed.ts";
+import type { CallSignature, TypedProgram } from "./types/typed.ts";
 import type { Type } from "./types/types.ts";
 
 /** How values of one type stand in a recorded history. */
-export interface RecordedForm {
+export interface HistoryValueCodec {
   /** In words that complete "write …". */
   readonly words: string;
   /** Whether one of the type's values is recorded as null. */
@@ -29,15 +29,18 @@ export interface RecordedForm {
 }
 
 /** How calls of a method or procedure are recorded. */
-export interface MethodForms {
-  readonly parameters: readonly RecordedForm[];
-  readonly result: RecordedForm;
+export interface MethodHistoryCodecs {
+  readonly parameters: readonly HistoryValueCodec[];
+  readonly result: HistoryValueCodec;
 }
 
-export function methodFormsOf(typed: TypedProgram, { parameters, result }: Signature): MethodForms {
+export function methodHistoryCodecsOf(
+  typed: TypedProgram,
+  { parameters, result }: CallSignature,
+): MethodHistoryCodecs {
   return {
-    parameters: parameters.map((parameter) => recordedForm(typed, parameter)),
-    result: recordedForm(typed, result),
+    parameters: parameters.map((parameter) => historyValueCodecOf(typed, parameter)),
+    result: historyValueCodecOf(typed, result),
   };
 }
 
@@ -46,8 +49,8 @@ export function methodFormsOf(typed: TypedProgram, { parameters, result }: Signa
  * a record as an object, a member of an enumeration by its name, a map as an object, or as a list if its keys are 0, 1, ….
  * A type that nothing is known about has values of the first kinds, and tuples of them.
  */
-export function recordedForm(typed: TypedProgram, type: Type): RecordedForm {
-  const form = (part: Type) => recordedForm(typed, part);
+export function historyValueCodecOf(typed: TypedProgram, type: Type): HistoryValueCodec {
+  const form = (part: Type) => historyValueCodecOf(typed, part);
   const known = typed.unifier.look(type);
   switch (known.kind) {
     case "int":
@@ -57,7 +60,7 @@ export function recordedForm(typed: TypedProgram, type: Type): RecordedForm {
     case "string":
       return scalar("a string", (recorded) => typeof recorded === "string");
     case "nothing":
-      return { words: "nothing", isNullable: true, read: () => nothingValue, write: () => null };
+      return { words: "nothing", isNullable: true, read: () => unitValue, write: () => null };
     case "option":
       return option(form(known.of));
     case "tuple":
@@ -76,7 +79,7 @@ export function recordedForm(typed: TypedProgram, type: Type): RecordedForm {
   }
 }
 
-function scalar(words: string, isOne: (recorded: unknown) => boolean): RecordedForm {
+function scalar(words: string, isOne: (recorded: unknown) => boolean): HistoryValueCodec {
   return {
     words,
     isNullable: false,
@@ -85,7 +88,7 @@ function scalar(words: string, isOne: (recorded: unknown) => boolean): RecordedF
   };
 }
 
-const open: RecordedForm = {
+const open: HistoryValueCodec = {
   words: "a whole number, a string, true, false, null, or a list of such",
   isNullable: true,
   read(recorded) {
@@ -97,7 +100,7 @@ const open: RecordedForm = {
 };
 
 /** `Some(None)`, where there is such a thing, is `{"some": null}`. */
-function option(of: RecordedForm): RecordedForm {
+function option(of: HistoryValueCodec): HistoryValueCodec {
   const isNested = of.isNullable && of !== open;
   return {
     words: `null or ${isNested ? `{"some": x}, where x is ${of.words}` : of.words}`,
@@ -116,7 +119,7 @@ function option(of: RecordedForm): RecordedForm {
   };
 }
 
-function tuple(elements: readonly RecordedForm[]): RecordedForm {
+function tuple(elements: readonly HistoryValueCodec[]): HistoryValueCodec {
   return {
     words: `[${elements.map(({ words }) => words).join(", ")}]`,
     isNullable: false,
@@ -128,7 +131,7 @@ function tuple(elements: readonly RecordedForm[]): RecordedForm {
   };
 }
 
-function map(key: RecordedForm, entry: RecordedForm): RecordedForm {
+function map(key: HistoryValueCodec, entry: HistoryValueCodec): HistoryValueCodec {
   // A set is the map that has true for its members.
   const entriesOfMembers = (members: readonly HistoryValue[]): [Value | undefined, Value | undefined][] =>
     members.map((member) => [key.read(member), entry.read(true)]);
@@ -172,7 +175,7 @@ function map(key: RecordedForm, entry: RecordedForm): RecordedForm {
 }
 
 /** An object names its fields by text: a key that is no text is its own text. */
-function keyNamed(key: RecordedForm, name: string): Value | undefined {
+function keyNamed(key: HistoryValueCodec, name: string): Value | undefined {
   const itself = key.read(name);
   if (itself !== undefined) return itself;
   try {
@@ -186,7 +189,7 @@ function keyName(recorded: HistoryValue): string {
   return typeof recorded === "string" ? recorded : canonicalText(recorded);
 }
 
-function record(name: string, fields: readonly (readonly [string, RecordedForm])[]): RecordedForm {
+function record(name: string, fields: readonly (readonly [string, HistoryValueCodec])[]): HistoryValueCodec {
   return {
     words: `{${fields.map(([field, { words }]) => `"${field}": ${words}`).join(", ")}}`,
     isNullable: false,
@@ -211,7 +214,7 @@ function record(name: string, fields: readonly (readonly [string, RecordedForm])
 }
 
 /** EDN names members by keywords. */
-function enumeration(members: readonly string[]): RecordedForm {
+function enumeration(members: readonly string[]): HistoryValueCodec {
   return {
     words: members.map((member) => `"${member}"`).join(" or "),
     isNullable: false,
@@ -219,7 +222,7 @@ function enumeration(members: readonly string[]): RecordedForm {
       const name = typeof recorded === "string" ? recorded.replace(/^:/, "") : undefined;
       return name !== undefined && members.includes(name) ? { kind: "member", name } : undefined;
     },
-    write: (value) => (isKind(value, "member") ? value.name : null),
+    write: (value) => (isValueOfKind(value, "member") ? value.name : null),
   };
 }
 

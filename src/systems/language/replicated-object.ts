@@ -5,7 +5,7 @@ import {
   type InvokedMethod,
   type OperationRequest,
   type RuntimeError,
-  runRequests,
+  runMethodLog,
 } from "./compile/run-procedure.ts";
 import { failValue, type Value } from "./compile/values.ts";
 
@@ -104,9 +104,9 @@ export class ReplicatedObject {
   }
 
   /** The state of the object behind a log, and the answer of the log's last method. */
-  #replay(log: readonly LogEntry[]): ReturnType<typeof runRequests> {
+  #replay(log: readonly LogEntry[]): ReturnType<typeof runMethodLog> {
     const { type } = this.#options;
-    return runRequests(type, type.initialStates[0]!, log.map(parseInvocation));
+    return runMethodLog(type, type.initialStates[0]!, log.map(parseInvocation));
   }
 }
 

@@ -1,10 +1,10 @@
 /** From a theorem to a system: the application that it speaks of, run by clients on objects that are replicated logs. */
 
 import { canonicalText, type Value as Recorded } from "../../specifications/history/operations/value.ts";
-import { type CompiledTheorem, trustsPushesOnly } from "./compile/compile-theorem.ts";
-import { beginCall, type RuntimeError, requestAt, resumeCall } from "./compile/run-procedure.ts";
+import { type CompiledTheorem, usesOnlyPushAnswers } from "./compile/compile-theorem.ts";
+import { beginCall, nextOperationRequest, type RuntimeError, resumeCall } from "./compile/run-procedure.ts";
 import { isFail, type Value } from "./compile/values.ts";
-import { type MethodForms, methodFormsOf } from "./recorded-value.ts";
+import { type MethodHistoryCodecs, methodHistoryCodecsOf } from "./recorded-value.ts";
 import { type ReplicatedLog, ReplicatedObject } from "./replicated-object.ts";
 import { runtimeErrorText } from "./steps/client.ts";
 import type { TypedProgram } from "./types/typed.ts";
@@ -58,7 +58,7 @@ export class RunnableProgram {
           log: logOf(name),
           me,
           // Others than its clients may pull as well: a server that hears of no leader.
-          trustsPushesOnly: dapp === undefined || trustsPushesOnly(dapp, 2),
+          trustsPushesOnly: dapp === undefined || usesOnlyPushAnswers(dapp, 2),
         }),
     );
     return new ProgramClient(this.#theorem, {
@@ -68,17 +68,17 @@ export class RunnableProgram {
     });
   }
 
-  #formsOf(procedure: string): MethodForms {
+  #formsOf(procedure: string): MethodHistoryCodecs {
     const { name } = this.#theorem.application;
     const signatures = this.#typed.dapps.get(name)?.procedures ?? this.#typed.ados.get(name)!.methods;
-    return methodFormsOf(this.#typed, signatures.get(procedure)!);
+    return methodHistoryCodecsOf(this.#typed, signatures.get(procedure)!);
   }
 }
 
 interface ProgramClientOptions {
   readonly me: number;
   readonly objects: readonly ReplicatedObject[];
-  readonly formsOf: (procedure: string) => MethodForms;
+  readonly formsOf: (procedure: string) => MethodHistoryCodecs;
 }
 
 /** One client of a program. It makes one call after another. */
@@ -111,7 +111,7 @@ export class ProgramClient {
     }
     let rest = beginCall(code, this.#variables, values as readonly Value[], { me });
     while (rest.kind === "waiting") {
-      const request = this.#sound(requestAt(code, rest, { me }));
+      const request = this.#sound(nextOperationRequest(code, rest, { me }));
       const answer = this.#sound(await objects[request.object]!.answer(request));
       rest = resumeCall(code, rest, answer, { me });
     }

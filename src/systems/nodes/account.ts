@@ -1,26 +1,26 @@
 /** Words the *account* of a verdict on black-box nodes: the runs that the search leaves out, its assumptions, and why it may be vacuous. */
 
-import { assumptionsAbout, assumptionText } from "../../base/explanations/assumptions.ts";
-import { remarkOn } from "../../base/explanations/remarks.ts";
+import { assumptionText, assumptionTextsAbout } from "../../base/explanations/assumptions.ts";
+import { verdictRemarkText } from "../../base/explanations/remarks.ts";
 import { ASSUMPTION_PREFIX } from "../../modelling/model/foreign-code.ts";
-import type { RunAccount } from "../../modelling/model/model.ts";
+import type { ModelRunRemarks } from "../../modelling/model/model.ts";
 import { dependsOnEnabledness } from "../../modelling/model/property.ts";
 import { majorityOf, membersOf } from "../../specifications/refine/members.ts";
-import type { NodeCalls, RememberedCall } from "./calls/node-calls.ts";
+import type { NodeCallCache, RememberedCall } from "./calls/node-calls.ts";
 import type { LocalState } from "./calls/values.ts";
 import { ANY_FIELD } from "./fields-read.ts";
-import { lostInPrinting, misprintedIntegers } from "./hosts/exact-json.ts";
+import { jsonPrintingLosses, misprintedIntegers } from "./hosts/exact-json.ts";
 import type { PointFault } from "./hosts/host.ts";
-import { misspeltFields } from "./misspelt-fields.ts";
+import { misspeltFieldWarnings } from "./misspelt-fields.ts";
 import type { RecoveryPlan } from "./recovery/plan.ts";
 import type { RunningNodes } from "./running-nodes.ts";
 import type { ClusterRules } from "./steps/cluster.ts";
 import { deviationsRemark } from "./steps/deviations.ts";
-import { NEVER_PREPARED_MESSAGE, scriptRemark } from "./steps/preparation.ts";
+import { SCRIPT_NEVER_ENDS_MESSAGE, startupScriptRemark } from "./steps/preparation.ts";
 import { blindSpots } from "./verify/blind-spots.ts";
-import type { Properties } from "./verify/own-properties.ts";
+import type { ClusterProperties } from "./verify/own-properties.ts";
 import { unobservedFields } from "./verify/unobserved-fields.ts";
-import { showsOnlyNoOps, whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
+import { logsHaveOnlyNoOps, unobservedRequestsReason } from "./verify/unseen-requests.ts";
 
 const OF_NETWORK = {
   bags: [assumptionText("no-repeats")],
@@ -29,7 +29,7 @@ const OF_NETWORK = {
 };
 
 /** What is known of a run before its search. */
-export interface RunFacts {
+export interface PreSearchFacts {
   /** The assumptions that the host declares. */
   readonly ofHost: readonly string[];
   readonly canSendsFail: boolean;
@@ -39,7 +39,7 @@ export interface RunFacts {
   /** Whether the model has requests, at any bounds. */
   readonly hasClients: boolean;
   /** The model's own properties, and the fields that they read. */
-  readonly own: Properties;
+  readonly own: ClusterProperties;
   readonly read: ReadonlySet<string>;
   /** The built-in properties whose names the model has taken, and the others. */
   readonly replaced: readonly string[];
@@ -52,7 +52,7 @@ const assumptionsIf = (applies: boolean | undefined, ...assumptions: string[]): 
   applies ? assumptions : [];
 
 /** What the search assumes whatever its host. */
-function assumptionsOf(calls: NodeCalls, rules: ClusterRules, given: RunFacts): string[] {
+function assumptionsOf(calls: NodeCallCache, rules: ClusterRules, given: PreSearchFacts): string[] {
   const { host, count, settings } = calls.nodes;
   const hasUnsynced = rules.canCrash && [...calls.all()].some(({ effects }) => effects.some(isUnsyncedWrite));
   const { canSendsFail, recovery, read, own, hasUntoldBounds } = given;
@@ -88,7 +88,9 @@ function assumptionsOf(calls: NodeCalls, rules: ClusterRules, given: RunFacts): 
     ...misprintedIntegers([settings, rules.requests]).map((digits) =>
       assumptionText("rounded-settings", { digits }),
     ),
-    ...lostInPrinting([settings, rules.requests]).map((lost) => assumptionText("lost-settings", { lost })),
+    ...jsonPrintingLosses([settings, rules.requests]).map((lost) =>
+      assumptionText("lost-settings", { lost }),
+    ),
     ...quorumAssumptions(rules, count),
     ...assumptionsIf(rules.reaccepts, assumptionText("reaccepts")),
     ...assumptionsIf(read.has(ANY_FIELD) || read.has("nodes"), assumptionText("own-observations")),
@@ -108,7 +110,7 @@ const NO_POINTS = {
 };
 
 /** Why faults with a budget cannot happen. */
-function missingPoints(calls: NodeCalls): string[] {
+function missingPoints(calls: NodeCallCache): string[] {
   const isMissing = (fault: PointFault): boolean => ![...calls.all()].some(({ points }) => points?.[fault]);
   return calls.nodes.pointFaults.filter(isMissing).map((fault) => NO_POINTS[fault]);
 }
@@ -121,12 +123,12 @@ function changeAssumptions({ leavesJoint }: RecoveryPlan, reached: readonly Loca
 
 /** The assumptions about settings. They matter because a feature stays off unnoticed if its setting is missing or misspelt. */
 function settingsAssumptions(names: readonly string[], hasUntoldBounds: boolean): string[] {
-  if (names.length > 0) return assumptionsAbout("settings", names);
+  if (names.length > 0) return assumptionTextsAbout("settings", names);
   return assumptionsIf(hasUntoldBounds, assumptionText("no-settings"));
 }
 
 /** The size of a quorum among so many nodes.  @throws TypeError unless the model's `quorum` gives a finite number */
-export function requireQuorum({ quorum }: ClusterRules, nodes: number): number {
+export function requireQuorumSize({ quorum }: ClusterRules, nodes: number): number {
   const size = quorum(nodes);
   if (!Number.isFinite(size))
     throw new TypeError(`quorum(${nodes}) is ${size}, and must say how many of these nodes are a quorum`);
@@ -134,7 +136,7 @@ export function requireQuorum({ quorum }: ClusterRules, nodes: number): number {
 }
 
 function quorumAssumptions(rules: ClusterRules, nodes: number): string[] {
-  const size = requireQuorum(rules, nodes);
+  const size = requireQuorumSize(rules, nodes);
   return assumptionsIf(size < majorityOf(nodes), assumptionText("small-quorum", { size, nodes }));
 }
 
@@ -148,16 +150,20 @@ function otherSizesOf(reached: readonly LocalState[], count: number): number[] {
 function requestsRemarks({ requests }: ClusterRules): string[] {
   const id = requests.findIndex((choices) => choices.length === 0) + 1;
   const blocksOthers = id > 0 && requests.slice(id).some((choices) => choices.length > 0);
-  return blocksOthers ? [remarkOn("empty-requests", { id })] : [];
+  return blocksOthers ? [verdictRemarkText("empty-requests", { id })] : [];
 }
 
-export function clusterAccountOf(nodes: RunningNodes, rules: ClusterRules, given: RunFacts): RunAccount {
+export function clusterAccountOf(
+  nodes: RunningNodes,
+  rules: ClusterRules,
+  given: PreSearchFacts,
+): ModelRunRemarks {
   const { ofHost, replaced, kept, off, read, hasClients } = given;
   const { calls } = nodes;
   const { asymmetry } = calls;
   const { unread, host, count } = calls.nodes;
   const reached = calls.localsAfter(calls.all());
-  const unseen = unread && rules.requests.length > 0 ? whyRequestsAreUnseen(calls, reached) : undefined;
+  const unseen = unread && rules.requests.length > 0 ? unobservedRequestsReason(calls, reached) : undefined;
   const ofSymmetry = kept.includes("recovers")
     ? [assumptionText("symmetric-nodes"), assumptionText("symmetric-recovery")]
     : [assumptionText("symmetric-nodes")];
@@ -167,9 +173,9 @@ export function clusterAccountOf(nodes: RunningNodes, rules: ClusterRules, given
     ...ofHost.filter((one) => calls.hasDump || one !== assumptionText("whole-dump")),
     ...assumptionsOf(calls, rules, given),
     ...(given.recovery ? changeAssumptions(given.recovery, reached) : []),
-    ...assumptionsAbout("lost-in-json", [...calls.lost].sort()),
-    ...assumptionsAbout("unobserved-fields", unobservedFields(calls, reached, kept)),
-    ...(unread && !hasClients && showsOnlyNoOps(reached) ? [assumptionText("only-no-ops")] : []),
+    ...assumptionTextsAbout("lost-in-json", [...calls.lost].sort()),
+    ...assumptionTextsAbout("unobserved-fields", unobservedFields(calls, reached, kept)),
+    ...(unread && !hasClients && logsHaveOnlyNoOps(reached) ? [assumptionText("only-no-ops")] : []),
     ...otherSizes.flatMap((voters) => quorumAssumptions(rules, voters)),
     ...(otherSizes.length > 0 && [count, ...otherSizes].some(hasSmallQuorum)
       ? [assumptionText("small-quorum-changes")]
@@ -180,29 +186,31 @@ export function clusterAccountOf(nodes: RunningNodes, rules: ClusterRules, given
       isNetworkRead: read.has("network") || read.has(ANY_FIELD),
       hasObject: kept.includes("linearizable"),
     }),
-    ...assumptionsAbout("entry-fields", [...(unread?.names ?? [])].sort()),
+    ...assumptionTextsAbout("entry-fields", [...(unread?.names ?? [])].sort()),
     ...(rules.isSymmetric && asymmetry === undefined ? ofSymmetry : []),
   ];
   return {
     vacuous: [
-      ...(rules.script.length > 0 && !calls.isPrepared ? [NEVER_PREPARED_MESSAGE] : []),
+      ...(rules.script.length > 0 && !calls.isPrepared ? [SCRIPT_NEVER_ENDS_MESSAGE] : []),
       ...(unseen === undefined ? [] : [unseen]),
       ...missingPoints(calls),
       ...calls.timerNames.unmatched(),
     ],
     remarks: [
       ...(rules.deviations === 0 ? [] : [deviationsRemark(rules, rules.isSymmetric && !asymmetry)]),
-      ...(rules.inputs === 0 ? [] : [remarkOn("inputs", { most: rules.inputs })]),
+      ...(rules.inputs === 0 ? [] : [verdictRemarkText("inputs", { most: rules.inputs })]),
       ...requestsRemarks(rules),
-      ...(rules.script.length === 0 ? [] : [scriptRemark(rules.script)]),
+      ...(rules.script.length === 0 ? [] : [startupScriptRemark(rules.script)]),
       ...nodes.failureRemarks(),
-      ...misspeltFields(given.own, reached),
+      ...misspeltFieldWarnings(given.own, reached),
       ...replaced.map(
         (name) => `the built-in property ${name} is not checked: rename the model's own to have both`,
       ),
       ...(asymmetry === undefined ? [] : [`searched without \`symmetric\`, which seems false: ${asymmetry}`]),
-      ...(off.length === 0 ? [] : [remarkOn("bounds-off", { names: off.join(", ") })]),
-      ...(host.omissions?.length ? [remarkOn("omissions", { names: host.omissions.join(", ") })] : []),
+      ...(off.length === 0 ? [] : [verdictRemarkText("bounds-off", { names: off.join(", ") })]),
+      ...(host.omissions?.length
+        ? [verdictRemarkText("omissions", { names: host.omissions.join(", ") })]
+        : []),
       ...assumed.map((assumption) => ASSUMPTION_PREFIX + assumption),
     ],
   };

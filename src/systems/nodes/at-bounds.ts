@@ -8,7 +8,7 @@ import type { ByBounds } from "./node-options.ts";
  * `undefined`, since it may be that of an optional bound.
  * @throws TypeError if the function misspells a bound, as in `prevote` for `preVote`
  */
-export function atBounds<T>(option: ByBounds<T>, bounds: Assignments): T {
+export function optionValueAtBounds<T>(option: ByBounds<T>, bounds: Assignments): T {
   if (typeof option !== "function") return option;
   const get = (inherited: object, name: string | symbol): unknown => {
     const meant = Object.keys(bounds).find((own) => lettersOf(own) === lettersOf(name));

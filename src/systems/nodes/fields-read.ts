@@ -1,8 +1,12 @@
 /** Tells from their source which fields of a state a model's own properties read. */
 
 import type { AnyNode } from "acorn";
-import { type AnyFunction, parameterOf, sourceOf } from "../../base/javascript/function-source.ts";
-import { wrappedFunctions } from "../../modelling/model/declared.ts";
+import {
+  type AnyFunction,
+  functionParameterAt,
+  originalFunctionText,
+} from "../../base/javascript/function-source.ts";
+import { originalsByWrapper } from "../../modelling/model/declared.ts";
 
 /** Stands for a use of the state that names no field, such as passing it on. */
 export const ANY_FIELD = "*";
@@ -12,20 +16,24 @@ export function fieldsReadBy(properties: {
 }): Set<string> {
   const names = Object.values(properties).flatMap((property) => {
     const states = property?.kind === "step" ? [0, 1] : [0];
-    return functionsOf(property).flatMap((code) => states.flatMap((position) => fieldsOf(code, position)));
+    return propertyFunctionsOf(property).flatMap((code) =>
+      states.flatMap((position) => fieldsOf(code, position)),
+    );
   });
   return new Set(names);
 }
 
 /** Those that get a state, as the model has written them. */
-export const functionsOf = (property: unknown): AnyFunction[] =>
+export const propertyFunctionsOf = (property: unknown): AnyFunction[] =>
   ["test", "from", "view"]
     .map((name): unknown => Object(property)[name])
     .filter((part): part is AnyFunction => typeof part === "function")
-    .map((code) => wrappedFunctions.get(code) ?? code);
+    .map((code) => originalsByWrapper.get(code) ?? code);
 
 function fieldsOf(code: AnyFunction, position: number): string[] {
-  const state = /\b(arguments|eval)\b/.test(sourceOf(code)) ? undefined : parameterOf(code, position);
+  const state = /\b(arguments|eval)\b/.test(originalFunctionText(code))
+    ? undefined
+    : functionParameterAt(code, position);
   if (state?.pattern.type === "Identifier")
     return state.uses.map(({ parent }) => (parent.type === "MemberExpression" ? fieldIn(parent) : ANY_FIELD));
   return state?.pattern.type === "ObjectPattern" ? state.pattern.properties.map(fieldIn) : [ANY_FIELD];

@@ -1,10 +1,10 @@
 /** Finds the names in a model's own properties that look like misspelt fields. They read as `undefined`, so such a property may hold in vain. */
 
-import { destructuredIn, sourceOf } from "../../base/javascript/function-source.ts";
+import { destructuredNamesIn, originalFunctionText } from "../../base/javascript/function-source.ts";
 import { didYouMean } from "../../base/suggestion.ts";
 import type { LocalState } from "./calls/values.ts";
-import { functionsOf } from "./fields-read.ts";
-import type { Properties } from "./verify/own-properties.ts";
+import { propertyFunctionsOf } from "./fields-read.ts";
+import type { ClusterProperties } from "./verify/own-properties.ts";
 
 /** A name behind a dot that is not called. */
 const FIELD = /(?<!\.)\.([A-Za-z_$][\w$]*)(?![\w$(])/g;
@@ -22,13 +22,16 @@ const DERIVED = new Map([
 ]);
 
 /** A remark for each that no observation has, if one has a similar field. It does not look into the helpers that a property calls. */
-export function misspeltFields(properties: Properties, reached: readonly LocalState[]): string[] {
+export function misspeltFieldWarnings(
+  properties: ClusterProperties,
+  reached: readonly LocalState[],
+): string[] {
   const named = new Set(
     Object.values(properties)
-      .flatMap(functionsOf)
+      .flatMap(propertyFunctionsOf)
       .flatMap((code) => [
-        ...Array.from(sourceOf(code).matchAll(FIELD), ([, name]) => name!),
-        ...destructuredIn(code),
+        ...Array.from(originalFunctionText(code).matchAll(FIELD), ([, name]) => name!),
+        ...destructuredNamesIn(code),
       ]),
   );
   const observed = named.size === 0 ? new Set<string>() : keysIn(reached);

@@ -6,10 +6,10 @@ import { type Bound, BoundsError } from "../../modelling/model/model.ts";
 import { noSuchFieldError, showValue } from "../../modelling/schema/drafts/errors.ts";
 import { builtInSpecifications } from "../../specifications/history/objects/specifications.ts";
 import type { SequentialObject } from "../../specifications/history/operations/sequential-object.ts";
-import { atBounds } from "./at-bounds.ts";
-import { POINT_FAULTS, type PointFault, RESUME } from "./hosts/host.ts";
+import { optionValueAtBounds } from "./at-bounds.ts";
+import { POINT_FAULTS, type PointFault, RESUME_QUEUE } from "./hosts/host.ts";
 import { BUILT_IN_PROPERTIES, type Budget, type NodeOptions } from "./node-options.ts";
-import type { Script } from "./steps/preparation.ts";
+import type { StartupScript } from "./steps/preparation.ts";
 
 const OPTIONS: readonly (keyof NodeOptions)[] = [
   ...(["name", "about", "theorem", "expected", "host", "nodes", "timers", "request", "requests"] as const),
@@ -116,12 +116,12 @@ function checkTimers({ timers = {}, bounds = {}, sendFailed }: NodeOptions, refu
 }
 
 function checkScript(options: NodeOptions, refuse: Refuse): void {
-  const isLine = (line: Script[number]): boolean =>
+  const isLine = (line: StartupScript[number]): boolean =>
     Array.isArray(line) &&
     [...Object.keys(options.timers ?? {}), "request"].includes(line[0]) &&
     Number.isInteger(line[1]) &&
     line[1] >= 0;
-  if (!Array.isArray(scriptOf(options)) || !scriptOf(options).every(isLine))
+  if (!Array.isArray(startupScriptOf(options)) || !startupScriptOf(options).every(isLine))
     refuse('script must list timers or "request", each with a node, as in [["election", 0]]');
 }
 
@@ -152,16 +152,16 @@ const RESTRICTIONS = {
 };
 
 /** Those of a model. A harness may have a timer or a bound of the same name, or nothing to put into a script. */
-export function restrictionsOf(options: NodeOptions): { [name: string]: Bound } {
+export function restrictionBoundsOf(options: NodeOptions): { [name: string]: Bound } {
   const taken = {
     ...options.timers,
     ...options.bounds,
-    ...(scriptOf(options).length === 0 && { prepared: 0 }),
+    ...(startupScriptOf(options).length === 0 && { prepared: 0 }),
   };
   return Object.fromEntries(Object.entries(RESTRICTIONS).filter(([name]) => !(name in taken)));
 }
 
-export const scriptOf = ({ script, timers = {} }: NodeOptions): Script =>
+export const startupScriptOf = ({ script, timers = {} }: NodeOptions): StartupScript =>
   script ??
   Object.keys(timers)
     .slice(0, 1)
@@ -190,14 +190,14 @@ export function nodeBoundsOf(options: NodeOptions): { [name: string]: Bound } {
       sendFailed: budgetOf(sendFailed, "how often a send is reported as failed"),
     }),
     ...bounds,
-    ...restrictionsOf(options),
+    ...restrictionBoundsOf(options),
   };
 }
 
 /** @throws TypeError */
-export function queuesOf(options: NodeOptions, bounds: { readonly [name: string]: number }): string[] {
+export function jobQueueNamesOf(options: NodeOptions, bounds: { readonly [name: string]: number }): string[] {
   const { name, timers = {} } = options;
-  const queues = atBounds(options.queues, bounds) ?? [];
+  const queues = optionValueAtBounds(options.queues, bounds) ?? [];
   if (!Array.isArray(queues)) throw new TypeError(`${name}: queues must be a list of names, as in ["disk"]`);
   for (const queue of queues) {
     if (typeof queue !== "string" || !NAME.test(queue))
@@ -212,14 +212,14 @@ export function queuesOf(options: NodeOptions, bounds: { readonly [name: string]
  * The faults at points whose budget is above 0. A harness that never names these faults may use their names for its own actions.
  * @throws BoundsError if it does both
  */
-export function pointFaultsOf(
+export function enabledPointFaults(
   options: NodeOptions,
   run: { readonly [part in "bounds" | "budgets"]: { readonly [name: string]: number } },
 ): PointFault[] {
-  const own = [...Object.keys(options.timers ?? {}), ...queuesOf(options, run.bounds)];
+  const own = [...Object.keys(options.timers ?? {}), ...jobQueueNamesOf(options, run.bounds)];
   const named = POINT_FAULTS.filter((fault) => fault in run.budgets);
   for (const fault of named) {
-    const taken = own.find((name) => name === fault || (fault === "pause" && name === RESUME));
+    const taken = own.find((name) => name === fault || (fault === "pause" && name === RESUME_QUEUE));
     if (taken !== undefined)
       throw new BoundsError(
         `${options.name}: the fault ${fault} has an action ${taken}: rename the harness's`,
@@ -235,7 +235,7 @@ const RETURNS_NOTHING = /^(?!.*\breturn\b)[^=]*(?:=>|\))\s*\{\s*[^\s}]/s;
  * Calls an option that returns things by name, if it is given.
  * @throws TypeError for a result that would count as empty, such as that of `() => { size: 2 }` or of an async function
  */
-export function callNamingOption<Option extends "settings" | "properties">(
+export function evaluateRecordOption<Option extends "settings" | "properties">(
   options: NodeOptions,
   option: Option,
   ...given: Parameters<Required<NodeOptions>[Option]>

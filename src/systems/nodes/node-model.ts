@@ -6,18 +6,18 @@
 
 import { getOrCreate } from "../../base/get-or-create.ts";
 import { blackBoxesOfFields } from "../../modelling/model/black-box.ts";
-import { isOff } from "../../modelling/model/chosen-bounds.ts";
+import { isOptionalBoundOff } from "../../modelling/model/chosen-bounds.ts";
 import {
-  foreignFiles,
-  noteForeignAccount,
+  attachForeignCodeDigest,
+  attachForeignRunRemarks,
+  foreignCodeFiles,
   noteForeignAssumptions,
-  noteForeignCode,
 } from "../../modelling/model/foreign-code.ts";
-import { setGeneratedParts } from "../../modelling/model/generated-parts.ts";
+import { setGeneratedSystemHooks } from "../../modelling/model/generated-parts.ts";
 import { BoundsError, type Model, type System, type Vocabulary } from "../../modelling/model/model.ts";
-import { dependsOnEnabledness, markCostly, type Property } from "../../modelling/model/property.ts";
-import { setExplanation } from "../../modelling/model/violation.ts";
-import { system, vocabulary } from "../../modelling/model/vocabulary.ts";
+import { dependsOnEnabledness, markInvariantCostly, type Property } from "../../modelling/model/property.ts";
+import { setViolationExplainer } from "../../modelling/model/violation.ts";
+import { modelBuilderFunctions, system } from "../../modelling/model/vocabulary.ts";
 import { asJson } from "../../modelling/schema/plain/json.ts";
 import { positiveBudgets } from "../../modelling/schema/types/counters.ts";
 import { InboxType } from "../../modelling/schema/types/inbox.ts";
@@ -26,41 +26,46 @@ import type { SequentialObject } from "../../specifications/history/operations/s
 import { majorityOf } from "../../specifications/refine/members.ts";
 import type { Observation } from "../../specifications/refine/observation.ts";
 import {
-  drawObserved,
-  noObjectionInvariant,
+  drawObserverRoundTree,
+  observerInvariant,
   observerProperties,
   observerType,
 } from "../../specifications/refine/observer-parts.ts";
-import { clusterAccountOf, type RunFacts, requireQuorum } from "./account.ts";
-import { atBounds } from "./at-bounds.ts";
-import { checkedRun } from "./calls/checked-run.ts";
+import { clusterAccountOf, type PreSearchFacts, requireQuorumSize } from "./account.ts";
+import { optionValueAtBounds } from "./at-bounds.ts";
+import { runHostAndValidate } from "./calls/checked-run.ts";
 import { startInput } from "./calls/node-calls.ts";
-import { UnreadFields } from "./calls/unread-fields.ts";
-import { type Delivery, deliveryType, LocalType, MAX_VALUES } from "./calls/values.ts";
-import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
-import { type Host, type PointFault, RESUME } from "./hosts/host.ts";
+import { UnreadEntryFieldTracker } from "./calls/unread-fields.ts";
 import {
-  callNamingOption,
+  type AddressedInput,
+  addressedInputType,
+  LocalStateType,
+  MAX_INTERNED_VALUES,
+} from "./calls/values.ts";
+import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
+import { type Host, type PointFault, RESUME_QUEUE } from "./hosts/host.ts";
+import {
   checkNodeOptions,
+  enabledPointFaults,
+  evaluateRecordOption,
+  jobQueueNamesOf,
   nodeBoundsOf,
-  pointFaultsOf,
-  queuesOf,
-  restrictionsOf,
-  scriptOf,
+  restrictionBoundsOf,
   sequentialObjectOf,
+  startupScriptOf,
 } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { RecoveryTest } from "./recovery/recovery-test.ts";
 import { recoveryPlanOf } from "./recovery-option.ts";
 import { RunningNodes } from "./running-nodes.ts";
-import { type ClusterRules, isRestricted } from "./steps/cluster.ts";
-import { requireFreeNames } from "./steps/deviations.ts";
-import { requireRoomFor, type Script } from "./steps/preparation.ts";
-import { areLinearizable, explainRequests, requestsType } from "./steps/requests.ts";
-import { ScheduleType } from "./steps/schedule.ts";
+import { type ClusterRules, hasRunRestrictions } from "./steps/cluster.ts";
+import { refuseDeviationNameClash } from "./steps/deviations.ts";
+import { requireBoundsFitScript, type StartupScript } from "./steps/preparation.ts";
+import { areLinearizable, clientRequestsType, explainNonLinearizability } from "./steps/requests.ts";
+import { DeliveryScheduleType } from "./steps/schedule.ts";
 import type { ClusterDraft } from "./steps/state.ts";
-import { type Properties, passedTests } from "./verify/own-properties.ts";
-import { assumptionsOfRun, OriginalSystem } from "./wrappers.ts";
+import { type ClusterProperties, passedPropertyTests } from "./verify/own-properties.ts";
+import { assumptionsOfRun, UnwrappedNodeSystem } from "./wrappers.ts";
 
 type Bounds = { readonly [name: string]: number };
 
@@ -73,11 +78,11 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
   const options = given as unknown as NodeOptions;
   checkNodeOptions(options);
   const { name, about, theorem, expected, host } = options;
-  const restrictions = restrictionsOf(options);
+  const restrictions = restrictionBoundsOf(options);
   const hosts = new Map<string, Host>();
   const hostAt = (bounds: Bounds): Host =>
     typeof host === "function"
-      ? getOrCreate(hosts, JSON.stringify(bounds), () => atBounds(host, bounds))
+      ? getOrCreate(hosts, JSON.stringify(bounds), () => optionValueAtBounds(host, bounds))
       : host;
   const withoutRestrictions = (all: Bounds): Bounds =>
     Object.fromEntries(Object.entries(all).filter(([name]) => !(name in restrictions)));
@@ -105,9 +110,9 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
       const bounds = withoutRestrictions(all);
       if (failures.has(JSON.stringify(bounds))) throw failures.get(JSON.stringify(bounds));
       const restriction = (name: string): number => (name in restrictions ? (all[name] ?? 0) : 0);
-      const script = restriction("prepared") === 1 ? scriptOf(options) : [];
+      const script = restriction("prepared") === 1 ? startupScriptOf(options) : [];
       const inputs = restriction("inputs");
-      requireRoomFor(name, script, bounds, inputs);
+      requireBoundsFitScript(name, script, bounds, inputs);
       const run = {
         bounds,
         budgets: { ...options.faults, ...budgets },
@@ -126,25 +131,25 @@ interface RunBounds {
   readonly budgets: Bounds;
   readonly deviations: number;
   readonly inputs: number;
-  readonly script: Script;
+  readonly script: StartupScript;
 }
 
 function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<ClusterDraft> {
   const { bounds, budgets, deviations } = run;
   const prepared = host.prepare?.();
-  const locals = new LocalType();
-  const inputs = deliveryType();
+  const locals = new LocalStateType();
+  const inputs = addressedInputType();
   const settings = asJson(
-    atBounds((at) => callNamingOption(options, "settings", at), bounds) ?? {},
+    optionValueAtBounds((at) => evaluateRecordOption(options, "settings", at), bounds) ?? {},
     "settings",
   );
-  const pointFaults = pointFaultsOf(options, run);
+  const pointFaults = enabledPointFaults(options, run);
   const shared = { count: bounds.nodes!, settings, pointFaults };
   // Starting a node here reports a broken harness as the user's mistake. In the search, a step would get the blame.
-  const started = checkedRun(host, [startInput(shared, { node: 0, stored: {} })], shared.count);
-  const words = vocabulary as Vocabulary<ClusterDraft>;
-  const own = atBounds(
-    (at) => callNamingOption(options, "properties", words as never, at) as Properties | undefined,
+  const started = runHostAndValidate(host, [startInput(shared, { node: 0, stored: {} })], shared.count);
+  const words = modelBuilderFunctions as Vocabulary<ClusterDraft>;
+  const own = optionValueAtBounds(
+    (at) => evaluateRecordOption(options, "properties", words as never, at) as ClusterProperties | undefined,
     bounds,
   );
   const plan = recoveryPlanOf(options, bounds);
@@ -155,9 +160,9 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Cl
   const kept = Object.keys(builtIn).filter((name) => !replaced.includes(name));
   const read = fieldsReadBy(own ?? {});
   const rules = clusterRulesOf(options, { ...run, properties, read, pointFaults }, inputs);
-  if (deviations > 0) requireFreeNames(options.name, rules);
+  if (deviations > 0) refuseDeviationNameClash(options.name, rules);
   // A restricted run leaves out steps, and a property of progress would mistake them for steps that are not enabled.
-  if (isRestricted(rules) && isAboutProgress(properties))
+  if (hasRunRestrictions(rules) && isAboutProgress(properties))
     throw new BoundsError(
       `${options.name}: properties of progress and of the end need all runs: leave out deviations, inputs and prepared`,
     );
@@ -167,12 +172,12 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Cl
       `${options.name}: atEnd would miss the runs that end although a send can still fail: use \`stable\`, or sendFailed=0`,
     );
   const comparesEntries = COMPARING_ENTRIES.some((name) => name in properties);
-  const unread = comparesEntries ? new UnreadFields(rules.requests.flat()) : undefined;
+  const unread = comparesEntries ? new UnreadEntryFieldTracker(rules.requests.flat()) : undefined;
   const setup = { ...shared, host, queues: rules.queues, locals, inputs, unread };
   const nodes: RunningNodes = new RunningNodes(
     setup,
     rules,
-    own && ((before, after) => passedTests(own, before, after)),
+    own && ((before, after) => passedPropertyTests(own, before, after)),
   );
   const { fields, actions } = nodes;
   // A fault that neither the harness nor the run names would only lengthen every report.
@@ -181,9 +186,9 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Cl
     .map(([name, fault]) => [name, { ...fault, budget: budgets[name] ?? 0 }]);
   const lacksDump = "digest" in started && started.digest === undefined;
   const off = Object.entries(nodeBoundsOf(options)).flatMap(([name, bound]) =>
-    name in bounds && isOff(bound, bounds[name]!) ? name : [],
+    name in bounds && isOptionalBoundOff(bound, bounds[name]!) ? name : [],
   );
-  const given: RunFacts = {
+  const given: PreSearchFacts = {
     ofHost: prepared?.assumptions ?? [],
     canSendsFail,
     recovery: "recovers" in builtIn ? plan : undefined,
@@ -195,20 +200,20 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Cl
     kept,
     off,
   };
-  requireQuorum(rules, setup.count);
+  requireQuorumSize(rules, setup.count);
   const clusterSystem = system(fields, () => ({
     init: actions.init,
     actions: actions.actions,
     faults: Object.fromEntries(faults),
     properties,
-    objects: drawObserved,
+    objects: drawObserverRoundTree,
     // The actions are pure if the harness is deterministic, which `RunningNodes.verify` tests after the search.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
     account: () => clusterAccountOf(nodes, rules, given),
   })) as System<ClusterDraft>;
-  if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
-  for (const file of prepared?.files ?? []) foreignFiles.add(file);
+  if (prepared !== undefined) attachForeignCodeDigest(fields.nodes, prepared.digest);
+  for (const file of prepared?.files ?? []) foreignCodeFiles.add(file);
   registerNodes(clusterSystem, nodes, rules, given);
   return clusterSystem;
 }
@@ -221,17 +226,17 @@ function registerNodes(
   clusterSystem: System<ClusterDraft>,
   nodes: RunningNodes,
   rules: ClusterRules,
-  given: RunFacts,
+  given: PreSearchFacts,
 ): void {
-  const original = new OriginalSystem(clusterSystem);
+  const original = new UnwrappedNodeSystem(clusterSystem);
   const field = nodes.fields.nodes;
   // A wrapper's steps may read any part of the state.
-  const accountWith = (added: Properties) =>
+  const accountWith = (added: ClusterProperties) =>
     clusterAccountOf(nodes, rules, { ...given, own: { ...given.own, ...added }, read: new Set([ANY_FIELD]) });
   noteForeignAssumptions(field, (run) => assumptionsOfRun(rules, run));
-  noteForeignAccount(field, (wrapper) => original.accountWithin(wrapper, accountWith));
+  attachForeignRunRemarks(field, (wrapper) => original.accountWithin(wrapper, accountWith));
   blackBoxesOfFields.set(field, nodes);
-  setGeneratedParts(clusterSystem, {
+  setGeneratedSystemHooks(clusterSystem, {
     blackBox: nodes,
     summarize: (before, step) => ({ summary: nodes.summaryOf(before, step) }),
     faultNames: Object.keys(nodes.actions.faults),
@@ -246,18 +251,18 @@ const NO_DUMP =
   "a node has no dump, so it is known by its inputs so far: that is exact, but makes many more states";
 const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "refines-ado"];
 
-const isAboutProgress = (properties: Properties): boolean =>
+const isAboutProgress = (properties: ClusterProperties): boolean =>
   Object.values(properties).some((one) => one && dependsOnEnabledness(one));
 
 function clusterRulesOf(
   options: NodeOptions,
   run: RunBounds & {
-    readonly properties: Properties;
+    readonly properties: ClusterProperties;
     /** The fields of a state that the model's own properties read. */
     readonly read: ReadonlySet<string>;
     readonly pointFaults: readonly PointFault[];
   },
-  inputs: InternedType<Delivery>,
+  inputs: InternedType<AddressedInput>,
 ): ClusterRules {
   const { bounds, deviations, script, properties, read, pointFaults } = run;
   const { network = "bags", timers = {}, requests = (id) => [`r${id}`] } = options;
@@ -267,13 +272,13 @@ function clusterRulesOf(
   const isEveryStepCounted = read.has("used") || read.has("spent");
   return {
     network,
-    queues: [...queuesOf(options, bounds), ...(pointFaults.includes("pause") ? [RESUME] : [])],
+    queues: [...jobQueueNamesOf(options, bounds), ...(pointFaults.includes("pause") ? [RESUME_QUEUE] : [])],
     hasFailingSends,
     budgets: positiveBudgets(budgets),
     allBudgets: budgets,
     requests: Array.from({ length: bounds.request ?? 0 }, (_, i) => {
       const choices = asJson(
-        atBounds((at) => requests(i + 1, at), bounds),
+        optionValueAtBounds((at) => requests(i + 1, at), bounds),
         `requests(${i + 1})`,
       );
       if (!Array.isArray(choices))
@@ -302,12 +307,12 @@ function clusterRulesOf(
       script.length === 0 &&
       pointFaults.length === 0 &&
       !isAboutProgress(properties) &&
-      atBounds(options.symmetric, bounds) === true,
+      optionValueAtBounds(options.symmetric, bounds) === true,
     types: {
-      inbox: new InboxType(inputs, { capacity: MAX_VALUES, isSet: network === "messages" }),
-      ado: observerType(MAX_VALUES),
-      requests: requestsType(),
-      ...(deviations > 0 && { schedule: new ScheduleType(inputs) }),
+      inbox: new InboxType(inputs, { capacity: MAX_INTERNED_VALUES, isSet: network === "messages" }),
+      ado: observerType(MAX_INTERNED_VALUES),
+      requests: clientRequestsType(),
+      ...(deviations > 0 && { schedule: new DeliveryScheduleType(inputs) }),
     },
   };
 }
@@ -319,22 +324,22 @@ function builtInProperties(
     readonly bounds: Bounds;
     readonly recovery: RecoveryTest | undefined;
   },
-): Properties {
+): ClusterProperties {
   const { words, bounds, recovery } = run;
   const { without = [] } = options;
   const object = sequentialObjectOf(options);
   const hasRequests = (bounds.request ?? 0) > 0;
   const builtIn = {
-    "no-trap": noObjectionInvariant(words, "no-trap"),
-    "term-grows": noObjectionInvariant(words, "term-grows"),
+    "no-trap": observerInvariant(words, "no-trap"),
+    "term-grows": observerInvariant(words, "term-grows"),
     ...observerProperties(words, hasRequests),
-    "commit-grows": noObjectionInvariant(words, "commit-grows"),
+    "commit-grows": observerInvariant(words, "commit-grows"),
     ...(object &&
       hasRequests && {
         linearizable: linearizable(words, object),
         answered: words.sometimes((s) => s.requests.some(({ results }) => results.length > 0)),
       }),
-    ...(recovery && { recovers: markCostly(words.always((s) => recovery.answerFor(s))) }),
+    ...(recovery && { recovers: markInvariantCostly(words.always((s) => recovery.answerFor(s))) }),
   };
   const kept = Object.entries(builtIn).filter(([name]) => !(without as readonly string[]).includes(name));
   return Object.fromEntries(kept);
@@ -345,9 +350,9 @@ function linearizable(
   object: SequentialObject<unknown>,
 ): Property<ClusterDraft> {
   const property = always((s) => areLinearizable(s.requests, object));
-  setExplanation(property, (_, { first, steps }) => {
+  setViolationExplainer(property, (_, { first, steps }) => {
     const states = [first, ...steps.map(({ after }) => after)] as Pick<ClusterDraft, "requests">[];
-    return explainRequests(
+    return explainNonLinearizability(
       states.map(({ requests }) => requests),
       object,
     );

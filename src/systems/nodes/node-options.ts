@@ -5,7 +5,7 @@ import type { Property } from "../../modelling/model/property.ts";
 import type { SequentialObject } from "../../specifications/history/operations/sequential-object.ts";
 import type { Observation } from "../../specifications/refine/observation.ts";
 import type { Host, Json } from "./hosts/host.ts";
-import type { Script } from "./steps/preparation.ts";
+import type { StartupScript } from "./steps/preparation.ts";
 import type { Request } from "./steps/requests.ts";
 
 type Bounds = { readonly [name: string]: number };
@@ -90,7 +90,7 @@ export interface NodeOptions<Observed extends Observation = Observation> {
   /** Values that each node gets when it starts. */
   readonly settings?: (bounds: Bounds) => { readonly [name: string]: Json };
   /** The inputs with which `--bound prepared=1` begins all runs, as in `[["election", 0]]`; by default the first timer at the first node. */
-  readonly script?: Script;
+  readonly script?: StartupScript;
   /** Declares that the nodes differ only in their numbers. The first timer of a run then fires at the first node. */
   readonly symmetric?: ByBounds<boolean>;
   /** How many of so many voters must hold a committed entry; a majority unless given. */

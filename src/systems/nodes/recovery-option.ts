@@ -3,7 +3,7 @@
 import { noSuchFieldError } from "../../modelling/schema/drafts/errors.ts";
 import { asJson } from "../../modelling/schema/plain/json.ts";
 import { largerQuorumSize, majorityOf } from "../../specifications/refine/members.ts";
-import { atBounds } from "./at-bounds.ts";
+import { optionValueAtBounds } from "./at-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
 import type { RecoveryPlan } from "./recovery/plan.ts";
 
@@ -17,7 +17,7 @@ export function recoveryPlanOf(
   bounds: { readonly [name: string]: number },
 ): RecoveryPlan | undefined {
   const { name, timers = {}, quorum = majorityOf, requests = (id) => [`r${id}`] } = options;
-  const recovery = atBounds(options.recovery, bounds);
+  const recovery = optionValueAtBounds(options.recovery, bounds);
   if (!recovery) return undefined;
   const stray = Object.keys(recovery).find((field) => !FIELDS.includes(field));
   if (stray !== undefined) throw noSuchFieldError(name, stray, "recovery", FIELDS);
@@ -44,7 +44,7 @@ export function recoveryPlanOf(
     request(id) {
       const request = recovery.request
         ? recovery.request(id)
-        : atBounds((own) => requests(id, own), bounds)?.[0];
+        : optionValueAtBounds((own) => requests(id, own), bounds)?.[0];
       if (request === undefined)
         throw new TypeError(`${name}: recovers needs a write with the id ${id}: give recovery.request`);
       return asJson(request, "the request of recovery");

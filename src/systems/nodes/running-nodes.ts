@@ -1,11 +1,16 @@
 /**
  * The nodes of one instance on one thread. It owns their remembered calls and their cluster, and answers what the search, the traces
- * and the verdict ask of a `BlackBox`. That interface documents most of the methods.
+ * and the verdict ask of a `BlackBoxNodes`. That interface documents most of the methods.
  */
 
 import { assumptionText } from "../../base/explanations/assumptions.ts";
 import { getOrCreate } from "../../base/get-or-create.ts";
-import type { BlackBox, NodeInput, NovelStep, Stepper } from "../../modelling/model/black-box.ts";
+import type {
+  BlackBoxNodes,
+  BlackBoxStepper,
+  NodeInput,
+  NovelStep,
+} from "../../modelling/model/black-box.ts";
 import { ASSUMPTION_PREFIX } from "../../modelling/model/foreign-code.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../modelling/model/packed-steps.ts";
@@ -17,43 +22,43 @@ import {
   stepsOfTransition,
 } from "../../modelling/model/plain.ts";
 import type { StepSummary } from "../../modelling/model/step-summary.ts";
-import { isSame } from "../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../modelling/schema/plain/same.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import { Disagreement, type Path } from "../../search/explore/paths/find-paths.ts";
-import { internValue, NodeCalls, type NodeSetup, type RememberedCall } from "./calls/node-calls.ts";
-import { sharedCalls } from "./calls/shared-calls.ts";
-import { asInput, type LocalState } from "./calls/values.ts";
-import { variedFields } from "./calls/varied-fields.ts";
+import { internValue, NodeCallCache, type NodeSetup, type RememberedCall } from "./calls/node-calls.ts";
+import { sharedCallCache } from "./calls/shared-calls.ts";
+import { type LocalState, toHostInput } from "./calls/values.ts";
+import { highCardinalityFieldsText } from "./calls/varied-fields.ts";
 import { HostError } from "./hosts/host.ts";
 import { NoveltySearch } from "./novelty/novelty-search.ts";
 import { ClusterStepper } from "./random/cluster-stepper.ts";
-import { Cluster, type ClusterRules, isRestricted } from "./steps/cluster.ts";
+import { Cluster, type ClusterRules, hasRunRestrictions } from "./steps/cluster.ts";
 import { ClusterActions } from "./steps/cluster-actions.ts";
-import { DeviatingSteps } from "./steps/deviating-steps.ts";
-import { DEVIATIONS } from "./steps/deviations.ts";
+import { DeviationBoundedSteps } from "./steps/deviating-steps.ts";
+import { SCHEDULE_DEVIATION_ACTIONS } from "./steps/deviations.ts";
 import { crashStatesBetweenCalls, type NodeMove, stateAfterCrash } from "./steps/node-moves.ts";
-import { generateSteps } from "./steps/packed-steps.ts";
-import { SiteSteps } from "./steps/site-steps.ts";
+import { compilePackedClusterSteps } from "./steps/packed-steps.ts";
+import { NodeStepListCache } from "./steps/site-steps.ts";
 import { type ClusterDraft, clusterFieldsOf } from "./steps/state.ts";
-import { notesOn } from "./steps/step-notes.ts";
+import { writeAndLossNotes } from "./steps/step-notes.ts";
 import { inputKindOf, summaryOfMove, summaryOfNetwork } from "./steps/step-summary.ts";
 import { findAsymmetry, type SymmetryRules } from "./verify/find-asymmetry.ts";
-import { verifyCalls } from "./verify/verify-calls.ts";
-import { verifyDrops } from "./verify/verify-drops.ts";
+import { verifyCallDeterminism } from "./verify/verify-calls.ts";
+import { verifyDroppedMessages } from "./verify/verify-drops.ts";
 
-export class RunningNodes implements BlackBox {
+export class RunningNodes implements BlackBoxNodes {
   readonly fields: ReturnType<typeof clusterFieldsOf>;
   readonly actions: ClusterActions;
   readonly #nodes: NodeSetup;
   readonly #rules: ClusterRules;
   readonly #satisfiedBy: SymmetryRules["satisfiedBy"];
   #generation = -1;
-  #calls!: NodeCalls;
-  /** Whether a local state ignores a message, as far as `verifyDrops` has asked. */
+  #calls!: NodeCallCache;
+  /** Whether a local state ignores a message, as far as `verifyDroppedMessages` has asked. */
   #ignoring = new Map<string, boolean>();
   /** `searched` drops ignored messages if the journal says so, and `whole` never does. Each is made on first use. */
   #clusters: { searched?: Cluster; whole?: Cluster } = {};
-  readonly #lists = new WeakMap<Cluster, SiteSteps>();
+  readonly #lists = new WeakMap<Cluster, NodeStepListCache>();
   #keepsAllMessages = false;
 
   constructor(nodes: NodeSetup, rules: ClusterRules, satisfiedBy: SymmetryRules["satisfiedBy"]) {
@@ -65,11 +70,11 @@ export class RunningNodes implements BlackBox {
   }
 
   /** The remembered calls. Restoring a checkpoint renumbers all values, so they are then read anew from the journal. */
-  get calls(): NodeCalls {
+  get calls(): NodeCallCache {
     const { generation } = this.#nodes.locals.journal;
     if (generation !== this.#generation) {
       this.#generation = generation;
-      this.#calls = new NodeCalls(this.#nodes);
+      this.#calls = new NodeCallCache(this.#nodes);
       this.#calls.catchUp();
       this.#ignoring.clear();
       this.#clusters = {};
@@ -87,15 +92,15 @@ export class RunningNodes implements BlackBox {
   packedSteps(instance: Instance): PackedSteps {
     const { cluster } = this;
     const deviations = this.actions.deviationsOf(cluster);
-    if (deviations !== undefined) return new DeviatingSteps(instance, cluster, deviations);
-    return generateSteps(
+    if (deviations !== undefined) return new DeviationBoundedSteps(instance, cluster, deviations);
+    return compilePackedClusterSteps(
       instance,
       cluster,
-      getOrCreate(this.#lists, cluster, () => new SiteSteps(cluster)),
+      getOrCreate(this.#lists, cluster, () => new NodeStepListCache(cluster)),
     );
   }
 
-  stepper(instance: Instance): Stepper {
+  stepper(instance: Instance): BlackBoxStepper {
     return new ClusterStepper(instance, this.cluster, this.actions);
   }
 
@@ -106,19 +111,19 @@ export class RunningNodes implements BlackBox {
   }
 
   get isRestricted(): boolean {
-    return isRestricted(this.#rules);
+    return hasRunRestrictions(this.#rules);
   }
 
   get hasOwnProperties(): boolean {
     return this.#satisfiedBy !== undefined;
   }
 
-  get unnamedFaults(): BlackBox["unnamedFaults"] {
+  get unnamedFaults(): BlackBoxNodes["unnamedFaults"] {
     return this.#rules.network === "bags" ? { duplicate: 0 } : {};
   }
 
   get schedulingActions(): readonly string[] {
-    return this.#rules.deviations > 0 ? DEVIATIONS : [];
+    return this.#rules.deviations > 0 ? SCHEDULE_DEVIATION_ACTIONS : [];
   }
 
   get receivingFaults(): readonly string[] {
@@ -130,7 +135,7 @@ export class RunningNodes implements BlackBox {
   }
 
   shareCalls(): void {
-    this.calls.recall = sharedCalls(this.#nodes);
+    this.calls.recall = sharedCallCache(this.#nodes);
   }
 
   dropIgnored(): void {
@@ -141,7 +146,10 @@ export class RunningNodes implements BlackBox {
   *verify(): Generator<void, boolean> {
     const { calls } = this;
     calls.catchUp();
-    if (calls.drops && !(yield* verifyDrops(calls, (local) => this.#successorsOf(local), this.#ignoring))) {
+    if (
+      calls.drops &&
+      !(yield* verifyDroppedMessages(calls, (local) => this.#successorsOf(local), this.#ignoring))
+    ) {
       this.#clusters = {};
       return false;
     }
@@ -156,7 +164,7 @@ export class RunningNodes implements BlackBox {
     }
     const { copies, network } = this.#rules;
     const maxTimes = Math.max(1 + copies, ...budgets.map(([, most]) => most));
-    yield* verifyCalls(calls, all, { maxTimes, keepsMessages: network === "messages" });
+    yield* verifyCallDeterminism(calls, all, { maxTimes, keepsMessages: network === "messages" });
     return true;
   }
 
@@ -170,7 +178,7 @@ export class RunningNodes implements BlackBox {
   variedFields(): string | undefined {
     this.calls.catchUp();
     try {
-      return variedFields(this.calls);
+      return highCardinalityFieldsText(this.calls);
     } catch (error) {
       // These fields are only advice, so a host that fails here must not cost the run its verdict.
       if (error instanceof HostError) return undefined;
@@ -179,10 +187,10 @@ export class RunningNodes implements BlackBox {
   }
 
   areAlike(one: object, other: object): boolean {
-    return isSame(withoutFailureTexts(one), withoutFailureTexts(other));
+    return hasSameJsonText(withoutFailureTexts(one), withoutFailureTexts(other));
   }
 
-  adopt(state: object, from: BlackBox): object {
+  adopt(state: object, from: BlackBoxNodes): object {
     const own = this.calls;
     const other = (from as RunningNodes).calls;
     const { locals, inputs } = this.#nodes;
@@ -235,7 +243,7 @@ export class RunningNodes implements BlackBox {
       for (const { label } of path.steps) {
         const transition = instance.transitions.find(({ name }) => name === label.action)!;
         const enabled = [...stepsOfTransition(instance, transition, steps.at(-1)?.after ?? first)];
-        const step = enabled.find((one) => isSame(one.label.choice, label.choice));
+        const step = enabled.find((one) => hasSameJsonText(one.label.choice, label.choice));
         if (step === undefined)
           throw new Disagreement(`${label.text} is no step unless messages are dropped`);
         steps.push(step);
@@ -276,7 +284,7 @@ export class RunningNodes implements BlackBox {
         const effects = part.call.effects
           .slice(0, part.effects)
           .map((one) => (typeof one === "number" ? asSend(one) : one));
-        return { node, input: asInput(inputs.decode(part.call.input)), effects };
+        return { node, input: toHostInput(inputs.decode(part.call.input)), effects };
       }),
     );
   }
@@ -288,7 +296,9 @@ export class RunningNodes implements BlackBox {
   notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[] {
     if (!this.#rules.canCrash) return [];
     const { nodes } = before as { readonly nodes: readonly LocalState[] };
-    return this.#movesOf(before, step).flatMap(({ at, move }) => notesOn(this.#nodes, nodes[at]!, move));
+    return this.#movesOf(before, step).flatMap(({ at, move }) =>
+      writeAndLossNotes(this.#nodes, nodes[at]!, move),
+    );
   }
 
   summaryOf(before: object, { label, after }: PlainStep): StepSummary {

@@ -2,10 +2,10 @@
 
 import { assumptionText } from "../../base/explanations/assumptions.ts";
 import { ASSUMPTION_PREFIX, type CheckedSettings } from "../../modelling/model/foreign-code.ts";
-import type { RunAccount, System } from "../../modelling/model/model.ts";
-import { vocabulary } from "../../modelling/model/vocabulary.ts";
+import type { ModelRunRemarks, System } from "../../modelling/model/model.ts";
+import { modelBuilderFunctions } from "../../modelling/model/vocabulary.ts";
 import type { ClusterRules } from "./steps/cluster.ts";
-import type { Properties } from "./verify/own-properties.ts";
+import type { ClusterProperties } from "./verify/own-properties.ts";
 
 export const assumptionsOfRun = (rules: ClusterRules, { properties, budgets }: CheckedSettings): string[] => [
   ...(rules.requests.length > 0 && !properties.includes("no-trap")
@@ -15,7 +15,7 @@ export const assumptionsOfRun = (rules: ClusterRules, { properties, budgets }: C
 ];
 
 /** The system of `nodeModel`, as it was before a wrapper could change it. */
-export class OriginalSystem {
+export class UnwrappedNodeSystem {
   readonly #system: System<unknown>;
   readonly #steps: readonly unknown[];
   readonly #others: ReadonlySet<unknown>;
@@ -38,8 +38,8 @@ export class OriginalSystem {
   /** @param accountWith gets the properties that the wrapper adds or replaces */
   accountWithin(
     wrapper: System<unknown>,
-    accountWith: (added: Properties) => RunAccount,
-  ): RunAccount | undefined {
+    accountWith: (added: ClusterProperties) => ModelRunRemarks,
+  ): ModelRunRemarks | undefined {
     const added = Object.entries(propertiesOf(wrapper)).filter(([, one]) => !this.#others.has(one));
     if (wrapper === this.#system && added.length === 0 && this.#others.has(wrapper.account)) return undefined;
     const { vacuous, remarks } = accountWith(Object.fromEntries(added));
@@ -53,8 +53,14 @@ const stepsOf = ({ actions, faults }: System<unknown>): unknown[] =>
     ...Object.values(parameters),
   ]);
 
-const propertiesOf = ({ properties, extraProperties, invariant = {} }: System<unknown>): Properties => ({
+const propertiesOf = ({
+  properties,
+  extraProperties,
+  invariant = {},
+}: System<unknown>): ClusterProperties => ({
   ...properties,
   ...extraProperties,
-  ...Object.fromEntries(Object.entries(invariant).map(([name, test]) => [name, vocabulary.always(test)])),
+  ...Object.fromEntries(
+    Object.entries(invariant).map(([name, test]) => [name, modelBuilderFunctions.always(test)]),
+  ),
 });

@@ -13,10 +13,16 @@ import { bitCount } from "../../modelling/schema/drafts/layout.ts";
 import { type ExploreOptions, explore, type SearchEnding } from "../../search/explore/explore.ts";
 import { runToCompletion } from "../../search/explore/paths/interruptible.ts";
 import { type BoundsPoint, extrapolateGrowth } from "./growth.ts";
-import { diagonalPoints, pointOf, type ShrinkableBound, shrinkableBounds, smallerPoints } from "./samples.ts";
+import {
+  diagonalPoints,
+  requestedBoundsPoint,
+  type ShrinkableBound,
+  shrinkableBounds,
+  smallerPoints,
+} from "./samples.ts";
 
 /** A run at some bounds. */
-export interface Measured {
+export interface MeasuredRun {
   readonly bounds: { readonly [name: string]: number };
   readonly faults: { readonly [name: string]: number };
   readonly states: number;
@@ -40,7 +46,7 @@ export interface CostEstimate {
   /** Whether the model has bounds or faults that can be made smaller. */
   readonly hasSizes: boolean;
   /** The smaller runs behind the estimate, smallest first. */
-  readonly measured: readonly Measured[];
+  readonly measured: readonly MeasuredRun[];
   /** `undefined` if the samples are too few or too far from the target, or if the guess contradicts the bounds. */
   readonly states: Estimate | undefined;
   /** With one worker. */
@@ -78,7 +84,7 @@ export function estimateCost(instance: Instance, options: EstimateOptions): Cost
   if (FINISHED.includes(own.ending))
     return { ...known, isExact: true, measured: [], ...scaleCosts(exactly(cost.states), [cost]) };
   const runs = smallerRuns(instance, sizes, { ...options, deadline });
-  const found = extrapolateGrowth(pointOf(sizes), (at) => runs.get(at.join())?.states);
+  const found = extrapolateGrowth(requestedBoundsPoint(sizes), (at) => runs.get(at.join())?.states);
   const [low, high] = [cost.states, maxStates(instance)];
   const states = found === undefined || found < low ? undefined : { value: Math.min(found, high), low, high };
   const measured = [...runs.values()].sort((a, b) => a.states - b.states);
@@ -99,7 +105,7 @@ function exactly(value: number): Estimate {
 /** The cost of a number of states, scaled from the largest run. */
 function scaleCosts(
   states: Estimate | undefined,
-  runs: readonly Measured[],
+  runs: readonly MeasuredRun[],
 ): Pick<CostEstimate, "states" | "seconds" | "bytes"> {
   if (states === undefined) return { states, seconds: undefined, bytes: undefined };
   const largest = runs.reduce((a, b) => (b.states > a.states ? b : a));
@@ -117,7 +123,7 @@ interface Run {
   readonly ending: SearchEnding;
   /** The model's error, if any. */
   readonly fault: string | undefined;
-  readonly cost: Measured;
+  readonly cost: MeasuredRun;
 }
 
 /** The completed runs at smaller points, by their coordinates. */
@@ -125,9 +131,9 @@ function smallerRuns(
   instance: Instance,
   sizes: readonly ShrinkableBound[],
   options: EstimateOptions & { readonly deadline: number },
-): Map<string, Measured> {
-  const point = pointOf(sizes);
-  const runs = new Map<string, Measured>();
+): Map<string, MeasuredRun> {
+  const point = requestedBoundsPoint(sizes);
+  const runs = new Map<string, MeasuredRun>();
   const cut: BoundsPoint[] = [];
   const measure = (at: BoundsPoint): void => {
     // A point above an unfinished run would not finish either.

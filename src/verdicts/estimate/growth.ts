@@ -41,7 +41,7 @@ export function extrapolateGrowth(
         key,
         exact !== undefined
           ? { value: exact, steps: 0 }
-          : height(point) - height(here) < MAX_STEPS
+          : coordinateSum(point) - coordinateSum(here) < MAX_STEPS
             ? fromBelow(here)
             : undefined,
       );
@@ -102,7 +102,7 @@ export function extrapolateGrowth(
 }
 
 /** The number of unit steps from the origin to a point. */
-export function height(at: BoundsPoint): number {
+export function coordinateSum(at: BoundsPoint): number {
   return at.reduce((sum, value) => sum + value, 0);
 }
 

@@ -1,7 +1,7 @@
 /** Chooses the smaller bounds to sample, and their order. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { type BoundsPoint, height } from "./growth.ts";
+import { type BoundsPoint, coordinateSum } from "./growth.ts";
 
 /** A bound or a fault budget that can be made smaller. */
 export interface ShrinkableBound {
@@ -45,7 +45,7 @@ export function shrinkableBounds({ model, bounds, budgets }: Instance): Shrinkab
 }
 
 /** The point of the requested values. Each coordinate is an index into the values of a size. */
-export function pointOf(sizes: readonly ShrinkableBound[]): BoundsPoint {
+export function requestedBoundsPoint(sizes: readonly ShrinkableBound[]): BoundsPoint {
   return sizes.map(({ values }) => values.length - 1);
 }
 
@@ -64,7 +64,9 @@ export function smallerPoints(point: BoundsPoint, near: BoundsPoint): BoundsPoin
   for (const value of point) {
     points = points.flatMap((prefix) => Array.from({ length: value + 1 }, (_, next) => [...prefix, next]));
   }
-  const below = points.filter((at) => height(at) < height(point)).sort((a, b) => height(a) - height(b));
-  const isNear = (at: BoundsPoint): boolean => height(at) >= height(near) - REACH;
+  const below = points
+    .filter((at) => coordinateSum(at) < coordinateSum(point))
+    .sort((a, b) => coordinateSum(a) - coordinateSum(b));
+  const isNear = (at: BoundsPoint): boolean => coordinateSum(at) >= coordinateSum(near) - REACH;
   return [...below.filter(isNear), ...below.filter((at) => !isNear(at)).reverse()];
 }

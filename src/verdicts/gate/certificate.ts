@@ -10,7 +10,7 @@ export const CERTIFICATE_FORMAT = "muchado-certificate";
 export const CERTIFICATE_VERSION = 1;
 
 /** The settings that identify the run of a certificate. */
-export interface CertifiedRun {
+export interface CertifiedRunSettings {
   /** The target as the configuration names it, so that it is the same on every machine. */
   readonly target: string;
   readonly bounds: { readonly [name: string]: number };
@@ -23,7 +23,7 @@ export interface CertifiedRun {
   readonly proof?: Pick<Proof, "free" | "assumeInRange">;
 }
 
-export interface Certificate extends CertifiedRun {
+export interface Certificate extends CertifiedRunSettings {
   readonly format: typeof CERTIFICATE_FORMAT;
   readonly version: typeof CERTIFICATE_VERSION;
   readonly tool: { readonly name: string; readonly version: string };
@@ -89,7 +89,7 @@ export function certify(run: Run, { target, digest, tool }: Provenance): Certifi
 function ofProof(proof: Proof, faults: Run["faults"]): Partial<Certificate> {
   // Parts of a suite from version 0.1 have no `leftOut`.
   const { conjuncts, unlimited, obligations, solver, leftOut = [] } = proof;
-  const settings = certifiedProof(proof, faults);
+  const settings = certifiedProofSettings(proof, faults);
   return {
     ...settings,
     states: 0,
@@ -110,10 +110,10 @@ function ofProof(proof: Proof, faults: Run["faults"]): Partial<Certificate> {
 }
 
 /** The settings that identify a proof. */
-export function certifiedProof(
+export function certifiedProofSettings(
   { free, fixed, faults, properties, assumeInRange }: ProofScope,
   budgets: Run["faults"],
-): Omit<CertifiedRun, "target"> {
+): Omit<CertifiedRunSettings, "target"> {
   const possible = Object.keys(budgets).map((name) => [name, Number(faults.includes(name))] as const);
   return {
     bounds: fixed,
@@ -125,11 +125,11 @@ export function certifiedProof(
 }
 
 /** Whether two certificates are for the same run. */
-export function isSameRun(a: CertifiedRun, b: CertifiedRun): boolean {
+export function isSameRun(a: CertifiedRunSettings, b: CertifiedRunSettings): boolean {
   return keyOf(a) === keyOf(b);
 }
 
-function keyOf({ target, bounds, faults, properties, reductions, proof }: CertifiedRun): string {
+function keyOf({ target, bounds, faults, properties, reductions, proof }: CertifiedRunSettings): string {
   const sorted = (values: { readonly [name: string]: number }) => Object.entries(values).sort();
   return JSON.stringify([
     target,

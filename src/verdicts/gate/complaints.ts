@@ -1,16 +1,16 @@
 /** Flattens the outcome of `muchado ci` into a list of complaints, for annotations, SARIF and Markdown. */
 
-import { NO_REASON } from "../../modelling/model/violation.ts";
-import { shortfallOf } from "../judge/proof.ts";
-import { earlyEndText, lacksAnswer, type Run, suspicionsOf } from "../judge/run.ts";
-import type { Gate } from "./gates.ts";
+import { DEFAULT_VIOLATION_MESSAGE } from "../../modelling/model/violation.ts";
+import { incompleteProofReason } from "../judge/proof.ts";
+import { earlyEndText, isRunUndecided, type Run, unconfirmedViolationTexts } from "../judge/run.ts";
+import type { QualityGate } from "./gates.ts";
 import { mutantResultOf } from "./mutants.ts";
 import type { SuiteOutcome } from "./outcome.ts";
 
-export type ComplaintRule = "failure" | "violated" | Gate | "inconclusive";
+export type DiagnosticRule = "failure" | "violated" | QualityGate | "inconclusive";
 
 /** The description of each rule, the most severe first. */
-export const RULES: { readonly [R in ComplaintRule]: string } = {
+export const DIAGNOSTIC_RULE_DESCRIPTIONS: { readonly [R in DiagnosticRule]: string } = {
   failure: "The tool or a model broke.",
   violated: "A property is violated.",
   vacuity: "Something that should have happened never did.",
@@ -22,12 +22,12 @@ export const RULES: { readonly [R in ComplaintRule]: string } = {
 };
 
 /** The severity that a pipeline gives to a rule. */
-export function severityOf(rule: ComplaintRule): "error" | "warning" {
+export function severityOf(rule: DiagnosticRule): "error" | "warning" {
   return rule === "inconclusive" ? "warning" : "error";
 }
 
-export interface Complaint {
-  readonly rule: ComplaintRule;
+export interface SuiteDiagnostic {
+  readonly rule: DiagnosticRule;
   /** The index of the run; `null` if the complaint is about no run. */
   readonly run: number | null;
   /** The property at fault. */
@@ -36,8 +36,8 @@ export interface Complaint {
 }
 
 /** All complaints, the most severe first. Those of one rule are in the order of the runs. */
-export function complaintsOf({ runs, mutants, failures }: SuiteOutcome): Complaint[] {
-  const order = Object.keys(RULES);
+export function suiteDiagnosticsOf({ runs, mutants, failures }: SuiteOutcome): SuiteDiagnostic[] {
+  const order = Object.keys(DIAGNOSTIC_RULE_DESCRIPTIONS);
   return [
     ...failures.map(({ gate, run, message }) => complaint(gate, run, message)),
     ...runs.flatMap((run, i) => [...aboutEnding(run, i), ...aboutProperties(run, i)]),
@@ -46,15 +46,15 @@ export function complaintsOf({ runs, mutants, failures }: SuiteOutcome): Complai
 }
 
 function complaint(
-  rule: ComplaintRule,
+  rule: DiagnosticRule,
   run: number | null,
   message: string,
   property: string | null = null,
-): Complaint {
+): SuiteDiagnostic {
   return { rule, run, property, message };
 }
 
-function aboutEnding(run: Run, index: number): Complaint[] {
+function aboutEnding(run: Run, index: number): SuiteDiagnostic[] {
   const { failure, verdict, limit, proof } = run;
   if (failure !== null) {
     const { message, step } = failure;
@@ -62,21 +62,21 @@ function aboutEnding(run: Run, index: number): Complaint[] {
   }
   if (verdict === "inconclusive" && proof !== undefined && limit === null) {
     const rule = proof.verdict === "refused" ? "failure" : "inconclusive";
-    return [complaint(rule, index, shortfallOf(proof), proof.counterexample?.name)];
+    return [complaint(rule, index, incompleteProofReason(proof), proof.counterexample?.name)];
   }
-  return lacksAnswer(run)
-    ? [complaint("inconclusive", index, suspicionsOf(run)[0] ?? earlyEndText(limit))]
+  return isRunUndecided(run)
+    ? [complaint("inconclusive", index, unconfirmedViolationTexts(run)[0] ?? earlyEndText(limit))]
     : [];
 }
 
-function aboutProperties({ expected, properties }: Run, index: number): Complaint[] {
+function aboutProperties({ expected, properties }: Run, index: number): SuiteDiagnostic[] {
   if (expected === "violated") return [];
   return properties
     .filter(({ verdict, isKnown }) => verdict === "violated" && !isKnown)
-    .map(({ name, why }) => complaint("violated", index, why ?? NO_REASON, name));
+    .map(({ name, why }) => complaint("violated", index, why ?? DEFAULT_VIOLATION_MESSAGE, name));
 }
 
-function aboutMutant(name: string, run: Run): Complaint[] {
+function aboutMutant(name: string, run: Run): SuiteDiagnostic[] {
   const result = mutantResultOf(run);
   if (result !== "failed" && result !== "inconclusive") return [];
   const message = `mutant ${name}: ${run.failure?.message ?? earlyEndText(run.limit)}`;

@@ -1,7 +1,7 @@
 /** The configuration of `muchado ci`: the runs, their expected results, and the reporters. */
 
-import type { ReductionText } from "../judge/run.ts";
-import type { Ranges } from "../sweep/summary.ts";
+import type { ReductionOptionValue } from "../judge/run.ts";
+import type { SweepRanges } from "../sweep/summary.ts";
 
 /** The content of `muchado.config.ts`, `.js` or `.json`. It is validated against `config.schema.json`. */
 export interface Config {
@@ -49,7 +49,7 @@ export interface ConfiguredRun {
   /** The names of properties to leave out. @minItems 1 */
   readonly skip?: readonly string[];
   /** As with `--reduce`; by default `"none"`. */
-  readonly reduce?: ReductionText;
+  readonly reduce?: ReductionOptionValue;
   /** The expected verdict; by default the one that the model declares. */
   readonly expected?: "holds" | "violated";
   /**
@@ -59,7 +59,7 @@ export interface ConfiguredRun {
    */
   readonly violation?: string | readonly string[];
   /** Figures that a complete run has to have. */
-  readonly counts?: Counts;
+  readonly counts?: StateSpaceCounts;
   /** How often these actions, faults and events must happen. It overrides the suite's `coverage`. */
   readonly coverage?: { readonly [name: string]: number };
   /** Actions, faults, events and witnesses that cannot occur at these bounds, so that the run is not vacuous without them. */
@@ -78,8 +78,8 @@ export interface ConfiguredProof
 /** A model to sweep, as with `muchado sweep`. It passes if it finds no new violation, and completes some check. */
 export interface ConfiguredSweep extends Pick<ConfiguredRun, "target" | "properties" | "skip" | "reduce"> {
   /** A number fixes a bound, and `{ min, max }` limits it. */
-  readonly bounds?: Ranges;
-  readonly faults?: Ranges;
+  readonly bounds?: SweepRanges;
+  readonly faults?: SweepRanges;
   /** The folder in which results are kept for the next sweep, relative to the configuration. */
   readonly results?: string;
   /** With one worker, it fixes the order of the searches. Without it, each sweep tries other choices. @minimum 0 */
@@ -117,7 +117,7 @@ export interface ConfiguredMutant {
   readonly faults?: { readonly [name: string]: number };
 }
 
-export interface Counts {
+export interface StateSpaceCounts {
   readonly states?: number;
   readonly transitions?: number;
   readonly depth?: number;

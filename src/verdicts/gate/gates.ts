@@ -8,14 +8,14 @@
  * of a run, so a run may hold and still fail a gate.
  */
 
-import { hasOnlyKnown, type Run } from "../judge/run.ts";
+import { hasOnlyKnownViolations, type Run } from "../judge/run.ts";
 import { vacuityMessages } from "../judge/vacuity.ts";
-import type { Counts } from "./config.ts";
+import type { StateSpaceCounts } from "./config.ts";
 
-export type Gate = "vacuity" | "coverage" | "counts" | "certificate" | "mutants";
+export type QualityGate = "vacuity" | "coverage" | "counts" | "certificate" | "mutants";
 
 export interface GateFailure {
-  readonly gate: Gate;
+  readonly gate: QualityGate;
   /** The index of the run; `null` if the failure is about no run. */
   readonly run: number | null;
   readonly message: string;
@@ -23,7 +23,7 @@ export interface GateFailure {
 
 /** What the gates require of a run. */
 export interface GateRequirements {
-  readonly counts?: Counts;
+  readonly counts?: StateSpaceCounts;
   /** The minimum count of each action, fault and event. */
   readonly floor?: number;
   /** Minimum counts by name, which override `floor`. */
@@ -33,12 +33,12 @@ export interface GateRequirements {
 }
 
 /** Returns the run without its accepted vacuity, and the gates that it fails. Counts are checked only if the run is complete and passes. */
-export function applyGates(
+export function applyQualityGates(
   run: Run,
   demands: GateRequirements,
 ): { readonly run: Run; readonly failures: Omit<GateFailure, "run">[] } {
   const vacuous = run.vacuous.filter((sentence) => !isAccepted(sentence, demands.absent ?? []));
-  const isComplete = run.verdict === "holds" || (hasOnlyKnown(run) && run.limit === null);
+  const isComplete = run.verdict === "holds" || (hasOnlyKnownViolations(run) && run.limit === null);
   return {
     run: { ...run, vacuous },
     failures: [

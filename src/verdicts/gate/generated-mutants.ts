@@ -2,18 +2,18 @@
 
 import type { Assignments } from "../../modelling/model/assignments.ts";
 import { EXIT_INCONCLUSIVE, EXIT_INTERRUPTED, EXIT_VIOLATED, gravestExitCode } from "../judge/exit-codes.ts";
-import { earlyEndText, exitCodeOf, holdsFully, type Run } from "../judge/run.ts";
+import { earlyEndText, exitCodeOf, holdsNonVacuously, type Run } from "../judge/run.ts";
 import type { ShownMutation, SourcePlace } from "../mutate/mutation.ts";
 
-export interface GeneratedMutants {
+export interface MutationTestResult {
   readonly target: string;
   /** The checks of the unchanged target. Unless all of them pass, there are no mutants. */
   readonly runs: readonly Run[];
   readonly mutants: readonly GeneratedMutant[];
   /** The larger bounds at which no mutant was tried, because the target itself fails there. Absent if none is known. */
-  readonly failingBeyond?: readonly Catch[];
+  readonly failingBeyond?: readonly MutantKillingCheck[];
   /** The code of a model that has no mutants, apart from properties and what builds the model. Absent if there is none. */
-  readonly unchanged?: readonly UnchangedCode[];
+  readonly unchanged?: readonly UnmutatedCode[];
   /** Present if the steps call compiled code or a library behind a harness, which has no mutants. */
   readonly hasForeignCode?: true;
   /** What ended the work before every mutant was tried. */
@@ -35,24 +35,24 @@ export type MutantFate = "caught" | "caught beyond" | "survives" | "not called" 
 
 export interface GeneratedMutant extends ShownMutation {
   readonly fate: MutantFate;
-  readonly caught: Catch | null;
+  readonly caught: MutantKillingCheck | null;
   /** The searches that leave it undecided. Absent for any other fate. */
-  readonly cutOff?: readonly CutOffSearch[];
+  readonly cutOff?: readonly UndecidedMutantSearch[];
 }
 
 /** A search of a mutant that has no answer: it reached a limit, or ended with an error at larger bounds. */
-export interface CutOffSearch extends Pick<Catch, "target" | "raised"> {
+export interface UndecidedMutantSearch extends Pick<MutantKillingCheck, "target" | "raised"> {
   /** How many states it had found. Absent unless it has reached its own limit of states or memory. */
   readonly states?: number;
 }
 
 /** A function that no step was seen to run, or a file with syntax that only the bundler knows. */
-export interface UnchangedCode extends SourcePlace {
+export interface UnmutatedCode extends SourcePlace {
   readonly why: "not run" | "not parsed";
 }
 
 /** The check that a mutant fails, or the target itself at larger bounds. */
-export interface Catch {
+export interface MutantKillingCheck {
   /** The model or theorem, as `muchado check` takes it. */
   readonly target: string;
   /** The violated property; or else `vacuous`, `error` or `endless`. */
@@ -60,10 +60,10 @@ export interface Catch {
   readonly bounds: Assignments;
   readonly faults: Assignments;
   /** The one bound or fault that was raised, if any. */
-  readonly raised: Raised | null;
+  readonly raised: RaisedBound | null;
 }
 
-export interface Raised {
+export interface RaisedBound {
   readonly name: string;
   readonly isFault: boolean;
   readonly from: number;
@@ -71,7 +71,7 @@ export interface Raised {
 }
 
 /** A survivor alone fails nothing, since its change may be harmless. One that larger bounds catch shows that the bounds are too small. */
-export function generatedMutantsExitCode(all: readonly GeneratedMutants[]): number {
+export function mutationTestExitCode(all: readonly MutationTestResult[]): number {
   if (all.some(({ limit }) => limit === "interrupted")) return EXIT_INTERRUPTED;
   return gravestExitCode(
     all.flatMap(({ runs, mutants, limit }) => [
@@ -83,17 +83,17 @@ export function generatedMutantsExitCode(all: readonly GeneratedMutants[]): numb
 }
 
 /** `survives at times=3, caught at times=4` */
-export const caughtBeyondText = ({ name, from, to }: Raised): string =>
+export const caughtAtLargerBoundText = ({ name, from, to }: RaisedBound): string =>
   `survives at ${name}=${from}, caught at ${name}=${to}`;
 
 /** Why a suite does not accept the result, a sentence for each reason. */
-export function objectionsTo({ target, runs, mutants, limit, repeat }: GeneratedMutants): string[] {
+export function mutationTestFailures({ target, runs, mutants, limit, repeat }: MutationTestResult): string[] {
   if (limit !== null) return [`the mutants of ${target} were not all tried: ${earlyEndText(limit)}`];
-  if (!runs.every(holdsFully))
+  if (!runs.every(holdsNonVacuously))
     return [`${target} has no mutants, since it does not pass itself; run: ${repeat}`];
   return mutants.flatMap(({ file, line, column, kind, caught }) =>
     caught?.raised
-      ? `${file}:${line}:${column}: ${kind}: ${caughtBeyondText(caught.raised)}; run: ${repeat}`
+      ? `${file}:${line}:${column}: ${kind}: ${caughtAtLargerBoundText(caught.raised)}; run: ${repeat}`
       : [],
   );
 }

@@ -1,7 +1,7 @@
 /** The file of known violations, which lets those pass while any other fails. */
 
 import type { Assignments } from "../../modelling/model/assignments.ts";
-import type { Signature } from "../triage/signature.ts";
+import type { ViolationSignature } from "../triage/signature.ts";
 
 export const DEFAULT_KNOWN_FILE = "muchado.known.json";
 
@@ -19,7 +19,7 @@ export interface KnownViolation {
   /** Its name in reports. It follows from the signature. */
   readonly id: string;
   /** A violation of the target is this one if it has the same signature. */
-  readonly signature: Signature;
+  readonly signature: ViolationSignature;
   /** What was wrong when it was found, for readers. */
   readonly why: string;
   /** Where it was found. Only a complete check of at least these shows that it is gone. */

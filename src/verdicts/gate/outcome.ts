@@ -3,7 +3,7 @@
 import { EXIT_ERROR, EXIT_INCONCLUSIVE, EXIT_VACUOUS, gravestExitCode } from "../judge/exit-codes.ts";
 import { exitCodeOf, type Run, type Verdict, verdictOf } from "../judge/run.ts";
 import type { GateFailure } from "./gates.ts";
-import type { GeneratedMutants } from "./generated-mutants.ts";
+import type { MutationTestResult } from "./generated-mutants.ts";
 import { mutantResultOf, type TriedMutant } from "./mutants.ts";
 
 export interface SuiteOutcome {
@@ -13,7 +13,7 @@ export interface SuiteOutcome {
   readonly runs: readonly Run[];
   readonly mutants: readonly TriedMutant[];
   /** Absent if the configuration generates no mutants. */
-  readonly generated?: readonly GeneratedMutants[];
+  readonly generated?: readonly MutationTestResult[];
   /** The gates that failed. A run may hold and still fail a gate. */
   readonly failures: readonly GateFailure[];
   /** Files of the certificates that were written. */
@@ -37,11 +37,11 @@ export function outcomeExitCode({
 /** The verdict of all runs and mutants. A killed mutant does not count as a violation. */
 export function outcomeVerdict({ runs, mutants }: Pick<SuiteOutcome, "runs" | "mutants">): Verdict {
   const verdict = verdictOf(runs);
-  const isCut = runsOf({ runs: [], mutants }).some((run) => run.verdict === "inconclusive");
+  const isCut = runsIncludingMutants({ runs: [], mutants }).some((run) => run.verdict === "inconclusive");
   return verdict === "holds" && isCut ? "inconclusive" : verdict;
 }
 
 /** All runs, those of mutants included. */
-export function runsOf({ runs, mutants }: Pick<SuiteOutcome, "runs" | "mutants">): Run[] {
+export function runsIncludingMutants({ runs, mutants }: Pick<SuiteOutcome, "runs" | "mutants">): Run[] {
   return [...runs, ...mutants.flatMap((tried) => tried.runs.map(({ run }) => run))];
 }

@@ -2,7 +2,7 @@
 
 import { Ajv2020, type ErrorObject, type ValidateFunction } from "ajv/dist/2020.js";
 import { getOrCreate } from "../../base/get-or-create.ts";
-import { mostRelevantError } from "../../base/schema-error.ts";
+import { mostRelevantSchemaError } from "../../base/schema-error.ts";
 import { didYouMean } from "../../base/suggestion.ts";
 import configSchema from "./config.schema.json" with { type: "json" };
 import knownSchema from "./known.schema.json" with { type: "json" };
@@ -22,9 +22,9 @@ export const findConfigProblem = (value: unknown): SchemaProblem | undefined =>
   problemAgainst(configSchema, value);
 
 /** The first error in a file of known violations, with its place; `undefined` if it matches the schema. */
-export function findKnownProblem(value: unknown): string | undefined {
+export function findKnownViolationsProblem(value: unknown): string | undefined {
   const problem = problemAgainst(knownSchema, value);
-  return problem && [pathText(problem.path), problem.message].filter(Boolean).join(": ");
+  return problem && [jsonPathText(problem.path), problem.message].filter(Boolean).join(": ");
 }
 
 function problemAgainst(schema: object, value: unknown): SchemaProblem | undefined {
@@ -32,12 +32,12 @@ function problemAgainst(schema: object, value: unknown): SchemaProblem | undefin
     new Ajv2020({ verbose: true, allowUnionTypes: true, strictTypes: false }).compile(schema),
   );
   if (isValid(value)) return undefined;
-  const first = mostRelevantError(isValid.errors!);
+  const first = mostRelevantSchemaError(isValid.errors!);
   return { path: pathOf(first), message: explain(first) };
 }
 
 /** `runs[2].bounds.nodes`; empty for the root. */
-export function pathText(path: readonly string[]): string {
+export function jsonPathText(path: readonly string[]): string {
   return path.map((part, i) => (/^\d+$/.test(part) ? `[${part}]` : `${i === 0 ? "" : "."}${part}`)).join("");
 }
 

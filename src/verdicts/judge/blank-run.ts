@@ -1,6 +1,6 @@
 /** The empty result that every run starts from. */
 
-import { rowWarnings } from "../../modelling/model/audit/row-watch.ts";
+import { elementWriteWarnings } from "../../modelling/model/audit/row-watch.ts";
 import { type Instance, propertiesNamed, systemOf } from "../../modelling/model/instance.ts";
 import type { Run } from "./run.ts";
 
@@ -15,7 +15,12 @@ export interface Circumstances {
 }
 
 /** Inconclusive, with nothing found, and nothing known of a model. */
-export function emptyRun({ target, workers, seconds, repeat }: Omit<Circumstances, "properties">): Run {
+export function blankRunWithoutModel({
+  target,
+  workers,
+  seconds,
+  repeat,
+}: Omit<Circumstances, "properties">): Run {
   return {
     target,
     theorem: null,
@@ -45,9 +50,9 @@ export function emptyRun({ target, workers, seconds, repeat }: Omit<Circumstance
 /** Inconclusive, with nothing found. */
 export function blankRun(instance: Instance, circumstances: Circumstances): Run {
   const { model, bounds, budgets } = instance;
-  const warnings = [...instance.warnings, ...rowWarnings(model)];
+  const warnings = [...instance.warnings, ...elementWriteWarnings(model)];
   return {
-    ...emptyRun(circumstances),
+    ...blankRunWithoutModel(circumstances),
     theorem: model.theorem ?? null,
     bounds,
     ...(model.unbounded && { unbounded: model.unbounded }),
@@ -85,7 +90,11 @@ function shortfallsOf(
 }
 
 /** Attaches the theorem to a run only if the run checked all of the model's default properties. */
-export function withTheorem(run: Run, { defaultProperties }: Instance, checked: readonly string[]): Run {
+export function keepTheoremIfFullyChecked(
+  run: Run,
+  { defaultProperties }: Instance,
+  checked: readonly string[],
+): Run {
   const uncheckedProperties = defaultProperties.filter((name) => !checked.includes(name));
   if (uncheckedProperties.length > 0) return { ...run, theorem: null, uncheckedProperties };
   return checked.length > 0 ? run : { ...run, theorem: null };

@@ -3,21 +3,21 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Progress } from "../../search/explore/explore.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
-import { bareFailure, type Limit, type Run } from "./run.ts";
+import { failureFromMessage, type Run, type SearchLimitKind } from "./run.ts";
 
 /** An inconclusive run that failed with `message`. `seen` is the last known progress of the search. */
-export function brokenRun(
+export function runEndedByError(
   instance: Instance,
   message: string,
   seen: Progress | undefined,
   circumstances: Circumstances,
 ): Run {
   const { states = 0, transitions = 0, depth = 0, bytes = 0 } = seen ?? {};
-  const failure = bareFailure(message);
+  const failure = failureFromMessage(message);
   return { ...blankRun(instance, circumstances), failure, states, transitions, depth, bytes };
 }
 
 /** Inconclusive because `limit` was met before the search began. */
-export function unbegunRun(instance: Instance, limit: Limit, circumstances: Circumstances): Run {
+export function unbegunRun(instance: Instance, limit: SearchLimitKind, circumstances: Circumstances): Run {
   return { ...blankRun(instance, circumstances), limit };
 }

@@ -2,32 +2,41 @@
 
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import type { Property, StepProperty } from "../../modelling/model/property.ts";
-import { isLivenessProperty, witnessesOf } from "../../modelling/model/property.ts";
-import type { ReachedStep } from "../../modelling/model/violation.ts";
+import type { Property, SafetyProperty } from "../../modelling/model/property.ts";
+import { isLivenessProperty, witnessNamesOf } from "../../modelling/model/property.ts";
+import type { StateWithPredecessor } from "../../modelling/model/violation.ts";
 import type { Exploration, FinishedSearch } from "../../search/explore/explore.ts";
-import { type Path, Paths } from "../../search/explore/paths/find-paths.ts";
+import { type Path, ShortestPathBuilder } from "../../search/explore/paths/find-paths.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import type { Finding } from "../../search/explore/properties/finding.ts";
 import type { ModelError } from "../../search/explore/steps/model-error.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
-import { gatherCalls } from "../trace/gather-calls.ts";
+import { makeCallStepsContiguous } from "../trace/gather-calls.ts";
 import type { Circumstances } from "./blank-run.ts";
 import type { JudgedProperties, JudgedProperty } from "./judge-properties.ts";
-import { confirmViolation, failureIn, judgeAll, reasonAt, withTrace } from "./judge-properties.ts";
-import type { Failure } from "./run.ts";
+import {
+  attachTraceToResult,
+  confirmViolation,
+  failureAtState,
+  judgeAllProperties,
+  violationReasonAtStep,
+} from "./judge-properties.ts";
+import type { ToolOrModelFailure } from "./run.ts";
 
 /** The results for all properties but those of liveness. An interruption keeps the verdicts and omits unfinished traces. */
 export function* buildTraces(
   { instance, exploration }: FinishedSearch,
   circumstances: Pick<Circumstances, "properties">,
 ): Interruptible<JudgedProperties> {
-  const paths = new Paths(instance, exploration, [...exploration.violations, ...exploration.witnesses]);
-  const answers = yield* judgeAll(instance, circumstances, function* (name, property) {
+  const paths = new ShortestPathBuilder(instance, exploration, [
+    ...exploration.violations,
+    ...exploration.witnesses,
+  ]);
+  const answers = yield* judgeAllProperties(instance, circumstances, function* (name, property) {
     const results: JudgedProperty[] = [];
     if (!isLivenessProperty(property) && property.kind !== "sometimes")
       results.push(yield* judgeProperty(instance, exploration, paths, name, property));
-    for (const key of witnessesOf(name, property))
+    for (const key of witnessNamesOf(name, property))
       results.push(yield* judgeWitness(instance, exploration, paths, key, property));
     return results;
   });
@@ -36,7 +45,7 @@ export function* buildTraces(
 }
 
 /** Adds a hint to the failure of a search with symmetry: if a trace does not replay, the model is probably not symmetric. */
-function withSymmetryHint(failure: Failure | null): Failure | null {
+function withSymmetryHint(failure: ToolOrModelFailure | null): ToolOrModelFailure | null {
   const doubt = "some ids may not be interchangeable; check it without the reduction";
   return failure && { ...failure, message: `${doubt}: ${failure.message}` };
 }
@@ -44,9 +53,9 @@ function withSymmetryHint(failure: Failure | null): Failure | null {
 function* judgeProperty(
   instance: Instance,
   { ending, violations, ends }: Exploration,
-  paths: Paths,
+  paths: ShortestPathBuilder,
   name: string,
-  property: StepProperty<unknown>,
+  property: SafetyProperty<unknown>,
 ): Interruptible<JudgedProperty> {
   const common = { name, kind: property.kind };
   const violation = violations.find((finding) => finding.property === name);
@@ -59,8 +68,12 @@ function* judgeProperty(
     return { result: { ...common, verdict, why: null, trace: null, ...remark } };
   }
   const violated = { ...common, verdict: "violated", why: null } as const;
-  const judged = yield* withTrace(violated, stepsTo(violation), function* () {
-    const path = yield* gatherCalls(instance, yield* wholePath(instance, paths, violation), property);
+  const judged = yield* attachTraceToResult(violated, stepsTo(violation), function* () {
+    const path = yield* makeCallStepsContiguous(
+      instance,
+      yield* wholePath(instance, paths, violation),
+      property,
+    );
     return {
       ...confirmViolation(instance, path, property),
       trace: yield* describePathInterruptibly(instance, path, property),
@@ -69,29 +82,36 @@ function* judgeProperty(
   const { result, limit } = judged;
   return limit === undefined
     ? judged
-    : { limit, result: { ...result, ...reasonAt(instance, arrivalOf(instance, violation), property) } };
+    : {
+        limit,
+        result: { ...result, ...violationReasonAtStep(instance, arrivalOf(instance, violation), property) },
+      };
 }
 
 /** Whether a witness was found, with a shortest trace to it. `property` supplies the trace's abstract level. */
 function* judgeWitness(
   instance: Instance,
   { ending, witnesses }: Exploration,
-  paths: Paths,
+  paths: ShortestPathBuilder,
   name: string,
   property: Property<unknown>,
 ): Interruptible<JudgedProperty> {
   const common = { name, kind: "sometimes" as const };
   const witness = witnesses.find((finding) => finding.property === name);
   if (witness !== undefined) {
-    return yield* withTrace({ ...common, verdict: "holds", why: null }, stepsTo(witness), function* () {
-      return {
-        trace: yield* describePathInterruptibly(
-          instance,
-          yield* gatherCalls(instance, yield* wholePath(instance, paths, witness), property),
-          property,
-        ),
-      };
-    });
+    return yield* attachTraceToResult(
+      { ...common, verdict: "holds", why: null },
+      stepsTo(witness),
+      function* () {
+        return {
+          trace: yield* describePathInterruptibly(
+            instance,
+            yield* makeCallStepsContiguous(instance, yield* wholePath(instance, paths, witness), property),
+            property,
+          ),
+        };
+      },
+    );
   }
   if (ending !== "complete")
     return { result: { ...common, verdict: "inconclusive", why: null, trace: null } };
@@ -100,7 +120,7 @@ function* judgeWitness(
 }
 
 /** The path to a finding. For black-box nodes, the messages that the search has dropped are put back into its states. */
-function* wholePath(instance: Instance, paths: Paths, finding: Finding): Interruptible<Path> {
+function* wholePath(instance: Instance, paths: ShortestPathBuilder, finding: Finding): Interruptible<Path> {
   const path = yield* paths.to(finding);
   return blackBoxOf(instance)?.withAllMessages(instance, path) ?? path;
 }
@@ -108,33 +128,36 @@ function* wholePath(instance: Instance, paths: Paths, finding: Finding): Interru
 const stepsTo = ({ depth, step }: Finding): number => depth + (step === undefined ? 0 : 1);
 
 /** The offending state or step alone, without a path. */
-function arrivalOf(instance: Instance, { state, step }: Finding): ReachedStep {
+function arrivalOf(instance: Instance, { state, step }: Finding): StateWithPredecessor {
   const found = instance.root.load(state, instance.address);
   return step === undefined
     ? { before: undefined, after: found }
     : { before: found, after: instance.root.load(step.after, instance.address) };
 }
 
-function* explainModelError(instance: Instance, exploration: Exploration): Interruptible<Failure | null> {
+function* explainModelError(
+  instance: Instance,
+  exploration: Exploration,
+): Interruptible<ToolOrModelFailure | null> {
   const { fault } = exploration;
   if (fault === undefined) return null;
   const state = instance.root.load(fault.state, instance.address);
-  return failureIn(instance, { ...fault, state }, yield* stepLabelsTo(instance, exploration, fault));
+  return failureAtState(instance, { ...fault, state }, yield* stepLabelsTo(instance, exploration, fault));
 }
 
 function* stepLabelsTo(
   instance: Instance,
   exploration: Exploration,
   { state, depth }: ModelError,
-): Interruptible<Failure["way"]> {
+): Interruptible<ToolOrModelFailure["way"]> {
   if (depth < 0) return null;
   // A property may have failed on a successor before a reduction changed it, so the path is sought to the state as it was stored.
   const merges = exploration.dead !== undefined || exploration.groups.length > 0;
-  const stored = merges ? new Paths(instance, exploration, []).stored(state) : state;
+  const stored = merges ? new ShortestPathBuilder(instance, exploration, []).stored(state) : state;
   for (const at of [depth, depth + 1]) {
     const goal = { depth: at, state: stored, step: undefined };
     try {
-      const { steps } = yield* new Paths(instance, exploration, [goal]).to(goal);
+      const { steps } = yield* new ShortestPathBuilder(instance, exploration, [goal]).to(goal);
       return steps.map(({ label }) => label.text);
     } catch {
       // The same error may recur along the path, or time may have run out.

@@ -5,19 +5,19 @@ import type { LivenessProperty } from "../../modelling/model/property.ts";
 import { isLivenessProperty } from "../../modelling/model/property.ts";
 import type { Exploration, FinishedSearch } from "../../search/explore/explore.ts";
 import { Interrupted, type Interruptible } from "../../search/explore/paths/interruptible.ts";
-import { findViolatingRun, isEverTriggered } from "../../search/liveness/check-runs.ts";
-import { lassoViolationText, loopOf } from "../../search/liveness/describe-run.ts";
+import { findViolatingRun, isLeadsToTriggerReachable } from "../../search/liveness/check-runs.ts";
+import { lassoLoopOf, lassoViolationText } from "../../search/liveness/describe-run.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
 import type { Circumstances } from "./blank-run.ts";
 import type { JudgedProperties, JudgedProperty } from "./judge-properties.ts";
-import { judgeAll, withTrace } from "./judge-properties.ts";
+import { attachTraceToResult, judgeAllProperties } from "./judge-properties.ts";
 
 /** The results for the liveness properties, each violation with its fair loop. */
 export function checkLiveness(
   { instance, exploration }: FinishedSearch,
   circumstances: Pick<Circumstances, "properties">,
 ): Interruptible<JudgedProperties> {
-  return judgeAll(instance, circumstances, function* (name, property) {
+  return judgeAllProperties(instance, circumstances, function* (name, property) {
     return isLivenessProperty(property) ? [yield* checkProperty(instance, exploration, name, property)] : [];
   });
 }
@@ -37,7 +37,7 @@ function* checkProperty(
     if (
       run === undefined &&
       property.kind === "leadsTo" &&
-      !(yield* isEverTriggered(instance, exploration, property))
+      !(yield* isLeadsToTriggerReachable(instance, exploration, property))
     )
       return {
         result: { ...undecided, verdict: "vacuous", why: "no reachable state passes its first test" },
@@ -45,8 +45,8 @@ function* checkProperty(
     if (run === undefined)
       return { result: { ...undecided, verdict: "holds", ...remarkOnFairness(instance) } };
     const violated = { ...undecided, verdict: "violated", why: lassoViolationText(run) } as const;
-    return yield* withTrace(violated, run.path.steps.length, function* () {
-      return { trace: { ...(yield* describePathInterruptibly(instance, run.path)), loop: loopOf(run) } };
+    return yield* attachTraceToResult(violated, run.path.steps.length, function* () {
+      return { trace: { ...(yield* describePathInterruptibly(instance, run.path)), loop: lassoLoopOf(run) } };
     });
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;

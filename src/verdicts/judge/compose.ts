@@ -3,14 +3,14 @@
  * `verdicts/README.md` gives the argument, and `docs/reference/composition.md` its conditions.
  */
 
-import { unnamedFaultsOf } from "../../modelling/model/generated-parts.ts";
+import { unrequestedFaultNames } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Model } from "../../modelling/model/model.ts";
 import { isAdoSpecification } from "../../specifications/refine/refines-ado.ts";
 import type { Proof } from "./proof.ts";
 import type { Run } from "./run.ts";
 
-export interface Composed {
+export interface ComposedTheorem {
   /** The targets of the program's run and the protocol's run. */
   readonly program: string;
   readonly protocol: string;
@@ -29,7 +29,7 @@ export interface Composed {
 }
 
 /** A run, and its model's role in a composed theorem. */
-export interface ComposedRun {
+export interface ComposableRun {
   readonly run: Run;
   readonly composes: Model["composes"];
   /** Names of the properties that say that it refines the ADO. */
@@ -38,17 +38,17 @@ export interface ComposedRun {
   readonly omitsLateRequests?: boolean;
 }
 
-export function composedRunOf(instance: Instance, run: Run): ComposedRun {
+export function composableRunOf(instance: Instance, run: Run): ComposableRun {
   const { model, properties, budgets } = instance;
   const refinements = properties.flatMap(([name, property]) =>
     property.kind === "refines" && isAdoSpecification(property.specification) ? [name] : [],
   );
-  const omitsLateRequests = budgets.late === 0 || unnamedFaultsOf(instance).includes("late");
+  const omitsLateRequests = budgets.late === 0 || unrequestedFaultNames(instance).includes("late");
   return { run, composes: model.composes, refinements, omitsLateRequests };
 }
 
 /** Pairs every program with every protocol, in run order. Skips runs that prove nothing on their own. */
-export function composedTheorems(parts: readonly ComposedRun[]): Composed[] {
+export function composedTheorems(parts: readonly ComposableRun[]): ComposedTheorem[] {
   const sound = parts.filter(({ run }) => isComplete(run));
   const programs = sound.filter(({ composes, run }) => composes === "program" && actsOnPushes(run));
   const protocols = sound.filter((part) => part.composes === "protocol" && isRefinement(part));
@@ -66,7 +66,7 @@ export function composedTheorems(parts: readonly ComposedRun[]): Composed[] {
   );
 }
 
-function fixedIn({ bounds, faults, proof }: Run): Composed["bounds"] {
+function fixedIn({ bounds, faults, proof }: Run): ComposedTheorem["bounds"] {
   if (proof === undefined) return { ...bounds, ...faults };
   const absent = Object.keys(faults).filter((name) => !proof.faults.includes(name));
   return { ...proof.fixed, ...Object.fromEntries(absent.map((name) => [name, 0])) };
@@ -88,6 +88,6 @@ function isComplete({ verdict, expected, vacuous, failure, theorem, simulation }
 }
 
 /** Does not require that the rounds sort to the published ADO; a separate property checks that. */
-function isRefinement({ run, refinements }: ComposedRun): boolean {
+function isRefinement({ run, refinements }: ComposableRun): boolean {
   return run.properties.some(({ name, verdict }) => refinements.includes(name) && verdict === "holds");
 }

@@ -1,7 +1,7 @@
 /** How often each action, fault and abstract event happened. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { eventIn } from "../../modelling/model/property.ts";
+import { unqualifiedEventName } from "../../modelling/model/property.ts";
 import type { Coverage } from "./run.ts";
 
 interface Seen {
@@ -22,9 +22,12 @@ export function coverageOf(instance: Instance, { fired, events }: Seen): Coverag
   // The property name distinguishes events of the same name in different refinements.
   const names = Object.keys(events);
   const isShared = (name: string): boolean =>
-    names.some((other) => other !== name && eventIn(other) === eventIn(name));
+    names.some((other) => other !== name && unqualifiedEventName(other) === unqualifiedEventName(name));
   const counted = Object.fromEntries(
-    Object.entries(events).map(([name, count]) => [isShared(name) ? name : eventIn(name), count]),
+    Object.entries(events).map(([name, count]) => [
+      isShared(name) ? name : unqualifiedEventName(name),
+      count,
+    ]),
   );
   // The order must not depend on which worker saw an event first.
   const named = instance.properties.flatMap(([name, property]) =>

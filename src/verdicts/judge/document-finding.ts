@@ -7,7 +7,7 @@ import type { TraceDocument } from "../trace/trace-document.ts";
 import { type Run, tracesOf } from "./run.ts";
 
 /** @param planned the instance of the run's plan. The finding may be of other bounds. */
-export function documentFinding(
+export function traceDocumentOfFinding(
   planned: Instance,
   run: Run,
   finding: ReturnType<typeof tracesOf>["findings"][number],

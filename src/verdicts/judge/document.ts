@@ -1,9 +1,9 @@
 /** The JSON result of a command: all runs and their combined verdict. */
 
 import type { PatchedStep, PatchedTrace } from "../trace/patched-trace.ts";
-import { fromPatches, isLongTrace, toPatches } from "../trace/patched-trace.ts";
+import { decodeStepsFromPatches, encodeStepsAsPatches, isLongTrace } from "../trace/patched-trace.ts";
 import type { FirstState, Trace, TraceStep } from "../trace/trace.ts";
-import type { Composed } from "./compose.ts";
+import type { ComposedTheorem } from "./compose.ts";
 import type { PropertyResult, Run, Verdict } from "./run.ts";
 import type { Violation } from "./violations.ts";
 
@@ -13,7 +13,7 @@ export interface ResultsDocument {
   readonly exitCode: number;
   readonly runs: readonly Run[];
   /** Theorems that follow from pairs of runs, if any. */
-  readonly composed?: readonly Composed[];
+  readonly composed?: readonly ComposedTheorem[];
 }
 
 /** A trace. Each step of a long one has a JSON Patch in the place of its `state` and its `view`. */
@@ -43,7 +43,7 @@ export function runToJson(run: Run): RunJson {
   const patched = <T extends Traced>(result: T) => {
     const { trace } = result;
     if (trace === null || !isLongTrace(trace)) return result;
-    return { ...result, trace: { ...trace, steps: toPatches(trace, ["state", "view"]) } };
+    return { ...result, trace: { ...trace, steps: encodeStepsAsPatches(trace, ["state", "view"]) } };
   };
   const { properties, violations } = run;
   return {
@@ -65,7 +65,10 @@ export function runFromJson(run: Run): Run {
   const restored = <T extends Traced>(result: T): T => {
     if (!result.trace?.steps.some((step) => "patch" in step)) return result;
     const { first, steps } = result.trace as unknown as LongTrace;
-    return { ...result, trace: { ...result.trace, steps: fromPatches({ first, steps }, ["state", "view"]) } };
+    return {
+      ...result,
+      trace: { ...result.trace, steps: decodeStepsFromPatches({ first, steps }, ["state", "view"]) },
+    };
   };
   const { properties, violations } = run;
   return {

@@ -1,15 +1,15 @@
 /** Finds the line of a model at which a run failed, by repeating the failing call on plain data. */
 
-import { auditStates, watching } from "../../modelling/model/audit/audit.ts";
+import { auditStates, runWithPurityGuards } from "../../modelling/model/audit/audit.ts";
 import type { BlameSubject } from "../../modelling/model/blame.ts";
-import { declarationOf } from "../../modelling/model/declared.ts";
+import { declarationSiteOf } from "../../modelling/model/declared.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { enabledSteps, initialStates, plainDraftOf } from "../../modelling/model/plain.ts";
 import { isLivenessProperty, type Property } from "../../modelling/model/property.ts";
 import { userCodeLocation } from "../../modelling/model/stack.ts";
-import { violationAt } from "../../modelling/model/violation.ts";
+import { violationReasonAt } from "../../modelling/model/violation.ts";
 import { ProgramError } from "../../systems/language/syntax/errors.ts";
-import type { Failure, Run } from "./run.ts";
+import type { Run, ToolOrModelFailure } from "./run.ts";
 
 /** The depth of stack traces: proxies and libraries put many frames between a mistake and the model's own line. */
 const STACK_CALLS = 50;
@@ -37,19 +37,23 @@ const propertyIn = (
 
 function declarationIn(instance: Instance, subject: BlameSubject): unknown {
   const property = propertyIn(instance, subject);
-  if (property !== undefined) return declarationOf(property[1]);
+  if (property !== undefined) return declarationSiteOf(property[1]);
   return [instance.init, ...instance.transitions].find(({ name }) => name === subject.name)?.declaration;
 }
 
 /** Repeats the failing call, and returns the error that it throws, or that error's cause. */
-function thrownAgain(instance: Instance, { state, step }: Failure, subject: BlameSubject): unknown {
+function thrownAgain(
+  instance: Instance,
+  { state, step }: ToolOrModelFailure,
+  subject: BlameSubject,
+): unknown {
   if (state === null) return undefined;
   const asked = propertyIn(instance, subject);
   const isFirst = subject.kind === "action" && subject.name === instance.init.name;
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = STACK_CALLS;
   try {
-    watching(() => {
+    runWithPurityGuards(() => {
       if (asked !== undefined) askAgain(instance, asked[1], state, step);
       else if (isFirst) initialStates(instance);
       else for (const _ of enabledSteps(instance, state));
@@ -76,8 +80,8 @@ function askAgain(instance: Instance, property: Property<unknown>, state: object
     if (property.kind === "leadsTo") property.from(draft);
     return;
   }
-  violationAt(instance, property, { before: undefined, after: state });
+  violationReasonAt(instance, property, { before: undefined, after: state });
   if (step === null) return;
   for (const { label, after } of enabledSteps(instance, state))
-    if (label.text === step) violationAt(instance, property, { before: state, after });
+    if (label.text === step) violationReasonAt(instance, property, { before: state, after });
 }

@@ -5,7 +5,7 @@ import { hasReadStep, type Transaction } from "../../specifications/history/isol
 import type { Specification } from "../../specifications/history/objects/specifications.ts";
 import type { Operation } from "../../specifications/history/operations/history.ts";
 
-export interface HistoryEvidence {
+export interface HistoryVacuityEvidence {
   /** What was tried and never ended in ok, if that leaves nothing to decide: all calls, or all reads. */
   readonly lacking: "calls" | "reads" | null;
   /** The methods, or the kinds of steps of transactions, that were tried and never ended in ok. */
@@ -19,10 +19,10 @@ interface Attempt {
 }
 
 /** A read is a call that changes nothing. In a history without such calls, it is one that must answer something, like a dequeue. */
-export function evidenceOfCalls(
+export function vacuityEvidenceOfCalls(
   recorded: RecordedHistory,
   { object, recording, callsOf }: Specification,
-): HistoryEvidence {
+): HistoryVacuityEvidence {
   const failed = (recorded.failed ?? []).map((call): Operation => ({ kind: "pending", ...call }));
   const tried = [...recorded.history, ...failed];
   const looks = (callsOf?.(tried) ?? tried).map(
@@ -41,10 +41,10 @@ export function evidenceOfCalls(
   return evidenceOf(attempts, recorded);
 }
 
-export function evidenceOfTransactions(
+export function transactionVacuityEvidence(
   recorded: RecordedHistory,
   transactions: readonly Transaction[],
-): HistoryEvidence {
+): HistoryVacuityEvidence {
   const attempts = transactions.flatMap(({ steps, outcome }) =>
     ["transaction", ...steps.map(({ kind }) => kind)].map((kind) => ({
       kind,
@@ -59,7 +59,7 @@ export function evidenceOfTransactions(
 function evidenceOf(
   attempts: readonly Attempt[],
   { hasNoClients = false }: RecordedHistory,
-): HistoryEvidence {
+): HistoryVacuityEvidence {
   const isInVain = (some: readonly Attempt[]) => some.length > 0 && !some.some((one) => one.hasSucceeded);
   const succeeded = new Set(attempts.filter((one) => one.hasSucceeded).map(({ kind }) => kind));
   const reads = attempts.filter(({ isRead }) => isRead);

@@ -3,9 +3,9 @@
  * 0) leads. Neither the compiler nor a state reveals this, so this file searches the model's source.
  */
 
-import { sourceOf } from "../../modelling/model/audit/sensors.ts";
+import { originalFunctionText } from "../../modelling/model/audit/sensors.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { childTypesOf } from "../../modelling/schema/parts.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import { OptionType, RangeType } from "../../modelling/schema/types/values.ts";
@@ -19,7 +19,7 @@ const BEGINS = String.raw`(?:[({,;:?]|&&|\|\||\breturn|=>|[^=!<>]=)`;
 
 /** A warning for each such use in the source of the model's `system`. */
 export function idTruthinessWarnings({ root, model }: Instance): string[] {
-  const text = sourceOf(model.system);
+  const text = originalFunctionText(model.system);
   return fieldsOfFirstIds(root).flatMap(([name, first]) => {
     const field = `(${ACCESS}${name})`;
     const asked = [
@@ -36,7 +36,7 @@ export function idTruthinessWarnings({ root, model }: Instance): string[] {
 }
 
 /** The fields that hold null or an id that can be 0, each with the printed name of id 0. */
-function fieldsOfFirstIds(type: AnyType): [name: string, first: string][] {
+function fieldsOfFirstIds(type: AnySchemaType): [name: string, first: string][] {
   const own = type instanceof RecordPlace ? type.fields : [];
   const found = own.flatMap(([name, field]): [string, string][] =>
     field instanceof OptionType && field.some instanceof RangeType && field.some.low === 0

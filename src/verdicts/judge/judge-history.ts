@@ -1,11 +1,11 @@
 /** Checks a recorded history for linearizability, and returns the result as data. */
 
 import {
-  type HistoryPlace,
-  historyPlaceAt,
+  type HistoryFileLocation,
+  historyFileLocationAt,
   type RecordedHistory,
 } from "../../specifications/history/formats/history-file.ts";
-import type { Attempt } from "../../specifications/history/linearizability/explain.ts";
+import type { FailedLinearization } from "../../specifications/history/linearizability/explain.ts";
 import { explain } from "../../specifications/history/linearizability/explain.ts";
 import {
   type Linearizability,
@@ -13,14 +13,17 @@ import {
   linearize,
 } from "../../specifications/history/linearizability/linearize.ts";
 import type { LinearizeLimits } from "../../specifications/history/linearizability/search.ts";
-import { failedSourceOf, initialValueFrom } from "../../specifications/history/linearizability/suspects.ts";
+import {
+  failedCallExplainingResult,
+  suspectedInitialValue,
+} from "../../specifications/history/linearizability/suspects.ts";
 import type { Specification } from "../../specifications/history/objects/specifications.ts";
 import { resultOf } from "../../specifications/history/operations/history.ts";
 import type { FailedCall } from "../../specifications/history/operations/history-recorder.ts";
 import type { Value } from "../../specifications/history/operations/value.ts";
-import { evidenceOfCalls, type HistoryEvidence } from "./history-evidence.ts";
+import { type HistoryVacuityEvidence, vacuityEvidenceOfCalls } from "./history-evidence.ts";
 
-export interface HistoryJudgement extends HistoryEvidence {
+export interface HistoryJudgement extends HistoryVacuityEvidence {
   readonly verdict: Linearizability["kind"];
   /** The limit that stopped the search; `null` if it reached a verdict. */
   readonly limit: HistoryLimit | null;
@@ -53,7 +56,7 @@ export interface HistoryProgress {
 
 export type HistoryLimit = "configurations" | "memory" | "time";
 
-export interface JudgedOperation extends HistoryPlace {
+export interface JudgedOperation extends HistoryFileLocation {
   readonly client: string;
   /** Which of several independent objects is called; `null` if the history is about one. */
   readonly instance: string | null;
@@ -71,7 +74,7 @@ export interface JudgedOperation extends HistoryPlace {
 }
 
 /** Why a history is not linearizable. */
-export interface HistoryExplanation extends HistoryPlace {
+export interface HistoryExplanation extends HistoryFileLocation {
   /** The object or part whose operations cannot be linearized; empty if there is only one. */
   readonly part: string;
   /** The operation that returns at the end of the shortest non-linearizable prefix, and the line of its return. */
@@ -84,7 +87,7 @@ export interface HistoryExplanation extends HistoryPlace {
   /** The part's operations that were called before. */
   readonly operations: readonly number[];
   /** Partial linearizations that got furthest, the longest first. */
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly FailedLinearization[];
   /** The returned value that nobody had written yet, if that is the cause. */
   readonly unwritten: Value | undefined;
   /** A call recorded as failed that may have written what was answered. */
@@ -95,7 +98,7 @@ export interface HistoryExplanation extends HistoryPlace {
   readonly isNullRead: boolean;
 }
 
-export interface HistoryFailedCall extends HistoryPlace {
+export interface HistoryFailedCall extends HistoryFileLocation {
   readonly client: string;
   readonly method: string;
   readonly args: readonly Value[];
@@ -117,7 +120,7 @@ export function judgeHistory(
       .filter(({ returns }) => returns === "nothing")
       .map(({ method }) => method),
   );
-  const evidence = evidenceOfCalls(recorded, specification);
+  const evidence = vacuityEvidenceOfCalls(recorded, specification);
   const isInVain = evidence.lacking !== null && answer.kind === "linearizable";
   return {
     ...evidence,
@@ -132,7 +135,7 @@ export function judgeHistory(
       args: operation.args,
       isPending: operation.kind === "pending",
       result: returnsNothing.has(operation.method) ? undefined : resultOf(operation),
-      ...historyPlaceAt(recorded, operation.invoked),
+      ...historyFileLocationAt(recorded, operation.invoked),
       called: operation.invoked,
       ended: (operation.kind === "complete" ? operation.returned : operation.abandoned) ?? null,
     })),
@@ -142,13 +145,13 @@ export function judgeHistory(
   };
 
   function failedCallOf({ client, method, args, invoked }: FailedCall): HistoryFailedCall {
-    return { client, method, args, ...historyPlaceAt(recorded, invoked) };
+    return { client, method, args, ...historyFileLocationAt(recorded, invoked) };
   }
 
   function progressOf({ parts, decided, furthest, explained }: LinearizeProgress): HistoryProgress {
     const isInOrderOfTime =
       recorded.files === undefined && lines.every((line, i) => i === 0 || lines[i - 1]! <= line);
-    const place = explained === 0 ? { line: null } : historyPlaceAt(recorded, furthest);
+    const place = explained === 0 ? { line: null } : historyFileLocationAt(recorded, furthest);
     return { parts, decided, ...place, explained, isInOrderOfTime };
   }
 
@@ -157,16 +160,16 @@ export function judgeHistory(
   ): HistoryExplanation {
     const explanation = explain(calls, object, refuted, limits);
     const answered = history[explanation.returning]!;
-    const source = failedSourceOf(explanation, history, failed, object);
+    const source = failedCallExplainingResult(explanation, history, failed, object);
     return {
       ...explanation,
       part: refuted.part.name,
-      ...historyPlaceAt(recorded, explanation.position),
+      ...historyFileLocationAt(recorded, explanation.position),
       isNullRead:
         specification.name === "register" && answered.method === "read" && resultOf(answered) === null,
       unwritten: refuted.unwritten?.value,
       failed: source === undefined ? null : failedCallOf(source),
-      initial: initialValueFrom(explanation, calls, specification),
+      initial: suspectedInitialValue(explanation, calls, specification),
     };
   }
 }

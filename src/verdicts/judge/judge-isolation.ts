@@ -1,22 +1,22 @@
 /** Checks the transaction isolation of a recorded history, and returns the result as data. */
 
 import {
-  type HistoryPlace,
-  historyPlaceAt,
+  type HistoryFileLocation,
+  historyFileLocationAt,
   type RecordedHistory,
 } from "../../specifications/history/formats/history-file.ts";
 import {
-  type Conflict,
   checkIsolation,
   type IsolationOptions,
   type IsolationResult,
+  type UnorderableTransactions,
 } from "../../specifications/history/isolation/check-isolation.ts";
 import type { IsolationLevel } from "../../specifications/history/isolation/isolation-level.ts";
 import { type Transaction, transactionsOf } from "../../specifications/history/isolation/transaction.ts";
 import type { AmbiguousWriter, Anomaly } from "../../specifications/history/isolation/versions.ts";
-import { evidenceOfTransactions, type HistoryEvidence } from "./history-evidence.ts";
+import { type HistoryVacuityEvidence, transactionVacuityEvidence } from "./history-evidence.ts";
 
-export interface IsolationJudgement extends HistoryEvidence {
+export interface IsolationJudgement extends HistoryVacuityEvidence {
   readonly level: IsolationLevel;
   readonly verdict: "satisfied" | "violated" | "unknown";
   /** The limit that stopped the search; `null` if it reached a verdict or the history lacks information. */
@@ -30,12 +30,12 @@ export interface IsolationJudgement extends HistoryEvidence {
   /** Anomalies that each rule out every order. */
   readonly anomalies: readonly Anomaly[];
   /** Transactions that no order explains together. */
-  readonly conflicts: readonly Conflict[];
+  readonly conflicts: readonly UnorderableTransactions[];
   /** Why the history does not say enough. */
   readonly doubts: readonly AmbiguousWriter[];
 }
 
-export interface JudgedTransaction extends Transaction, HistoryPlace {
+export interface JudgedTransaction extends Transaction, HistoryFileLocation {
   /** The line of the call in the file. */
   readonly line: number;
 }
@@ -43,7 +43,7 @@ export interface JudgedTransaction extends Transaction, HistoryPlace {
 /** @param recorded read with `transactionRecording` */
 export function judgeIsolation(recorded: RecordedHistory, options: IsolationOptions): IsolationJudgement {
   const transactions = transactionsOf(recorded);
-  const evidence = evidenceOfTransactions(recorded, transactions);
+  const evidence = transactionVacuityEvidence(recorded, transactions);
   const checked = checkIsolation(transactions, options);
   const isInVain = evidence.lacking !== null && checked.kind !== "violated";
   const answer: IsolationResult = isInVain ? { kind: "unknown", doubts: [], limit: null } : checked;
@@ -53,7 +53,7 @@ export function judgeIsolation(recorded: RecordedHistory, options: IsolationOpti
     verdict: answer.kind,
     limit: answer.kind === "unknown" && answer.limit !== null ? LIMITS[answer.limit] : null,
     isVacuous: isInVain,
-    transactions: transactions.map((one) => ({ ...one, ...historyPlaceAt(recorded, one.invoked) })),
+    transactions: transactions.map((one) => ({ ...one, ...historyFileLocationAt(recorded, one.invoked) })),
     order: answer.kind === "satisfied" ? answer.order : null,
     anomalies: answer.kind === "violated" ? answer.anomalies : [],
     conflicts: answer.kind === "violated" ? answer.conflicts : [],

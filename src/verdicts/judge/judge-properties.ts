@@ -2,13 +2,17 @@
 
 import { auditPath } from "../../modelling/model/audit/audit.ts";
 import { PropertyMisuse } from "../../modelling/model/audit/breach.ts";
-import type { Blame } from "../../modelling/model/blame.ts";
+import type { FailureBlame } from "../../modelling/model/blame.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { propertiesNamed } from "../../modelling/model/instance.ts";
 import { ActionError } from "../../modelling/model/plain.ts";
-import type { Property, StepProperty } from "../../modelling/model/property.ts";
-import { lastStepOnly, type ReachedStep, violationAt } from "../../modelling/model/violation.ts";
+import type { Property, SafetyProperty } from "../../modelling/model/property.ts";
+import {
+  type StateWithPredecessor,
+  traceOfLastStep,
+  violationReasonAt,
+} from "../../modelling/model/violation.ts";
 import { StateMisuse } from "../../modelling/schema/drafts/errors.ts";
 import type { Path } from "../../search/explore/paths/find-paths.ts";
 import { Disagreement } from "../../search/explore/paths/find-paths.ts";
@@ -17,33 +21,33 @@ import { Interrupted } from "../../search/explore/paths/interruptible.ts";
 import { explainViolation } from "../../specifications/refine/explain-violation.ts";
 import { abstractViewOf } from "../trace/abstraction.ts";
 import type { Circumstances } from "./blank-run.ts";
-import type { Failure, Limit, PropertyResult } from "./run.ts";
-import { bareFailure } from "./run.ts";
+import type { PropertyResult, SearchLimitKind, ToolOrModelFailure } from "./run.ts";
+import { failureFromMessage } from "./run.ts";
 
 /** The result for one property. `limit` is set if a limit prevented building its trace. */
 export interface JudgedProperty {
   readonly result: PropertyResult;
-  readonly limit?: Limit;
+  readonly limit?: SearchLimitKind;
 }
 
 /** The results for all checked properties. */
 export interface JudgedProperties {
   readonly results: readonly PropertyResult[];
-  readonly failure: Failure | null;
+  readonly failure: ToolOrModelFailure | null;
   /** Whether a trace failed to replay. There are no results then. */
   readonly hasDisagreed: boolean;
   /** The limit that prevented building some trace. */
-  readonly limit: Limit | null;
+  readonly limit: SearchLimitKind | null;
 }
 
 /** Applies `judgeOne` to each checked property. Returns a failure instead if a trace does not replay. */
-export function* judgeAll(
+export function* judgeAllProperties(
   instance: Instance,
   { properties }: Pick<Circumstances, "properties">,
   judgeOne: (name: string, property: Property<unknown>) => Interruptible<readonly JudgedProperty[]>,
 ): Interruptible<JudgedProperties> {
   const judged: JudgedProperty[] = [];
-  const failed = (failure: Failure): JudgedProperties => ({
+  const failed = (failure: ToolOrModelFailure): JudgedProperties => ({
     results: [],
     failure,
     hasDisagreed: true,
@@ -55,14 +59,14 @@ export function* judgeAll(
     } catch (error) {
       if (error instanceof ActionError) {
         const { message, blame, label, state } = error;
-        return failed(failureIn(instance, { message, blame, step: label.text, state }));
+        return failed(failureAtState(instance, { message, blame, step: label.text, state }));
       }
       if (error instanceof PropertyMisuse)
-        return failed({ ...bareFailure(error.message), blame: error.blame });
-      if (error instanceof StateMisuse) return failed(bareFailure(error.message));
+        return failed({ ...failureFromMessage(error.message), blame: error.blame });
+      if (error instanceof StateMisuse) return failed(failureFromMessage(error.message));
       if (!(error instanceof Disagreement)) throw error;
       const message = `${error.message}; is some action or property not a function of the state?`;
-      return failed(bareFailure(`property ${name}: ${message}`));
+      return failed(failureFromMessage(`property ${name}: ${message}`));
     }
   }
   const limit = judged.find((one) => one.limit !== undefined)?.limit ?? null;
@@ -70,7 +74,7 @@ export function* judgeAll(
 }
 
 /** Adds the trace from `describe` to a result. If that is interrupted, records only the number of `steps`. */
-export function* withTrace(
+export function* attachTraceToResult(
   result: Omit<PropertyResult, "trace">,
   steps: number,
   describe: () => Interruptible<Pick<PropertyResult, "trace"> & Partial<PropertyResult>>,
@@ -84,16 +88,16 @@ export function* withTrace(
 }
 
 /** A failure in a state, with the state's fields printed. */
-export function failureIn(
+export function failureAtState(
   { root }: Instance,
   {
     message,
     blame,
     step,
     state,
-  }: { message: string; blame?: Blame | undefined; step: string | null; state: object },
-  way: Failure["way"] = null,
-): Failure {
+  }: { message: string; blame?: FailureBlame | undefined; step: string | null; state: object },
+  way: ToolOrModelFailure["way"] = null,
+): ToolOrModelFailure {
   const values = state as { readonly [field: string]: unknown };
   const fields = root.fields.map(([name, type]) => `${name}: ${type.print(values[name])}`);
   return { message, ...(blame && { blame }), step, state, fields, way };
@@ -102,14 +106,18 @@ export function failureIn(
 type Reason = Pick<PropertyResult, "why" | "explanation">;
 
 /** Says why a state, or the step to it, violates a property, if there is no time to build the whole path. */
-export function reasonAt(instance: Instance, arrival: ReachedStep, property: StepProperty<unknown>): Reason {
-  const why = violationAt(instance, property, arrival);
+export function violationReasonAtStep(
+  instance: Instance,
+  arrival: StateWithPredecessor,
+  property: SafetyProperty<unknown>,
+): Reason {
+  const why = violationReasonAt(instance, property, arrival);
   if (why === undefined) return { why: null };
-  return { why, ...explainViolation(instance, property, why, lastStepOnly(arrival)) };
+  return { why, ...explainViolation(instance, property, why, traceOfLastStep(arrival)) };
 }
 
 /** Rechecks on plain states that the end of a path violates a property, and says why. @throws Disagreement if it does not. */
-export function confirmViolation(instance: Instance, path: Path, property: StepProperty<unknown>): Reason {
+export function confirmViolation(instance: Instance, path: Path, property: SafetyProperty<unknown>): Reason {
   const states = [path.first, ...path.steps.map(({ after }) => after)];
   auditPath(
     instance,
@@ -118,7 +126,7 @@ export function confirmViolation(instance: Instance, path: Path, property: StepP
   );
   const disagreement = blackBoxOf(instance)?.disagreementOn(path);
   if (disagreement !== undefined) throw new StateMisuse(disagreement);
-  const why = violationAt(
+  const why = violationReasonAt(
     instance,
     property,
     { before: states.at(-2), after: states.at(-1)! },

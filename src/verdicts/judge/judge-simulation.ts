@@ -1,16 +1,22 @@
 /** Turns the findings of a simulation into a verdict, which is never "holds". */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { isLivenessProperty, type Property, witnessesOf } from "../../modelling/model/property.ts";
+import { isLivenessProperty, type Property, witnessNamesOf } from "../../modelling/model/property.ts";
 import { replayStates } from "../../search/explore/paths/find-paths.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import type { SimulationResult } from "../../search/simulate/simulate.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
-import { gatherCalls } from "../trace/gather-calls.ts";
+import { makeCallStepsContiguous } from "../trace/gather-calls.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { coverageOf } from "./coverage.ts";
 import type { JudgedProperty } from "./judge-properties.ts";
-import { confirmViolation, failureIn, judgeAll, reasonAt, withTrace } from "./judge-properties.ts";
+import {
+  attachTraceToResult,
+  confirmViolation,
+  failureAtState,
+  judgeAllProperties,
+  violationReasonAtStep,
+} from "./judge-properties.ts";
 import type { Run, SimulationFigures } from "./run.ts";
 import { findVacuity, vacuityMessages } from "./vacuity.ts";
 
@@ -30,10 +36,10 @@ export function* judgeSimulation(
     results,
     failure: disagreement,
     limit,
-  } = yield* judgeAll(instance, circumstances, (name, property) =>
+  } = yield* judgeAllProperties(instance, circumstances, (name, property) =>
     resultsOf(instance, result, name, property),
   );
-  const failure = fault ? failureIn(instance, fault) : disagreement;
+  const failure = fault ? failureAtState(instance, fault) : disagreement;
   const coverage = coverageOf(instance, result);
   const unwitnessed = results.filter(({ kind, verdict }) => kind === "sometimes" && verdict !== "holds");
   const isViolated = results.some(({ verdict }) => verdict === "violated");
@@ -79,8 +85,12 @@ function* resultsOf(
     else {
       const { states, actions } = violation;
       const violated = { ...common, verdict: "violated", why: null } as const;
-      const judged = yield* withTrace(violated, states.length - 1, function* () {
-        const path = yield* gatherCalls(instance, yield* replayStates(instance, states, actions), property);
+      const judged = yield* attachTraceToResult(violated, states.length - 1, function* () {
+        const path = yield* makeCallStepsContiguous(
+          instance,
+          yield* replayStates(instance, states, actions),
+          property,
+        );
         return {
           ...confirmViolation(instance, path, property),
           trace: yield* describePathInterruptibly(instance, path, property),
@@ -88,11 +98,11 @@ function* resultsOf(
       });
       // Without a trace, the last step alone gives the reason.
       const arrival = { before: states.at(-2), after: states.at(-1)! };
-      const late = judged.result.why === null && reasonAt(instance, arrival, property);
+      const late = judged.result.why === null && violationReasonAtStep(instance, arrival, property);
       results.push({ ...judged, result: { ...judged.result, ...late } });
     }
   }
-  for (const key of witnessesOf(name, property)) {
+  for (const key of witnessNamesOf(name, property)) {
     const found = witnesses.find((witness) => witness.property === key);
     const common = { name: key, kind: "sometimes", why: null } as const;
     if (found === undefined) {
@@ -100,7 +110,7 @@ function* resultsOf(
       continue;
     }
     results.push(
-      yield* withTrace({ ...common, verdict: "holds" }, found.states.length - 1, function* () {
+      yield* attachTraceToResult({ ...common, verdict: "holds" }, found.states.length - 1, function* () {
         const path = yield* replayStates(instance, found.states, found.actions);
         return { trace: yield* describePathInterruptibly(instance, path, property) };
       }),

@@ -9,12 +9,12 @@
  */
 
 import { assumptionFields } from "../../base/explanations/assumptions.ts";
-import { count } from "../../base/format-count.ts";
-import { foreignAccountsIn } from "../../modelling/model/foreign-code.ts";
-import { unnamedFaultsOf } from "../../modelling/model/generated-parts.ts";
+import { formatCount } from "../../base/format-count.ts";
+import { foreignRunRemarksIn } from "../../modelling/model/foreign-code.ts";
+import { unrequestedFaultNames } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed, systemOf } from "../../modelling/model/instance.ts";
-import type { RunAccount } from "../../modelling/model/model.ts";
-import { witnessesOf } from "../../modelling/model/property.ts";
+import type { ModelRunRemarks } from "../../modelling/model/model.ts";
+import { witnessNamesOf } from "../../modelling/model/property.ts";
 import { growingFields } from "../../search/explore/breadth-first/growing-field.ts";
 import type { Exploration, FinishedSearch } from "../../search/explore/explore.ts";
 import { type Interruptible, runToCompletion } from "../../search/explore/paths/interruptible.ts";
@@ -25,7 +25,7 @@ import { checkLiveness } from "./check-liveness.ts";
 import { coverageOf } from "./coverage.ts";
 import { idTruthinessWarnings } from "./ids-as-truth.ts";
 import type { JudgedProperties } from "./judge-properties.ts";
-import { reductionFields, testedAssumptions } from "./reductions.ts";
+import { reductionReportFields, testedAssumptions } from "./reductions.ts";
 import type { PropertyResult, Run, Verdict } from "./run.ts";
 import { findVacuity } from "./vacuity.ts";
 
@@ -78,7 +78,7 @@ export function assembleRun(
   const run: Run = {
     ...blank,
     ...(warnings.length > 0 && { warnings }),
-    ...reductionFields(instance, exploration),
+    ...reductionReportFields(instance, exploration),
     ...(failure === null && assumptionFields(assumptions)),
     ...(verdict === "holds" && otherFaultsOf(instance)),
     verdict,
@@ -115,18 +115,18 @@ function inDeclaredOrder(
   if (stages.some(({ hasDisagreed }) => hasDisagreed)) return [];
   const names = propertiesNamed(instance, properties).flatMap(([name, one]) => [
     name,
-    ...witnessesOf(name, one),
+    ...witnessNamesOf(name, one),
   ]);
   const results = stages.flatMap((stage) => stage.results);
   return results.sort((a, b) => names.indexOf(a.name) - names.indexOf(b.name));
 }
 
 /** The model's own summary of a run; available only if the run took every step and counted all its notes. */
-function accountOf(instance: Instance, { ending, told, order }: Exploration): RunAccount | undefined {
+function accountOf(instance: Instance, { ending, told, order }: Exploration): ModelRunRemarks | undefined {
   if (ending !== "complete" || order !== undefined) return undefined;
   const system = systemOf(instance);
   const own = told[""] === 0 ? instance.account?.(told) : undefined;
-  const foreign = system ? foreignAccountsIn(system) : [];
+  const foreign = system ? foreignRunRemarksIn(system) : [];
   const all = (part: "vacuous" | "remarks"): string[] => [
     ...new Set([own, ...foreign].flatMap((one) => one?.[part] ?? [])),
   ];
@@ -134,7 +134,7 @@ function accountOf(instance: Instance, { ending, told, order }: Exploration): Ru
 }
 
 function otherFaultsOf(instance: Instance): Pick<Run, "otherFaults"> {
-  const otherFaults = unnamedFaultsOf(instance);
+  const otherFaults = unrequestedFaultNames(instance);
   return otherFaults.length > 0 ? { otherFaults } : {};
 }
 
@@ -142,7 +142,7 @@ function otherFaultsOf(instance: Instance): Pick<Run, "otherFaults"> {
 function lostProgressOf({ states, earlierStates = 0 }: Exploration): string[] {
   return earlierStates > states
     ? [
-        `the search had reached ${count(earlierStates)} states when it had to begin again; the figures are those of its last attempt`,
+        `the search had reached ${formatCount(earlierStates)} states when it had to begin again; the figures are those of its last attempt`,
       ]
     : [];
 }

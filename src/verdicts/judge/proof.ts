@@ -76,11 +76,11 @@ export interface ProgramProof {
   /** With `--infer`: those of them that the proof needs. */
   readonly needed?: readonly string[];
   /** Set if the verdict is "not inductive". */
-  readonly failure?: FailedSteps;
+  readonly failure?: ProgramProofCounterexample;
 }
 
 /** Steps of a program that break what a proof must show. */
-export interface FailedSteps {
+export interface ProgramProofCounterexample {
   readonly obligation: string;
   /** What goes wrong, with its line of the program. */
   readonly why: string;
@@ -147,12 +147,12 @@ export const blankProof = (scope: ProofScope): Proof => ({
 });
 
 /** Why a proof is not complete, in a sentence. */
-export function shortfallOf({ verdict, counterexample, refusal, open, program }: Proof): string {
+export function incompleteProofReason({ verdict, counterexample, refusal, open, program }: Proof): string {
   if (program?.failure) return `${verdict}: cannot show that ${program.failure.obligation}`;
   if (counterexample !== null) return `${verdict}: ${counterexample.obligation}: ${counterexample.why}`;
   return `${verdict}: ${refusal ?? (open.map(({ name }) => name).join("; ") || "the proof was cut short")}`;
 }
 
 /** A line of a verdict that ends with some names; no line without any. */
-export const lineWithNames = (words: string, names: readonly string[]): string[] =>
+export const labeledNameListLine = (words: string, names: readonly string[]): string[] =>
   names.length === 0 ? [] : [`${words}: ${names.join(", ")}`];

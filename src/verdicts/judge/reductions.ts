@@ -2,15 +2,15 @@
 
 import { assumptionText } from "../../base/explanations/assumptions.ts";
 import { ASSUMPTION_PREFIX, foreignAssumptionsIn } from "../../modelling/model/foreign-code.ts";
-import { isProgram } from "../../modelling/model/generated-parts.ts";
+import { isAdoProgram } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { internedTypesIn, typesIn } from "../../modelling/schema/parts.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../modelling/schema/types/subset.ts";
-import { stateMapOf } from "../../search/explore/dead/state-map.ts";
+import { stateBitLayoutOf } from "../../search/explore/dead/state-map.ts";
 import type { Exploration } from "../../search/explore/explore.ts";
-import { type IdGroup, idNamesOf, leavesIn } from "../../search/explore/reduce/symmetry.ts";
+import { type IdGroup, idNamesOf, instanceStateLeaves } from "../../search/explore/reduce/symmetry.ts";
 import { type PropertyResult, REDUCTIONS, type Reduction, type Run } from "./run.ts";
 
 type Reduced = Pick<Exploration, "groups" | "dead" | "order">;
@@ -26,7 +26,7 @@ export function reductionsOf({ groups, dead, order }: Reduced): Reduction[] {
 }
 
 /** The fields of a run that describe its reductions. */
-export function reductionFields(
+export function reductionReportFields(
   instance: Instance,
   reduced: Reduced,
 ): Pick<Run, "reductions" | "interchangeable" | "roles" | "dead" | "restarts"> {
@@ -39,7 +39,9 @@ export function reductionFields(
     interchangeable: groups.flatMap((group) => (group.sites ? [] : [idNamesOf(instance, group)])),
     ...(roles.length > 0 && { roles }),
     ...(dead?.restarts && { restarts: dead.restarts }),
-    ...(dead && { dead: [...new Set(dead.rules.map(({ part }) => stateMapOf(instance).nameOf(part)))] }),
+    ...(dead && {
+      dead: [...new Set(dead.rules.map(({ part }) => stateBitLayoutOf(instance).nameOf(part)))],
+    }),
   };
 }
 
@@ -59,7 +61,7 @@ export function testedAssumptions(
     ([, one]) => one.kind === "always" && one.isStable,
   );
   const limited = (dead?.rules ?? []).flatMap(({ part }) => {
-    const { type, pattern } = leavesIn(instance)[part.leaf]!;
+    const { type, pattern } = instanceStateLeaves(instance)[part.leaf]!;
     if (!(type instanceof SetPlace) || type.sparse === undefined) return [];
     return assumptionText("dead-capacity", {
       field: pattern,
@@ -74,7 +76,7 @@ export function testedAssumptions(
     ...ofInternedOrder(instance),
   ];
   return [
-    ...(isProgram(instance) ? [] : declared),
+    ...(isAdoProgram(instance) ? [] : declared),
     ...(order && instance.account ? [assumptionText("not-vacuous")] : []),
     ...new Set(limited),
     ...foreignAssumptionsIn(instance.root, {
@@ -90,8 +92,8 @@ export function testedAssumptions(
 
 /** Such values are listed in the order in which the search has met them, which depends on its workers and on what ran before it. */
 function ofInternedOrder(instance: Instance): Set<string> {
-  const isSet = (type: AnyType): boolean => type instanceof SetPlace || type instanceof SubsetType;
-  const sets = leavesIn(instance).filter(({ type }) =>
+  const isSet = (type: AnySchemaType): boolean => type instanceof SetPlace || type instanceof SubsetType;
+  const sets = instanceStateLeaves(instance).filter(({ type }) =>
     typesIn(type).some((part) => isSet(part) && internedTypesIn(part).length > 0),
   );
   return new Set(sets.map(({ pattern }) => assumptionText("interned-order", { field: pattern })));

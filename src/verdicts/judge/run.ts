@@ -1,10 +1,10 @@
 /** The result of a run as data. All reports are derived from it. */
 
 import type { RunAssumption } from "../../base/explanations/assumptions.ts";
-import type { Blame } from "../../modelling/model/blame.ts";
+import type { FailureBlame } from "../../modelling/model/blame.ts";
 import type { Property } from "../../modelling/model/property.ts";
 import type { GrowingField } from "../../search/explore/breadth-first/growing-field.ts";
-import type { Sweep } from "../sweep/summary.ts";
+import type { SweepSummary } from "../sweep/summary.ts";
 import type { Finding } from "../trace/document-trace.ts";
 import type { Trace } from "../trace/trace.ts";
 import {
@@ -16,22 +16,22 @@ import {
   gravestExitCode,
 } from "./exit-codes.ts";
 import type { Proof } from "./proof.ts";
-import type { KnownSummary, Violation } from "./violations.ts";
+import type { KnownViolationsSummary, Violation } from "./violations.ts";
 
 /** State-space reductions: symmetry of interchangeable ids, symmetry of one role, dead values, and partial order. */
 export const REDUCTIONS = ["symmetry", "roles", "dead", "order"] as const;
 export type Reduction = (typeof REDUCTIONS)[number];
 /** How options and configurations ask for reductions. `all` stands for those that suit the run. */
-export type ReductionText = "none" | "all" | Reduction | `${"symmetry" | "roles"},${"dead" | "order"}`;
+export type ReductionOptionValue = "none" | "all" | Reduction | `${"symmetry" | "roles"},${"dead" | "order"}`;
 
 /** The property holds within the bounds, is violated, or was still undecided when the run stopped. */
 export type Verdict = "holds" | "violated" | "inconclusive";
 
 /** The limit that stopped a run. */
-export type Limit = "states" | "depth" | "time" | "memory" | "interrupted" | "runs";
+export type SearchLimitKind = "states" | "depth" | "time" | "memory" | "interrupted" | "runs";
 
 /** Describes why an incomplete run ended. */
-export function earlyEndText(limit: Limit | null): string {
+export function earlyEndText(limit: SearchLimitKind | null): string {
   switch (limit) {
     case "interrupted":
       return "interrupted";
@@ -117,10 +117,10 @@ export function undecidedProperties({
 }
 
 /** The tool or the model failed: an exception in an action or property, a body that broke its contract. */
-export interface Failure {
+export interface ToolOrModelFailure {
   readonly message: string;
   /** Which action or property is at fault, and how; absent if none is known to be. */
-  readonly blame?: Blame;
+  readonly blame?: FailureBlame;
   /** `file:line:column` of the line that threw, or else of the declaration of the code at fault. */
   readonly place?: string;
   /** If an `.ado` program has run into an error: its place and message, its source line, and perhaps a hint. */
@@ -135,7 +135,7 @@ export interface Failure {
 }
 
 /** A failure with only a message. */
-export const bareFailure = (message: string): Failure => ({
+export const failureFromMessage = (message: string): ToolOrModelFailure => ({
   message,
   step: null,
   state: null,
@@ -221,12 +221,12 @@ export interface Run {
   /** The expected verdict. A model that expects a violation fails without one. */
   readonly expected: "holds" | "violated";
   /** What cut the run short. */
-  readonly limit: Limit | null;
+  readonly limit: SearchLimitKind | null;
   /** In an inconclusive run, the fields that seem to drive the growth of the state space. Absent if there are none. */
   readonly growing?: readonly GrowingField[];
   /** Everything that should have occurred in a complete run but did not. Each entry weakens the verdict. */
   readonly vacuous: readonly string[];
-  readonly failure: Failure | null;
+  readonly failure: ToolOrModelFailure | null;
   readonly properties: readonly PropertyResult[];
   /** The model's default properties that the run has left out. Absent if there are none. */
   readonly uncheckedProperties?: readonly string[];
@@ -235,7 +235,7 @@ export interface Run {
   /** Each distinct violation. Present only with `--all`, or if some violations are known or named as expected. */
   readonly violations?: readonly Violation[];
   /** Present only if a file has known violations of the target, or is to get them. */
-  readonly known?: KnownSummary;
+  readonly known?: KnownViolationsSummary;
   /** Notes that accompany the verdict. */
   readonly remarks?: readonly string[];
   /** Doubts about the model itself, whatever the verdict is. Absent if there are none. */
@@ -267,7 +267,7 @@ export interface Run {
    * Present only for a sweep. The other fields are then those of the check that is violated or has failed. Without one, the run
    * is inconclusive, and `bounds` and `faults` have only the fixed values.
    */
-  readonly sweep?: Sweep;
+  readonly sweep?: SweepSummary;
   /** The command that repeats the run. */
   readonly repeat: string;
 }
@@ -282,26 +282,27 @@ export function exitCodeOf(
     ...(runs.some(({ proof }) => proof?.verdict === "refused") ? [EXIT_USAGE] : []),
     ...(runs.some(isViolation) ? [EXIT_VIOLATED] : []),
     ...(runs.some(({ vacuous }) => vacuous.length > 0) ? [EXIT_VACUOUS] : []),
-    ...(runs.some(lacksAnswer) && inconclusive === "fail" ? [EXIT_INCONCLUSIVE] : []),
+    ...(runs.some(isRunUndecided) && inconclusive === "fail" ? [EXIT_INCONCLUSIVE] : []),
   ]);
 }
 
 /** Whether a run is violated, but only in ways that are known. */
-export const hasOnlyKnown = ({ verdict, violations }: Run): boolean =>
+export const hasOnlyKnownViolations = ({ verdict, violations }: Run): boolean =>
   verdict === "violated" && violations !== undefined && violations.every(({ isKnown }) => isKnown);
 
 /**
  * A sweep never ends with "holds", so its table is its answer, unless a suspicion is left. Known violations are an answer only if
  * the search was complete and has decided all else.
  */
-export function lacksAnswer(run: Run): boolean {
+export function isRunUndecided(run: Run): boolean {
   const { verdict, limit, properties, sweep } = run;
-  if (hasOnlyKnown(run)) return limit !== null || properties.some((one) => one.verdict === "inconclusive");
+  if (hasOnlyKnownViolations(run))
+    return limit !== null || properties.some((one) => one.verdict === "inconclusive");
   return verdict === "inconclusive" && (!sweep?.held.length || sweep.unconfirmed !== undefined);
 }
 
 /** What a report says of each violation that a sweep could not confirm. */
-export const suspicionsOf = ({ sweep }: Run): string[] =>
+export const unconfirmedViolationTexts = ({ sweep }: Run): string[] =>
   (sweep?.unconfirmed ?? []).map(
     (command) => `a quick search has met a violation or a fault, but its check was stopped; run: ${command}`,
   );
@@ -309,13 +310,13 @@ export const suspicionsOf = ({ sweep }: Run): string[] =>
 /** The combined verdict of several runs. An expected violation counts as a pass. A known one does not, although its exit code is 0. */
 export function verdictOf(runs: readonly Run[]): Verdict {
   if (runs.some(({ verdict, expected }) => verdict === "violated" && expected === "holds")) return "violated";
-  return runs.some((run) => run.verdict === "inconclusive" || lacksAnswer(run)) ? "inconclusive" : "holds";
+  return runs.some((run) => run.verdict === "inconclusive" || isRunUndecided(run)) ? "inconclusive" : "holds";
 }
 
 const isViolation = (run: Run): boolean =>
-  run.verdict === "violated" && run.expected === "holds" && !hasOnlyKnown(run);
+  run.verdict === "violated" && run.expected === "holds" && !hasOnlyKnownViolations(run);
 
 /** Whether a run holds and also says something: it is not vacuous, and nothing failed. */
-export function holdsFully({ verdict, vacuous, failure }: Run): boolean {
+export function holdsNonVacuously({ verdict, vacuous, failure }: Run): boolean {
   return verdict === "holds" && vacuous.length === 0 && failure === null;
 }

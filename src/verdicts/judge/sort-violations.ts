@@ -2,21 +2,27 @@
 
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
-import type { StepProperty } from "../../modelling/model/property.ts";
+import type { SafetyProperty } from "../../modelling/model/property.ts";
 import type { FinishedSearch } from "../../search/explore/explore.ts";
 import { replayStates } from "../../search/explore/paths/find-paths.ts";
 import { Interrupted, type Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
-import { gatherCalls } from "../trace/gather-calls.ts";
+import { makeCallStepsContiguous } from "../trace/gather-calls.ts";
 import { depthCovered, searchViolations, type TriageProgress } from "../triage/search-violations.ts";
-import { exceptionIn, NO_TRAP, reasonIn, type Signature, violationId } from "../triage/signature.ts";
-import { prefixesOf, trailOf } from "../triage/trail.ts";
+import {
+  NO_TRAP,
+  normalizeExceptionText,
+  normalizeViolationReason,
+  type ViolationSignature,
+  violationId,
+} from "../triage/signature.ts";
+import { prefixesOf, trailOfPlainStates } from "../triage/trail.ts";
 import { type DistinctViolation, Triage } from "../triage/triage.ts";
-import { confirmViolation, reasonAt } from "./judge-properties.ts";
-import type { Limit, PropertyResult, Run } from "./run.ts";
-import { isKnown, type ToleratedViolations, type Violation } from "./violations.ts";
+import { confirmViolation, violationReasonAtStep } from "./judge-properties.ts";
+import type { PropertyResult, Run, SearchLimitKind } from "./run.ts";
+import { isToleratedViolation, type ToleratedViolations, type Violation } from "./violations.ts";
 
-export interface SortingOptions {
+export interface RunTriageOptions {
   readonly known: ToleratedViolations;
   readonly maxBytes: number;
   readonly progress?: TriageProgress;
@@ -26,16 +32,16 @@ export interface SortingOptions {
  * The run with each distinct violation among the runs that its search has covered. If a limit ends this early, the run has that limit,
  * so it does not pass.
  */
-export function* sortViolations(
+export function* triageRunViolations(
   { instance, exploration }: FinishedSearch,
   run: Run,
-  { known, maxBytes, progress }: SortingOptions,
+  { known, maxBytes, progress }: RunTriageOptions,
 ): Interruptible<Run> {
   const { violations, groups, dead } = exploration;
   const properties = violations.map(({ property }) => property);
   const triage = new Triage(instance, properties, known.signatures, known.expected);
   const options = { groups, dead, maxDepth: depthCovered(exploration), maxBytes };
-  let limit: Limit | null = null;
+  let limit: SearchLimitKind | null = null;
   try {
     const end = violations.length > 0 && (yield* searchViolations(instance, triage, options, progress));
     if (end === "memory") limit = end;
@@ -60,7 +66,7 @@ export function* addViolationSignature(
   const states = [first, ...steps].map(({ state }) => state);
   const actions = steps.map(({ action }) => action);
   const triage = new Triage(instance, properties, known.signatures);
-  const { signature } = (yield* triage.addRun(trailOf(instance, states, actions), result.name))!;
+  const { signature } = (yield* triage.addRun(trailOfPlainStates(instance, states, actions), result.name))!;
   return withViolations(run, [violationOf(signature, result, run, known)], known);
 }
 
@@ -70,17 +76,26 @@ function* describe(
   run: Run,
   known: ToleratedViolations,
 ): Interruptible<Violation> {
-  const property = propertiesNamed(instance, [signature.property])[0]![1] as StepProperty<unknown>;
+  const property = propertiesNamed(instance, [signature.property])[0]![1] as SafetyProperty<unknown>;
   const prefixes = prefixesOf(trail);
   const states = prefixes.map(({ state }) => instance.root.load(state, instance.address));
   const arrival = { before: states.at(-2), after: states.at(-1)! };
   const { kind } = property;
   const untraced = (): Violation =>
-    violationOf(signature, { kind, ...reasonAt(instance, arrival, property), trace: null }, run, known);
-  if (isKnown(signature, known)) return untraced();
+    violationOf(
+      signature,
+      { kind, ...violationReasonAtStep(instance, arrival, property), trace: null },
+      run,
+      known,
+    );
+  if (isToleratedViolation(signature, known)) return untraced();
   try {
     const actions = prefixes.slice(1).map(({ action }) => instance.transitions[action]!.name);
-    const found = yield* gatherCalls(instance, yield* replayStates(instance, states, actions), property);
+    const found = yield* makeCallStepsContiguous(
+      instance,
+      yield* replayStates(instance, states, actions),
+      property,
+    );
     const path = blackBoxOf(instance)?.withAllMessages(instance, found) ?? found;
     const trace = yield* describePathInterruptibly(instance, path, property);
     return violationOf(signature, { kind, ...confirmViolation(instance, path, property), trace }, run, known);
@@ -91,12 +106,12 @@ function* describe(
 }
 
 function violationOf(
-  signature: Signature,
+  signature: ViolationSignature,
   { kind, why, explanation, trace }: Pick<PropertyResult, "kind" | "why" | "explanation" | "trace">,
   { bounds, faults, repeat }: Run,
   known: ToleratedViolations,
 ): Violation {
-  const passes = isKnown(signature, known);
+  const passes = isToleratedViolation(signature, known);
   return {
     id: violationId(signature),
     signature,
@@ -123,20 +138,21 @@ function withViolations(run: Run, sorted: readonly Violation[], known: Tolerated
   return {
     ...run,
     violations,
-    properties: run.properties.map((one) => resultGivenViolations(one, violations)),
+    properties: run.properties.map((one) => propertyResultAfterTriage(one, violations)),
   };
 }
 
 /** The signature that a result shows by itself. No action is omitted from a run with a loop. */
-function signatureOfResult({ name: property, why, trace }: PropertyResult): Signature {
-  if (property === NO_TRAP && why !== null) return { property, exception: exceptionIn(why).exception };
+function signatureOfResult({ name: property, why, trace }: PropertyResult): ViolationSignature {
+  if (property === NO_TRAP && why !== null)
+    return { property, exception: normalizeExceptionText(why).exception };
   if (trace?.loop === undefined) return { property };
   const needs = [...new Set(trace.steps.map(({ action }) => action))].sort();
-  return { property, ...reasonIn(why ?? ""), needs };
+  return { property, ...normalizeViolationReason(why ?? ""), needs };
 }
 
 /** A violated property is known if all its violations are. If only some are, it shows the first new one. */
-export function resultGivenViolations(
+export function propertyResultAfterTriage(
   result: PropertyResult,
   violations: readonly Violation[],
 ): PropertyResult {

@@ -1,7 +1,7 @@
 /** Finds the actions, faults, events and witnesses that a complete run is missing. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { eventName } from "../../modelling/model/property.ts";
+import { qualifiedEventName } from "../../modelling/model/property.ts";
 import type { Exploration } from "../../search/explore/explore.ts";
 import type { Coverage, PropertyResult } from "./run.ts";
 
@@ -16,11 +16,11 @@ export const vacuityMessages = {
 
 const IS_MISSING = "is expected, and there is none";
 
-export const NO_COUNTEREXAMPLE = "a counterexample is expected, and there is none";
+export const NO_COUNTEREXAMPLE_MESSAGE = "a counterexample is expected, and there is none";
 
-export const missingViolation = (name: string): string => `the violation ${name} ${IS_MISSING}`;
+export const missingViolationMessage = (name: string): string => `the violation ${name} ${IS_MISSING}`;
 
-export const isAboutExpectation = (vacuity: string): boolean => vacuity.endsWith(IS_MISSING);
+export const isMissingViolationMessage = (vacuity: string): boolean => vacuity.endsWith(IS_MISSING);
 
 export function findVacuity(
   instance: Instance,
@@ -37,7 +37,7 @@ export function findVacuity(
     const { events, witnesses = [] } = property.specification;
     return events
       .filter((event) => !witnesses.includes(event))
-      .filter((event) => !seen[eventName(name, event)])
+      .filter((event) => !seen[qualifiedEventName(name, event)])
       .map(vacuityMessages.event);
   });
   const unwitnessed = results.flatMap(({ name, kind, verdict }) =>
@@ -46,7 +46,7 @@ export function findVacuity(
   const hasNoCounterexample =
     instance.model.expected === "violated" && results.every(({ verdict }) => verdict !== "violated");
   return [
-    ...(hasNoCounterexample ? [NO_COUNTEREXAMPLE] : []),
+    ...(hasNoCounterexample ? [NO_COUNTEREXAMPLE_MESSAGE] : []),
     ...never("action", coverage.actions),
     ...never("fault", coverage.faults),
     ...unseen,

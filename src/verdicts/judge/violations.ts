@@ -4,13 +4,13 @@ import type { Assignments } from "../../modelling/model/assignments.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Property } from "../../modelling/model/property.ts";
 import type { Trace } from "../trace/trace.ts";
-import { isAmong, type Signature, violationId } from "../triage/signature.ts";
+import { matchesAnySignature, type ViolationSignature, violationId } from "../triage/signature.ts";
 
 /** One of the distinct violations of a run. */
 export interface Violation {
   /** Its name, which follows from its signature. */
   readonly id: string;
-  readonly signature: Signature;
+  readonly signature: ViolationSignature;
   readonly kind: Property<unknown>["kind"];
   /** Whether it passes: the file of known violations has it, or the configuration expects it. */
   readonly isKnown: boolean;
@@ -25,7 +25,7 @@ export interface Violation {
 }
 
 /** What a run has learnt about the violations that a file lists for its target. Each list has their ids. */
-export interface KnownSummary {
+export interface KnownViolationsSummary {
   readonly file: string;
   /** A complete check has not met these, although its bounds are at least those at which they were found. */
   readonly gone: readonly string[];
@@ -37,23 +37,26 @@ export interface KnownSummary {
 
 /** The violations that do not fail a run. */
 export interface ToleratedViolations {
-  readonly signatures: readonly Signature[];
+  readonly signatures: readonly ViolationSignature[];
   /** The ids and the properties of those that a configuration expects. */
   readonly expected?: readonly string[];
 }
 
-export const signatureHasName = (signature: Signature, name: string): boolean =>
+export const signatureHasName = (signature: ViolationSignature, name: string): boolean =>
   name === signature.property || name === violationId(signature);
 
-export const isKnown = (signature: Signature, { signatures, expected = [] }: ToleratedViolations): boolean =>
-  isAmong(signature, signatures) || expected.some((name) => signatureHasName(signature, name));
+export const isToleratedViolation = (
+  signature: ViolationSignature,
+  { signatures, expected = [] }: ToleratedViolations,
+): boolean =>
+  matchesAnySignature(signature, signatures) || expected.some((name) => signatureHasName(signature, name));
 
 /** Whether there is any violation that a search must go past. */
 export const hasKnownViolations = (known: ToleratedViolations | undefined): boolean =>
   known !== undefined && known.signatures.length + (known.expected?.length ?? 0) > 0;
 
 /** Whether a search of an instance has all runs that the model has at other bounds and faults. */
-export function includesRunsAt(
+export function subsumesBounds(
   { model, bounds, budgets }: Instance,
   other: Pick<Violation, "bounds" | "faults">,
 ): boolean {

@@ -1,6 +1,6 @@
 /** The mistakes that programs and scripts have in common. */
 
-import type { Edit, TextRange } from "./mutation.ts";
+import type { MutationEdit, TextRange } from "./mutation.ts";
 
 /** For each comparison, the one that differs at equal operands, and its negation. */
 const OTHER_COMPARISONS = new Map([
@@ -15,14 +15,14 @@ const OTHER_COMPARISONS = new Map([
 ]);
 
 /** An empty block stands wherever a statement may. */
-export const dropStatement = ({ start, end }: TextRange): Edit => ({
+export const dropStatement = ({ start, end }: TextRange): MutationEdit => ({
   kind: "statement dropped",
   start,
   end,
   replacement: "{}",
 });
 
-export const fixCondition = ({ start, end }: TextRange, value: boolean): Edit => ({
+export const forceConditionTo = ({ start, end }: TextRange, value: boolean): MutationEdit => ({
   kind: "guard dropped",
   start,
   end,
@@ -37,12 +37,17 @@ interface Branching {
 }
 
 /** Lets the code that a condition guards run always. */
-export function dropGuard({ condition, leaves, hasElse }: Branching): Edit[] {
-  return (hasElse ? [true, false] : [!leaves]).map((value) => fixCondition(condition, value));
+export function dropGuard({ condition, leaves, hasElse }: Branching): MutationEdit[] {
+  return (hasElse ? [true, false] : [!leaves]).map((value) => forceConditionTo(condition, value));
 }
 
 /** The other comparisons in place of `operator`, which stands between the two operands in `text`. None for any other operator. */
-export function replaceComparison(text: string, operator: string, left: TextRange, right: TextRange): Edit[] {
+export function replaceComparison(
+  text: string,
+  operator: string,
+  left: TextRange,
+  right: TextRange,
+): MutationEdit[] {
   const between = text
     .slice(left.end, right.start)
     .replaceAll(COMMENT, (comment) => " ".repeat(comment.length));
@@ -58,7 +63,7 @@ export function replaceComparison(text: string, operator: string, left: TextRang
 const COMMENT = /\/\*[\s\S]*?\*\/|\/\/.*/g;
 
 /** One more, and one less unless that is negative. */
-export function shiftNumber({ start, end }: TextRange, value: number): Edit[] {
+export function offByOneLiteralEdits({ start, end }: TextRange, value: number): MutationEdit[] {
   return [value - 1, value + 1]
     .filter((other) => other >= 0)
     .map((other) => ({ kind: "number off by one", start, end, replacement: String(other) }));
@@ -73,18 +78,22 @@ export interface SourceOperand extends TextRange {
 const COUNTING = /quorum|majority|count|size|length|votes|acks/i;
 
 /** Turning `<` into `<=` moves a threshold up by one. This moves it down, or the other way round. */
-export function shiftThreshold(
+export function offByOneThresholdEdits(
   text: string,
   operator: string,
   comparison: TextRange,
   threshold: SourceOperand,
-): Edit[] {
+): MutationEdit[] {
   const isOrder = ["<", "<=", ">", ">="].includes(operator);
   if (!isOrder || !COUNTING.test(text.slice(comparison.start, comparison.end))) return [];
-  return [shiftOperand(text, threshold, operator === "<" || operator === ">=" ? "-" : "+")];
+  return [offByOneOperandEdit(text, threshold, operator === "<" || operator === ">=" ? "-" : "+")];
 }
 
-export function shiftOperand(text: string, { isAtom, start, end }: SourceOperand, sign: "+" | "-"): Edit {
+export function offByOneOperandEdit(
+  text: string,
+  { isAtom, start, end }: SourceOperand,
+  sign: "+" | "-",
+): MutationEdit {
   const own = text.slice(start, end);
   return { kind: "number off by one", start, end, replacement: `${isAtom ? own : `(${own})`} ${sign} 1` };
 }

@@ -20,7 +20,7 @@ export interface TextRange {
 }
 
 /** Replaces a stretch of a text. */
-export interface Edit extends TextRange {
+export interface MutationEdit extends TextRange {
   readonly kind: MutationKind;
   readonly replacement: string;
 }
@@ -35,7 +35,7 @@ export interface ParsedScript {
   readonly tree: AnyNode;
 }
 
-export interface Mutation extends Edit {
+export interface Mutation extends MutationEdit {
   readonly source: SourceFile;
 }
 
@@ -59,7 +59,7 @@ export interface ShownMutation extends SourcePlace {
 }
 
 export function showMutation({ kind, source, start, end, replacement }: Mutation): ShownMutation {
-  const place = placeOf(source, start);
+  const place = sourcePlaceAtOffset(source, start);
   const head = source.text.slice(start - place.column + 1, start);
   const [tail] = source.text.slice(end).match(/[^\r\n]*/)!;
   const lineWith = (middle: string): string => (head + middle + tail).trim().replaceAll(/\s*[\r\n]\s*/g, " ");
@@ -74,7 +74,7 @@ export function showMutation({ kind, source, start, end, replacement }: Mutation
 /** The offsets at which the lines of each file begin. */
 const lineStarts = new WeakMap<SourceFile, number[]>();
 
-export function placeOf(source: SourceFile, offset: number): SourcePlace {
+export function sourcePlaceAtOffset(source: SourceFile, offset: number): SourcePlace {
   const starts = getOrCreate(lineStarts, source, () => [
     0,
     ...Array.from(source.text.matchAll(/\r\n?|\n/g), (found) => found.index + found[0].length),
@@ -89,7 +89,7 @@ export function placeOf(source: SourceFile, offset: number): SourcePlace {
 }
 
 /** The edits in the order of the text, each once. */
-export function inTextOrder<E extends Edit>(edits: readonly E[]): E[] {
+export function sortDistinctEdits<E extends MutationEdit>(edits: readonly E[]): E[] {
   const distinct = new Map(edits.map((edit) => [`${edit.start} ${edit.end} ${edit.replacement}`, edit]));
   return [...distinct.values()].sort((a, b) => a.start - b.start);
 }

@@ -1,11 +1,11 @@
 /** Measures which functions of a script run: a *probe* at the start of each function reports its number. */
 
 import type { AnyNode } from "acorn";
-import { isFunction, nodesIn } from "../../base/javascript/syntax-tree.ts";
+import { allSyntaxNodesIn, isFunction } from "../../base/javascript/syntax-tree.ts";
 import type { ParsedScript } from "./mutation.ts";
 
 /** The global function that probes call. Whoever loads the scripts defines it. */
-export const PROBE = "$muchadoProbe";
+export const COVERAGE_PROBE_GLOBAL = "$muchadoProbe";
 
 export interface ProbedScripts {
   /** The text of each file with its probes. */
@@ -20,7 +20,7 @@ export function addProbes(scripts: readonly ParsedScript[]): ProbedScripts {
   const functions: AnyNode[] = [];
   const texts = new Map<string, string>();
   for (const { source, tree } of scripts) {
-    const insertions = nodesIn(tree)
+    const insertions = allSyntaxNodesIn(tree)
       .filter(isFunction)
       .flatMap((node) => probeIn(node.body, functions.push(node) - 1))
       .sort(([a], [b]) => a - b);
@@ -33,7 +33,7 @@ export function addProbes(scripts: readonly ParsedScript[]): ProbedScripts {
 }
 
 function probeIn({ type, start, end }: AnyNode, number: number): Insertion[] {
-  const call = `${PROBE}(${number})`;
+  const call = `${COVERAGE_PROBE_GLOBAL}(${number})`;
   if (type === "BlockStatement") return [[start + 1, `${call};`]];
   return [
     [start, `(${call}, `],

@@ -2,8 +2,8 @@
 
 import { getOrCreate } from "../../base/get-or-create.ts";
 import type {
-  Ado,
-  Dapp,
+  AdoDeclaration,
+  DappDeclaration,
   Expression,
   Procedure,
   Program,
@@ -14,12 +14,18 @@ import { expressionsIn, statementsIn } from "../../systems/language/syntax/visit
 import {
   dropGuard,
   dropStatement,
-  fixCondition,
+  forceConditionTo,
+  offByOneLiteralEdits,
+  offByOneThresholdEdits,
   replaceComparison,
-  shiftNumber,
-  shiftThreshold,
 } from "./edits.ts";
-import { type Edit, inTextOrder, type Mutation, type SourceFile, type TextRange } from "./mutation.ts";
+import {
+  type Mutation,
+  type MutationEdit,
+  type SourceFile,
+  sortDistinctEdits,
+  type TextRange,
+} from "./mutation.ts";
 
 export interface ProgramMutation extends Mutation {
   /** The names of the theorems whose calls can lead to the changed code. */
@@ -34,7 +40,7 @@ export function programMutations(program: Program, theorems: readonly Theorem[])
     return editsOf(program.source, procedure).map((edit) => ({ ...edit, theorems: reaching }));
   });
   const files = programFiles(program);
-  return inTextOrder(edits).map((edit) => {
+  return sortDistinctEdits(edits).map((edit) => {
     const { source, offset } = files.findLast(({ offset }) => offset <= edit.start)!;
     return { ...edit, source, start: edit.start - offset, end: edit.end - offset };
   });
@@ -55,7 +61,7 @@ export function programFiles({
 }
 
 /** The mutant, with the specifications of the original. One ADO may be both an object of the system and its specification. */
-export function withSpecificationsOf(original: Program, mutant: Program): Program {
+export function restoreSpecifications(original: Program, mutant: Program): Program {
   // No name in a program can have a space.
   const renamed = <N extends { readonly text: string }>(name: N): N => ({
     ...name,
@@ -79,11 +85,11 @@ function systemOf(
   { claim, given }: Theorem,
 ): { all: Procedure[]; reached: Set<Procedure> } {
   const named = (name: string) => declarations.filter((one) => one.name.text === name);
-  const dapp = named(claim.subject.text).find((one): one is Dapp => one.kind === "dapp");
+  const dapp = named(claim.subject.text).find((one): one is DappDeclaration => one.kind === "dapp");
   const types = dapp?.objects.flatMap(({ type }) => (type.kind === "named" ? type.name.text : [])) ?? [
     claim.subject.text,
   ];
-  const ados = types.flatMap(named).filter((one): one is Ado => one.kind === "ado");
+  const ados = types.flatMap(named).filter((one): one is AdoDeclaration => one.kind === "ado");
   const methods = ados.flatMap((ado) => ado.methods);
   const procedures = dapp?.procedures ?? [];
   const calls = given.flatMap((item) => (item.kind === "setting" ? [] : item.steps.flat()));
@@ -107,7 +113,7 @@ function byName(procedures: readonly Procedure[]): Map<string, Procedure[]> {
   return named;
 }
 
-function editsOf(text: string, { body }: Procedure): Edit[] {
+function editsOf(text: string, { body }: Procedure): MutationEdit[] {
   const asserted = expressionsIn(statementsIn(body).filter(({ kind }) => kind === "assert"));
   return [
     ...statementsIn(body).flatMap((statement) => editsOfStatement(text, statement)),
@@ -117,7 +123,7 @@ function editsOf(text: string, { body }: Procedure): Edit[] {
   ];
 }
 
-function editsOfStatement(text: string, statement: Statement): Edit[] {
+function editsOfStatement(text: string, statement: Statement): MutationEdit[] {
   switch (statement.kind) {
     case "assign":
     case "evaluate":
@@ -142,7 +148,7 @@ function editsOfStatement(text: string, statement: Statement): Edit[] {
 }
 
 /** A condition with operations, as in `if (o.push() == FAIL)`, still carries them out: only their answers are ignored. */
-function keepingOperations(text: string, condition: Expression, edit: Edit): Edit {
+function keepingOperations(text: string, condition: Expression, edit: MutationEdit): MutationEdit {
   if (!expressionsIn(condition).some(({ kind }) => kind === "call" || kind === "apply")) return edit;
   const own = text.slice(edit.start, edit.end);
   const isLoose = condition.kind === "binary" && ["||", "==>"].includes(condition.operator);
@@ -159,18 +165,18 @@ function stretchOf(text: string, { span: { start, end } }: Expression): TextRang
   return { start: from, end };
 }
 
-function editsOfExpression(text: string, expression: Expression): Edit[] {
-  if (expression.kind === "integer") return shiftNumber(expression.span, expression.value);
+function editsOfExpression(text: string, expression: Expression): MutationEdit[] {
+  if (expression.kind === "integer") return offByOneLiteralEdits(expression.span, expression.value);
   if (expression.kind !== "binary") return [];
   const { operator, left, right } = expression;
   if (operator !== "&&" && operator !== "||") {
     const threshold = { ...stretchOf(text, right), isAtom: right.kind !== "binary" };
     return [
       ...replaceComparison(text, operator, left.span, right.span),
-      ...(right.kind === "integer" ? [] : shiftThreshold(text, operator, expression.span, threshold)),
+      ...(right.kind === "integer" ? [] : offByOneThresholdEdits(text, operator, expression.span, threshold)),
     ];
   }
   return [left, right]
     .filter((operand) => operand.kind !== "binary" || operand.operator !== operator)
-    .map((operand) => fixCondition(stretchOf(text, operand), operator === "&&"));
+    .map((operand) => forceConditionTo(stretchOf(text, operand), operator === "&&"));
 }

@@ -1,26 +1,26 @@
 /** Finds the mutations of a model in TypeScript or JavaScript. */
 
 import type { AnyNode, IfStatement } from "acorn";
-import { childrenOf, isFunction, nodesIn } from "../../base/javascript/syntax-tree.ts";
+import { allSyntaxNodesIn, childrenOf, isFunction } from "../../base/javascript/syntax-tree.ts";
 import {
   dropGuard,
   dropStatement,
-  fixCondition,
+  forceConditionTo,
+  offByOneLiteralEdits,
+  offByOneOperandEdit,
+  offByOneThresholdEdits,
   replaceComparison,
   type SourceOperand,
-  shiftNumber,
-  shiftOperand,
-  shiftThreshold,
 } from "./edits.ts";
 import {
-  type Edit,
-  inTextOrder,
   type Mutation,
+  type MutationEdit,
   type ParsedScript,
-  placeOf,
   type SourcePlace,
+  sortDistinctEdits,
+  sourcePlaceAtOffset,
 } from "./mutation.ts";
-import { checkingCode, memberKey, type StepFunctions, systemCode } from "./system-code.ts";
+import { memberKey, propertySyntaxNodes, type StepFunctions, systemSyntaxNodes } from "./system-code.ts";
 
 /** The mutations of the files of a model.  @param without functions to leave out */
 export function scriptMutations(
@@ -28,44 +28,44 @@ export function scriptMutations(
   steps: StepFunctions,
   without: Iterable<AnyNode> = [],
 ): Mutation[] {
-  const system = systemCode(treesOf(scripts), steps);
-  for (const node of [...without].flatMap(nodesIn)) system.delete(node);
+  const system = systemSyntaxNodes(treesOf(scripts), steps);
+  for (const node of [...without].flatMap(allSyntaxNodesIn)) system.delete(node);
   return scripts.flatMap(({ source, tree }) => {
-    const nodes = nodesIn(tree).filter((node) => system.has(node));
-    return inTextOrder(editsAmong(source.text, nodes)).map((edit) => ({ ...edit, source }));
+    const nodes = allSyntaxNodesIn(tree).filter((node) => system.has(node));
+    return sortDistinctEdits(editsAmong(source.text, nodes)).map((edit) => ({ ...edit, source }));
   });
 }
 
 /** The outermost functions in a tree that are not among those that have `run`, in the order of the text. */
-export function idleFunctions(tree: AnyNode, run: ReadonlySet<AnyNode>): AnyNode[] {
+export function unexecutedFunctions(tree: AnyNode, run: ReadonlySet<AnyNode>): AnyNode[] {
   if (isFunction(tree) && !run.has(tree)) return [tree];
-  return childrenOf(tree).flatMap((child) => idleFunctions(child, run));
+  return childrenOf(tree).flatMap((child) => unexecutedFunctions(child, run));
 }
 
 /**
  * The functions that could have a mistake and get none, although they are neither part of a property nor of building the model.
  * @param built the functions that run while the model is built
  */
-export function unchangedFunctions(
+export function unmutatedFunctions(
   scripts: readonly ParsedScript[],
   steps: StepFunctions,
   built: ReadonlySet<AnyNode>,
 ): SourcePlace[] {
-  const system = systemCode(treesOf(scripts), steps);
-  const checking = checkingCode(treesOf(scripts));
+  const system = systemSyntaxNodes(treesOf(scripts), steps);
+  const checking = propertySyntaxNodes(treesOf(scripts));
   const run = new Set([...built, ...steps.functions]);
   return scripts.flatMap(({ source, tree }) =>
-    idleFunctions(tree, run)
+    unexecutedFunctions(tree, run)
       .filter((node) => !system.has(node) && !checking.has(node))
-      .filter((node) => editsAmong(source.text, nodesIn(node)).length > 0)
-      .map(({ start }) => placeOf(source, start)),
+      .filter((node) => editsAmong(source.text, allSyntaxNodesIn(node)).length > 0)
+      .map(({ start }) => sourcePlaceAtOffset(source, start)),
   );
 }
 
 const treesOf = (scripts: readonly ParsedScript[]): AnyNode[] => scripts.map(({ tree }) => tree);
 
-function editsAmong(text: string, nodes: readonly AnyNode[]): Edit[] {
-  const assertions = new Set(nodes.filter(isAssertion).flatMap(nodesIn));
+function editsAmong(text: string, nodes: readonly AnyNode[]): MutationEdit[] {
+  const assertions = new Set(nodes.filter(isAssertion).flatMap(allSyntaxNodesIn));
   return nodes.flatMap((node) => (assertions.has(node) ? [] : editsOf(text, node)));
 }
 
@@ -77,7 +77,7 @@ const endOf = ({ consequent }: IfStatement): AnyNode | undefined =>
 const isAssertion = (node: AnyNode): boolean =>
   node.type === "IfStatement" && !node.alternate && endOf(node)?.type === "ThrowStatement";
 
-function editsOf(text: string, node: AnyNode): Edit[] {
+function editsOf(text: string, node: AnyNode): MutationEdit[] {
   switch (node.type) {
     case "ExpressionStatement":
       return [dropStatement(node)];
@@ -92,21 +92,21 @@ function editsOf(text: string, node: AnyNode): Edit[] {
       if (node.operator === "??") return [];
       return [node.left, node.right]
         .filter((operand) => operand.type !== "LogicalExpression" || operand.operator !== node.operator)
-        .map((operand) => fixCondition(operand, node.operator === "&&"));
+        .map((operand) => forceConditionTo(operand, node.operator === "&&"));
     case "BinaryExpression":
       return [
         ...replaceComparison(text, node.operator, node.left, node.right),
         ...(node.right.type === "Literal"
           ? []
-          : shiftThreshold(text, node.operator, node, operandOf(node.right))),
+          : offByOneThresholdEdits(text, node.operator, node, operandOf(node.right))),
       ];
     case "Literal":
-      return Number.isSafeInteger(node.value) ? shiftNumber(node, node.value as number) : [];
+      return Number.isSafeInteger(node.value) ? offByOneLiteralEdits(node, node.value as number) : [];
     case "Property":
       return memberKey(node) === "atLeast" && node.value.type !== "Literal"
         ? [
             {
-              ...shiftOperand(text, operandOf(node.value), "-"),
+              ...offByOneOperandEdit(text, operandOf(node.value), "-"),
               ...(node.shorthand && { replacement: "atLeast: atLeast - 1" }),
             },
           ]

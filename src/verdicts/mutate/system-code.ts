@@ -7,7 +7,13 @@
 import type { AnyNode } from "acorn";
 import { getOrCreate } from "../../base/get-or-create.ts";
 import { resolveNames, type Variable } from "../../base/javascript/scopes.ts";
-import { childrenOf, isClass, isFunction, namesIn, nodesIn } from "../../base/javascript/syntax-tree.ts";
+import {
+  allSyntaxNodesIn,
+  childrenOf,
+  isClass,
+  isFunction,
+  namesBoundByPattern,
+} from "../../base/javascript/syntax-tree.ts";
 
 /** The calls that declare steps, and those that declare what the steps are checked against. */
 const STEP_BUILDERS = ["action", "fault", "where", "chosen"];
@@ -38,7 +44,10 @@ export interface StepFunctions {
 }
 
 /** The syntax nodes of the system in these modules. */
-export function systemCode(modules: readonly AnyNode[], { names, functions }: StepFunctions): Set<AnyNode> {
+export function systemSyntaxNodes(
+  modules: readonly AnyNode[],
+  { names, functions }: StepFunctions,
+): Set<AnyNode> {
   const candidates: AnyNode[] = [];
   const ownFunctions = new Set(modules.flatMap(functionsIn));
   const collect = (node: AnyNode, outer: "system" | "left out" | "run"): void => {
@@ -54,9 +63,9 @@ export function systemCode(modules: readonly AnyNode[], { names, functions }: St
 }
 
 /** The syntax nodes that properties, views and types depend on. */
-export function checkingCode(modules: readonly AnyNode[]): Set<AnyNode> {
+export function propertySyntaxNodes(modules: readonly AnyNode[]): Set<AnyNode> {
   const ownFunctions = new Set(modules.flatMap(functionsIn));
-  const nodes = modules.flatMap(nodesIn);
+  const nodes = modules.flatMap(allSyntaxNodesIn);
   const roots = nodes.filter(
     (node) => isOtherPart(node, ownFunctions) || OBSERVING_PARTS.includes(memberKey(node) ?? ""),
   );
@@ -114,7 +123,7 @@ function reachedFrom(
 function fieldsSetBy(node: AnyNode): [name: string | undefined, code: AnyNode][] {
   if (node.type === "PropertyDefinition") return node.value ? [[nameOf(node.key), node.value]] : [];
   if (node.type !== "MethodDefinition" || node.kind !== "constructor") return [];
-  return nodesIn(node).flatMap((one) =>
+  return allSyntaxNodesIn(node).flatMap((one) =>
     one.type === "AssignmentExpression" ? [[memberNameOf(one.left), one.right]] : [],
   );
 }
@@ -171,9 +180,11 @@ function isOtherPart(node: AnyNode, ownFunctions: ReadonlySet<string>): boolean 
 
 /** The names of the functions that a module declares anywhere. A model may have a `step` or a `list` of its own. */
 function functionsIn(module: AnyNode): string[] {
-  return nodesIn(module).flatMap((node) => {
-    if (node.type === "FunctionDeclaration") return namesIn(node.id);
-    return node.type === "VariableDeclarator" && node.init && isFunction(node.init) ? namesIn(node.id) : [];
+  return allSyntaxNodesIn(module).flatMap((node) => {
+    if (node.type === "FunctionDeclaration") return namesBoundByPattern(node.id);
+    return node.type === "VariableDeclarator" && node.init && isFunction(node.init)
+      ? namesBoundByPattern(node.id)
+      : [];
   });
 }
 

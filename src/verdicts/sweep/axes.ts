@@ -3,7 +3,7 @@
 import type { Assignments } from "../../modelling/model/assignments.ts";
 
 /** A bound or a fault. */
-export interface Axis {
+export interface SweepAxis {
   readonly name: string;
   readonly isFault: boolean;
   /**
@@ -24,35 +24,37 @@ export interface Axis {
 
 /** What a scheduler knows of its target. */
 export interface SweepSpace {
-  readonly axes: readonly Axis[];
+  readonly axes: readonly SweepAxis[];
   readonly isLibrary: boolean;
   /** Whether a violation at some budgets is one at larger budgets too. */
   readonly isMonotone: boolean;
   /** Whether searches may try a symmetry that nobody has tested. */
   readonly mayBeSymmetric: boolean;
   /** The features that make the system behave differently. */
-  readonly options: readonly Axis[];
+  readonly options: readonly SweepAxis[];
   /** The features that count nodes with a role of their own, such as those outside the cluster. */
-  readonly roles: readonly Axis[];
+  readonly roles: readonly SweepAxis[];
   /** The features that add a property. All further features only allow more inputs. */
-  readonly properties: readonly Axis[];
+  readonly properties: readonly SweepAxis[];
 }
 
 /** A value for each axis. */
-export type Choice = readonly number[];
+export type SweepPoint = readonly number[];
 
 /** The nearest value that an axis allows. */
-export const clampToAxis = ({ min, max }: Axis, value: number): number => Math.max(min, Math.min(max, value));
+export const clampToAxis = ({ min, max }: SweepAxis, value: number): number =>
+  Math.max(min, Math.min(max, value));
 
-const isInRange = (axes: readonly Axis[], choice: Choice): boolean =>
+const isInRange = (axes: readonly SweepAxis[], choice: SweepPoint): boolean =>
   axes.every(({ min, max }, i) => min <= choice[i]! && choice[i]! <= max);
 
 /** Whether a search of one choice takes all steps that a search of the other takes. */
-export const choiceCovers = (axes: readonly Axis[], one: Choice, other: Choice): boolean =>
-  isAtLeast(axes, one, other) && axes.every(({ kind }, i) => kind !== "size" || one[i] === other[i]);
+export const sweepPointSubsumes = (axes: readonly SweepAxis[], one: SweepPoint, other: SweepPoint): boolean =>
+  isSweepPointAtLeast(axes, one, other) &&
+  axes.every(({ kind }, i) => kind !== "size" || one[i] === other[i]);
 
 /** Whether two choices select the same variant, and the first is nowhere smaller. */
-export function isAtLeast(axes: readonly Axis[], one: Choice, other: Choice): boolean {
+export function isSweepPointAtLeast(axes: readonly SweepAxis[], one: SweepPoint, other: SweepPoint): boolean {
   return axes.every(({ kind }, i) => {
     if (kind === "restriction") return one[i] === 0 || (other[i]! > 0 && one[i]! >= other[i]!);
     const isFixed = kind === "variant" || (kind === "feature" && other[i] === 0);
@@ -61,27 +63,28 @@ export function isAtLeast(axes: readonly Axis[], one: Choice, other: Choice): bo
 }
 
 /** Whether a value selects an unusual variant, or raises a budget that usually is at its least. */
-export const isFeature = ({ kind, min, usual }: Axis, value: number): boolean =>
+export const isSwarmFeatureValue = ({ kind, min, usual }: SweepAxis, value: number): boolean =>
   kind !== "size" && kind !== "restriction" && value !== usual && (kind === "variant" || usual === min);
 
 /** Whether one more than its usual value switches a feature on. */
-export const hasFeature = (axis: Axis): boolean => axis.usual < axis.max && isFeature(axis, axis.usual + 1);
+export const axisHasSwarmFeature = (axis: SweepAxis): boolean =>
+  axis.usual < axis.max && isSwarmFeatureValue(axis, axis.usual + 1);
 
 /** Whether it is a restriction that any search may switch on. */
-export const canRestrict = ({ kind, isTotal, max }: Axis): boolean =>
+export const isOptionalRestrictionAxis = ({ kind, isTotal, max }: SweepAxis): boolean =>
   kind === "restriction" && !isTotal && max > 0;
 
 /** Whether it is a budget of ordinary steps that a check uses by default. */
-export const isInUse = ({ kind, isFault, min, usual }: Axis): boolean =>
+export const isDefaultStepBudgetAxis = ({ kind, isFault, min, usual }: SweepAxis): boolean =>
   kind === "budget" && !isFault && usual > min;
 
-export const isRestrictedChoice = (axes: readonly Axis[], choice: Choice): boolean =>
+export const isRestrictedSweepPoint = (axes: readonly SweepAxis[], choice: SweepPoint): boolean =>
   axes.some(({ kind, usual }, i) => kind === "restriction" && choice[i] !== usual);
 
 /** The values of a choice by name. */
-export function assignmentsOf(
-  axes: readonly Axis[],
-  choice: Choice,
+export function assignmentsOfSweepPoint(
+  axes: readonly SweepAxis[],
+  choice: SweepPoint,
 ): { readonly bounds: Assignments; readonly faults: Assignments } {
   const valuesOf = (areFaults: boolean): Assignments =>
     Object.fromEntries(
@@ -90,16 +93,16 @@ export function assignmentsOf(
   return { bounds: valuesOf(false), faults: valuesOf(true) };
 }
 
-/** The inverse of {@link assignmentsOf}, with usual values for other bounds and no other faults; `undefined` if the bounds do not fit the axes. */
-export function choiceOfAssignments(
-  axes: readonly Axis[],
+/** The inverse of {@link assignmentsOfSweepPoint}, with usual values for other bounds and no other faults; `undefined` if the bounds do not fit the axes. */
+export function sweepPointOfAssignments(
+  axes: readonly SweepAxis[],
   bounds: Assignments,
   faults: Assignments,
-): Choice | undefined {
+): SweepPoint | undefined {
   const choice = axes.map(({ name, isFault, usual }) =>
     isFault ? (faults[name] ?? 0) : (bounds[name] ?? usual),
   );
-  const known = assignmentsOf(axes, choice).bounds;
+  const known = assignmentsOfSweepPoint(axes, choice).bounds;
   return Object.keys(bounds).every((name) => name in known) && isInRange(axes, choice) ? choice : undefined;
 }
 
@@ -110,7 +113,11 @@ export interface BudgetUsage {
 }
 
 /** A choice with no more of each budget than a run has used. It then needs no limit on their total. */
-export function fitToUsage(axes: readonly Axis[], choice: Choice, { used, spent }: BudgetUsage): Choice {
+export function shrinkBudgetsToUsage(
+  axes: readonly SweepAxis[],
+  choice: SweepPoint,
+  { used, spent }: BudgetUsage,
+): SweepPoint {
   return axes.map(({ name, kind, isFault, isTotal, min, usual }, i) => {
     if (isTotal) return usual;
     const count = kind === "budget" || kind === "feature" ? (isFault ? spent : used)?.[name] : undefined;

@@ -5,18 +5,18 @@
  */
 
 import {
-  type Axis,
-  type Choice,
-  canRestrict,
-  choiceCovers,
-  hasFeature,
-  isFeature,
+  axisHasSwarmFeature,
+  isOptionalRestrictionAxis,
+  isSwarmFeatureValue,
+  type SweepAxis,
+  type SweepPoint,
   type SweepSpace,
+  sweepPointSubsumes,
 } from "./axes.ts";
-import { isComplete, type SweepTurn, type TurnReport } from "./turn.ts";
+import { isCompleteUnreducedSearch, type SweepSearchTask, type SweepTaskReport } from "./turn.ts";
 
 interface Candidate {
-  readonly choice: Choice;
+  readonly choice: SweepPoint;
   readonly priority: number;
   /** A guess of its cost. */
   work: number;
@@ -36,7 +36,7 @@ interface Style {
   readonly minSlice: number;
   readonly defaultsPriority: number;
   /** For each first candidate besides the defaults, whether it has the least value on an axis. */
-  readonly starts: readonly ((axis: Axis) => boolean)[];
+  readonly starts: readonly ((axis: SweepAxis) => boolean)[];
 }
 
 /**
@@ -51,7 +51,7 @@ const OF_LIBRARY: Style = {
 /** A model's tiny searches come before its defaults, and give smaller counterexamples. */
 const OF_MODEL: Style = { minSlice: 0.5, defaultsPriority: 9, starts: [({ kind }) => kind !== "variant"] };
 
-export class Frontier {
+export class SweepFrontier {
   readonly #space: SweepSpace;
   readonly #minSlice: number;
   readonly #defaults: Candidate;
@@ -59,9 +59,9 @@ export class Frontier {
   readonly #known = new Map<string, Candidate>();
   readonly #waiting = new Set<Candidate>();
   /** The complete choices that no other covers. */
-  #largest: Choice[] = [];
+  #largest: SweepPoint[] = [];
   /** Larger budgets would fail too. */
-  readonly #failed: Choice[] = [];
+  readonly #failed: SweepPoint[] = [];
 
   constructor(space: SweepSpace) {
     const { axes } = space;
@@ -91,11 +91,11 @@ export class Frontier {
   }
 
   /** `undefined` if no candidate waits. A search that is under way may still bring some. */
-  next(): SweepTurn | undefined {
+  next(): SweepSearchTask | undefined {
     for (let best = this.#best(); best !== undefined; best = this.#best()) {
       const { choice, work, triesSymmetry } = best;
       this.#waiting.delete(best);
-      if (this.#failed.some((smaller) => choiceCovers(this.#space.axes, choice, smaller))) continue;
+      if (this.#failed.some((smaller) => sweepPointSubsumes(this.#space.axes, choice, smaller))) continue;
       if (!this.#isCovered(choice))
         return {
           choice,
@@ -107,12 +107,12 @@ export class Frontier {
     return undefined;
   }
 
-  settle({ choice, work: slice }: SweepTurn, report: TurnReport): void {
+  settle({ choice, work: slice }: SweepSearchTask, report: SweepTaskReport): void {
     const { axes } = this.#space;
     const isCut = report.ending === "cut";
     const work = Math.max(TINY_WORK, GROWTH * (isCut ? slice : report.work));
     if (report.ending === "failed") this.#failed.push(choice);
-    if (isComplete(report))
+    if (isCompleteUnreducedSearch(report))
       this.#largest = [...this.#largest.filter((other) => !this.#covers(choice, other)), choice];
     if (isCut || (report.isReduced && report.ending !== "failed")) {
       const candidate = this.#known.get(choice.join())!;
@@ -122,16 +122,17 @@ export class Frontier {
     }
     this.#offerNeighbours(choice, work);
     for (const [i, axis] of axes.entries())
-      if (isCut && canRestrict(axis) && choice[i] === 0) this.#offer(choice.with(i, 1), this.#minSlice);
+      if (isCut && isOptionalRestrictionAxis(axis) && choice[i] === 0)
+        this.#offer(choice.with(i, 1), this.#minSlice);
   }
 
   /** Whether a search of one choice would meet the violations of the other. */
-  #covers(one: Choice, other: Choice): boolean {
+  #covers(one: SweepPoint, other: SweepPoint): boolean {
     const { axes, isMonotone } = this.#space;
-    return isMonotone ? choiceCovers(axes, one, other) : one.join() === other.join();
+    return isMonotone ? sweepPointSubsumes(axes, one, other) : one.join() === other.join();
   }
 
-  #isCovered(choice: Choice): boolean {
+  #isCovered(choice: SweepPoint): boolean {
     return this.#largest.some((other) => this.#covers(other, choice));
   }
 
@@ -142,7 +143,7 @@ export class Frontier {
     return best;
   }
 
-  #offerNeighbours(choice: Choice, work: number): void {
+  #offerNeighbours(choice: SweepPoint, work: number): void {
     for (const [i, { kind, min, max }] of this.#space.axes.entries()) {
       const value = choice[i]!;
       if (kind === "variant" && value > min) this.#offer(choice.with(i, value - 1), work);
@@ -150,7 +151,7 @@ export class Frontier {
     }
   }
 
-  #offer(choice: Choice, work: number): void {
+  #offer(choice: SweepPoint, work: number): void {
     const known = this.#known.get(choice.join());
     const triesSymmetry = this.#space.mayBeSymmetric && work > TINY_WORK;
     if (known === undefined) this.#add({ choice, work, priority: this.#priorityOf(choice), triesSymmetry });
@@ -163,13 +164,13 @@ export class Frontier {
   }
 
   /** All features together get no more than one step on another axis does. */
-  #priorityOf(choice: Choice): number {
+  #priorityOf(choice: SweepPoint): number {
     const { axes } = this.#space;
-    const ofFeature = Math.max(1, axes.filter(hasFeature).length / STEP);
+    const ofFeature = Math.max(1, axes.filter(axisHasSwarmFeature).length / STEP);
     return axes.reduce((priority, axis, i) => {
       const beyond = choice[i]! - axis.usual;
       const steps = axis.kind === "variant" ? Math.abs(beyond) : Math.max(0, beyond);
-      return priority / STEP ** steps / (isFeature(axis, choice[i]!) ? ofFeature : 1);
+      return priority / STEP ** steps / (isSwarmFeatureValue(axis, choice[i]!) ? ofFeature : 1);
     }, 1);
   }
 }

@@ -6,9 +6,9 @@
 
 import { Random } from "../../base/random.ts";
 import type { SweepSpace } from "./axes.ts";
-import { Frontier } from "./frontier.ts";
-import { Swarm } from "./swarm.ts";
-import type { NeededActions, SweepTurn, TurnReport } from "./turn.ts";
+import { SweepFrontier } from "./frontier.ts";
+import { SwarmScheduler } from "./swarm.ts";
+import type { NeededActions, SweepSearchTask, SweepTaskReport } from "./turn.ts";
 
 const SOURCES = ["frontier", "novelty", "random"] as const;
 type Source = (typeof SOURCES)[number];
@@ -21,20 +21,24 @@ const TURN_WORK = 0.03;
 /** Each source counts as having had this much at the start, so those with small shares begin later. */
 const START_WORK = 0.3;
 
-const sourceOf = ({ method }: SweepTurn): Source =>
+const sourceOf = ({ method }: SweepSearchTask): Source =>
   method === "novelty" || method === "random" ? method : "frontier";
 
-export class Scheduler {
-  readonly #sources: { readonly frontier: Frontier; readonly novelty: Swarm; readonly random: Swarm };
+export class SweepScheduler {
+  readonly #sources: {
+    readonly frontier: SweepFrontier;
+    readonly novelty: SwarmScheduler;
+    readonly random: SwarmScheduler;
+  };
   readonly #shares: { readonly [source in Source]: number };
   /** A turn that is under way counts with its whole slice. */
   readonly #spent = { frontier: 0, novelty: 0, random: 0 };
 
   constructor(space: SweepSpace, seed: number) {
     this.#sources = {
-      frontier: new Frontier(space),
-      novelty: new Swarm(space, "novelty", new Random(seed)),
-      random: new Swarm(space, "random", new Random(seed)),
+      frontier: new SweepFrontier(space),
+      novelty: new SwarmScheduler(space, "novelty", new Random(seed)),
+      random: new SwarmScheduler(space, "random", new Random(seed)),
     };
     this.#shares = space.isLibrary ? LIBRARY_SHARES : MODEL_SHARES;
   }
@@ -52,7 +56,7 @@ export class Scheduler {
    * @param known the costly violations that the sweep goes past
    * @returns `undefined` if no choice is left. A turn that is under way may still bring some.
    */
-  next(known: readonly NeededActions[] = []): SweepTurn | undefined {
+  next(known: readonly NeededActions[] = []): SweepSearchTask | undefined {
     if (!this.#sources.frontier.hasCandidates) return undefined;
     const dueAt = (source: Source): number => (START_WORK + this.#spent[source]) / this.#shares[source];
     const source = SOURCES.reduce((one, other) => (dueAt(other) < dueAt(one) ? other : one));
@@ -62,7 +66,7 @@ export class Scheduler {
   }
 
   /** Learns how a turn has ended.  @param isRecalled whether the report is that of an earlier sweep, and has cost nothing */
-  settle(turn: SweepTurn, report: TurnReport, isRecalled = false): void {
+  settle(turn: SweepSearchTask, report: SweepTaskReport, isRecalled = false): void {
     const source = sourceOf(turn);
     this.#spent[source] += (isRecalled ? 0 : report.work) - turn.work;
     this.#sources[source].settle(turn, report);

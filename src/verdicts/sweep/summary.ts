@@ -3,16 +3,16 @@
 import type { Assignments } from "../../modelling/model/assignments.ts";
 
 /** The values that a sweep may give to a bound or a fault: one, or all from `min` to `max`. */
-export type Range = number | { readonly min?: number; readonly max?: number };
+export type SweepRange = number | { readonly min?: number; readonly max?: number };
 
 /** By the names of bounds or faults. Those that it does not name may take all their values. */
-export interface Ranges {
-  readonly [name: string]: Range;
+export interface SweepRanges {
+  readonly [name: string]: SweepRange;
 }
 
-export interface Sweep {
+export interface SweepSummary {
   /** The largest choices whose check is complete, not vacuous, and without a new violation, with the most states first. */
-  readonly held: readonly HeldChoice[];
+  readonly held: readonly PassedSweepPoint[];
   /** How many choices were searched to their end without a new violation, with the vacuous ones and those that were only scouted. */
   readonly searched: number;
   /** How many of the searched choices have their results from earlier sweeps. */
@@ -37,7 +37,7 @@ export interface Sweep {
   readonly movedDefaults?: Assignments;
 }
 
-export interface HeldChoice {
+export interface PassedSweepPoint {
   readonly bounds: Assignments;
   readonly faults: Assignments;
   readonly states: number;

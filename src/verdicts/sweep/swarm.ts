@@ -8,9 +8,16 @@
 
 import type { Random } from "../../base/random.ts";
 import { MAX_SEED } from "../../search/simulate/shared.ts";
-import { type Axis, type Choice, clampToAxis, hasFeature, isInUse, type SweepSpace } from "./axes.ts";
+import {
+  axisHasSwarmFeature,
+  clampToAxis,
+  isDefaultStepBudgetAxis,
+  type SweepAxis,
+  type SweepPoint,
+  type SweepSpace,
+} from "./axes.ts";
 import { coveringArray } from "./covering-array.ts";
-import type { NeededActions, SweepTurn, TurnReport } from "./turn.ts";
+import type { NeededActions, SweepSearchTask, SweepTaskReport } from "./turn.ts";
 
 export type SwarmMethod = "novelty" | "random";
 
@@ -87,7 +94,7 @@ const PAST_KNOWN = { part: 0.25, avoidance: 0.75 };
 
 /** Some axes with how far each is raised, and a part of the work. */
 interface Setting {
-  readonly raised: readonly (readonly [Axis, number])[];
+  readonly raised: readonly (readonly [SweepAxis, number])[];
   readonly part: number;
 }
 
@@ -98,13 +105,13 @@ interface Series extends Setting {
 }
 
 /** The series that would be least ahead of its part gets the next turn. So those with small parts begin late. */
-export class Swarm {
+export class SwarmScheduler {
   readonly #space: SweepSpace;
   readonly #method: SwarmMethod;
   readonly #style: Style;
   readonly #random: Random;
   readonly #all: Series[];
-  readonly #seriesOf = new WeakMap<SweepTurn, Series>();
+  readonly #seriesOf = new WeakMap<SweepSearchTask, Series>();
 
   constructor(space: SweepSpace, method: SwarmMethod, random: Random) {
     this.#space = space;
@@ -115,7 +122,7 @@ export class Swarm {
   }
 
   /** @param known the costly violations that the sweep goes past */
-  next(known: readonly NeededActions[] = []): SweepTurn {
+  next(known: readonly NeededActions[] = []): SweepSearchTask {
     const style = this.#style;
     const random = this.#random;
     const workOf = ({ load, spent }: Series): number =>
@@ -136,14 +143,14 @@ export class Swarm {
   }
 
   /** A test of recovery may go far past the end of a slice. Then its series pays for that, and not the others. */
-  settle(turn: SweepTurn, { work }: TurnReport): void {
+  settle(turn: SweepSearchTask, { work }: SweepTaskReport): void {
     this.#seriesOf.get(turn)!.spent += Math.max(0, work - turn.work);
   }
 }
 
 function seriesOf({ axes, options, roles }: SweepSpace, { sizes, loads }: Style, random: Random): Series[] {
   // Where sizes and not budgets limit the runs, exhaustive searches soon cover the default size.
-  const shift = axes.some(isInUse) ? 0 : 1;
+  const shift = axes.some(isDefaultStepBudgetAxis) ? 0 : 1;
   const settings = optionSettings(random.order(options)).flatMap((one) =>
     roleSettings(roles).map((other) => ({
       raised: [...one.raised, ...other.raised],
@@ -163,10 +170,10 @@ function seriesOf({ axes, options, roles }: SweepSpace, { sizes, loads }: Style,
   );
 }
 
-function optionSettings(options: readonly Axis[]): Setting[] {
+function optionSettings(options: readonly SweepAxis[]): Setting[] {
   const { none, all, pairs, alone } = OPTION_PARTS;
   // An option with a budget, such as a timer, may have to happen twice.
-  const on = (axis: Axis) => [axis, axis.kind === "variant" ? 1 : 2] as const;
+  const on = (axis: SweepAxis) => [axis, axis.kind === "variant" ? 1 : 2] as const;
   const [, ...rows] = coveringArray(options);
   const singles = [...options.map(on), ...options.filter(hasThirdValue).map((axis) => [axis, 2] as const)];
   return [
@@ -177,19 +184,24 @@ function optionSettings(options: readonly Axis[]): Setting[] {
   ];
 }
 
-const hasThirdValue = ({ kind, usual, max }: Axis): boolean => kind === "variant" && usual + 2 <= max;
+const hasThirdValue = ({ kind, usual, max }: SweepAxis): boolean => kind === "variant" && usual + 2 <= max;
 
-function roleSettings(roles: readonly Axis[]): Setting[] {
+function roleSettings(roles: readonly SweepAxis[]): Setting[] {
   const [none, ...some] = ROLE_PARTS;
-  const ofRole = (role: Axis): Setting[] =>
+  const ofRole = (role: SweepAxis): Setting[] =>
     some.map((part, i) => ({ raised: [[role, i + 1]], part: part / roles.length }));
   return [{ raised: [], part: none }, ...roles.flatMap(ofRole)];
 }
 
-function choiceOf(space: SweepSpace, { step, raised, load }: Series, style: Style, random: Random): Choice {
+function choiceOf(
+  space: SweepSpace,
+  { step, raised, load }: Series,
+  style: Style,
+  random: Random,
+): SweepPoint {
   const raises = new Map(raised);
   const input = random.pick(load.input);
-  const wantedOf = (axis: Axis): number => {
+  const wantedOf = (axis: SweepAxis): number => {
     const { kind, usual } = axis;
     const raisedWith = (chance: number): number =>
       usual + (random.chance(chance) ? (kind === "variant" ? 1 : 2) : 0);
@@ -199,7 +211,7 @@ function choiceOf(space: SweepSpace, { step, raised, load }: Series, style: Styl
     if (kind === "size") return usual + step;
     // Only a restriction without degrees, such as a prepared start, loses few defects.
     if (kind === "restriction") return axis.max === 1 && random.chance(load.prepared) ? 1 : usual;
-    if (hasFeature(axis)) return raisedWith(input);
+    if (axisHasSwarmFeature(axis)) return raisedWith(input);
     return kind === "variant" ? usual : usual + style.moreInputs;
   };
   return space.axes.map((axis) => clampToAxis(axis, wantedOf(axis)));
@@ -207,12 +219,12 @@ function choiceOf(space: SweepSpace, { step, raised, load }: Series, style: Styl
 
 /** Leaves out one feature or fault of each known violation. */
 function avoiding(
-  axes: readonly Axis[],
-  choice: Choice,
+  axes: readonly SweepAxis[],
+  choice: SweepPoint,
   known: readonly NeededActions[],
   random: Random,
-): Choice {
-  const optional = [...axes.keys()].filter((i) => axes[i]!.isFault || hasFeature(axes[i]!));
+): SweepPoint {
+  const optional = [...axes.keys()].filter((i) => axes[i]!.isFault || axisHasSwarmFeature(axes[i]!));
   const causes = known.map((needs) => optional.filter((i) => needs.includes(axes[i]!.name)));
   let rest = choice;
   // A violation with few causes leaves little choice, and often settles the others.

@@ -1,13 +1,13 @@
 /** What a sweep is told to search, and what it reports back. */
 
-import type { Choice } from "./axes.ts";
+import type { SweepPoint } from "./axes.ts";
 
 /** A `symmetric` search is exhaustive if the model is as symmetric as it seems. A `novelty` search goes on only from states that show something new. */
 export type SearchMethod = "exhaustive" | "symmetric" | "novelty" | "random";
 
 /** A choice to search, and how. */
-export interface SweepTurn {
-  readonly choice: Choice;
+export interface SweepSearchTask {
+  readonly choice: SweepPoint;
   readonly method: SearchMethod;
   /** Its time slice. Work is counted and not timed, so that a seed repeats a sweep. One unit takes about a second. */
   readonly work: number;
@@ -19,7 +19,7 @@ export interface SweepTurn {
 export type NeededActions = readonly string[];
 
 /** How a turn has ended without a violation. */
-export interface TurnReport {
+export interface SweepTaskReport {
   /** `vacuous` is complete too. The model `refuses` bounds that do not fit together. A search is `cut` at the end of its slice. */
   readonly ending: "complete" | "vacuous" | "refused" | "cut" | "failed";
   readonly states: number;
@@ -28,11 +28,13 @@ export interface TurnReport {
   readonly isReduced?: boolean;
 }
 
-export const REFUSED_REPORT: TurnReport = { ending: "refused", states: 0, work: 0 };
+export const REFUSED_BOUNDS_REPORT: SweepTaskReport = { ending: "refused", states: 0, work: 0 };
 
-export const isComplete = ({ ending, isReduced }: TurnReport): boolean =>
+export const isCompleteUnreducedSearch = ({ ending, isReduced }: SweepTaskReport): boolean =>
   (ending === "complete" || ending === "vacuous") && !isReduced;
 
 /** Whether an earlier search of a turn's choice makes the turn needless. */
-export const makesTurnNeedless = ({ ending, work, isReduced }: TurnReport, turn: SweepTurn): boolean =>
-  (ending !== "cut" || work >= turn.work) && (!isReduced || turn.method !== "exhaustive");
+export const makesSweepTaskRedundant = (
+  { ending, work, isReduced }: SweepTaskReport,
+  turn: SweepSearchTask,
+): boolean => (ending !== "cut" || work >= turn.work) && (!isReduced || turn.method !== "exhaustive");

@@ -3,14 +3,14 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import { plainDraftOf } from "../../modelling/model/plain.ts";
 import {
-  explanationOf,
+  abstractViewAsJson,
+  explainAbstractStep,
   type Property,
   type Refines,
-  STUTTER,
-  viewIn,
+  STUTTER_EXPLANATION,
 } from "../../modelling/model/property.ts";
-import { ownerPrefixIn } from "../../specifications/refine/node-names.ts";
-import { hasObserver, observedNodesOf } from "../../specifications/refine/observer-parts.ts";
+import { inferOwnerNamePrefix } from "../../specifications/refine/node-names.ts";
+import { hasObserver, observedNodeTypeOf } from "../../specifications/refine/observer-parts.ts";
 
 type Refinement = Refines<unknown, unknown>;
 
@@ -21,12 +21,16 @@ const views = new WeakMap<Refinement, WeakMap<object, unknown>>();
 export function abstractViewOf(instance: Instance, property: Refinement, state: object): unknown {
   const known = views.get(property) ?? new WeakMap();
   views.set(property, known);
-  if (!known.has(state)) known.set(state, viewIn(property, plainDraftOf(instance, { state })));
+  if (!known.has(state)) known.set(state, abstractViewAsJson(property, plainDraftOf(instance, { state })));
   return known.get(state);
 }
 
 /** The abstract view of a state, as printed lines. A specification may print one string instead, which is split. */
-export function linesOfView(instance: Instance, property: Refinement, state: object): readonly string[] {
+export function abstractViewLines(
+  instance: Instance,
+  property: Refinement,
+  state: object,
+): readonly string[] {
   const printed = property.specification.print(abstractViewOf(instance, property, state)) as
     | readonly string[]
     | string;
@@ -34,18 +38,18 @@ export function linesOfView(instance: Instance, property: Refinement, state: obj
 }
 
 /** What the names of the ADO's owners begin with in the trace of a path. */
-export function ownerPrefixOf(
+export function adoOwnerNamePrefix(
   instance: Instance,
   property: Property<unknown> | undefined,
-  path: Parameters<typeof ownerPrefixIn>[1],
+  path: Parameters<typeof inferOwnerNamePrefix>[1],
 ): string {
-  if (hasObserver(instance)) return observedNodesOf(instance)?.prefix ?? "n";
+  if (hasObserver(instance)) return observedNodeTypeOf(instance)?.prefix ?? "n";
   if (property?.kind !== "refines") return "n";
-  return ownerPrefixIn(instance, path, (state) => abstractViewOf(instance, property, state));
+  return inferOwnerNamePrefix(instance, path, (state) => abstractViewOf(instance, property, state));
 }
 
 /** The events that explain a step; empty for a stutter and for a step that the specification rejects. */
-export function eventsOf(
+export function refinementEventsOfStep(
   instance: Instance,
   property: Refinement,
   action: string,
@@ -53,8 +57,8 @@ export function eventsOf(
 ): readonly string[] {
   const { specification } = property;
   const [was, is] = [before, after].map((state) => abstractViewOf(instance, property, state));
-  const explanation = explanationOf(specification, was, is);
+  const explanation = explainAbstractStep(specification, was, is);
   const outcome = specification.outcomes?.[action];
-  if (explanation === STUTTER && outcome !== undefined) return [outcome];
+  if (explanation === STUTTER_EXPLANATION && outcome !== undefined) return [outcome];
   return "events" in explanation ? explanation.events : [];
 }

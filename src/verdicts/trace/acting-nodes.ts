@@ -2,29 +2,29 @@
 
 import type { ParameterValues } from "../../modelling/model/choice.ts";
 import type { Transition } from "../../modelling/model/instance.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
-import { isSame } from "../../modelling/schema/plain/same.ts";
-import { CellsPlace } from "../../modelling/schema/types/array.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
+import { hasSameJsonText } from "../../modelling/schema/plain/same.ts";
+import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
-import { RowsPlace } from "../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
 import { NodeType } from "../../modelling/schema/types/values.ts";
-import { areChannels } from "./networks.ts";
+import { isChannelArrayType } from "./networks.ts";
 
 /** The printed names of all nodes that have a part of the state, and then of the objects that they share. */
-export function nodesOf(type: AnyType): string[] {
+export function nodeNamesInStateType(type: AnySchemaType): string[] {
   return [...new Set(partsOf(type).map(({ node }) => node))];
 }
 
 /** The nodes that a step's parameters name, then those whose part of the state it changes. */
 export function actingNodes(
-  type: AnyType,
+  type: AnySchemaType,
   { parameters }: Transition,
   choice: ParameterValues,
   [before, after]: readonly [object, object],
 ): string[] {
   const named = parameters.flatMap(([name, domain]) => domain.nodesIn(choice[name]));
   const changed = partsOf(type).flatMap(({ node, read }) =>
-    isSame(read(before), read(after)) ? [] : [node],
+    hasSameJsonText(read(before), read(after)) ? [] : [node],
   );
   return [...new Set([...named, ...changed])];
 }
@@ -34,7 +34,7 @@ export function actingNodes(
  * networks.
  */
 export function nearestNodePicker(
-  type: AnyType,
+  type: AnySchemaType,
 ): (network: string, nodes: readonly string[]) => string | null {
   const parts = partsOf(type);
   const distance = (network: string, node: string): number => {
@@ -60,13 +60,13 @@ interface PartOfNode {
 }
 
 /** The parts of the state that belong to nodes, and then those of shared objects. Nodes come first because they take the steps. */
-function partsOf(type: AnyType): PartOfNode[] {
+function partsOf(type: AnySchemaType): PartOfNode[] {
   const parts = partsByNode(type, [], (value) => value);
   return [...parts.filter(({ isObject }) => !isObject), ...parts.filter(({ isObject }) => isObject)];
 }
 
 function partsByNode(
-  type: AnyType,
+  type: AnySchemaType,
   path: readonly string[],
   read: (state: unknown) => unknown,
 ): PartOfNode[] {
@@ -78,7 +78,8 @@ function partsByNode(
         : partsByNode(field, [...path, name], readField);
     });
   }
-  if (!(type instanceof RowsPlace || type instanceof CellsPlace) || areChannels(type)) return [];
+  if (!(type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) || isChannelArrayType(type))
+    return [];
   const { index } = type;
   if (!(index instanceof NodeType)) return [];
   return index.values().map((value, i) => ({

@@ -4,7 +4,7 @@ import type { StepSummary } from "../../modelling/model/step-summary.ts";
 import type { TraceStep } from "./trace.ts";
 
 /** Steps that are shown as one. Other steps than those of programs have a row each. */
-export interface CallRow extends Pick<TraceStep, "source"> {
+export interface GroupedTraceRow extends Pick<TraceStep, "source"> {
   /** The numbers of its first and its last step, from 1. */
   readonly first: number;
   readonly last: number;
@@ -19,7 +19,7 @@ export type SummarizedStep = Pick<TraceStep, "action" | "label" | "source"> & {
 };
 
 /** Whether `next` goes on with the call on an object that `step` has begun: it pulls after a `call`, then invokes, and then pushes. */
-export function continuesCall(step: StepSummary, next: StepSummary): boolean {
+export function continuesObjectCall(step: StepSummary, next: StepSummary): boolean {
   if (step.actor !== next.actor || next.call !== undefined || next.operation === undefined) return false;
   if (step.operation === undefined) return step.call !== undefined;
   const { kind, object, answer } = step.operation;
@@ -36,11 +36,11 @@ export interface RowOptions {
   endsRow(step: number): boolean;
 }
 
-export function callRows(
+export function groupStepsIntoRows(
   steps: readonly SummarizedStep[],
   { from = 1, to = steps.length, endsRow }: RowOptions,
-): CallRow[] {
-  const rows: CallRow[] = [];
+): GroupedTraceRow[] {
+  const rows: GroupedTraceRow[] = [];
   const sent = new RequestsOnTheirWay(steps);
   for (let first = from, last = first; first <= to; first = ++last) {
     while (last < to && !endsRow(last) && isJoined(steps[last - 1]!, steps[last]!)) last++;
@@ -58,10 +58,10 @@ export function callRows(
 
 /** Over a protocol, an operation may begin in one step and end in another. Those stay apart. */
 const isJoined = (step: SummarizedStep, next: SummarizedStep): boolean =>
-  continuesCall(step.summary, next.summary) &&
+  continuesObjectCall(step.summary, next.summary) &&
   (step.summary.operation !== undefined || step.action === "call");
 
-function wordsOf(steps: readonly SummarizedStep[]): Omit<CallRow, "first" | "last"> {
+function wordsOf(steps: readonly SummarizedStep[]): Omit<GroupedTraceRow, "first" | "last"> {
   const named = steps.find(({ summary }) => summary.operation?.kind === "invoke") ?? steps.at(-1)!;
   const { actor, cause = named.label, operation } = named.summary;
   const call = steps[0]!.summary.call;

@@ -1,9 +1,9 @@
 /** Describes the loop of a lasso, in the same words for every output format. */
 
-import type { Loop } from "../../search/liveness/describe-run.ts";
+import type { LassoLoop } from "../../search/liveness/describe-run.ts";
 import type { Trace } from "./trace.ts";
 
-type Looped = { readonly loop?: Loop; readonly steps: Pick<Trace["steps"], "length"> };
+type Looped = { readonly loop?: LassoLoop; readonly steps: Pick<Trace["steps"], "length"> };
 
 /** The marker for the state that the loop returns to. Empty for other states, and for a final state that only stutters. */
 export function loopMarkerLines({ loop, steps }: Looped, number: number): string[] {

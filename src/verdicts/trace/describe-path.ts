@@ -4,15 +4,15 @@ import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { initialStates, isSameState, plainDraftOf } from "../../modelling/model/plain.ts";
 import type { Property } from "../../modelling/model/property.ts";
-import { diff } from "../../modelling/schema/diff.ts";
+import { stateDiffLines } from "../../modelling/schema/diff.ts";
 import { fieldLine, printedFields } from "../../modelling/schema/fields.ts";
 import { rebindParts } from "../../modelling/schema/same-parts.ts";
 import type { Path } from "../../search/explore/paths/find-paths.ts";
 import { type Interruptible, runToCompletion } from "../../search/explore/paths/interruptible.ts";
-import { renameOwner } from "../../specifications/refine/node-names.ts";
-import { observedNodesOf } from "../../specifications/refine/observer-parts.ts";
-import { eventsOf, linesOfView, ownerPrefixOf } from "./abstraction.ts";
-import { objectionIn } from "./objections.ts";
+import { replaceOwnerNamePrefix } from "../../specifications/refine/node-names.ts";
+import { observedNodeTypeOf } from "../../specifications/refine/observer-parts.ts";
+import { abstractViewLines, adoOwnerNamePrefix, refinementEventsOfStep } from "./abstraction.ts";
+import { observerViolationIn } from "./objections.ts";
 import { markOvertakenMessages, summarizerOf } from "./summarize-steps.ts";
 import type { Trace, TraceStep } from "./trace.ts";
 
@@ -28,9 +28,11 @@ export function* describePathInterruptibly(
   property?: Property<unknown>,
 ): Interruptible<Trace> {
   const refines = property?.kind === "refines" ? property : undefined;
-  const prefix = ownerPrefixOf(instance, property, path);
+  const prefix = adoOwnerNamePrefix(instance, property, path);
   const print = (state: object): readonly string[] | null =>
-    refines ? linesOfView(instance, refines, state).map((line) => renameOwner(line, prefix)) : null;
+    refines
+      ? abstractViewLines(instance, refines, state).map((line) => replaceOwnerNamePrefix(line, prefix))
+      : null;
   let before = path.first;
   const starts = initialStates(instance, MAX_FIRST_STATES);
   const summarize = summarizerOf(instance, refines);
@@ -43,7 +45,7 @@ export function* describePathInterruptibly(
   const steps: TraceStep[] = [];
   const wrongAt = path.steps
     .slice(0, -1)
-    .findIndex(({ after }) => objectionIn(instance, after) !== undefined);
+    .findIndex(({ after }) => observerViolationIn(instance, after) !== undefined);
   for (const [i, { label, after }] of path.steps.entries()) {
     yield;
     const notes = blackBoxOf(instance)?.notesOn(before, label) ?? [];
@@ -54,10 +56,10 @@ export function* describePathInterruptibly(
       label: label.text,
       state: after,
       view: print(after),
-      changes: diff(instance.root, before, after),
-      events: refines ? eventsOf(instance, refines, label.action, { before, after }) : [],
+      changes: stateDiffLines(instance.root, before, after),
+      events: refines ? refinementEventsOfStep(instance, refines, label.action, { before, after }) : [],
       ...(notes.length > 0 && { notes }),
-      ...(i === wrongAt && { firstWrong: objectionIn(instance, after)! }),
+      ...(i === wrongAt && { firstWrong: observerViolationIn(instance, after)! }),
       ...summarize?.(before, { label, after }),
     });
     before = after;
@@ -76,5 +78,5 @@ function chosenFields(instance: Instance, first: object, starts: readonly object
   );
   const chosen = own!.filter((line, i) => lines.some((other) => other[i] !== line));
   // The observer's field follows from the others.
-  return observedNodesOf(instance) ? chosen.filter((line) => !line.startsWith("ado: ")) : chosen;
+  return observedNodeTypeOf(instance) ? chosen.filter((line) => !line.startsWith("ado: ")) : chosen;
 }

@@ -1,24 +1,24 @@
 /** Builds the trace document of a finding, adding the nodes, messages and trees that diagrams need. */
 
-import type { BlackBox } from "../../modelling/model/black-box.ts";
+import type { BlackBoxNodes } from "../../modelling/model/black-box.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, internedTypes, type Transition } from "../../modelling/model/instance.ts";
 import { plainDraftOf, rebindChoice } from "../../modelling/model/plain.ts";
-import type { CacheTree, Property } from "../../modelling/model/property.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import type { AdoCacheTree, Property } from "../../modelling/model/property.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { changedFields, printedFields } from "../../modelling/schema/fields.ts";
-import { PlainCopies } from "../../modelling/schema/plain/plain-copy.ts";
-import { shapeOf } from "../../modelling/schema/shape.ts";
+import { SharingJsonCopier } from "../../modelling/schema/plain/plain-copy.ts";
+import { stateShapeOf } from "../../modelling/schema/shape.ts";
 import { type Interruptible, runToCompletion } from "../../search/explore/paths/interruptible.ts";
-import { renameNodes } from "../../specifications/refine/node-names.ts";
+import { replaceNodeNamePrefix } from "../../specifications/refine/node-names.ts";
 import { hasObserver } from "../../specifications/refine/observer-parts.ts";
-import { abstractViewOf, ownerPrefixOf } from "./abstraction.ts";
-import { actingNodes, nearestNodePicker, nodesOf } from "./acting-nodes.ts";
+import { abstractViewOf, adoOwnerNamePrefix } from "./abstraction.ts";
+import { actingNodes, nearestNodePicker, nodeNamesInStateType } from "./acting-nodes.ts";
 import { type Mailbox, mailboxesOf } from "./networks.ts";
 import type { DocumentedStep, Trace } from "./trace.ts";
 import { TRACE_FORMAT, TRACE_VERSION, type TraceDocument } from "./trace-document.ts";
-import { TransferTracker } from "./transfers.ts";
-import { watchedDraft } from "./watched-draft.ts";
+import { MessageTransferTracker } from "./transfers.ts";
+import { readTrackingDraft } from "./watched-draft.ts";
 
 /** A property with its counterexample or witness. */
 export interface Finding extends Omit<TraceDocument["property"], "isExpected"> {
@@ -50,7 +50,7 @@ export function* documentTraceInterruptibly(
     verdict === "violated" && instance.model.expected === "violated" && !finding.isUnexpected;
   const property = propertyNamed(instance, name);
   const named = ownerNamer(instance, property, trace);
-  const treeOf = (state: object): CacheTree | null => {
+  const treeOf = (state: object): AdoCacheTree | null => {
     const tree =
       property?.kind === "refines" &&
       property.specification.tree?.(abstractViewOf(instance, property, state));
@@ -64,12 +64,12 @@ export function* documentTraceInterruptibly(
     });
     return objects.length === 0 ? {} : { objects: copy(objects) };
   };
-  const inputsOf = (...step: Parameters<BlackBox["inputsOf"]>): Pick<DocumentedStep, "inputs"> => {
+  const inputsOf = (...step: Parameters<BlackBoxNodes["inputsOf"]>): Pick<DocumentedStep, "inputs"> => {
     const inputs = blackBoxOf(instance)?.inputsOf(...step);
     return inputs === undefined ? {} : { inputs: copy(inputs) };
   };
   const tracker = new MessageTracker(instance, trace.first.state);
-  const copies = new PlainCopies();
+  const copies = new SharingJsonCopier();
   const copy = <T>(value: T): T => copies.of(value) as T;
   // States are already plain data, except for interned values, and copying large states is slow.
   const isPlain = internedTypes(instance).length === 0;
@@ -120,8 +120,8 @@ export function* documentTraceInterruptibly(
       ...(isExpected && { isExpected }),
     },
     repeat: origin.repeat,
-    nodes: nodesOf(root),
-    shape: copy(shapeOf(root)),
+    nodes: nodeNamesInStateType(root),
+    shape: copy(stateShapeOf(root)),
     parameters: copy(parameterShapes(instance, new Set(steps.map(({ action }) => action)))),
     trace: { first, steps, ...(trace.loop && { loop: copy(trace.loop) }) },
   };
@@ -132,15 +132,15 @@ function ownerNamer(
   instance: Instance,
   property: Property<unknown> | undefined,
   { first, steps }: Trace,
-): (tree: CacheTree) => CacheTree {
-  const prefix = ownerPrefixOf(instance, property, {
+): (tree: AdoCacheTree) => AdoCacheTree {
+  const prefix = adoOwnerNamePrefix(instance, property, {
     first: first.state,
     steps: steps.map((step) => ({ after: step.state, label: step })),
   });
   if (prefix === "n") return (tree) => tree;
   return (tree) => ({
     ...tree,
-    caches: tree.caches.map((cache) => ({ ...cache, owner: renameNodes(cache.owner, prefix) })),
+    caches: tree.caches.map((cache) => ({ ...cache, owner: replaceNodeNamePrefix(cache.owner, prefix) })),
   });
 }
 
@@ -150,7 +150,7 @@ function parameterShapes(
 ): NonNullable<TraceDocument["parameters"]> {
   const shapesOf = ({ parameters }: Transition) =>
     Object.fromEntries(
-      parameters.flatMap(([name, { type }]) => (type === undefined ? [] : [[name, shapeOf(type)]])),
+      parameters.flatMap(([name, { type }]) => (type === undefined ? [] : [[name, stateShapeOf(type)]])),
     );
   return Object.fromEntries(
     transitions.filter(({ name }) => actions.has(name)).map((one) => [one.name, shapesOf(one)]),
@@ -174,15 +174,15 @@ export function propertyNamed({ properties }: Instance, name: string): Property<
 class MessageTracker {
   readonly #instance: Instance;
   readonly #mailboxes: readonly Mailbox[];
-  readonly #transfers: TransferTracker;
+  readonly #transfers: MessageTransferTracker;
   readonly #nearest: ReturnType<typeof nearestNodePicker>;
   /** Mailboxes that supply a parameter of some action. A lookup in one of these does not count as a receipt. */
-  readonly #delivered: ReadonlySet<AnyType>;
+  readonly #delivered: ReadonlySet<AnySchemaType>;
 
   constructor(instance: Instance, first: object) {
     this.#instance = instance;
     this.#mailboxes = mailboxesOf(instance.root);
-    this.#transfers = new TransferTracker(this.#mailboxes, first);
+    this.#transfers = new MessageTransferTracker(this.#mailboxes, first);
     this.#nearest = nearestNodePicker(instance.root);
     const drawn = instance.transitions.flatMap(({ parameters }) =>
       parameters.flatMap(([, { within }]) => (within === undefined ? [] : [within])),
@@ -218,20 +218,20 @@ class MessageTracker {
     transition: Transition,
     choice: DocumentedStep["choice"],
     [state, after]: readonly [object, object],
-  ): Map<AnyType, unknown[]> {
-    const found = new Map<AnyType, unknown[]>();
+  ): Map<AnySchemaType, unknown[]> {
+    const found = new Map<AnySchemaType, unknown[]>();
     if (this.#mailboxes.every(({ within }) => this.#delivered.has(within))) return found;
-    const note = (set: AnyType, element: unknown): void => {
+    const note = (set: AnySchemaType, element: unknown): void => {
       if (!this.#delivered.has(set)) found.set(set, [...(found.get(set) ?? []), element]);
     };
     // A step that counts a bag, or a set to which it sends, is checking for room or for a repetition, and receives nothing.
     const quorums = this.#mailboxes.filter(
       ({ kind, read }) => kind === "set" && read(after).length === read(state).length,
     );
-    const counted = (set: AnyType, element: unknown): void => {
+    const counted = (set: AnySchemaType, element: unknown): void => {
       if (quorums.some(({ within }) => within === set)) note(set, element);
     };
-    const draft = watchedDraft(this.#instance, { state }, { found: note, counted });
+    const draft = readTrackingDraft(this.#instance, { state }, { found: note, counted });
     transition.body(draft, rebindChoice(draft, transition, choice));
     return found;
   }

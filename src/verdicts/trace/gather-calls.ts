@@ -8,11 +8,11 @@ import type { Instance } from "../../modelling/model/instance.ts";
 import { ActionError, isSameState, type PlainStep, stepsOfTransition } from "../../modelling/model/plain.ts";
 import type { Property } from "../../modelling/model/property.ts";
 import type { StepSummary } from "../../modelling/model/step-summary.ts";
-import { violationAt } from "../../modelling/model/violation.ts";
+import { violationReasonAt } from "../../modelling/model/violation.ts";
 import type { Path } from "../../search/explore/paths/find-paths.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
-import { theoremOf } from "../../systems/language/theorem/theorem-of.ts";
-import { continuesCall } from "./call-rows.ts";
+import { theoremOfInstance } from "../../systems/language/theorem/theorem-of.ts";
+import { continuesObjectCall } from "./call-rows.ts";
 import { summarizerOf } from "./summarize-steps.ts";
 
 /** A step with the summary that it had in the original path. Its client and its operation stay the same when it moves. */
@@ -27,19 +27,19 @@ const MAX_WAYS = 8;
 const continuesProcedure: Continues = (step, next) => step.actor === next.actor && next.call === undefined;
 
 /** The path with the steps of each call together, and then the calls of each procedure, wherever the order does not matter. */
-export function* gatherCalls(
+export function* makeCallStepsContiguous(
   instance: Instance,
   path: Path,
   property: Property<unknown>,
 ): Interruptible<Path> {
-  const theorem = theoremOf(instance)?.compiled;
+  const theorem = theoremOfInstance(instance)?.compiled;
   if (theorem === undefined || theorem.protocol !== undefined || path.steps.length > MAX_STEPS) return path;
   const summarize = summarizerOf(instance, undefined)!;
   const stateBefore = (i: number): object => path.steps[i - 1]?.after ?? path.first;
   let steps = path.steps.map(
     (step, i): StepWithSummary => ({ ...step, summary: summarize(stateBefore(i), step).summary }),
   );
-  for (const continues of [continuesCall, continuesProcedure])
+  for (const continues of [continuesObjectCall, continuesProcedure])
     for (let end = 1; end < steps.length; end++) {
       yield;
       steps = closeGap({ instance, property, first: path.first }, steps, end, continues) ?? steps;
@@ -92,7 +92,8 @@ function exchange(
       })
       .slice(0, MAX_WAYS);
   const violates = ({ after }: StepWithSummary): boolean =>
-    property.kind === "always" && violationAt(instance, property, { before: undefined, after }) !== undefined;
+    property.kind === "always" &&
+    violationReasonAt(instance, property, { before: undefined, after }) !== undefined;
   const found = ways.find(
     (way) => isSameState(way.at(-1)!.after, steps[to - 1]!.after) && !way.slice(0, -1).some(violates),
   );

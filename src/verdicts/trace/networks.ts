@@ -1,14 +1,14 @@
 /** Finds the parts of a state that hold messages in flight: sets, bags and channels. */
 
-import { join } from "../../modelling/schema/drafts/errors.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import { joinFieldPath } from "../../modelling/schema/drafts/errors.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { printedElements } from "../../modelling/schema/fields.ts";
-import { CellsPlace } from "../../modelling/schema/types/array.ts";
+import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
 import { InboxType } from "../../modelling/schema/types/inbox.ts";
 import { ListPlace } from "../../modelling/schema/types/list.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../modelling/schema/types/record-values.ts";
-import { RowsPlace } from "../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";
 import { NodeType, type RangeType } from "../../modelling/schema/types/values.ts";
 
@@ -19,7 +19,7 @@ export interface Mailbox {
   /** The field of the state that it belongs to. */
   readonly network: string;
   /** The type that parameters are drawn from: the mailbox itself, or the array that contains a channel. */
-  readonly within: AnyType;
+  readonly within: AnySchemaType;
   /** The ends of a channel, as printed, where they are nodes. */
   readonly from: string | null;
   readonly to: string | null;
@@ -34,11 +34,13 @@ export function mailboxesOf(root: RecordPlace<object, unknown>): Mailbox[] {
 }
 
 /** Whether a type is an array of channels. */
-export function areChannels(type: AnyType): type is RowsPlace<readonly unknown[], unknown> {
-  return type instanceof RowsPlace && type.row instanceof RowsPlace && isChannel(type.row.row);
+export function isChannelArrayType(
+  type: AnySchemaType,
+): type is NestedArrayPlace<readonly unknown[], unknown> {
+  return type instanceof NestedArrayPlace && type.row instanceof NestedArrayPlace && isChannel(type.row.row);
 }
 
-function isChannel(type: AnyType): type is ListPlace<unknown, unknown> {
+function isChannel(type: AnySchemaType): type is ListPlace<unknown, unknown> {
   return type instanceof ListPlace && type.item instanceof VariantType;
 }
 
@@ -49,10 +51,10 @@ function mailboxesInRecord(
 ): Mailbox[] {
   return record.fields.flatMap(([name, field]) => {
     const readField = (state: object): unknown => (read(state) as { [field: string]: unknown })[name];
-    if (field instanceof RecordPlace) return mailboxesInRecord(field, join(path, name), readField);
-    if (areChannels(field)) return channelsIn(field, join(path, name), readField);
-    if (field instanceof CellsPlace && field.item instanceof InboxType)
-      return inboxesIn(field, join(path, name), readField);
+    if (field instanceof RecordPlace) return mailboxesInRecord(field, joinFieldPath(path, name), readField);
+    if (isChannelArrayType(field)) return channelsIn(field, joinFieldPath(path, name), readField);
+    if (field instanceof ScalarArrayPlace && field.item instanceof InboxType)
+      return inboxesIn(field, joinFieldPath(path, name), readField);
     if (!(field instanceof SetPlace && isMessage(field.item))) return [];
     const { item } = field;
     const print = (message: unknown): string => item.print(message as object);
@@ -69,16 +71,16 @@ function mailboxesInRecord(
   });
 }
 
-function isMessage(type: AnyType): type is RecordValueType<object> {
+function isMessage(type: AnySchemaType): type is RecordValueType<object> {
   return type instanceof RecordValueType && type.tag !== undefined;
 }
 
 function channelsIn(
-  all: RowsPlace<readonly unknown[], unknown>,
+  all: NestedArrayPlace<readonly unknown[], unknown>,
   path: string,
   read: (state: object) => unknown,
 ): Mailbox[] {
-  const row = all.row as unknown as RowsPlace<readonly unknown[], unknown>;
+  const row = all.row as unknown as NestedArrayPlace<readonly unknown[], unknown>;
   const { item } = row.row as unknown as ListPlace<unknown, unknown>;
   const print = (message: unknown): string => item.print(message);
   return all.index.values().flatMap((from, i) =>
@@ -97,7 +99,11 @@ function channelsIn(
   );
 }
 
-function inboxesIn(all: CellsPlace<unknown>, path: string, read: (state: object) => unknown): Mailbox[] {
+function inboxesIn(
+  all: ScalarArrayPlace<unknown>,
+  path: string,
+  read: (state: object) => unknown,
+): Mailbox[] {
   const { message, isSet } = all.item as unknown as InboxType<unknown>;
   return all.index.values().map((to) => ({
     kind: isSet ? "set" : "bag",

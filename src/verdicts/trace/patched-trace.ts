@@ -1,6 +1,6 @@
 /** Stores the states of a long trace as patches against their predecessors. This also runs in the browser. */
 
-import { applyPatch, type Operation, patchOf } from "../../modelling/schema/plain/json-patch.ts";
+import { applyPatch, jsonPatchBetween, type Operation } from "../../modelling/schema/plain/json-patch.ts";
 import type { Trace } from "./trace.ts";
 
 /** A trace keeps whole states up to this many steps, and this many values in all states together. */
@@ -39,14 +39,14 @@ function sizeOf(value: unknown, sizes: WeakMap<object, number>): number {
 }
 
 /** Replaces `parts` in each step with a patch. The first state must have these parts too. */
-export function toPatches<S extends object, P extends keyof S & string>(
+export function encodeStepsAsPatches<S extends object, P extends keyof S & string>(
   { first, steps }: Trace<Pick<S, P>, S>,
   parts: readonly P[],
 ): PatchedStep<S, P>[] {
   let before = pick<S, P>(first, parts);
   return steps.map((step) => {
     const after = pick<S, P>(step, parts);
-    const patch = patchOf(before, after);
+    const patch = jsonPatchBetween(before, after);
     before = after;
     const rest = Object.entries(step).filter(([name]) => !parts.includes(name as P));
     return { ...(Object.fromEntries(rest) as Omit<S, P>), patch };
@@ -54,7 +54,7 @@ export function toPatches<S extends object, P extends keyof S & string>(
 }
 
 /** Restores `parts` in each step, sharing unchanged values. @throws RangeError if a patch does not fit */
-export function fromPatches<S extends object, P extends keyof S & string>(
+export function decodeStepsFromPatches<S extends object, P extends keyof S & string>(
   { first, steps }: PatchedTrace<Pick<S, P>, S, P>,
   parts: readonly P[],
 ): S[] {

@@ -1,6 +1,6 @@
 /** Splits the reason of a violation into lines. This also runs in the browser. */
 
-export interface ReasonParts {
+export interface ViolationReasonParts {
   /** What is wrong, in a sentence. */
   readonly sentence: string;
   /** Further lines about that, such as a stack. */
@@ -9,7 +9,7 @@ export interface ReasonParts {
   readonly sequel: readonly string[];
 }
 
-export function reasonParts(property: string, why: string): ReasonParts {
+export function splitViolationReason(property: string, why: string): ViolationReasonParts {
   const [sentence = "", ...more] = why.split("\n");
   return property === "recovers"
     ? { sentence, details: [], sequel: more }

@@ -4,18 +4,18 @@ import { multisetDifference } from "../../base/without.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { isSameState } from "../../modelling/model/plain.ts";
 import type { Property } from "../../modelling/model/property.ts";
-import { runMuted } from "../../modelling/schema/drafts/alarm.ts";
+import { runWithSignalsMuted } from "../../modelling/schema/drafts/alarm.ts";
 import { type PrintedField, printedFields } from "../../modelling/schema/fields.ts";
 import { typesIn } from "../../modelling/schema/parts.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";
-import { WideType } from "../../modelling/schema/types/wide.ts";
-import { renameOwner } from "../../specifications/refine/node-names.ts";
-import { linesOfView } from "./abstraction.ts";
-import { withoutReasons } from "./objections.ts";
+import { InternedWideType } from "../../modelling/schema/types/wide.ts";
+import { replaceOwnerNamePrefix } from "../../specifications/refine/node-names.ts";
+import { abstractViewLines } from "./abstraction.ts";
+import { stripViolationReasons } from "./objections.ts";
 import type { DocumentedState } from "./trace.ts";
 
 /** The states of the trace as printed, which can be compared with those of another model. */
-export class RecordedStates {
+export class RecordedStateComparer {
   readonly #instance: Instance;
   readonly #property: Property<unknown>;
   readonly #fields = new Map<string, PrintedField>();
@@ -31,7 +31,8 @@ export class RecordedStates {
     { fields, state, view }: DocumentedState,
     now: object,
   ): { step: number; fields: string[] } | null {
-    if (!isRecorded(this.#instance, state, now)) return { step, fields: this.differences(fields, now) };
+    if (!matchesRecordedState(this.#instance, state, now))
+      return { step, fields: this.differences(fields, now) };
     for (const field of fields) this.#fields.set(field.path, field);
     const seen = this.#viewDifferences(view, now);
     return seen.length === 0 ? null : { step, fields: seen };
@@ -41,8 +42,10 @@ export class RecordedStates {
   #viewDifferences(view: readonly string[] | null, now: object): string[] {
     if (view === null || this.#property.kind !== "refines") return [];
     // A trace may call the owners by the model's names, which only its whole path tells.
-    const recorded = view.map((line) => renameOwner(line, "n"));
-    const lines = linesOfView(this.#instance, this.#property, now).map((line) => renameOwner(line, "n"));
+    const recorded = view.map((line) => replaceOwnerNamePrefix(line, "n"));
+    const lines = abstractViewLines(this.#instance, this.#property, now).map((line) =>
+      replaceOwnerNamePrefix(line, "n"),
+    );
     return listDifferences("abstract", recorded, lines);
   }
 
@@ -80,18 +83,18 @@ function textOf(field: PrintedField | undefined): string {
 }
 
 /** Whether a state is the recorded one. Traces of earlier versions list the elements of some sets in another order. */
-export function isRecorded(instance: Instance, recorded: object, state: object): boolean {
+export function matchesRecordedState(instance: Instance, recorded: object, state: object): boolean {
   const isState = (one: object) =>
-    isSameState(withoutReasons(instance, one), withoutReasons(instance, state));
+    isSameState(stripViolationReasons(instance, one), stripViolationReasons(instance, state));
   return isState(recorded) || isState(withSetsSorted(instance.root, recorded));
 }
 
 /** A recorded state with its sets in order; the state itself if it does not fit the type. */
 function withSetsSorted(root: Instance["root"], recorded: object): object {
-  if (!typesIn(root).some((type) => type instanceof SetPlace && type.item instanceof WideType))
+  if (!typesIn(root).some((type) => type instanceof SetPlace && type.item instanceof InternedWideType))
     return recorded;
   try {
-    return runMuted(() => root.from(recorded, ""));
+    return runWithSignalsMuted(() => root.from(recorded, ""));
   } catch {
     return recorded;
   }

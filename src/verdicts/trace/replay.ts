@@ -1,41 +1,41 @@
 /** Replays a trace by its step labels, on the plain implementation of the current model. */
 
-import { auditStates, guarded } from "../../modelling/model/audit/audit.ts";
+import { auditStates, runWithPatchedBuiltIns } from "../../modelling/model/audit/audit.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import {
-  fullInstanceOf,
   type Instance,
   propertiesNamed,
   type Transition,
+  unreducedInstanceOf,
 } from "../../modelling/model/instance.ts";
 import { BoundsError, type Model } from "../../modelling/model/model.ts";
 import {
+  attemptActionSteps,
   initialStates,
-  openChoices,
   type PlainStep,
   plainDraftOf,
+  printedParameterValues,
   type TriedStep,
-  tryChoices,
 } from "../../modelling/model/plain.ts";
 import {
   type Always,
-  eventIn,
   isLivenessProperty,
   isWitness,
   type Property,
+  unqualifiedEventName,
 } from "../../modelling/model/property.ts";
-import { violationAt } from "../../modelling/model/violation.ts";
+import { violationReasonAt } from "../../modelling/model/violation.ts";
 import { fieldLine, printedFields } from "../../modelling/schema/fields.ts";
 import { lassoViolationText } from "../../search/liveness/describe-run.ts";
 import { FairnessConstraints } from "../../search/liveness/fairness.ts";
 import { checkLasso } from "../../search/liveness/lasso.ts";
 import { explainViolation } from "../../specifications/refine/explain-violation.ts";
-import { abstractViewOf, eventsOf } from "./abstraction.ts";
+import { abstractViewOf, refinementEventsOfStep } from "./abstraction.ts";
 import { propertyNamed } from "./document-trace.ts";
-import { isRecorded, RecordedStates } from "./recorded-states.ts";
+import { matchesRecordedState, RecordedStateComparer } from "./recorded-states.ts";
 import type { DocumentedStep } from "./trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
-import { watchedDraft } from "./watched-draft.ts";
+import { readTrackingDraft } from "./watched-draft.ts";
 
 /** The bounds at which to replay a trace. If `model` cannot be rebuilt at the trace's bounds, those that it fixes are left out. */
 export function replayBounds(
@@ -75,13 +75,13 @@ export interface Replay {
   /** For a violation of a built-in rule: what happened, and then what the rule demands. */
   readonly explanation?: readonly string[];
   /** Why a step cannot be taken, where the trace diverges. */
-  readonly refusal: Refusal | null;
+  readonly refusal: StepRefusalReason | null;
   /** The earliest state that differs from the recorded one, concretely or in its abstract view. */
   readonly difference: { readonly step: number; readonly fields: readonly string[] } | null;
 }
 
 /** Why a step cannot be taken. */
-export type Refusal =
+export type StepRefusalReason =
   /** The model starts in no such state. */
   | { readonly kind: "first state" }
   | { readonly kind: "no action"; readonly action: string }
@@ -123,10 +123,10 @@ export function replayWithFallback(
   instance: Instance,
   document: TraceDocument,
 ): { readonly answer: Replay; readonly instance: Instance } {
-  const found = { answer: guarded(() => replaySteps(instance, document)), instance };
+  const found = { answer: runWithPatchedBuiltIns(() => replaySteps(instance, document)), instance };
   if (found.answer.outcome === "diverges" && blackBoxOf(instance)?.forgoSymmetry())
     return replayWithFallback(instance, document);
-  const whole = found.answer.outcome === "diverges" ? fullInstanceOf(instance) : undefined;
+  const whole = found.answer.outcome === "diverges" ? unreducedInstanceOf(instance) : undefined;
   if (whole === undefined) return found;
   const answer = replaySteps(whole, document);
   return answer.outcome === "diverges" ? found : { answer, instance: whole };
@@ -137,12 +137,12 @@ function replaySteps(instance: Instance, document: TraceDocument): Replay {
   const property = propertyNamed(instance, document.property.name);
   if (property === undefined) throw new RangeError(`the model has no property ${document.property.name}`);
   const question = { instance, document, property };
-  const recorded = new RecordedStates(instance, property);
+  const recorded = new RecordedStateComparer(instance, property);
   const isGiven = first.isAssumed ?? first.isLogged ?? false;
   const starts = isGiven ? assumedStates(instance, first.state) : initialStates(instance);
   // If there is only one first state, use it even if it differs from the recorded one.
   const start =
-    starts.find((state) => isRecorded(instance, first.state, state)) ??
+    starts.find((state) => matchesRecordedState(instance, first.state, state)) ??
     (starts.length === 1 ? starts[0] : undefined);
   if (start === undefined) {
     const difference = isGiven
@@ -198,7 +198,9 @@ function assumedStates(instance: Instance, recorded: object): object[] {
     const conjuncts = propertiesNamed(instance, instance.conjuncts).map(
       ([, test]) => test as Always<unknown>,
     );
-    return conjuncts.some((test) => violationAt(instance, test, { before: undefined, after })) ? [] : [after];
+    return conjuncts.some((test) => violationReasonAt(instance, test, { before: undefined, after }))
+      ? []
+      : [after];
   } catch {
     return [];
   }
@@ -225,27 +227,35 @@ function findingAt(
   const { name, verdict } = document.property;
   if (verdict === "violated") {
     if (property.kind === "sometimes" || isLivenessProperty(property)) return undefined;
-    return violationAt(instance, property, { before: before?.state, after }, abstractViewOf);
+    return violationReasonAt(instance, property, { before: before?.state, after }, abstractViewOf);
   }
   if (number < document.trace.steps.length) return undefined;
   if (property.kind === "sometimes")
     return isWitness(property, plainDraftOf(instance, { state: after })) ? null : undefined;
   if (property.kind !== "refines" || before === undefined) return undefined;
-  const event = eventIn(name);
+  const event = unqualifiedEventName(name);
   const { state, action } = before;
-  return eventsOf(instance, property, action, { before: state, after }).includes(event) ? null : undefined;
+  return refinementEventsOfStep(instance, property, action, { before: state, after }).includes(event)
+    ? null
+    : undefined;
 }
 
 /**
  * Takes the step that has a recorded step's label, or says why it cannot. Of several, it prefers one that reaches the recorded
  * state.
  */
-function takeRecordedStep(instance: Instance, state: object, step: DocumentedStep): Refusal | PlainStep {
+function takeRecordedStep(
+  instance: Instance,
+  state: object,
+  step: DocumentedStep,
+): StepRefusalReason | PlainStep {
   const transition = instance.transitions.find(({ name }) => name === step.action);
   if (transition === undefined) return { kind: "no action", action: step.action };
-  const named = [...tryChoices(instance, state, transition)].filter(({ label }) => label.text === step.label);
+  const named = [...attemptActionSteps(instance, state, transition)].filter(
+    ({ label }) => label.text === step.label,
+  );
   const enabled = named.flatMap(({ label, after }) => (after === undefined ? [] : [{ label, after }]));
-  const taken = enabled.find(({ after }) => isRecorded(instance, step.state, after)) ?? enabled[0];
+  const taken = enabled.find(({ after }) => matchesRecordedState(instance, step.state, after)) ?? enabled[0];
   if (taken !== undefined) return taken;
   const [refused] = named;
   if (refused !== undefined)
@@ -253,7 +263,10 @@ function takeRecordedStep(instance: Instance, state: object, step: DocumentedSte
   return parameterMismatch(transition, step) ?? missingChoice(instance, state, transition, step);
 }
 
-function parameterMismatch({ parameters }: Transition, { label }: DocumentedStep): Refusal | undefined {
+function parameterMismatch(
+  { parameters }: Transition,
+  { label }: DocumentedStep,
+): StepRefusalReason | undefined {
   const given = parametersIn(label);
   const known = parameters.map(([name]) => name);
   const missing = known.filter((name) => !given.includes(name));
@@ -284,13 +297,17 @@ export function readsOfStep(
   { body }: Transition,
   { label }: TriedStep,
 ): string[] {
-  return readsOf(instance, state, (draft) => body(draft, label.choice));
+  return statePartsReadBy(instance, state, (draft) => body(draft, label.choice));
 }
 
 /** The parts of a state that some code reads, each as `path: value`. */
-export function readsOf(instance: Instance, state: object, code: (draft: unknown) => unknown): string[] {
+export function statePartsReadBy(
+  instance: Instance,
+  state: object,
+  code: (draft: unknown) => unknown,
+): string[] {
   const read = new Map<string, string>();
-  code(watchedDraft(instance, { state }, { read: (path, value) => read.set(path, value) }));
+  code(readTrackingDraft(instance, { state }, { read: (path, value) => read.set(path, value) }));
   return [...read].map(([path, value]) => `${path}: ${value}`);
 }
 
@@ -300,8 +317,8 @@ function missingChoice(
   state: object,
   transition: Transition,
   { label }: DocumentedStep,
-): Refusal {
-  const open = openChoices(instance, state, transition);
+): StepRefusalReason {
+  const open = printedParameterValues(instance, state, transition);
   const isOpen = ([parameter, values]: [string, string[]], i: number): boolean => {
     const next = open[i + 1]?.[0];
     return values.some((value) =>

@@ -10,7 +10,7 @@ import type { TraceDocument } from "./trace-document.ts";
  * Documents a run under the property that it violates, or else under the most informative one. It does not choose a
  * refinement for a run of thousands of steps, whose views would take too long.
  */
-export function documentRun(
+export function traceDocumentOfRun(
   instance: Instance,
   run: Path & { readonly forgotten?: number; readonly isFirstLogged?: boolean },
   origin: Origin,

@@ -49,7 +49,7 @@ export interface Arrow {
   readonly endsAt: number;
 }
 
-export interface Distances {
+export interface DiagramSpacing {
   readonly lane: number;
   readonly row: number;
 }
@@ -57,7 +57,7 @@ export interface Distances {
 /** Lays out the diagram, in time linear in the length of the trace. */
 export function layOut(
   { nodes, trace }: Pick<TraceDocument, "nodes" | "trace">,
-  { lane: laneDistance, row: rowDistance }: Distances = { lane: 160, row: 36 },
+  { lane: laneDistance, row: rowDistance }: DiagramSpacing = { lane: 160, row: 36 },
 ): SpaceTime {
   const named = trace.steps.flatMap(({ nodes, transfers }) => [
     ...(nodes.length === 0 ? [null] : nodes),

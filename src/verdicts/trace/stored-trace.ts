@@ -1,7 +1,12 @@
 /** Converts a trace document to and from its stored form, which uses patches if it is long. This also runs in the browser. */
 
 import type { PrintedField } from "../../modelling/schema/fields.ts";
-import { fromPatches, isLongTrace, type PatchedTrace, toPatches } from "./patched-trace.ts";
+import {
+  decodeStepsFromPatches,
+  encodeStepsAsPatches,
+  isLongTrace,
+  type PatchedTrace,
+} from "./patched-trace.ts";
 import type { DocumentedStep, DocumentedTrace } from "./trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
 
@@ -11,12 +16,12 @@ const PARTS = ["state", "view", "tree", "fields", "objects"] as const;
 export const LONG_TRACE_VERSION = 2;
 
 /** A trace of more than 1,000 steps or 4,000,000 values. Each step patches an object with `state`, `view`, `tree`, `objects` and all `fields`. */
-export interface LongTrace extends Omit<TraceDocument, "version" | "trace"> {
+export interface PatchedTraceDocument extends Omit<TraceDocument, "version" | "trace"> {
   readonly version: typeof LONG_TRACE_VERSION;
   readonly trace: PatchedTrace<DocumentedTrace["first"], DocumentedStep, (typeof PARTS)[number]>;
 }
 
-export type StoredTrace = TraceDocument | LongTrace;
+export type StoredTrace = TraceDocument | PatchedTraceDocument;
 
 export function toStoredTrace(document: TraceDocument): StoredTrace {
   if (!isLongTrace(document.trace)) return document;
@@ -29,7 +34,7 @@ export function toStoredTrace(document: TraceDocument): StoredTrace {
   return {
     ...document,
     version: LONG_TRACE_VERSION,
-    trace: { first, steps: toPatches({ first, steps: whole }, PARTS), ...rest },
+    trace: { first, steps: encodeStepsAsPatches({ first, steps: whole }, PARTS), ...rest },
   };
 }
 
@@ -38,11 +43,13 @@ export function fromStoredTrace(document: StoredTrace): TraceDocument {
   if (document.version === 1) return document;
   const { first, steps, ...rest } = document.trace;
   let before = first.fields;
-  const whole = fromPatches<DocumentedStep, (typeof PARTS)[number]>({ first, steps }, PARTS).map((step) => {
-    const fields = step.fields.filter((field, i) => field !== before[i]);
-    before = step.fields;
-    return { ...step, fields };
-  });
+  const whole = decodeStepsFromPatches<DocumentedStep, (typeof PARTS)[number]>({ first, steps }, PARTS).map(
+    (step) => {
+      const fields = step.fields.filter((field, i) => field !== before[i]);
+      before = step.fields;
+      return { ...step, fields };
+    },
+  );
   return { ...document, version: 1, trace: { first, steps: whole, ...rest } };
 }
 

@@ -1,48 +1,51 @@
 /** Words each step of a trace in one line. Nodes and programs word their own steps, and a refinement adds its events. */
 
 import { multisetDifference } from "../../base/without.ts";
-import { generatedPartsOf } from "../../modelling/model/generated-parts.ts";
-import { type Instance, SPENT } from "../../modelling/model/instance.ts";
+import { generatedSystemHooksOf } from "../../modelling/model/generated-parts.ts";
+import { FAULT_COUNTS_FIELD, type Instance } from "../../modelling/model/instance.ts";
 import type { PlainStep } from "../../modelling/model/plain.ts";
 import type { Refines } from "../../modelling/model/property.ts";
-import type { Summarize } from "../../modelling/model/step-summary.ts";
-import { diff } from "../../modelling/schema/diff.ts";
-import { join } from "../../modelling/schema/drafts/errors.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import type { StepSummarizer } from "../../modelling/model/step-summary.ts";
+import { stateDiffLines } from "../../modelling/schema/diff.ts";
+import { joinFieldPath } from "../../modelling/schema/drafts/errors.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { isSameData } from "../../modelling/schema/plain/same.ts";
-import { CellsPlace } from "../../modelling/schema/types/array.ts";
+import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
 import { elementPath } from "../../modelling/schema/types/array-elements.ts";
 import { ListPlace } from "../../modelling/schema/types/list.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import { RecordValueType } from "../../modelling/schema/types/record-values.ts";
-import { RowsPlace } from "../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
 import { SequenceType } from "../../modelling/schema/types/values.ts";
 import {
   type AdoEvent,
   type AdoR,
+  adoEventsBetween,
   branch,
-  eventsBetween,
   type Position,
   showMethod,
   showPosition,
 } from "../../specifications/ado/ado-r.ts";
 import { type AdoView, isAdoView } from "../../specifications/refine/ado-view.ts";
-import { renameNodes } from "../../specifications/refine/node-names.ts";
+import { replaceNodeNamePrefix } from "../../specifications/refine/node-names.ts";
 import {
-  type HasObserver,
   isObserverRefinement,
-  observedNodesOf,
+  observedNodeTypeOf,
+  type StateWithObserver,
 } from "../../specifications/refine/observer-parts.ts";
-import { abstractViewOf, eventsOf, linesOfView } from "./abstraction.ts";
-import { areChannels } from "./networks.ts";
+import { abstractViewLines, abstractViewOf, refinementEventsOfStep } from "./abstraction.ts";
+import { isChannelArrayType } from "./networks.ts";
 import type { TraceStep } from "./trace.ts";
 
 type Refinement = Refines<unknown, unknown>;
 
 /** The function that summarizes each step. A plain model without a view or an observer has none: only its changed fields tell what a step does. */
-export function summarizerOf(instance: Instance, refines: Refinement | undefined): Summarize | undefined {
-  const own = generatedPartsOf(instance).summarize;
-  const observed = observedNodesOf(instance);
+export function summarizerOf(
+  instance: Instance,
+  refines: Refinement | undefined,
+): StepSummarizer | undefined {
+  const own = generatedSystemHooksOf(instance).summarize;
+  const observed = observedNodeTypeOf(instance);
   // Any other refinement has a view that the model has written, and its steps are told by that.
   if (observed && (refines === undefined || isObserverRefinement(refines)))
     return (before, step) => ({
@@ -59,7 +62,7 @@ export function summarizerOf(instance: Instance, refines: Refinement | undefined
 
 /** The effects of a step of a model that uses `withObserver`. The events take the place of the observer's field. */
 function observedEffects(instance: Instance, prefix: string, before: object, step: PlainStep): string[] {
-  const [was, is] = [(before as HasObserver).ado, (step.after as HasObserver).ado];
+  const [was, is] = [(before as StateWithObserver).ado, (step.after as StateWithObserver).ado];
   const after = { ...step.after, ado: was };
   const refusal = is.wrong["refines-ado"];
   // The rounds do not show an event that the ADO has refused, but its reason begins with what the node did.
@@ -67,7 +70,7 @@ function observedEffects(instance: Instance, prefix: string, before: object, ste
   const effects = [
     ...lossesIn(instance, before, { ...step, after }),
     ...adoWords({ rounds: was.rounds, answers: [] }, { rounds: is.rounds, answers: [] }),
-    ...(deed === undefined ? [] : [renameNodes(deed, prefix)]),
+    ...(deed === undefined ? [] : [replaceNodeNamePrefix(deed, prefix)]),
   ];
   return effects.length > 0 ? effects : resetsIn(instance.root, before, after);
 }
@@ -76,30 +79,34 @@ function observedEffects(instance: Instance, prefix: string, before: object, ste
 function lossesIn({ root, transitions }: Instance, before: object, { label, after }: PlainStep): string[] {
   const isFault = transitions.some(({ name, budget }) => name === label.action && budget !== undefined);
   return isFault
-    ? diff(root, { ...before, [SPENT]: null }, { ...after, [SPENT]: null })
+    ? stateDiffLines(
+        root,
+        { ...before, [FAULT_COUNTS_FIELD]: null },
+        { ...after, [FAULT_COUNTS_FIELD]: null },
+      )
     : cutLists(root, before, after, "");
 }
 
 /** The changes that take a field back to its initial value, as when a node forgets its vote. */
-function resetsIn(root: AnyType, before: object, after: object): string[] {
-  const towardsInitial = diff(root, before, root.initial);
-  return diff(root, before, after).filter(
+function resetsIn(root: AnySchemaType, before: object, after: object): string[] {
+  const towardsInitial = stateDiffLines(root, before, root.initial);
+  return stateDiffLines(root, before, after).filter(
     (change) => change.includes(" → ") && towardsInitial.includes(change),
   );
 }
 
 /** `log: [1, 1] → [1]` for each list that does not keep all its items, other than a channel. */
-function cutLists(type: AnyType, before: unknown, after: unknown, path: string): string[] {
-  if (before === after || areChannels(type)) return [];
+function cutLists(type: AnySchemaType, before: unknown, after: unknown, path: string): string[] {
+  if (before === after || isChannelArrayType(type)) return [];
   if (type instanceof RecordPlace || type instanceof RecordValueType) {
     const [was, is] = [before, after] as [object, object];
     return type.fields.flatMap(([name, field]) =>
-      cutLists(field, Reflect.get(was, name), Reflect.get(is, name), join(path, name)),
+      cutLists(field, Reflect.get(was, name), Reflect.get(is, name), joinFieldPath(path, name)),
     );
   }
   const [was, is] = [before, after] as [unknown[], unknown[]];
-  if (type instanceof RowsPlace || type instanceof CellsPlace) {
-    const element: AnyType = type instanceof RowsPlace ? type.row : type.item;
+  if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) {
+    const element: AnySchemaType = type instanceof NestedArrayPlace ? type.row : type.item;
     return was.flatMap((value, i) => cutLists(element, value, is[i], elementPath(path, type.index, i)));
   }
   const isList = type instanceof ListPlace || type instanceof SequenceType;
@@ -114,18 +121,19 @@ function abstractEffects(
   { label, after }: PlainStep,
 ): readonly string[] {
   const [was, is] = [before, after].map((state) => abstractViewOf(instance, refines, state));
-  const events = (): readonly string[] => eventsOf(instance, refines, label.action, { before, after });
+  const events = (): readonly string[] =>
+    refinementEventsOfStep(instance, refines, label.action, { before, after });
   if (isSameData(was, is)) return events();
   const words = isAdoView(was) && isAdoView(is) ? adoWords(was, is) : [];
   if (words.length > 0) return words;
-  const [old, lines] = [before, after].map((state) => linesOfView(instance, refines, state));
+  const [old, lines] = [before, after].map((state) => abstractViewLines(instance, refines, state));
   const [come, gone] = [multisetDifference(lines!, old!), multisetDifference(old!, lines!)];
   return [...events(), ...(come.length > 0 ? come : gone.map((line) => `− ${line}`))];
 }
 
 /** The events between two views, whether or not the ADO allows them. */
 function adoWords(before: AdoView, after: AdoView): string[] {
-  const events = eventsBetween(before.rounds, after.rounds);
+  const events = adoEventsBetween(before.rounds, after.rounds);
   if (typeof events === "string") return [events];
   const words = events.map((event) => eventWords(event, after.rounds));
   const answers = after.answers

@@ -4,9 +4,9 @@ import { createRequire } from "node:module";
 import type { Ajv2020, ErrorObject, ValidateFunction } from "ajv/dist/2020.js";
 import type { Packr } from "msgpackr";
 import { firstDefined } from "../../base/first-defined.ts";
-import { mostRelevantError } from "../../base/schema-error.ts";
+import { mostRelevantSchemaError } from "../../base/schema-error.ts";
 import { jsonText } from "../../modelling/schema/plain/json-text.ts";
-import type { Shape } from "../../modelling/schema/shape.ts";
+import type { StateShape } from "../../modelling/schema/shape.ts";
 import { fromStoredTrace, LONG_TRACE_VERSION, type StoredTrace, toStoredTrace } from "./stored-trace.ts";
 import schema from "./trace.schema.json" with { type: "json" };
 import { TRACE_FORMAT, type TraceDocument } from "./trace-document.ts";
@@ -104,15 +104,15 @@ function decode(bytes: Uint8Array): unknown {
 
 /** `/trace/steps/3/label must be string` */
 function firstProblem(errors: readonly ErrorObject[]): string {
-  const { instancePath, message } = mostRelevantError(errors);
+  const { instancePath, message } = mostRelevantSchemaError(errors);
   return `${instancePath || "the document"} ${message}`;
 }
 
 /** Values already checked against a shape. The states of a long trace share most of their values. */
-type Fitting = Map<Shape, WeakSet<object>>;
+type Fitting = Map<StateShape, WeakSet<object>>;
 
 /** Describes where a value does not fit its shape. */
-function misfitIn(shape: Shape, value: unknown, path: string, fitting: Fitting): string | undefined {
+function misfitIn(shape: StateShape, value: unknown, path: string, fitting: Fitting): string | undefined {
   if (typeof value !== "object" || value === null) return misfitOf(shape, value, path, fitting);
   const known = fitting.get(shape) ?? new WeakSet();
   fitting.set(shape, known);
@@ -122,10 +122,10 @@ function misfitIn(shape: Shape, value: unknown, path: string, fitting: Fitting):
   return misfit;
 }
 
-function misfitOf(shape: Shape, value: unknown, path: string, fitting: Fitting): string | undefined {
+function misfitOf(shape: StateShape, value: unknown, path: string, fitting: Fitting): string | undefined {
   const wrong = (isRight: boolean, what: string): string | undefined =>
     isRight ? undefined : `${path || "it"} is not ${what}`;
-  const each = (of: Shape, values: readonly unknown[]): string | undefined =>
+  const each = (of: StateShape, values: readonly unknown[]): string | undefined =>
     firstDefined(values, (element, i) => misfitIn(of, element, `${path}[${i}]`, fitting));
   switch (shape.kind) {
     case "integer":

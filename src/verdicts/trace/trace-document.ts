@@ -1,7 +1,7 @@
 /** The trace file format: everything needed to view a trace without its model, and to replay it with the model. */
 
 import type { Property } from "../../modelling/model/property.ts";
-import type { Shape } from "../../modelling/schema/shape.ts";
+import type { StateShape } from "../../modelling/schema/shape.ts";
 import type { DocumentedTrace } from "./trace.ts";
 
 export const TRACE_FORMAT = "muchado-trace";
@@ -36,13 +36,15 @@ export interface TraceDocument {
   /** The printed names of all nodes that the state knows of, in its order; a trace may name others. */
   readonly nodes: readonly string[];
   /** The structure of each `state`. */
-  readonly shape: Shape;
+  readonly shape: StateShape;
   /** The structure of each `choice`, by action and parameter. Released versions did not write it. */
-  readonly parameters?: { readonly [action: string]: { readonly [parameter: string]: Shape } };
+  readonly parameters?: { readonly [action: string]: { readonly [parameter: string]: StateShape } };
   readonly trace: DocumentedTrace;
 }
 
 /** Whether a trace is neither a counterexample nor a witness, like the run that explains a log. */
-export function isJustRun({ property: { name, kind, verdict } }: Pick<TraceDocument, "property">): boolean {
+export function isPlainRunTrace({
+  property: { name, kind, verdict },
+}: Pick<TraceDocument, "property">): boolean {
   return verdict === "holds" && kind !== "sometimes" && !name.includes("/");
 }

@@ -8,17 +8,17 @@
  */
 
 import type { NodeInput } from "../../modelling/model/black-box.ts";
-import type { CacheTree, DrawnObject } from "../../modelling/model/property.ts";
+import type { AdoCacheTree, AdoObjectDrawing } from "../../modelling/model/property.ts";
 import type { SourceLine, StepSummary } from "../../modelling/model/step-summary.ts";
 import type { PrintedField } from "../../modelling/schema/fields.ts";
-import type { Loop } from "../../search/liveness/describe-run.ts";
+import type { LassoLoop } from "../../search/liveness/describe-run.ts";
 
 /** A path through the state space. Each state is plain data and comes with its printed forms. */
 export interface Trace<First = FirstState, Step = TraceStep> {
   readonly first: First;
   readonly steps: readonly Step[];
   /** The cycle of an infinite run; absent from a finite trace. */
-  readonly loop?: Loop;
+  readonly loop?: LassoLoop;
 }
 
 export interface TraceState {
@@ -38,7 +38,7 @@ export interface FirstState extends TraceState {
   readonly isLogged?: true;
 }
 
-export const firstLabel = ({ isAssumed }: Pick<FirstState, "isAssumed">): string =>
+export const firstStateLabel = ({ isAssumed }: Pick<FirstState, "isAssumed">): string =>
   isAssumed ? "assumed state" : "first state";
 
 export interface TraceStep extends TraceState {
@@ -68,9 +68,9 @@ export interface DocumentedState extends TraceState {
   /** The printed fields: all of them in the first state, only the changed ones in later states. */
   readonly fields: readonly PrintedField[];
   /** The abstract state as a tree, if the property has one. */
-  readonly tree: CacheTree | null;
+  readonly tree: AdoCacheTree | null;
   /** The abstract objects that a program runs on; absent if there are none. */
-  readonly objects?: readonly DrawnObject[];
+  readonly objects?: readonly AdoObjectDrawing[];
   /** What black-box nodes got on the way into this state; absent in other models. */
   readonly inputs?: readonly NodeInput[];
 }

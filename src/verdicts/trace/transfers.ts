@@ -1,6 +1,6 @@
 /** Numbers the messages of a trace, and tracks when each is sent, received, lost or duplicated. */
 
-import { multisetDifference, startsWithRest, withoutCommonEnds } from "../../base/without.ts";
+import { multisetDifference, startsWithSuffixOf, stripCommonPrefixAndSuffix } from "../../base/without.ts";
 import type { Mailbox } from "./networks.ts";
 import type { Transfer } from "./trace.ts";
 
@@ -16,7 +16,7 @@ export interface MessageStep {
 }
 
 /** Follows messages from step to step. */
-export class TransferTracker {
+export class MessageTransferTracker {
   readonly #mailboxes: readonly { readonly mailbox: Mailbox; readonly numbers: Numbers }[];
   #last = 0;
 
@@ -100,11 +100,11 @@ function changes(
   if (was === is) return { gone: [], come: [] };
   if (kind === "channel" && !isFault) {
     for (let received = 0; received < was.length; received++) {
-      if (startsWithRest(was, is, received))
+      if (startsWithSuffixOf(was, is, received))
         return { gone: was.slice(0, received), come: is.slice(was.length - received) };
     }
   }
-  const [old, fresh] = withoutCommonEnds(was, is);
+  const [old, fresh] = stripCommonPrefixAndSuffix(was, is);
   return { gone: multisetDifference(old, fresh), come: multisetDifference(fresh, old) };
 }
 

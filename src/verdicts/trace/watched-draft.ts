@@ -3,14 +3,14 @@
 import { getOrCreate } from "../../base/get-or-create.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { plainDraftOf } from "../../modelling/model/plain.ts";
-import { join } from "../../modelling/schema/drafts/errors.ts";
-import { type AnyType, Scalar } from "../../modelling/schema/drafts/type.ts";
+import { joinFieldPath } from "../../modelling/schema/drafts/errors.ts";
+import { type AnySchemaType, Scalar } from "../../modelling/schema/drafts/type.ts";
 import { isSameData } from "../../modelling/schema/plain/same.ts";
-import { CellsPlace } from "../../modelling/schema/types/array.ts";
+import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
 import { elementPath } from "../../modelling/schema/types/array-elements.ts";
 import { type ListDraft, ListPlace } from "../../modelling/schema/types/list.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
-import { RowsPlace } from "../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";
 import type { SetDraft } from "../../modelling/schema/types/set-drafts.ts";
 import type { RangeType } from "../../modelling/schema/types/values.ts";
@@ -19,13 +19,17 @@ export interface ReadWatcher {
   /** A part of the state was read: its path, and its value as printed. */
   read?(path: string, value: string): void;
   /** A lookup returned an element of a set. */
-  found?(set: AnyType, element: unknown): void;
+  found?(set: AnySchemaType, element: unknown): void;
   /** The size of a set, a count or a membership test included an element. */
-  counted?(set: AnyType, element: unknown): void;
+  counted?(set: AnySchemaType, element: unknown): void;
 }
 
 /** Like {@link plainDraftOf}, but reports reads. It does not report writes. */
-export function watchedDraft(instance: Instance, slot: { state: object }, watcher: ReadWatcher): unknown {
+export function readTrackingDraft(
+  instance: Instance,
+  slot: { state: object },
+  watcher: ReadWatcher,
+): unknown {
   return watch(instance.root, plainDraftOf(instance, slot), { path: "", watcher });
 }
 
@@ -34,10 +38,10 @@ interface DraftLocation {
   readonly watcher: ReadWatcher;
 }
 
-function watch(type: AnyType, draft: unknown, place: DraftLocation): unknown {
+function watch(type: AnySchemaType, draft: unknown, place: DraftLocation): unknown {
   if (type instanceof RecordPlace) return watchRecord(type, draft as object, place);
-  if (type instanceof RowsPlace) return watchRows(type, draft as readonly unknown[], place);
-  if (type instanceof CellsPlace) return watchCells(type, draft as Cells, place);
+  if (type instanceof NestedArrayPlace) return watchRows(type, draft as readonly unknown[], place);
+  if (type instanceof ScalarArrayPlace) return watchCells(type, draft as Cells, place);
   if (type instanceof SetPlace) return watchSet(type, draft as SetDraft<unknown>, place);
   if (type instanceof ListPlace) return watchList(type, draft as ListDraft<unknown>, place);
   return draft;
@@ -54,7 +58,7 @@ function watchRecord(
       const value: unknown = Reflect.get(target, name);
       const field = typeof name === "string" ? fields.get(name) : undefined;
       if (field === undefined) return value;
-      const inner = join(path, name as string);
+      const inner = joinFieldPath(path, name as string);
       if (!(field instanceof Scalar)) return watch(field, value, { path: inner, watcher });
       watcher.read?.(inner, field.print(value));
       return value;
@@ -63,7 +67,7 @@ function watchRecord(
 }
 
 function watchRows(
-  { index, row }: RowsPlace<unknown, unknown>,
+  { index, row }: NestedArrayPlace<unknown, unknown>,
   draft: readonly unknown[],
   { path, watcher }: DraftLocation,
 ): unknown {
@@ -74,7 +78,7 @@ function watchRows(
 }
 
 function watchCells(
-  { index, item }: CellsPlace<unknown>,
+  { index, item }: ScalarArrayPlace<unknown>,
   draft: Cells,
   { path, watcher }: DraftLocation,
 ): unknown {

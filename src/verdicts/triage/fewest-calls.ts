@@ -7,9 +7,9 @@
 
 import { getOrCreate } from "../../base/get-or-create.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
-import type { StepRole } from "../../systems/language/theorem/step-roles.ts";
-import type { OmissionAttempt } from "./omission.ts";
-import type { Signature } from "./signature.ts";
+import type { ProgramStepDescriptor } from "../../systems/language/theorem/step-roles.ts";
+import type { ActionOmissionAttempt } from "./omission.ts";
+import type { ViolationSignature } from "./signature.ts";
 import type { TrailSuccessors } from "./successors.ts";
 import { prefixesOf, type Trail } from "./trail.ts";
 
@@ -31,20 +31,20 @@ type Size = Pick<Follower, "steps" | "faults">;
 
 const compareSizes = (a: Size, b: Size): number => a.faults - b.faults || a.steps - b.steps;
 
-const sizeOf = (roles: readonly StepRole[]): Size => ({
+const sizeOf = (roles: readonly ProgramStepDescriptor[]): Size => ({
   steps: roles.length,
   faults: roles.filter(({ fault }) => fault !== undefined).length,
 });
 
 /** Whether a step may stand for one of the original. It may do without that one's fault. */
-const standsFor = (step: StepRole, original: StepRole): boolean =>
+const standsFor = (step: ProgramStepDescriptor, original: ProgramStepDescriptor): boolean =>
   step.client === original.client &&
   step.procedure === original.procedure &&
   step.method === original.method &&
   (step.action === original.action || (step.procedure !== undefined && step.fault === undefined));
 
 /** Returns a test of whether a step may follow the last of these: one of a pending call, or of a protocol. */
-function continuationOf(roles: readonly StepRole[]): (step: StepRole) => boolean {
+function continuationOf(roles: readonly ProgramStepDescriptor[]): (step: ProgramStepDescriptor) => boolean {
   const pending = new Map<number | undefined, string>();
   for (const { client, procedure, endsCall } of roles)
     if (endsCall) pending.delete(client);
@@ -53,17 +53,17 @@ function continuationOf(roles: readonly StepRole[]): (step: StepRole) => boolean
     fault === undefined && !beginsCall && procedure === pending.get(client);
 }
 
-export class FewestCalls {
+export class ViolationCallMinimizer {
   readonly #successors: TrailSuccessors;
   /** For each symptom, the steps of the trails that could not be made smaller. */
-  readonly #least = new Map<string, (readonly StepRole[])[]>();
+  readonly #least = new Map<string, (readonly ProgramStepDescriptor[])[]>();
 
   constructor(successors: TrailSuccessors) {
     this.#successors = successors;
   }
 
   /** What a signature says about the steps of a trail. */
-  partsOf(trail: Trail): Omit<Signature, "property"> {
+  partsOf(trail: Trail): Omit<ViolationSignature, "property"> {
     const roles = this.#rolesOf(trail);
     if (roles.length === 0) return { needs: [] };
     const named = (part: "procedure" | "method" | "late" | "fault"): string[] =>
@@ -86,7 +86,11 @@ export class FewestCalls {
    * @param symptom names what `judge` takes for the same violation
    * @returns `undefined` if that is a trail which an earlier call has returned
    */
-  *reduce(trail: Trail, symptom: string, judge: OmissionAttempt["judge"]): Interruptible<Trail | undefined> {
+  *reduce(
+    trail: Trail,
+    symptom: string,
+    judge: ActionOmissionAttempt["judge"],
+  ): Interruptible<Trail | undefined> {
     const earlier = getOrCreate(this.#least, symptom, () => []);
     for (let least = trail; ; ) {
       const roles = this.#rolesOf(least);
@@ -103,8 +107,8 @@ export class FewestCalls {
   /** A beam search for a smaller trail. The followers that have left out the fewest steps go on. */
   *#follow(
     original: Trail,
-    roles: readonly StepRole[],
-    judge: OmissionAttempt["judge"],
+    roles: readonly ProgramStepDescriptor[],
+    judge: ActionOmissionAttempt["judge"],
   ): Interruptible<Trail | undefined> {
     const enabled = new Map<string, readonly Trail[]>();
     const outcomes = new Map<string, ReturnType<typeof judge>>();
@@ -112,7 +116,11 @@ export class FewestCalls {
     let smallest: Trail | undefined;
 
     /** Adds to `next` where each allowed step leads, unless that is a violation.  @returns whether there is such a step */
-    const advance = (from: Follower, isAllowed: (step: StepRole) => boolean, next: Follower[]): boolean => {
+    const advance = (
+      from: Follower,
+      isAllowed: (step: ProgramStepDescriptor) => boolean,
+      next: Follower[],
+    ): boolean => {
       const steps = getOrCreate(enabled, from.key, () => this.#successors(from.trail));
       const allowed = steps.filter(({ role }) => isAllowed(role!));
       for (const step of allowed) {
@@ -152,7 +160,7 @@ export class FewestCalls {
   }
 
   /** The trail of a random run has no roles yet. */
-  #rolesOf(trail: Trail): StepRole[] {
+  #rolesOf(trail: Trail): ProgramStepDescriptor[] {
     const steps = prefixesOf(trail).slice(1);
     for (const step of steps)
       step.role ??= this.#successors(step.before!).find(
@@ -163,14 +171,16 @@ export class FewestCalls {
 }
 
 /** The procedure or else the fault of the last step. A late request counts for the procedure that has sent the latest one. */
-function endOf(roles: readonly StepRole[]): string | undefined {
+function endOf(roles: readonly ProgramStepDescriptor[]): string | undefined {
   const last = roles.at(-1)!;
   if (last.late === undefined) return last.procedure ?? last.fault;
   return roles.findLast(({ fault }) => fault === "late")?.procedure;
 }
 
 /** Returns a test of whether the steps of another run are smaller than these, and are left of them when some are left out. */
-function isLeftOf(roles: readonly StepRole[]): (other: readonly StepRole[]) => boolean {
+function isLeftOf(
+  roles: readonly ProgramStepDescriptor[],
+): (other: readonly ProgramStepDescriptor[]) => boolean {
   const size = sizeOf(roles);
   const mayFollow = continuationOf(roles);
   return (other) => {

@@ -1,11 +1,11 @@
 /** Finds out whether a violation needs some actions, by following its trail without them. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import type { NamedStep } from "../../modelling/model/plain.ts";
+import type { ActionWithChoice } from "../../modelling/model/plain.ts";
 import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
 import { prefixesOf, type Trail } from "./trail.ts";
 
-export interface OmissionAttempt {
+export interface ActionOmissionAttempt {
   isAllowed(action: number): boolean;
   /** Whether the last step of a trail shows the violation that is sought, another one, or none. */
   judge(trail: Trail): "same" | "other" | "none";
@@ -27,7 +27,7 @@ export class StepOmitter {
   }
 
   /** The last step of a trail, with its choice. */
-  nameOf(trail: Trail): NamedStep {
+  nameOf(trail: Trail): ActionWithChoice {
     if (trail.name === undefined) {
       this.#steps.before.set(trail.before!.state);
       trail.name = this.#steps.nameOf(trail.action, trail.state);
@@ -39,7 +39,7 @@ export class StepOmitter {
    * A trail of allowed actions to the same violation, if one keeps close to the original. It is a beam search: a step that is not
    * allowed or no longer enabled is skipped or replaced, and the trails that have missed the fewest steps go on.
    */
-  follow(original: Trail, attempt: OmissionAttempt): Trail | undefined {
+  follow(original: Trail, attempt: ActionOmissionAttempt): Trail | undefined {
     const prefixes = prefixesOf(original);
     const start = prefixes.findIndex(({ action }, i) => i > 0 && !attempt.isAllowed(action));
     let beam: Follower[] = [{ trail: prefixes[start - 1]!, missed: 0 }];
@@ -56,7 +56,11 @@ export class StepOmitter {
     return undefined;
   }
 
-  #optionsOf({ trail, missed }: Follower, step: Trail, { isAllowed, width }: OmissionAttempt): Follower[] {
+  #optionsOf(
+    { trail, missed }: Follower,
+    step: Trail,
+    { isAllowed, width }: ActionOmissionAttempt,
+  ): Follower[] {
     const steps = this.#steps;
     const skipped = { trail, missed: missed + 1 };
     const isKept = isAllowed(step.action);

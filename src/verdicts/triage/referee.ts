@@ -2,8 +2,8 @@
 
 import { getOrCreate } from "../../base/get-or-create.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import type { StepProperty } from "../../modelling/model/property.ts";
-import { NO_REASON, violationAt } from "../../modelling/model/violation.ts";
+import type { SafetyProperty } from "../../modelling/model/property.ts";
+import { DEFAULT_VIOLATION_MESSAGE, violationReasonAt } from "../../modelling/model/violation.ts";
 import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
 import { WorkerActivity } from "../../search/explore/steps/worker-activity.ts";
 import { PropertyMonitor } from "../../search/simulate/property-monitor.ts";
@@ -12,12 +12,12 @@ import type { Trail } from "./trail.ts";
 
 /** The monitor of one property, and the state whose steps it is ready for. */
 interface Watch {
-  readonly property: StepProperty<unknown>;
+  readonly property: SafetyProperty<unknown>;
   readonly monitor: PropertyMonitor;
   source?: Int32Array;
 }
 
-export class Referee {
+export class TrailPropertyChecker {
   readonly #instance: Instance;
   readonly #activity: WorkerActivity;
   readonly #watches = new Map<string, Watch>();
@@ -43,18 +43,18 @@ export class Referee {
 
   /** Why the last step violates a property. */
   why(name: string, trail: Trail): string {
-    return this.#violationAt(name, trail) ?? NO_REASON;
+    return this.#violationAt(name, trail) ?? DEFAULT_VIOLATION_MESSAGE;
   }
 
   #violationAt(name: string, { state, before }: Trail): string | undefined {
     const { root, address } = this.#instance;
     const arrival = { before: before && root.load(before.state, address), after: root.load(state, address) };
-    return violationAt(this.#instance, this.#watchOf(name).property, arrival);
+    return violationReasonAt(this.#instance, this.#watchOf(name).property, arrival);
   }
 
   #watchOf(name: string): Watch {
     return getOrCreate(this.#watches, name, () => ({
-      property: this.#instance.properties.find(([other]) => other === name)![1] as StepProperty<unknown>,
+      property: this.#instance.properties.find(([other]) => other === name)![1] as SafetyProperty<unknown>,
       monitor: new PropertyMonitor(this.#instance, [name], this.#activity),
     }));
   }

@@ -9,15 +9,15 @@ import type { Exploration } from "../../search/explore/explore.ts";
 import {
   canonicalizerOf,
   deadValueResetter,
-  type MergeOptions,
+  type StateReductionOptions,
 } from "../../search/explore/kernel/merge-options.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
-import { successorsIn } from "./successors.ts";
-import { type Trail, trailFrom } from "./trail.ts";
+import { trailSuccessorsOf } from "./successors.ts";
+import { type Trail, trailFromFirstState } from "./trail.ts";
 import type { DistinctViolation, Triage } from "./triage.ts";
-import { Visits } from "./visits.ts";
+import { TriageVisitedQueue } from "./visits.ts";
 
-export interface TriageOptions extends Partial<MergeOptions> {
+export interface TriageOptions extends Partial<StateReductionOptions> {
   /** The most steps of a run. */
   readonly maxDepth?: number;
   readonly maxBytes: number;
@@ -47,8 +47,8 @@ export function* searchViolations(
   progress: TriageProgress = { states: 0 },
 ): Interruptible<"complete" | "violation" | "memory"> {
   const { maxDepth = Infinity, maxBytes, isLast } = options;
-  const visits = new Visits(instance.words, representativesOf(instance, options));
-  const successorsOf = successorsIn(instance);
+  const visits = new TriageVisitedQueue(instance.words, representativesOf(instance, options));
+  const successorsOf = trailSuccessorsOf(instance);
   let isDone = false;
 
   function* take(parent: number, steps: readonly Trail[]): Interruptible<void> {
@@ -66,7 +66,7 @@ export function* searchViolations(
   }
 
   for (const { after } of stepsOfTransition(instance, instance.init, instance.root.initial))
-    yield* take(-1, [trailFrom(packState(instance, after))]);
+    yield* take(-1, [trailFromFirstState(packState(instance, after))]);
   for (let depth = 0, visit = 0; depth < maxDepth && visit < visits.size; depth++)
     for (const levelEnd = visits.size; visit < levelEnd; visit++) {
       progress.states = visits.states;
@@ -74,7 +74,7 @@ export function* searchViolations(
       if (visit % STATES_PER_YIELD === 0) yield;
       if (visits.bytes > maxBytes) return "memory";
       if (visits.isBehind(visit) && !triage.looksBehind) continue;
-      yield* take(visit, successorsOf(trailFrom(visits.stateOf(visit))));
+      yield* take(visit, successorsOf(trailFromFirstState(visits.stateOf(visit))));
     }
   return isDone ? "violation" : "complete";
 }
@@ -82,7 +82,7 @@ export function* searchViolations(
 /** The visits keep states as the steps have left them, so each trail is a real run. Only the table merges them. */
 function representativesOf(
   instance: Instance,
-  { groups = [], dead }: Partial<MergeOptions>,
+  { groups = [], dead }: Partial<StateReductionOptions>,
 ): (state: Int32Array) => Int32Array {
   if (groups.length === 0 && dead === undefined) return (state) => state;
   const words = new Int32Array(instance.words);

@@ -1,10 +1,10 @@
 /** The signature of a violation: what tells it from others, and stays the same at other bounds and after unrelated edits. */
 
 import { createHash } from "node:crypto";
-import { NO_REASON } from "../../modelling/model/violation.ts";
+import { DEFAULT_VIOLATION_MESSAGE } from "../../modelling/model/violation.ts";
 
 /** What identifies a violation. One with nothing but its property was seen only behind another violation. */
-export interface Signature {
+export interface ViolationSignature {
   readonly property: string;
   /** The exception of a node with its file, but without numbers. */
   readonly exception?: string;
@@ -36,11 +36,11 @@ export const nameWithHash = (property: string, text: string): string =>
   `${property}-${createHash("sha256").update(text).digest("hex").slice(0, ID_DIGITS)}`;
 
 /** The name of a violation in reports, options and configurations. */
-export const violationId = (signature: Signature): string =>
+export const violationId = (signature: ViolationSignature): string =>
   nameWithHash(signature.property, signaturePattern(signature) + (signature.cost ?? ""));
 
 /** All of a signature but its cost, as a text. */
-export function signaturePattern(signature: Signature): string {
+export function signaturePattern(signature: ViolationSignature): string {
   const { property, exception, nth, reason, at, needs, procedures, methods, late } = signature;
   // Other models keep the ids that they had before programs got these parts.
   const ofProgram = procedures === undefined ? [] : [procedures, methods, late];
@@ -51,11 +51,16 @@ export function signaturePattern(signature: Signature): string {
  * Whether a signature names the action of its last step, and no procedures. That of a program is then of release ebc706bf, and fits
  * nearly every violation with its reason.
  */
-export const namesActions = ({ at, procedures }: Signature): boolean =>
+export const isLegacyActionSignature = ({ at, procedures }: ViolationSignature): boolean =>
   at !== undefined && procedures === undefined;
 
 /** All that a violation cannot do without, for readers. A method is written as `.take()`, since a procedure may have its name. */
-export function neededNames({ procedures = [], methods = [], late, needs = [] }: Signature): string[] {
+export function namesNeededByViolation({
+  procedures = [],
+  methods = [],
+  late,
+  needs = [],
+}: ViolationSignature): string[] {
   const methodText = (name: string): string => `.${name}()`;
   const needText = (need: string): string[] =>
     need === "late" && late ? late.map((name) => `late ${methodText(name)}`) : [need];
@@ -64,15 +69,18 @@ export function neededNames({ procedures = [], methods = [], late, needs = [] }:
 
 export const propertyOfId = (id: string): string => id.replace(/-[\da-f]{8}$/, "");
 
-export const isBareSignature = ({ exception, needs }: Signature): boolean =>
+export const isBareSignature = ({ exception, needs }: ViolationSignature): boolean =>
   exception === undefined && needs === undefined;
 
 /** Whether a violation is another one, or that one with steps to spare. */
-export const matchesSignature = (signature: Signature, other: Signature): boolean =>
+export const matchesSignature = (signature: ViolationSignature, other: ViolationSignature): boolean =>
   signaturePattern(signature) === signaturePattern(other) && (signature.cost ?? 0) >= (other.cost ?? 0);
 
 /** Whether a violation is one of these. A bare signature says too little to differ from another of its property. */
-export function isAmong(signature: Signature, others: readonly Signature[]): boolean {
+export function matchesAnySignature(
+  signature: ViolationSignature,
+  others: readonly ViolationSignature[],
+): boolean {
   const ofProperty = others.filter(({ property }) => property === signature.property);
   return ofProperty.some((other) => isBareSignature(signature) || matchesSignature(signature, other));
 }
@@ -92,7 +100,7 @@ const PLACE = /(\.[a-z]\w*):\d+(?::\d+)?/gi;
 const NUMBER = /(?<![\w.])-?(?:0x[\da-f]+|[a-z]?\d+(?:\.\d+)*)(?!\w|\.[a-z])/gi;
 
 /** The failure of a node without the node, the values and the line, and apart from that its lines. */
-export function exceptionIn(why: string): { readonly exception: string; readonly lines: string } {
+export function normalizeExceptionText(why: string): { readonly exception: string; readonly lines: string } {
   const text = firstLine(why).replace(/^n\d+ failed: /, "");
   const exception = withoutAll(text.replaceAll(PLACE, "$1"), LISTS)
     .replaceAll(NUMBER, "#")
@@ -110,8 +118,8 @@ const CLAUSE_WORDS = 3;
  * The words that stay the same whenever a property fails for the same reason: those up to the end of its first clause, without values.
  * Each counts once, so that a longer list of values adds none.
  */
-export function reasonIn(why: string): Pick<Signature, "reason"> {
-  if (why === NO_REASON) return {};
+export function normalizeViolationReason(why: string): Pick<ViolationSignature, "reason"> {
+  if (why === DEFAULT_VIOLATION_MESSAGE) return {};
   const words = new Set<string>();
   for (const clause of withoutAll(firstLine(why), BRACKETS_AND_QUOTES).split(/[:;] /)) {
     for (const part of clause.split(/[\s,]+/)) {

@@ -1,21 +1,21 @@
 /** Extends a trail by each step that is enabled at its end. */
 
-import { packedStepsOf } from "../../modelling/model/generated-parts.ts";
+import { packedStepsFactoryOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
-import { StepRoles } from "../../systems/language/theorem/step-roles.ts";
+import { StepDescriptorReader } from "../../systems/language/theorem/step-roles.ts";
 import type { Trail } from "./trail.ts";
 
 export type TrailSuccessors = (before: Trail) => Trail[];
 
 /** The steps of a program get their roles. */
-export function successorsIn(instance: Instance): TrailSuccessors {
-  const roles = StepRoles.of(instance);
+export function trailSuccessorsOf(instance: Instance): TrailSuccessors {
+  const roles = StepDescriptorReader.of(instance);
   const extend = (before: Trail, action: number, state: Int32Array, told: readonly string[]): Trail =>
     roles === undefined
       ? { state, before, action }
       : { state, before, action, role: roles.roleOf(action, before.state, state, told) };
-  const packed = packedStepsOf(instance)?.(instance);
+  const packed = packedStepsFactoryOf(instance)?.(instance);
   if (packed === undefined) {
     const steps = new EnabledSteps(instance);
     return (before) => {

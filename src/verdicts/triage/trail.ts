@@ -1,8 +1,8 @@
 /** A run on packed states, as a list from its end to its first state. Runs that begin alike share that part. */
 
 import { type Instance, packState } from "../../modelling/model/instance.ts";
-import type { NamedStep } from "../../modelling/model/plain.ts";
-import type { StepRole } from "../../systems/language/theorem/step-roles.ts";
+import type { ActionWithChoice } from "../../modelling/model/plain.ts";
+import type { ProgramStepDescriptor } from "../../systems/language/theorem/step-roles.ts";
 
 export interface Trail {
   readonly state: Int32Array;
@@ -11,12 +11,12 @@ export interface Trail {
   /** The index of the transition of the last step; −1 in a first state. */
   readonly action: number;
   /** The last step with its choice. It is costly to find, so it is set when it is first needed. */
-  name?: NamedStep;
+  name?: ActionWithChoice;
   /** In a program, what the last step is part of. */
-  role?: StepRole;
+  role?: ProgramStepDescriptor;
 }
 
-export const trailFrom = (state: Int32Array): Trail => ({ state, before: undefined, action: -1 });
+export const trailFromFirstState = (state: Int32Array): Trail => ({ state, before: undefined, action: -1 });
 
 /** The trail up to each of its states, from the first one on. */
 export function prefixesOf(trail: Trail): Trail[] {
@@ -26,8 +26,12 @@ export function prefixesOf(trail: Trail): Trail[] {
 }
 
 /** The trail of plain states, and of the names of the actions between them. */
-export function trailOf(instance: Instance, states: readonly object[], actions: readonly string[]): Trail {
-  let trail = trailFrom(packState(instance, states[0]!));
+export function trailOfPlainStates(
+  instance: Instance,
+  states: readonly object[],
+  actions: readonly string[],
+): Trail {
+  let trail = trailFromFirstState(packState(instance, states[0]!));
   for (const [i, name] of actions.entries()) {
     const action = instance.transitions.findIndex((transition) => transition.name === name);
     trail = { state: packState(instance, states[i + 1]!), before: trail, action };

@@ -12,31 +12,31 @@
 import { getOrCreate } from "../../base/get-or-create.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
-import { isCostly, isLivenessProperty } from "../../modelling/model/property.ts";
+import { isCostlyInvariant, isLivenessProperty } from "../../modelling/model/property.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
-import { theoremOf } from "../../systems/language/theorem/theorem-of.ts";
-import { FewestCalls } from "./fewest-calls.ts";
-import { type OmissionAttempt, StepOmitter } from "./omission.ts";
-import { Referee } from "./referee.ts";
+import { theoremOfInstance } from "../../systems/language/theorem/theorem-of.ts";
+import { ViolationCallMinimizer } from "./fewest-calls.ts";
+import { type ActionOmissionAttempt, StepOmitter } from "./omission.ts";
+import { TrailPropertyChecker } from "./referee.ts";
 import {
-  exceptionIn,
-  isAmong,
   isBareSignature,
+  isLegacyActionSignature,
+  matchesAnySignature,
   matchesSignature,
   NO_TRAP,
-  namesActions,
+  normalizeExceptionText,
+  normalizeViolationReason,
   propertyOfId,
-  reasonIn,
-  type Signature,
   signaturePattern,
+  type ViolationSignature,
   violationId,
 } from "./signature.ts";
-import { successorsIn } from "./successors.ts";
+import { trailSuccessorsOf } from "./successors.ts";
 import { prefixesOf, type Trail } from "./trail.ts";
 
 /** A violation that is unlike all before it, with a run that shows it. */
 export interface DistinctViolation {
-  readonly signature: Signature;
+  readonly signature: ViolationSignature;
   readonly trail: Trail;
 }
 
@@ -45,12 +45,12 @@ const WIDTHS = [1, 24];
 
 export class Triage {
   readonly #instance: Instance;
-  readonly #known: readonly Signature[];
+  readonly #known: readonly ViolationSignature[];
   readonly #ids: readonly string[];
-  readonly #referee: Referee;
+  readonly #referee: TrailPropertyChecker;
   readonly #omission: StepOmitter;
   /** Set if the model is a program. */
-  readonly #calls: FewestCalls | undefined;
+  readonly #calls: ViolationCallMinimizer | undefined;
   /** The properties that a state or a step can violate, and those of them that are quick to ask. */
   readonly #properties: readonly string[];
   readonly #cheap: readonly string[];
@@ -71,7 +71,7 @@ export class Triage {
   constructor(
     instance: Instance,
     properties: readonly string[],
-    known: readonly Signature[],
+    known: readonly ViolationSignature[],
     expected: readonly string[] = [],
   ) {
     const asked = propertiesNamed(instance, properties).filter(
@@ -82,11 +82,11 @@ export class Triage {
     // A violation is the costliest one that it matches, so that a cheaper one is gone once it is fixed.
     this.#known = known.toSorted((a, b) => (b.cost ?? 0) - (a.cost ?? 0));
     this.#ids = expected.filter((name) => propertyOfId(name) !== name);
-    this.#referee = new Referee(instance);
+    this.#referee = new TrailPropertyChecker(instance);
     this.#omission = new StepOmitter(instance);
-    this.#calls = theoremOf(instance) && new FewestCalls(successorsIn(instance));
+    this.#calls = theoremOfInstance(instance) && new ViolationCallMinimizer(trailSuccessorsOf(instance));
     this.#properties = asked.map(([name]) => name);
-    this.#cheap = asked.flatMap(([name, property]) => (isCostly(property) ? [] : name));
+    this.#cheap = asked.flatMap(([name, property]) => (isCostlyInvariant(property) ? [] : name));
     this.#kinds = instance.transitions.map(({ name }) => (scheduling.includes(name) ? undefined : name));
     const inputs = blackBoxOf(instance) ? Object.keys(instance.bounds) : [];
     this.#isCosted = instance.transitions.map(
@@ -149,8 +149,8 @@ export class Triage {
     return found !== undefined && (signature.cost ?? 0) >= (found.signature.cost ?? 0);
   }
 
-  #signatureOfException(trail: Trail): Signature {
-    const { exception, lines } = exceptionIn(this.#referee.why(NO_TRAP, trail));
+  #signatureOfException(trail: Trail): ViolationSignature {
+    const { exception, lines } = normalizeExceptionText(this.#referee.why(NO_TRAP, trail));
     const all = getOrCreate(this.#lines, exception, () => []);
     if (!all.includes(lines)) all.push(lines);
     const nth = all.indexOf(lines) + 1;
@@ -159,16 +159,18 @@ export class Triage {
 
   /** A program's violation with the signature that release ebc706bf gave it, if a file or a configuration still has that. */
   *#knownByActions(trail: Trail, property: string): Interruptible<DistinctViolation | undefined> {
-    const former = this.#known.filter(namesActions);
+    const former = this.#known.filter(isLegacyActionSignature);
     if (former.length + this.#ids.length === 0) return undefined;
     const distinct = yield* this.#reduce(trail, property);
     const { signature } = distinct;
-    return isAmong(signature, former) || this.#ids.includes(violationId(signature)) ? distinct : undefined;
+    return matchesAnySignature(signature, former) || this.#ids.includes(violationId(signature))
+      ? distinct
+      : undefined;
   }
 
   /** Leaves out the steps that a program's violation does not need.  @returns `undefined` if an earlier violation is left */
   *#reduceCalls(
-    calls: FewestCalls,
+    calls: ViolationCallMinimizer,
     trail: Trail,
     property: string,
   ): Interruptible<DistinctViolation | undefined> {
@@ -184,12 +186,12 @@ export class Triage {
     return least && signed(least);
   }
 
-  #symptomOf(trail: Trail, property: string): Signature {
-    return { property, ...reasonIn(this.#referee.why(property, trail)) };
+  #symptomOf(trail: Trail, property: string): ViolationSignature {
+    return { property, ...normalizeViolationReason(this.#referee.why(property, trail)) };
   }
 
   /** Whether the last step of a trail violates this property for this reason, or else anything. */
-  #judge(trail: Trail, { property, reason }: Signature): ReturnType<OmissionAttempt["judge"]> {
+  #judge(trail: Trail, { property, reason }: ViolationSignature): ReturnType<ActionOmissionAttempt["judge"]> {
     if (!this.#referee.isViolated(property, trail))
       return this.#cheap.some((name) => this.#referee.isViolated(name, trail)) ? "other" : "none";
     return this.#symptomOf(trail, property).reason === reason ? "same" : "other";
@@ -207,7 +209,7 @@ export class Triage {
       const smaller =
         (yield* this.#within(least, lesserNeeds(least.signature, found))) ??
         (yield* this.#within(least, withoutOne)) ??
-        (isAmong(least.signature, this.#known)
+        (matchesAnySignature(least.signature, this.#known)
           ? undefined
           : yield* this.#within(least, lesserNeeds(least.signature, this.#known)));
       if (smaller === undefined) break;
@@ -224,7 +226,7 @@ export class Triage {
     { signature, trail }: DistinctViolation,
     lists: readonly (readonly string[])[],
   ): Interruptible<Trail | undefined> {
-    const judge: OmissionAttempt["judge"] = (other) => {
+    const judge: ActionOmissionAttempt["judge"] = (other) => {
       const outcome = this.#judge(other, signature);
       return outcome === "same" && this.#kindOfLastStep(other) !== signature.at ? "other" : outcome;
     };
@@ -241,7 +243,7 @@ export class Triage {
     return undefined;
   }
 
-  #signed(trail: Trail, symptom: Signature): DistinctViolation {
+  #signed(trail: Trail, symptom: ViolationSignature): DistinctViolation {
     const actions = prefixesOf(trail).map(({ action }) => action);
     const needs = [...new Set(actions.flatMap((action) => this.#kinds[action] ?? []))].sort();
     const cost = actions.filter((action) => this.#isCosted[action]).length;
@@ -258,8 +260,8 @@ export class Triage {
 
 /** What those of the signatures need that have the same property, reason and last step, and need less. */
 function lesserNeeds(
-  { property, reason, at, needs = [] }: Signature,
-  others: readonly Signature[],
+  { property, reason, at, needs = [] }: ViolationSignature,
+  others: readonly ViolationSignature[],
 ): string[][] {
   const lists = others.flatMap((other) =>
     other.property === property && other.reason === reason && other.at === at && other.needs

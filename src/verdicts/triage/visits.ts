@@ -27,7 +27,7 @@ interface StepKind {
   readonly marks: bigint;
 }
 
-export class Visits {
+export class TriageVisitedQueue {
   size = 0;
   readonly #width: number;
   readonly #keyOf: (state: Int32Array) => Int32Array;

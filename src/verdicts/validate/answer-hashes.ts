@@ -3,7 +3,7 @@
 import { hashText } from "../../base/hash-text.ts";
 import { growWords } from "../../search/explore/steps/words.ts";
 
-export class AnswerHashes {
+export class MappingResultHashes {
   #numbers = new Int32Array(1024);
   #length = 0;
 

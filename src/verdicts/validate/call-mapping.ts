@@ -7,14 +7,20 @@ import { didYouMean } from "../../base/suggestion.ts";
 import { thrownText } from "../../modelling/model/thrown.ts";
 import { describeKind } from "../../modelling/schema/drafts/errors.ts";
 import type { LoggedEvent } from "./mapping.ts";
-import { type EventReading, type Known, type KnownSequence, type Mapping, MappingError } from "./mapping.ts";
+import {
+  type EventInterpretation,
+  type Known,
+  type KnownSequence,
+  type Mapping,
+  MappingError,
+} from "./mapping.ts";
 
 const PARTS = ["event", "node", "time", "clock", "bounds", "first", "logged"] satisfies (keyof Mapping)[];
 const KNOWN = ["action", "with", "after"] satisfies (keyof Known)[];
 const SEQUENCE = ["steps", "after"] satisfies (keyof KnownSequence)[];
 
 /** @throws MappingError for an unknown part, or a part of the wrong type */
-export function requireMapping(mapping: Mapping): void {
+export function requireValidLogMapping(mapping: Mapping): void {
   for (const [name, part] of Object.entries(mapping)) {
     if (!PARTS.includes(name as keyof Mapping))
       throw new MappingError(`the mapping has ${noPart(name, PARTS)}`);
@@ -30,7 +36,7 @@ export function requireMapping(mapping: Mapping): void {
 }
 
 /** Calls a function of the mapping.  @throws MappingError naming the event, if the function throws or returns a promise */
-export function callMapping<T>(event: LoggedEvent, name: string, ask: () => T): T {
+export function invokeLogMapping<T>(event: LoggedEvent, name: string, ask: () => T): T {
   let answer: T;
   try {
     answer = ask();
@@ -66,8 +72,11 @@ const bigIntegersIn = (value: unknown): bigint[] =>
  * The steps that the mapping says an event can be, with their callbacks wrapped in the same checks.  @throws
  * MappingError
  */
-export function readingsOfEvent(mapping: Mapping, event: LoggedEvent): readonly EventReading[] | null {
-  const answer: unknown = callMapping(event, "event", () => mapping.event(event.value));
+export function interpretationsOfEvent(
+  mapping: Mapping,
+  event: LoggedEvent,
+): readonly EventInterpretation[] | null {
+  const answer: unknown = invokeLogMapping(event, "event", () => mapping.event(event.value));
   if (answer === null) return null;
   if (!Array.isArray(answer)) return [readingIn(answer, event)];
   if (answer.length === 0)
@@ -75,7 +84,7 @@ export function readingsOfEvent(mapping: Mapping, event: LoggedEvent): readonly 
   return answer.map((one) => readingIn(one, event));
 }
 
-function readingIn(one: unknown, event: LoggedEvent): EventReading {
+function readingIn(one: unknown, event: LoggedEvent): EventInterpretation {
   if (!isPlain(one) || !("steps" in one)) return requireKnown(one, event);
   const { steps, ...rest } = one;
   const stray = Object.keys(rest).find((name) => name !== "after");
@@ -91,7 +100,7 @@ function readingIn(one: unknown, event: LoggedEvent): EventReading {
   return {
     steps:
       typeof steps === "function"
-        ? (state) => stepsIn(callMapping(event, "steps", () => steps(state)))
+        ? (state) => stepsIn(invokeLogMapping(event, "steps", () => steps(state)))
         : stepsIn(steps),
     ...(after !== undefined && { after }),
   };
@@ -133,7 +142,7 @@ function requireKnown(one: unknown, event: LoggedEvent): Known {
 }
 
 function answerAfter(event: LoggedEvent, ask: () => unknown): boolean | string {
-  const answer = callMapping(event, "after", ask);
+  const answer = invokeLogMapping(event, "after", ask);
   if (typeof answer === "boolean" || typeof answer === "string") return answer;
   throw mappingError(event, `after returned ${describeKind(answer)}: return true, false, or what is wrong`);
 }
@@ -143,7 +152,7 @@ function patternIn(pattern: unknown, path: string, event: LoggedEvent): unknown 
   if (pattern === undefined) throw undefinedPartError(event, path);
   if (typeof pattern === "function")
     return (value: unknown): boolean => {
-      const answer: unknown = callMapping(event, path, () => pattern(value));
+      const answer: unknown = invokeLogMapping(event, path, () => pattern(value));
       if (typeof answer === "boolean") return answer;
       throw mappingError(
         event,

@@ -2,7 +2,7 @@
 
 import type { Instance } from "../../modelling/model/instance.ts";
 import { initialStates, ReusableDraft } from "../../modelling/model/plain.ts";
-import { callMapping } from "./call-mapping.ts";
+import { invokeLogMapping } from "./call-mapping.ts";
 import type { LoggedEvent, Mapping } from "./mapping.ts";
 
 /** The first states of the model, as the mapping's `first` changes them.  @throws MappingError */
@@ -22,7 +22,7 @@ export function mappedFirstStates(
     },
   };
   return states.map((state) => {
-    callMapping(latest, "first", () => mapping.first!(stage.show(state), events));
+    invokeLogMapping(latest, "first", () => mapping.first!(stage.show(state), events));
     return stage.state;
   });
 }

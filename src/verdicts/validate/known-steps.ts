@@ -3,18 +3,24 @@
 import { didYouMean } from "../../base/suggestion.ts";
 import type { Instance, Transition } from "../../modelling/model/instance.ts";
 import {
+  attemptActionSteps,
   isSameState,
   type PlainStep,
   ReusableDraft,
   type StepLabel,
   stepsOfTransition,
-  tryChoices,
 } from "../../modelling/model/plain.ts";
-import type { ModelEvent } from "./log.ts";
-import { type EventReading, isSequence, type Known, type KnownSequence, MappingError } from "./mapping.ts";
+import type { MappedLogEvent } from "./log.ts";
+import {
+  type EventInterpretation,
+  isStepSequence,
+  type Known,
+  type KnownSequence,
+  MappingError,
+} from "./mapping.ts";
 import { restrictToNewMessages } from "./old-messages.ts";
-import { narrowDomain, typedPattern } from "./patterns.ts";
-import { SeenPlaces } from "./seen-places.ts";
+import { coercePatternToDomain, narrowDomain } from "./patterns.ts";
+import { VisitedLogCuts } from "./seen-places.ts";
 
 /** An action that an event may stand for. */
 export interface CandidateAction {
@@ -54,7 +60,7 @@ function joinTrail({ state, last }: Trail): PlainStep {
 }
 
 /** Matches partly known steps against the transitions of an instance. */
-export class KnownSteps {
+export class EventStepMatcher {
   readonly instance: Instance;
   readonly #stage: ReusableDraft;
   readonly #candidates = new WeakMap<Known, readonly CandidateAction[]>();
@@ -77,9 +83,9 @@ export class KnownSteps {
   }
 
   /** The steps from a state that match an event. */
-  *of({ known, place }: ModelEvent, state: object): Generator<PlainStep> {
+  *of({ known, place }: MappedLogEvent, state: object): Generator<PlainStep> {
     for (const one of known) {
-      if (!isSequence(one)) yield* this.#matching(one, state, place);
+      if (!isStepSequence(one)) yield* this.#matching(one, state, place);
       else {
         for (const trail of this.through(this.stepsIn(one, state), state, place).trails)
           if (this.answerAfter(one, trail.state) === true) yield joinTrail(trail);
@@ -98,7 +104,7 @@ export class KnownSteps {
     }
     const idle: PlainStep[] = [];
     for (const { only } of this.candidatesOf(known, place)) {
-      for (const { label, after } of tryChoices(this.instance, state, only)) {
+      for (const { label, after } of attemptActionSteps(this.instance, state, only)) {
         if (after === undefined || this.answerAfter(known, after) !== true) continue;
         if (isSameState(after, state)) idle.push({ label, after });
         else yield { label, after };
@@ -129,7 +135,7 @@ export class KnownSteps {
         })),
       );
       if (longer.length === 0) return { trails: [], stuck: { index, state: trails[0]!.state } };
-      const seen = longer.length > 1 ? new SeenPlaces() : undefined;
+      const seen = longer.length > 1 ? new VisitedLogCuts() : undefined;
       trails = longer.filter((trail) => seen?.add({ cut: [], state: trail.state }) ?? true);
       if (trails.length > MAX_TRAILS)
         throw new MappingError(
@@ -149,7 +155,7 @@ export class KnownSteps {
       );
     const { action, choice } = label;
     const transition = this.instance.transitions.find(({ name }) => name === action)!;
-    for (const { after } of tryChoices(this.instance, state, restrictParameters(transition, choice)))
+    for (const { after } of attemptActionSteps(this.instance, state, restrictParameters(transition, choice)))
       if (after !== undefined) return after;
     return undefined;
   }
@@ -217,7 +223,7 @@ export class KnownSteps {
   }
 
   /** Whether the state after a step agrees with the event: `true`, `false`, or a description of the difference. */
-  answerAfter({ after }: EventReading, state: object): boolean | string {
+  answerAfter({ after }: EventInterpretation, state: object): boolean | string {
     return after === undefined || after(this.#stage.show(state));
   }
 }
@@ -240,7 +246,7 @@ function valuesOf(
   const values = Object.entries(given).map(([name, pattern]) => {
     const domain = domains.get(name);
     if (domain !== undefined)
-      return [name, typedPattern(domain, pattern, `${place}: the mapping's with.${name}`)];
+      return [name, coercePatternToDomain(domain, pattern, `${place}: the mapping's with.${name}`)];
     const names = [...domains.keys()];
     const hint = didYouMean(name, names) ?? `it has ${names.join(", ") || "none"}`;
     throw new MappingError(`${place}: ${action} has no parameter ${JSON.stringify(name)}; ${hint}`);

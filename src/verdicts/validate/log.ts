@@ -1,15 +1,15 @@
 /** The second reading of a log: one ordered stream of events for each node. */
 
-import type { AnswerHashes } from "./answer-hashes.ts";
-import { readingsOfEvent } from "./call-mapping.ts";
-import { type EventReading, type LoggedEvent, type Mapping, MappingError } from "./mapping.ts";
+import type { MappingResultHashes } from "./answer-hashes.ts";
+import { interpretationsOfEvent } from "./call-mapping.ts";
+import { type EventInterpretation, type LoggedEvent, type Mapping, MappingError } from "./mapping.ts";
 import { clockOfEvent, nodeOfEvent, timeOfEvent, type VectorClock } from "./stamps.ts";
-import type { Survey } from "./survey.ts";
+import type { LogSurvey } from "./survey.ts";
 
 /** An event that has to be explained. */
-export interface ModelEvent extends LoggedEvent {
+export interface MappedLogEvent extends LoggedEvent {
   /** The steps that it may stand for. */
-  readonly known: readonly EventReading[];
+  readonly known: readonly EventInterpretation[];
   /** Index of its node. */
   readonly node: number;
   /** Its position among the events that have to be explained. */
@@ -24,18 +24,18 @@ export class EventStreams {
   readonly #counts: readonly number[];
   readonly #mapping: Mapping;
   readonly #log: Iterator<LoggedEvent>;
-  readonly #queues: ModelEvent[][];
+  readonly #queues: MappedLogEvent[][];
   /** How many events of each queue were forgotten. */
   readonly #gone: number[];
   readonly #latest: number[];
   /** The events of each shuffled node, until all of them are read and can be sorted. */
-  readonly #unsorted: ReadonlyMap<string, ModelEvent[]>;
-  readonly #answers: AnswerHashes;
+  readonly #unsorted: ReadonlyMap<string, MappedLogEvent[]>;
+  readonly #answers: MappingResultHashes;
   /** How many events were read, including ignored ones. */
   #readEvents = 0;
   #number = 0;
 
-  constructor(log: Iterable<LoggedEvent>, mapping: Mapping, { nodes, shuffled, answers }: Survey) {
+  constructor(log: Iterable<LoggedEvent>, mapping: Mapping, { nodes, shuffled, answers }: LogSurvey) {
     this.#unsorted = new Map([...shuffled].map((name) => [name, []]));
     this.#answers = answers;
     this.names = [...nodes.keys()];
@@ -48,7 +48,7 @@ export class EventStreams {
   }
 
   /** Event `i` of a node, counted from 0; `undefined` past its last. */
-  at(node: number, i: number): ModelEvent | undefined {
+  at(node: number, i: number): MappedLogEvent | undefined {
     if (i >= this.#counts[node]!) return undefined;
     const place = i - this.#gone[node]!;
     while (this.#queues[node]!.length <= place) this.#read();
@@ -64,12 +64,12 @@ export class EventStreams {
   }
 
   /** Whether the log says that `a` happened before `b`, which is of another node. */
-  isBefore(a: ModelEvent, b: ModelEvent, skew: number): boolean {
+  isBefore(a: MappedLogEvent, b: MappedLogEvent, skew: number): boolean {
     return this.isCause(a, b) || (a.time !== undefined && b.time !== undefined && a.time + skew < b.time);
   }
 
   /** Whether vector clocks alone say so. */
-  isCause(a: ModelEvent, b: ModelEvent): boolean {
+  isCause(a: MappedLogEvent, b: MappedLogEvent): boolean {
     const [own, others] = [a.clock?.[this.names[a.node]!], b.clock?.[this.names[a.node]!]];
     return own !== undefined && others !== undefined && own <= others;
   }
@@ -77,7 +77,7 @@ export class EventStreams {
   #read(): void {
     const { done, value: event } = this.#log.next();
     if (done) throw new MappingError("the log has fewer events than when it was read first: was it changed?");
-    const known = readingsOfEvent(this.#mapping, event);
+    const known = interpretationsOfEvent(this.#mapping, event);
     const name = known && nodeOfEvent(this.#mapping, event);
     if (!this.#answers.isSame(this.#readEvents++, known && [known, name]))
       throw new MappingError(
@@ -86,7 +86,7 @@ export class EventStreams {
     if (known === null) return;
     const node = this.names.indexOf(name!);
     const stamps = { time: timeOfEvent(this.#mapping, event), clock: clockOfEvent(this.#mapping, event) };
-    const read: ModelEvent = { ...event, known, node, number: this.#number++, ...stamps };
+    const read: MappedLogEvent = { ...event, known, node, number: this.#number++, ...stamps };
     const unsorted = this.#unsorted.get(name!);
     if (unsorted === undefined) this.#queue(read);
     else if (unsorted.push(read) === this.#counts[node])
@@ -94,7 +94,7 @@ export class EventStreams {
   }
 
   /** Queues an event. If the node's clock went backwards, the event gets the time of its predecessor. */
-  #queue(event: ModelEvent): void {
+  #queue(event: MappedLogEvent): void {
     const { node, time } = event;
     const latest = Math.max(this.#latest[node]!, time ?? -Infinity);
     this.#latest[node] = latest;
@@ -103,7 +103,7 @@ export class EventStreams {
 }
 
 /** The events of one node, sorted by its own count.  @throws MappingError where the clocks allow no order */
-function byOwnClock(events: readonly ModelEvent[], name: string): ModelEvent[] {
+function byOwnClock(events: readonly MappedLogEvent[], name: string): MappedLogEvent[] {
   const refuse = (place: string, why: string): never => {
     throw new MappingError(
       `${place}: the lines of ${name} are not in the order of its vector clock, and ${why}`,

@@ -36,9 +36,9 @@ export interface KnownSequence<Step = Known> {
 }
 
 /** One way to read an event. */
-export type EventReading = Known | KnownSequence;
+export type EventInterpretation = Known | KnownSequence;
 
-export const isSequence = (reading: EventReading): reading is KnownSequence => "steps" in reading;
+export const isStepSequence = (reading: EventInterpretation): reading is KnownSequence => "steps" in reading;
 
 /** A value, a predicate on it, or patterns for some of its fields. */
 type Pattern<V> =

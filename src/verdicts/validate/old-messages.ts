@@ -1,14 +1,14 @@
 /** Drops messages that were sent long ago, which would fill the memory during a log of several hours. */
 
 import type { Instance, Transition } from "../../modelling/model/instance.ts";
-import { partWithin } from "../../modelling/model/plain.ts";
+import { statePartValue } from "../../modelling/model/plain.ts";
 import type { Domain } from "../../modelling/schema/domain.ts";
-import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { RecordPlace } from "../../modelling/schema/types/record.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";
 
 /** A set whose messages are received. */
-export interface MessageSet {
+export interface MessageSetUsage {
   readonly isLookedInto: boolean;
 }
 
@@ -21,12 +21,12 @@ export function dropOldMessages(
   { root, transitions }: Instance,
   state: object,
   older: object,
-  { needed, thinned }: { readonly needed?: ReadonlySet<unknown>; readonly thinned?: Set<MessageSet> },
+  { needed, thinned }: { readonly needed?: ReadonlySet<unknown>; readonly thinned?: Set<MessageSetUsage> },
 ): object {
   const received = new Set(
     transitions.flatMap(({ parameters }) => parameters.map(([, { within }]) => within)),
   );
-  const thin = (type: AnyType, value: unknown, old: unknown): unknown => {
+  const thin = (type: AnySchemaType, value: unknown, old: unknown): unknown => {
     if (value === undefined || old === undefined) return value;
     if (type instanceof SetPlace) {
       if (!received.has(type) || type.isLookedInto) return value;
@@ -55,7 +55,7 @@ export function restrictToNewMessages(
   const recent = (domain: Domain<unknown>): Domain<unknown> => {
     const { within } = domain;
     if (!(within instanceof SetPlace) || within.isLookedInto) return domain;
-    const old = new Set(partWithin(root, older, within) as Iterable<unknown>);
+    const old = new Set(statePartValue(root, older, within) as Iterable<unknown>);
     return domainWithChoices(domain, (current, draft) =>
       domain.choices(
         (current as readonly unknown[]).filter((message) => !old.has(message)),

@@ -2,9 +2,9 @@
 
 import { partitionPoint } from "../../base/long-list.ts";
 import type { Domain } from "../../modelling/schema/domain.ts";
-import { join, OutOfRange } from "../../modelling/schema/drafts/errors.ts";
+import { joinFieldPath, OutOfRange } from "../../modelling/schema/drafts/errors.ts";
 import type { Scalar } from "../../modelling/schema/drafts/type.ts";
-import { isSame } from "../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../modelling/schema/plain/same.ts";
 import { InternedType } from "../../modelling/schema/types/interned.ts";
 import { RecordValueType, VariantType } from "../../modelling/schema/types/record-values.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";
@@ -23,7 +23,11 @@ import { domainWithChoices } from "./old-messages.ts";
  * Checks a pattern against the type of a domain, and converts its values to that type's representation.
  * @throws MappingError that begins with `path` and names the part that no value of the domain can have
  */
-export function typedPattern({ type, within }: Domain<unknown>, pattern: unknown, path: string): unknown {
+export function coercePatternToDomain(
+  { type, within }: Domain<unknown>,
+  pattern: unknown,
+  path: string,
+): unknown {
   if (type === undefined) return pattern;
   try {
     return new Typing(within === undefined).part(type, pattern, path);
@@ -67,7 +71,7 @@ class Typing {
     const types = new Map(type.fields);
     const fields = Object.entries(pattern).map(([name, value]) => {
       const field = types.get(name);
-      return [name, field === undefined ? value : this.part(field, value, join(path, name))];
+      return [name, field === undefined ? value : this.part(field, value, joinFieldPath(path, name))];
     });
     return Object.fromEntries(fields);
   }
@@ -77,7 +81,7 @@ class Typing {
     const given = "type" in pattern && typeof pattern.type !== "function" ? pattern.type : undefined;
     const possible = [...variants].filter(([type]) => given === undefined || type === given);
     if (possible.length === 0)
-      throw new OutOfRange(join(path, "type"), given, [...variants.keys()].join(" | "));
+      throw new OutOfRange(joinFieldPath(path, "type"), given, [...variants.keys()].join(" | "));
     let wrong: unknown;
     for (const [, { record }] of possible) {
       try {
@@ -109,7 +113,7 @@ export function narrowDomain(domain: Domain<unknown>, pattern: unknown): Domain<
 /** Whether a value matches a pattern. */
 function fits(pattern: unknown, value: unknown): boolean {
   if (typeof pattern === "function") return pattern(value) !== false;
-  if (typeof pattern !== "object" || pattern === null) return isSame(pattern, value);
+  if (typeof pattern !== "object" || pattern === null) return hasSameJsonText(pattern, value);
   if (typeof value !== "object" || value === null || Array.isArray(pattern) !== Array.isArray(value))
     return false;
   if (Array.isArray(pattern) && pattern.length !== (value as readonly unknown[]).length) return false;

@@ -3,11 +3,15 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import { propertiesNamed } from "../../modelling/model/instance.ts";
 import { ActionError } from "../../modelling/model/plain.ts";
-import type { StepProperty } from "../../modelling/model/property.ts";
-import { lastStepOnly, type ReachedStep, violationAt } from "../../modelling/model/violation.ts";
+import type { SafetyProperty } from "../../modelling/model/property.ts";
+import {
+  type StateWithPredecessor,
+  traceOfLastStep,
+  violationReasonAt,
+} from "../../modelling/model/violation.ts";
 import { explainViolation } from "../../specifications/refine/explain-violation.ts";
 import { modelStepsOf } from "./known-steps.ts";
-import type { ModelEvent } from "./log.ts";
+import type { MappedLogEvent } from "./log.ts";
 import { MappingError } from "./mapping.ts";
 import { ancestorsOf, type SearchNode } from "./search.ts";
 
@@ -18,7 +22,7 @@ export interface LoggedViolation {
   /** For a built-in rule: what happened, and then what the rule demands. */
   readonly explanation?: readonly string[];
   /** The last event explained before the violation; `undefined` in an initial state. */
-  readonly event: ModelEvent | undefined;
+  readonly event: MappedLogEvent | undefined;
 }
 
 /** Every state is checked up to this many events. Later checks become rarer, because the states keep growing. */
@@ -93,13 +97,13 @@ export class LogPropertyMonitor {
   #reasonAt(
     place: SearchNode,
     name: string,
-    property: StepProperty<unknown>,
+    property: SafetyProperty<unknown>,
   ): Pick<LoggedViolation, "why" | "explanation"> | undefined {
     for (const arrival of this.#arrivalsAt(place, property)) {
       try {
-        const why = violationAt(this.#instance, property, arrival);
+        const why = violationReasonAt(this.#instance, property, arrival);
         if (why !== undefined)
-          return { why, ...explainViolation(this.#instance, property, why, lastStepOnly(arrival)) };
+          return { why, ...explainViolation(this.#instance, property, why, traceOfLastStep(arrival)) };
       } catch (cause) {
         throw new ActionError(
           { action: name, choice: {}, text: `the property ${name}` },
@@ -112,7 +116,7 @@ export class LogPropertyMonitor {
   }
 
   /** The steps of the model that led to a place. A first state from the log need not be a first one of a specification. */
-  #arrivalsAt({ step, before, state }: SearchNode, { kind }: Property): ReachedStep[] {
+  #arrivalsAt({ step, before, state }: SearchNode, { kind }: Property): StateWithPredecessor[] {
     const parts = step === undefined ? [] : modelStepsOf(step);
     if (parts.length > 0)
       return parts.map(({ after }, i) => ({ before: parts[i - 1]?.after ?? before?.state, after }));

@@ -1,22 +1,22 @@
 /** Explains why an event cannot come next: for each action that it could be, what prevents the step. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { openChoices, type PlainStep, tryChoices } from "../../modelling/model/plain.ts";
-import { type Refusal, readsOf, readsOfStep } from "../trace/replay.ts";
-import { type CandidateAction, KnownSteps, STUTTER_STEP } from "./known-steps.ts";
-import type { ModelEvent } from "./log.ts";
-import { type EventReading, isSequence, type Known } from "./mapping.ts";
+import { attemptActionSteps, type PlainStep, printedParameterValues } from "../../modelling/model/plain.ts";
+import { readsOfStep, type StepRefusalReason, statePartsReadBy } from "../trace/replay.ts";
+import { type CandidateAction, EventStepMatcher, STUTTER_STEP } from "./known-steps.ts";
+import type { MappedLogEvent } from "./log.ts";
+import { type EventInterpretation, isStepSequence, type Known } from "./mapping.ts";
 
 export interface EventRefusal {
-  readonly event: ModelEvent;
-  readonly refusals: readonly (Refusal | OtherState)[];
+  readonly event: MappedLogEvent;
+  readonly refusals: readonly (StepRefusalReason | StateMismatchRefusal)[];
 }
 
 /**
  * The step is enabled, but its result disagrees with the event. For an event without a step, the current state
  * disagrees.
  */
-export interface OtherState {
+export interface StateMismatchRefusal {
   readonly kind: "other state";
   /** Empty for an event without a step. */
   readonly label: string;
@@ -30,9 +30,9 @@ export interface OtherState {
 export function explainRefusals(
   instance: Instance,
   state: object,
-  events: readonly ModelEvent[],
+  events: readonly MappedLogEvent[],
 ): readonly EventRefusal[] {
-  const steps = new KnownSteps(instance);
+  const steps = new EventStepMatcher(instance);
   return events.map((event) => ({
     event,
     refusals: event.known.flatMap((reading) => refusalsOfReading(steps, state, reading, event.place)),
@@ -41,12 +41,12 @@ export function explainRefusals(
 
 /** A sequence of steps is explained by the first that is refused. */
 function refusalsOfReading(
-  steps: KnownSteps,
+  steps: EventStepMatcher,
   state: object,
-  reading: EventReading,
+  reading: EventInterpretation,
   place: string,
-): (Refusal | OtherState)[] {
-  if (isSequence(reading)) {
+): (StepRefusalReason | StateMismatchRefusal)[] {
+  if (isStepSequence(reading)) {
     const list = steps.stepsIn(reading, state);
     const { trails, stuck } = steps.through(list, state, place);
     if (stuck === undefined)
@@ -62,13 +62,13 @@ function refusalsOfReading(
 }
 
 function refusalOf(
-  steps: KnownSteps,
+  steps: EventStepMatcher,
   state: object,
   { transition, only }: CandidateAction,
   known: Known,
-): Refusal | OtherState {
+): StepRefusalReason | StateMismatchRefusal {
   const { instance } = steps;
-  const tried = [...tryChoices(instance, state, only)];
+  const tried = [...attemptActionSteps(instance, state, only)];
   const taken = tried.find(({ after }) => after !== undefined);
   if (taken !== undefined) return otherState(steps, { label: taken.label, after: taken.after! }, known);
   const [refused] = tried;
@@ -79,17 +79,21 @@ function refusalOf(
       read: readsOfStep(instance, state, transition, refused),
     };
   // Blame the first parameter that has no matching value.
-  const open = openChoices(instance, state, only);
+  const open = printedParameterValues(instance, state, only);
   const [parameter] = open.find(([, values]) => values.length === 0) ?? open[0]!;
-  const choices = new Map(openChoices(instance, state, transition)).get(parameter)!;
+  const choices = new Map(printedParameterValues(instance, state, transition)).get(parameter)!;
   return { kind: "no choice", label: transition.name + knownText(known), parameter, choices };
 }
 
-function otherState(steps: KnownSteps, { label, after }: PlainStep, known: EventReading): OtherState {
+function otherState(
+  steps: EventStepMatcher,
+  { label, after }: PlainStep,
+  known: EventInterpretation,
+): StateMismatchRefusal {
   const answer = steps.answerAfter(known, after);
   if (typeof answer === "string" && answer !== "")
     return { kind: "other state", label: label.text, why: answer };
-  const read = readsOf(steps.instance, after, (draft) => known.after?.(draft));
+  const read = statePartsReadBy(steps.instance, after, (draft) => known.after?.(draft));
   return { kind: "other state", label: label.text, read };
 }
 

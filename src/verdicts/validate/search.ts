@@ -5,23 +5,23 @@
  */
 
 import { isSameState, type PlainStep, type StepLabel } from "../../modelling/model/plain.ts";
-import { isSame } from "../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../modelling/schema/plain/same.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { earliestItems } from "./earliest.ts";
-import type { KnownSteps } from "./known-steps.ts";
+import type { EventStepMatcher } from "./known-steps.ts";
 import type { ValidationLimits } from "./limits.ts";
-import type { EventStreams, ModelEvent } from "./log.ts";
-import { type CutState, SeenPlaces } from "./seen-places.ts";
+import type { EventStreams, MappedLogEvent } from "./log.ts";
+import { type StateAtLogCut, VisitedLogCuts } from "./seen-places.ts";
 
 /** A node of the search: a state, the part of the log that is explained there, and the path that led to it. */
-export interface SearchNode extends CutState {
+export interface SearchNode extends StateAtLogCut {
   /** How many events are explained. */
   readonly count: number;
   /** How many steps were filled in on the whole path. */
   readonly filled: number;
   /** The step that led here, and the event that it explains. A filled-in step has no event. */
   readonly step: PlainStep | undefined;
-  readonly event: ModelEvent | undefined;
+  readonly event: MappedLogEvent | undefined;
   readonly before: SearchNode | undefined;
 }
 
@@ -34,7 +34,7 @@ export function* ancestorsOf(place: SearchNode): Generator<SearchNode> {
 const IDLE = 20;
 
 /** The path back from a place, over `events` events that changed the state. */
-export function recentChanges(place: SearchNode, events: number): SearchNode[] {
+export function recentSearchPath(place: SearchNode, events: number): SearchNode[] {
   const way: SearchNode[] = [];
   let changes = 0;
   for (const at of ancestorsOf(place)) {
@@ -75,7 +75,7 @@ interface Region {
 type Expansion = SearchNode[] | SearchNode | "limit";
 
 export class ValidationSearch {
-  readonly #known: KnownSteps;
+  readonly #known: EventStepMatcher;
   readonly #streams: EventStreams;
   readonly #limits: ValidationLimits;
   /** The messages of this state count as old: steps that receive them are filled in only as a last resort. */
@@ -83,21 +83,21 @@ export class ValidationSearch {
   /** The kinds of the steps that were filled in recently, latest first. */
   #usual: readonly string[] = [];
 
-  constructor(known: KnownSteps, streams: EventStreams, limits: ValidationLimits) {
+  constructor(known: EventStepMatcher, streams: EventStreams, limits: ValidationLimits) {
     this.#known = known;
     this.#streams = streams;
     this.#limits = limits;
   }
 
   /** The events that can come next, ordered by time and then by their position in the log. */
-  next({ cut }: CutState): ModelEvent[] {
+  next({ cut }: StateAtLogCut): MappedLogEvent[] {
     const heads = cut.flatMap((count, node) => this.#streams.at(node, count) ?? []);
     if (heads.length < 2) return heads;
     const { skew } = this.#limits;
     const first = earliestItems(heads, (a, b) => this.#streams.isBefore(a, b, skew));
     // If timestamps contradict vector clocks, trust the vector clocks.
     const ready = earliestItems(first, (a, b) => this.#streams.isCause(a, b));
-    const timeOf = ({ time = 0 }: ModelEvent): number => time;
+    const timeOf = ({ time = 0 }: MappedLogEvent): number => time;
     return ready.sort((a, b) => timeOf(a) - timeOf(b) || a.number - b.number);
   }
 
@@ -115,7 +115,7 @@ export class ValidationSearch {
   *beyond(stuck: SearchNode, starts: readonly SearchNode[]): Interruptible<SearchNode | DeadEnd> {
     const { fill, back, places } = this.#limits;
     const goal = stuck.count;
-    const way = recentChanges(stuck, back);
+    const way = recentSearchPath(stuck, back);
     const base = way.at(-1)!;
     const isWhole = base.before === undefined && base.count === 0 && base.filled === 0;
     const usual = way.filter(isFilledIn);
@@ -187,7 +187,7 @@ export class ValidationSearch {
    */
   *#detour(way: readonly SearchNode[], maxFilled: number): Interruptible<SearchNode | undefined> {
     const goal = way[0]!.count;
-    const seen = new SeenPlaces();
+    const seen = new VisitedLogCuts();
     for (const [i, place] of way.entries()) {
       if (i === 0 || way[i - 1]!.state === place.state) continue;
       const rest = way.slice(0, i).reverse();
@@ -264,7 +264,7 @@ export class ValidationSearch {
           place = this.#arrive(place, { label, after }, undefined);
       } else if (place.cut[event.node] === before!.cut[event.node]) {
         const ways = [...this.#known.of(event, place.state)];
-        const next = ways.find((way) => isSame(way.label.choice, label.choice)) ?? ways[0];
+        const next = ways.find((way) => hasSameJsonText(way.label.choice, label.choice)) ?? ways[0];
         if (next === undefined) return undefined;
         place = this.#arrive(place, next, event);
       }
@@ -274,7 +274,7 @@ export class ValidationSearch {
 
   /** Visits the places reachable from `from`, fewest filled-in steps first, until one explains more than `goal` events. */
   *#from(from: readonly SearchNode[], region: Region): Interruptible<SearchNode | "limit" | undefined> {
-    const seen = new SeenPlaces();
+    const seen = new VisitedLogCuts();
     let level = from.filter((place) => seen.add(place));
     for (let filled = 0; ; filled++) {
       const followed = yield* this.#followEvents(level, region, seen);
@@ -287,7 +287,7 @@ export class ValidationSearch {
   }
 
   /** Adds to a level the places that events lead to, without filling in another step. */
-  *#followEvents(level: SearchNode[], region: Region, seen: SeenPlaces): Interruptible<Expansion> {
+  *#followEvents(level: SearchNode[], region: Region, seen: VisitedLogCuts): Interruptible<Expansion> {
     const { goal, places, usual, isWithout = false } = region;
     const open = level.toSorted((a, b) => a.count - b.count);
     while (open.length > 0) {
@@ -311,7 +311,7 @@ export class ValidationSearch {
   *#fillIn(
     level: readonly SearchNode[],
     { goal, places }: Region,
-    seen: SeenPlaces,
+    seen: VisitedLogCuts,
   ): Interruptible<Expansion> {
     const reached: SearchNode[] = [];
     for (const place of level.toSorted((a, b) => b.count - a.count)) {
@@ -328,7 +328,7 @@ export class ValidationSearch {
   /** Repeats a step that was filled in earlier at the same cut, if it still changes the state. */
   #again(usual: readonly SearchNode[], place: SearchNode): SearchNode | undefined {
     for (const { cut, step } of usual) {
-      if (!isSame(cut, place.cut)) continue;
+      if (!hasSameJsonText(cut, place.cut)) continue;
       const { label } = step!;
       const after = this.#known.again(label, place.state);
       if (after !== undefined && !isSameState(after, place.state))
@@ -351,7 +351,7 @@ export class ValidationSearch {
     return true;
   }
 
-  #arrive(before: SearchNode, step: PlainStep, event: ModelEvent | undefined): SearchNode {
+  #arrive(before: SearchNode, step: PlainStep, event: MappedLogEvent | undefined): SearchNode {
     const cut = event === undefined ? before.cut : before.cut.with(event.node, before.cut[event.node]! + 1);
     const [count, filled] = event === undefined ? [0, 1] : [1, 0];
     return {
@@ -369,7 +369,7 @@ export class ValidationSearch {
 const isFilledIn = ({ event, step }: SearchNode): boolean => event === undefined && step !== undefined;
 
 const isSameStep = (a: StepLabel, b: StepLabel): boolean =>
-  a.action === b.action && isSame(a.choice, b.choice);
+  a.action === b.action && hasSameJsonText(a.choice, b.choice);
 
 /** A key for similar steps: the action and its primitive parameters, without the messages that it receives. */
 function kindOf({ action, choice }: StepLabel): string {

@@ -1,17 +1,17 @@
 /** The visited set of the search for a run. Each entry is a cut of the log and a state. */
 
 import { hashText } from "../../base/hash-text.ts";
-import { isSame } from "../../modelling/schema/plain/same.ts";
-import { type SharedListStorage, sharedPart } from "../../modelling/schema/plain/shared-list.ts";
+import { hasSameJsonText } from "../../modelling/schema/plain/same.ts";
+import { type SharedListStorage, sharedListBacking } from "../../modelling/schema/plain/shared-list.ts";
 
 /** A state, and a cut: how many events of each node were explained to reach it. */
-export interface CutState {
+export interface StateAtLogCut {
   readonly cut: readonly number[];
   readonly state: object;
 }
 
-export class SeenPlaces {
-  readonly #places = new Map<number, CutState[]>();
+export class VisitedLogCuts {
+  readonly #places = new Map<number, StateAtLogCut[]>();
   /** Cached hashes of the parts of states, since states share most of their parts. */
   readonly #hashes = new WeakMap<object, number>();
   /** Cached hashes of each prefix of a trunk. */
@@ -19,10 +19,13 @@ export class SeenPlaces {
   size = 0;
 
   /** Adds a place, and returns whether it is new. */
-  add(place: CutState): boolean {
+  add(place: StateAtLogCut): boolean {
     const hash = place.cut.reduce(mix, this.#hash(place.state));
     const others = this.#places.get(hash);
-    if (others?.some(({ cut, state }) => isSame(cut, place.cut) && isSame(state, place.state))) return false;
+    if (
+      others?.some(({ cut, state }) => hasSameJsonText(cut, place.cut) && hasSameJsonText(state, place.state))
+    )
+      return false;
     if (others === undefined) this.#places.set(hash, [place]);
     else others.push(place);
     this.size++;
@@ -35,7 +38,7 @@ export class SeenPlaces {
     if (typeof value !== "object" || value === null) return value ? 7 : 3;
     const known = this.#hashes.get(value);
     if (known !== undefined) return known;
-    const part = Array.isArray(value) ? sharedPart(value) : undefined;
+    const part = Array.isArray(value) ? sharedListBacking(value) : undefined;
     if (part !== undefined) return this.#hashOfPart(part.trunk, part.length);
     let hash = EMPTY;
     for (const part of Array.isArray(value) ? value : Object.values(value))

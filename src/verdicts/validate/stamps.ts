@@ -1,20 +1,20 @@
 /** What a mapping says of the origin of an event: its node, its time and its vector clock. */
 
-import { callMapping, describeValue, mappingError } from "./call-mapping.ts";
+import { describeValue, invokeLogMapping, mappingError } from "./call-mapping.ts";
 import type { LoggedEvent, LoggedValue, Mapping } from "./mapping.ts";
 
 export type VectorClock = { readonly [node: string]: number };
 
 export function nodeOfEvent(mapping: Mapping, event: LoggedEvent): string {
   if (mapping.node === undefined) return event.file ?? "";
-  const node: unknown = callMapping(event, "node", () => mapping.node!(event.value));
+  const node: unknown = invokeLogMapping(event, "node", () => mapping.node!(event.value));
   if (["string", "number", "bigint"].includes(typeof node)) return String(node);
   throw mappingError(event, `node is ${describeValue(node)}: return a name or a number`);
 }
 
 export function clockOfEvent(mapping: Mapping, event: LoggedEvent): VectorClock | undefined {
   if (mapping.clock === undefined) return undefined;
-  const clock: unknown = callMapping(event, "clock", () => mapping.clock!(event.value));
+  const clock: unknown = invokeLogMapping(event, "clock", () => mapping.clock!(event.value));
   if (typeof clock !== "object" || clock === null)
     throw mappingError(event, `clock is ${describeValue(clock)}: return numbers by the names of nodes`);
   for (const [name, count] of Object.entries(clock))
@@ -25,7 +25,7 @@ export function clockOfEvent(mapping: Mapping, event: LoggedEvent): VectorClock 
 
 export function timeOfEvent(mapping: Mapping, event: LoggedEvent): number | undefined {
   if (mapping.time === undefined) return undefined;
-  const time: unknown = callMapping(event, "time", () => {
+  const time: unknown = invokeLogMapping(event, "time", () => {
     try {
       return mapping.time!(event.value);
     } catch (error) {

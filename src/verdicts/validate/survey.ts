@@ -2,13 +2,13 @@
 
 import { describeKind } from "../../modelling/schema/drafts/errors.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
-import { AnswerHashes } from "./answer-hashes.ts";
-import { callMapping, mappingError, readingsOfEvent } from "./call-mapping.ts";
+import { MappingResultHashes } from "./answer-hashes.ts";
+import { interpretationsOfEvent, invokeLogMapping, mappingError } from "./call-mapping.ts";
 import type { LoggedEvent, Mapping } from "./mapping.ts";
 import { clockOfEvent, nodeOfEvent } from "./stamps.ts";
 
 /** The result of the first reading of a log. */
-export interface Survey {
+export interface LogSurvey {
   /** Events that have to be explained. */
   readonly events: number;
   /** Events that the mapping ignores. */
@@ -20,7 +20,7 @@ export interface Survey {
   /** For each bound, the largest value that an event needs. */
   readonly bounds: { readonly [bound: string]: number };
   /** Hashes of the mapping's answers: the steps and the node of each event. */
-  readonly answers: AnswerHashes;
+  readonly answers: MappingResultHashes;
 }
 
 /** How many events are read between two progress reports. */
@@ -31,10 +31,10 @@ export function* surveyLog(
   log: Iterable<LoggedEvent>,
   mapping: Mapping,
   onRead?: (events: number) => void,
-): Interruptible<Survey> {
+): Interruptible<LogSurvey> {
   const nodes = new Map<string, number>();
   const bounds: { [bound: string]: number } = {};
-  const answers = new AnswerHashes();
+  const answers = new MappingResultHashes();
   const ticks = new Map<string, number>();
   const shuffled = new Set<string>();
   let events = 0;
@@ -44,7 +44,7 @@ export function* surveyLog(
       yield;
       onRead?.(events + others);
     }
-    const known = readingsOfEvent(mapping, event);
+    const known = interpretationsOfEvent(mapping, event);
     for (const [name, value] of boundsOf(mapping, event, known === null))
       bounds[name] = Math.max(bounds[name] ?? value, value);
     if (known === null) {
@@ -68,7 +68,7 @@ export function* surveyLog(
 function boundsOf(mapping: Mapping, event: LoggedEvent, isIgnored: boolean): [name: string, value: number][] {
   let needed: { readonly [name: string]: unknown };
   try {
-    needed = callMapping(event, "bounds", () => mapping.bounds?.(event.value)) ?? {};
+    needed = invokeLogMapping(event, "bounds", () => mapping.bounds?.(event.value)) ?? {};
   } catch (error) {
     if (isIgnored) return [];
     throw error;

@@ -9,9 +9,9 @@
  * one run of the model has all events that the mapping does not ignore.
  */
 
-import { withArrays } from "../../base/long-list.ts";
+import { chunkedListsToArrays } from "../../base/long-list.ts";
 import { auditPath } from "../../modelling/model/audit/audit.ts";
-import { type Instance, instantiatePlainly } from "../../modelling/model/instance.ts";
+import { type Instance, instantiateBoundless } from "../../modelling/model/instance.ts";
 import { BoundsError, type Model } from "../../modelling/model/model.ts";
 import { ActionError, type PlainStep } from "../../modelling/model/plain.ts";
 import {
@@ -19,17 +19,17 @@ import {
   type Interruptible,
   runToCompletion,
 } from "../../search/explore/paths/interruptible.ts";
-import { requireMapping } from "./call-mapping.ts";
+import { requireValidLogMapping } from "./call-mapping.ts";
 import { mappedFirstStates } from "./first-states.ts";
-import { KnownSteps, modelStepsOf } from "./known-steps.ts";
+import { EventStepMatcher, modelStepsOf } from "./known-steps.ts";
 import { defaultValidationLimits, type ValidationLimits } from "./limits.ts";
-import { EventStreams, type ModelEvent } from "./log.ts";
+import { EventStreams, type MappedLogEvent } from "./log.ts";
 import type { LoggedEvent } from "./mapping.ts";
 import { type Mapping, MappingError, ModelBuildError } from "./mapping.ts";
-import { dropOldMessages, type MessageSet } from "./old-messages.ts";
+import { dropOldMessages, type MessageSetUsage } from "./old-messages.ts";
 import { type LoggedViolation, LogPropertyMonitor } from "./property-monitor.ts";
 import { type EventRefusal, explainRefusals } from "./refusals.ts";
-import { ancestorsOf, recentChanges, type SearchNode, ValidationSearch } from "./search.ts";
+import { ancestorsOf, recentSearchPath, type SearchNode, ValidationSearch } from "./search.ts";
 import { surveyLog } from "./survey.ts";
 
 /** The bounds, fault budgets and limits of `validate`. */
@@ -86,7 +86,7 @@ export interface LoggedRun {
   readonly first: object;
   /** Whether the mapping took the first state from the log. */
   readonly isFirstLogged: boolean;
-  readonly steps: readonly (PlainStep & { readonly event: ModelEvent | undefined })[];
+  readonly steps: readonly (PlainStep & { readonly event: MappedLogEvent | undefined })[];
 }
 
 /** Runs of logs with up to this many events are kept whole. */
@@ -121,7 +121,7 @@ export function* validateInterruptibly(
   mapping: Mapping,
   options: ValidateOptions = {},
 ): Interruptible<Validation> {
-  const thinned = new Set<MessageSet>();
+  const thinned = new Set<MessageSetUsage>();
   try {
     const validation = yield* followLog(model, log, mapping, { ...options, thinned });
     const { verdict, limit } = validation;
@@ -138,7 +138,7 @@ export function* validateInterruptibly(
 }
 
 /** Whether model code inspected a network from which messages were dropped, and so may have been misled. */
-const isAnyLookedInto = (thinned: Iterable<MessageSet> = []): boolean =>
+const isAnyLookedInto = (thinned: Iterable<MessageSetUsage> = []): boolean =>
   [...thinned].some(({ isLookedInto }) => isLookedInto);
 
 /** Follows a log once. With `thinned`, drops old messages and records their networks there. */
@@ -146,15 +146,15 @@ function* followLog(
   model: Model,
   log: Iterable<LoggedEvent>,
   mapping: Mapping,
-  options: ValidateOptions & { readonly thinned?: Set<MessageSet> },
+  options: ValidateOptions & { readonly thinned?: Set<MessageSetUsage> },
 ): Interruptible<Validation> {
   const { bounds, faults, properties, onProgress, onRead, thinned, ...given } = options;
   const limits = { ...defaultValidationLimits, ...given };
-  requireMapping(mapping);
+  requireValidLogMapping(mapping);
   const found = yield* surveyLog(log, mapping, onRead);
-  const instance = buildInstance(() => instantiatePlainly(model, { ...found.bounds, ...bounds }, faults));
+  const instance = buildInstance(() => instantiateBoundless(model, { ...found.bounds, ...bounds }, faults));
   const streams = new EventStreams(log, mapping, found);
-  const known = new KnownSteps(instance, mapping.logged);
+  const known = new EventStepMatcher(instance, mapping.logged);
   const search = new ValidationSearch(known, streams, limits);
   const isFirstLogged = mapping.first !== undefined;
   const monitor = new LogPropertyMonitor(instance, properties, { isFirstLogged });
@@ -251,7 +251,7 @@ const PAUSE_EVENTS = 256;
 
 /** Drops the places and events that backtracking can no longer reach. */
 function forget(place: SearchNode, streams: EventStreams, back: number): void {
-  const last = recentChanges(place, 2 * back).at(-1)!;
+  const last = recentSearchPath(place, 2 * back).at(-1)!;
   if (last.before === undefined) return;
   (last as { before: SearchNode | undefined }).before = undefined;
   streams.forget(last.cut);
@@ -269,7 +269,7 @@ function runTo(instance: Instance, place: SearchNode, most: number): Omit<Logged
   const received = new Set(rest.flatMap(stepsTo).flatMap(({ label }) => Object.values(label.choice)));
   const known = new WeakMap<object, unknown>();
   const shownState = (state: object): object =>
-    withArrays(
+    chunkedListsToArrays(
       forgotten === 0 ? state : dropOldMessages(instance, state, first.state, { needed: received }),
       known,
     );

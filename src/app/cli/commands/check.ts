@@ -2,20 +2,20 @@
 
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { MAX_SEED } from "../../../search/simulate/shared.ts";
-import type { Queue } from "../../runner/check.ts";
+import type { RedisQueueSettings } from "../../runner/check.ts";
 import { checkTargets } from "../../runner/check.ts";
 import { MAX_MACHINES } from "../../runner/plan/defaults.ts";
 import { printRemark } from "../../runner/process/notices.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { type CheckCommandOptions, checkOptions } from "../options/check-options.ts";
 import type { RawArguments } from "../options/command-line.ts";
-import { openKnownFile } from "../options/known-options.ts";
+import { openKnownViolationsFile } from "../options/known-options.ts";
 import { readWholeNumber } from "../options/option-values.ts";
 import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function checkCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
-  const options = { ...checkOptions(typed), known: (await openKnownFile(typed)).known };
+  const options = { ...checkOptions(typed), known: (await openKnownViolationsFile(typed)).known };
   if (readWholeNumber(typed, "seed", { min: 0, max: MAX_SEED }) !== undefined)
     printRemark("--seed changes nothing: an exhaustive search makes no random choices");
   if (typed.has("watch")) return (await import("./watch.ts")).watchAndCheck(options, typed, loadCatalog);
@@ -26,7 +26,7 @@ export async function checkCommand(typed: RawArguments, loadCatalog: LoadCatalog
 }
 
 /** @throws UsageError for options that do not go with `--queue` */
-function queueOf(url: string, typed: RawArguments, options: CheckCommandOptions): Queue {
+function queueOf(url: string, typed: RawArguments, options: CheckCommandOptions): RedisQueueSettings {
   const machines = readWholeNumber(typed, "machines", { min: 2, max: MAX_MACHINES });
   if (options.targets.length === 0)
     throw new UsageError("--queue needs a target; `muchado ci --shard` splits a suite");

@@ -2,38 +2,38 @@
 
 import { WriteError } from "../../../base/write-error.ts";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
-import { outcomeText } from "../../../reports/pipeline/ci-text.ts";
+import { suiteOutcomeText } from "../../../reports/pipeline/ci-text.ts";
 import { generatedMutantsText } from "../../../reports/runs/generated-mutants-text.ts";
-import { matrixText } from "../../../reports/runs/kill-matrix.ts";
-import { runText } from "../../../reports/runs/run-text.ts";
+import { killMatrixRowText } from "../../../reports/runs/kill-matrix.ts";
+import { runReportText } from "../../../reports/runs/run-text.ts";
 import { needsOnlyTableRow } from "../../../reports/suites/suite-table.ts";
-import { painter } from "../../../reports/text/paint.ts";
+import { createTerminalStyler } from "../../../reports/text/paint.ts";
 import { EXIT_ERROR } from "../../../verdicts/judge/exit-codes.ts";
-import { runPreparation, watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { runExitingOnInterrupt, watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { reportNoAnswer } from "../../runner/process/notices.ts";
 import { planSuite } from "../../runner/suite/plan-suite.ts";
-import { runPart } from "../../runner/suite/run-part.ts";
+import { runSuiteShard } from "../../runner/suite/run-part.ts";
 import { runSuite } from "../../runner/suite/run-suite.ts";
 import { pathFromRepositoryRoot } from "../../runner/suite/source-places.ts";
-import { withStoredTheorems } from "../../runner/suite/stored-theorems.ts";
+import { suiteWithStoredTheorems } from "../../runner/suite/stored-theorems.ts";
 import type { SuiteListener } from "../../runner/suite/suite-settings.ts";
 import { ciOptions } from "../options/ci-options.ts";
 import type { RawArguments } from "../options/command-line.ts";
-import { Reporters } from "../output/reporters.ts";
-import { hasColor, print, terminalWidth } from "../output/streams.ts";
+import { CiReporters } from "../output/reporters.ts";
+import { print, shouldPrintColor, terminalWidth } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function ciCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   const startedAt = new Date();
-  const { options, reporters, suite } = await runPreparation(async () => {
+  const { options, reporters, suite } = await runExitingOnInterrupt(async () => {
     const options = await ciOptions(typed);
-    const reporters = new Reporters(options.reporters, process.env.GITHUB_STEP_SUMMARY);
+    const reporters = new CiReporters(options.reporters, process.env.GITHUB_STEP_SUMMARY);
     const planned = await planSuite(options.file, loadCatalog, options.known);
-    return { options, reporters, suite: await withStoredTheorems(planned, options) };
+    return { options, reporters, suite: await suiteWithStoredTheorems(planned, options) };
   });
   const { file, part } = options;
-  const paint = painter(hasColor(options.isPlain));
+  const paint = createTerminalStyler(shouldPrintColor(options.isPlain));
   const say = (text: string): void => {
     if (reporters.isText) print(text);
   };
@@ -43,15 +43,16 @@ export async function ciCommand(typed: RawArguments, loadCatalog: LoadCatalog): 
     signal: watchForInterrupts().signal,
     onRun(run) {
       // A shard has no table: that comes with `--merge`.
-      if (part !== undefined || typed.has("verbose") || !needsOnlyTableRow(run)) say(runText(run, text()));
+      if (part !== undefined || typed.has("verbose") || !needsOnlyTableRow(run))
+        say(runReportText(run, text()));
     },
     onGenerated: (generated) => say(generatedMutantsText(generated, text())),
-    onMutant: (tried) => say(matrixText(tried, paint)),
+    onMutant: (tried) => say(killMatrixRowText(tried, paint)),
   };
-  if (part !== undefined) return runPart(suite, part, options, listener);
+  if (part !== undefined) return runSuiteShard(suite, part, options, listener);
   const start = performance.now();
   const { outcome, sources } = await runSuite(suite, options, listener);
-  say(outcomeText(outcome, (performance.now() - start) / 1000, text()));
+  say(suiteOutcomeText(outcome, (performance.now() - start) / 1000, text()));
   try {
     await reporters.write({
       outcome,

@@ -2,13 +2,17 @@
 
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
-import { type EstimatedCheck, estimateDocument, estimateText } from "../../../reports/runs/estimate-text.ts";
-import { modelTask } from "../../../search/explore/threads/model-task.ts";
+import {
+  type CheckCostEstimate,
+  costEstimateDocument,
+  costEstimateText,
+} from "../../../reports/runs/estimate-text.ts";
+import { modelRebuildRecipeOf } from "../../../search/explore/threads/model-task.ts";
 import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import { estimateInThread } from "../../runner/estimate.ts";
 import { ESTIMATE_SECONDS } from "../../runner/plan/defaults.ts";
 import { planRuns } from "../../runner/plan/plan.ts";
-import { runPreparation, watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { runExitingOnInterrupt, watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { printRemark, reportNoAnswer } from "../../runner/process/notices.ts";
 import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
@@ -22,14 +26,14 @@ export async function estimateCommand(typed: RawArguments, loadCatalog: LoadCata
   // The limits apply to the estimate, so the command that repeats the check omits them.
   const limits = { ...options.limits, typed: [] };
   if (options.targets.length === 0) throw new UsageError("estimate needs a target, as `check` takes them");
-  const plans = await runPreparation(() => planRuns({ ...options, limits }, loadCatalog));
+  const plans = await runExitingOnInterrupt(() => planRuns({ ...options, limits }, loadCatalog));
   const { signal } = watchForInterrupts();
   const maxSeconds = options.limits.maxSeconds ?? ESTIMATE_SECONDS;
-  const checks: EstimatedCheck[] = [];
+  const checks: CheckCostEstimate[] = [];
   for (const { instance, reference, target, properties, reductions, repeat } of plans) {
     if (!options.isQuiet)
       printRemark(`${target}: exploring smaller bounds for at most about ${maxSeconds} s`);
-    const task = { ...modelTask(instance, reference), properties, reductions, maxSeconds };
+    const task = { ...modelRebuildRecipeOf(instance, reference), properties, reductions, maxSeconds };
     const reply = await estimateInThread(task, signal);
     if (reply === undefined) break;
     if (reply.kind === "faulty")
@@ -40,8 +44,8 @@ export async function estimateCommand(typed: RawArguments, loadCatalog: LoadCata
     return reportNoAnswer(EXIT_INTERRUPTED, "interrupted before there was an answer");
   print(
     options.isJson
-      ? jsonText(estimateDocument(readToolVersion(), checks))
-      : checks.map(estimateText).join(""),
+      ? jsonText(costEstimateDocument(readToolVersion(), checks))
+      : checks.map(costEstimateText).join(""),
   );
   return signal.aborted ? EXIT_INTERRUPTED : 0;
 }

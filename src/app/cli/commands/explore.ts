@@ -3,10 +3,10 @@
 import { spawn } from "node:child_process";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { ActionError } from "../../../modelling/model/plain.ts";
-import { Explorer } from "../../../reports/page/explorer.ts";
+import { ExplorerBackend } from "../../../reports/page/explorer.ts";
 import type { ExplorerPage } from "../../../reports/page/page-data.ts";
 import { pageHtml } from "../../../reports/page/page-html.ts";
-import { printable } from "../../../reports/text/printable.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
 import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import { propertyNamed } from "../../../verdicts/trace/document-trace.ts";
@@ -33,7 +33,7 @@ export async function exploreCommand(typed: RawArguments, loadCatalog: LoadCatal
     return await serve(typed, loadCatalog);
   } catch (error) {
     if (!(error instanceof ActionError)) throw error;
-    printRemark(`the model is at fault: ${printable(error.message)}`);
+    printRemark(`the model is at fault: ${escapeUnprintable(error.message)}`);
     return EXIT_ERROR;
   }
 }
@@ -46,7 +46,7 @@ async function serve(typed: RawArguments, loadCatalog: LoadCatalog): Promise<num
   const isOfModel = trace !== undefined && propertyNamed(planned, trace.property.name) !== undefined;
   const instance = isOfModel ? replayWithFallback(planned, trace).instance : planned;
   const tool = readToolVersion();
-  const explorer = new Explorer(instance, { tool, target, repeat });
+  const explorer = new ExplorerBackend(instance, { tool, target, repeat });
   const data: ExplorerPage = {
     tool,
     target,
@@ -63,7 +63,7 @@ async function serve(typed: RawArguments, loadCatalog: LoadCatalog): Promise<num
   const retraced = trace && explorer.retrace(trace);
   const url = retraced === undefined ? server.url : `${server.url}#way=${retraced.way.join(".")}`;
   print(`${url}\n`);
-  if (typeof retraced?.remark === "string") printRemark(printable(retraced.remark));
+  if (typeof retraced?.remark === "string") printRemark(escapeUnprintable(retraced.remark));
   printRemark("Ctrl-C ends it");
   if (typed.has("open")) open(url);
   await waitForAbort(interrupts.signal);
@@ -92,12 +92,15 @@ async function planExplored(
 }
 
 /** The property that a trace is about, if it can be watched. */
-function propertyToWatch(trace: TraceDocument | undefined, { properties }: Explorer): string | undefined {
+function propertyToWatch(
+  trace: TraceDocument | undefined,
+  { properties }: ExplorerBackend,
+): string | undefined {
   return properties.find((name) => name === trace?.property.name);
 }
 
 /** @throws UsageError if the port is not available. */
-async function listen(explorer: Explorer, page: string, port: number): Promise<ExplorerServer> {
+async function listen(explorer: ExplorerBackend, page: string, port: number): Promise<ExplorerServer> {
   try {
     return await serveExplorer(explorer, page, port);
   } catch (error) {

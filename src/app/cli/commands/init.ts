@@ -1,12 +1,12 @@
 /** `muchado init`: writes a small working project into the current folder, and prints the next command. */
 
 import { didYouMean } from "../../../base/suggestion.ts";
-import { TEMPLATES, type TemplateKind, writeTemplate } from "../../runner/init.ts";
+import { PROJECT_TEMPLATES, type TemplateKind, writeTemplate } from "../../runner/init.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "../options/command-line.ts";
 import { print } from "../output/streams.ts";
 
-const KINDS = Object.keys(TEMPLATES) as TemplateKind[];
+const KINDS = Object.keys(PROJECT_TEMPLATES) as TemplateKind[];
 
 /** Other usual names of the kinds. */
 const SYNONYMS = new Map([
@@ -36,13 +36,13 @@ function kindNamed(word: string): TemplateKind {
 
 function kindsText(): string {
   const width = Math.max(...KINDS.map((kind) => kind.length));
-  const rows = KINDS.map((kind) => `  ${kind.padEnd(width)}  ${TEMPLATES[kind].about}\n`);
+  const rows = KINDS.map((kind) => `  ${kind.padEnd(width)}  ${PROJECT_TEMPLATES[kind].about}\n`);
   return `muchado init KIND writes a small working project into this folder:\n${rows.join("")}`;
 }
 
 /** Writes the files, and returns what to tell the user. */
 function startProject(kind: TemplateKind): string {
-  const { about, target, guide } = TEMPLATES[kind];
+  const { about, target, guide } = PROJECT_TEMPLATES[kind];
   const paths = writeTemplate(kind, ".");
   const lines = [
     `wrote ${about}:`,

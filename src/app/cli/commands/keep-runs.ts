@@ -5,14 +5,14 @@ import { setImmediate } from "node:timers/promises";
 import { writeAtomically } from "../../../base/atomic-write.ts";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { itfText } from "../../../reports/exports/export-itf.ts";
-import { count, plural } from "../../../reports/text/figures.ts";
-import { printable } from "../../../reports/text/printable.ts";
-import { KEEP_MODES, keptRuns } from "../../../search/simulate/kept-runs.ts";
+import { countWithNoun, formatCount } from "../../../reports/text/figures.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
+import { generateRandomRuns, RUN_FILTER_MODES } from "../../../search/simulate/kept-runs.ts";
 import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
-import { documentRun } from "../../../verdicts/trace/run-document.ts";
+import { traceDocumentOfRun } from "../../../verdicts/trace/run-document.ts";
 import { encodeTrace } from "../../../verdicts/trace/trace-bytes.ts";
 import { makeFolder } from "../../runner/files/make-folder.ts";
-import { fileStemOf } from "../../runner/files/run-name.ts";
+import { runFileStem } from "../../runner/files/run-name.ts";
 import { planRuns } from "../../runner/plan/plan.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { readToolVersion } from "../../runner/process/tool-version.ts";
@@ -24,14 +24,14 @@ import { print } from "../output/streams.ts";
 const STANDARD_RUNS = 1000;
 
 /** Writes each kept run in two formats: as a JSON trace and as ITF.  @returns the exit code.  @throws UsageError */
-export async function keepRuns(
+export async function saveSimulatedRuns(
   options: SimulateOptions,
   { keep, hasRuns }: { readonly keep: string; readonly hasRuns: boolean },
   loadCatalog: LoadCatalog,
 ): Promise<number> {
-  const how = KEEP_MODES.find((known) => known === keep);
+  const how = RUN_FILTER_MODES.find((known) => known === keep);
   if (how === undefined)
-    throw new UsageError(`--keep: it is ${KEEP_MODES.join(" or ")}, not ${JSON.stringify(keep)}`);
+    throw new UsageError(`--keep: it is ${RUN_FILTER_MODES.join(" or ")}, not ${JSON.stringify(keep)}`);
   if (options.out === undefined)
     throw new UsageError("--keep writes runs as files: say where with --out FOLDER");
   const { signal } = watchForInterrupts();
@@ -47,18 +47,20 @@ export async function keepRuns(
     };
     let drawn = 0;
     let kept = 0;
-    for (const run of keptRuns(instance, { seed, runs, steps, keep: how })) {
+    for (const run of generateRandomRuns(instance, { seed, runs, steps, keep: how })) {
       drawn++;
       await setImmediate();
       if (signal.aborted) return EXIT_INTERRUPTED;
-      const document = run && documentRun(instance, run, origin);
+      const document = run && traceDocumentOfRun(instance, run, origin);
       if (document === undefined) continue;
-      const path = join(options.out, `${fileStemOf(document)}-run${++kept}`);
+      const path = join(options.out, `${runFileStem(document)}-run${++kept}`);
       writeAtomically(`${path}.trace.json`, encodeTrace(document, "json"));
       writeAtomically(`${path}.itf.json`, itfText(document));
     }
-    const what = `${count(kept)} of ${plural(drawn, "run")}`;
-    print(`kept ${what} of ${printable(target)} in ${printable(options.out)}, with seed ${seed}\n`);
+    const what = `${formatCount(kept)} of ${countWithNoun(drawn, "run")}`;
+    print(
+      `kept ${what} of ${escapeUnprintable(target)} in ${escapeUnprintable(options.out)}, with seed ${seed}\n`,
+    );
   }
   return 0;
 }

@@ -2,14 +2,14 @@
 
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
-import { COLOURS, coloursOf } from "../../../systems/language/editor/colours.ts";
+import { SEMANTIC_TOKEN_TYPES, semanticTokensOf } from "../../../systems/language/editor/colours.ts";
 import { completionsAt } from "../../../systems/language/editor/completion.ts";
 import { hoverAt } from "../../../systems/language/editor/hover.ts";
 import type { Program } from "../../../systems/language/syntax/ast.ts";
 import { formatProgram } from "../../../systems/language/syntax/format.ts";
 import { allowAnyExit } from "../../runner/process/exit.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { OpenPrograms } from "../servers/open-programs.ts";
+import { EditorProgramAnalyzer } from "../servers/open-programs.ts";
 
 /** The parts of the two packages that are used here: they are optional, and the project compiles without them. */
 interface Packages {
@@ -63,7 +63,7 @@ export async function languageServerCommand(): Promise<number> {
   allowAnyExit();
   const connection = createConnection(process.stdin, process.stdout);
   const documents = new TextDocuments(TextDocument);
-  const programs = new OpenPrograms(documents);
+  const programs = new EditorProgramAnalyzer(documents);
   const about =
     (answer: (document: Document, position: Position) => unknown): Ask =>
     ({ textDocument, position }) => {
@@ -78,7 +78,10 @@ export async function languageServerCommand(): Promise<number> {
       completionProvider: { triggerCharacters: ["."] },
       codeLensProvider: {},
       documentFormattingProvider: true,
-      semanticTokensProvider: { full: true, legend: { tokenTypes: COLOURS, tokenModifiers: [] } },
+      semanticTokensProvider: {
+        full: true,
+        legend: { tokenTypes: SEMANTIC_TOKEN_TYPES, tokenModifiers: [] },
+      },
     },
   }));
   const diagnose = (some: readonly Document[]): void => {
@@ -142,11 +145,17 @@ function lensesOf(document: Document, { declarations }: Program): object[] {
 /** Encodes semantic tokens as the protocol requires: line delta, column delta, length, type, and no modifiers. */
 function tokensOf(document: Document, { source }: Program): number[] {
   let last: Position = { line: 0, character: 0 };
-  return coloursOf(document.getText(), source).flatMap(({ start, length, colour }) => {
+  return semanticTokensOf(document.getText(), source).flatMap(({ start, length, colour }) => {
     const before = last;
     last = document.positionAt(start);
     const lines = last.line - before.line;
-    return [lines, last.character - (lines === 0 ? before.character : 0), length, COLOURS.indexOf(colour), 0];
+    return [
+      lines,
+      last.character - (lines === 0 ? before.character : 0),
+      length,
+      SEMANTIC_TOKEN_TYPES.indexOf(colour),
+      0,
+    ];
   });
 }
 

@@ -1,13 +1,13 @@
 /** `muchado linearize`: checks recorded histories for linearizability or transaction isolation. */
 
 import {
-  type BatchAnswer,
-  historiesDocument,
-  historiesText,
-  oneRunWarning,
+  type HistoryBatchEntry,
+  historyBatchJson,
+  historyBatchSummaryText,
+  splitHistoryWarning,
 } from "../../../reports/histories/histories.ts";
 import { printableLines } from "../../../reports/text/printable.ts";
-import { shellWord } from "../../../reports/text/shell-word.ts";
+import { quoteShellWord } from "../../../reports/text/shell-word.ts";
 import { defaultLinearizeLimits } from "../../../specifications/history/linearizability/linearize.ts";
 import {
   EXIT_ERROR,
@@ -16,10 +16,10 @@ import {
   gravestExitCode,
 } from "../../../verdicts/judge/exit-codes.ts";
 import {
-  filesOfOneRun,
+  findSplitHistoryFiles,
   historyFiles,
   readStandardInput,
-  STANDARD_INPUT,
+  STDIN_FILE_NAME,
 } from "../../runner/histories/find-histories.ts";
 import type { HistoryReply, HistoryTask } from "../../runner/histories/history-worker.ts";
 import { judgeHistories } from "../../runner/histories/judge-histories.ts";
@@ -28,9 +28,14 @@ import { printRemark, reportNoAnswer } from "../../runner/process/notices.ts";
 import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { ProgramError, UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "../options/command-line.ts";
-import { readCriterion } from "../options/criterion.ts";
-import { readByteCount, readSeconds, readWholeNumber, repeatOptionWords } from "../options/option-values.ts";
-import { hasColor, print, terminalWidth } from "../output/streams.ts";
+import { readConsistencyCriterion } from "../options/criterion.ts";
+import {
+  givenOptionsAsArguments,
+  readByteCount,
+  readSeconds,
+  readWholeNumber,
+} from "../options/option-values.ts";
+import { print, shouldPrintColor, terminalWidth } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
 const MAX_BYTES = 2 ** 40;
@@ -43,9 +48,9 @@ export async function linearizeCommand(typed: RawArguments): Promise<number> {
   if (typed.targets.length === 0)
     throw new UsageError("say which history is meant: a file, a folder, or - for standard input");
   const limits = limitsOf(typed);
-  const comparison = await readCriterion(typed);
+  const comparison = await readConsistencyCriterion(typed);
   const files = historyFiles(typed.targets);
-  const input = files.includes(STANDARD_INPUT) ? await readStandardInput(interrupts.signal) : undefined;
+  const input = files.includes(STDIN_FILE_NAME) ? await readStandardInput(interrupts.signal) : undefined;
   if (interrupts.signal.aborted)
     return reportNoAnswer(EXIT_INTERRUPTED, "interrupted before there was an answer");
 
@@ -61,7 +66,7 @@ export async function linearizeCommand(typed: RawArguments): Promise<number> {
     initial: typed.value("initial"),
     ...limits,
     isUnknownAccepted: typed.value("inconclusive") === "warn",
-    print: { isJson, width: terminalWidth(), hasColor: hasColor(typed.has("no-color")) },
+    print: { isJson, width: terminalWidth(), hasColor: shouldPrintColor(typed.has("no-color")) },
     tool: readToolVersion(),
     shared,
   };
@@ -84,13 +89,13 @@ export async function linearizeCommand(typed: RawArguments): Promise<number> {
   const isInterrupted = interrupts.signal.aborted;
   const exitCode = isInterrupted ? EXIT_INTERRUPTED : gravestExitCode(replies.map(exitCodeOf));
   const answers = files.map((file, i) => answerOf(file, replies[i]));
-  print(isJson ? historiesDocument({ tool: task.tool, exitCode, answers }) : historiesText(answers));
-  const run = filesOfOneRun(
+  print(isJson ? historyBatchJson({ tool: task.tool, exitCode, answers }) : historyBatchSummaryText(answers));
+  const run = findSplitHistoryFiles(
     replies.flatMap((reply, i) =>
       reply.kind === "judged" ? [{ file: files[i]!, clients: reply.clients }] : [],
     ),
   );
-  if (run !== undefined) printRemark(oneRunWarning(run));
+  if (run !== undefined) printRemark(splitHistoryWarning(run));
   return exitCode;
 }
 
@@ -118,7 +123,7 @@ function exitCodeOf(reply: HistoryReply): number {
   return reply.kind === "failed" ? EXIT_ERROR : EXIT_USAGE;
 }
 
-function answerOf(file: string, reply: HistoryReply | undefined): BatchAnswer {
+function answerOf(file: string, reply: HistoryReply | undefined): HistoryBatchEntry {
   if (reply === undefined)
     return {
       kind: "not looked at",
@@ -146,8 +151,8 @@ function repeatCommand(files: readonly string[], typed: RawArguments): string {
   const options = ["spec", "consistency", "initial", "max-configurations", "max-seconds", "max-memory"];
   return [
     "muchado linearize",
-    ...files.map((file) => shellWord(file)),
+    ...files.map((file) => quoteShellWord(file)),
     ...(typed.has("join") ? ["--join"] : []),
-    ...repeatOptionWords(typed, options),
+    ...givenOptionsAsArguments(typed, options),
   ].join(" ");
 }

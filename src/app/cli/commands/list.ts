@@ -11,12 +11,12 @@ export async function listCommand(typed: RawArguments, loadCatalog: LoadCatalog)
   const width = proseWidth();
   if (typed.targets.length > 0) {
     const targets = await (await import("../../runner/list.ts")).listTargets(typed.targets, loadCatalog);
-    const text = targets.map((target) => listing.targetText(target, width)).join("\n");
-    print(typed.has("json") ? jsonText(listing.targetsDocument(targets)) : text);
+    const text = targets.map((target) => listing.targetOptionsText(target, width)).join("\n");
+    print(typed.has("json") ? jsonText(listing.targetListDocument(targets)) : text);
     return 0;
   }
   const catalog = await loadCatalog();
-  const textOf = typed.has("verbose") ? listing.catalogText : listing.overviewText;
-  print(typed.has("json") ? jsonText(listing.listDocument(catalog)) : textOf(catalog, width));
+  const textOf = typed.has("verbose") ? listing.catalogText : listing.catalogOverviewText;
+  print(typed.has("json") ? jsonText(listing.catalogListDocument(catalog)) : textOf(catalog, width));
   return 0;
 }

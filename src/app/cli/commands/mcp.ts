@@ -7,7 +7,7 @@ import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { type McpTool, TOOLS } from "../servers/mcp-tools.ts";
+import { MCP_TOOLS, type McpTool } from "../servers/mcp-tools.ts";
 
 /** Longer answers are shortened, so that an assistant can read them at once. */
 const MAX_CHARACTERS = 20_000;
@@ -52,7 +52,7 @@ export async function mcpCommand(): Promise<number> {
   const calls = new Set<Promise<unknown>>();
   const connection = serveStdio(() => {
     const server = new McpServer(readToolVersion());
-    for (const tool of TOOLS) {
+    for (const tool of MCP_TOOLS) {
       const { name, description } = tool;
       const inputSchema = fromJsonSchema(tool.inputSchema);
       server.registerTool(name, { description, inputSchema }, (fields, { mcpReq }) => {

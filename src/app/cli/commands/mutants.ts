@@ -6,10 +6,10 @@ import {
   generatedMutantsDocument,
   generatedMutantsText,
 } from "../../../reports/runs/generated-mutants-text.ts";
-import { matrixDocument, matrixText } from "../../../reports/runs/kill-matrix.ts";
-import { plural } from "../../../reports/text/figures.ts";
-import { painter } from "../../../reports/text/paint.ts";
-import { type GeneratedMutants, generatedMutantsExitCode } from "../../../verdicts/gate/generated-mutants.ts";
+import { killMatrixDocument, killMatrixRowText } from "../../../reports/runs/kill-matrix.ts";
+import { countWithNoun } from "../../../reports/text/figures.ts";
+import { createTerminalStyler } from "../../../reports/text/paint.ts";
+import { type MutationTestResult, mutationTestExitCode } from "../../../verdicts/gate/generated-mutants.ts";
 import {
   type MutantResult,
   mutantResultOf,
@@ -18,18 +18,18 @@ import {
 } from "../../../verdicts/gate/mutants.ts";
 import { outcomeExitCode } from "../../../verdicts/gate/outcome.ts";
 import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
-import { type MutantGeneration, planGeneration } from "../../runner/mutants/plan-generation.ts";
+import { type MutantGenerationPlan, planMutantGeneration } from "../../runner/mutants/plan-generation.ts";
 import { tryGeneratedMutants } from "../../runner/mutants/try-generated.ts";
 import { chosenMutants, planMutantRuns } from "../../runner/plan/planned-mutants.ts";
-import { runPreparation, watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { runExitingOnInterrupt, watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { carryOut } from "../../runner/run/carry-out.ts";
-import { type Job, schedule } from "../../runner/run/scheduler.ts";
-import { targetOf } from "../../runner/targets/targets.ts";
+import { executeRunPlan } from "../../runner/run/carry-out.ts";
+import { type RunJob, scheduleJobs } from "../../runner/run/scheduler.ts";
+import { catalogEntryToTarget } from "../../runner/targets/targets.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { RawArguments } from "../options/command-line.ts";
 import { readSeconds } from "../options/option-values.ts";
-import { hasColor, print, terminalWidth } from "../output/streams.ts";
+import { print, shouldPrintColor, terminalWidth } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code: 3 if a mutant is not caught as its model says.  @throws UsageError */
@@ -41,12 +41,12 @@ export async function mutantsCommand(typed: RawArguments, loadCatalog: LoadCatal
   const interrupts = watchForInterrupts();
   const options = checkOptions(typed);
   const chosen = chosenMutants(await loadCatalog(), options.targets);
-  const planned = chosen.map((entry) => planMutantRuns(targetOf(entry), entry.mutant!, options));
+  const planned = chosen.map((entry) => planMutantRuns(catalogEntryToTarget(entry), entry.mutant!, options));
   const jobs = planned
     .flatMap(({ plans }) => plans)
-    .map(({ plan }): Job => ({ plan, carryOut: (resources) => carryOut(plan, options, resources) }));
+    .map(({ plan }): RunJob => ({ plan, carryOut: (resources) => executeRunPlan(plan, options, resources) }));
   const { workers, isSequential, limits } = options;
-  const answers = schedule(jobs, {
+  const answers = scheduleJobs(jobs, {
     workers,
     isSequential,
     maxBytes: limits.maxBytes,
@@ -62,9 +62,10 @@ export async function mutantsCommand(typed: RawArguments, loadCatalog: LoadCatal
     }
     if (interrupts.signal.aborted) break;
     tried.push({ mutant, runs });
-    if (!options.isJson) print(matrixText(tried.at(-1)!, painter(hasColor(options.isPlain))));
+    if (!options.isJson)
+      print(killMatrixRowText(tried.at(-1)!, createTerminalStyler(shouldPrintColor(options.isPlain))));
   }
-  if (options.isJson) print(jsonText(matrixDocument(tried)));
+  if (options.isJson) print(jsonText(killMatrixDocument(tried)));
   else print(summary(tried, planned.length));
   return interrupts.signal.aborted
     ? EXIT_INTERRUPTED
@@ -86,7 +87,7 @@ function summary(tried: readonly TriedMutant[], planned: number): string {
         ? `${open} without an answer`
         : "all as expected";
   const end = tried.length < planned ? `interrupted, ${planned - tried.length} not tried` : rest;
-  return `\n${plural(tried.length, "mutant")}: ${killed} killed, ${tried.length - killed} not; ${end}\n`;
+  return `\n${countWithNoun(tried.length, "mutant")}: ${killed} killed, ${tried.length - killed} not; ${end}\n`;
 }
 
 /** @returns the exit code: 1 if only larger bounds catch a mutant.  @throws UsageError */
@@ -94,19 +95,23 @@ async function generateMutants(typed: RawArguments, loadCatalog: LoadCatalog): P
   const options = checkOptions(typed);
   if (options.targets.length === 0)
     throw new UsageError("--generate needs a target: a model file, a program, or a name from `muchado list`");
-  const planned: MutantGeneration[] = [];
+  const planned: MutantGenerationPlan[] = [];
   for (const name of new Set(options.targets))
-    planned.push(await runPreparation(() => planGeneration(name, options, loadCatalog)));
+    planned.push(await runExitingOnInterrupt(() => planMutantGeneration(name, options, loadCatalog)));
   const { signal } = watchForInterrupts();
   const display = new TerminalProgress(process.stderr, options.isQuiet);
-  const text = { width: terminalWidth(), paint: painter(hasColor(options.isPlain)), hasCoverage: false };
+  const text = {
+    width: terminalWidth(),
+    paint: createTerminalStyler(shouldPrintColor(options.isPlain)),
+    hasCoverage: false,
+  };
   const mutantStepSeconds = readSeconds(typed, "step-seconds");
-  const all: GeneratedMutants[] = [];
+  const all: MutationTestResult[] = [];
   for (const generation of planned) {
     all.push(await tryGeneratedMutants(generation, { ...options, mutantStepSeconds, display, signal }));
     if (!options.isJson) print((all.length > 1 ? "\n" : "") + generatedMutantsText(all.at(-1)!, text));
     if (signal.aborted) break;
   }
   if (options.isJson) print(jsonText(generatedMutantsDocument(all)));
-  return generatedMutantsExitCode(all);
+  return mutationTestExitCode(all);
 }

@@ -2,32 +2,41 @@
 
 import { existsSync } from "node:fs";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
-import { type Instance, instantiatePlainly, isPlainOnly } from "../../../modelling/model/instance.ts";
+import {
+  type Instance,
+  instantiateBoundless,
+  needsBoundlessInstance,
+} from "../../../modelling/model/instance.ts";
 import { ActionError } from "../../../modelling/model/plain.ts";
 import { StateMisuse } from "../../../modelling/schema/drafts/errors.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import { replayDocument, replayText } from "../../../reports/runs/replay-text.ts";
-import { painter } from "../../../reports/text/paint.ts";
+import { createTerminalStyler } from "../../../reports/text/paint.ts";
 import { printableLines } from "../../../reports/text/printable.ts";
 import { EXIT_ERROR, EXIT_VACUOUS, EXIT_VIOLATED } from "../../../verdicts/judge/exit-codes.ts";
 import { propertyNamed } from "../../../verdicts/trace/document-trace.ts";
 import { type Replay, replayBounds, replayFaults, replay as run } from "../../../verdicts/trace/replay.ts";
-import { isJustRun, type TraceDocument } from "../../../verdicts/trace/trace-document.ts";
-import { buildTarget } from "../../runner/plan/plan.ts";
+import { isPlainRunTrace, type TraceDocument } from "../../../verdicts/trace/trace-document.ts";
+import { buildTargetInstance } from "../../runner/plan/plan.ts";
 import { reportNoAnswer } from "../../runner/process/notices.ts";
 import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { findTargets, modelFileOf, type Target, withInvariant } from "../../runner/targets/targets.ts";
+import {
+  attachInductiveInvariant,
+  type CheckTarget,
+  findTargets,
+  modelFileOf,
+} from "../../runner/targets/targets.ts";
 import type { RawArguments } from "../options/command-line.ts";
-import { readTraceFile } from "../options/trace-file.ts";
-import { hasColor, print, terminalWidth } from "../output/streams.ts";
+import { readTraceArgument } from "../options/trace-file.ts";
+import { print, shouldPrintColor, terminalWidth } from "../output/streams.ts";
 
 /** The exit code of a trace that cannot be followed, or that is no longer a witness. */
 const DIVERGED = EXIT_VACUOUS;
 
 /** @returns the exit code: 1 if the trace still fails, 0 if it no longer does.  @throws UsageError */
 export async function replayCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
-  const { document } = readTraceFile(typed);
+  const { document } = readTraceArgument(typed);
   const target = typed.value("target") ?? targetOf(document);
   const instance = await open(target, document, loadCatalog);
   let answer: Replay;
@@ -41,7 +50,7 @@ export async function replayCommand(typed: RawArguments, loadCatalog: LoadCatalo
   if (typed.has("json")) {
     print(jsonText(replayDocument(answer, document, { tool: readToolVersion(), target, exitCode })));
   } else {
-    const paint = painter(hasColor(typed.has("no-color")));
+    const paint = createTerminalStyler(shouldPrintColor(typed.has("no-color")));
     const style = { paint, width: terminalWidth(), isVerbose: typed.has("verbose") };
     print(replayText(answer, document, { target, ...style }));
   }
@@ -66,7 +75,7 @@ async function open(name: string, document: TraceDocument, loadCatalog: LoadCata
   // An invariant adds conjuncts, and may add fields that the trace of a check lacks.
   const plain = target!.proof && !document.trace.first.isAssumed ? instanceFor(target!, document) : undefined;
   if (plain !== undefined && fits(plain, document)) return plain;
-  const instance = instanceFor(await withInvariant(target!), document);
+  const instance = instanceFor(await attachInductiveInvariant(target!), document);
   if (propertyNamed(instance, property.name) === undefined) {
     const known = instance.properties.map(([known]) => known).join(", ") || "none";
     throw new UsageError(
@@ -76,14 +85,14 @@ async function open(name: string, document: TraceDocument, loadCatalog: LoadCata
   return instance;
 }
 
-function instanceFor(target: Target, document: TraceDocument): Instance {
+function instanceFor(target: CheckTarget, document: TraceDocument): Instance {
   const bounds = replayBounds(target.model, document);
-  const isOfLog = document.trace.first.isLogged ?? isPlainOnly(target.model, document);
+  const isOfLog = document.trace.first.isLogged ?? needsBoundlessInstance(target.model, document);
   return isOfLog
-    ? instantiatePlainly(target.model, bounds, document.trace.first.isAssumed && document.faults)
-    : buildTarget(target, {
+    ? instantiateBoundless(target.model, bounds, document.trace.first.isAssumed && document.faults)
+    : buildTargetInstance(target, {
         bounds,
-        faults: replayFaults(buildTarget(target, { bounds, faults: {} }), document),
+        faults: replayFaults(buildTargetInstance(target, { bounds, faults: {} }), document),
       });
 }
 
@@ -94,7 +103,7 @@ const fits = (instance: Instance, { property, trace }: TraceDocument): boolean =
 
 function exitCodeOf({ outcome }: Replay, { property }: TraceDocument): number {
   if (outcome === "diverges") return DIVERGED;
-  const isWitness = property.verdict === "holds" && !isJustRun({ property });
+  const isWitness = property.verdict === "holds" && !isPlainRunTrace({ property });
   if (outcome === "fails") return isWitness ? 0 : EXIT_VIOLATED;
   return isWitness ? DIVERGED : 0;
 }

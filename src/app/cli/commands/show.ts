@@ -4,22 +4,26 @@ import { writeAtomically } from "../../../base/atomic-write.ts";
 import { didYouMean } from "../../../base/suggestion.ts";
 import { throwIfDiskFull, writeFailureOf } from "../../../base/write-error.ts";
 import { jsonPieces } from "../../../modelling/schema/plain/json-text.ts";
-import { showText } from "../../../reports/runs/show-text.ts";
-import { painter } from "../../../reports/text/paint.ts";
-import { isPartOf, pathsOf, type TraceSelection } from "../../../reports/traces/trace-selection.ts";
+import { showTraceText } from "../../../reports/runs/show-text.ts";
+import { createTerminalStyler } from "../../../reports/text/paint.ts";
+import {
+  startsWithFieldPath,
+  stateFieldPaths,
+  type TraceSelection,
+} from "../../../reports/traces/trace-selection.ts";
 import { toStoredTrace } from "../../../verdicts/trace/stored-trace.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
-import { PageFile } from "../../runner/files/page-file.ts";
+import { HtmlTraceFile } from "../../runner/files/page-file.ts";
 import { checkWritable } from "../../runner/files/writable.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "../options/command-line.ts";
 import { readWholeNumber } from "../options/option-values.ts";
-import { readTraceFile } from "../options/trace-file.ts";
-import { hasColor, print, printPieces, terminalWidth } from "../output/streams.ts";
+import { readTraceArgument } from "../options/trace-file.ts";
+import { print, printPieces, shouldPrintColor, terminalWidth } from "../output/streams.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function showCommand(typed: RawArguments): Promise<number> {
-  const { file, document } = readTraceFile(typed);
+  const { file, document } = readTraceArgument(typed);
   refuseTogether(typed);
   const selection = selectionOf(typed, document);
   const format = exportFormat(typed);
@@ -35,7 +39,7 @@ export async function showCommand(typed: RawArguments): Promise<number> {
   }
   const html = typed.value("html");
   if (html !== undefined) {
-    const page = new PageFile(html);
+    const page = new HtmlTraceFile(html);
     page.add(document);
     await writeForOption(`--html ${html}`, () => page.write());
     return 0;
@@ -44,8 +48,8 @@ export async function showCommand(typed: RawArguments): Promise<number> {
     printPieces(jsonPieces(toStoredTrace(document)));
     return 0;
   }
-  const paint = painter(hasColor(typed.has("no-color")));
-  print(showText(document, { file, paint, width: terminalWidth(), ...selection }));
+  const paint = createTerminalStyler(shouldPrintColor(typed.has("no-color")));
+  print(showTraceText(document, { file, paint, width: terminalWidth(), ...selection }));
   return 0;
 }
 
@@ -54,7 +58,7 @@ const EXPORTS = {
   "itf-nested": async () => (await import("../../../reports/exports/export-itf.ts")).nestedItfText,
   mermaid: async () => (await import("../../../reports/exports/export-mermaid.ts")).mermaidText,
   svg: async () => (await import("../../../reports/exports/export-svg.ts")).svgText,
-  inputs: async () => (await import("../../../reports/exports/export-inputs.ts")).inputsText,
+  inputs: async () => (await import("../../../reports/exports/export-inputs.ts")).traceInputsJson,
 };
 
 function exportFormat(typed: RawArguments): keyof typeof EXPORTS | undefined {
@@ -103,8 +107,8 @@ function selectionOf(typed: RawArguments, document: TraceDocument): TraceSelecti
   };
   const { only, from, to } = selection;
   if (from > to) throw new UsageError(`--from ${from} is after --to ${to}`);
-  const paths = pathsOf(document);
-  if (only === undefined || paths.some((path) => isPartOf(path, only))) return selection;
+  const paths = stateFieldPaths(document);
+  if (only === undefined || paths.some((path) => startsWithFieldPath(path, only))) return selection;
   const known = [...new Set(paths.flatMap((path) => [path, path.split(/[.[]/)[0]!]))];
   const suggestion =
     didYouMean(only, known) ??

@@ -16,9 +16,13 @@ export async function simulateCommand(typed: RawArguments, loadCatalog: LoadCata
   const options = simulateOptions(typed);
   const keep = typed.value("keep");
   if (keep !== undefined) {
-    const { keepRuns } = await import("./keep-runs.ts");
+    const { saveSimulatedRuns } = await import("./keep-runs.ts");
     try {
-      return await keepRuns(options, { keep, hasRuns: typed.value("runs") !== undefined }, loadCatalog);
+      return await saveSimulatedRuns(
+        options,
+        { keep, hasRuns: typed.value("runs") !== undefined },
+        loadCatalog,
+      );
     } catch (error) {
       if (!(error instanceof ActionError || error instanceof StateMisuse)) throw error;
       return reportNoAnswer(EXIT_ERROR, `the model is at fault: ${printableLines(error.message).join("\n")}`);

@@ -6,7 +6,7 @@ import { checkTargets } from "../../runner/check.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { RawArguments } from "../options/command-line.ts";
-import { openKnownFile } from "../options/known-options.ts";
+import { openKnownViolationsFile } from "../options/known-options.ts";
 import { readRanges, readWholeNumber } from "../options/option-values.ts";
 import { printRuns } from "../output/print-runs.ts";
 
@@ -14,7 +14,7 @@ import { printRuns } from "../output/print-runs.ts";
 export async function sweepCommand(typed: RawArguments, loadCatalog: LoadCatalog): Promise<number> {
   if (typed.targets.length === 0)
     throw new UsageError("sweep needs a target, as `check` takes them: try `muchado sweep paxos`");
-  const { known, forgets } = await openKnownFile(typed);
+  const { known, forgets } = await openKnownViolationsFile(typed);
   const sweeping = {
     bounds: readRanges(typed, "bound"),
     faults: readRanges(typed, "faults"),

@@ -7,12 +7,12 @@ import { userCodeLocation } from "../../../modelling/model/stack.ts";
 import { StateMisuse } from "../../../modelling/schema/drafts/errors.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import {
-  logsText,
-  type ValidationContext,
-  validationDocument,
-  validationText,
+  type LogValidationReportContext,
+  logBatchSummaryText,
+  logValidationDocument,
+  logValidationText,
 } from "../../../reports/runs/validation.ts";
-import { painter } from "../../../reports/text/paint.ts";
+import { createTerminalStyler } from "../../../reports/text/paint.ts";
 import { printableLines } from "../../../reports/text/printable.ts";
 import { Interrupted } from "../../../search/explore/paths/interruptible.ts";
 import {
@@ -24,22 +24,22 @@ import {
   EXIT_VIOLATED,
   gravestExitCode,
 } from "../../../verdicts/judge/exit-codes.ts";
-import { documentRun } from "../../../verdicts/trace/run-document.ts";
+import { traceDocumentOfRun } from "../../../verdicts/trace/run-document.ts";
 import { encodeTrace } from "../../../verdicts/trace/trace-bytes.ts";
 import { defaultValidationLimits, type ValidationLimits } from "../../../verdicts/validate/limits.ts";
 import type { Validation } from "../../../verdicts/validate/validate.ts";
 import { extensionOf } from "../../runner/files/extension.ts";
 import { isFolder } from "../../runner/files/folder-files.ts";
 import { checkWritable } from "../../runner/files/writable.ts";
-import { type PlannedLog, planLogs } from "../../runner/logs/planned-logs.ts";
-import { nameOfLog, validateFiles } from "../../runner/logs/validate-files.ts";
+import { type LogValidationPlan, planLogValidations } from "../../runner/logs/planned-logs.ts";
+import { nameOfLog, validateLogFiles } from "../../runner/logs/validate-files.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { printRemark, reportNoAnswer } from "../../runner/process/notices.ts";
 import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "../options/command-line.ts";
 import { readAssignments, readSeconds, readWholeNumber } from "../options/option-values.ts";
-import { hasColor, print } from "../output/streams.ts";
+import { print, shouldPrintColor } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code.  @throws UsageError */
@@ -59,7 +59,7 @@ export async function validateCommand(typed: RawArguments, loadCatalog: LoadCata
 
 /** A log that cannot be read does not stop the others. */
 async function validateEach(
-  plans: readonly PlannedLog[],
+  plans: readonly LogValidationPlan[],
   typed: RawArguments,
   signal: AbortSignal,
 ): Promise<number> {
@@ -81,7 +81,11 @@ async function validateEach(
       printRemark(answer.message.startsWith(log) ? answer.message : `${log}: ${answer.message}`);
   }
   const exitCode = signal.aborted ? EXIT_INTERRUPTED : gravestExitCode(exitCodes);
-  print(isJson ? jsonText({ tool: readToolVersion(), exitCode, logs: documents }) : logsText(exitCodes));
+  print(
+    isJson
+      ? jsonText({ tool: readToolVersion(), exitCode, logs: documents })
+      : logBatchSummaryText(exitCodes),
+  );
   return exitCode;
 }
 
@@ -90,11 +94,11 @@ type Answer = { readonly exitCode: number } & (
   | { readonly text: () => string; readonly document: () => object }
 );
 
-async function answerTo(plan: PlannedLog, typed: RawArguments, signal: AbortSignal): Promise<Answer> {
+async function answerTo(plan: LogValidationPlan, typed: RawArguments, signal: AbortSignal): Promise<Answer> {
   const start = performance.now();
   let validation: Validation;
   try {
-    validation = await validateFiles(plan, {
+    validation = await validateLogFiles(plan, {
       signal,
       display: new TerminalProgress(process.stderr, typed.has("quiet")),
     });
@@ -114,16 +118,28 @@ async function answerTo(plan: PlannedLog, typed: RawArguments, signal: AbortSign
   const origin = { tool: readToolVersion(), target: plan.target.name, repeat: plan.repeat };
   const file = typed.value("out");
   if (file !== undefined) {
-    const document = documentRun(validation.instance, validation.run, origin, validation.violations[0]);
+    const document = traceDocumentOfRun(
+      validation.instance,
+      validation.run,
+      origin,
+      validation.violations[0],
+    );
     writeAtomically(file, encodeTrace(document, extensionOf(file) === ".json" ? "json" : "msgpack"));
   }
   const exitCode = exitCodeOf(validation, typed.value("inconclusive") === "warn");
   const seconds = (performance.now() - start) / 1000;
-  const context: ValidationContext = { ...origin, log: nameOfLog(plan.files), seconds, exitCode, file };
+  const context: LogValidationReportContext = {
+    ...origin,
+    log: nameOfLog(plan.files),
+    seconds,
+    exitCode,
+    file,
+  };
   return {
     exitCode,
-    text: () => validationText(validation, context, painter(hasColor(typed.has("no-color")))),
-    document: () => validationDocument(validation, context),
+    text: () =>
+      logValidationText(validation, context, createTerminalStyler(shouldPrintColor(typed.has("no-color")))),
+    document: () => logValidationDocument(validation, context),
   };
 }
 
@@ -134,7 +150,7 @@ function exitCodeOf({ verdict, limit, events, violations }: Validation, isWarned
   return verdict === "inconclusive" && !isWarned ? EXIT_INCONCLUSIVE : 0;
 }
 
-async function planTyped(typed: RawArguments, loadCatalog: LoadCatalog): Promise<PlannedLog[]> {
+async function planTyped(typed: RawArguments, loadCatalog: LoadCatalog): Promise<LogValidationPlan[]> {
   if (typed.targets.length === 0)
     throw new UsageError(
       "say which log is meant: files of JSON lines, a folder of logs, or - for standard input",
@@ -153,7 +169,7 @@ async function planTyped(typed: RawArguments, loadCatalog: LoadCatalog): Promise
     throw new UsageError(
       "say how events map to actions of the model: --mapping FILE.ts, as docs/reference/validation.md shows",
     );
-  return planLogs(
+  return planLogValidations(
     { files: typed.targets, target, mapping },
     { options, seconds: readSeconds(typed, "max-seconds") },
     { loadCatalog },

@@ -3,9 +3,9 @@
 import { resolve } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
-import { foreignFiles } from "../../../modelling/model/foreign-code.ts";
+import { foreignCodeFiles } from "../../../modelling/model/foreign-code.ts";
 import { BoundsError } from "../../../modelling/model/model.ts";
-import { runText, statusOf } from "../../../reports/runs/run-text.ts";
+import { runReportText, runStatusOf } from "../../../reports/runs/run-text.ts";
 import { printableLines } from "../../../reports/text/printable.ts";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
 import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
@@ -14,14 +14,14 @@ import { type PlannedRun, planRun } from "../../runner/plan/plan.ts";
 import { deliverSignals, watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { printRemark } from "../../runner/process/notices.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { carryOut } from "../../runner/run/carry-out.ts";
-import { wholeMachine } from "../../runner/run/run-context.ts";
-import { sourcesOf } from "../../runner/targets/model-file.ts";
+import { executeRunPlan } from "../../runner/run/carry-out.ts";
+import { wholeMachineResources } from "../../runner/run/run-context.ts";
+import { recordedSourceFilesOf } from "../../runner/targets/model-file.ts";
 import { SourceWatcher } from "../../runner/targets/source-watcher.ts";
-import { findTargets, modelFileOf, type Target } from "../../runner/targets/targets.ts";
+import { type CheckTarget, findTargets, modelFileOf } from "../../runner/targets/targets.ts";
 import type { CheckCommandOptions } from "../options/check-options.ts";
 import type { RawArguments } from "../options/command-line.ts";
-import { terminalStyle } from "../output/print-runs.ts";
+import { terminalReportStyle } from "../output/print-runs.ts";
 import { print } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
@@ -39,7 +39,7 @@ export async function watchAndCheck(
   const { signal } = watchForInterrupts();
   const sources = new SourceWatcher([...files.keys()], (name) => {
     const file = files.get(name)!;
-    return [resolve(file), ...sourcesOf(file), ...foreignFiles];
+    return [resolve(file), ...recordedSourceFilesOf(file), ...foreignCodeFiles];
   });
   const display = new TerminalProgress(process.stderr, options.isQuiet);
   /** The output of each target, to print again after the screen is cleared. */
@@ -54,7 +54,7 @@ export async function watchAndCheck(
     const search: Search = async (plan) => {
       sources.update();
       const line = display.begin(plan.target);
-      return carryOut(plan, options, wholeMachine(ending, line)).finally(() => line.end());
+      return executeRunPlan(plan, options, wholeMachineResources(ending, line)).finally(() => line.end());
     };
     for (const name of sources.due) {
       for await (const say of answersTo(name, options, loadCatalog, search)) {
@@ -100,7 +100,7 @@ async function* answersTo(
   loadCatalog: LoadCatalog,
   search: Search,
 ): AsyncGenerator<() => void> {
-  const style = terminalStyle(options);
+  const style = terminalReportStyle(options);
   try {
     const targets = await findTargets(name, loadCatalog, options);
     // Planning discards pending signals, so deliver them first, and plan everything before the searches.
@@ -108,12 +108,12 @@ async function* answersTo(
     const plans = targets.map((target) => [leastPlan(target, options), planRun(target, options)] as const);
     for (const [small, asked] of plans) {
       const first = small && (await search(small));
-      const least = first && statusOf(first) === "violated" ? first : undefined;
-      if (least !== undefined) yield () => print(runText(least, style));
+      const least = first && runStatusOf(first) === "violated" ? first : undefined;
+      if (least !== undefined) yield () => print(runReportText(least, style));
       // A property that is violated at the smallest bounds may hold at the requested ones.
       const run = await search(asked);
       if (least === undefined || violatedNames(least) !== violatedNames(run))
-        yield () => print(runText(run, { ...style, isQuiet: options.isQuiet || targets.length > 1 }));
+        yield () => print(runReportText(run, { ...style, isQuiet: options.isQuiet || targets.length > 1 }));
     }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -125,7 +125,7 @@ const violatedNames = ({ properties }: Run): string =>
   properties.flatMap(({ name, verdict }) => (verdict === "violated" ? [name] : [])).join();
 
 /** Plans the run at the smallest bounds, where a violation is found soonest and is easiest to read. */
-function leastPlan(target: Target, options: CheckCommandOptions): PlannedRun | undefined {
+function leastPlan(target: CheckTarget, options: CheckCommandOptions): PlannedRun | undefined {
   const { bounds } = target.model;
   const least = Object.fromEntries(Object.entries(bounds).map(([name, { min }]) => [name, min]));
   if (

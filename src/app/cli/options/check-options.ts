@@ -1,7 +1,7 @@
 /** Reads and validates the options of `muchado check`. */
 
-import { installedBytes } from "../../../base/machine.ts";
-import { STEP_SECONDS } from "../../../search/explore/threads/watchdog.ts";
+import { installedMemoryBytes } from "../../../base/machine.ts";
+import { DEFAULT_STEP_TIMEOUT_SECONDS } from "../../../search/explore/threads/watchdog.ts";
 import type { DiskLimits } from "../../runner/files/disk-file.ts";
 import { CHECKPOINT_SECONDS } from "../../runner/plan/defaults.ts";
 import { parseReductions } from "../../runner/plan/reductions.ts";
@@ -10,12 +10,12 @@ import { defaultMemoryLimit, usableWorkers } from "../../runner/plan/settings.ts
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "./command-line.ts";
 import {
+  givenOptionsAsArguments,
   readAssignments,
   readByteCount,
-  readEitherWord,
   readSeconds,
+  readTwoChoiceOption,
   readWholeNumber,
-  repeatOptionWords,
 } from "./option-values.ts";
 
 export interface CheckCommandOptions extends CheckSettings {
@@ -47,7 +47,7 @@ export function checkOptions(
     disk: diskLimits(typed),
     pastViolations,
     typed: [
-      ...repeatOptionWords(typed, [
+      ...givenOptionsAsArguments(typed, [
         "max-states",
         "max-depth",
         "max-seconds",
@@ -74,14 +74,14 @@ export function checkOptions(
     // Parallel runs slow each other down. That matters with a time limit, and for the long runs that use a disk or
     // checkpoints.
     isSequential: [limits.maxSeconds, limits.disk, checkpoint, resume].some((option) => option !== undefined),
-    stepSeconds: readSeconds(typed, "step-seconds") ?? STEP_SECONDS,
+    stepSeconds: readSeconds(typed, "step-seconds") ?? DEFAULT_STEP_TIMEOUT_SECONDS,
     checkpoint,
     checkpointSeconds: readSeconds(typed, "checkpoint-every") ?? CHECKPOINT_SECONDS,
     resume,
-    inconclusive: readEitherWord(typed, "inconclusive", ["fail", "warn"]),
+    inconclusive: readTwoChoiceOption(typed, "inconclusive", ["fail", "warn"]),
     out: typed.value("out"),
     html: typed.value("html"),
-    traceEncoding: readEitherWord(typed, "trace-format", ["msgpack", "json"]),
+    traceEncoding: readTwoChoiceOption(typed, "trace-format", ["msgpack", "json"]),
     isJson: typed.has("json"),
     isQuiet: typed.has("quiet"),
     isPlain: typed.has("no-color"),
@@ -108,7 +108,7 @@ function diskLimits(typed: RawArguments): DiskLimits | undefined {
 
 /** The memory limit in bytes: `--max-memory`, or the default. */
 export function memoryLimitOf(typed: RawArguments): number {
-  return readByteCount(typed, "max-memory", installedBytes()) ?? defaultMemoryLimit();
+  return readByteCount(typed, "max-memory", installedMemoryBytes()) ?? defaultMemoryLimit();
 }
 
 /** The workers that `--workers` asks for, or else `standard`. */

@@ -3,8 +3,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { displayPath } from "../../../modelling/model/stack.ts";
-import { KnownFile } from "../../runner/files/known-file.ts";
-import { DEFAULT_PARTS_FOLDER } from "../../runner/plan/defaults.ts";
+import { KnownViolationsFile } from "../../runner/files/known-file.ts";
+import { DEFAULT_SHARDS_FOLDER } from "../../runner/plan/defaults.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { CertificateFolder } from "../../runner/suite/certificate-folder.ts";
 import { type ConfigFile, readConfig } from "../../runner/suite/config-file.ts";
@@ -24,7 +24,7 @@ export interface ReporterRequest {
 
 export interface CiOptions extends SuiteSettings {
   readonly reporters: readonly ReporterRequest[];
-  readonly known: KnownFile | undefined;
+  readonly known: KnownViolationsFile | undefined;
   /** The shard to run; `undefined` for the whole suite. */
   readonly part: Shard | undefined;
   readonly isQuiet: boolean;
@@ -56,12 +56,12 @@ export async function ciOptions(typed: RawArguments): Promise<CiOptions> {
   const path = config.known === undefined ? undefined : displayPath(join(folder, config.known));
   return {
     file,
-    known: await KnownFile.open({ path, folder, accepts: typed.has("accept") }),
+    known: await KnownViolationsFile.open({ path, folder, accepts: typed.has("accept") }),
     reporters: reportersAsked(typed, file),
     certificates: openCertificates(file, isCertifying),
     isCertifying,
     part: shard === undefined ? undefined : parseShard(shard),
-    parts: merged ?? typed.value("parts") ?? DEFAULT_PARTS_FOLDER,
+    parts: merged ?? typed.value("parts") ?? DEFAULT_SHARDS_FOLDER,
     isMerging: merged !== undefined,
     isFresh: typed.has("fresh"),
     workers: workerCountOf(typed, file.config.workers),

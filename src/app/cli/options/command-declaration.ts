@@ -1,7 +1,7 @@
 import type { OptionDeclaration } from "./common-options.ts";
 
 /** The positional arguments of a command: any number, or at most one. */
-export interface Operand {
+export interface CommandOperand {
   readonly name: string;
   readonly isMany: boolean;
   readonly about: string;
@@ -9,6 +9,6 @@ export interface Operand {
 
 export interface CommandDeclaration {
   readonly about: string;
-  readonly operand?: Operand;
+  readonly operand?: CommandOperand;
   readonly options: { readonly [option: string]: OptionDeclaration };
 }

@@ -4,12 +4,12 @@ import yargs, { type Options } from "yargs";
 import { didYouMean } from "../../../base/suggestion.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { CommandDeclaration } from "./command-declaration.ts";
-import { type Command, commandSynopsis, commands, commandWord, isCommand } from "./flags.ts";
-import { optionWords } from "./option-words.ts";
+import { type CommandName, commandDeclarations, commandSynopsis, commandWord, isCommand } from "./flags.ts";
+import { argumentsBeforeDoubleDash } from "./option-words.ts";
 
 /** A parsed command line. */
 export interface ParsedCommandLine {
-  readonly kind: Command;
+  readonly kind: CommandName;
   readonly typed: RawArguments;
 }
 
@@ -34,7 +34,7 @@ const NOTHING_TO_DO = "say what to do, for instance `muchado check`; `muchado --
 /** @throws UsageError */
 export function readCommandLine(words: readonly string[]): ParsedCommandLine {
   let invocation: ParsedCommandLine | undefined;
-  const parser = Object.entries<CommandDeclaration>(commands)
+  const parser = Object.entries<CommandDeclaration>(commandDeclarations)
     .reduce((parser, [name, command]) => {
       const { operand, options } = command;
       return parser.command(
@@ -44,7 +44,7 @@ export function readCommandLine(words: readonly string[]): ParsedCommandLine {
           (operand ? own.positional(operand.name, { type: "string" }) : own).options(forYargs(options)),
         (found) => {
           invocation = {
-            kind: name as Command,
+            kind: name as CommandName,
             typed: typedArguments(found as Found, operand?.name ?? "target"),
           };
         },
@@ -111,10 +111,12 @@ function typedArguments(found: Found, positional: string): RawArguments {
 
 /** `--json=yes` would be read as false, and the word behind a flag as its value if it is `true` or `false`. */
 function refuseValuesOfFlags(words: readonly string[]): void {
-  for (const [i, word] of optionWords(words).entries()) {
+  for (const [i, word] of argumentsBeforeDoubleDash(words).entries()) {
     const [, flag, given] = /^--([\w-]+)(=)?/.exec(word) ?? [];
     const name = given === "=" || /^(true|false)$/.test(words[i + 1] ?? "") ? flag : undefined;
-    const known = Object.values<CommandDeclaration>(commands).map(({ options }) => options[name ?? ""]);
+    const known = Object.values<CommandDeclaration>(commandDeclarations).map(
+      ({ options }) => options[name ?? ""],
+    );
     if (known.some((option) => option && option.value === undefined))
       throw new UsageError(`--${name} takes no value`);
   }
@@ -122,7 +124,10 @@ function refuseValuesOfFlags(words: readonly string[]): void {
 
 /** A lone dash means standard input. Commands that do not read it would silently ignore the dash. */
 function refuseDash(words: readonly string[]): void {
-  if (!["linearize", "validate"].includes(commandWord(words) ?? "") && optionWords(words).includes("-"))
+  if (
+    !["linearize", "validate"].includes(commandWord(words) ?? "") &&
+    argumentsBeforeDoubleDash(words).includes("-")
+  )
     throw new UsageError("- is standard input, which only `muchado linearize` and `muchado validate` read");
 }
 
@@ -136,7 +141,8 @@ function explain(message: string, words: readonly string[]): string {
   // Without a known command, yargs reports every option as unknown.
   if (command === undefined) return NOTHING_TO_DO;
   if (!isCommand(command)) {
-    const suggestion = didYouMean(command, Object.keys(commands)) ?? "`muchado --help` lists the commands";
+    const suggestion =
+      didYouMean(command, Object.keys(commandDeclarations)) ?? "`muchado --help` lists the commands";
     return `unknown command ${JSON.stringify(command)}; ${suggestion}`;
   }
   const option = words.find(
@@ -145,7 +151,10 @@ function explain(message: string, words: readonly string[]): string {
   if (command === "ci" && unknown.startsWith("max-"))
     return `ci has no --${unknown}; set its limits with \`budget\` or \`runBudget\` in the configuration`;
   if (option !== undefined) {
-    const suggestion = didYouMean(unknown, Object.keys(commands[command].options))?.replace("`", "`--");
+    const suggestion = didYouMean(unknown, Object.keys(commandDeclarations[command].options))?.replace(
+      "`",
+      "`--",
+    );
     return `unknown option ${option.split("=")[0]}${suggestion ? `; ${suggestion}` : ""}`;
   }
   return `unexpected argument ${JSON.stringify(unknown)}`;

@@ -1,8 +1,8 @@
 /** Declares the options that several commands share. */
 
-import { STEP_SECONDS } from "../../../search/explore/threads/watchdog.ts";
+import { DEFAULT_STEP_TIMEOUT_SECONDS } from "../../../search/explore/threads/watchdog.ts";
 import { DEFAULT_KNOWN_FILE } from "../../../verdicts/gate/known-violations.ts";
-import { MEMORY_PERCENT } from "../../runner/plan/defaults.ts";
+import { DEFAULT_MEMORY_PERCENT } from "../../runner/plan/defaults.ts";
 
 export interface OptionDeclaration {
   readonly about: string;
@@ -25,33 +25,33 @@ export const queueOption = (work: string): OptionDeclaration =>
     `distribute ${work} among \`muchado worker --queue URL\` processes, through the Redis server at this address, such as redis://127.0.0.1:6379`,
   );
 
-export const outputOptions = {
+export const outputOptionDeclarations = {
   json: flagOption("print one JSON document and nothing else"),
   "no-color": flagOption("print no colours (also NO_COLOR)"),
 };
 
-export const searchOptions = {
+export const searchOptionDeclarations = {
   workers: textOption("N", "worker threads; by default one for each core"),
   "max-states": textOption("N", "stop after this many states"),
   "max-depth": textOption("N", "stop at this depth, in steps from the first states"),
   "max-seconds": textOption("N", "stop each run after this time, in seconds"),
   "max-memory": textOption(
     "SIZE",
-    `stop when states take this much memory, for instance 4G; by default ${MEMORY_PERCENT} % of what is free`,
+    `stop when states take this much memory, for instance 4G; by default ${DEFAULT_MEMORY_PERCENT} % of what is free`,
   ),
   "step-seconds": textOption(
     "N",
-    `fail if a step, or any other call of the model's code, takes more seconds than this; by default ${STEP_SECONDS}`,
+    `fail if a step, or any other call of the model's code, takes more seconds than this; by default ${DEFAULT_STEP_TIMEOUT_SECONDS}`,
   ),
   quiet: flagOption("print no progress, and a pass in one line"),
 };
 
-export const boundsOptions = {
+export const boundsOptionDeclarations = {
   bound: textOption("NAME=N", "set a bound of the model (repeatable)"),
   faults: textOption("NAME=N,…", "how often each fault can happen (repeatable)"),
 };
 
-export const knownFileOptions = {
+export const knownFileOptionDeclarations = {
   known: textOption(
     "FILE",
     `the violations that pass; by default those in ${DEFAULT_KNOWN_FILE}, if there is one`,
@@ -61,7 +61,7 @@ export const knownFileOptions = {
   "ignore-known": flagOption("do not read that file, so that known violations are shown with their traces"),
 };
 
-export const runOptions = {
+export const runOptionDeclarations = {
   property: textOption("NAME", "check this property only (repeatable)"),
   skip: textOption("NAME", "leave this property out (repeatable)"),
   inconclusive: textOption(

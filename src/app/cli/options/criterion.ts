@@ -2,9 +2,9 @@
 
 import { didYouMean } from "../../../base/suggestion.ts";
 import {
-  includedLevels,
+  isolationLevelNamed,
   isolationLevels,
-  levelNamed,
+  strongerCheckedLevelByName,
 } from "../../../specifications/history/isolation/isolation-level.ts";
 import type { ConsistencyCriterion } from "../../runner/histories/history-judge.ts";
 import { findSpecification } from "../../runner/histories/specification-source.ts";
@@ -14,16 +14,16 @@ import type { RawArguments } from "./command-line.ts";
 const LINEARIZABLE = "linearizable";
 
 /** @throws UsageError */
-export async function readCriterion(typed: RawArguments): Promise<ConsistencyCriterion> {
+export async function readConsistencyCriterion(typed: RawArguments): Promise<ConsistencyCriterion> {
   const name = typed.value("spec");
   const given = typed.value("consistency") ?? LINEARIZABLE;
   // Elle writes :read-committed, and SQL writes READ COMMITTED.
   const consistency = given.toLowerCase().replace(/^:/, "").replace(/[ _]/g, "-");
   if (consistency === LINEARIZABLE)
     return { kind: "object", specification: await findSpecification(name), name: name! };
-  const level = levelNamed(consistency);
+  const level = isolationLevelNamed(consistency);
   if (level === undefined) {
-    const stronger = includedLevels.get(consistency);
+    const stronger = strongerCheckedLevelByName.get(consistency);
     if (stronger !== undefined)
       throw new UsageError(
         `${consistency} is not checked by itself; a history that passes ${stronger} has it`,

@@ -1,11 +1,17 @@
 /** Declares the commands that read a trace, a history or a log, with their flags. */
 
-import { count } from "../../../reports/text/figures.ts";
+import { formatCount } from "../../../reports/text/figures.ts";
 import { defaultValidationLimits } from "../../../verdicts/validate/limits.ts";
-import type { CommandDeclaration, Operand } from "./command-declaration.ts";
-import { flagOption, outputOptions, runOptions, searchOptions, textOption } from "./common-options.ts";
+import type { CommandDeclaration, CommandOperand } from "./command-declaration.ts";
+import {
+  flagOption,
+  outputOptionDeclarations,
+  runOptionDeclarations,
+  searchOptionDeclarations,
+  textOption,
+} from "./common-options.ts";
 
-const traceFile: Operand = {
+const traceFile: CommandOperand = {
   name: "trace",
   isMany: false,
   about: "a file that `muchado check --out DIR` wrote; by default the last violation found in this folder",
@@ -27,7 +33,7 @@ export const fileCommands = {
         "itf, itf-nested, mermaid, svg or inputs: print the trace in that format instead",
       ),
       out: textOption("FILE", "write the export to this file"),
-      ...outputOptions,
+      ...outputOptionDeclarations,
     },
   },
   replay: {
@@ -36,8 +42,8 @@ export const fileCommands = {
     options: {
       target: textOption("TARGET", "another model to run the trace on, such as a repaired one"),
       verbose: flagOption("print every field that a step changes"),
-      "step-seconds": searchOptions["step-seconds"],
-      ...outputOptions,
+      "step-seconds": searchOptionDeclarations["step-seconds"],
+      ...outputOptionDeclarations,
     },
   },
   linearize: {
@@ -66,12 +72,12 @@ export const fileCommands = {
         "N",
         "stop after this many configurations; 4,000,000 unless there is a time limit",
       ),
-      "max-seconds": searchOptions["max-seconds"],
+      "max-seconds": searchOptionDeclarations["max-seconds"],
       "max-memory": textOption("SIZE", "stop when configurations take this much memory; by default 1G"),
-      "step-seconds": searchOptions["step-seconds"],
-      inconclusive: runOptions.inconclusive,
-      quiet: searchOptions.quiet,
-      ...outputOptions,
+      "step-seconds": searchOptionDeclarations["step-seconds"],
+      inconclusive: runOptionDeclarations.inconclusive,
+      quiet: searchOptionDeclarations.quiet,
+      ...outputOptionDeclarations,
     },
   },
   validate: {
@@ -110,14 +116,14 @@ export const fileCommands = {
       ),
       "max-states": textOption(
         "N",
-        `search at most this many states for one event; by default ${count(defaultValidationLimits.places)}`,
+        `search at most this many states for one event; by default ${formatCount(defaultValidationLimits.places)}`,
       ),
-      "max-seconds": searchOptions["max-seconds"],
-      "step-seconds": searchOptions["step-seconds"],
-      inconclusive: runOptions.inconclusive,
+      "max-seconds": searchOptionDeclarations["max-seconds"],
+      "step-seconds": searchOptionDeclarations["step-seconds"],
+      inconclusive: runOptionDeclarations.inconclusive,
       out: textOption("FILE", "write the run to this file, for `muchado show` and `muchado replay`"),
-      quiet: searchOptions.quiet,
-      ...outputOptions,
+      quiet: searchOptionDeclarations.quiet,
+      ...outputOptionDeclarations,
     },
   },
 } satisfies { readonly [command: string]: CommandDeclaration };

@@ -1,34 +1,34 @@
 /** Declares the commands and their options as data, for the parser and the help. */
 
-import { count } from "../../../reports/text/figures.ts";
+import { formatCount } from "../../../reports/text/figures.ts";
 import { STRATEGIES } from "../../../search/simulate/strategy.ts";
 import {
   CHECKPOINT_SECONDS,
   DEFAULT_MACHINES,
-  DEFAULT_PARTS_FOLDER,
-  DEFAULT_RUNS,
-  DEFAULT_STEPS,
+  DEFAULT_SHARDS_FOLDER,
+  DEFAULT_SIMULATION_RUNS,
+  DEFAULT_SIMULATION_STEPS,
   ESTIMATE_SECONDS,
-  PROOF_STATES,
+  PRE_PROOF_SEARCH_STATES,
   SWEEP_SECONDS,
 } from "../../runner/plan/defaults.ts";
-import type { CommandDeclaration, Operand } from "./command-declaration.ts";
+import type { CommandDeclaration, CommandOperand } from "./command-declaration.ts";
 import {
-  boundsOptions,
+  boundsOptionDeclarations,
   flagOption,
-  knownFileOptions,
-  outputOptions,
+  knownFileOptionDeclarations,
+  outputOptionDeclarations,
   queueOption,
-  runOptions,
-  searchOptions,
+  runOptionDeclarations,
+  searchOptionDeclarations,
   textOption,
 } from "./common-options.ts";
 import { fileCommands } from "./file-commands.ts";
-import { optionWords } from "./option-words.ts";
+import { argumentsBeforeDoubleDash } from "./option-words.ts";
 
-const targets = (about: string): Operand => ({ name: "target", isMany: true, about });
+const targets = (about: string): CommandOperand => ({ name: "target", isMany: true, about });
 
-export const commands = {
+export const commandDeclarations = {
   init: {
     about: "write a small working project into this folder; without a kind, list the kinds",
     operand: {
@@ -44,7 +44,7 @@ export const commands = {
       "a name from `muchado list`, or a file (.ts, .js, .mjs, .ado), optionally with :export or :theorem",
     ),
     options: {
-      ...boundsOptions,
+      ...boundsOptionDeclarations,
       reduce: textOption(
         "HOW",
         "all (whatever suits the run), none, or some of symmetry, roles, dead (values) and order (partial order); auto uses symmetry for a program with three or more clients",
@@ -54,8 +54,8 @@ export const commands = {
       all: flagOption(
         "go on after a violation, until every property is decided, and report each distinct one",
       ),
-      ...knownFileOptions,
-      ...searchOptions,
+      ...knownFileOptionDeclarations,
+      ...searchOptionDeclarations,
       seed: textOption("N", "ignored: an exhaustive search makes no random choices"),
       disk: textOption(
         "FOLDER",
@@ -76,8 +76,8 @@ export const commands = {
         "N",
         `how many processes share the states, including this one; by default ${DEFAULT_MACHINES}`,
       ),
-      ...runOptions,
-      ...outputOptions,
+      ...runOptionDeclarations,
+      ...outputOptionDeclarations,
     },
   },
   sweep: {
@@ -91,20 +91,20 @@ export const commands = {
       seed: textOption("N", "with --workers 1, repeat the searches of this seed in the same order"),
       queue: queueOption("the searches and random runs"),
       all: flagOption("go on after a violation until the time is up, and report each distinct one"),
-      ...knownFileOptions,
-      skip: runOptions.skip,
+      ...knownFileOptionDeclarations,
+      skip: runOptionDeclarations.skip,
       reduce: textOption("HOW", "check with these reductions, as `check` takes them", "auto"),
-      workers: searchOptions.workers,
-      "max-memory": searchOptions["max-memory"],
-      "step-seconds": searchOptions["step-seconds"],
-      quiet: searchOptions.quiet,
-      property: runOptions.property,
-      out: runOptions.out,
-      html: runOptions.html,
-      "trace-format": runOptions["trace-format"],
-      "no-types": runOptions["no-types"],
-      verbose: runOptions.verbose,
-      ...outputOptions,
+      workers: searchOptionDeclarations.workers,
+      "max-memory": searchOptionDeclarations["max-memory"],
+      "step-seconds": searchOptionDeclarations["step-seconds"],
+      quiet: searchOptionDeclarations.quiet,
+      property: runOptionDeclarations.property,
+      out: runOptionDeclarations.out,
+      html: runOptionDeclarations.html,
+      "trace-format": runOptionDeclarations["trace-format"],
+      "no-types": runOptionDeclarations["no-types"],
+      verbose: runOptionDeclarations.verbose,
+      ...outputOptionDeclarations,
     },
   },
   prove: {
@@ -128,14 +128,14 @@ export const commands = {
         "assume that no step gives a field a value outside its type; the verdict says so",
       ),
       fresh: flagOption("ask the solver again, even about obligations that have not changed"),
-      workers: searchOptions.workers,
+      workers: searchOptionDeclarations.workers,
       "max-states": textOption(
         "N",
-        `search this many states before the induction; by default ${count(PROOF_STATES)}`,
+        `search this many states before the induction; by default ${formatCount(PRE_PROOF_SEARCH_STATES)}`,
       ),
-      "max-seconds": searchOptions["max-seconds"],
-      "step-seconds": searchOptions["step-seconds"],
-      quiet: searchOptions.quiet,
+      "max-seconds": searchOptionDeclarations["max-seconds"],
+      "step-seconds": searchOptionDeclarations["step-seconds"],
+      quiet: searchOptionDeclarations.quiet,
       inconclusive: textOption(
         "HOW",
         "warn or fail: how not inductive and unknown affect the exit code",
@@ -145,11 +145,11 @@ export const commands = {
         "FOLDER",
         "write the result as JSON, inferred conjuncts, the obligations as SMT-LIB, and each trace to this folder",
       ),
-      html: runOptions.html,
-      "trace-format": runOptions["trace-format"],
-      "no-types": runOptions["no-types"],
-      verbose: runOptions.verbose,
-      ...outputOptions,
+      html: runOptionDeclarations.html,
+      "trace-format": runOptionDeclarations["trace-format"],
+      "no-types": runOptionDeclarations["no-types"],
+      verbose: runOptionDeclarations.verbose,
+      ...outputOptionDeclarations,
     },
   },
   simulate: {
@@ -157,10 +157,13 @@ export const commands = {
       "run random walks at bounds too large to check; a violation is shrunk, and finding none proves nothing",
     operand: targets("a name from `muchado list`, or a model file (.ts, .js, .mjs, .ado)"),
     options: {
-      ...boundsOptions,
-      runs: textOption("N", `stop after this many random runs; ${DEFAULT_RUNS} unless a time is given`),
-      "max-seconds": searchOptions["max-seconds"],
-      steps: textOption("N", `the maximum length of a run; by default ${DEFAULT_STEPS}`),
+      ...boundsOptionDeclarations,
+      runs: textOption(
+        "N",
+        `stop after this many random runs; ${DEFAULT_SIMULATION_RUNS} unless a time is given`,
+      ),
+      "max-seconds": searchOptionDeclarations["max-seconds"],
+      steps: textOption("N", `the maximum length of a run; by default ${DEFAULT_SIMULATION_STEPS}`),
       keep: textOption(
         "WHICH",
         "all or covering: write runs to --out, as JSON and ITF, for tests; covering keeps those with a new action or a new pair of consecutive actions",
@@ -169,19 +172,19 @@ export const commands = {
       seed: textOption("N", "repeat the runs of this seed"),
       path: textOption("PATH", "repeat only this run of the seed"),
       queue: queueOption("the runs"),
-      "step-seconds": searchOptions["step-seconds"],
-      workers: searchOptions.workers,
-      quiet: searchOptions.quiet,
-      ...runOptions,
-      ...outputOptions,
+      "step-seconds": searchOptionDeclarations["step-seconds"],
+      workers: searchOptionDeclarations.workers,
+      quiet: searchOptionDeclarations.quiet,
+      ...runOptionDeclarations,
+      ...outputOptionDeclarations,
     },
   },
   worker: {
     about: "work on every `simulate --queue` and `check --queue` of the same server, until interrupted",
     options: {
       queue: textOption("URL", "the address of a Redis server, such as redis://127.0.0.1:6379"),
-      workers: searchOptions.workers,
-      "max-memory": searchOptions["max-memory"],
+      workers: searchOptionDeclarations.workers,
+      "max-memory": searchOptionDeclarations["max-memory"],
       quiet: flagOption("do not print which jobs it joins"),
     },
   },
@@ -194,13 +197,13 @@ export const commands = {
       bound: textOption("NAME=N", "with --generate, set a bound of the target (repeatable)"),
       faults: textOption("NAME=N,…", "with --generate, how often each fault can happen (repeatable)"),
       property: textOption("NAME", "with --generate, check this property only (repeatable)"),
-      ...searchOptions,
+      ...searchOptionDeclarations,
       "max-states": textOption("N", "stop each search after this many states"),
       "max-seconds": textOption(
         "N",
         "stop each run after this time, in seconds; with --generate, each target",
       ),
-      ...outputOptions,
+      ...outputOptionDeclarations,
     },
   },
   ...fileCommands,
@@ -208,13 +211,13 @@ export const commands = {
     about: "give a lower bound on the states of a check, and estimate its cost from smaller bounds",
     operand: targets("as for `check`"),
     options: {
-      ...boundsOptions,
+      ...boundsOptionDeclarations,
       property: textOption("NAME", "estimate a check of this property only (repeatable)"),
       reduce: textOption("HOW", "estimate a check with these reductions, as `check` takes them", "none"),
       "max-seconds": textOption("N", `how many seconds to measure for; by default ${ESTIMATE_SECONDS}`),
-      "step-seconds": searchOptions["step-seconds"],
-      quiet: searchOptions.quiet,
-      ...outputOptions,
+      "step-seconds": searchOptionDeclarations["step-seconds"],
+      quiet: searchOptionDeclarations.quiet,
+      ...outputOptionDeclarations,
     },
   },
   ci: {
@@ -231,20 +234,23 @@ export const commands = {
       certify: flagOption("write the certificates that are missing or out of date"),
       accept: flagOption("add all new violations to the file of known ones, and remove those that are gone"),
       shard: textOption("I/N", "run only part I of N of the suite, and save its results"),
-      parts: textOption("DIR", `the folder for the results of --shard; by default ${DEFAULT_PARTS_FOLDER}`),
+      parts: textOption("DIR", `the folder for the results of --shard; by default ${DEFAULT_SHARDS_FOLDER}`),
       merge: textOption("DIR", "run nothing, and combine the results of the shards in this folder"),
       fresh: flagOption("repeat the searches of certified models, even if they have not changed"),
-      verbose: runOptions.verbose,
-      "step-seconds": searchOptions["step-seconds"],
-      workers: searchOptions.workers,
-      quiet: searchOptions.quiet,
-      ...outputOptions,
+      verbose: runOptionDeclarations.verbose,
+      "step-seconds": searchOptionDeclarations["step-seconds"],
+      workers: searchOptionDeclarations.workers,
+      quiet: searchOptionDeclarations.quiet,
+      ...outputOptionDeclarations,
     },
   },
   list: {
     about: "list the bundled models, or the bounds, faults and properties of a target",
     operand: targets("as for `check`"),
-    options: { verbose: flagOption("without a target, describe every model and mutant"), ...outputOptions },
+    options: {
+      verbose: flagOption("without a target, describe every model and mutant"),
+      ...outputOptionDeclarations,
+    },
   },
   explain: {
     about: "explain an assumption, a built-in property or a rule of the ADO; without an id, list them",
@@ -253,7 +259,7 @@ export const commands = {
       isMany: true,
       about: "as a report names it, such as javascript, refines-ado or PullPre",
     },
-    options: { "no-color": outputOptions["no-color"] },
+    options: { "no-color": outputOptionDeclarations["no-color"] },
   },
   mcp: {
     about: "run a Model Context Protocol server for assistants, on standard input and output",
@@ -279,17 +285,17 @@ export const commands = {
     about: "walk through a model on a local page, step by step",
     operand: targets("as for `check`; one model"),
     options: {
-      ...boundsOptions,
+      ...boundsOptionDeclarations,
       property: textOption("NAME", "the property to watch at the start"),
       trace: textOption("FILE", "begin where this trace ends"),
       port: textOption("N", "listen on this port; by default any free port"),
       open: flagOption("open the page in a browser"),
-      "step-seconds": searchOptions["step-seconds"],
+      "step-seconds": searchOptionDeclarations["step-seconds"],
     },
   },
 } satisfies { readonly [command: string]: CommandDeclaration };
 
-export type Command = keyof typeof commands;
+export type CommandName = keyof typeof commandDeclarations;
 
 /** A command with its operand, as the parser and the help write it. */
 export function commandSynopsis(name: string, { operand }: CommandDeclaration): string {
@@ -298,9 +304,9 @@ export function commandSynopsis(name: string, { operand }: CommandDeclaration): 
 
 /** The first word that is not an option. It should name a command. */
 export function commandWord(words: readonly string[]): string | undefined {
-  return optionWords(words).find((word) => !word.startsWith("-"));
+  return argumentsBeforeDoubleDash(words).find((word) => !word.startsWith("-"));
 }
 
-export function isCommand(word: string | undefined): word is Command {
-  return word !== undefined && Object.hasOwn(commands, word);
+export function isCommand(word: string | undefined): word is CommandName {
+  return word !== undefined && Object.hasOwn(commandDeclarations, word);
 }

@@ -1,14 +1,14 @@
 /** Formats the help. It imports very little, so that `--help` answers quickly. */
 
-import { wrap } from "../../../reports/text/wrap.ts";
+import { wrapText } from "../../../reports/text/wrap.ts";
 import type { CommandDeclaration } from "./command-declaration.ts";
-import { type Command, commandSynopsis, commands, isCommand } from "./flags.ts";
-import { optionWords } from "./option-words.ts";
+import { type CommandName, commandDeclarations, commandSynopsis, isCommand } from "./flags.ts";
+import { argumentsBeforeDoubleDash } from "./option-words.ts";
 
 const ABOUT = "Checks models of replicated systems: every state they can reach within stated bounds.";
 
 /** The commands, by what a user wants to do. */
-const GROUPS: { readonly [title: string]: readonly Command[] } = {
+const GROUPS: { readonly [title: string]: readonly CommandName[] } = {
   "Start a project": ["init"],
   "Find violations": ["check", "sweep", "simulate", "linearize", "validate"],
   "Understand a result": ["show", "replay", "explore", "explain"],
@@ -50,8 +50,8 @@ const COMMON = [
 ] as const;
 
 /** The command whose help `words` ask for, or `"all"` for the overview; `undefined` if they ask for no help. */
-export function requestedHelp(words: readonly string[]): Command | "all" | undefined {
-  const own = optionWords(words);
+export function requestedHelp(words: readonly string[]): CommandName | "all" | undefined {
+  const own = argumentsBeforeDoubleDash(words);
   const isHelp = (word: string): boolean => word === "--help" || word === "-h";
   // `muchado help`, `muchado help check` and `muchado check help`.
   const asksInWords = own.length <= 2 && own.includes("help");
@@ -61,27 +61,30 @@ export function requestedHelp(words: readonly string[]): Command | "all" | undef
 }
 
 /** The help in lines of at most `width` characters. */
-export function helpText(asked: Command | "all", width: number): string {
+export function helpText(asked: CommandName | "all", width: number): string {
   return `${(asked === "all" ? overview(width) : helpOf(asked, width)).join("\n")}\n`;
 }
 
 function overview(width: number): string[] {
-  const rowOf = (name: Command): Row => [commandSynopsis(name, commands[name]), commands[name].about];
+  const rowOf = (name: CommandName): Row => [
+    commandSynopsis(name, commandDeclarations[name]),
+    commandDeclarations[name].about,
+  ];
   const groups = Object.entries(GROUPS).map(([title, names]): Section => [title, names.map(rowOf)]);
   return [
     "muchado <command> [options]",
     "",
-    ...wrap(ABOUT, width),
+    ...wrapText(ABOUT, width),
     ...sections(groups, width),
     ...sections([["Examples", EXAMPLES]], width),
     ...sections([["Options", COMMON]], width),
     "",
-    ...EPILOGUE.flatMap((line) => wrap(line, width)),
+    ...EPILOGUE.flatMap((line) => wrapText(line, width)),
   ];
 }
 
-function helpOf(name: Command, width: number): string[] {
-  const command: CommandDeclaration = commands[name];
+function helpOf(name: CommandName, width: number): string[] {
+  const command: CommandDeclaration = commandDeclarations[name];
   const { operand, about, options } = command;
   const rowOf = (option: string): Row => {
     const { value, about, standard } = options[option]!;
@@ -99,9 +102,9 @@ function helpOf(name: Command, width: number): string[] {
           ["More options", rest],
         ];
   return [
-    ...wrap(`muchado ${commandSynopsis(name, command)} [options]`, width),
+    ...wrapText(`muchado ${commandSynopsis(name, command)} [options]`, width),
     "",
-    ...wrap(about, width),
+    ...wrapText(about, width),
     ...(operand ? sections([["Arguments", [[operand.name, operand.about]]]], width) : []),
     ...sections(parts, width),
   ];
@@ -117,9 +120,9 @@ function sections(all: readonly Section[], width: number): string[] {
   const widest = Math.max(...all.flatMap(([, rows]) => rows.map(([name]) => name.length)));
   const column = Math.min(widest + 2 * MARGIN.length, Math.floor(width / 2));
   const linesOf = ([name, about]: Row): string[] => {
-    const lines = wrap(about, width - column).map((line) => " ".repeat(column) + line);
+    const lines = wrapText(about, width - column).map((line) => " ".repeat(column) + line);
     const head = MARGIN + name;
-    if (head.length + MARGIN.length > column) return [...wrap(head, width, 2 * MARGIN.length), ...lines];
+    if (head.length + MARGIN.length > column) return [...wrapText(head, width, 2 * MARGIN.length), ...lines];
     return [head.padEnd(column) + lines[0]!.slice(column), ...lines.slice(1)];
   };
   return all.flatMap(([title, rows]) => ["", `${title}:`, ...rows.flatMap(linesOf)]);

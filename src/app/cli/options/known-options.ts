@@ -1,6 +1,6 @@
 /** Reads the options of `check` and `sweep` that concern known violations. */
 
-import { KnownFile } from "../../runner/files/known-file.ts";
+import { KnownViolationsFile } from "../../runner/files/known-file.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "./command-line.ts";
 
@@ -9,9 +9,9 @@ import type { RawArguments } from "./command-line.ts";
  * @returns also the ids of `--forget` that the file lacks, which can only be those of a sweep's results
  * @throws UsageError
  */
-export async function openKnownFile(
+export async function openKnownViolationsFile(
   typed: RawArguments,
-): Promise<{ readonly known: KnownFile | undefined; readonly forgets: readonly string[] }> {
+): Promise<{ readonly known: KnownViolationsFile | undefined; readonly forgets: readonly string[] }> {
   const path = typed.value("known");
   const accepts = typed.has("accept");
   const ids = typed.values("forget");
@@ -22,7 +22,7 @@ export async function openKnownFile(
   }
   if (accepts && typed.has("watch"))
     throw new UsageError("--accept would pass every mistake that you save: leave out --watch");
-  const known = await KnownFile.open({ path, accepts });
+  const known = await KnownViolationsFile.open({ path, accepts });
   const forgets = known?.forget(ids) ?? ids;
   if (forgets.length > 0 && typed.value("results") === undefined)
     throw new UsageError(`--forget: no known violation has the id ${JSON.stringify(forgets[0])}`);

@@ -1,11 +1,11 @@
 /** Parses the values of options strictly: a malformed value is an error, never a guess. */
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
-import { shellWord } from "../../../reports/text/shell-word.ts";
-import type { Ranges } from "../../../verdicts/sweep/summary.ts";
+import { quoteShellWord } from "../../../reports/text/shell-word.ts";
+import type { SweepRanges } from "../../../verdicts/sweep/summary.ts";
 import { parseByteCount } from "../../runner/plan/amounts.ts";
-import { MAX_SECONDS } from "../../runner/plan/defaults.ts";
-import { MIN_BYTES } from "../../runner/plan/settings.ts";
+import { MAX_TIMER_SECONDS } from "../../runner/plan/defaults.ts";
+import { MIN_MEMORY_LIMIT_BYTES } from "../../runner/plan/settings.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "./command-line.ts";
 
@@ -34,9 +34,9 @@ export function readSeconds(typed: RawArguments, option: string): number | undef
   const text = typed.value(option);
   if (text === undefined) return undefined;
   const value = Number(text);
-  if (!/^\d+(\.\d+)?$/.test(text) || value <= 0 || value > MAX_SECONDS) {
+  if (!/^\d+(\.\d+)?$/.test(text) || value <= 0 || value > MAX_TIMER_SECONDS) {
     throw new UsageError(
-      `--${option}: ${JSON.stringify(text)} is not a number of seconds above 0 and up to ${MAX_SECONDS}`,
+      `--${option}: ${JSON.stringify(text)} is not a number of seconds above 0 and up to ${MAX_TIMER_SECONDS}`,
     );
   }
   return value;
@@ -45,11 +45,13 @@ export function readSeconds(typed: RawArguments, option: string): number | undef
 /** An amount of memory such as `500M`, in bytes. */
 export function readByteCount(typed: RawArguments, option: string, max: number): number | undefined {
   const text = typed.value(option);
-  return text === undefined ? undefined : parseByteCount(`--${option}`, text, { min: MIN_BYTES, max });
+  return text === undefined
+    ? undefined
+    : parseByteCount(`--${option}`, text, { min: MIN_MEMORY_LIMIT_BYTES, max });
 }
 
 /** One of two words; the first if the option is not given. */
-export function readEitherWord<Word extends string>(
+export function readTwoChoiceOption<Word extends string>(
   typed: RawArguments,
   option: string,
   words: readonly [Word, Word],
@@ -61,8 +63,10 @@ export function readEitherWord<Word extends string>(
 }
 
 /** Those of `options` that are given, as words for the command that repeats a run. */
-export function repeatOptionWords(typed: RawArguments, options: readonly string[]): string[] {
-  return options.flatMap((option) => typed.values(option).map((value) => `--${option} ${shellWord(value)}`));
+export function givenOptionsAsArguments(typed: RawArguments, options: readonly string[]): string[] {
+  return options.flatMap((option) =>
+    typed.values(option).map((value) => `--${option} ${quoteShellWord(value)}`),
+  );
 }
 
 /** Parses the values of `--bound a=1 --bound b=2` or `--faults a=1,b=2`. */
@@ -71,7 +75,7 @@ export function readAssignments(typed: RawArguments, option: string): Assignment
 }
 
 /** Like {@link readAssignments}, but a value may also be a range: `1..3`, `..3` or `2..`. */
-export function readRanges(typed: RawArguments, option: string): Ranges {
+export function readRanges(typed: RawArguments, option: string): SweepRanges {
   return namedValues(typed, option, "name=number or name=from..to", (text) => {
     const [, from, to] = /^(\d{1,15})?\.\.(\d{1,15})?$/.exec(text) ?? [];
     if ((from ?? to) === undefined) return naturalIn(text);

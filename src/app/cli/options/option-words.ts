@@ -1,4 +1,4 @@
 /** The words of a command line that can be options: those before `--`. */
-export function optionWords(words: readonly string[]): readonly string[] {
+export function argumentsBeforeDoubleDash(words: readonly string[]): readonly string[] {
   return words.slice(0, words.includes("--") ? words.indexOf("--") : words.length);
 }

@@ -4,7 +4,7 @@ import { randomInt } from "node:crypto";
 import { didYouMean } from "../../../base/suggestion.ts";
 import { MAX_RUNS, MAX_SEED } from "../../../search/simulate/shared.ts";
 import { STRATEGIES, type StrategyName } from "../../../search/simulate/strategy.ts";
-import { DEFAULT_RUNS, DEFAULT_STEPS } from "../../runner/plan/defaults.ts";
+import { DEFAULT_SIMULATION_RUNS, DEFAULT_SIMULATION_STEPS } from "../../runner/plan/defaults.ts";
 import type { SimulationSettings } from "../../runner/plan/settings.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { type CheckCommandOptions, checkOptions } from "./check-options.ts";
@@ -19,7 +19,7 @@ const MAX_STEPS = 1_000_000;
 export function simulateOptions(typed: RawArguments): SimulateOptions {
   const common = checkOptions(typed);
   const seed = readWholeNumber(typed, "seed", { min: 0, max: MAX_SEED }) ?? randomInt(MAX_SEED);
-  const steps = readWholeNumber(typed, "steps", { min: 1, max: MAX_STEPS }) ?? DEFAULT_STEPS;
+  const steps = readWholeNumber(typed, "steps", { min: 1, max: MAX_STEPS }) ?? DEFAULT_SIMULATION_STEPS;
   const strategy = strategyNamed(typed.value("strategy"));
   const runs = readWholeNumber(typed, "runs", { min: 1, max: MAX_RUNS });
   const path = readWholeNumber(typed, "path", { min: 0, max: MAX_RUNS - 1 });
@@ -34,7 +34,9 @@ export function simulateOptions(typed: RawArguments): SimulateOptions {
   const time = typed.value("max-seconds");
   const budget = [
     ...(path === undefined ? [] : [`--path ${path}`]),
-    ...(runs === undefined && (path ?? time) !== undefined ? [] : [`--runs ${runs ?? DEFAULT_RUNS}`]),
+    ...(runs === undefined && (path ?? time) !== undefined
+      ? []
+      : [`--runs ${runs ?? DEFAULT_SIMULATION_RUNS}`]),
     ...(time === undefined ? [] : [`--max-seconds ${time}`]),
   ];
   return {
@@ -46,7 +48,7 @@ export function simulateOptions(typed: RawArguments): SimulateOptions {
     strategy,
     steps,
     from: path ?? 0,
-    to: path === undefined ? (runs ?? (time === undefined ? DEFAULT_RUNS : MAX_RUNS)) : path + 1,
+    to: path === undefined ? (runs ?? (time === undefined ? DEFAULT_SIMULATION_RUNS : MAX_RUNS)) : path + 1,
     hasDefaultRuns: (runs ?? path ?? time) === undefined,
     budget: budget.join(" "),
     queue,

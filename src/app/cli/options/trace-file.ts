@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { roughDurationText } from "../../../reports/text/figures.ts";
-import { printable } from "../../../reports/text/printable.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import { decodeTrace, UnreadableTrace } from "../../../verdicts/trace/trace-bytes.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
 import { requireFile } from "../../runner/files/text-file.ts";
@@ -11,7 +11,7 @@ import { UsageError } from "../../runner/process/usage-error.ts";
 import { lastViolation } from "../../runner/run/last-violation.ts";
 
 /** Reads the only positional argument as a trace file. Without one, it says which violation it takes.  @throws UsageError */
-export function readTraceFile({ targets }: { readonly targets: readonly string[] }): {
+export function readTraceArgument({ targets }: { readonly targets: readonly string[] }): {
   file: string | undefined;
   document: TraceDocument;
 } {
@@ -20,7 +20,7 @@ export function readTraceFile({ targets }: { readonly targets: readonly string[]
   if (file !== undefined) return { file, document: readTrace(file) };
   const { document, ageSeconds } = lastViolation();
   printRemark(
-    `the last violation here, found ${roughDurationText(ageSeconds)} ago by: ${printable(document.repeat)}`,
+    `the last violation here, found ${roughDurationText(ageSeconds)} ago by: ${escapeUnprintable(document.repeat)}`,
   );
   return { file, document };
 }

@@ -4,12 +4,12 @@ import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import { failureDocument } from "../../../reports/runs/failure-document.ts";
 import { noticeLine, sendNoticesTo } from "../../runner/process/notices.ts";
 import { readToolVersion } from "../../runner/process/tool-version.ts";
-import { optionWords } from "../options/option-words.ts";
+import { argumentsBeforeDoubleDash } from "../options/option-words.ts";
 import { hasPrinted, print, printError } from "./streams.ts";
 
 /** Shows the notices of the command that was typed as `words`. */
-export function showNotices(words: readonly string[]): void {
-  const options = optionWords(words);
+export function installNoticePrinter(words: readonly string[]): void {
+  const options = argumentsBeforeDoubleDash(words);
   const isDocumentDue = options.some(
     (word, i) =>
       ["--json", "--reporter=json"].includes(word) || (word === "json" && options[i - 1] === "--reporter"),

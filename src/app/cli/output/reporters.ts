@@ -6,21 +6,21 @@ import { writeAtomically } from "../../../base/atomic-write.ts";
 import { didYouMean } from "../../../base/suggestion.ts";
 import { displayPath } from "../../../modelling/model/stack.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
-import { annotations } from "../../../reports/pipeline/annotations.ts";
-import { outcomeDocument } from "../../../reports/pipeline/ci-json.ts";
+import { githubAnnotationsText } from "../../../reports/pipeline/annotations.ts";
+import { suiteOutcomeDocument } from "../../../reports/pipeline/ci-json.ts";
 import { junitXml } from "../../../reports/pipeline/junit.ts";
 import { markdownSummary } from "../../../reports/pipeline/markdown.ts";
-import type { PipelineReport } from "../../../reports/pipeline/pipeline-report.ts";
+import type { CiReport } from "../../../reports/pipeline/pipeline-report.ts";
 import { sarifLog } from "../../../reports/pipeline/sarif.ts";
-import { checkFolder, checkWritable } from "../../runner/files/writable.ts";
+import { checkFolderWritable, checkWritable } from "../../runner/files/writable.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { ReporterRequest } from "../options/ci-options.ts";
-import { writePages } from "./report-pages.ts";
+import { writeReportPages } from "./report-pages.ts";
 import { print } from "./streams.ts";
 
 /** Reports that are documents of their own. */
-const DOCUMENTS: { readonly [kind: string]: (report: PipelineReport) => string } = {
-  json: ({ outcome }) => jsonText(outcomeDocument(outcome)),
+const DOCUMENTS: { readonly [kind: string]: (report: CiReport) => string } = {
+  json: ({ outcome }) => jsonText(suiteOutcomeDocument(outcome)),
   junit: junitXml,
   sarif: sarifLog,
   markdown: (report) => markdownSummary(report),
@@ -35,7 +35,7 @@ const KINDS = [...SHARING, ...Object.keys(DOCUMENTS), PAGES];
 /** GitHub's size limit for the summary of a step. */
 const SUMMARY_BYTES = 1024 * 1024;
 
-export class Reporters {
+export class CiReporters {
   /** Whether text is printed as the runs go. */
   readonly isText: boolean;
   readonly #isGithub: boolean;
@@ -60,7 +60,7 @@ export class Reporters {
       if (files.findIndex((other) => resolve(other.file) === resolve(file)) < i) {
         throw new UsageError(`${by}: two reports would be written to ${file}`);
       }
-      if (kind === PAGES) checkFolder(file);
+      if (kind === PAGES) checkFolderWritable(file);
       else checkWritable(`${by}: ${file}`, file);
     }
     this.isText = printed.length === 0;
@@ -71,12 +71,12 @@ export class Reporters {
     if (this.#isGithub && this.#summary !== undefined) checkWritable("GITHUB_STEP_SUMMARY", this.#summary);
   }
 
-  async write(report: PipelineReport): Promise<void> {
+  async write(report: CiReport): Promise<void> {
     if (this.#isGithub) {
-      print(annotations(report));
+      print(githubAnnotationsText(report));
       if (this.#summary !== undefined) appendSummary(this.#summary, report);
     }
-    for (const folder of this.#folders) await writePages(folder, report);
+    for (const folder of this.#folders) await writeReportPages(folder, report);
     // Print last: writing a file may still fail, and a printed document is the final answer.
     const filesFirst = this.#documents.toSorted(
       (a, b) => Number(a.file === undefined) - Number(b.file === undefined),
@@ -112,7 +112,7 @@ function readReporter({ text, folder, by }: ReporterRequest): {
 }
 
 /** The size limit also covers what other steps of the job have written to the file. */
-function appendSummary(file: string, report: PipelineReport): void {
+function appendSummary(file: string, report: CiReport): void {
   const taken = existsSync(file) ? statSync(file).size : 0;
   appendFileSync(file, markdownSummary(report, { maxBytes: SUMMARY_BYTES - taken }));
 }

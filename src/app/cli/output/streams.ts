@@ -11,7 +11,7 @@ let clear = (): void => {};
  * Calls `onFailure` if stdout cannot be written, for instance on a full disk. A closed pipe, as in `muchado … | head`,
  * counts as an interrupt instead, and later output is dropped.
  */
-export function guardStreams(onFailure: (error: NodeJS.ErrnoException) => void): void {
+export function watchOutputErrors(onFailure: (error: NodeJS.ErrnoException) => void): void {
   process.stdout.on("error", (error: NodeJS.ErrnoException) => {
     if (error.code !== "EPIPE") {
       onFailure(error);
@@ -24,7 +24,7 @@ export function guardStreams(onFailure: (error: NodeJS.ErrnoException) => void):
 }
 
 /** Registers a function that erases the progress line before each write. */
-export function beforeWriting(clearLine: () => void): void {
+export function setProgressLineEraser(clearLine: () => void): void {
   clear = clearLine;
 }
 
@@ -64,7 +64,7 @@ export function terminalWidth(): number | undefined {
  * Whether to print colours. The option decides first, then `NO_COLOR`, then `FORCE_COLOR`, then whether stdout is a
  * terminal.
  */
-export function hasColor(isRefused: boolean): boolean {
+export function shouldPrintColor(isRefused: boolean): boolean {
   const { NO_COLOR, FORCE_COLOR, TERM } = process.env;
   if (isRefused || (NO_COLOR ?? "") !== "") return false;
   if (FORCE_COLOR !== undefined) return FORCE_COLOR !== "0" && FORCE_COLOR !== "false";

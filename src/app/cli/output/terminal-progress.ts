@@ -2,15 +2,15 @@
 
 import type { WriteStream } from "node:tty";
 import {
-  countSentence,
+  countProgressSentence,
   progressLine,
   progressSentence,
-  stageSentence,
+  stageProgressSentence,
 } from "../../../reports/runs/progress-line.ts";
 import { ProgressRate } from "../../../reports/runs/progress-rate.ts";
-import { printable } from "../../../reports/text/printable.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import type { ProgressDisplay, ProgressLine } from "../../runner/run/progress.ts";
-import { beforeWriting } from "./streams.ts";
+import { setProgressLineEraser } from "./streams.ts";
 
 const SECONDS_BETWEEN_LINES = 10;
 const DEFAULT_WIDTH = 80;
@@ -26,7 +26,7 @@ export class TerminalProgress implements ProgressDisplay {
   constructor(stream: WriteStream, isQuiet: boolean) {
     this.#stream = stream;
     this.#isQuiet = isQuiet;
-    beforeWriting(() => this.#clear());
+    setProgressLineEraser(() => this.#clear());
   }
 
   begin(title: string): ProgressLine {
@@ -53,17 +53,17 @@ export class TerminalProgress implements ProgressDisplay {
         );
       },
       showCount(number, noun, seconds, workers) {
-        const sentence = (): string => countSentence(title, number, noun, seconds, workers);
+        const sentence = (): string => countProgressSentence(title, number, noun, seconds, workers);
         write(seconds, (width) => sentence().slice(0, width), sentence);
       },
       showStage(text, seconds) {
-        const sentence = (): string => stageSentence(title, text, seconds);
+        const sentence = (): string => stageProgressSentence(title, text, seconds);
         write(seconds, (width) => sentence().slice(0, width), sentence);
       },
       tell: (text) => {
         if (this.#isQuiet) return;
         this.#clear();
-        this.#stream.write(`${printable(`${title}: ${text}`)}\n`);
+        this.#stream.write(`${escapeUnprintable(`${title}: ${text}`)}\n`);
       },
       end: () => this.#end(own),
     };

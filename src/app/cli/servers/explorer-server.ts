@@ -2,7 +2,7 @@
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { type Explorer, NoSuchPath } from "../../../reports/page/explorer.ts";
+import { type ExplorerBackend, NoSuchPath } from "../../../reports/page/explorer.ts";
 import type { ChoicePath } from "../../../reports/page/page-data.ts";
 import { decodeTrace, UnreadableTrace } from "../../../verdicts/trace/trace-bytes.ts";
 
@@ -27,7 +27,11 @@ interface Reply {
 }
 
 /** Listens on `port`, or on any free one for 0.  Rejects where it cannot. */
-export async function serveExplorer(explorer: Explorer, page: string, port: number): Promise<ExplorerServer> {
+export async function serveExplorer(
+  explorer: ExplorerBackend,
+  page: string,
+  port: number,
+): Promise<ExplorerServer> {
   const server = createServer({ maxHeaderSize: LONGEST_QUESTION_BYTES }, (request, response) => {
     reply(request, { server, explorer, page })
       .catch((error: unknown): Reply => explain(error))
@@ -51,7 +55,7 @@ const portOf = (server: Server): number => (server.address() as AddressInfo).por
 
 async function reply(
   request: IncomingMessage,
-  { server, explorer, page }: { server: Server; explorer: Explorer; page: string },
+  { server, explorer, page }: { server: Server; explorer: ExplorerBackend; page: string },
 ): Promise<Reply> {
   if (!isSameOrigin(request, portOf(server))) return text(403, "only the explorer's own page may ask");
   const { pathname, searchParams } = new URL(request.url ?? "/", `http://${LOOPBACK}`);

@@ -1,8 +1,8 @@
 /** The tools that the MCP server offers to assistants. */
 
-import { painter } from "../../../reports/text/paint.ts";
+import { createTerminalStyler } from "../../../reports/text/paint.ts";
 import { EXIT_USAGE } from "../../../verdicts/judge/exit-codes.ts";
-import type { Ranges } from "../../../verdicts/sweep/summary.ts";
+import type { SweepRanges } from "../../../verdicts/sweep/summary.ts";
 import { type ChildOptions, checkInChild } from "../../runner/check-in-child.ts";
 import type { CheckRequest, ProveOptions } from "../../runner/plan/request.ts";
 import { type LaunchOptions, launchChild } from "../../runner/process/launch.ts";
@@ -17,10 +17,10 @@ export interface McpTool {
   /** A JSON Schema of the fields. */
   readonly inputSchema: object;
   /** Runs the tool on fields that match the schema. It writes its files to `folder`. */
-  call(fields: never, context: ToolContext): Promise<ToolAnswer>;
+  call(fields: never, context: ToolContext): Promise<McpToolResult>;
 }
 
-export interface ToolAnswer {
+export interface McpToolResult {
   readonly text: string;
   readonly isError: boolean;
   /** Set if the text is of no use in part. */
@@ -64,7 +64,7 @@ const verbose = {
 };
 const trace = text("the file of a counterexample, as `check` or `prove` names it");
 
-export const TOOLS: readonly McpTool[] = [
+export const MCP_TOOLS: readonly McpTool[] = [
   {
     name: "check",
     description:
@@ -99,7 +99,10 @@ export const TOOLS: readonly McpTool[] = [
       "target",
     ),
     call: ({ bounds = {}, faults = {}, ...request }: CheckRequest, context) =>
-      checkInTime({ ...request, sweeping: { bounds: bounds as Ranges, faults: faults as Ranges } }, context),
+      checkInTime(
+        { ...request, sweeping: { bounds: bounds as SweepRanges, faults: faults as SweepRanges } },
+        context,
+      ),
   },
   {
     name: "prove",
@@ -169,17 +172,21 @@ export const TOOLS: readonly McpTool[] = [
 function checkInTime(
   { verbose = false, ...request }: CheckRequest & { readonly verbose?: boolean },
   { folder, ...options }: ToolContext,
-): Promise<ToolAnswer> {
+): Promise<McpToolResult> {
   const { maxSeconds = STANDARD_LIMITS.maxSeconds } = request;
   const wholeSeconds = request.maxSeconds === undefined ? STANDARD_LIMITS.wholeSeconds : undefined;
   return check({ ...request, maxSeconds, out: folder }, { ...options, wholeSeconds }, verbose);
 }
 
-async function check(request: CheckRequest, options: ChildOptions, isVerbose: boolean): Promise<ToolAnswer> {
+async function check(
+  request: CheckRequest,
+  options: ChildOptions,
+  isVerbose: boolean,
+): Promise<McpToolResult> {
   const reply = await checkInChild(request, options);
   if ("error" in reply) return { text: noticeLine(reply.error), isError: true };
   const { document, traceFiles, remarks, unwritten } = reply;
-  const style = { width: undefined, paint: painter(false), isVerbose, hasCoverage: false };
+  const style = { width: undefined, paint: createTerminalStyler(false), isVerbose, hasCoverage: false };
   const runs = traceFiles.map((files, i) => textOfRun(document.runs[i]!, files, document.runs.length, style));
   const notices = unwritten === undefined ? remarks : remarks + noticeLine(unwritten);
   return {
@@ -189,7 +196,7 @@ async function check(request: CheckRequest, options: ChildOptions, isVerbose: bo
 }
 
 /** The output of a command that only shows something. */
-async function command(signal: AbortSignal | undefined, words: readonly string[]): Promise<ToolAnswer> {
+async function command(signal: AbortSignal | undefined, words: readonly string[]): Promise<McpToolResult> {
   const { exitCode, stdout, stderr } = await launchChild("muchado.js", words, { signal });
   return { text: stdout + stderr, isError: exitCode === null || exitCode >= EXIT_USAGE };
 }

@@ -4,15 +4,15 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { definitionAt } from "../../../systems/language/editor/definition.ts";
 import { parseWithImports } from "../../../systems/language/parser/join-imports.ts";
-import { readProgram } from "../../../systems/language/read-program.ts";
-import type { Import, Program, Span } from "../../../systems/language/syntax/ast.ts";
-import { fileAt, type LanguageError } from "../../../systems/language/syntax/errors.ts";
-import { checkProgram } from "../../../systems/language/types/check.ts";
+import { parseAndCheckProgram } from "../../../systems/language/read-program.ts";
+import type { ImportDeclaration, Program, Span } from "../../../systems/language/syntax/ast.ts";
+import { fileContainingSpan, type LanguageError } from "../../../systems/language/syntax/errors.ts";
+import { typeCheckProgram } from "../../../systems/language/types/check.ts";
 import type { TypedProgram } from "../../../systems/language/types/typed.ts";
 import { readText } from "../../runner/files/text-file.ts";
 
 /** A text that is open in an editor. */
-export interface OpenText {
+export interface EditorDocument {
   readonly uri: string;
   getText(): string;
 }
@@ -26,7 +26,7 @@ interface Range {
 /** As the protocol numbers them. */
 const Severity = { error: 1, warning: 2 } as const;
 
-export class OpenPrograms<Text extends OpenText> {
+export class EditorProgramAnalyzer<Text extends EditorDocument> {
   readonly #documents: { all(): readonly Text[] };
 
   constructor(documents: { all(): readonly Text[] }) {
@@ -40,7 +40,7 @@ export class OpenPrograms<Text extends OpenText> {
 
   /** Parses a text and infers its types, as far as its errors allow. */
   typedIn(text: Text, source?: string): TypedProgram {
-    return checkProgram(this.programIn(text, source)).typed;
+    return typeCheckProgram(this.programIn(text, source)).typed;
   }
 
   /** The texts whose errors may depend on `changed`: itself, and all that import something. */
@@ -52,7 +52,7 @@ export class OpenPrograms<Text extends OpenText> {
   /** The errors and warnings of a program. Those in an imported file are shown at the import. */
   diagnosticsOf(text: Text): object[] {
     const file = pathOf(text);
-    const read = readProgram(text.getText(), file, this.#read);
+    const read = parseAndCheckProgram(text.getText(), file, this.#read);
     const all = [...read.errors, ...("typed" in read ? read.typed.warnings : [])];
     const imports = all.every((error) => error.file === file) ? [] : importsOf(this.programIn(text));
     return all.map((error, i) => {
@@ -80,7 +80,7 @@ export class OpenPrograms<Text extends OpenText> {
       const start = { line: 0, character: 0 };
       return { uri: uriOf(join(dirname(program.file), name.text)), range: { start, end: start } };
     }
-    const file = fileAt(program, name.span);
+    const file = fileContainingSpan(program, name.span);
     return { uri: file === program.file ? text.uri : uriOf(file), range: rangeOf(name.span) };
   }
 
@@ -92,10 +92,10 @@ export class OpenPrograms<Text extends OpenText> {
       ?.getText() ?? readText(path);
 }
 
-const importsOf = ({ declarations }: Program): Import[] =>
-  declarations.filter(({ kind }) => kind === "import") as Import[];
+const importsOf = ({ declarations }: Program): ImportDeclaration[] =>
+  declarations.filter(({ kind }) => kind === "import") as ImportDeclaration[];
 
-const pathOf = ({ uri }: OpenText): string => (uri.startsWith("file:") ? fileURLToPath(uri) : uri);
+const pathOf = ({ uri }: EditorDocument): string => (uri.startsWith("file:") ? fileURLToPath(uri) : uri);
 const uriOf = (path: string): string => pathToFileURL(resolve(path)).href;
 
 const placeOf = ({ line, column, length }: Pick<LanguageError, "line" | "column" | "length">): Range => ({

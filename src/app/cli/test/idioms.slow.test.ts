@@ -12,7 +12,7 @@ import { explore } from "../../../search/explore/explore.ts";
 import { simulateAndReplay } from "../../../search/simulate/test/fixtures/simulated.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";
 import { check } from "../../embed/check.ts";
-import { openExports, openModule } from "../../runner/targets/model-file.ts";
+import { loadExportedModels, loadModuleExports } from "../../runner/targets/model-file.ts";
 import { folder } from "./fixtures/command.ts";
 import { CHANGEABLE, CONSTANTS, FIELDS, FILLING, ORDINARY, READING, WRITING } from "./fixtures/idioms.ts";
 
@@ -71,8 +71,8 @@ ${IDIOMS.map(
 ).join("\n")}`;
 
 const path = join(folder({ "idioms.mjs": FILE }), "idioms.mjs");
-const withProbes = new Map((await openModule(path)).map((found) => [found.export, found.model]));
-const inHand = new Map((await openExports(path)).exports) as ReadonlyMap<string, Model>;
+const withProbes = new Map((await loadExportedModels(path)).map((found) => [found.export, found.model]));
+const inHand = new Map((await loadModuleExports(path)).exports) as ReadonlyMap<string, Model>;
 
 type Outcome = "as ordinary objects" | "refused" | "something else";
 
@@ -153,8 +153,8 @@ export default model({ name: "reset", about: "two rows", bounds: {}, system: () 
     properties: { notReset: always((s) => s.rows[1].x !== 1) },
   })) });`;
   const file = join(folder({ "reset.mjs": source }), "reset.mjs");
-  const bare = new Map((await openExports(file)).exports).get("default") as Model;
+  const bare = new Map((await loadModuleExports(file)).exports).get("default") as Model;
   expect((await check(bare, { maxBytes: 2 ** 24 })).verdict).toBe("violated");
-  const [found] = await openModule(file);
+  const [found] = await loadExportedModels(file);
   expect(explore(instantiate(found!.model), { maxBytes: 2 ** 24 }).ending).toBe("violation");
 });

@@ -11,7 +11,7 @@ import { flag } from "../../../modelling/schema/schema.ts";
 import { exploreBriefly } from "../../../search/explore/explore-briefly.ts";
 import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
 import { check } from "../../embed/check.ts";
-import { openExports } from "../../runner/targets/model-file.ts";
+import { loadModuleExports } from "../../runner/targets/model-file.ts";
 import { counting, folder, muchado, project } from "./fixtures/command.ts";
 import { WRONG_MODELS } from "./fixtures/wrong-models.ts";
 
@@ -23,7 +23,7 @@ const cwd = project(WRONG_MODELS, ["muchado", "lodash"]);
 /** The model as a test has it: loaded without probes. */
 async function inHand(target: string): Promise<Model> {
   const [file, name = "default"] = target.split(":");
-  return new Map((await openExports(join(cwd, file!))).exports).get(name) as Model;
+  return new Map((await loadModuleExports(join(cwd, file!))).exports).get(name) as Model;
 }
 
 /** What `check(model)` says of each target in another process, where stacks have the lines of the source. */

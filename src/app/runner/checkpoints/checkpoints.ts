@@ -2,13 +2,13 @@
 
 import { existsSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { printable } from "../../../reports/text/printable.ts";
-import type { ConvertStates } from "../../../search/explore/checkpoints/snapshot.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
+import type { StateLayoutConverter } from "../../../search/explore/checkpoints/snapshot.ts";
 import {
-  partsToFill,
   restoreSnapshot,
   type Snapshot,
   SnapshotTooLarge,
+  snapshotArraySinks,
 } from "../../../search/explore/checkpoints/snapshot.ts";
 import type { DeadValues } from "../../../search/explore/dead/rules.ts";
 import type { Exploration, ParallelOptions } from "../../../search/explore/explore.ts";
@@ -21,19 +21,19 @@ import {
 } from "../files/checkpoint-format.ts";
 import { isFolder } from "../files/folder-files.ts";
 import { makeFolder } from "../files/make-folder.ts";
-import { fileStemOf, UniqueNames } from "../files/run-name.ts";
-import type { OpenedCheckpoint } from "../old-formats/old-formats.ts";
-import { oldFormatsOf } from "../old-formats/old-formats.ts";
+import { runFileStem, UniqueFileNames } from "../files/run-name.ts";
+import type { ConvertibleCheckpoint } from "../old-formats/old-formats.ts";
+import { legacyFormatAdapterOf } from "../old-formats/old-formats.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckpointSettings } from "../plan/settings.ts";
 import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { modelDigest } from "../targets/model-digest.ts";
 import { layoutDigest, requireSameIdentity, searchIdentityOf } from "./identity.ts";
-import { inputsWarning } from "./model-inputs.ts";
+import { uncomparedInputsWarning } from "./model-inputs.ts";
 
 /** The checkpoint that a run resumes. */
-interface Source extends OpenedCheckpoint {
+interface Source extends ConvertibleCheckpoint {
   readonly path: string;
   readonly reader: CheckpointReader;
   readonly groups: readonly IdGroup[];
@@ -68,7 +68,7 @@ export class RunCheckpoints {
       from.isFormer ? { ...identity, layout: from.identity.layout } : identity,
     );
     if (from.doubt !== undefined) {
-      printRemark(printable(`${from.path}: ${from.doubt}, so ${identity.model} begins anew`));
+      printRemark(escapeUnprintable(`${from.path}: ${from.doubt}, so ${identity.model} begins anew`));
       return;
     }
     this.#from = from;
@@ -84,7 +84,7 @@ export class RunCheckpoints {
 
   /** The plan that fits the checkpoint: a search that an earlier version began goes on under that version's rules. */
   planToResume(plan: PlannedRun): PlannedRun {
-    return (this.#isEarlier ? oldFormatsOf(plan).earlierPlan() : undefined) ?? plan;
+    return (this.#isEarlier ? legacyFormatAdapterOf(plan).earlierPlan() : undefined) ?? plan;
   }
 
   /** The rules for dead values with which the resumed search has begun. */
@@ -126,7 +126,9 @@ export class RunCheckpoints {
       return writeFailureText(to, error);
     }
     printRemark(
-      printable(`left a checkpoint of ${snapshot.header.states} states; --resume ${to} goes on from there`),
+      escapeUnprintable(
+        `left a checkpoint of ${snapshot.header.states} states; --resume ${to} goes on from there`,
+      ),
     );
     return undefined;
   }
@@ -150,7 +152,7 @@ export async function tryToWriteCheckpoint(
     await writeCheckpoint(to, identity, snapshot);
     return true;
   } catch (error) {
-    printRemark(printable(writeFailureText(to, error)));
+    printRemark(escapeUnprintable(writeFailureText(to, error)));
     return false;
   }
 }
@@ -162,7 +164,7 @@ export async function openCheckpoint(
   now: SearchIdentity,
 ): Promise<CheckpointReader> {
   const reader = new CheckpointReader(path);
-  const { identity, doubt } = await oldFormatsOf(plan).checkpoint(path, reader, now);
+  const { identity, doubt } = await legacyFormatAdapterOf(plan).checkpoint(path, reader, now);
   requireSameIdentity(path, identity, now);
   if (doubt !== undefined) throw new UsageError(`${path}: this run cannot go on from there: ${doubt}`);
   return reader;
@@ -174,7 +176,9 @@ function removeOld(path: string): void {
     rmSync(path, { force: true });
   } catch (error) {
     printRemark(
-      printable(`${path} is of no use any more, and could not be removed: ${(error as Error).message}`),
+      escapeUnprintable(
+        `${path} is of no use any more, and could not be removed: ${(error as Error).message}`,
+      ),
     );
   }
 }
@@ -187,12 +191,12 @@ function writeFailureText(path: string, error: unknown): string {
  * The runs that checkpoints are of: a release may have begun one with a theorem as it was stated then, or with fewer properties.
  * @throws UsageError
  */
-export function withResumedTheorems(
+export function plansMatchingCheckpoints(
   plans: readonly PlannedRun[],
   resume: string | undefined,
 ): Promise<PlannedRun[]> {
   const resumed = async (plan: PlannedRun): Promise<PlannedRun> => {
-    const released = resume === undefined ? undefined : oldFormatsOf(plan).asReleased();
+    const released = resume === undefined ? undefined : legacyFormatAdapterOf(plan).asReleased();
     if (released === undefined) return resume === undefined ? plan : withResumedProperties(plan, resume);
     const path = placeToRead(resume!, `${stemOfPlan(released)}.checkpoint`, plans.length);
     if (!existsSync(path)) return plan;
@@ -200,26 +204,30 @@ export function withResumedTheorems(
     const isCurrent = code === (await modelDigest(plan.origin, plan.instance));
     if (isCurrent || bounds.times !== released.instance.bounds.times) return plan;
     printRemark(
-      printable(`${path}: an earlier version began this search, so it goes on with times=${bounds.times}`),
+      escapeUnprintable(
+        `${path}: an earlier version began this search, so it goes on with times=${bounds.times}`,
+      ),
     );
     return released;
   };
   const withResumedProperties = (plan: PlannedRun, place: string): PlannedRun => {
-    const released = oldFormatsOf(plan).withReleasedProperties();
+    const released = legacyFormatAdapterOf(plan).withReleasedProperties();
     if (released === undefined) return plan;
     const path = placeToRead(place, `${stemOfPlan(plan)}.checkpoint`, plans.length);
     if (!existsSync(path)) return plan;
     const { properties } = new CheckpointReader(path).identity;
     if (properties.join() !== released.properties.join()) return plan;
     const lacking = plan.properties.filter((name) => !properties.includes(name));
-    printRemark(printable(`${path}: this search began without ${lacking.join(" and ")}, and goes on so`));
+    printRemark(
+      escapeUnprintable(`${path}: this search began without ${lacking.join(" and ")}, and goes on so`),
+    );
     return released;
   };
   return Promise.all(plans.map(resumed));
 }
 
 const stemOfPlan = ({ target, instance }: PlannedRun): string =>
-  fileStemOf({ target, bounds: instance.bounds, faults: instance.budgets });
+  runFileStem({ target, bounds: instance.bounds, faults: instance.budgets });
 
 /** @returns the checkpoints of each run, in the order of the plans.  @throws UsageError */
 export async function planCheckpoints(
@@ -229,7 +237,7 @@ export async function planCheckpoints(
   if (checkpoint === undefined && resume === undefined) return plans.map(() => undefined);
   if (plans.some(({ order }) => order !== undefined))
     throw new UsageError("--reduce order: such a run may have to begin again, so it has no checkpoints");
-  const names = new UniqueNames();
+  const names = new UniqueFileNames();
   const found: RunCheckpoints[] = [];
   for (const plan of plans) {
     const { target } = plan;
@@ -239,7 +247,8 @@ export async function planCheckpoints(
     const identity = await searchIdentityOf(plan);
     // A folder has no checkpoint for runs that finished or never began.
     const isThere = from !== undefined && (from === resume || existsSync(from));
-    if (from !== undefined && !isThere) printRemark(printable(`${from} is not there: ${target} begins anew`));
+    if (from !== undefined && !isThere)
+      printRemark(escapeUnprintable(`${from} is not there: ${target} begins anew`));
     const source = isThere ? await openSource(from, plan, identity) : undefined;
     found.push(new RunCheckpoints(identity, { to, from: source, everySeconds: checkpointSeconds }));
   }
@@ -248,13 +257,15 @@ export async function planCheckpoints(
 
 async function openSource(path: string, plan: PlannedRun, now: SearchIdentity): Promise<Source> {
   const reader = new CheckpointReader(path);
-  const recognized = await oldFormatsOf(plan).checkpoint(path, reader, now);
-  const warning = await inputsWarning(plan, reader.identity.inputs);
-  const former = plan.instance.model.former && oldFormatsOf(plan).earlierPlan();
+  const recognized = await legacyFormatAdapterOf(plan).checkpoint(path, reader, now);
+  const warning = await uncomparedInputsWarning(plan, reader.identity.inputs);
+  const former = plan.instance.model.former && legacyFormatAdapterOf(plan).earlierPlan();
   const isFormer = former !== undefined && layoutDigest(former.instance) === reader.identity.layout;
   if (isFormer)
     printRemark(
-      printable(`${path}: an earlier version began this search, so it goes on with that version's model`),
+      escapeUnprintable(
+        `${path}: an earlier version began this search, so it goes on with that version's model`,
+      ),
     );
   return { ...recognized, path, reader, groups: plan.groups, warning, isFormer };
 }
@@ -301,7 +312,7 @@ function resumingFrom({
 }: Source): NonNullable<ParallelOptions["resume"]> {
   return (...into) => {
     const restored = checkpointRestorer(path, reader, groups, convertStates)(...into);
-    if (warning !== undefined) printRemark(printable(warning));
+    if (warning !== undefined) printRemark(escapeUnprintable(warning));
     return restored;
   };
 }
@@ -311,11 +322,11 @@ export function checkpointRestorer(
   path: string,
   reader: CheckpointReader,
   groups: readonly IdGroup[] = [],
-  convertStates?: ConvertStates,
+  convertStates?: StateLayoutConverter,
 ): NonNullable<ParallelOptions["resume"]> {
   return (instance, memory, maxBytes) => {
     try {
-      reader.fill(partsToFill(reader.snapshot, instance, memory, maxBytes, convertStates));
+      reader.fill(snapshotArraySinks(reader.snapshot, instance, memory, maxBytes, convertStates));
       return restoreSnapshot(reader.snapshot, instance, memory, maxBytes, groups);
     } catch (error) {
       if (error instanceof SnapshotTooLarge)

@@ -3,17 +3,17 @@
 import { createHash } from "node:crypto";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { assignmentsText } from "../../../modelling/model/assignments.ts";
-import { foreignCodeIn, foreignExecutables } from "../../../modelling/model/foreign-code.ts";
+import { executableDigestsByCode, foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PartitionId } from "../../../search/explore/kernel/partition-router.ts";
 import { idNamesOf } from "../../../search/explore/reduce/symmetry.ts";
 import type { SearchIdentity } from "../files/checkpoint-format.ts";
-import { changedInputs } from "../files/input.ts";
+import { changedExternalInputs } from "../files/input.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { readToolVersion } from "../process/tool-version.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { modelDigest } from "../targets/model-digest.ts";
-import { inputsOf } from "./model-inputs.ts";
+import { externalInputsOf } from "./model-inputs.ts";
 
 /** @throws UsageError, which names the differences, unless both identities are the same */
 export function requireSameIdentity(path: string, then: SearchIdentity, now: SearchIdentity): void {
@@ -25,10 +25,12 @@ export function requireSameIdentity(path: string, then: SearchIdentity, now: Sea
 /** The identity of a run's search, or of one `partition` of it. */
 export async function searchIdentityOf(plan: PlannedRun, partition?: PartitionId): Promise<SearchIdentity> {
   const { instance, origin, properties, groups, dead } = plan;
-  const inputs = await inputsOf(plan);
+  const inputs = await externalInputsOf(plan);
   const { model, bounds, budgets: faults } = instance;
   const sites = groups.flatMap((group) => group.sites ?? []);
-  const executables = foreignCodeIn(instance.root).flatMap((code) => foreignExecutables.get(code) ?? []);
+  const executables = foreignCodeDigestsIn(instance.root).flatMap(
+    (code) => executableDigestsByCode.get(code) ?? [],
+  );
   return {
     version: readToolVersion().version,
     model: model.name,
@@ -69,7 +71,7 @@ function compare(then: SearchIdentity, now: SearchIdentity): string[] {
       ? ["the harness's executable has changed since: by a library, a setting, its folder or the toolchain"]
       : []),
     ...(then.code === now.code && then.inputs && now.inputs
-      ? changedInputs(then.inputs, now.inputs)
+      ? changedExternalInputs(then.inputs, now.inputs)
       : []
     ).map((name) => `the model reads ${name}, which has changed since`),
     ...(isOther || then.code !== now.code || then.layout === now.layout

@@ -8,10 +8,10 @@ import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { loadModel, type ModelReference } from "../../../modelling/model/load.ts";
 import { isEngineFile } from "../../../modelling/model/stack.ts";
-import { fileInput, type ModelInput, variableInput } from "../files/input.ts";
-import { serveTask } from "../process/task-thread.ts";
+import { type ExternalInputDigest, environmentVariableDigest, inputFileDigest } from "../files/input.ts";
+import { serveThreadTask } from "../process/task-thread.ts";
 
-export interface InputsTask {
+export interface ExternalInputsTask {
   readonly reference: ModelReference;
   readonly bounds: Assignments;
   readonly faults: Assignments;
@@ -20,9 +20,13 @@ export interface InputsTask {
 /** Their contents differ from one process to the next. */
 const SYSTEM_FILE = /^\/(dev|proc|sys)\//;
 
-const inputs: ModelInput[] = [];
+const inputs: ExternalInputDigest[] = [];
 
-async function* work({ reference, bounds, faults }: InputsTask): AsyncGenerator<ModelInput[]> {
+async function* work({
+  reference,
+  bounds,
+  faults,
+}: ExternalInputsTask): AsyncGenerator<ExternalInputDigest[]> {
   // Listings of folders are left out: the checkpoint itself may change them.
   watchFiles(fs, "readFileSync");
   watchFiles(fs, "existsSync");
@@ -46,7 +50,7 @@ function watchFiles(owner: object, name: string): void {
     const result = original(...given);
     if (caller.startsWith("node:") || isEngineFile(pathOf(caller)) || SYSTEM_FILE.test(path)) return result;
     const note = (contents: unknown): unknown => {
-      inputs.push(fileInput(basename(path), contents));
+      inputs.push(inputFileDigest(basename(path), contents));
       return contents;
     };
     return result instanceof Promise ? result.then(note) : note(result);
@@ -66,7 +70,7 @@ function watchVariables(module: string): void {
     },
     get: function watched(variables, name) {
       if (typeof name === "string" && !isCopying && callerOf(watched) === module)
-        inputs.push(variableInput(name, variables[name]));
+        inputs.push(environmentVariableDigest(name, variables[name]));
       return Reflect.get(variables, name);
     },
     set: (variables, name, value) => Reflect.set(variables, name, value),
@@ -86,4 +90,4 @@ function callerOf(callee: (...given: never[]) => unknown): string {
 
 const pathOf = (place: string): string => (place.startsWith("file:") ? fileURLToPath(place) : place);
 
-void serveTask(work);
+void serveThreadTask(work);

@@ -10,9 +10,13 @@ import { createHash } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync, statSync } from "node:fs";
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
-import type { PartToFill, Snapshot, SnapshotHeader } from "../../../search/explore/checkpoints/snapshot.ts";
+import type {
+  Snapshot,
+  SnapshotArraySink,
+  SnapshotHeader,
+} from "../../../search/explore/checkpoints/snapshot.ts";
 import { UsageError } from "../process/usage-error.ts";
-import type { ModelInput } from "./input.ts";
+import type { ExternalInputDigest } from "./input.ts";
 
 /** Identifies a search. A run can resume a checkpoint only if all of this but the version is the same. */
 export interface SearchIdentity {
@@ -23,8 +27,8 @@ export interface SearchIdentity {
   readonly code: string;
   /** Digests of the bytes of the harnesses that a toolchain has built, and of the packages of those in JavaScript. Earlier releases did not record them. */
   readonly executables?: readonly string[];
-  /** What the model read besides its code; see `inputsOf`. Absent if that is not known, as in earlier releases. */
-  readonly inputs?: readonly ModelInput[];
+  /** What the model read besides its code; see `externalInputsOf`. Absent if that is not known, as in earlier releases. */
+  readonly inputs?: readonly ExternalInputDigest[];
   /** A digest of how states are laid out. */
   readonly layout: string;
   readonly bounds: { readonly [name: string]: number };
@@ -176,7 +180,7 @@ export class CheckpointReader {
   }
 
   /** Reads the stored parts into `parts`, in order.  @throws UsageError if they are damaged. */
-  fill(parts: readonly PartToFill[]): void {
+  fill(parts: readonly SnapshotArraySink[]): void {
     if (parts.map(({ byteLength }) => byteLength).join() !== this.#bytes.join()) this.#refuse(NOT_WHOLE);
     const file = this.#open();
     try {
@@ -228,7 +232,7 @@ const NOT_WHOLE = "the checkpoint is cut short or damaged; nothing in it is used
 
 function elementsOf(
   { buffer, byteOffset, byteLength }: Uint8Array,
-  { BYTES_PER_ELEMENT }: PartToFill,
+  { BYTES_PER_ELEMENT }: SnapshotArraySink,
 ): Int32Array | Uint16Array {
   const length = byteLength / BYTES_PER_ELEMENT;
   return BYTES_PER_ELEMENT === 4

@@ -4,7 +4,7 @@ import { randomUUID } from "node:crypto";
 import { closeSync, openSync, statfsSync, unlinkSync } from "node:fs";
 import { join } from "node:path";
 import type { SearchMemory } from "../../../search/explore/kernel/search-memory.ts";
-import { type DiskOptions, whyFull } from "../../../search/explore/kernel/spill-file.ts";
+import { type SpillFileOptions, whySpillFileIsFull } from "../../../search/explore/kernel/spill-file.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { makeFolder } from "./make-folder.ts";
 
@@ -17,7 +17,7 @@ export interface DiskLimits {
 /** The part of the free space that the file takes by default. A checkpoint and the one that replaces it each take as much again. */
 const DEFAULT_PART = 0.25;
 
-export class DiskFile implements DiskOptions {
+export class StateSpillFile implements SpillFileOptions {
   readonly file: number;
   readonly maxBytes: number;
   readonly #folder: string;
@@ -40,7 +40,7 @@ export class DiskFile implements DiskOptions {
 
   /** An error message if the file could take no more states. */
   failureOf({ disk }: SearchMemory): string | undefined {
-    const why = disk && whyFull(disk);
+    const why = disk && whySpillFileIsFull(disk);
     if (why === undefined) return undefined;
     const limit = `they have filled the ${Math.round(this.maxBytes / 2 ** 20)} MiB that --max-disk allows`;
     return `--disk ${this.#folder} takes no more states: ${why === "limit" ? limit : why.error}`;

@@ -4,7 +4,10 @@ import { extname } from "node:path";
 export const extensionOf = (path: string): string => extname(path).toLowerCase();
 
 /** Splits `path:wanted`, where `wanted` names an export. A path alone wants none. */
-export function pathAndExport(name: string): { readonly path: string; readonly wanted: string | undefined } {
+export function splitPathAndExport(name: string): {
+  readonly path: string;
+  readonly wanted: string | undefined;
+} {
   const [, path = name, wanted] = /^(.+\.\w+):([\p{L}_$][\p{L}\d_$]*)$/u.exec(name) ?? [];
   return { path, wanted };
 }

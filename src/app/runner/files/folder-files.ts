@@ -15,7 +15,7 @@ interface RecordingKind {
 }
 
 /** The files that `paths` name, each once. `-` stays, for standard input.  @throws UsageError if a folder has none */
-export function recordingsAt(paths: readonly string[], { choose, lack }: RecordingKind): string[] {
+export function listRecordingFiles(paths: readonly string[], { choose, lack }: RecordingKind): string[] {
   const files = paths.flatMap((path) => {
     if (path === "-" || !isFolder(path)) return [path];
     const found = filesBelow(path, choose);

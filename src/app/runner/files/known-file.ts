@@ -5,7 +5,7 @@ import { dirname, join, relative, resolve, sep } from "node:path";
 import { writeAtomically } from "../../../base/atomic-write.ts";
 import { withFileLock } from "../../../base/file-lock.ts";
 import { realPathOf } from "../../../base/real-path.ts";
-import { printable } from "../../../reports/text/printable.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import {
   DEFAULT_KNOWN_FILE,
   type KnownViolation,
@@ -17,7 +17,7 @@ import { UsageError } from "../process/usage-error.ts";
 import { readText } from "./text-file.ts";
 import { checkWritable } from "./writable.ts";
 
-export interface KnownOptions {
+export interface KnownViolationsFileOptions {
   /** The file that the user has named, if any. */
   readonly path?: string | undefined;
   /** Where the file is otherwise. */
@@ -31,7 +31,7 @@ type Validate = (value: unknown) => string | undefined;
 
 const keyOf = ({ target, id }: Pick<KnownViolation, "target" | "id">): string => `${target}\n${id}`;
 
-export class KnownFile {
+export class KnownViolationsFile {
   readonly path: string;
   readonly isStandard: boolean;
   readonly accepts: boolean;
@@ -48,7 +48,7 @@ export class KnownFile {
     path: given,
     folder = ".",
     accepts = false,
-  }: KnownOptions): Promise<KnownFile | undefined> {
+  }: KnownViolationsFileOptions): Promise<KnownViolationsFile | undefined> {
     if (given === "") throw new UsageError("--known needs the name of a file");
     const path = given ?? join(folder, DEFAULT_KNOWN_FILE);
     if (!existsSync(path) && !accepts) {
@@ -56,8 +56,8 @@ export class KnownFile {
       throw new UsageError(`${path}: there is no such file of known violations; --accept writes it`);
     }
     if (accepts) checkWritable(`--accept: ${path}`, path);
-    const { findKnownProblem } = await import("../../../verdicts/gate/validate.ts");
-    return new KnownFile(path, accepts, findKnownProblem);
+    const { findKnownViolationsProblem } = await import("../../../verdicts/gate/validate.ts");
+    return new KnownViolationsFile(path, accepts, findKnownViolationsProblem);
   }
 
   private constructor(path: string, accepts: boolean, validate: Validate) {
@@ -69,7 +69,7 @@ export class KnownFile {
     this.#entries = this.#read().entries;
     for (const target of new Set(this.#entries.map(({ target }) => target).filter(this.#isMissing))) {
       const end = accepts ? "they are removed" : "if it was renamed, --accept replaces them";
-      printRemark(printable(`${path} has violations of ${target}, which does not exist: ${end}`));
+      printRemark(escapeUnprintable(`${path} has violations of ${target}, which does not exist: ${end}`));
     }
   }
 
@@ -90,7 +90,7 @@ export class KnownFile {
     if (forgotten.length > 0) this.#write((all) => all.filter(({ id }) => !ids.includes(id)));
     this.#entries = this.#entries.filter((one) => !forgotten.includes(one));
     for (const { id, target } of forgotten)
-      printRemark(printable(`removed ${id} of ${target} from ${this.path}`));
+      printRemark(escapeUnprintable(`removed ${id} of ${target} from ${this.path}`));
     return ids.filter((id) => forgotten.every((one) => one.id !== id));
   }
 

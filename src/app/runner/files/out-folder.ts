@@ -4,28 +4,28 @@ import { existsSync, readdirSync, realpathSync, rmSync, writeFileSync } from "no
 import { basename, join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { writeAtomically } from "../../../base/atomic-write.ts";
-import { specifierOf } from "../../../modelling/model/bundling/bundled-models.ts";
+import { bundledModelSpecifier } from "../../../modelling/model/bundling/bundled-models.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import type { SolverScript } from "../../../proofs/prove/prove.ts";
 import { proofDocument } from "../../../reports/runs/proof-document.ts";
-import { printable } from "../../../reports/text/printable.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import { documentToJson, type ResultsDocument } from "../../../verdicts/judge/document.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { encodeTrace, type TraceEncoding } from "../../../verdicts/trace/trace-bytes.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { makeFolder } from "./make-folder.ts";
-import { fileStemOf, safeFileName, UniqueNames } from "./run-name.ts";
+import { runFileStem, safeFileName, UniqueFileNames } from "./run-name.ts";
 
 const LONGEST_PROPERTY_BYTES = 60;
 
 const stemOfRun = (run: Run): string =>
-  run.proof ? `${fileStemOf({ ...run, bounds: run.proof.fixed, faults: {} })}-proof` : fileStemOf(run);
+  run.proof ? `${runFileStem({ ...run, bounds: run.proof.fixed, faults: {} })}-proof` : runFileStem(run);
 
 export class OutFolder {
   readonly #path: string;
-  readonly #names = new UniqueNames();
+  readonly #names = new UniqueFileNames();
 
   /** Creates the folder and tries a write.  @throws UsageError, which begins with the option `by` */
   constructor(path: string, by = "--out") {
@@ -53,7 +53,7 @@ export class OutFolder {
     for (const old of readdirSync(folder)) if (/^\d+-.*\.smt2$/.test(old)) rmSync(join(folder, old));
     for (const [i, { name, text }] of scripts.entries()) {
       const file = `${String(i + 1).padStart(3, "0")}-${safeFileName(name, 2 * LONGEST_PROPERTY_BYTES)}.smt2`;
-      writeAtomically(join(folder, file), `; ${printable(name)}: it holds if this is unsat\n${text}`);
+      writeAtomically(join(folder, file), `; ${escapeUnprintable(name)}: it holds if this is unsat\n${text}`);
     }
   }
 
@@ -67,16 +67,16 @@ export class OutFolder {
     extension: string,
     codeWith: (imported: string) => string,
   ): string {
-    const from = JSON.stringify(specifierOf(origin) ?? this.#pathTo(origin));
+    const from = JSON.stringify(bundledModelSpecifier(origin) ?? this.#pathTo(origin));
     const name = origin.export === "default" ? "model" : `{ ${origin.export} as model }`;
     const target = basename(run.target).replace(/\.m?[jt]s(?=$|:)/, "");
-    const stem = fileStemOf({ ...run, target, bounds: run.proof!.fixed, faults: {} });
+    const stem = runFileStem({ ...run, target, bounds: run.proof!.fixed, faults: {} });
     return this.#write(`${stem}-inferred`, extension, codeWith(`${name} from ${from}`));
   }
 
   /** Writes a trace.  @returns the path of the file. */
   writeTrace(trace: TraceDocument, encoding: TraceEncoding): string {
-    const stem = `${fileStemOf(trace)}-${safeFileName(trace.property.name, LONGEST_PROPERTY_BYTES)}`;
+    const stem = `${runFileStem(trace)}-${safeFileName(trace.property.name, LONGEST_PROPERTY_BYTES)}`;
     return this.#write(stem, encoding === "json" ? ".trace.json" : ".trace", encodeTrace(trace, encoding));
   }
 

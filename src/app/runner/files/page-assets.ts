@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import { build } from "../../../modelling/model/bundling/bundler.ts";
+import { buildWithEsbuild } from "../../../modelling/model/bundling/bundler.ts";
 
 export interface PageAssets {
   readonly script: string;
@@ -25,7 +25,7 @@ export async function pageAssets(script: "trace-page" | "explorer-page"): Promis
 
 /** Bundles a script or a style sheet with its imports. */
 export async function bundleAsset(entry: URL): Promise<string> {
-  const { outputFiles } = await build({
+  const { outputFiles } = await buildWithEsbuild({
     entryPoints: [fileURLToPath(entry)],
     write: false,
     bundle: true,

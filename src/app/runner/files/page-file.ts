@@ -3,16 +3,16 @@
 import { writeAtomically } from "../../../base/atomic-write.ts";
 import type { TracePage } from "../../../reports/page/page-data.ts";
 import { pageHtml } from "../../../reports/page/page-html.ts";
-import { runText, undecidedLines } from "../../../reports/runs/run-text.ts";
-import { painter } from "../../../reports/text/paint.ts";
-import { withShownReason } from "../../../reports/traces/shown-reason.ts";
+import { runReportText, undecidedPropertyLines } from "../../../reports/runs/run-text.ts";
+import { createTerminalStyler } from "../../../reports/text/paint.ts";
+import { withDisplayedReason } from "../../../reports/traces/shown-reason.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { toStoredTrace } from "../../../verdicts/trace/stored-trace.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
 import { pageAssets } from "./page-assets.ts";
 import { checkWritable } from "./writable.ts";
 
-export class PageFile {
+export class HtmlTraceFile {
   readonly #path: string;
   readonly #traces: TraceDocument[] = [];
   readonly #runs: Run[] = [];
@@ -37,13 +37,18 @@ export class PageFile {
     const traces = [
       ...this.#traces.filter(isViolation),
       ...this.#traces.filter((trace) => !isViolation(trace)),
-    ].map((trace) => toStoredTrace(withShownReason(trace)));
+    ].map((trace) => toStoredTrace(withDisplayedReason(trace)));
     const [first] = traces;
     const title = first === undefined ? "no trace to show" : `${first.target}: ${first.property.name}`;
-    const plain = { width: undefined, paint: painter(false), hasCoverage: true, isVerbose: true };
+    const plain = {
+      width: undefined,
+      paint: createTerminalStyler(false),
+      hasCoverage: true,
+      isVerbose: true,
+    };
     const data: TracePage = {
       traces,
-      answer: this.#runs.map((run) => runText(run, plain)).join("\n"),
+      answer: this.#runs.map((run) => runReportText(run, plain)).join("\n"),
       undecided: this.#runs.flatMap((run) => doubtsOf(run).map((line) => `${run.target}: ${line}`)),
     };
     writeAtomically(
@@ -57,5 +62,5 @@ export class PageFile {
 const doubtsOf = (run: Run): string[] => [
   ...(run.failure === null ? [] : ["the run failed"]),
   ...run.vacuous.map((what) => `vacuous: ${what}`),
-  ...undecidedLines(run),
+  ...undecidedPropertyLines(run),
 ];

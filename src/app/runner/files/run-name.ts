@@ -7,7 +7,7 @@ import type { Run } from "../../../verdicts/judge/run.ts";
 const LONGEST_STEM_BYTES = 160;
 
 /** Hands out unique file names for one folder. A repeated name gets a number. */
-export class UniqueNames {
+export class UniqueFileNames {
   /** In lower case, since some file systems ignore case. */
   readonly #taken: Set<string>;
 
@@ -24,7 +24,7 @@ export class UniqueNames {
 }
 
 /** `models-counter.ts-top=3` */
-export function fileStemOf({ target, bounds, faults }: Pick<Run, "target" | "bounds" | "faults">): string {
+export function runFileStem({ target, bounds, faults }: Pick<Run, "target" | "bounds" | "faults">): string {
   const values = assignmentsText({ ...bounds, ...faults }, "-");
   return safeFileName(values === "" ? target : `${target}-${values}`, LONGEST_STEM_BYTES);
 }

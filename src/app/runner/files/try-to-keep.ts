@@ -6,7 +6,7 @@ import { printRemark } from "../process/notices.ts";
 const unwritable = new Set<string>();
 
 /** A full disk must not cost a run its answer, so a failure is only reported, once for each file.  @returns whether it is written */
-export function tryToKeep(file: string, write: () => void): boolean {
+export function tryToWriteFile(file: string, write: () => void): boolean {
   try {
     write();
     return true;

@@ -11,7 +11,7 @@ export function checkWritable(what: string, path: string): void {
 }
 
 /** Checks that files can be written to a folder, which need not exist yet.  @throws UsageError, beginning with `path` */
-export function checkFolder(path: string): void {
+export function checkFolderWritable(path: string): void {
   let there = resolve(path);
   while (!existsSync(there) && there !== dirname(there)) there = dirname(there);
   const problem = whyNotFolder(there);

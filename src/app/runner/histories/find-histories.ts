@@ -1,10 +1,10 @@
 import { dirname } from "node:path";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
-import { recordingsAt } from "../files/folder-files.ts";
+import { listRecordingFiles } from "../files/folder-files.ts";
 import { decodeFileText, LARGEST_TEXT_BYTES } from "../files/text-file.ts";
 
-export const STANDARD_INPUT = "-";
+export const STDIN_FILE_NAME = "-";
 
 /** The extensions that count as histories in a folder. */
 const ENDINGS = /\.(edn|jsonl|ndjson|json|txt|log|csv|tsv)(\.gz)?$/i;
@@ -20,7 +20,7 @@ const OF_JEPSEN = "history.edn";
  */
 export function historyFiles(words: readonly string[]): string[] {
   const lack = "no history is in this folder; they end in .edn, .jsonl, .json, .txt, .log or .csv";
-  return recordingsAt(words, { choose: historiesAmong, lack });
+  return listRecordingFiles(words, { choose: historiesAmong, lack });
 }
 
 function historiesAmong(names: string[]): string[] {
@@ -37,7 +37,7 @@ interface FileOfClients {
  * Files that look like the parts of one run, because each has one client, or no two have a client in common: all of them, or else
  * those of one folder. Separate runs tend to have several clients, and to number them alike.
  */
-export function filesOfOneRun(all: readonly FileOfClients[]): string[] | undefined {
+export function findSplitHistoryFiles(all: readonly FileOfClients[]): string[] | undefined {
   const used = all.filter(({ clients }) => clients.length > 0);
   const folders = new Map<string, FileOfClients[]>();
   for (const one of used) getOrCreate(folders, dirname(one.file), () => []).push(one);

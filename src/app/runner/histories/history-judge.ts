@@ -1,14 +1,17 @@
 /** Gives the checks of linearizability and of transaction isolation one interface. */
 
-import { documentText } from "../../../reports/histories/histories.ts";
-import { type HistoryAnswer, historyDocument } from "../../../reports/histories/history-document.ts";
-import { type HistoryTextOptions, historyText } from "../../../reports/histories/history-text.ts";
+import { historyDocumentJson } from "../../../reports/histories/histories.ts";
+import { type HistoryCheckResult, historyDocument } from "../../../reports/histories/history-document.ts";
+import { type HistoryTextOptions, historyReportText } from "../../../reports/histories/history-text.ts";
 import { isolationDocument } from "../../../reports/histories/isolation-document.ts";
-import { isolationText } from "../../../reports/histories/isolation-text.ts";
+import { isolationReportText } from "../../../reports/histories/isolation-text.ts";
 import type { RecordedHistory } from "../../../specifications/history/formats/history-file.ts";
 import type { EventReadingOptions } from "../../../specifications/history/formats/recorded-events.ts";
-import { valueOfWord } from "../../../specifications/history/formats/value-text.ts";
-import { demandsOf, type IsolationLevel } from "../../../specifications/history/isolation/isolation-level.ts";
+import { parseJsonEdnOrText } from "../../../specifications/history/formats/value-text.ts";
+import {
+  type IsolationLevel,
+  requirementsByIsolationLevel,
+} from "../../../specifications/history/isolation/isolation-level.ts";
 import { transactionRecording } from "../../../specifications/history/isolation/transaction.ts";
 import { CONFIGURATIONS_PER_POLL } from "../../../specifications/history/linearizability/search.ts";
 import { withInitialValue } from "../../../specifications/history/objects/specifications.ts";
@@ -30,7 +33,7 @@ export type ConsistencyCriterion =
   | { readonly kind: "isolation"; readonly level: IsolationLevel };
 
 /** Parses and checks a history.  @throws HistoryFileError */
-export type HistoryJudge = (
+export type HistoryChecker = (
   parse: (options: EventReadingOptions) => RecordedHistory,
   limits: JudgingLimits,
 ) => JudgedHistory;
@@ -47,20 +50,23 @@ export interface JudgedHistory {
   /** Whether a limit or an interrupt came before the verdict. */
   readonly wasCut: boolean;
   /** Formats the answer as text if `options` are given, and as JSON otherwise. */
-  readonly print: (about: CommonAnswerFields, options: HistoryTextOptions | undefined) => string;
+  readonly print: (about: CommonHistoryAnswerFields, options: HistoryTextOptions | undefined) => string;
 }
 
 /** The fields that answers of both kinds share. */
-export type CommonAnswerFields = Pick<HistoryAnswer, "tool" | "exitCode" | "file" | "seconds" | "repeat"> & {
+export type CommonHistoryAnswerFields = Pick<
+  HistoryCheckResult,
+  "tool" | "exitCode" | "file" | "seconds" | "repeat"
+> & {
   readonly isInterrupted: boolean;
 };
 
 /** @param initial the initial value of the object or of each key, as typed.  @throws UsageError */
-export async function judgeOf(
+export async function createHistoryChecker(
   comparison: ConsistencyCriterion,
   initial: string | undefined,
-): Promise<HistoryJudge> {
-  const value = initial === undefined ? undefined : withUsageErrors(() => valueOfWord(initial));
+): Promise<HistoryChecker> {
+  const value = initial === undefined ? undefined : withUsageErrors(() => parseJsonEdnOrText(initial));
   return comparison.kind === "isolation"
     ? isolationJudge(comparison.level, value ?? null)
     : await objectJudge(comparison, value);
@@ -69,7 +75,7 @@ export async function judgeOf(
 async function objectJudge(
   { specification: source, name }: Extract<ConsistencyCriterion, { kind: "object" }>,
   initial: Value | undefined,
-): Promise<HistoryJudge> {
+): Promise<HistoryChecker> {
   const loaded = await loadSpecification(source);
   const specification =
     initial === undefined ? loaded : withUsageErrors(() => withInitialValue(loaded, initial));
@@ -85,15 +91,17 @@ async function objectJudge(
       print({ isInterrupted, ...about }, options) {
         const limit = isInterrupted ? "interrupted" : judgement.limit;
         const answer = { ...about, specification: name, judgement, limit } as const;
-        return options === undefined ? documentText(historyDocument(answer)) : historyText(answer, options);
+        return options === undefined
+          ? historyDocumentJson(historyDocument(answer))
+          : historyReportText(answer, options);
       },
     };
   };
 }
 
-function isolationJudge(level: IsolationLevel, initial: Value): HistoryJudge {
+function isolationJudge(level: IsolationLevel, initial: Value): HistoryChecker {
   return (parse, { maxConfigurations: maxSteps, keepGoing }) => {
-    const { keepsTime, keepsSessions } = demandsOf[level];
+    const { keepsTime, keepsSessions } = requirementsByIsolationLevel[level];
     const needs = { endsAreEnough: !keepsTime, needsProcesses: keepsSessions };
     const recorded = parse({ recording: transactionRecording, ...needs });
     const judgement = judgeIsolation(recorded, { level, initial, maxSteps, keepGoing: () => keepGoing(1) });
@@ -104,8 +112,8 @@ function isolationJudge(level: IsolationLevel, initial: Value): HistoryJudge {
         const limit = isInterrupted ? "interrupted" : judgement.limit;
         const answer = { ...about, judgement, limit } as const;
         return options === undefined
-          ? documentText(isolationDocument(answer))
-          : isolationText(answer, options);
+          ? historyDocumentJson(isolationDocument(answer))
+          : isolationReportText(answer, options);
       },
     };
   };

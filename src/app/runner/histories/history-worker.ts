@@ -1,6 +1,6 @@
 /** A worker thread that judges histories one after another, so that the main one can be interrupted. */
 
-import { painter } from "../../../reports/text/paint.ts";
+import { createTerminalStyler } from "../../../reports/text/paint.ts";
 import {
   parseHistory,
   parseJoinedHistory,
@@ -10,12 +10,12 @@ import type { EventReadingOptions } from "../../../specifications/history/format
 import { HistoryFileError } from "../../../specifications/history/formats/text-cursor.ts";
 import { EXIT_INCONCLUSIVE, EXIT_INTERRUPTED, EXIT_VIOLATED } from "../../../verdicts/judge/exit-codes.ts";
 import { readText } from "../files/text-file.ts";
-import { serveTask } from "../process/task-thread.ts";
+import { serveThreadTask } from "../process/task-thread.ts";
 import type { ToolVersion } from "../process/tool-version.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
-import { STANDARD_INPUT } from "./find-histories.ts";
+import { STDIN_FILE_NAME } from "./find-histories.ts";
 import type { ConsistencyCriterion } from "./history-judge.ts";
-import { type HistoryJudge, type JudgedHistory, judgeOf } from "./history-judge.ts";
+import { createHistoryChecker, type HistoryChecker, type JudgedHistory } from "./history-judge.ts";
 
 export interface HistoryTask {
   readonly histories: readonly HistoryToJudge[];
@@ -78,7 +78,7 @@ const EXIT_CODES: { readonly [Verdict in JudgedHistory["verdict"]]: number } = {
 
 async function* work(task: HistoryTask): AsyncGenerator<HistoryReply> {
   try {
-    const judge = await judgeOf(task.comparison, task.initial);
+    const judge = await createHistoryChecker(task.comparison, task.initial);
     for (const [index, history] of task.histories.entries()) {
       // The first history gets a reply even after an interrupt.
       if (index > 0 && Atomics.load(task.shared, 0) !== 0) return;
@@ -92,7 +92,7 @@ async function* work(task: HistoryTask): AsyncGenerator<HistoryReply> {
 
 function answerTo(
   { file, joined, repeat }: HistoryToJudge,
-  judge: HistoryJudge,
+  judge: HistoryChecker,
   { shared, input, maxSeconds, print, tool, isUnknownAccepted, ...limits }: HistoryTask,
 ): HistoryReply {
   const start = performance.now();
@@ -101,7 +101,7 @@ function answerTo(
     Atomics.add(shared, 1, configurations);
     return performance.now() < start + maxSeconds * 1000 && !isInterrupted();
   };
-  const textOf = (name: string): string => (name === STANDARD_INPUT ? input! : readText(name));
+  const textOf = (name: string): string => (name === STDIN_FILE_NAME ? input! : readText(name));
   const clients = new Set<string>();
   const parse = (options: EventReadingOptions): RecordedHistory => {
     const texts = joined?.map((name) => ({ file: name, text: textOf(name) }));
@@ -119,7 +119,7 @@ function answerTo(
     const exitCode = wasInterrupted ? EXIT_INTERRUPTED : isAccepted ? 0 : EXIT_CODES[judged.verdict];
     const seconds = (performance.now() - start) / 1000;
     const about = { tool, exitCode, file, seconds, repeat, isInterrupted: wasInterrupted };
-    const options = { width: print.width, paint: painter(print.hasColor) };
+    const options = { width: print.width, paint: createTerminalStyler(print.hasColor) };
     const printed = judged.print(about, print.isJson ? undefined : options);
     return { kind: "judged", verdict: judged.verdict, exitCode, printed, clients: [...clients] };
   } catch (error) {
@@ -134,4 +134,4 @@ function mistakeOf(error: unknown, isAboutHistory: boolean): HistoryReply {
   return { kind: isUsage ? "usage" : "failed", isAboutHistory, message };
 }
 
-void serveTask(work);
+void serveThreadTask(work);

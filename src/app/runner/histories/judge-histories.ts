@@ -1,6 +1,6 @@
 /** Judges histories in a thread, so that the main one can be interrupted. */
 
-import { runTask } from "../process/task-thread.ts";
+import { runTaskInThread } from "../process/task-thread.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
 import type { HistoryReply, HistoryTask } from "./history-worker.ts";
 
@@ -22,7 +22,7 @@ export async function judgeHistories(
     line.showCount(Atomics.load(task.shared, 1), "configuration", (performance.now() - start) / 1000);
   }, MILLISECONDS_BETWEEN_PROGRESS);
   try {
-    const { replies, fault } = await runTask(new URL("./history-worker.js", import.meta.url), task, {
+    const { replies, fault } = await runTaskInThread(new URL("./history-worker.js", import.meta.url), task, {
       hear,
       interrupt: signal,
       // Most parsed data stays alive. Copying it in a small young generation is a fifth of the work on a long history.

@@ -6,7 +6,7 @@ import {
   builtInSpecifications,
   type Specification,
 } from "../../../specifications/history/objects/specifications.ts";
-import { extensionOf, pathAndExport } from "../files/extension.ts";
+import { extensionOf, splitPathAndExport } from "../files/extension.ts";
 import { readText } from "../files/text-file.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 
@@ -31,12 +31,12 @@ export async function findSpecification(name: string | undefined): Promise<Speci
     );
   }
   if (builtInSpecifications.some((known) => known.name === name)) return { kind: "built-in", name };
-  const { path, wanted } = pathAndExport(name);
+  const { path, wanted } = splitPathAndExport(name);
   switch (extensionOf(path)) {
     case ".ado": {
       const text = readText(path);
-      const { importedTexts } = await import("../../../systems/language/recorded-specification.ts");
-      const imported = importedTexts(path, text, readText);
+      const { readImportedSources } = await import("../../../systems/language/recorded-specification.ts");
+      const imported = readImportedSources(path, text, readText);
       return { kind: "program", file: path, text, imported, ado: wanted };
     }
     case ".ts":
@@ -56,12 +56,12 @@ export async function loadSpecification(source: SpecificationSource): Promise<Sp
     case "built-in":
       return builtInSpecifications.find(({ name }) => name === source.name)!;
     case "program": {
-      const { NoSpecification, specificationIn } = await import(
+      const { NoSpecification, loadAdoSpecification } = await import(
         "../../../systems/language/recorded-specification.ts"
       );
       try {
         const { file, text, imported, ado } = source;
-        return specificationIn(file, text, ado, (path) => imported.get(path) ?? readText(path));
+        return loadAdoSpecification(file, text, ado, (path) => imported.get(path) ?? readText(path));
       } catch (error) {
         if (error instanceof NoSpecification) throw new ProgramError(error.message);
         throw error;
@@ -75,8 +75,8 @@ export async function loadSpecification(source: SpecificationSource): Promise<Sp
 }
 
 async function moduleSource(path: string, wanted: string | undefined): Promise<SpecificationSource> {
-  const { openExports } = await import("../targets/model-file.ts");
-  const { module, exports } = await openExports(path);
+  const { loadModuleExports } = await import("../targets/model-file.ts");
+  const { module, exports } = await loadModuleExports(path);
   const names = exports.filter(([, value]) => isSpecificationLike(value)).map(([name]) => name);
   if (names.length === 0) {
     throw new UsageError(

@@ -3,21 +3,21 @@
 import { resolve } from "node:path";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { displayPath } from "../../../modelling/model/stack.ts";
-import { shellWord } from "../../../reports/text/shell-word.ts";
+import { quoteShellWord } from "../../../reports/text/shell-word.ts";
 import type { Budget, ConfiguredLog } from "../../../verdicts/gate/config.ts";
 import { defaultValidationLimits } from "../../../verdicts/validate/limits.ts";
 import type { Mapping } from "../../../verdicts/validate/mapping.ts";
 import type { ValidateOptions } from "../../../verdicts/validate/validate.ts";
-import { pathAndExport } from "../files/extension.ts";
-import { isFolder, recordingsAt } from "../files/folder-files.ts";
+import { splitPathAndExport } from "../files/extension.ts";
+import { isFolder, listRecordingFiles } from "../files/folder-files.ts";
 import { requireFile } from "../files/text-file.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { openExports } from "../targets/model-file.ts";
-import { findTargets, type Target } from "../targets/targets.ts";
+import { loadModuleExports } from "../targets/model-file.ts";
+import { type CheckTarget, findTargets } from "../targets/targets.ts";
 
-export interface PlannedLog {
+export interface LogValidationPlan {
   readonly files: readonly string[];
-  readonly target: Target;
+  readonly target: CheckTarget;
   readonly mapping: Mapping;
   readonly options: Omit<ValidateOptions, "onProgress">;
   /** The time limit, if any. */
@@ -27,7 +27,7 @@ export interface PlannedLog {
 }
 
 /** The names of a log's files, its model and its mapping. */
-export interface LogNames {
+export interface LogValidationInputs {
   readonly files: readonly string[];
   readonly target: string;
   readonly mapping: string;
@@ -38,7 +38,7 @@ const ENDINGS = /\.(jsonl|ndjson|json|log|txt)(\.gz)?$/i;
 /** The files of each log. Files belong together, unless a folder is among them: then each file is a log of its own. */
 function logsIn(paths: readonly string[]): (readonly string[])[] {
   if (!paths.some(isFolder)) return [paths];
-  const files = recordingsAt(paths, {
+  const files = listRecordingFiles(paths, {
     choose: (names) => names.filter((name) => ENDINGS.test(name)),
     lack: "no log is in this folder; they end in .jsonl, .ndjson, .json, .log or .txt",
   });
@@ -46,11 +46,11 @@ function logsIn(paths: readonly string[]): (readonly string[])[] {
 }
 
 /** @throws UsageError for a model, a mapping or a file that does not exist */
-export async function planLogs(
-  { files, ...names }: LogNames,
-  { options, seconds }: Pick<PlannedLog, "options" | "seconds">,
+export async function planLogValidations(
+  { files, ...names }: LogValidationInputs,
+  { options, seconds }: Pick<LogValidationPlan, "options" | "seconds">,
   { folder = ".", loadCatalog }: { readonly folder?: string; readonly loadCatalog: LoadCatalog },
-): Promise<PlannedLog[]> {
+): Promise<LogValidationPlan[]> {
   const found = (file: string): string => (folder === "." ? file : displayPath(resolve(folder, file)));
   const [target, ...more] = await findTargets(names.target, loadCatalog, { folder });
   if (more.length > 0)
@@ -67,12 +67,12 @@ export async function planLogs(
 export function planConfiguredLogs(
   { log, target, mapping, budget, ...options }: ConfiguredLog,
   surroundings: { readonly folder: string; readonly loadCatalog: LoadCatalog; readonly runBudget: Budget },
-): Promise<PlannedLog[]> {
+): Promise<LogValidationPlan[]> {
   const files = typeof log === "string" ? [log] : log;
   const { seconds, states: places } = { ...surroundings.runBudget, ...budget };
   for (const path of files.map((file) => displayPath(resolve(surroundings.folder, file))))
     if (!isFolder(path)) requireFile(path);
-  return planLogs(
+  return planLogValidations(
     { files, target, mapping },
     { options: { ...options, ...(places !== undefined && { places }) }, seconds },
     surroundings,
@@ -80,9 +80,9 @@ export function planConfiguredLogs(
 }
 
 async function readMapping(name: string): Promise<Mapping> {
-  const { path, wanted } = pathAndExport(name);
+  const { path, wanted } = splitPathAndExport(name);
   requireFile(path);
-  const { exports } = await openExports(path);
+  const { exports } = await loadModuleExports(path);
   const found = exports.find(
     ([other, value]) => isMapping(value) && (wanted === undefined || other === wanted),
   );
@@ -96,12 +96,12 @@ const isMapping = (value: unknown): boolean =>
   typeof value === "object" && value !== null && "event" in value && typeof value.event === "function";
 
 function repeatOf(
-  { files, target, options, seconds }: Omit<PlannedLog, "mapping" | "repeat">,
+  { files, target, options, seconds }: Omit<LogValidationPlan, "mapping" | "repeat">,
   mapping: string,
 ): string {
   const { bounds = {}, faults = {}, properties = [], places, ...limits } = options;
   const assigned = (name: string, values: { readonly [name: string]: number }): string[] =>
-    Object.entries(values).map(([key, value]) => `--${name} ${shellWord(`${key}=${value}`)}`);
+    Object.entries(values).map(([key, value]) => `--${name} ${quoteShellWord(`${key}=${value}`)}`);
   const changed = (["fill", "back", "skew"] as const).flatMap((name) =>
     (limits[name] ?? defaultValidationLimits[name]) === defaultValidationLimits[name]
       ? []
@@ -109,12 +109,12 @@ function repeatOf(
   );
   return [
     "muchado validate",
-    ...files.map(shellWord),
-    `--target ${shellWord(target.name)}`,
-    `--mapping ${shellWord(mapping)}`,
+    ...files.map(quoteShellWord),
+    `--target ${quoteShellWord(target.name)}`,
+    `--mapping ${quoteShellWord(mapping)}`,
     ...assigned("bound", bounds),
     ...assigned("faults", faults),
-    ...properties.map((name) => `--property ${shellWord(name)}`),
+    ...properties.map((name) => `--property ${quoteShellWord(name)}`),
     ...changed,
     ...(places === undefined || places === defaultValidationLimits.places ? [] : [`--max-states ${places}`]),
     ...(seconds === undefined ? [] : [`--max-seconds ${seconds}`]),

@@ -3,17 +3,21 @@
 import { BoundsError } from "../../../modelling/model/model.ts";
 import { ActionError } from "../../../modelling/model/plain.ts";
 import { StateMisuse } from "../../../modelling/schema/drafts/errors.ts";
-import { type LogRunContext, runOfLog, unreadLog } from "../../../reports/runs/log-run.ts";
+import {
+  type LogValidationRunContext,
+  runFromLogValidation,
+  unvalidatedLogRun,
+} from "../../../reports/runs/log-run.ts";
 import { Interrupted, runUntilAborted } from "../../../search/explore/paths/interruptible.ts";
-import { bareFailure, type Run } from "../../../verdicts/judge/run.ts";
+import { failureFromMessage, type Run } from "../../../verdicts/judge/run.ts";
 import { MappingError, ModelBuildError } from "../../../verdicts/validate/mapping.ts";
 import { type Validation, validateInterruptibly } from "../../../verdicts/validate/validate.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { startClock } from "../run/clock.ts";
+import { startDeadlineTimer } from "../run/clock.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
-import { usageErrorIn } from "../targets/model-file.ts";
+import { toLocatedUsageError } from "../targets/model-file.ts";
 import { EventLog } from "./event-log.ts";
-import type { PlannedLog } from "./planned-logs.ts";
+import type { LogValidationPlan } from "./planned-logs.ts";
 
 /** The name of a log in reports. */
 export const nameOfLog = (files: readonly string[]): string =>
@@ -25,11 +29,11 @@ interface Surroundings {
 }
 
 /** @throws UsageError where the log cannot be read, or makes no sense; ActionError or Misread where the model throws */
-export async function validateFiles(
-  { files, target, mapping, options, seconds }: PlannedLog,
+export async function validateLogFiles(
+  { files, target, mapping, options, seconds }: LogValidationPlan,
   { signal, display }: Surroundings,
 ): Promise<Validation> {
-  const clock = startClock({ maxSeconds: seconds });
+  const clock = startDeadlineTimer({ maxSeconds: seconds });
   const ending = AbortSignal.any([signal, clock.signal]);
   const start = performance.now();
   const line = display.begin(nameOfLog(files));
@@ -45,7 +49,7 @@ export async function validateFiles(
     );
   } catch (error) {
     if (error instanceof MappingError || error instanceof BoundsError) throw new UsageError(error.message);
-    throw error instanceof ModelBuildError ? usageErrorIn(target.name, error.cause) : error;
+    throw error instanceof ModelBuildError ? toLocatedUsageError(target.name, error.cause) : error;
   } finally {
     line.end();
     clock.stop();
@@ -57,12 +61,12 @@ export async function validateFiles(
  * Validates a log for a suite. An error becomes the run's failure, so the suite goes on. Also returns the line to point
  * at.
  */
-export async function runLog(
-  plan: PlannedLog,
+export async function validateLogInSuite(
+  plan: LogValidationPlan,
   surroundings: Surroundings,
 ): Promise<{ readonly run: Run; readonly place: { readonly file: string; readonly line?: number } }> {
   const start = performance.now();
-  const circumstances = (): LogRunContext => ({
+  const circumstances = (): LogValidationRunContext => ({
     log: nameOfLog(plan.files),
     target: plan.target.name,
     repeat: plan.repeat,
@@ -70,19 +74,22 @@ export async function runLog(
   });
   const place = { file: plan.files[0]! };
   try {
-    const validation = await validateFiles(plan, surroundings);
+    const validation = await validateLogFiles(plan, surroundings);
     const { refusals, violations } = validation;
     const event = refusals[0]?.event ?? violations[0]?.event;
     const isKnown = event?.file !== undefined;
     return {
-      run: runOfLog(validation, circumstances()),
+      run: runFromLogValidation(validation, circumstances()),
       place: isKnown ? { file: event.file, line: Number(event.place.slice(event.file.length + 1)) } : place,
     };
   } catch (error) {
     if (error instanceof Interrupted)
-      return { run: { ...unreadLog(circumstances()), limit: error.limit }, place };
+      return { run: { ...unvalidatedLogRun(circumstances()), limit: error.limit }, place };
     if (!(error instanceof UsageError || error instanceof ActionError || error instanceof StateMisuse))
       throw error;
-    return { run: { ...unreadLog(circumstances()), failure: bareFailure(error.message) }, place };
+    return {
+      run: { ...unvalidatedLogRun(circumstances()), failure: failureFromMessage(error.message) },
+      place,
+    };
   }
 }

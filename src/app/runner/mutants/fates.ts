@@ -1,41 +1,41 @@
 /** Turns the results of a mutant's trials into its fate. A result is `undefined` if a limit or an interrupt came first. */
 
-import type { Catch, GeneratedMutant } from "../../../verdicts/gate/generated-mutants.ts";
-import type { TrialResult, TrialSearch } from "./trial.ts";
+import type { GeneratedMutant, MutantKillingCheck } from "../../../verdicts/gate/generated-mutants.ts";
+import type { MutantTrialSearch, TrialResult } from "./trial.ts";
 
 /** A search, the index of its plan, and what its failure would be reported as. */
 export interface MutantSearch {
-  readonly search: TrialSearch;
+  readonly search: MutantTrialSearch;
   readonly plan: number;
-  readonly caught: Omit<Catch, "by">;
+  readonly caught: Omit<MutantKillingCheck, "by">;
 }
 
 export type MutantJudgement = Pick<GeneratedMutant, "fate" | "caught" | "cutOff">;
 
 /** A mutant that survives here is still to be tried at larger bounds. */
-export function judgeAtOwnBounds(
+export function judgeMutantAtOwnBounds(
   attempts: readonly MutantSearch[],
   result: TrialResult | undefined,
 ): MutantJudgement {
   if (attempts.length === 0) return { fate: "not called", caught: null };
   if (result === undefined) return { fate: "not tried", caught: null };
-  if (result.kind === "caught") return { fate: "caught", caught: catchOf(attempts, result) };
+  if (result.kind === "caught") return { fate: "caught", caught: mutantCatchOf(attempts, result) };
   return judgeUncaught(attempts, result);
 }
 
-export function judgeAtLargerBounds(
+export function judgeMutantAtLargerBounds(
   attempts: readonly MutantSearch[],
   result: TrialResult | undefined,
   { isDormant }: { readonly isDormant: boolean },
 ): MutantJudgement {
-  if (result?.kind === "caught") return { fate: "caught beyond", caught: catchOf(attempts, result) };
+  if (result?.kind === "caught") return { fate: "caught beyond", caught: mutantCatchOf(attempts, result) };
   return isDormant ? { fate: "not called", caught: null } : judgeUncaught(attempts, result);
 }
 
-export function catchOf(
+export function mutantCatchOf(
   attempts: readonly MutantSearch[],
   { search, by }: TrialResult & { kind: "caught" },
-): Catch {
+): MutantKillingCheck {
   return { ...attempts[search]!.caught, by };
 }
 

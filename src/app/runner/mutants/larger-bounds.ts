@@ -1,27 +1,27 @@
 /** Lists the settings that are one step beyond those of a run. */
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
-import { unnamedFaultsOf } from "../../../modelling/model/generated-parts.ts";
+import { unrequestedFaultNames } from "../../../modelling/model/generated-parts.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { isBound } from "../../../systems/language/types/check-theorem.ts";
-import type { Raised } from "../../../verdicts/gate/generated-mutants.ts";
+import { isBoundName } from "../../../systems/language/types/check-theorem.ts";
+import type { RaisedBound } from "../../../verdicts/gate/generated-mutants.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { isTheorem } from "../targets/model-digest.ts";
+import { isTheoremSource } from "../targets/model-digest.ts";
 
 export interface LargerBounds {
   readonly bounds: Assignments;
   readonly faults: Assignments;
-  readonly raised: Raised;
+  readonly raised: RaisedBound;
 }
 
 /** Each bound, fault budget and given constant plus one, if the model allows that. A bound that ran out comes first, and is also doubled. */
 export function largerBounds(plan: PlannedRun, { usedUp = [] }: Run): LargerBounds[] {
   const { model, bounds, budgets: faults } = plan.instance;
-  const plusOne = (values: Assignments, isFault: boolean): Raised[] =>
+  const plusOne = (values: Assignments, isFault: boolean): RaisedBound[] =>
     Object.entries(values).map(([name, from]) => ({ name, isFault, from, to: from + 1 }));
   const ofBounds = plusOne({ ...constantsOf(plan), ...bounds }, false);
-  const unnamed = Object.fromEntries(unnamedFaultsOf(plan.instance).map((name) => [name, 0]));
+  const unnamed = Object.fromEntries(unrequestedFaultNames(plan.instance).map((name) => [name, 0]));
   const ofFaults = plusOne({ ...faults, ...unnamed }, true);
   const spent = ofBounds.filter(({ name }) => usedUp.includes(name));
   const doubled = spent.flatMap((one) => (one.from > 1 ? { ...one, to: 2 * one.from } : []));
@@ -44,13 +44,13 @@ const withoutTimes = ({ times: _, ...others }: Assignments): Assignments => othe
 
 /** Whether the run has the times that its theorem takes unasked. If Muchado has chosen them, it chooses again for more calls. */
 function hasChosenTimes({ reference, instance: { model, bounds, budgets } }: PlannedRun): boolean {
-  if (!isTheorem(reference.argument) || bounds.times === undefined) return false;
+  if (!isTheoremSource(reference.argument) || bounds.times === undefined) return false;
   return instantiate(model, withoutTimes(bounds), budgets).bounds.times === bounds.times;
 }
 
 /** The constants that a theorem gives as numbers. */
 function constantsOf({ reference: { argument } }: PlannedRun): Assignments {
-  if (!isTheorem(argument)) return {};
+  if (!isTheoremSource(argument)) return {};
   const given = argument.program.declarations.flatMap((one) =>
     one.kind === "theorem" && one.name.text === argument.name ? one.given : [],
   );
@@ -58,7 +58,7 @@ function constantsOf({ reference: { argument } }: PlannedRun): Assignments {
     argument.program.declarations.flatMap((one) => (one.kind === "constant" ? one.name.text : [])),
   );
   const constants = given.flatMap((item) =>
-    item.kind === "setting" && item.value.kind === "integer" && !isBound(item.name.text, declared)
+    item.kind === "setting" && item.value.kind === "integer" && !isBoundName(item.name.text, declared)
       ? [[item.name.text, item.value.value] as const]
       : [],
   );

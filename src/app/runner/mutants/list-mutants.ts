@@ -1,25 +1,25 @@
 /** Lists the mutants of a file, and builds none of them yet. The file itself is only read. */
 
 import { displayPath } from "../../../modelling/model/stack.ts";
-import type { TheoremSource } from "../../../systems/language/theorem/load-theorem.ts";
-import type { UnchangedCode } from "../../../verdicts/gate/generated-mutants.ts";
+import type { TheoremLoadArguments } from "../../../systems/language/theorem/load-theorem.ts";
+import type { UnmutatedCode } from "../../../verdicts/gate/generated-mutants.ts";
 import {
   type Mutation,
   mutatedText,
-  placeOf,
   type ShownMutation,
   showMutation,
+  sourcePlaceAtOffset,
 } from "../../../verdicts/mutate/mutation.ts";
 import { programMutations } from "../../../verdicts/mutate/program-mutations.ts";
 import {
-  idleFunctions,
   scriptMutations,
-  unchangedFunctions,
+  unexecutedFunctions,
+  unmutatedFunctions,
 } from "../../../verdicts/mutate/script-mutations.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { FunctionCoverage } from "./measure-coverage.ts";
 import type { ModelScripts } from "./model-scripts.ts";
-import type { Variant } from "./mutant-models.ts";
+import type { ModelVariant } from "./mutant-models.ts";
 
 export interface ListedMutant {
   readonly shown: ShownMutation;
@@ -27,17 +27,17 @@ export interface ListedMutant {
   isReachedBy(plan: number): boolean;
   /** Whether no step at the target's own bounds and budgets runs the changed code. Larger ones may still catch it. */
   readonly isDormant: boolean;
-  build(): Promise<Variant>;
+  build(): Promise<ModelVariant>;
 }
 
 export interface MutantList {
   /** In the order of the source. */
   readonly mutants: readonly ListedMutant[];
-  readonly unchanged: readonly UnchangedCode[];
+  readonly unchanged: readonly UnmutatedCode[];
 }
 
 /** @param sources the theorem of each plan */
-export function listProgramMutants(sources: readonly TheoremSource[]): MutantList {
+export function listProgramMutants(sources: readonly TheoremLoadArguments[]): MutantList {
   const { program } = sources[0]!;
   const theorems = program.declarations.flatMap((one) =>
     one.kind === "theorem" && sources.some(({ name }) => name === one.name.text) ? one : [],
@@ -63,7 +63,7 @@ export function listScriptMutants(
   const faults = plans.flatMap(({ instance }) => Object.keys(instance.budgets));
   const steps = { names: [...enabled, ...faults], functions: new Set([...stepped, ...steppedBeyond]) };
   const run = new Set([...built, ...stepped]);
-  const idle = isComplete ? scripts.flatMap(({ tree }) => idleFunctions(tree, run)) : [];
+  const idle = isComplete ? scripts.flatMap(({ tree }) => unexecutedFunctions(tree, run)) : [];
   const keyOf = ({ source, start }: Mutation): string => `${source.file}:${start}`;
   const active = new Set(scriptMutations(scripts, { names: enabled, functions: stepped }, idle).map(keyOf));
   const mutants = scriptMutations(scripts, steps).map(
@@ -78,8 +78,8 @@ export function listScriptMutants(
     }),
   );
   const unchanged = [
-    ...unparsed.map((source) => ({ ...placeOf(source, 0), why: "not parsed" as const })),
-    ...unchangedFunctions(scripts, steps, built).map((place) => ({ ...place, why: "not run" as const })),
+    ...unparsed.map((source) => ({ ...sourcePlaceAtOffset(source, 0), why: "not parsed" as const })),
+    ...unmutatedFunctions(scripts, steps, built).map((place) => ({ ...place, why: "not run" as const })),
   ];
   return { mutants, unchanged: unchanged.map((one) => ({ ...one, file: displayPath(one.file) })) };
 }

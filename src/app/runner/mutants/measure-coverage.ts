@@ -3,8 +3,8 @@
 import type { AnyNode } from "acorn";
 import { addProbes } from "../../../verdicts/mutate/probes.ts";
 import type { ModelScripts } from "./model-scripts.ts";
-import type { TrialSearch } from "./trial.ts";
-import type { PlannedTrial, RunTrials } from "./trial-pool.ts";
+import type { MutantTrialSearch } from "./trial.ts";
+import type { MutantTrialFactory, MutantTrialRunner } from "./trial-pool.ts";
 
 /** The functions of a model's scripts that have run, by when they did. */
 export interface FunctionCoverage {
@@ -27,8 +27,8 @@ export const NO_COVERAGE: FunctionCoverage = {
 
 export async function measureCoverage(
   files: ModelScripts,
-  searches: { readonly own: readonly TrialSearch[]; readonly beyond: readonly TrialSearch[] },
-  runTrials: RunTrials,
+  searches: { readonly own: readonly MutantTrialSearch[]; readonly beyond: readonly MutantTrialSearch[] },
+  runTrials: MutantTrialRunner,
 ): Promise<FunctionCoverage> {
   const { texts, functions } = addProbes(files.scripts);
   const newMarks = () => new Uint8Array(new SharedArrayBuffer(functions.length));
@@ -38,7 +38,7 @@ export async function measureCoverage(
   // A trial ends at its first failure, so each search is a trial of its own.
   const marking =
     (stepping: Uint8Array) =>
-    (search: TrialSearch): PlannedTrial =>
+    (search: MutantTrialSearch): MutantTrialFactory =>
     async () => ({
       variant: { kind: "probed", module: await files.bundle(texts), marks: { building, stepping } },
       searches: [{ ...search, properties: [], isBeyond: false }],

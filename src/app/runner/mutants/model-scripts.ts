@@ -3,10 +3,10 @@
 import { readFileSync, realpathSync, statSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { writeAtomically } from "../../../base/atomic-write.ts";
-import { parseFile } from "../../../base/javascript/parse.ts";
+import { parseJavaScriptFile } from "../../../base/javascript/parse.ts";
 import { bundleModule } from "../../../modelling/model/bundling/bundle-module.ts";
 import type { ParsedScript, SourceFile } from "../../../verdicts/mutate/mutation.ts";
-import { sourcesOf, temporaryFile } from "../targets/model-file.ts";
+import { recordedSourceFilesOf, temporaryFile } from "../targets/model-file.ts";
 
 export interface ModelScripts {
   readonly scripts: readonly ParsedScript[];
@@ -16,12 +16,17 @@ export interface ModelScripts {
   bundle(changed: ReadonlyMap<string, string>): Promise<string>;
 }
 
-export function readScripts(path: string): ModelScripts {
+export function readModelScripts(path: string): ModelScripts {
   const isScript = (file: string): boolean =>
     /\.[cm]?[jt]sx?$/i.test(file) && statSync(file, { throwIfNoEntry: false })?.isFile() === true;
-  const files = new Set(sourcesOf(path).flatMap((file) => (isScript(file) ? realpathSync(file) : [])));
+  const files = new Set(
+    recordedSourceFilesOf(path).flatMap((file) => (isScript(file) ? realpathSync(file) : [])),
+  );
   const texts = new Map([...files].sort().map((file) => [file, readFileSync(file, "utf8")]));
-  const parsed = [...texts].map(([file, text]) => ({ source: { file, text }, tree: parseFile(file, text) }));
+  const parsed = [...texts].map(([file, text]) => ({
+    source: { file, text },
+    tree: parseJavaScriptFile(file, text),
+  }));
   return {
     scripts: parsed.flatMap(({ source, tree }) => (tree === undefined ? [] : { source, tree })),
     unparsed: parsed.flatMap(({ source, tree }) => (tree === undefined ? source : [])),

@@ -1,42 +1,42 @@
 /** Builds the models of one mutant, on the thread that tries it. */
 
-import { wrappedFunctions } from "../../../modelling/model/declared.ts";
+import { originalsByWrapper } from "../../../modelling/model/declared.ts";
 import { loadModel, type ModelReference } from "../../../modelling/model/load.ts";
 import type { Action, Model } from "../../../modelling/model/model.ts";
 import { parseWithImports } from "../../../systems/language/parser/join-imports.ts";
 import type { Program } from "../../../systems/language/syntax/ast.ts";
-import { withoutHints } from "../../../systems/language/syntax/hints.ts";
-import { loadTheorem, type TheoremSource } from "../../../systems/language/theorem/load-theorem.ts";
-import { checkProgram } from "../../../systems/language/types/check.ts";
+import { withoutProofHints } from "../../../systems/language/syntax/hints.ts";
+import { loadTheorem, type TheoremLoadArguments } from "../../../systems/language/theorem/load-theorem.ts";
+import { typeCheckProgram } from "../../../systems/language/types/check.ts";
 import { type Mutation, mutatedText } from "../../../verdicts/mutate/mutation.ts";
-import { PROBE } from "../../../verdicts/mutate/probes.ts";
-import { programFiles, withSpecificationsOf } from "../../../verdicts/mutate/program-mutations.ts";
+import { COVERAGE_PROBE_GLOBAL } from "../../../verdicts/mutate/probes.ts";
+import { programFiles, restoreSpecifications } from "../../../verdicts/mutate/program-mutations.ts";
 
 /** A target or a changed copy of it, as data that a thread can get. `module` is the URL of a script's bundle. */
-export type Variant =
+export type ModelVariant =
   | { readonly kind: "unchanged" }
   | { readonly kind: "program"; readonly program: Program; readonly mutation: Mutation }
   | { readonly kind: "script"; readonly module: string }
-  | { readonly kind: "probed"; readonly module: string; readonly marks: ProbeHits };
+  | { readonly kind: "probed"; readonly module: string; readonly marks: CoverageProbeHits };
 
 /** Shared memory with a byte for each probe, which is set once its function has run. */
-export interface ProbeHits {
+export interface CoverageProbeHits {
   /** While the script was loaded, or its system was built. */
   readonly building: Uint8Array;
   readonly stepping: Uint8Array;
 }
 
 /** Gives the variant of one of the target's models. */
-export type LoadVariant = (original: ModelReference) => Promise<Model>;
+export type ModelVariantLoader = (original: ModelReference) => Promise<Model>;
 
 /** @returns `undefined` for a program that does not compile */
-export function variantLoaderOf(variant: Variant): LoadVariant | undefined {
+export function modelVariantLoaderOf(variant: ModelVariant): ModelVariantLoader | undefined {
   switch (variant.kind) {
     case "unchanged":
       return loadModel;
     case "program": {
       const program = mutatedProgram(variant.program, variant.mutation);
-      return program && (({ argument }) => loadTheorem({ ...(argument as TheoremSource), program }));
+      return program && (({ argument }) => loadTheorem({ ...(argument as TheoremLoadArguments), program }));
     }
     case "script":
       return async (original) =>
@@ -53,8 +53,8 @@ function mutatedProgram(program: Program, mutation: Mutation): Program | undefin
   const parsed = parseWithImports(read(program.file), program.file, read);
   if (parsed.errors.length > 0) return undefined;
   // Only the theorems are to notice a mistake.
-  const mutant = withSpecificationsOf(program, withoutHints(parsed.program));
-  return checkProgram(mutant).errors.length > 0 ? undefined : mutant;
+  const mutant = restoreSpecifications(program, withoutProofHints(parsed.program));
+  return typeCheckProgram(mutant).errors.length > 0 ? undefined : mutant;
 }
 
 /** The steps of the mutant with the properties of the original, so that a function that both call is changed for the steps alone. */
@@ -69,12 +69,15 @@ function withPropertiesOf(original: Model, mutant: Model): Model {
 }
 
 /** A model with probes. If a search of it checks no property, all code that runs once the system is built belongs to steps. */
-async function loadProbed(reference: ModelReference, { building, stepping }: ProbeHits): Promise<Model> {
+async function loadProbed(
+  reference: ModelReference,
+  { building, stepping }: CoverageProbeHits,
+): Promise<Model> {
   let marks = building;
   const mark = (probe: number): void => {
     marks[probe] = 1;
   };
-  Object.assign(globalThis, { [PROBE]: mark });
+  Object.assign(globalThis, { [COVERAGE_PROBE_GLOBAL]: mark });
   const model = await loadModel(reference);
   return {
     ...model,
@@ -90,7 +93,7 @@ async function loadProbed(reference: ModelReference, { building, stepping }: Pro
 /** An action without the observer or the history that was added to it. Those belong to the properties. */
 const bare = <A extends Action<unknown>>(action: A): A => ({
   ...action,
-  body: wrappedFunctions.get(action.body) ?? action.body,
+  body: originalsByWrapper.get(action.body) ?? action.body,
 });
 
 const allBare = <A extends Action<unknown>>(actions: { readonly [name: string]: A }) =>

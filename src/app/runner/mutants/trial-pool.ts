@@ -6,14 +6,17 @@
  */
 
 import { rmSync } from "node:fs";
-import { runTask } from "../process/task-thread.ts";
+import { runTaskInThread } from "../process/task-thread.ts";
 import type { MutantTrial, TrialLimits, TrialResult } from "./trial.ts";
 
 /** Builds a trial. The bundle of a script is removed after the trial. */
-export type PlannedTrial = () => Promise<MutantTrial>;
+export type MutantTrialFactory = () => Promise<MutantTrial>;
 
 /** Runs trials, and shows their progress as so many of `what`. */
-export type RunTrials = (trials: readonly PlannedTrial[], what: string) => ReturnType<typeof runTrials>;
+export type MutantTrialRunner = (
+  trials: readonly MutantTrialFactory[],
+  what: string,
+) => ReturnType<typeof runTrials>;
 
 export interface MutantTrialTask {
   readonly trials: readonly MutantTrial[];
@@ -40,7 +43,7 @@ const MAX_BATCH = 24;
 
 /** The result of each trial; `undefined` for those that the signal has cut off. */
 export async function runTrials(
-  planned: readonly PlannedTrial[],
+  planned: readonly MutantTrialFactory[],
   { workers, signal, onProgress, maxBytes, stepSeconds }: TrialPoolOptions,
 ): Promise<(TrialResult | undefined)[]> {
   const threads = Math.min(workers, planned.length);
@@ -79,7 +82,11 @@ async function runBatch(
     const script = new URL("./trial-worker.js", import.meta.url);
     const task: MutantTrialTask = { trials: trials.slice(done), limits };
     const cancel = AbortSignal.any([signal, ended.signal]);
-    const { replies, fault } = await runTask(script, task, { hear, cancel, spareSeconds: SPARE_SECONDS });
+    const { replies, fault } = await runTaskInThread(script, task, {
+      hear,
+      cancel,
+      spareSeconds: SPARE_SECONDS,
+    });
     if (fault !== undefined && replies.length === 0) throw new Error(fault);
     // The mutant has ended its thread, by using up the memory for instance.
     if (fault !== undefined && done < trials.length)

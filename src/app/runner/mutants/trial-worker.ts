@@ -1,11 +1,11 @@
 /** A thread that tries a batch of mutants. */
 
 import { releaseMemory } from "../process/release-memory.ts";
-import { serveTask } from "../process/task-thread.ts";
+import { serveThreadTask } from "../process/task-thread.ts";
 import { tryMutant } from "./trial.ts";
 import type { MutantTrialTask, TrialReply } from "./trial-pool.ts";
 
-void serveTask(async function* ({ trials, limits }: MutantTrialTask): AsyncIterable<TrialReply> {
+void serveThreadTask(async function* ({ trials, limits }: MutantTrialTask): AsyncIterable<TrialReply> {
   yield {};
   for (const trial of trials) {
     yield { result: await tryMutant(trial, limits) };

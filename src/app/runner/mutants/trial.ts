@@ -1,28 +1,28 @@
 /** Checks one mutant on the calling thread, and builds no counterexample. */
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
-import { guarded } from "../../../modelling/model/audit/audit.ts";
-import { isProgram } from "../../../modelling/model/generated-parts.ts";
+import { runWithPatchedBuiltIns } from "../../../modelling/model/audit/audit.ts";
+import { isAdoProgram } from "../../../modelling/model/generated-parts.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import { exploreInterruptibly } from "../../../search/explore/explore.ts";
 import type { Interruptible } from "../../../search/explore/paths/interruptible.ts";
 import { TimedOut, withinTime } from "../../../search/explore/steps/within-time.ts";
-import { STEP_SECONDS } from "../../../search/explore/threads/watchdog.ts";
+import { DEFAULT_STEP_TIMEOUT_SECONDS } from "../../../search/explore/threads/watchdog.ts";
 import { judgeInterruptibly } from "../../../verdicts/judge/judge.ts";
-import { allowedReducers } from "../plan/reductions.ts";
-import { nextSlice } from "../run/in-slices.ts";
-import { isTheorem } from "../targets/model-digest.ts";
-import { type LoadVariant, type Variant, variantLoaderOf } from "./mutant-models.ts";
+import { allowedReductionSetup } from "../plan/reductions.ts";
+import { runOneTimeSlice } from "../run/in-slices.ts";
+import { isTheoremSource } from "../targets/model-digest.ts";
+import { type ModelVariant, type ModelVariantLoader, modelVariantLoaderOf } from "./mutant-models.ts";
 
 export interface MutantTrial {
-  readonly variant: Variant;
-  readonly searches: readonly TrialSearch[];
+  readonly variant: ModelVariant;
+  readonly searches: readonly MutantTrialSearch[];
 }
 
 /** One search of a variant. */
-export interface TrialSearch {
+export interface MutantTrialSearch {
   /** The unchanged model. */
   readonly reference: ModelReference;
   readonly bounds: Assignments;
@@ -59,7 +59,7 @@ export async function tryMutant(
   { variant, searches }: MutantTrial,
   limits: TrialLimits,
 ): Promise<TrialResult> {
-  const load = variantLoaderOf(variant);
+  const load = modelVariantLoaderOf(variant);
   if (load === undefined) return { kind: "invalid" };
   const cutOff: CutOff[] = [];
   for (const [i, search] of searches.entries()) {
@@ -75,34 +75,41 @@ export async function tryMutant(
 
 /** @param seconds how long a step may take by the clock */
 async function outcomeOf(
-  load: LoadVariant,
-  search: TrialSearch,
+  load: ModelVariantLoader,
+  search: MutantTrialSearch,
   limits: TrialLimits,
   seconds = limits.stepSeconds,
 ): Promise<Outcome> {
   const { maxBytes, stepSeconds } = limits;
   const usage = process.cpuUsage();
   // The evaluator of programs limits its own steps.
-  const milliseconds = isTheorem(search.reference.argument) ? Infinity : 1000 * seconds;
+  const milliseconds = isTheoremSource(search.reference.argument) ? Infinity : 1000 * seconds;
   try {
     const work = searchInterruptibly(await load(search.reference), search, maxBytes);
     for (;;) {
-      const { done, value } = guarded(() => withinTime(milliseconds, () => nextSlice(work)));
+      const { done, value } = runWithPatchedBuiltIns(() =>
+        withinTime(milliseconds, () => runOneTimeSlice(work)),
+      );
       if (done) return value;
     }
   } catch (error) {
     if (!(error instanceof TimedOut)) return { kind: "failed", by: "error" };
     // On a busy machine the time may pass while this process hardly runs. That must not count as a catch.
-    const hasRun = process.cpuUsage(usage).user / 1e6 >= stepSeconds / 2 || seconds >= STEP_SECONDS;
+    const hasRun =
+      process.cpuUsage(usage).user / 1e6 >= stepSeconds / 2 || seconds >= DEFAULT_STEP_TIMEOUT_SECONDS;
     return hasRun ? { kind: "failed", by: "endless" } : outcomeOf(load, search, limits, 2 * seconds);
   }
 }
 
-function* searchInterruptibly(model: Model, search: TrialSearch, maxBytes: number): Interruptible<Outcome> {
+function* searchInterruptibly(
+  model: Model,
+  search: MutantTrialSearch,
+  maxBytes: number,
+): Interruptible<Outcome> {
   const { bounds, faults, properties, maxStates } = search;
   const instance = instantiate(model, bounds, faults);
   // The compiler shows that a program's clients are interchangeable. In a script, a mutation may break the symmetry.
-  const reducers = allowedReducers(instance, properties, isProgram(instance) ? ["symmetry"] : []);
+  const reducers = allowedReductionSetup(instance, properties, isAdoProgram(instance) ? ["symmetry"] : []);
   const exploration = yield* exploreInterruptibly(instance, { properties, maxStates, maxBytes, ...reducers });
   const [violation] = exploration.violations;
   if (violation !== undefined) return { kind: "violated", by: violation.property };

@@ -5,34 +5,34 @@
  */
 
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
-import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
-import type { Catch, GeneratedMutants } from "../../../verdicts/gate/generated-mutants.ts";
-import { holdsFully, type Run } from "../../../verdicts/judge/run.ts";
+import { foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
+import type { MutantKillingCheck, MutationTestResult } from "../../../verdicts/gate/generated-mutants.ts";
+import { holdsNonVacuously, type Run } from "../../../verdicts/judge/run.ts";
 import { MUTANT_STEP_SECONDS } from "../plan/defaults.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckSettings } from "../plan/settings.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { carryOut } from "../run/carry-out.ts";
-import { startClock } from "../run/clock.ts";
+import { executeRunPlan } from "../run/carry-out.ts";
+import { startDeadlineTimer } from "../run/clock.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
-import { wholeMachine } from "../run/run-context.ts";
-import { isTheorem } from "../targets/model-digest.ts";
+import { wholeMachineResources } from "../run/run-context.ts";
+import { isTheoremSource } from "../targets/model-digest.ts";
 import {
-  catchOf,
-  judgeAtLargerBounds,
-  judgeAtOwnBounds,
+  judgeMutantAtLargerBounds,
+  judgeMutantAtOwnBounds,
   type MutantJudgement,
   type MutantSearch,
+  mutantCatchOf,
 } from "./fates.ts";
 import { largerBounds } from "./larger-bounds.ts";
 import { type ListedMutant, listProgramMutants, listScriptMutants, type MutantList } from "./list-mutants.ts";
 import { type FunctionCoverage, measureCoverage, NO_COVERAGE } from "./measure-coverage.ts";
-import { type ModelScripts, readScripts } from "./model-scripts.ts";
-import type { MutantGeneration } from "./plan-generation.ts";
-import type { TrialSearch } from "./trial.ts";
-import { type PlannedTrial, type RunTrials, runTrials } from "./trial-pool.ts";
+import { type ModelScripts, readModelScripts } from "./model-scripts.ts";
+import type { MutantGenerationPlan } from "./plan-generation.ts";
+import type { MutantTrialSearch } from "./trial.ts";
+import { type MutantTrialFactory, type MutantTrialRunner, runTrials } from "./trial-pool.ts";
 
-export interface GenerationSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds"> {
+export interface MutantGenerationSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds"> {
   readonly mutantStepSeconds?: number | undefined;
   readonly display: ProgressDisplay;
   /** Aborted by an interrupt, or with the reason `"time"`. */
@@ -50,17 +50,17 @@ const MAX_BYTES_PER_WORKER = 2 ** 30;
 
 /** @throws UsageError if the target has no code to change */
 export async function tryGeneratedMutants(
-  { target, plans, repeat }: MutantGeneration,
-  settings: GenerationSettings,
-): Promise<GeneratedMutants> {
+  { target, plans, repeat }: MutantGenerationPlan,
+  settings: MutantGenerationSettings,
+): Promise<MutationTestResult> {
   const start = performance.now();
-  const clock = startClock(settings.limits);
+  const clock = startDeadlineTimer(settings.limits);
   const signal = AbortSignal.any([settings.signal, clock.signal]);
   const line = settings.display.begin(target);
   const seconds = (): number => (performance.now() - start) / 1000;
   try {
-    const theorems = plans.map(({ reference }) => reference.argument).filter(isTheorem);
-    const files = theorems.length > 0 ? undefined : readScripts(plans[0]!.file!);
+    const theorems = plans.map(({ reference }) => reference.argument).filter(isTheoremSource);
+    const files = theorems.length > 0 ? undefined : readModelScripts(plans[0]!.file!);
     const list = (coverage: FunctionCoverage): MutantList =>
       requireMutants(
         target,
@@ -70,14 +70,15 @@ export async function tryGeneratedMutants(
     const needsCoverage = files !== undefined && !plans.every(({ instance }) => hasBlackBoxes(instance));
     let listed = needsCoverage ? undefined : list(NO_COVERAGE);
     const runs: Run[] = [];
-    for (const plan of plans) runs.push(await carryOut(plan, settings, wholeMachine(signal, line)));
+    for (const plan of plans)
+      runs.push(await executeRunPlan(plan, settings, wholeMachineResources(signal, line)));
     const result = (
-      found: Pick<GeneratedMutants, "mutants" | "failingBeyond" | "unchanged" | "hasForeignCode">,
-    ): GeneratedMutants => {
+      found: Pick<MutationTestResult, "mutants" | "failingBeyond" | "unchanged" | "hasForeignCode">,
+    ): MutationTestResult => {
       const limit = signal.aborted ? (signal.reason === "time" ? "time" : "interrupted") : null;
       return { target, runs, ...found, limit, seconds: seconds(), repeat };
     };
-    if (!runs.every(holdsFully)) return result({ mutants: [] });
+    if (!runs.every(holdsNonVacuously)) return result({ mutants: [] });
     const trials = new Trials(plans, runs, { ...settings, signal }, (text) =>
       line.showStage(text, seconds()),
     );
@@ -86,7 +87,7 @@ export async function tryGeneratedMutants(
     if (signal.aborted) return result({ mutants: [] });
     listed ??= list(coverage);
     const { mutants, unchanged } = listed;
-    const hasForeignCode = plans.some(({ instance }) => foreignCodeIn(instance.root).length > 0);
+    const hasForeignCode = plans.some(({ instance }) => foreignCodeDigestsIn(instance.root).length > 0);
     return result({
       ...(await trials.judge(mutants)),
       ...(unchanged.length > 0 && { unchanged }),
@@ -110,13 +111,13 @@ function requireMutants(target: string, list: MutantList): MutantList {
 class Trials {
   /** The cheapest first, each with its index among the plans. */
   readonly #checks: readonly { readonly index: number; readonly plan: PlannedRun; readonly run: Run }[];
-  readonly #settings: GenerationSettings;
+  readonly #settings: MutantGenerationSettings;
   readonly #show: (text: string) => void;
 
   constructor(
     plans: readonly PlannedRun[],
     runs: readonly Run[],
-    settings: GenerationSettings,
+    settings: MutantGenerationSettings,
     show: (text: string) => void,
   ) {
     this.#checks = plans
@@ -129,7 +130,7 @@ class Trials {
   /** If a copy of a script without a change failed, every mutant would count as caught.  @throws UsageError */
   async requireCopyToPass(files: ModelScripts): Promise<void> {
     const attempts = this.#atOwnBounds(statesBeyond(0));
-    const copy: PlannedTrial = async () => ({
+    const copy: MutantTrialFactory = async () => ({
       variant: { kind: "script", module: await files.bundle(new Map()) },
       searches: searchesOf(attempts),
     });
@@ -146,18 +147,20 @@ class Trials {
   }
 
   /** The fates of those mutants that compile. */
-  async judge(listed: readonly ListedMutant[]): Promise<Pick<GeneratedMutants, "mutants" | "failingBeyond">> {
+  async judge(
+    listed: readonly ListedMutant[],
+  ): Promise<Pick<MutationTestResult, "mutants" | "failingBeyond">> {
     const own = this.#atOwnBounds();
     const results = await this.#try(listed, own, "mutants tried");
     const judged = new Map<ListedMutant, MutantJudgement>();
     for (const [i, mutant] of listed.entries())
       if (results[i]?.kind !== "invalid")
-        judged.set(mutant, judgeAtOwnBounds(reaching(mutant, own), results[i]));
+        judged.set(mutant, judgeMutantAtOwnBounds(reaching(mutant, own), results[i]));
     const passing = listed.filter((mutant) => judged.get(mutant)?.fate === "survives");
     const { beyond, failingBeyond } = await this.#tryTarget(passing.length > 0 ? this.#beyond() : []);
     const further = await this.#try(passing, beyond, "mutants tried at larger bounds");
     for (const [i, mutant] of passing.entries())
-      judged.set(mutant, judgeAtLargerBounds(reaching(mutant, beyond), further[i], mutant));
+      judged.set(mutant, judgeMutantAtLargerBounds(reaching(mutant, beyond), further[i], mutant));
     const mutants = [...judged].map(([{ shown }, judgement]) => ({ ...shown, ...judgement }));
     return { mutants, ...(failingBeyond.length > 0 && { failingBeyond }) };
   }
@@ -165,16 +168,16 @@ class Trials {
   /** Sorts out the larger bounds at which the target itself fails, since they tell nothing about a mutant. */
   async #tryTarget(
     attempts: readonly MutantSearch[],
-  ): Promise<{ beyond: MutantSearch[]; failingBeyond: Catch[] }> {
+  ): Promise<{ beyond: MutantSearch[]; failingBeyond: MutantKillingCheck[] }> {
     const trials = attempts.map(
-      ({ search }): PlannedTrial =>
+      ({ search }): MutantTrialFactory =>
         async () => ({ variant: { kind: "unchanged" }, searches: [{ ...search, isBeyond: false }] }),
     );
     const results = await this.#run(trials, "larger bounds tried on the target");
     return {
       beyond: attempts.filter((_, i) => results[i]?.kind !== "caught"),
       failingBeyond: results.flatMap((result, i) =>
-        result?.kind === "caught" ? catchOf([attempts[i]!], result) : [],
+        result?.kind === "caught" ? mutantCatchOf([attempts[i]!], result) : [],
       ),
     };
   }
@@ -183,9 +186,9 @@ class Trials {
     mutants: readonly ListedMutant[],
     attempts: readonly MutantSearch[],
     what: string,
-  ): ReturnType<RunTrials> {
+  ): ReturnType<MutantTrialRunner> {
     const trials = mutants.map(
-      (mutant): PlannedTrial =>
+      (mutant): MutantTrialFactory =>
         async () => ({ variant: await mutant.build(), searches: searchesOf(reaching(mutant, attempts)) }),
     );
     return this.#run(trials, what);
@@ -215,7 +218,7 @@ class Trials {
     });
   }
 
-  readonly #run: RunTrials = (trials, what) => {
+  readonly #run: MutantTrialRunner = (trials, what) => {
     const { workers, signal, mutantStepSeconds: stepSeconds = MUTANT_STEP_SECONDS, limits } = this.#settings;
     const maxBytes = Math.min(limits.maxBytes, workers * MAX_BYTES_PER_WORKER);
     const onProgress = (done: number): void => this.#show(`${done} of ${trials.length} ${what}`);
@@ -223,7 +226,8 @@ class Trials {
   };
 }
 
-const searchesOf = (attempts: readonly MutantSearch[]): TrialSearch[] => attempts.map(({ search }) => search);
+const searchesOf = (attempts: readonly MutantSearch[]): MutantTrialSearch[] =>
+  attempts.map(({ search }) => search);
 
 const reaching = (mutant: ListedMutant, attempts: readonly MutantSearch[]): MutantSearch[] =>
   attempts.filter(({ plan }) => mutant.isReachedBy(plan));

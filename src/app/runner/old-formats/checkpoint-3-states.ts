@@ -1,13 +1,13 @@
 /** Converts the states of checkpoint 3, which has all their words, to today's folded states. */
 
-import type { ConvertStates } from "../../../search/explore/checkpoints/snapshot.ts";
-import { fold } from "../../../search/explore/kernel/folding.ts";
-import { BLOCK_STATES, type SearchMemory } from "../../../search/explore/kernel/search-memory.ts";
+import type { StateLayoutConverter } from "../../../search/explore/checkpoints/snapshot.ts";
+import { compressState } from "../../../search/explore/kernel/folding.ts";
+import { type SearchMemory, STATES_PER_BLOCK } from "../../../search/explore/kernel/search-memory.ts";
 
 type Words = Pick<Int32Array, "length" | "set">;
 
 /** States that are too small to be folded need no conversion. */
-export const foldStates: ConvertStates = (memory, states, makeRoom) =>
+export const convertFormat3States: StateLayoutConverter = (memory, states, makeRoom) =>
   memory.tuples.length > 0 ? new UnfoldedStates(memory, states, makeRoom) : states;
 
 /** Receives the words piece by piece, as an array would, and folds each state into a memory whose blocks are known. */
@@ -44,8 +44,8 @@ class UnfoldedStates {
 
   #keep(index: number): void {
     const { fill, tuples } = this.#memory;
-    const isState = index % BLOCK_STATES < fill[Math.floor(index / BLOCK_STATES)]!;
+    const isState = index % STATES_PER_BLOCK < fill[Math.floor(index / STATES_PER_BLOCK)]!;
     // A file must have whole blocks.
-    this.#folded.set(isState ? fold(tuples, this.#state, this.#makeRoom)! : [0, 0], 2 * index);
+    this.#folded.set(isState ? compressState(tuples, this.#state, this.#makeRoom)! : [0, 0], 2 * index);
   }
 }

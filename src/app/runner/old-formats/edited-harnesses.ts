@@ -5,11 +5,11 @@
  * Such a certificate passes only if a new search has its figures. A checkpoint holds the calls of the old code, so it is refused.
  */
 
-import { formerDigestsOf } from "../../../modelling/model/foreign-code.ts";
+import { legacyDigestsOf } from "../../../modelling/model/foreign-code.ts";
 import edited from "./edited-harnesses.json" with { type: "json" };
 
 /** The other digests that a certificate may have for the code that now has `digest`. */
-export const certifiedDigestsOf = (digest: string): readonly string[] => [
-  ...formerDigestsOf(digest),
+export const alternativeCertifiedDigests = (digest: string): readonly string[] => [
+  ...legacyDigestsOf(digest),
   ...Object.values(edited).flatMap(({ today, released }) => (today === digest ? released : [])),
 ];

@@ -6,7 +6,7 @@ import type { Model } from "../../../modelling/model/model.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
 /** The run of the former model, if that differs at these bounds. Its reductions must not depend on where fields lie. */
-export function formerPlan(plan: PlannedRun): PlannedRun | undefined {
+export function planWithFormerModel(plan: PlannedRun): PlannedRun | undefined {
   const { model, bounds, budgets, address } = plan.instance;
   if (model.former === undefined || (plan.dead ?? plan.order) !== undefined) return undefined;
   const instance = instantiate(model.former(), bounds, budgets);

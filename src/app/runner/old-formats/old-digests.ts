@@ -7,15 +7,20 @@
  * - `restatedTheorems` does the same for theorems that have gained a budget of faults since.
  */
 
-import { foreignCodeIn, formerDigestsOf } from "../../../modelling/model/foreign-code.ts";
+import { foreignCodeDigestsIn, legacyDigestsOf } from "../../../modelling/model/foreign-code.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { canonicalScheme, type DigestScheme, joinDigests, moduleDigest } from "../targets/model-digest.ts";
+import {
+  canonicalDigestScheme,
+  type DigestScheme,
+  joinDigests,
+  moduleDigest,
+} from "../targets/model-digest.ts";
 import { readModuleCode } from "../targets/module-code.ts";
 import frozen from "./old-digests.json" with { type: "json" };
 
 /** The version that b0b7cbb, 25724b7 and a9bfe7f all wrote into their files. */
-export const OLD_VERSION = "0.1.0";
+export const LEGACY_TOOL_VERSION = "0.1.0";
 /** The bundler of those releases. */
 const OLD_ESBUILD = "0.28.2";
 
@@ -35,18 +40,18 @@ const FIRST_RELEASE: DigestScheme = {
 };
 
 /** The digests that 25724b7 and a9bfe7f may have given to the model of a run. */
-export const oldDigests = (plan: PlannedRun): Promise<string[]> =>
-  formerDigests(plan, RELEASED_DIGEST_SCHEME);
+export const releasedModelDigests = (plan: PlannedRun): Promise<string[]> =>
+  formerModelDigests(plan, RELEASED_DIGEST_SCHEME);
 
 /** The digests of a run's model, with each digest that its compiled code has or has had. The default scheme is that of 0.2.0. */
-export async function formerDigests(
+export async function formerModelDigests(
   { origin, instance }: PlannedRun,
-  scheme = canonicalScheme({ isPortable: false }),
-  formerOf = formerDigestsOf,
+  scheme = canonicalDigestScheme({ isPortable: false }),
+  formerOf = legacyDigestsOf,
 ): Promise<string[]> {
   const own = await moduleDigest(origin, scheme);
   let choices: string[][] = [[]];
-  for (const code of foreignCodeIn(instance.root)) {
+  for (const code of foreignCodeDigestsIn(instance.root)) {
     const digests = [...new Set([code, ...formerOf(code)])];
     choices = choices.flatMap((chosen) => digests.map((digest) => [...chosen, digest]));
   }
@@ -54,24 +59,24 @@ export async function formerDigests(
 }
 
 /** Whether b0b7cbb gave `digest` to this model. */
-export async function isFirstDigest(origin: ModelReference, digest: string): Promise<boolean> {
+export async function isFirstReleaseDigest(origin: ModelReference, digest: string): Promise<boolean> {
   const own = await moduleDigest(origin, FIRST_RELEASE);
   return digest === own || digest === tables.firstTheorems[own];
 }
 
 /** Whether b0b7cbb gave `digest` to this bundled theorem, and stated the theorem differently. */
-export async function isRestatedDigest(origin: ModelReference, digest: string): Promise<boolean> {
+export async function isRestatedTheoremDigest(origin: ModelReference, digest: string): Promise<boolean> {
   return digest === tables.restatedTheorems[await moduleDigest(origin, FIRST_RELEASE)];
 }
 
 /** Whether an old digest of this model may be one that cannot be computed here, since the bundler has been replaced. */
-export async function hasOtherBundler({ identity, module }: ModelReference): Promise<boolean> {
+export async function hasBundlerChanged({ identity, module }: ModelReference): Promise<boolean> {
   if (identity !== undefined || (await readModuleCode(module)).files.size === 0) return false;
   return (await import("esbuild")).version !== OLD_ESBUILD;
 }
 
 /** The files of a model that the digest of b0b7cbb left out. */
-export async function filesBeyondFirstDigest({ identity, module }: ModelReference): Promise<string[]> {
+export async function filesOmittedByLegacyDigest({ identity, module }: ModelReference): Promise<string[]> {
   if (identity !== undefined) return [];
   const all = await readModuleCode(module);
   const covered = await readModuleCode(module, false);

@@ -1,19 +1,19 @@
 /** Finds theorems that the first release compiled to other code. States name positions in that code, so its checkpoints do not fit. */
 
 import type { Expression, Statement } from "../../../systems/language/syntax/ast.ts";
-import { builtIns } from "../../../systems/language/syntax/names.ts";
+import { builtInFunctionNames } from "../../../systems/language/syntax/names.ts";
 import { expressionsIn, statementsIn } from "../../../systems/language/syntax/visit.ts";
-import { isBound } from "../../../systems/language/types/check-theorem.ts";
-import { dependenciesOf } from "../../../systems/language/types/constants.ts";
+import { isBoundName } from "../../../systems/language/types/check-theorem.ts";
+import { transitiveConstantsOf } from "../../../systems/language/types/constants.ts";
 import type { TypedProgram } from "../../../systems/language/types/typed.ts";
 
 /** Whether the procedures or the constants of a theorem may differ from those that the release made of it. */
-export function differsFromRelease({ names }: TypedProgram, name: string): boolean {
+export function mayTheoremDifferFromRelease({ names }: TypedProgram, name: string): boolean {
   const { claim, given } = names.theorems.get(name)!;
   const settings = given.filter((item) => item.kind === "setting");
   const isGiven = (text: string) =>
-    !isBound(text, names.constants) && settings.some((setting) => setting.name.text === text);
-  const used = settings.flatMap(({ value }) => [...dependenciesOf(value, names.constants)]);
+    !isBoundName(text, names.constants) && settings.some((setting) => setting.name.text === text);
+  const used = settings.flatMap(({ value }) => [...transitiveConstantsOf(value, names.constants)]);
   const bodies = names.dapps.get(claim.subject.text)?.procedures.flatMap(({ body }) => body) ?? [];
   return (
     used.some((constant) => isGiven(constant.name.text)) ||
@@ -23,7 +23,7 @@ export function differsFromRelease({ names }: TypedProgram, name: string): boole
 }
 
 const isProcedure = (one: Expression): boolean =>
-  one.kind === "apply" && (one.isOwn || !(builtIns as readonly string[]).includes(one.name.text));
+  one.kind === "apply" && (one.isOwn || !(builtInFunctionNames as readonly string[]).includes(one.name.text));
 
 const runsProcedure = (expressions: readonly Expression[]): boolean =>
   expressionsIn(expressions).some(isProcedure);

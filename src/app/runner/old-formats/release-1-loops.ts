@@ -2,11 +2,14 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { CompiledTheorem } from "../../../systems/language/compile/compile-theorem.ts";
-import { type ControlFlowGraph, isOperation } from "../../../systems/language/compile/control-flow-graph.ts";
+import {
+  type ControlFlowGraph,
+  isAdoInstruction,
+} from "../../../systems/language/compile/control-flow-graph.ts";
 import { annotateLiveSlots } from "../../../systems/language/compile/liveness.ts";
 
 /** The theorem with the locals that the release kept; `undefined` if they are the same. */
-export function withDeadLocals(theorem: CompiledTheorem): CompiledTheorem | undefined {
+export function theoremWithDeadLocals(theorem: CompiledTheorem): CompiledTheorem | undefined {
   const { application } = theorem;
   const procedures = new Map([...application.procedures].map(([name, code]) => [name, withPlainEnds(code)]));
   const isSame = isDeepStrictEqual(liveIn(procedures.values()), liveIn(application.procedures.values()));
@@ -14,7 +17,7 @@ export function withDeadLocals(theorem: CompiledTheorem): CompiledTheorem | unde
 }
 
 const liveIn = (codes: Iterable<ControlFlowGraph>): (readonly number[])[] =>
-  [...codes].flatMap(({ instructions }) => instructions.filter(isOperation).map(({ live }) => live));
+  [...codes].flatMap(({ instructions }) => instructions.filter(isAdoInstruction).map(({ live }) => live));
 
 /** Has each counted loop exit to the instruction after its backward jump. Its test and its increment have the span of its counter. */
 function withPlainEnds(code: ControlFlowGraph): ControlFlowGraph {

@@ -4,9 +4,9 @@ import { realpathSync } from "node:fs";
 import { dirname } from "node:path";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
-import type { Setting } from "../../../systems/language/syntax/ast.ts";
+import type { BoundOrConstantSetting } from "../../../systems/language/syntax/ast.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { isTheorem } from "../targets/model-digest.ts";
+import { isTheoremSource } from "../targets/model-digest.ts";
 
 /** For each theorem, its times and their position among what was given. A digest covers both. */
 const RELEASED = new Map([
@@ -32,14 +32,14 @@ const RELEASED = new Map([
 const BUNDLED = new URL("../../../../../models/applications", import.meta.url);
 
 /** The run of the released theorem. Times that the user has chosen stay. */
-export function planWithReleasedTimes(plan: PlannedRun): PlannedRun | undefined {
+export function planWithLegacyTimeBound(plan: PlannedRun): PlannedRun | undefined {
   const { origin, file, instance } = plan;
-  const released = isTheorem(origin.argument) ? RELEASED.get(origin.argument.name) : undefined;
+  const released = isTheoremSource(origin.argument) ? RELEASED.get(origin.argument.name) : undefined;
   if (released === undefined || (plan.proof ?? plan.sweep) !== undefined) return undefined;
   if (file !== undefined && realpathSync(dirname(file)) !== realpathSync(BUNDLED)) return undefined;
   const { model, budgets } = instance;
   const { times, ...others } = instance.bounds;
-  const old = { ...plan, origin: withReleasedTimes(origin) };
+  const old = { ...plan, origin: modelWithLegacyTimeBound(origin) };
   if (times !== instantiate(model, others, budgets).bounds.times) return old;
   return {
     ...old,
@@ -49,9 +49,9 @@ export function planWithReleasedTimes(plan: PlannedRun): PlannedRun | undefined 
 }
 
 /** A bundled model as the releases knew it. */
-export function withReleasedTimes(origin: ModelReference): ModelReference {
+export function modelWithLegacyTimeBound(origin: ModelReference): ModelReference {
   const { argument } = origin;
-  if (!isTheorem(argument)) return origin;
+  if (!isTheoremSource(argument)) return origin;
   const declarations = argument.program.declarations.map((one) => {
     const released = RELEASED.get(one.name.text);
     if (one.kind !== "theorem" || released === undefined) return one;
@@ -59,7 +59,7 @@ export function withReleasedTimes(origin: ModelReference): ModelReference {
     if (one.given.some((item) => item.kind === "setting" && item.name.text === "times")) return one;
     const { span } = one.name;
     const value = { kind: "integer", value: released.times, span } as const;
-    const setting: Setting = { kind: "setting", name: { text: "times", span }, value, span };
+    const setting: BoundOrConstantSetting = { kind: "setting", name: { text: "times", span }, value, span };
     return { ...one, given: one.given.toSpliced(released.position, 0, setting) };
   });
   return { ...origin, argument: { ...argument, program: { ...argument.program, declarations } } };

@@ -2,17 +2,17 @@
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
-import { shellWord } from "../../../reports/text/shell-word.ts";
+import { quoteShellWord } from "../../../reports/text/shell-word.ts";
 import type { KnownViolation } from "../../../verdicts/gate/known-violations.ts";
 import type { ToleratedViolations } from "../../../verdicts/judge/violations.ts";
-import type { KnownFile } from "../files/known-file.ts";
-import type { Target } from "../targets/targets.ts";
-import { isOutdated } from "./outdated-signatures.ts";
+import type { KnownViolationsFile } from "../files/known-file.ts";
+import type { CheckTarget } from "../targets/targets.ts";
+import { isSignatureOutdated } from "./outdated-signatures.ts";
 
-export interface KnownPlan extends ToleratedViolations {
+export interface KnownViolationsPlan extends ToleratedViolations {
   /** Where the signatures come from. The checks of a sweep lack it, since only the whole sweep reports to the file. */
   readonly source?: {
-    readonly file: KnownFile;
+    readonly file: KnownViolationsFile;
     /** The target's name there. */
     readonly target: string;
     readonly entries: readonly KnownViolation[];
@@ -25,17 +25,17 @@ export interface KnownPlan extends ToleratedViolations {
  * `undefined` if the file has nothing to do with the run. A model that expects a violation passes with any, and ends at its first one.
  * @param expected the verdict that the run expects
  */
-export function planKnown(
-  target: Target,
+export function planKnownViolations(
+  target: CheckTarget,
   instance: Instance,
-  file: KnownFile | undefined,
+  file: KnownViolationsFile | undefined,
   expected: Model["expected"] | "holds" = target.model.expected,
-): KnownPlan | undefined {
+): KnownViolationsPlan | undefined {
   if (file === undefined || expected === "violated") return undefined;
   const name = file.nameOf(target);
   const entries = file.entriesOf(name);
   if (entries.length === 0 && !file.accepts) return undefined;
-  const outdated = entries.filter(({ signature }) => isOutdated(instance, signature));
+  const outdated = entries.filter(({ signature }) => isSignatureOutdated(instance, signature));
   // What an outdated entry has let pass is then new, so it gets entries of its own, which replace that one.
   const passing = file.accepts ? entries.filter((one) => !outdated.includes(one)) : entries;
   const signatures = passing.map(({ signature }) => signature);
@@ -43,7 +43,7 @@ export function planKnown(
 }
 
 /** The option that names the file, for the command that repeats a run. */
-export function knownOptionWords(known: KnownPlan | undefined): string[] {
+export function knownFileCliArguments(known: KnownViolationsPlan | undefined): string[] {
   const file = known?.source?.file;
-  return file === undefined || file.isStandard ? [] : [`--known ${shellWord(file.path)}`];
+  return file === undefined || file.isStandard ? [] : [`--known ${quoteShellWord(file.path)}`];
 }

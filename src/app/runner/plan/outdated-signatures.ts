@@ -4,16 +4,19 @@
  */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { theoremOf } from "../../../systems/language/theorem/theorem-of.ts";
+import { theoremOfInstance } from "../../../systems/language/theorem/theorem-of.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { Violation } from "../../../verdicts/judge/violations.ts";
-import { namesActions, type Signature } from "../../../verdicts/triage/signature.ts";
+import { isLegacyActionSignature, type ViolationSignature } from "../../../verdicts/triage/signature.ts";
 
-export const isOutdated = (instance: Instance, signature: Signature): boolean =>
-  theoremOf(instance) !== undefined && namesActions(signature);
+export const isSignatureOutdated = (instance: Instance, signature: ViolationSignature): boolean =>
+  theoremOfInstance(instance) !== undefined && isLegacyActionSignature(signature);
 
 /** Whether a complete check has found what an outdated signature stands for. Bounds do not matter, or it would go on hiding bugs at these. */
-export function isReplaced(old: Signature, { violations = [], limit, failure }: Run): boolean {
+export function isSignatureSuperseded(
+  old: ViolationSignature,
+  { violations = [], limit, failure }: Run,
+): boolean {
   const isAlike = ({ signature }: Violation): boolean =>
     signature.property === old.property && signature.reason === old.reason;
   return limit === null && failure === null && violations.some(isAlike);
@@ -23,7 +26,11 @@ export function isReplaced(old: Signature, { violations = [], limit, failure }: 
  * The run with a warning for each of its violations that has one of these outdated ids.
  * @param remedyOf words what to do, given the command that has found the violation
  */
-export function warnOfOutdated(run: Run, ids: readonly string[], remedyOf: (repeat: string) => string): Run {
+export function warnOfOutdatedSignatures(
+  run: Run,
+  ids: readonly string[],
+  remedyOf: (repeat: string) => string,
+): Run {
   const warnings = (run.violations ?? [])
     .filter(({ id }) => ids.includes(id))
     .map(

@@ -1,14 +1,14 @@
 /** Chooses the reductions of `--reduce all`: those that the model allows, and that save more than they cost. */
 
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
-import { isProgram } from "../../../modelling/model/generated-parts.ts";
+import { isAdoProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { findIndependence, NoOrder } from "../../../search/explore/order.ts";
-import { allowedReducers, type Reducers, type RunAnalysis } from "./reductions.ts";
+import { allowedReductionSetup, type ReductionAnalysisRunner, type ReductionSetup } from "./reductions.ts";
 
 /** What else the run does, which some reductions rule out. */
-export interface RunConstraints {
+export interface ReductionConstraints {
   readonly hasCheckpoints?: boolean | undefined;
   readonly hasMachines?: boolean | undefined;
 }
@@ -25,16 +25,22 @@ const FIRST_OBSERVED = 200;
 const MIN_SAVING = 3;
 
 /** @throws NoDeadValues for a mistake in the model's declarations */
-export function worthwhileReducers(
+export function worthwhileReductionSetup(
   instance: Instance,
   properties: readonly string[],
-  { hasCheckpoints, hasMachines, run }: RunConstraints & { readonly run?: RunAnalysis } = {},
-): Reducers {
-  const found = allowedReducers(instance, properties, hasMachines ? ["roles"] : ["roles", "dead"], { run });
+  {
+    hasCheckpoints,
+    hasMachines,
+    run,
+  }: ReductionConstraints & { readonly run?: ReductionAnalysisRunner } = {},
+): ReductionSetup {
+  const found = allowedReductionSetup(instance, properties, hasMachines ? ["roles"] : ["roles", "dead"], {
+    run,
+  });
   const merging = found.dead?.rules.length ? found : { ...found, dead: undefined };
   if (hasCheckpoints || hasMachines || instance.dead !== undefined || !mayCommute(instance, properties))
     return merging;
-  const choose = (): Reducers =>
+  const choose = (): ReductionSetup =>
     orderPays(instance, properties, merging)
       ? { groups: merging.groups, order: findIndependence(instance, properties, merging.groups) }
       : merging;
@@ -46,12 +52,12 @@ export function worthwhileReducers(
  * changes what the view of a refinement reads.
  */
 const mayCommute = (instance: Instance, properties: readonly string[]): boolean =>
-  !isProgram(instance) &&
+  !isAdoProgram(instance) &&
   !hasBlackBoxes(instance) &&
   propertiesNamed(instance, properties).every(([, { kind }]) => kind !== "refines");
 
 /** Compares the first levels of two searches: with partial order, and with dead values in its place. */
-function orderPays(instance: Instance, properties: readonly string[], merging: Reducers): boolean {
+function orderPays(instance: Instance, properties: readonly string[], merging: ReductionSetup): boolean {
   const { groups } = merging;
   const trial = {
     properties,
@@ -64,7 +70,7 @@ function orderPays(instance: Instance, properties: readonly string[], merging: R
   const { ending, depth } = explore(instance, { ...trial, ...merging });
   if (ending !== "states") return false;
   // The last level is incomplete, and its size depends on when the search has stopped.
-  const statesWith = (reducers: Reducers): number =>
+  const statesWith = (reducers: ReductionSetup): number =>
     explore(instance, { ...trial, ...reducers, maxDepth: depth - 1 }).states;
   try {
     const order = findIndependence(instance, properties, groups, FIRST_OBSERVED);

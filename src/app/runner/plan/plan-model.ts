@@ -1,38 +1,38 @@
 /** Plans the run of one model: builds it at its bounds, chooses its properties, and prepares the reductions that were asked for. */
 
 import { throwIfDiskFull } from "../../../base/write-error.ts";
-import { guarded } from "../../../modelling/model/audit/audit.ts";
+import { runWithPatchedBuiltIns } from "../../../modelling/model/audit/audit.ts";
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
-import { chooseBounds } from "../../../modelling/model/chosen-bounds.ts";
+import { resolveBounds } from "../../../modelling/model/chosen-bounds.ts";
 import { chosenProperties, unknownPropertyError } from "../../../modelling/model/chosen-properties.ts";
-import { isCompanion } from "../../../modelling/model/companions.ts";
+import { isCompanionProperty } from "../../../modelling/model/companions.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import { BoundsError } from "../../../modelling/model/model.ts";
 import { userCodeLocation } from "../../../modelling/model/stack.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { type FoundSolver, findSolver, NoSolver } from "../../../proofs/prove/solver/solver.ts";
+import { findSolver, NoSolver, type SolverFactory } from "../../../proofs/prove/solver/solver.ts";
 import type { ProofRequest } from "../../../proofs/prove/stages/all-sizes.ts";
-import { scopeOf, scopeOfProgram } from "../../../proofs/prove/stages/scope.ts";
+import { proofScopeOfModel, proofScopeOfProgram } from "../../../proofs/prove/stages/scope.ts";
 import { NoDeadValues } from "../../../search/explore/dead/find-dead-values.ts";
 import { withinTime } from "../../../search/explore/steps/within-time.ts";
-import { theoremOf, unprovableReason } from "../../../systems/language/theorem/theorem-of.ts";
+import { theoremOfInstance, unprovableReason } from "../../../systems/language/theorem/theorem-of.ts";
 import { HostError } from "../../../systems/nodes/hosts/host.ts";
 import { BUILT_IN_PROPERTIES } from "../../../systems/nodes/node-options.ts";
 import { reductionsOf } from "../../../verdicts/judge/reductions.ts";
 import type { Reduction } from "../../../verdicts/judge/run.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
-import type { Target } from "../targets/targets.ts";
+import type { CheckTarget } from "../targets/targets.ts";
 import { INFERENCE_SEED } from "./defaults.ts";
-import type { KnownPlan } from "./known-plan.ts";
-import { type RunConstraints, worthwhileReducers } from "./paying-reductions.ts";
-import type { Reducers, RunAnalysis } from "./reductions.ts";
-import { allowedReducers, NO_REDUCERS } from "./reductions.ts";
+import type { KnownViolationsPlan } from "./known-plan.ts";
+import { type ReductionConstraints, worthwhileReductionSetup } from "./paying-reductions.ts";
+import type { ReductionAnalysisRunner, ReductionSetup } from "./reductions.ts";
+import { allowedReductionSetup, EMPTY_REDUCTION_SETUP } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";
 
 /** A run that is ready to begin. */
-export interface RunPlan extends Reducers {
+export interface RunPlan extends ReductionSetup {
   /** What the user calls the model. */
   readonly target: string;
   readonly instance: Instance;
@@ -47,7 +47,7 @@ export interface RunPlan extends Reducers {
   /** Those that the user has left out by name. */
   readonly skipped?: readonly string[];
   /** Set if the run tells its violations apart, since some pass or are to be accepted. */
-  readonly known?: KnownPlan | undefined;
+  readonly known?: KnownViolationsPlan | undefined;
   /** The reductions that were asked for and that the model allows. */
   readonly reductions: readonly Reduction[];
   /** Whether Muchado has chosen the reductions, for `--reduce all`. If a symmetry then turns out false, the run goes on without it. */
@@ -56,7 +56,7 @@ export interface RunPlan extends Reducers {
    * Chooses the reductions. It is set only if that choice is put off until the run begins.
    * @throws TimedOut at the deadline, on the clock of `performance.now()`
    */
-  readonly choose?: ((deadline: number) => Reducers) | undefined;
+  readonly choose?: ((deadline: number) => ReductionSetup) | undefined;
   /** Whether the run may do without reductions if a search without them ends sooner. */
   readonly isPlainFirst?: boolean;
   /** Whether to add symmetry unasked: the catalog says so, or there are enough clients for it to pay. */
@@ -68,7 +68,7 @@ export interface RunPlan extends Reducers {
 }
 
 export interface ProofPlan extends ProofRequest {
-  readonly solver: FoundSolver;
+  readonly solver: SolverFactory;
   /** Set if missing conjuncts are inferred. */
   readonly inference?: { readonly seed: number };
   /** Whether inference has asked for this proof. If it fails, no guess at a missing conjunct is needed then. */
@@ -77,12 +77,12 @@ export interface ProofPlan extends ProofRequest {
   readonly isHasty?: boolean;
 }
 
-type Subject = Pick<Target, "name" | "model" | "pinned">;
+type Subject = Pick<CheckTarget, "name" | "model" | "pinned">;
 
-export interface ModelOptions
+export interface ModelPlanningOptions
   extends Pick<CheckSettings, "bounds" | "faults" | "properties" | "reductions">,
     Partial<Pick<CheckSettings, "mayReduce" | "proving" | "skip">>,
-    RunConstraints {
+    ReductionConstraints {
   /**
    * Whether `--reduce all` may answer with a search without reductions if that ends first. The counts of states then depend on timing,
    * which those in a certificate must not.
@@ -119,9 +119,9 @@ export class NothingToProve extends UsageError {
  * Builds the instance of a run, and chooses its properties and reductions.
  * @throws UsageError, whose `cause` is the error that a caller of the library expects
  */
-export function planModel(
+export function planModelRun(
   subject: Subject,
-  options: ModelOptions,
+  options: ModelPlanningOptions,
   guard: TimeoutGuard,
 ): Omit<RunPlan, "repeat"> {
   const instance = buildInstance(subject, options, guard);
@@ -139,7 +139,7 @@ export function planModel(
   }
   if (options.proving !== undefined) return planProof(subject, instance, options);
   const properties = chosenProperties(instance, options.properties).filter((name) => !skip.includes(name));
-  const run: RunAnalysis = (goal, analysis) => {
+  const run: ReductionAnalysisRunner = (goal, analysis) => {
     try {
       return guard({ lack: unendedSearchText(goal), isLong: true }, analysis);
     } catch (cause) {
@@ -150,16 +150,16 @@ export function planModel(
   };
   const isChosen = options.reductions.includes("all");
   const isPlainFirst = isChosen && mayRacePlainSearch(instance, options);
-  const paying = (run: RunAnalysis): Reducers =>
-    worthwhileReducers(instance, properties, { ...options, run });
-  const choose = (deadline: number): Reducers =>
+  const paying = (run: ReductionAnalysisRunner): ReductionSetup =>
+    worthwhileReductionSetup(instance, properties, { ...options, run });
+  const choose = (deadline: number): ReductionSetup =>
     paying((goal, analysis) =>
       guard({ lack: unendedSearchText(goal), isLong: false }, () =>
-        guarded(() => withinTime(Math.max(1, deadline - performance.now()), analysis)),
+        runWithPatchedBuiltIns(() => withinTime(Math.max(1, deadline - performance.now()), analysis)),
       ),
     );
-  const reducers = allowedReducers(instance, properties, options.reductions, {
-    earlier: isChosen && !isPlainFirst ? paying(run) : NO_REDUCERS,
+  const reducers = allowedReductionSetup(instance, properties, options.reductions, {
+    earlier: isChosen && !isPlainFirst ? paying(run) : EMPTY_REDUCTION_SETUP,
     run,
     onRefusal(reduction, cause) {
       throw new ReductionRefused(reduction, messageWithTargetName(subject, cause), cause);
@@ -187,7 +187,7 @@ const unendedSearchText = (goal: string): string => `the search for ${goal} did 
  * do not race, since their reductions are quick to prepare. Nor does a model that declares dead values, since only a reduced search
  * checks those declarations.
  */
-const mayRacePlainSearch = ({ account, dead }: Instance, options: ModelOptions): boolean =>
+const mayRacePlainSearch = ({ account, dead }: Instance, options: ModelPlanningOptions): boolean =>
   options.mayStayPlain === true &&
   !options.hasCheckpoints &&
   !options.hasMachines &&
@@ -197,15 +197,15 @@ const mayRacePlainSearch = ({ account, dead }: Instance, options: ModelOptions):
 function planProof(
   { name: target, pinned }: Subject,
   instance: Instance,
-  options: ModelOptions,
+  options: ModelPlanningOptions,
 ): Omit<RunPlan, "repeat"> {
-  const theorem = theoremOf(instance);
+  const theorem = theoremOfInstance(instance);
   const reason = theorem && unprovableReason(theorem.compiled);
   if (reason !== undefined) throw new NothingToProve(`${target} cannot be proved: ${reason}`);
   const scope = theorem
-    ? scopeOfProgram(theorem, instance, options.bounds)
+    ? proofScopeOfProgram(theorem, instance, options.bounds)
     : {
-        ...scopeOf(instance, chosenProperties(instance, options.properties), options.bounds),
+        ...proofScopeOfModel(instance, chosenProperties(instance, options.properties), options.bounds),
         ...(options.proving?.assumeInRange && { assumeInRange: true }),
       };
   const properties = chosenProperties(instance, [...scope.properties, ...(theorem ? [] : scope.conjuncts)]);
@@ -213,7 +213,9 @@ function planProof(
   if (unsuitable !== undefined || scope.properties.length + scope.conjuncts.length === 0) {
     const wrong =
       unsuitable === undefined ? `${target} has nothing to prove` : `${unsuitable} cannot be proved`;
-    const isImplied = instance.properties.some(([name, one]) => name === unsuitable && isCompanion(one));
+    const isImplied = instance.properties.some(
+      ([name, one]) => name === unsuitable && isCompanionProperty(one),
+    );
     const message = isImplied
       ? `${wrong} alone: prove the refinement, from which it follows`
       : `${wrong}: a proof covers always, step and refines, and the conjuncts of an invariant`;
@@ -226,7 +228,15 @@ function planProof(
       solver: findSolver(options.proving?.solver),
       ...(options.proving?.infer && { inference: { seed: options.proving.seed ?? INFERENCE_SEED } }),
     };
-    return { target, instance, properties, reductions: [], ...NO_REDUCERS, canReduce: false, proof };
+    return {
+      target,
+      instance,
+      properties,
+      reductions: [],
+      ...EMPTY_REDUCTION_SETUP,
+      canReduce: false,
+      proof,
+    };
   } catch (cause) {
     throw cause instanceof NoSolver ? new UsageError(cause.message, { cause }) : cause;
   }
@@ -235,13 +245,13 @@ function planProof(
 /** Builds a model at the given bounds and faults, and at the pinned ones otherwise.  @throws UsageError */
 export function buildInstance(
   subject: Subject,
-  { bounds, faults }: Pick<ModelOptions, "bounds" | "faults">,
+  { bounds, faults }: Pick<ModelPlanningOptions, "bounds" | "faults">,
   guard: TimeoutGuard,
 ): Instance {
   const { name, model, pinned } = subject;
   try {
     const given = { ...pinned?.bounds, ...bounds };
-    model.prepare?.(chooseBounds(model, given));
+    model.prepare?.(resolveBounds(model, given));
     return guard({ lack: "its system was not built", isLong: false }, () =>
       instantiate(model, given, { ...pinned?.faults, ...faults }),
     );

@@ -7,21 +7,27 @@ import { UnknownFault } from "../../../modelling/model/chosen-bounds.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import type { Model } from "../../../modelling/model/model.ts";
-import { printable } from "../../../reports/text/printable.ts";
-import { shellWord } from "../../../reports/text/shell-word.ts";
-import { STEP_SECONDS } from "../../../search/explore/threads/watchdog.ts";
-import { type Axis, assignmentsOf, type Choice } from "../../../verdicts/sweep/axes.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
+import { quoteShellWord } from "../../../reports/text/shell-word.ts";
+import { DEFAULT_STEP_TIMEOUT_SECONDS } from "../../../search/explore/threads/watchdog.ts";
+import { assignmentsOfSweepPoint, type SweepAxis, type SweepPoint } from "../../../verdicts/sweep/axes.ts";
 import { extensionOf } from "../files/extension.ts";
 import { withWatchdog } from "../process/command-thread.ts";
-import { deliverSignals, suspendHandlers } from "../process/interrupts.ts";
+import { deliverSignals, suspendSignalHandlers } from "../process/interrupts.ts";
 import { printRemark } from "../process/notices.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
-import { findTargets, pinnedSuite, provedSuite, type Target, withInvariant } from "../targets/targets.ts";
-import { knownOptionWords, planKnown } from "./known-plan.ts";
-import type { ModelOptions, RunPlan, TimeoutGuard } from "./plan-model.ts";
-import { buildInstance, NothingToProve, planModel, ReductionRefused } from "./plan-model.ts";
+import {
+  attachInductiveInvariant,
+  type CheckTarget,
+  findTargets,
+  loadPinnedTargets,
+  loadProvableTargets,
+} from "../targets/targets.ts";
+import { knownFileCliArguments, planKnownViolations } from "./known-plan.ts";
+import type { ModelPlanningOptions, RunPlan, TimeoutGuard } from "./plan-model.ts";
+import { buildInstance, NothingToProve, planModelRun, ReductionRefused } from "./plan-model.ts";
 import type { CheckSettings, SweepSettings } from "./settings.ts";
-import { axesOf, firstValues, movedDefaults, sweepOptionWords } from "./sweep-plan.ts";
+import { initialSweepValues, nonDefaultSweepValues, sweepAxesOf, sweepCliArguments } from "./sweep-plan.ts";
 
 /** The command that a run is planned for. The same command repeats the run. */
 type Command = "check" | "simulate" | "prove";
@@ -38,12 +44,12 @@ export interface PlannedRun extends RunPlan {
 export interface SweepPlan
   extends Pick<SweepSettings, "folder" | "forgets" | "seed">,
     Pick<RunOptions, "reductions"> {
-  readonly axes: readonly Axis[];
+  readonly axes: readonly SweepAxis[];
   readonly movedDefaults: Assignments;
   /** The model's name in its file. */
   readonly export: string | undefined;
   /** @throws UsageError if the model refuses the choice */
-  planAt(choice: Choice, departure?: SweepRunOverrides): PlannedRun;
+  planAt(choice: SweepPoint, departure?: SweepRunOverrides): PlannedRun;
 }
 
 /**
@@ -61,17 +67,19 @@ export interface SweepRunOverrides extends Partial<Pick<RunOptions, "faults" | "
  * @throws UsageError for an unknown target, bound, fault or property
  */
 export async function planRuns(
-  options: CheckSettings & Pick<ModelOptions, "hasMachines" | "mayStayPlain">,
+  options: CheckSettings & Pick<ModelPlanningOptions, "hasMachines" | "mayStayPlain">,
   loadCatalog: LoadCatalog,
   command: Command = options.proving ? "prove" : "check",
 ): Promise<PlannedRun[]> {
   const { targets, bounds, faults, properties, reductions, stepSeconds, proving } = options;
   const hasCheckpoints = (options.checkpoint ?? options.resume) !== undefined;
-  const planAll = async (found: readonly Target[]): Promise<PlannedRun[]> => {
+  const planAll = async (found: readonly CheckTarget[]): Promise<PlannedRun[]> => {
     const plans: PlannedRun[] = [];
     const refusals: ReductionRefused[] = [];
-    const unprovable: Target[] = [];
-    for (const target of proving && !proving.infer ? await Promise.all(found.map(withInvariant)) : found) {
+    const unprovable: CheckTarget[] = [];
+    for (const target of proving && !proving.infer
+      ? await Promise.all(found.map(attachInductiveInvariant))
+      : found) {
       await deliverSignals();
       const pinned = targets.length === 0 && command === "check" ? target.pinned?.reduce : undefined;
       const own = pinned === undefined ? reductions : [pinned];
@@ -95,16 +103,16 @@ export async function planRuns(
       // A target that refuses a reduction is searched without it. It is an error only if all targets refuse it.
       if (refusals.filter(({ reduction }) => reduction === refusal.reduction).length === plans.length)
         throw refusal;
-      printRemark(printable(refusal.message.replace("check it without", "it is searched without")));
+      printRemark(escapeUnprintable(refusal.message.replace("check it without", "it is searched without")));
     }
     return plans;
   };
   if (targets.length > 0) {
-    const found: Target[] = [];
+    const found: CheckTarget[] = [];
     const wrong: string[] = [];
     for (const name of new Set(targets)) {
       if (targets.filter((other) => other === name).length > 1)
-        printRemark(printable(`${name} is named more than once: it is run once`));
+        printRemark(escapeUnprintable(`${name} is named more than once: it is run once`));
       try {
         found.push(...(await findTargets(name, loadCatalog, { stepSeconds })));
       } catch (error) {
@@ -124,20 +132,22 @@ export async function planRuns(
       `--${given} needs a target: the checks of the bundled models have their own settings`,
     );
   }
-  const suite = await (proving ? provedSuite : pinnedSuite)(loadCatalog);
+  const suite = await (proving ? loadProvableTargets : loadPinnedTargets)(loadCatalog);
   return planAll(suite.filter(({ pinned }) => !pinned?.isDeep));
 }
 
 /** Names the theorems of a program that no proof covers.  @throws UsageError if nothing else is planned */
-function remarkOnUnprovable(theorems: readonly Target[], planned: number): void {
+function remarkOnUnprovable(theorems: readonly CheckTarget[], planned: number): void {
   const rule = "a proof covers theorems with implements, always or never, and without `over`";
   if (planned === 0) throw new UsageError(`${theorems[0]!.file} has nothing to prove: ${rule}`);
-  printRemark(printable(`left to muchado check: ${theorems.map((one) => one.export).join(", ")} (${rule})`));
+  printRemark(
+    escapeUnprintable(`left to muchado check: ${theorems.map((one) => one.export).join(", ")} (${rule})`),
+  );
 }
 
 /** Plans a run without those reductions that its model refuses, and adds each refusal to `refusals`. */
 function planWithAllowedReductions(
-  target: Target,
+  target: CheckTarget,
   options: RunOptions,
   command: Command,
   refusals: ReductionRefused[],
@@ -154,7 +164,7 @@ function planWithAllowedReductions(
 
 /** The settings of a run besides its target. */
 export interface RunOptions
-  extends ModelOptions,
+  extends ModelPlanningOptions,
     Partial<Pick<CheckSettings, "inconclusive" | "stepSeconds" | "sweeping" | "known">> {
   readonly limits: { readonly typed: readonly string[] };
   /** The verdict that the run expects, if that is not the one that its model declares. */
@@ -163,33 +173,43 @@ export interface RunOptions
 
 /** Plans the run of one target, with the command that repeats it.  @throws UsageError */
 export function planRun(
-  target: Target,
+  target: CheckTarget,
   options: RunOptions,
   command: Command = options.proving ? "prove" : "check",
 ): PlannedRun {
   if (options.sweeping !== undefined) return planSweep(target, options, options.sweeping);
   const simulated = command === "simulate" ? simulatedBounds(target.model) : {};
   const bounds = { ...simulated, ...options.bounds };
-  const plan = planModel(target, { ...options, bounds }, guardOf(target, options.stepSeconds));
+  const plan = planModelRun(target, { ...options, bounds }, guardOf(target, options.stepSeconds));
   const { reference, origin, file } = target;
   const known =
-    command === "check" ? planKnown(target, plan.instance, options.known, options.expected) : undefined;
+    command === "check"
+      ? planKnownViolations(target, plan.instance, options.known, options.expected)
+      : undefined;
   const words = [
     `muchado ${command}`,
     ...argumentWords(target.name, plan, options),
-    ...knownOptionWords(known),
+    ...knownFileCliArguments(known),
   ];
   return { ...plan, ...(known && { known }), reference, origin, file, repeat: words.join(" ") };
 }
 
 /** Plans a sweep. It ignores the target's pinned bounds, since those would give away where a mutant is known to fail. */
-function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping: SweepSettings): PlannedRun {
+function planSweep(
+  { pinned: _, ...target }: CheckTarget,
+  given: RunOptions,
+  sweeping: SweepSettings,
+): PlannedRun {
   const options = { ...given, sweeping: undefined, limits: { typed: [] } };
-  const usual = planRun(target, { ...options, ...firstValues(target.model, sweeping), reductions: [] });
-  const axes = axesOf(usual.instance, sweeping);
+  const usual = planRun(target, {
+    ...options,
+    ...initialSweepValues(target.model, sweeping),
+    reductions: [],
+  });
+  const axes = sweepAxesOf(usual.instance, sweeping);
   const planAt: SweepPlan["planAt"] = (choice, departure = {}) => {
     const { isRandom, reductions = isRandom ? [] : options.reductions } = departure;
-    const { bounds, faults } = assignmentsOf(axes, choice);
+    const { bounds, faults } = assignmentsOfSweepPoint(axes, choice);
     const skip = [...(options.skip ?? []), ...(departure.skip ?? [])];
     const own = { bounds, faults: { ...departure.faults, ...faults }, reductions, skip, maySkipAny: true };
     const typed = isRandom ? [] : given.limits.typed.filter((word) => word === "--ignore-known");
@@ -197,14 +217,14 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
   };
   const repeat = [
     "muchado sweep",
-    shellWord(target.name),
-    ...sweepOptionWords(sweeping),
+    quoteShellWord(target.name),
+    ...sweepCliArguments(sweeping),
     ...optionWords(given),
-    ...knownOptionWords(usual.known),
+    ...knownFileCliArguments(usual.known),
   ];
   const sweep = {
     axes,
-    movedDefaults: movedDefaults(target.model, sweeping),
+    movedDefaults: nonDefaultSweepValues(target.model, sweeping),
     planAt,
     folder: sweeping.folder,
     seed: sweeping.seed,
@@ -219,7 +239,7 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
  * Plans the run of a sweep at one choice of bounds. The model may lack some fault at these bounds. If the budget of that fault is 0, the
  * run is planned without it instead of being refused.
  */
-function planChoice(target: Target, options: RunOptions, command: Command): PlannedRun {
+function planChoice(target: CheckTarget, options: RunOptions, command: Command): PlannedRun {
   try {
     return planWithAllowedReductions(target, options, command, []);
   } catch (error) {
@@ -240,19 +260,19 @@ function simulatedBounds({ bounds }: Model): { readonly [bound: string]: number 
 }
 
 /** Builds a target without planning a run.  @throws UsageError */
-export function buildTarget(
-  target: Target,
+export function buildTargetInstance(
+  target: CheckTarget,
   options: Pick<RunOptions, "bounds" | "faults" | "stepSeconds">,
 ): Instance {
   return buildInstance(target, options, guardOf(target, options.stepSeconds));
 }
 
 /** Lets an interrupt end the process while model code blocks this thread, and watches the code of a script for endless loops. */
-function guardOf({ file }: Target, seconds = STEP_SECONDS): TimeoutGuard {
+function guardOf({ file }: CheckTarget, seconds = DEFAULT_STEP_TIMEOUT_SECONDS): TimeoutGuard {
   // A program in `.ado` needs no watchdog, since its evaluator limits its own steps.
   const isScript = file !== undefined && extensionOf(file) !== ".ado";
   return ({ lack, isLong }, code) => {
-    const restoreHandlers = isLong ? suspendHandlers() : undefined;
+    const restoreHandlers = isLong ? suspendSignalHandlers() : undefined;
     try {
       return isScript ? withWatchdog({ path: file, lack, seconds }, code) : code();
     } finally {
@@ -273,7 +293,7 @@ function argumentWords(
   // A proof covers all values of a bound unless the command names it, so only the bounds that the user has fixed are spelt out.
   const [bounds, budgets] = proof ? [proof.scope.fixed, options.faults] : [instance.bounds, instance.budgets];
   return [
-    shellWord(target),
+    quoteShellWord(target),
     ...Object.entries(bounds).map(([name, value]) => `--bound ${name}=${value}`),
     ...(Object.keys(budgets).length > 0 ? [`--faults ${assignmentsText(budgets, ",")}`] : []),
     ...optionWords(options),
@@ -282,11 +302,11 @@ function argumentWords(
 
 function optionWords(options: RunOptions): string[] {
   return [
-    ...[...new Set(options.properties)].map((name) => `--property ${shellWord(name)}`),
-    ...[...new Set(options.skip)].map((name) => `--skip ${shellWord(name)}`),
+    ...[...new Set(options.properties)].map((name) => `--property ${quoteShellWord(name)}`),
+    ...[...new Set(options.skip)].map((name) => `--skip ${quoteShellWord(name)}`),
     ...(options.reductions.length > 0 ? [`--reduce ${options.reductions.join(",")}`] : []),
     ...options.limits.typed,
-    ...(options.proving?.solver === undefined ? [] : [`--solver ${shellWord(options.proving.solver)}`]),
+    ...(options.proving?.solver === undefined ? [] : [`--solver ${quoteShellWord(options.proving.solver)}`]),
     ...(options.proving?.infer ? ["--infer"] : []),
     ...(options.proving?.seed === undefined ? [] : [`--seed ${options.proving.seed}`]),
     ...(options.proving?.assumeInRange ? ["--assume-in-range"] : []),

@@ -4,7 +4,7 @@ import { extname } from "node:path";
 import { didYouMean } from "../../../base/suggestion.ts";
 import type { CatalogEntry, Mutant, PinnedRun } from "../../../modelling/model/catalog.ts";
 import { UsageError } from "../process/usage-error.ts";
-import type { Target } from "../targets/targets.ts";
+import type { CheckTarget } from "../targets/targets.ts";
 import { type PlannedRun, planRun, type RunOptions } from "./plan.ts";
 
 /** A mutant and its runs: first where it should be caught, then where it should not. */
@@ -14,7 +14,7 @@ export interface PlannedMutant {
 }
 
 /** @throws UsageError */
-export function planMutantRuns(target: Target, mutant: Mutant, options: RunOptions): PlannedMutant {
+export function planMutantRuns(target: CheckTarget, mutant: Mutant, options: RunOptions): PlannedMutant {
   const { at: caughtAt, survivesAt = [] } = mutant;
   const plans = [caughtAt, ...survivesAt].map((at) => ({
     at,

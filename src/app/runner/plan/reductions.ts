@@ -7,14 +7,14 @@ import type { DeadValues } from "../../../search/explore/dead/rules.ts";
 import { findIndependence, NoOrder } from "../../../search/explore/order.ts";
 import { findSymmetry, NoSymmetry } from "../../../search/explore/reduce/interchangeable.ts";
 import { findRoles } from "../../../search/explore/reduce/roles.ts";
-import type { Independence } from "../../../search/explore/reduce/stubborn.ts";
+import type { IndependenceObservations } from "../../../search/explore/reduce/stubborn.ts";
 import type { IdGroup } from "../../../search/explore/reduce/symmetry.ts";
 import type { Reduction } from "../../../verdicts/judge/run.ts";
 import { REDUCTIONS } from "../../../verdicts/judge/run.ts";
 import { UsageError } from "../process/usage-error.ts";
 
 /** What a search needs to know to apply its reductions. */
-export interface Reducers {
+export interface ReductionSetup {
   /** The groups of interchangeable ids, for symmetry reduction. */
   readonly groups: readonly IdGroup[];
   /** Which values are dead, and when. */
@@ -22,10 +22,10 @@ export interface Reducers {
   /** The code that may keep further values from being dead, for the report. */
   readonly obstacles?: readonly DeadValueObstacle[] | undefined;
   /** Which steps are independent, for partial-order reduction. */
-  readonly order: Independence | undefined;
+  readonly order: IndependenceObservations | undefined;
 }
 
-export const NO_REDUCERS: Reducers = { groups: [], order: undefined };
+export const EMPTY_REDUCTION_SETUP: ReductionSetup = { groups: [], order: undefined };
 
 interface Analysis {
   /** What it looks for, for the message if it never ends. */
@@ -34,7 +34,7 @@ interface Analysis {
   readonly refusal: new (
     ...parts: never[]
   ) => Error;
-  find(instance: Instance, properties: readonly string[], earlier: Reducers): Partial<Reducers>;
+  find(instance: Instance, properties: readonly string[], earlier: ReductionSetup): Partial<ReductionSetup>;
 }
 
 /** They run in the order of `REDUCTIONS`, and each sees what the earlier ones found. */
@@ -65,22 +65,22 @@ const ANALYSES: { readonly [R in Reduction]: Analysis } = {
 export type AskedReduction = Reduction | "all";
 
 /** Runs an analysis; see `Guard`. */
-export type RunAnalysis = <T>(goal: string, analysis: () => T) => T;
+export type ReductionAnalysisRunner = <T>(goal: string, analysis: () => T) => T;
 
 interface AnalysisOptions {
-  readonly earlier?: Reducers;
-  readonly run?: RunAnalysis | undefined;
+  readonly earlier?: ReductionSetup;
+  readonly run?: ReductionAnalysisRunner | undefined;
   /** Hears why the model does not allow a reduction. By default, that one is skipped silently. */
   readonly onRefusal?: (reduction: Reduction, refusal: Error) => void;
 }
 
 /** Adds to `earlier` those of `reductions` that the model allows. */
-export function allowedReducers(
+export function allowedReductionSetup(
   instance: Instance,
   properties: readonly string[],
   reductions: readonly AskedReduction[],
-  { earlier = NO_REDUCERS, run = (_, analysis) => analysis(), onRefusal }: AnalysisOptions = {},
-): Reducers {
+  { earlier = EMPTY_REDUCTION_SETUP, run = (_, analysis) => analysis(), onRefusal }: AnalysisOptions = {},
+): ReductionSetup {
   let reducers = earlier;
   for (const reduction of REDUCTIONS.filter((known) => reductions.includes(known))) {
     const { goal, find, refusal } = ANALYSES[reduction];

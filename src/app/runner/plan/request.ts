@@ -1,9 +1,9 @@
 /** The options of `check()`, `prove()`, `sweep()` and the MCP server, and their translation into settings. */
 
-import { STEP_SECONDS } from "../../../search/explore/threads/watchdog.ts";
-import type { ReductionText } from "../../../verdicts/judge/run.ts";
-import type { Ranges } from "../../../verdicts/sweep/summary.ts";
-import { CHECKPOINT_SECONDS, MAX_SECONDS, SWEEP_SECONDS } from "./defaults.ts";
+import { DEFAULT_STEP_TIMEOUT_SECONDS } from "../../../search/explore/threads/watchdog.ts";
+import type { ReductionOptionValue } from "../../../verdicts/judge/run.ts";
+import type { SweepRanges } from "../../../verdicts/sweep/summary.ts";
+import { CHECKPOINT_SECONDS, MAX_TIMER_SECONDS, SWEEP_SECONDS } from "./defaults.ts";
 import { parseReductions } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";
 import { defaultMemoryLimit, usableWorkers } from "./settings.ts";
@@ -19,7 +19,7 @@ export interface CheckOptions<B extends string = string> {
   /** Names of properties to leave out. */
   readonly skip?: readonly string[];
   /** Reductions of the state space. For a model in hand, the default is `"none"`. */
-  readonly reduce?: ReductionText;
+  readonly reduce?: ReductionOptionValue;
   /** Whether to go on after a violation, until every property is decided, and to list each distinct violation. */
   readonly all?: boolean;
   /** Where to stop; a run that was stopped is inconclusive. */
@@ -61,8 +61,8 @@ export interface SweepOptions
   extends Pick<CheckFileOptions, "properties" | "reduce" | "maxSeconds" | "maxBytes" | "workers" | "signal">,
     Pick<CheckFileOptions, "skip" | "all" | "known"> {
   /** A number fixes a bound, and `{ min, max }` limits it. */
-  readonly bounds?: Ranges;
-  readonly faults?: Ranges;
+  readonly bounds?: SweepRanges;
+  readonly faults?: SweepRanges;
   /** The folder in which results are kept for the next sweep. */
   readonly results?: string;
   /** With one worker, it fixes the order of the searches. */
@@ -103,12 +103,12 @@ export function checkSettingsOf(request: CheckRequest): CheckSettings {
       maxStates,
       maxDepth,
       pastViolations: all,
-      maxSeconds: maxSeconds && Math.min(maxSeconds, MAX_SECONDS),
+      maxSeconds: maxSeconds && Math.min(maxSeconds, MAX_TIMER_SECONDS),
       maxBytes: maxBytes ?? defaultMemoryLimit(),
       typed: all ? [...typed, "--all"] : typed,
     },
     isSequential: maxSeconds !== undefined,
-    stepSeconds: STEP_SECONDS,
+    stepSeconds: DEFAULT_STEP_TIMEOUT_SECONDS,
     checkpoint: undefined,
     checkpointSeconds: CHECKPOINT_SECONDS,
     resume: undefined,

@@ -1,15 +1,15 @@
 /** The settings of a check, and their defaults. Every entry point turns its own options into these. */
 
-import { maxThreads } from "../../../base/address-space.ts";
+import { maxThreadsInAddressSpace } from "../../../base/address-space.ts";
 import { availableBytes, availableCores } from "../../../base/machine.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import type { StrategyName } from "../../../search/simulate/strategy.ts";
-import type { Ranges } from "../../../verdicts/sweep/summary.ts";
+import type { SweepRanges } from "../../../verdicts/sweep/summary.ts";
 import type { TraceEncoding } from "../../../verdicts/trace/trace-bytes.ts";
 import type { DiskLimits } from "../files/disk-file.ts";
-import type { KnownFile } from "../files/known-file.ts";
+import type { KnownViolationsFile } from "../files/known-file.ts";
 import { printRemark } from "../process/notices.ts";
-import { MEMORY_PERCENT } from "./defaults.ts";
+import { DEFAULT_MEMORY_PERCENT } from "./defaults.ts";
 import type { AskedReduction } from "./reductions.ts";
 
 export interface CheckSettings extends CheckpointSettings {
@@ -22,7 +22,7 @@ export interface CheckSettings extends CheckpointSettings {
   /** Names of properties to leave out. */
   readonly skip?: readonly string[];
   /** The file of known violations, if there is one. */
-  readonly known?: KnownFile | undefined;
+  readonly known?: KnownViolationsFile | undefined;
   /** The reductions that the user asked for. */
   readonly reductions: readonly AskedReduction[];
   /** Whether the search may add reductions that are known to pay. */
@@ -53,8 +53,8 @@ export interface CheckSettings extends CheckpointSettings {
 }
 
 export interface SweepSettings {
-  readonly bounds: Ranges;
-  readonly faults: Ranges;
+  readonly bounds: SweepRanges;
+  readonly faults: SweepRanges;
   /** Where results are kept for the next sweep. */
   readonly folder?: string | undefined;
   /** With one worker, it fixes the order of the searches. */
@@ -102,13 +102,13 @@ export interface SimulationSettings extends CheckSettings {
 }
 
 /** Less would not hold an empty table. */
-export const MIN_BYTES = 2 ** 20;
+export const MIN_MEMORY_LIMIT_BYTES = 2 ** 20;
 const MAX_DEFAULT_BYTES = 16 * 2 ** 30;
 
 /** The memory that a search may take unless a limit is given. */
 export function defaultMemoryLimit(): number {
-  const share = Math.floor((availableBytes() * MEMORY_PERCENT) / 100);
-  return Math.max(MIN_BYTES, Math.min(MAX_DEFAULT_BYTES, share));
+  const share = Math.floor((availableBytes() * DEFAULT_MEMORY_PERCENT) / 100);
+  return Math.max(MIN_MEMORY_LIMIT_BYTES, Math.min(MAX_DEFAULT_BYTES, share));
 }
 
 /** The number of workers to use: at most one for each core, since more would only wait, and no more than `ulimit -v` has room for. */
@@ -116,7 +116,7 @@ export function usableWorkers(asked: number | undefined): number {
   const cores = availableCores();
   if (asked !== undefined && asked > cores)
     printRemark(`${asked} workers are asked for and ${cores} cores are available: ${cores} workers are used`);
-  return Math.min(asked ?? cores, cores, maxThreads());
+  return Math.min(asked ?? cores, cores, maxThreadsInAddressSpace());
 }
 
 export interface ProofSettings {

@@ -2,25 +2,25 @@
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { MAX_BUDGET } from "../../../modelling/model/chosen-bounds.ts";
-import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
-import { blackBoxOf, unnamedFaultsOf } from "../../../modelling/model/generated-parts.ts";
+import { foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
+import { blackBoxOf, unrequestedFaultNames } from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import { isFreeBound } from "../../../proofs/prove/stages/scope.ts";
-import { shellWord } from "../../../reports/text/shell-word.ts";
-import { type Axis, assignmentsOf } from "../../../verdicts/sweep/axes.ts";
-import type { Range, Ranges } from "../../../verdicts/sweep/summary.ts";
+import { quoteShellWord } from "../../../reports/text/shell-word.ts";
+import { assignmentsOfSweepPoint, type SweepAxis } from "../../../verdicts/sweep/axes.ts";
+import type { SweepRange, SweepRanges } from "../../../verdicts/sweep/summary.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { SweepSettings } from "./settings.ts";
 
 type Values = { readonly bounds: Assignments; readonly faults: Assignments };
 
-const limitsOf = (range: Range = {}): Exclude<Range, number> =>
+const limitsOf = (range: SweepRange = {}): Exclude<SweepRange, number> =>
   typeof range === "number" ? { min: range, max: range } : range;
 
 /** The values at which the model is built to find its axes: within each range the nearest to the default.  @throws UsageError */
-export function firstValues({ bounds }: Model, sweeping: SweepSettings): Values {
-  const nearest = (ranges: Ranges, usualOf: (name: string) => number): Assignments => {
+export function initialSweepValues({ bounds }: Model, sweeping: SweepSettings): Values {
+  const nearest = (ranges: SweepRanges, usualOf: (name: string) => number): Assignments => {
     const values = Object.entries(ranges).map(([name, range]) => {
       const { min = 0, max = Infinity } = limitsOf(range);
       if (!(min <= max)) throw new UsageError(`${name}=${rangeText(range)} leaves no value`);
@@ -34,23 +34,23 @@ export function firstValues({ bounds }: Model, sweeping: SweepSettings): Values 
   };
 }
 
-/** Those of the {@link firstValues} that may not be the defaults. Only a built model knows the default of a fault. */
-export function movedDefaults(model: Model, sweeping: SweepSettings): Assignments {
-  const { bounds, faults } = firstValues(model, sweeping);
+/** Those of the {@link initialSweepValues} that may not be the defaults. Only a built model knows the default of a fault. */
+export function nonDefaultSweepValues(model: Model, sweeping: SweepSettings): Assignments {
+  const { bounds, faults } = initialSweepValues(model, sweeping);
   const moved = Object.entries(bounds).filter(([name, value]) => value !== model.bounds[name]?.default);
   return { ...Object.fromEntries(moved), ...faults };
 }
 
-/** @param instance the model at its {@link firstValues} */
-export function axesOf(instance: Instance, sweeping: SweepSettings): Axis[] {
-  const ofBounds = Object.entries(instance.model.bounds).map(([name, { min, max }]): Axis => {
+/** @param instance the model at its {@link initialSweepValues} */
+export function sweepAxesOf(instance: Instance, sweeping: SweepSettings): SweepAxis[] {
+  const ofBounds = Object.entries(instance.model.bounds).map(([name, { min, max }]): SweepAxis => {
     const kind = kindOf(instance, name);
     const isTotal = kind === "restriction" && name === "inputs" && blackBoxOf(instance) !== undefined;
     return { name, isFault: false, kind, isTotal, min, max, usual: instance.bounds[name] ?? 0 };
   });
   const unnamed = blackBoxOf(instance)?.unnamedFaults ?? addedFaults(instance, sweeping);
   const budgets = { ...unnamed, ...instance.budgets };
-  const ofFaults = Object.entries(budgets).map(([name, usual]): Axis => {
+  const ofFaults = Object.entries(budgets).map(([name, usual]): SweepAxis => {
     return { name, isFault: true, kind: "budget", min: 0, max: MAX_BUDGET, usual };
   });
   return [...ofBounds, ...ofFaults].map((axis) => {
@@ -64,10 +64,10 @@ export function axesOf(instance: Instance, sweeping: SweepSettings): Axis[] {
 /** With 0, the faults that a program could name. A user who has limited all others wants a sweep that ends, and gets none of them. */
 function addedFaults(instance: Instance, { faults }: SweepSettings): Assignments {
   const isLimited = Object.keys(instance.budgets).every((name) => limitsOf(faults[name]).max !== undefined);
-  return isLimited ? {} : Object.fromEntries(unnamedFaultsOf(instance).map((name) => [name, 0]));
+  return isLimited ? {} : Object.fromEntries(unrequestedFaultNames(instance).map((name) => [name, 0]));
 }
 
-function kindOf(instance: Instance, name: string): Axis["kind"] {
+function kindOf(instance: Instance, name: string): SweepAxis["kind"] {
   const { runsOut, isOptional, isRestriction, min, max } = instance.model.bounds[name]!;
   if (isRestriction) return "restriction";
   if (runsOut) return isOptional ? "feature" : "budget";
@@ -78,25 +78,25 @@ function kindOf(instance: Instance, name: string): Axis["kind"] {
 /** A model is built at many bounds to find out. That would start a harness or a compiler for each, so those get a guess. */
 function isSize(instance: Instance, name: string): boolean {
   if (blackBoxOf(instance)) return name === "nodes";
-  if (foreignCodeIn(instance.root).length === 0) return isFreeBound(instance, name);
+  if (foreignCodeDigestsIn(instance.root).length === 0) return isFreeBound(instance, name);
   const { isFree, min } = instance.model.bounds[name]!;
   return isFree ?? min > 0;
 }
 
 /** The values of the axes that have only one. */
-export function fixedValues(axes: readonly Axis[]): Values {
+export function fixedAxisValues(axes: readonly SweepAxis[]): Values {
   const fixed = axes.filter(({ min, max }) => min === max);
-  return assignmentsOf(
+  return assignmentsOfSweepPoint(
     fixed,
     fixed.map(({ min }) => min),
   );
 }
 
 /** The ranges, the folder and the seed as options, for the command that repeats a sweep. */
-export function sweepOptionWords({ bounds, faults, folder, seed }: SweepSettings): string[] {
-  const words = (option: string, ranges: Ranges): string[] =>
+export function sweepCliArguments({ bounds, faults, folder, seed }: SweepSettings): string[] {
+  const words = (option: string, ranges: SweepRanges): string[] =>
     Object.entries(ranges).map(([name, range]) => `--${option} ${name}=${rangeText(range)}`);
-  const results = folder === undefined ? [] : [`--results ${shellWord(folder)}`];
+  const results = folder === undefined ? [] : [`--results ${quoteShellWord(folder)}`];
   return [
     ...words("bound", bounds),
     ...words("faults", faults),
@@ -105,5 +105,5 @@ export function sweepOptionWords({ bounds, faults, folder, seed }: SweepSettings
   ];
 }
 
-const rangeText = (range: Range): string =>
+const rangeText = (range: SweepRange): string =>
   typeof range === "number" ? `${range}` : `${range.min ?? ""}..${range.max ?? ""}`;

@@ -2,21 +2,26 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import { userCodeLocation } from "../../../modelling/model/stack.ts";
-import { endlessCallText, placeOfCall } from "../../../search/explore/calls/call-text.ts";
+import { endlessCallLocation, endlessCallText } from "../../../search/explore/calls/call-text.ts";
 import { labelThread } from "../../../search/explore/calls/watch-threads.ts";
 import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
-import { callSeconds } from "./call-limit.ts";
+import { modelCallTimeoutSeconds } from "./call-limit.ts";
 import { allowAnyExit } from "./exit.ts";
-import { deliverSignals, hasReceivedSignal, noteSignal, suspendHandlers } from "./interrupts.ts";
+import {
+  deliverSignals,
+  hasReceivedSignal,
+  markSignalReceived,
+  suspendSignalHandlers,
+} from "./interrupts.ts";
 import { reportNoAnswer } from "./notices.ts";
 import { openStandardStreams } from "./standard-streams.ts";
 import {
-  type Blockage,
+  type BlockedThreadCause,
   COMMAND_THREAD,
-  FLUSH_SIGNALS,
-  type Heartbeat,
-  type Notification,
-  SIGNALS,
+  type CommandThreadHeartbeat,
+  FLUSH_SIGNALS_REQUEST,
+  type SupervisorNotification,
+  TERMINATION_SIGNALS,
 } from "./supervisor.ts";
 
 /** Work that runs the code of a user's file, such as loading it. */
@@ -38,11 +43,11 @@ let hasHandlers = false;
 const flushing: (() => void)[] = [];
 
 /** Gives this thread the streams and signals of the process, if it runs under a supervisor. Call it first. */
-export function joinSupervisor(): void {
+export function connectToSupervisor(): void {
   if (unheardSignals === undefined) return;
   labelThread(COMMAND_THREAD);
   openStandardStreams();
-  process.once(COMMAND_THREAD, (blockage: Blockage) => {
+  process.once(COMMAND_THREAD, (blockage: BlockedThreadCause) => {
     allowAnyExit();
     // V8 may crash if the thread exits on top of blocked code. So the supervisor terminates it, which runs no handlers.
     process.emit("exit", complain(blockage));
@@ -57,9 +62,9 @@ export function joinSupervisor(): void {
  * with a fault. A signal meanwhile ends the process at once.
  */
 export function withWatchdog<T>(task: UserCodeTask, code: () => T): T {
-  latestTask = { ...task, seconds: callSeconds(task.seconds) };
+  latestTask = { ...task, seconds: modelCallTimeoutSeconds(task.seconds) };
   isInTask = true;
-  const restoreHandlers = suspendHandlers();
+  const restoreHandlers = suspendSignalHandlers();
   beat();
   const leave = (): void => {
     isInTask = false;
@@ -93,7 +98,7 @@ export async function wasSignalled(): Promise<boolean> {
   if (unheardSignals === undefined) await deliverSignals();
   else {
     parentPort!.ref();
-    parentPort!.postMessage(FLUSH_SIGNALS);
+    parentPort!.postMessage(FLUSH_SIGNALS_REQUEST);
     await new Promise<void>((resolve) => flushing.push(resolve));
     if (flushing.length === 0) parentPort!.unref();
   }
@@ -103,20 +108,24 @@ export async function wasSignalled(): Promise<boolean> {
 function beat(): void {
   if (unheardSignals === undefined) return;
   const complaint = isInTask ? `${latestTask!.path}: ${complaintOf(latestTask!)}` : undefined;
-  parentPort!.postMessage({ hasHandlers, seconds: latestTask?.seconds, complaint } satisfies Heartbeat);
+  parentPort!.postMessage({
+    hasHandlers,
+    seconds: latestTask?.seconds,
+    complaint,
+  } satisfies CommandThreadHeartbeat);
 }
 
 /** Keeps `hasHandlers` up to date. All signals get and lose their handlers together. */
 function trackHandlers(): void {
   const note = (more: number) => (event: unknown) => {
-    if (event !== SIGNALS[0]) return;
+    if (event !== TERMINATION_SIGNALS[0]) return;
     hasHandlers = process.listenerCount(event) + more > 0;
     beat();
   };
   process.on("newListener", note(1)).on("removeListener", note(0));
 }
 
-function obey(notification: Notification): void {
+function obey(notification: SupervisorNotification): void {
   if (notification.kind === "flushed") {
     flushing.shift()!();
     return;
@@ -127,7 +136,7 @@ function obey(notification: Notification): void {
   }
   const { signal } = notification;
   Atomics.sub(unheardSignals!, 0, 1);
-  noteSignal();
+  markSignalReceived();
   // If the handlers have gone meanwhile, the supervisor knows that by now.
   if (!process.emit(signal, signal)) process.kill(process.pid, signal);
 }
@@ -137,7 +146,7 @@ function complaintOf({ lack, seconds }: UserCodeTask): string {
 }
 
 /** Reports a blockage. It runs on top of the blocked code's stack.  @returns the exit code */
-function complain(blockage: Blockage): number {
+function complain(blockage: BlockedThreadCause): number {
   switch (blockage.kind) {
     case "task": {
       const place = userCodeLocation(new Error()) ?? latestTask!.path;
@@ -146,7 +155,7 @@ function complain(blockage: Blockage): number {
     case "call":
       return reportNoAnswer(EXIT_ERROR, endlessCallText(blockage.call));
     case "signal": {
-      const place = blockage.call && placeOfCall(blockage.call);
+      const place = blockage.call && endlessCallLocation(blockage.call);
       return reportNoAnswer(
         EXIT_INTERRUPTED,
         `interrupted${place ? ` at ${place}` : ""} before there was an answer`,

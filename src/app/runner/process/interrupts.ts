@@ -4,16 +4,16 @@ import { setImmediate } from "node:timers/promises";
 import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import { exitProcess } from "./exit.ts";
 import { printRemark, reportNoAnswer } from "./notices.ts";
-import { SIGNALS } from "./supervisor.ts";
+import { TERMINATION_SIGNALS } from "./supervisor.ts";
 
 /** Runs `prepare`. An interrupt meanwhile ends the process at once, since there are no results yet. */
-export async function runPreparation<T>(prepare: () => Promise<T>): Promise<T> {
-  for (const signal of SIGNALS) process.on(signal, endInterrupted);
+export async function runExitingOnInterrupt<T>(prepare: () => Promise<T>): Promise<T> {
+  for (const signal of TERMINATION_SIGNALS) process.on(signal, endInterrupted);
   try {
     return await prepare();
   } finally {
     await deliverSignals();
-    for (const signal of SIGNALS) process.off(signal, endInterrupted);
+    for (const signal of TERMINATION_SIGNALS) process.off(signal, endInterrupted);
   }
 }
 
@@ -34,7 +34,7 @@ function endInterrupted(): never {
 
 let isSignalled = false;
 
-export function noteSignal(): void {
+export function markSignalReceived(): void {
   isSignalled = true;
 }
 
@@ -50,14 +50,14 @@ export function watchForInterrupts(): AbortController {
   const controller = new AbortController();
   const onSignal = (): void => {
     if (controller.signal.aborted) endInterrupted();
-    noteSignal();
+    markSignalReceived();
     controller.abort("interrupted");
     setTimeout(
       () => printRemark("waiting for the current step; a second interrupt ends at once"),
       PATIENCE_MILLISECONDS,
     ).unref();
   };
-  for (const signal of SIGNALS) process.on(signal, onSignal);
+  for (const signal of TERMINATION_SIGNALS) process.on(signal, onSignal);
   latest = controller;
   return controller;
 }
@@ -71,8 +71,8 @@ export function interrupt(): void {
  * Removes the signal handlers, so that a signal ends the process at once. A blocked thread could not run them.
  * @returns a function that restores them
  */
-export function suspendHandlers(): () => void {
-  const all = SIGNALS.map((signal) => [signal, process.listeners(signal)] as const);
+export function suspendSignalHandlers(): () => void {
+  const all = TERMINATION_SIGNALS.map((signal) => [signal, process.listeners(signal)] as const);
   for (const [signal] of all) process.removeAllListeners(signal);
   return () => {
     for (const [signal, listeners] of all) for (const listener of listeners) process.on(signal, listener);

@@ -4,7 +4,7 @@ import { isAddressSpaceLimited } from "../../../base/address-space.ts";
 import { sendCacheNoticesTo } from "../../../base/toolchain/cache.ts";
 import { WriteError, writeFailureOf } from "../../../base/write-error.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { printable, printableLines } from "../../../reports/text/printable.ts";
+import { escapeUnprintable, printableLines } from "../../../reports/text/printable.ts";
 import { EXIT_ERROR, EXIT_USAGE } from "../../../verdicts/judge/exit-codes.ts";
 import { ProgramError, ServiceError, UsageError } from "./usage-error.ts";
 
@@ -32,7 +32,7 @@ export function printRemark(text: string): void {
   sink.remark(text);
 }
 
-sendCacheNoticesTo((text) => printRemark(printable(text)));
+sendCacheNoticesTo((text) => printRemark(escapeUnprintable(text)));
 
 const WASM_ADVICE =
   "WebAssembly reserves 10 GiB of address space for each instance, which ulimit -v does not allow";
@@ -49,11 +49,14 @@ export function reportCommandError(error: unknown): number {
   if (error instanceof ProgramError)
     return reportNoAnswer(EXIT_USAGE, printableLines(error.message).map(shortenLine).join("\n"));
   if (error instanceof UsageError)
-    return reportNoAnswer(EXIT_USAGE, shortenLine(printable(error.message.replaceAll(/\s*\n\s*/g, " "))));
-  if (error instanceof ServiceError) return reportNoAnswer(EXIT_ERROR, printable(error.message));
+    return reportNoAnswer(
+      EXIT_USAGE,
+      shortenLine(escapeUnprintable(error.message.replaceAll(/\s*\n\s*/g, " "))),
+    );
+  if (error instanceof ServiceError) return reportNoAnswer(EXIT_ERROR, escapeUnprintable(error.message));
   const failure = writeFailureOf(error);
   if (error instanceof WriteError || failure.isDiskFull)
-    return reportNoAnswer(EXIT_ERROR, printable(new WriteError(failure).message));
+    return reportNoAnswer(EXIT_ERROR, escapeUnprintable(new WriteError(failure).message));
   const account = error instanceof Error ? (error.stack ?? error.message) : thrownText(error);
   return reportNoAnswer(EXIT_ERROR, `a defect of the tool, please report it: ${account}`);
 }

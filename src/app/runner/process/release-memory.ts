@@ -1,6 +1,6 @@
 /** Gives the memory of a finished run back before the next one begins. */
 
-import { installedBytes } from "../../../base/machine.ts";
+import { installedMemoryBytes } from "../../../base/machine.ts";
 import { collectGarbage } from "../../../search/explore/breadth-first/collect-garbage.ts";
 import { yieldToEventLoop } from "./event-loop.ts";
 
@@ -16,8 +16,8 @@ export async function releaseMemory(): Promise<void> {
  * Releases the memory if finished searches have reserved much, even if they have used little of it. Linux refuses to start a
  * program, such as a solver, for a process that has reserved more than the machine has.
  */
-export async function releaseReservations(): Promise<void> {
-  if (process.memoryUsage().arrayBuffers > installedBytes() * MAX_RESERVED_PART) await releaseMemory();
+export async function releaseReservedMemory(): Promise<void> {
+  if (process.memoryUsage().arrayBuffers > installedMemoryBytes() * MAX_RESERVED_PART) await releaseMemory();
 }
 
 const MAX_RESERVED_PART = 1 / 4;

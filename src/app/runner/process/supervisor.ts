@@ -10,21 +10,21 @@ import { isatty } from "node:tty";
 import { SHARE_ENV, Worker } from "node:worker_threads";
 import {
   type EndlessCall,
-  INTERRUPTED_SECONDS,
-  quietSeconds,
-  watchMemory,
+  INTERRUPT_GRACE_SECONDS,
+  makeMemoryGrowthTest,
+  secondsBeforeInspection,
 } from "../../../search/explore/calls/follow-call.ts";
-import { interruptThread, watchThreads } from "../../../search/explore/calls/watch-threads.ts";
+import { findEndlessCallInThreads, interruptThread } from "../../../search/explore/calls/watch-threads.ts";
 import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 
 export { canInspect } from "../../../search/explore/calls/watch-threads.ts";
 
-export const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
-/** The label of the command's thread, and the event that makes it report a {@link Blockage} and clean up. */
+export const TERMINATION_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+/** The label of the command's thread, and the event that makes it report a {@link BlockedThreadCause} and clean up. */
 export const COMMAND_THREAD = "muchado:command";
 
 /** What the command's thread sends whenever it changes, and regularly while the thread is not blocked. */
-export interface Heartbeat {
+export interface CommandThreadHeartbeat {
   readonly hasHandlers: boolean;
   /** How long a task or a call of model code may take; `undefined` until code of a user's file has run. */
   readonly seconds: number | undefined;
@@ -33,16 +33,16 @@ export interface Heartbeat {
 }
 
 /** Asks for all signals that the process has got so far. The notification `flushed` follows them. */
-export const FLUSH_SIGNALS = "flush";
+export const FLUSH_SIGNALS_REQUEST = "flush";
 
 /** What the command's thread is told. */
-export type Notification =
+export type SupervisorNotification =
   | { readonly kind: "signal"; readonly signal: NodeJS.Signals }
   | { readonly kind: "flushed" }
   | { readonly kind: "resize"; readonly columns: number };
 
 /** Why the command is stopped. */
-export type Blockage =
+export type BlockedThreadCause =
   | { readonly kind: "task" }
   | { readonly kind: "call"; readonly call: EndlessCall }
   /** A signal waits for its handler; `call` is the model code that keeps it waiting, if it is a single call. */
@@ -57,7 +57,7 @@ const GRACE_MILLISECONDS = 5000;
 const MAX_DEAF_MILLISECONDS = 15_000;
 
 /** Runs `script` with the arguments of this process on the command's thread, and exits with its code. */
-export async function supervise(script: string): Promise<void> {
+export async function runScriptSupervised(script: string): Promise<void> {
   const unheardSignals = new Int32Array(new SharedArrayBuffer(4));
   const thread = new Worker(script, {
     argv: process.argv.slice(2),
@@ -67,10 +67,10 @@ export async function supervise(script: string): Promise<void> {
     stdout: true,
     stderr: true,
   });
-  const notify = (notification: Notification): void => thread.postMessage(notification);
+  const notify = (notification: SupervisorNotification): void => thread.postMessage(notification);
   const watch = new CommandWatch(() => Atomics.load(unheardSignals, 0) > 0);
-  thread.on("message", (message: Heartbeat | typeof FLUSH_SIGNALS) => {
-    if (message !== FLUSH_SIGNALS) watch.hear(message);
+  thread.on("message", (message: CommandThreadHeartbeat | typeof FLUSH_SIGNALS_REQUEST) => {
+    if (message !== FLUSH_SIGNALS_REQUEST) watch.hear(message);
     // This iteration of the event loop may have begun before a signal came.
     else setImmediate(() => setImmediate(() => notify({ kind: "flushed" })));
   });
@@ -79,7 +79,7 @@ export async function supervise(script: string): Promise<void> {
     console.error(error);
     process.exitCode = EXIT_ERROR;
   });
-  for (const signal of SIGNALS)
+  for (const signal of TERMINATION_SIGNALS)
     process.on(signal, () => {
       if (!watch.latest.hasHandlers) return kill(signal);
       Atomics.add(unheardSignals, 0, 1);
@@ -108,17 +108,17 @@ function kill(signal: NodeJS.Signals): void {
 
 /** Notices that heartbeats stay out. Time is counted in polls, so that a suspension of the whole process does not count. */
 class CommandWatch {
-  readonly blockage: Promise<Blockage>;
-  latest: Heartbeat = { hasHandlers: false, seconds: undefined, complaint: undefined };
+  readonly blockage: Promise<BlockedThreadCause>;
+  latest: CommandThreadHeartbeat = { hasHandlers: false, seconds: undefined, complaint: undefined };
   #blockedMilliseconds = 0;
   #deafMilliseconds = 0;
-  #hasMemoryGrown = watchMemory();
+  #hasMemoryGrown = makeMemoryGrowthTest();
   /** Ends the debugger's watch, while there is one. */
   #following: AbortController | undefined;
 
   constructor(hasUnheardSignal: () => boolean) {
     let timer: NodeJS.Timeout;
-    this.blockage = new Promise<Blockage>((stop) => {
+    this.blockage = new Promise<BlockedThreadCause>((stop) => {
       timer = setInterval(() => {
         this.#blockedMilliseconds += POLL_MILLISECONDS;
         this.#deafMilliseconds = hasUnheardSignal() ? this.#deafMilliseconds + POLL_MILLISECONDS : 0;
@@ -130,32 +130,32 @@ class CommandWatch {
     });
   }
 
-  hear(heartbeat: Heartbeat): void {
+  hear(heartbeat: CommandThreadHeartbeat): void {
     this.latest = heartbeat;
     this.#blockedMilliseconds = 0;
-    this.#hasMemoryGrown = watchMemory();
+    this.#hasMemoryGrown = makeMemoryGrowthTest();
     this.#following?.abort();
     this.#following = undefined;
   }
 
-  #look(stop: (blockage: Blockage) => void): void {
+  #look(stop: (blockage: BlockedThreadCause) => void): void {
     const { seconds, complaint } = this.latest;
     if (seconds === undefined) return;
     const isTask = complaint !== undefined;
     const limit = isTask
       ? 1000 * seconds + SPARE_MILLISECONDS
-      : Math.max(SPARE_MILLISECONDS, 1000 * quietSeconds(seconds));
+      : Math.max(SPARE_MILLISECONDS, 1000 * secondsBeforeInspection(seconds));
     const isLate = this.#blockedMilliseconds > limit;
     if (this.#deafMilliseconds > MAX_DEAF_MILLISECONDS) stop({ kind: "signal" });
     else if (isLate && isTask) stop({ kind: "task" });
     else if (isLate || this.#hasMemoryGrown()) this.#following ??= this.#follow(seconds, stop);
   }
 
-  #follow(limit: number, stop: (blockage: Blockage) => void): AbortController {
+  #follow(limit: number, stop: (blockage: BlockedThreadCause) => void): AbortController {
     const following = new AbortController();
     const isSignalled = (): boolean => this.#deafMilliseconds > 0;
-    const seconds = (): number => Math.min(limit, isSignalled() ? INTERRUPTED_SECONDS : Infinity);
-    void watchThreads(COMMAND_THREAD, { seconds, signal: following.signal }).then(
+    const seconds = (): number => Math.min(limit, isSignalled() ? INTERRUPT_GRACE_SECONDS : Infinity);
+    void findEndlessCallInThreads(COMMAND_THREAD, { seconds, signal: following.signal }).then(
       (call) => call && stop({ kind: isSignalled() ? "signal" : "call", call }),
     );
     return following;

@@ -2,13 +2,13 @@
 
 import { parentPort, threadId, Worker, type WorkerOptions, workerData } from "node:worker_threads";
 import { endlessCallText } from "../../../search/explore/calls/call-text.ts";
-import { INTERRUPTED_SECONDS } from "../../../search/explore/calls/follow-call.ts";
+import { INTERRUPT_GRACE_SECONDS } from "../../../search/explore/calls/follow-call.ts";
 import {
+  findEndlessCallInThreads,
   labelThread,
   waitForNextInspection,
-  watchThreads,
 } from "../../../search/explore/calls/watch-threads.ts";
-import { callSeconds } from "./call-limit.ts";
+import { modelCallTimeoutSeconds } from "./call-limit.ts";
 import { hasRunUserCode } from "./command-thread.ts";
 
 interface TaskOptions<Reply> extends Pick<WorkerOptions, "env" | "resourceLimits" | "stdout" | "stderr"> {
@@ -28,8 +28,8 @@ export interface TaskResult<Reply> {
   readonly fault?: string;
 }
 
-/** Gives `task` to a new thread, whose `script` calls {@link serveTask}.  @throws what the thread throws */
-export function runTask<Reply>(
+/** Gives `task` to a new thread, whose `script` calls {@link serveThreadTask}.  @throws what the thread throws */
+export function runTaskInThread<Reply>(
   script: URL,
   task: object,
   { hear, interrupt, cancel, spareSeconds = 0, ...options }: TaskOptions<Reply>,
@@ -39,7 +39,10 @@ export function runTask<Reply>(
   const ended = new AbortController();
   const { signal } = ended;
   const seconds = (): number =>
-    Math.min(callSeconds() + spareSeconds, interrupt?.aborted ? INTERRUPTED_SECONDS : Infinity);
+    Math.min(
+      modelCallTimeoutSeconds() + spareSeconds,
+      interrupt?.aborted ? INTERRUPT_GRACE_SECONDS : Infinity,
+    );
   const replies: Reply[] = [];
   return new Promise<TaskResult<Reply>>((resolve, reject) => {
     const fail = (fault: string): void => resolve({ replies, fault });
@@ -60,13 +63,13 @@ export function runTask<Reply>(
     // Programs and built-in models cannot loop, and a debugger would only slow them down.
     if (!hasRunUserCode()) return;
     waitForNextInspection({ seconds, signal })
-      .then(() => watchThreads(label, { seconds, signal }))
+      .then(() => findEndlessCallInThreads(label, { seconds, signal }))
       .then((call) => call && fail(endlessCallText(call)), reject);
   }).finally(() => ended.abort());
 }
 
-/** Does the task of this thread, and sends what `work` yields to {@link runTask}. */
-export async function serveTask<Task>(work: (task: Task) => AsyncIterable<object>): Promise<void> {
+/** Does the task of this thread, and sends what `work` yields to {@link runTaskInThread}. */
+export async function serveThreadTask<Task>(work: (task: Task) => AsyncIterable<object>): Promise<void> {
   labelThread(`${threadId}`);
   for await (const reply of work(workerData as Task)) parentPort!.postMessage(reply);
   parentPort!.postMessage(null);

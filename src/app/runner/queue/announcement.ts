@@ -7,11 +7,11 @@ import { createHash } from "node:crypto";
 import { isAbsolute, resolve, sep } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
-import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
+import { foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { displayPath } from "../../../modelling/model/stack.ts";
 import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
-import { printable } from "../../../reports/text/printable.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import type { IdGroup } from "../../../search/explore/reduce/symmetry.ts";
 import type { SimulationOptions } from "../../../search/simulate/simulation.ts";
 import { STRATEGIES } from "../../../search/simulate/strategy.ts";
@@ -26,7 +26,7 @@ import { findTargets, modelFileOf } from "../targets/targets.ts";
 import type { QueueServer } from "./server.ts";
 
 /** Describes a run so that another machine can plan the same one. */
-export interface NamedRun {
+export interface PortableRunDescription {
   readonly version: string;
   /** A name of the catalog, or a file by its path from the folder in which the run was started. */
   readonly target: string;
@@ -40,7 +40,7 @@ export interface NamedRun {
 }
 
 export interface SimulationAnnouncement
-  extends NamedRun,
+  extends PortableRunDescription,
     Pick<SimulationOptions, "seed" | "strategy" | "steps"> {
   readonly id: string;
   /** The database that has its batches. All databases of a server share its channels. */
@@ -48,7 +48,7 @@ export interface SimulationAnnouncement
 }
 
 /** One attempt at a search. */
-export interface SearchAnnouncement extends NamedRun {
+export interface SearchAnnouncement extends PortableRunDescription {
   readonly id: string;
   readonly partitions: number;
   readonly shape: string;
@@ -60,7 +60,7 @@ export interface SearchAnnouncement extends NamedRun {
 }
 
 /** Its bounds are the usual ones. Each task of the sweep has its own. */
-export interface SweepAnnouncement extends NamedRun {
+export interface SweepAnnouncement extends PortableRunDescription {
   readonly id: string;
   readonly isSweep: true;
 }
@@ -79,7 +79,7 @@ export const ANNOUNCEMENT_CHANNEL = "simulations";
 /** The channel on which workers say why they refuse a run. */
 export const refusalChannel = (id: string): string => `refusals:${id}`;
 
-export const OTHER_DATABASE_MESSAGE =
+export const DATABASE_MISMATCH_MESSAGE =
   "the worker uses another database of the server: give both the same --queue";
 
 interface Refusal {
@@ -88,7 +88,7 @@ interface Refusal {
 }
 
 /** Announces a run until `over` is aborted, and passes on to the user why workers refuse it. */
-export async function keepAnnouncing(
+export async function announceRunPeriodically(
   server: QueueServer,
   announcement: Announcement,
   over: AbortSignal,
@@ -96,7 +96,7 @@ export async function keepAnnouncing(
   const refusals = refusalChannel(announcement.id);
   await server.listen(refusals, (message) => {
     const { worker, why } = message as Refusal;
-    printRemark(printable(`${worker} takes no part in this: ${why}`));
+    printRemark(escapeUnprintable(`${worker} takes no part in this: ${why}`));
   });
   server.say(ANNOUNCEMENT_CHANNEL, announcement);
   const again = setInterval(() => server.say(ANNOUNCEMENT_CHANNEL, announcement), ANNOUNCEMENT_MILLISECONDS);
@@ -108,15 +108,15 @@ export async function keepAnnouncing(
 }
 
 /** @throws UsageError for a model that others would not find by its path */
-export async function nameRun(
+export async function describeRunPortably(
   { target, file, origin, instance, properties }: PlannedRun,
   stepSeconds: number,
-): Promise<NamedRun> {
+): Promise<PortableRunDescription> {
   return {
     version: readToolVersion().version,
-    target: file === undefined ? target : pathFromHere(file) + target.slice(file.length),
+    target: file === undefined ? target : pathFromWorkingDirectory(file) + target.slice(file.length),
     digest: await moduleDigest(origin),
-    foreignCode: foreignCodeIn(instance.root),
+    foreignCode: foreignCodeDigestsIn(instance.root),
     bounds: instance.bounds,
     faults: instance.budgets,
     properties,
@@ -133,7 +133,7 @@ export function instanceDigest({ root, address, words, transitions }: Instance):
 }
 
 /** @throws UsageError for a path outside of the working folder */
-export function pathFromHere(file: string): string {
+export function pathFromWorkingDirectory(file: string): string {
   const path = displayPath(resolve(file));
   if (isAbsolute(path))
     throw new UsageError(
@@ -229,7 +229,7 @@ export async function planAnnouncedRun(
     );
   const options = { bounds, faults, properties, reductions: [], limits: { typed: [] }, stepSeconds };
   const plan = planRun(target, options);
-  if (foreignCodeIn(plan.instance.root).join() !== (announcement.foreignCode ?? []).join())
+  if (foreignCodeDigestsIn(plan.instance.root).join() !== (announcement.foreignCode ?? []).join())
     throw new UsageError(
       `the worker's ${name} runs other compiled code than the ${kind}: bring both folders to the same state`,
     );

@@ -8,18 +8,18 @@ import type { QueueServer } from "./server.ts";
 
 const LIFE_SECONDS = 60;
 
-export interface Participant {
+export interface WorkerIdentity {
   readonly name: string;
   readonly threads: number;
 }
 
 /** A worker's report on a batch. It repeats `working` while it has one. A batch that it `left` must be done again. */
-export type BatchReport =
+export type SimulationBatchReport =
   | ({ readonly kind: "working" | "left" } & RunRange)
   | ({ readonly kind: "failed"; readonly why: string } & RunRange)
-  | ({ readonly kind: "done"; readonly by: Participant } & RunRangeReport);
+  | ({ readonly kind: "done"; readonly by: WorkerIdentity } & RunRangeReport);
 
-export class BatchList {
+export class SimulationBatchQueue {
   readonly #server: QueueServer;
   readonly #channel: string;
   readonly #key: string;
@@ -51,12 +51,12 @@ export class BatchList {
     return text ? (JSON.parse(text) as RunRange) : undefined;
   }
 
-  report(report: BatchReport): Promise<unknown> {
+  report(report: SimulationBatchReport): Promise<unknown> {
     return this.#server.say(this.#channel, report);
   }
 
-  listen(hear: (report: BatchReport) => void): Promise<void> {
-    return this.#server.listen(this.#channel, (message) => hear(Object(message) as BatchReport));
+  listen(hear: (report: SimulationBatchReport) => void): Promise<void> {
+    return this.#server.listen(this.#channel, (message) => hear(Object(message) as SimulationBatchReport));
   }
 
   async remove(): Promise<void> {

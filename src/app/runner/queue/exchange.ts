@@ -9,14 +9,14 @@ import { setTimeout as wait } from "node:timers/promises";
 import type { Redis } from "ioredis";
 import { Packr } from "msgpackr";
 import type {
+  CoordinatorCommand,
   CoordinatorLink,
-  CoordinatorOrder,
   PartitionLink,
-  ReceivedReport,
+  ReceivedPartitionReport,
   StatesMessage,
 } from "../../../search/distribute/messages.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { OTHER_DATABASE_MESSAGE } from "./announcement.ts";
+import { DATABASE_MISMATCH_MESSAGE } from "./announcement.ts";
 import type { QueueServer } from "./server.ts";
 
 type Role = "coordinator" | "partition";
@@ -68,10 +68,10 @@ export class RedisExchange {
   async coordinate(): Promise<CoordinatorLink> {
     await this.#presence.subscribe(this.#key("coordinator"));
     await this.#sender.set(this.#key("seats"), 0, "EX", LIFE_SECONDS);
-    let failure: ReceivedReport | undefined;
-    let hear = (_: ReceivedReport): void => {};
+    let failure: ReceivedPartitionReport | undefined;
+    let hear = (_: ReceivedPartitionReport): void => {};
     this.#presence.once("message", (_, text: string) => {
-      failure = JSON.parse(text) as ReceivedReport;
+      failure = JSON.parse(text) as ReceivedPartitionReport;
       hear(failure);
     });
     return {
@@ -79,7 +79,7 @@ export class RedisExchange {
         failure ??
         new Promise((resolve, reject) => {
           hear = resolve;
-          this.#receive<ReceivedReport>("reports").then(resolve, reject);
+          this.#receive<ReceivedPartitionReport>("reports").then(resolve, reject);
         }),
       order: async (order) => {
         const pushes = this.#inboxes().flatMap((inbox) => pushCommands(inbox, order));
@@ -97,7 +97,7 @@ export class RedisExchange {
   async claimPartition(): Promise<{ readonly index: number; readonly link: PartitionLink } | undefined> {
     if ((await this.#sender.exists(this.#key("seats"))) === 0) {
       if ((await this.#count("coordinator")) === 0) return undefined;
-      throw new UsageError(OTHER_DATABASE_MESSAGE);
+      throw new UsageError(DATABASE_MISMATCH_MESSAGE);
     }
     await this.#presence.subscribe(this.#key("partition"));
     const index = (await this.#sender.incr(this.#key("seats"))) - 1;
@@ -109,12 +109,12 @@ export class RedisExchange {
     const link: PartitionLink = {
       receive: async () => {
         for (;;) {
-          const message = await this.#receive<CoordinatorOrder | StatesMessage>(index);
+          const message = await this.#receive<CoordinatorCommand | StatesMessage>(index);
           if (!isStopping || message.kind !== "piece") return message;
         }
       },
       report: async (report) => {
-        const reported: ReceivedReport = { from: index, report };
+        const reported: ReceivedPartitionReport = { from: index, report };
         // A server that is full stores nothing, but still publishes.
         if (report.kind === "failed")
           await this.#sender.publish(this.#key("coordinator"), JSON.stringify(reported));

@@ -8,7 +8,7 @@ import type { PlannedRun } from "../plan/plan.ts";
 import { releaseMemory } from "../process/release-memory.ts";
 import type { SearchAnnouncement } from "./announcement.ts";
 import { RedisExchange } from "./exchange.ts";
-import { fileSetPrefix, partitionFile } from "./partition-files.ts";
+import { checkpointSetPrefix, partitionCheckpointPath } from "./partition-files.ts";
 import type { QueueServer } from "./server.ts";
 
 export interface JoinSearchOptions {
@@ -63,12 +63,12 @@ async function checkpointsOf(
   partitionId: PartitionId,
 ): Promise<Pick<PartitionOptions, "keep" | "resume">> {
   const identity = await searchIdentityOf(plan, partitionId);
-  const from = resumeFrom && partitionFile(resumeFrom, partitionId);
+  const from = resumeFrom && partitionCheckpointPath(resumeFrom, partitionId);
   return {
     ...(saveTo && {
       keep: (snapshot) =>
         tryToWriteCheckpoint(
-          partitionFile(fileSetPrefix(saveTo, snapshot.header.depth), partitionId),
+          partitionCheckpointPath(checkpointSetPrefix(saveTo, snapshot.header.depth), partitionId),
           identity,
           snapshot,
         ),

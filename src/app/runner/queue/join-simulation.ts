@@ -7,14 +7,14 @@ import { simulateParallel } from "../../../search/simulate/simulate.ts";
 import { type RunRange, runRangeReportOf } from "../../../search/simulate/tally.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { SimulationAnnouncement } from "./announcement.ts";
-import { BatchList, type BatchReport, type Participant } from "./batch-list.ts";
+import { SimulationBatchQueue, type SimulationBatchReport, type WorkerIdentity } from "./batch-list.ts";
 import type { QueueServer } from "./server.ts";
 
 const IDLE_MILLISECONDS = 50;
 const WORKING_MILLISECONDS = 1000;
 
-export interface JoinOptions {
-  readonly by: Participant;
+export interface JoinSimulationOptions {
+  readonly by: WorkerIdentity;
   readonly idleThreads: IdleThreads;
   /** Aborting it makes this process leave. Others take over its unfinished batches. */
   readonly signal: AbortSignal;
@@ -27,13 +27,13 @@ export async function joinSimulation(
   server: QueueServer,
   { id, seed, strategy, steps, stepSeconds }: SimulationAnnouncement,
   { instance, reference, properties }: PlannedRun,
-  { by, idleThreads, signal, onDone }: JoinOptions,
+  { by, idleThreads, signal, onDone }: JoinSimulationOptions,
 ): Promise<void> {
   const options = { properties, strategy, steps, seed, stepSeconds, reference, idleThreads, signal };
-  const list = new BatchList(server, id);
+  const list = new SimulationBatchQueue(server, id);
 
   // The runs use worker threads, so that this one stays free to say that they go on.
-  async function carryOut(batch: RunRange): Promise<BatchReport> {
+  async function carryOut(batch: RunRange): Promise<SimulationBatchReport> {
     const working = setInterval(() => list.report({ kind: "working", ...batch }), WORKING_MILLISECONDS);
     try {
       const result = await simulateParallel(instance, { ...options, ...batch, workers: 1, isRaw: true });

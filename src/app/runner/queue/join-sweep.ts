@@ -2,16 +2,16 @@
 
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { LocalScouts } from "../sweep/scouts.ts";
+import { LocalSweepScoutPool } from "../sweep/scouts.ts";
 import type { SweepAnnouncement } from "./announcement.ts";
-import type { Participant } from "./batch-list.ts";
+import type { WorkerIdentity } from "./batch-list.ts";
 import type { QueueServer } from "./server.ts";
 import {
   HEARTBEAT_MILLISECONDS,
-  reportChannel,
-  type SentTask,
-  taskChannel,
-  type WorkerReport,
+  type SweepTaskMessage,
+  type SweepWorkerReport,
+  sweepReportChannel,
+  sweepTaskChannel,
 } from "./sweep-messages.ts";
 
 /** Works until the signal is aborted.  @returns how many tasks it has done */
@@ -23,14 +23,14 @@ export async function joinSweep(
     by,
     maxBytes,
     signal,
-  }: { readonly by: Participant; readonly maxBytes: number; readonly signal: AbortSignal },
+  }: { readonly by: WorkerIdentity; readonly maxBytes: number; readonly signal: AbortSignal },
 ): Promise<number> {
   const { name, threads } = by;
-  const scouts = new LocalScouts(threads, stepSeconds);
+  const scouts = new LocalSweepScoutPool(threads, stepSeconds);
   const working = new Set<number>();
-  const say = (report: WorkerReport): void => void server.say(reportChannel(id), report);
+  const say = (report: SweepWorkerReport): void => void server.say(sweepReportChannel(id), report);
   let done = 0;
-  const scout = async ({ number, task }: SentTask): Promise<void> => {
+  const scout = async ({ number, task }: SweepTaskMessage): Promise<void> => {
     working.add(number);
     const own = { reference, maxBytes: Math.min(task.maxBytes, Math.floor(maxBytes / threads)) };
     const answer = await scouts.ask({ ...task, ...own }, signal);
@@ -40,13 +40,16 @@ export async function joinSweep(
     done++;
     say({ kind: "done", name, number, answer });
   };
-  await server.listen(taskChannel(id, name), (sent) => void (Object(sent).task && scout(sent as SentTask)));
+  await server.listen(
+    sweepTaskChannel(id, name),
+    (sent) => void (Object(sent).task && scout(sent as SweepTaskMessage)),
+  );
   const beat = (): void => say({ kind: "here", name, threads, working: [...working] });
   const beating = setInterval(beat, HEARTBEAT_MILLISECONDS);
   beat();
   await waitForAbort(signal);
   clearInterval(beating);
-  server.leave(taskChannel(id, name));
+  server.leave(sweepTaskChannel(id, name));
   await scouts.close();
   return done;
 }

@@ -5,7 +5,7 @@
 
 import { randomUUID } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
-import { printable } from "../../../reports/text/printable.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import { coordinateSearch, whyNotDistributable } from "../../../search/distribute/coordinator.ts";
 import type { Exploration } from "../../../search/explore/explore.ts";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
@@ -13,18 +13,18 @@ import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckSettings } from "../plan/settings.ts";
 import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
-import type { SearchOnMachines } from "../run/run-context.ts";
-import { reachesBeyondDigest } from "../targets/model-reach.ts";
+import type { DistributedSearchRunner } from "../run/run-context.ts";
+import { mayReadExternalInputs } from "../targets/model-reach.ts";
 import {
+  announceRunPeriodically,
+  describeRunPortably,
   instanceDigest,
-  keepAnnouncing,
-  type NamedRun,
-  nameRun,
+  type PortableRunDescription,
   type SearchAnnouncement,
 } from "./announcement.ts";
 import { RedisExchange } from "./exchange.ts";
 import { joinSearch } from "./join-search.ts";
-import { Recruiter } from "./recruiter.ts";
+import { WorkerRecruiter } from "./recruiter.ts";
 import { QueueServer } from "./server.ts";
 import { SharedCheckpoints } from "./shared-checkpoints.ts";
 
@@ -36,35 +36,35 @@ const STOPPING_SECONDS = 10;
 interface Setting {
   readonly server: QueueServer;
   readonly plan: PlannedRun;
-  readonly named: NamedRun;
+  readonly named: PortableRunDescription;
   readonly partitions: number;
   readonly options: CheckSettings;
   readonly checkpoints: SharedCheckpoints;
 }
 
-type Asked = Parameters<SearchOnMachines>[0];
+type Asked = Parameters<DistributedSearchRunner>[0];
 
 /**
  * Prepares a search on `partitions` machines for each plan.
  * @throws UsageError if one cannot be split, or there is no server
  */
-export async function planSharedSearches(
+export async function planDistributedSearches(
   plans: readonly PlannedRun[],
   options: CheckSettings,
   url: string,
   partitions: number,
-): Promise<SearchOnMachines[]> {
+): Promise<DistributedSearchRunner[]> {
   const settings: Omit<Setting, "server">[] = [];
   for (const plan of plans) {
     const obstacle = whyNotDistributable(plan.instance, plan.properties);
     if (obstacle !== undefined) throw new UsageError(`--queue: ${plan.target} cannot be split: ${obstacle}`);
-    if (plan.file !== undefined && (await reachesBeyondDigest(plan.origin)))
+    if (plan.file !== undefined && (await mayReadExternalInputs(plan.origin)))
       printRemark(
-        printable(
+        escapeUnprintable(
           `${plan.target} may read files or the environment: the verdict is right only if they are the same on all machines`,
         ),
       );
-    const named = await nameRun(plan, options.stepSeconds);
+    const named = await describeRunPortably(plan, options.stepSeconds);
     settings.push({
       plan,
       named,
@@ -83,7 +83,7 @@ export async function planSharedSearches(
 
 async function lead(setting: Setting, asked: Asked): Promise<Exploration> {
   const { server, partitions, checkpoints } = setting;
-  const recruiting = new Recruiter(server, randomUUID(), partitions);
+  const recruiting = new WorkerRecruiter(server, randomUUID(), partitions);
   await checkpoints.verify(asked.groups);
   try {
     for (let losses = 0; losses < MAX_LOSSES; ) {
@@ -110,7 +110,7 @@ async function lead(setting: Setting, asked: Asked): Promise<Exploration> {
 async function attempt(
   setting: Setting,
   asked: Asked,
-  recruiting: Recruiter,
+  recruiting: WorkerRecruiter,
 ): Promise<Exploration | "lost" | "gave way" | undefined> {
   const { server, plan, named, partitions, options, checkpoints } = setting;
   const id = randomUUID();
@@ -139,7 +139,7 @@ async function attempt(
         signal: over.signal,
       }).catch(reject);
     });
-    await keepAnnouncing(server, announcement, over.signal);
+    await announceRunPeriodically(server, announcement, over.signal);
     return await Promise.race([
       coordinateSearch(plan.instance, {
         ...asked,

@@ -11,9 +11,13 @@ import { defaultStrategy } from "../../../search/simulate/strategy.ts";
 import type { SimulationTotal } from "../../../search/simulate/tally.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { SimulationSettings } from "../plan/settings.ts";
-import type { RunSharedSimulation, SharedResult, SharingOptions } from "../run/simulate-one.ts";
-import { keepAnnouncing, nameRun, type SimulationAnnouncement } from "./announcement.ts";
-import { BatchList } from "./batch-list.ts";
+import type {
+  DistributedSimulationOptions,
+  DistributedSimulationResult,
+  DistributedSimulationRunner,
+} from "../run/simulate-one.ts";
+import { announceRunPeriodically, describeRunPortably, type SimulationAnnouncement } from "./announcement.ts";
+import { SimulationBatchQueue } from "./batch-list.ts";
 import { joinSimulation } from "./join-simulation.ts";
 import type { QueueServer } from "./server.ts";
 import { SimulationBatches } from "./simulation-batches.ts";
@@ -23,13 +27,13 @@ const POLL_MILLISECONDS = 1000;
 const LATE_MILLISECONDS = 10_000;
 
 /** @throws UsageError for a model that others would not find */
-export async function planSharedSimulation(
+export async function planDistributedSimulation(
   plan: PlannedRun,
   options: SimulationSettings,
   server: QueueServer,
-): Promise<RunSharedSimulation> {
+): Promise<DistributedSimulationRunner> {
   const { seed, strategy = defaultStrategy(plan.instance), steps, stepSeconds } = options;
-  const named = await nameRun(plan, stepSeconds);
+  const named = await describeRunPortably(plan, stepSeconds);
   const announcement = { ...named, id: randomUUID(), database: server.database, seed, strategy, steps };
   return (sharing) => shareOut(announcement, plan, options, server, sharing);
 }
@@ -40,11 +44,11 @@ async function shareOut(
   plan: PlannedRun,
   options: SimulationSettings,
   server: QueueServer,
-  sharing: SharingOptions,
-): Promise<SharedResult> {
+  sharing: DistributedSimulationOptions,
+): Promise<DistributedSimulationResult> {
   const idleThreads = new IdleThreads();
   try {
-    const list = new BatchList(server, announcement.id);
+    const list = new SimulationBatchQueue(server, announcement.id);
     const jobs = new SimulationBatches(list, options, plan.instance.transitions.length);
     await gather(announcement, plan, { list, jobs, idleThreads, server, threads: options.workers }, sharing);
     const again = runAgain(plan, announcement, idleThreads, sharing.signal);
@@ -55,7 +59,7 @@ async function shareOut(
 }
 
 interface Gathering {
-  readonly list: BatchList;
+  readonly list: SimulationBatchQueue;
   readonly jobs: SimulationBatches;
   readonly idleThreads: IdleThreads;
   readonly server: QueueServer;
@@ -67,11 +71,11 @@ async function gather(
   announcement: SimulationAnnouncement,
   plan: PlannedRun,
   { list, jobs, idleThreads, server, threads }: Gathering,
-  { signal, onProgress }: SharingOptions,
+  { signal, onProgress }: DistributedSimulationOptions,
 ): Promise<void> {
   const { id } = announcement;
   const over = new AbortController();
-  await keepAnnouncing(server, announcement, over.signal);
+  await announceRunPeriodically(server, announcement, over.signal);
   const tell = setInterval(() => {
     void jobs.look();
     onProgress(jobs.tally.runs, jobs.workers);

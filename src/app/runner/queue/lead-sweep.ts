@@ -5,19 +5,19 @@
  */
 
 import { randomUUID } from "node:crypto";
-import { printable } from "../../../reports/text/printable.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { printRemark } from "../process/notices.ts";
-import type { ScoutAnswer, ScoutTask } from "../sweep/scout-worker.ts";
-import type { Scouts } from "../sweep/scouts.ts";
-import { keepAnnouncing, nameRun } from "./announcement.ts";
+import type { SweepScoutResult, SweepScoutTask } from "../sweep/scout-worker.ts";
+import type { SweepScoutPool } from "../sweep/scouts.ts";
+import { announceRunPeriodically, describeRunPortably } from "./announcement.ts";
 import type { QueueServer } from "./server.ts";
 import {
   HEARTBEAT_MILLISECONDS,
-  reportChannel,
-  type SentTask,
-  taskChannel,
-  type WorkerReport,
+  type SweepTaskMessage,
+  type SweepWorkerReport,
+  sweepReportChannel,
+  sweepTaskChannel,
 } from "./sweep-messages.ts";
 
 /** A worker or a task counts as lost after so many beats without a word. Elapsed time would mislead: this process may have been busy. */
@@ -30,7 +30,7 @@ interface Worker {
   readonly tasks: Map<number, OpenTask>;
 }
 
-type Ending = ScoutAnswer | undefined | "lost";
+type Ending = SweepScoutResult | undefined | "lost";
 
 interface OpenTask {
   silentBeats: number;
@@ -38,25 +38,29 @@ interface OpenTask {
 }
 
 /** @returns what adds the workers' threads to those of a sweep  @throws UsageError for a model that others would not find */
-export async function planSharedSweep(
+export async function planDistributedSweep(
   plan: PlannedRun,
   stepSeconds: number,
   server: QueueServer,
-): Promise<(local: Scouts) => Promise<Scouts>> {
-  const announcement = { ...(await nameRun(plan, stepSeconds)), id: randomUUID(), isSweep: true } as const;
+): Promise<(local: SweepScoutPool) => Promise<SweepScoutPool>> {
+  const announcement = {
+    ...(await describeRunPortably(plan, stepSeconds)),
+    id: randomUUID(),
+    isSweep: true,
+  } as const;
   return async (local) => {
     const scouts = new SharedScouts(local, server, announcement.id);
-    await server.listen(reportChannel(announcement.id), (report) =>
-      scouts.hear(Object(report) as WorkerReport),
+    await server.listen(sweepReportChannel(announcement.id), (report) =>
+      scouts.hear(Object(report) as SweepWorkerReport),
     );
-    await keepAnnouncing(server, announcement, scouts.over.signal);
+    await announceRunPeriodically(server, announcement, scouts.over.signal);
     return scouts;
   };
 }
 
-class SharedScouts implements Scouts {
+class SharedScouts implements SweepScoutPool {
   readonly over = new AbortController();
-  readonly #local: Scouts;
+  readonly #local: SweepScoutPool;
   readonly #server: QueueServer;
   readonly #id: string;
   readonly #workers = new Map<string, Worker>();
@@ -64,7 +68,7 @@ class SharedScouts implements Scouts {
   readonly #atHome = new Set<Promise<unknown>>();
   #sent = 0;
 
-  constructor(local: Scouts, server: QueueServer, id: string) {
+  constructor(local: SweepScoutPool, server: QueueServer, id: string) {
     this.#local = local;
     this.#server = server;
     this.#id = id;
@@ -75,7 +79,7 @@ class SharedScouts implements Scouts {
   }
 
   /** Workers go first, since this machine also has the checks to make. */
-  async ask(task: ScoutTask, signal: AbortSignal): Promise<ScoutAnswer | undefined> {
+  async ask(task: SweepScoutTask, signal: AbortSignal): Promise<SweepScoutResult | undefined> {
     while (!signal.aborted) {
       const worker = [...this.#workers.values()].find(({ tasks, threads }) => tasks.size < threads);
       if (worker !== undefined) {
@@ -90,20 +94,23 @@ class SharedScouts implements Scouts {
     return undefined;
   }
 
-  async #askWorker(worker: Worker, { reference: _, ...task }: ScoutTask, signal: AbortSignal) {
+  async #askWorker(worker: Worker, { reference: _, ...task }: SweepScoutTask, signal: AbortSignal) {
     const number = this.#sent++;
     const abandon = (): void => worker.tasks.get(number)?.end(undefined);
     signal.addEventListener("abort", abandon);
     const ending = await new Promise<Ending>((end) => {
       worker.tasks.set(number, { silentBeats: 0, end });
-      void this.#server.say(taskChannel(this.#id, worker.name), { number, task } satisfies SentTask);
+      void this.#server.say(sweepTaskChannel(this.#id, worker.name), {
+        number,
+        task,
+      } satisfies SweepTaskMessage);
     });
     signal.removeEventListener("abort", abandon);
     worker.tasks.delete(number);
     return ending;
   }
 
-  hear(report: WorkerReport): void {
+  hear(report: SweepWorkerReport): void {
     const { name } = report;
     if (report.kind === "done") this.#workers.get(name)?.tasks.get(report.number)?.end(report.answer);
     if (report.kind !== "here") return;
@@ -123,7 +130,7 @@ class SharedScouts implements Scouts {
       const isGone = ++worker.silentBeats > MAX_SILENT_BEATS;
       if (isGone) {
         this.#workers.delete(worker.name);
-        printRemark(printable(`${worker.name} no longer answers: the others take over its searches`));
+        printRemark(escapeUnprintable(`${worker.name} no longer answers: the others take over its searches`));
       }
       for (const task of worker.tasks.values())
         if (isGone || ++task.silentBeats > MAX_SILENT_BEATS) task.end("lost");
@@ -133,7 +140,7 @@ class SharedScouts implements Scouts {
   async close(): Promise<void> {
     clearInterval(this.#beat);
     this.over.abort();
-    this.#server.leave(reportChannel(this.#id));
+    this.#server.leave(sweepReportChannel(this.#id));
     await this.#local.close();
   }
 }

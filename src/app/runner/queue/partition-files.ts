@@ -16,24 +16,24 @@ export interface CheckpointLocation {
 const AFTER_RUN = /^\.([0-9a-f]{8})\.level-(\d+)\.\d+-of-(\d+)\.checkpoint(\.partial)?$/;
 
 /** The path prefix of an attempt's files. */
-export const attemptPrefix = ({ folder, run }: CheckpointLocation, id: string): string =>
+export const checkpointAttemptPrefix = ({ folder, run }: CheckpointLocation, id: string): string =>
   `${folder}/${run}.${id.slice(0, 8)}`;
 
 /** The path prefix of a set's files. */
-export const fileSetPrefix = (attempt: string, depth: number): string => `${attempt}.level-${depth}`;
+export const checkpointSetPrefix = (attempt: string, depth: number): string => `${attempt}.level-${depth}`;
 
-export const partitionFile = (set: string, { index, count }: PartitionId): string =>
+export const partitionCheckpointPath = (set: string, { index, count }: PartitionId): string =>
   `${set}.${index + 1}-of-${count}.checkpoint`;
 
 /** The sets that have all their files, the deepest first. */
-export function completeSets(location: CheckpointLocation): string[] {
+export function completeCheckpointSets(location: CheckpointLocation): string[] {
   const files = filesAt(location).filter(({ isPartial }) => !isPartial);
   const sets = new Set(files.toSorted((a, b) => b.depth - a.depth).map(({ set }) => set));
   return [...sets].filter((set) => files.filter((file) => file.set === set).length === location.partitions);
 }
 
 /** Removes the files of a run, except those of the set `kept`. */
-export function removeSets(location: CheckpointLocation, kept?: string): void {
+export function removeCheckpointSets(location: CheckpointLocation, kept?: string): void {
   for (const { path, set } of filesAt(location)) if (set !== kept) rmSync(path, { force: true });
 }
 
@@ -50,7 +50,7 @@ function filesAt(
     const depth = Number(level);
     return {
       path: `${folder}/${name}`,
-      set: fileSetPrefix(attemptPrefix(location, id), depth),
+      set: checkpointSetPrefix(checkpointAttemptPrefix(location, id), depth),
       depth,
       isPartial: partial !== undefined,
     };

@@ -1,6 +1,6 @@
 /** Handles a search that lacks workers: tells the user, and agrees with other waiting searches on which goes first. */
 
-import { plural } from "../../../reports/text/figures.ts";
+import { countWithNoun } from "../../../reports/text/figures.ts";
 import { printRemark } from "../process/notices.ts";
 import type { QueueServer } from "./server.ts";
 
@@ -15,7 +15,7 @@ interface Claim {
   readonly missing: number;
 }
 
-export class Recruiter {
+export class WorkerRecruiter {
   readonly #server: QueueServer;
   readonly #id: string;
   readonly #partitions: number;
@@ -49,7 +49,7 @@ export class Recruiter {
     if (performance.now() < this.#patientUntil) return;
     if (missing > 0 && missing !== this.#missing)
       printRemark(
-        `waits for ${plural(missing, "worker")}: start \`muchado worker --queue ${this.#server.name}\` in a copy of this folder`,
+        `waits for ${countWithNoun(missing, "worker")}: start \`muchado worker --queue ${this.#server.name}\` in a copy of this folder`,
       );
     this.#missing = missing;
     if (this.#keepsWorkersIdle)

@@ -1,8 +1,8 @@
 /** A worker of a queue: joins the simulations, searches and sweeps that are announced there, one after another. */
 
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
-import { plural } from "../../../reports/text/figures.ts";
-import { printable } from "../../../reports/text/printable.ts";
+import { countWithNoun } from "../../../reports/text/figures.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import { IdleThreads } from "../../../search/simulate/idle-threads.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { printRemark } from "../process/notices.ts";
@@ -15,12 +15,12 @@ import type {
 } from "./announcement.ts";
 import {
   announcementKind,
-  OTHER_DATABASE_MESSAGE,
+  DATABASE_MISMATCH_MESSAGE,
   planAnnouncedRun,
   refusalChannel,
 } from "./announcement.ts";
 import { AnnouncementFeed } from "./announcement-feed.ts";
-import type { Participant } from "./batch-list.ts";
+import type { WorkerIdentity } from "./batch-list.ts";
 import { joinSearch } from "./join-search.ts";
 import { joinSimulation } from "./join-simulation.ts";
 import { joinSweep } from "./join-sweep.ts";
@@ -28,7 +28,7 @@ import type { QueueServer } from "./server.ts";
 
 export interface QueueWorker {
   readonly server: QueueServer;
-  readonly by: Participant;
+  readonly by: WorkerIdentity;
   readonly maxBytes: number;
   readonly ending: AbortSignal;
   /** Receives messages about what the worker does. */
@@ -40,7 +40,7 @@ export async function serveQueue(worker: QueueWorker, loadCatalog: LoadCatalog):
   const { server, by, ending, tell } = worker;
   const feed = await AnnouncementFeed.of(server);
   tell(
-    `waits for simulations, searches and sweeps at ${server.name} with ${plural(by.threads, "thread")}; Ctrl-C ends it`,
+    `waits for simulations, searches and sweeps at ${server.name} with ${countWithNoun(by.threads, "thread")}; Ctrl-C ends it`,
   );
   while (!ending.aborted) {
     const announcement = await feed.next(ending);
@@ -66,7 +66,7 @@ async function sweep(
     maxBytes,
     signal: AbortSignal.any([ending, over]),
   });
-  tell(`did ${plural(done, "turn")} of the sweep of ${announcement.target}`);
+  tell(`did ${countWithNoun(done, "turn")} of the sweep of ${announcement.target}`);
 }
 
 async function simulate(
@@ -76,7 +76,7 @@ async function simulate(
   over: AbortSignal,
 ): Promise<void> {
   const { target, seed, database = server.database } = announcement;
-  if (database !== server.database) return refuse(announcement, OTHER_DATABASE_MESSAGE, server, by);
+  if (database !== server.database) return refuse(announcement, DATABASE_MISMATCH_MESSAGE, server, by);
   tell(`takes part in the simulation of ${target} with seed ${seed}`);
   const signal = AbortSignal.any([ending, over]);
   const idleThreads = new IdleThreads();
@@ -86,7 +86,7 @@ async function simulate(
   };
   await joinSimulation(server, announcement, plan, { by, idleThreads, signal, onDone });
   await idleThreads.dismiss();
-  tell(`did ${plural(done, "run")} of ${target}`);
+  tell(`did ${countWithNoun(done, "run")} of ${target}`);
 }
 
 async function search(
@@ -114,9 +114,16 @@ async function search(
   if (hasPartition) tell(`has left ${what}`);
 }
 
-function refuse(announcement: Announcement, why: string, server: QueueServer, { name }: Participant): void {
+function refuse(
+  announcement: Announcement,
+  why: string,
+  server: QueueServer,
+  { name }: WorkerIdentity,
+): void {
   printRemark(
-    printable(`takes no part in the ${announcementKind(announcement)} of ${announcement.target}: ${why}`),
+    escapeUnprintable(
+      `takes no part in the ${announcementKind(announcement)} of ${announcement.target}: ${why}`,
+    ),
   );
   server.say(refusalChannel(announcement.id), { worker: name, why });
 }
@@ -126,7 +133,7 @@ async function planOrRefuse(
   announcement: Announcement,
   loadCatalog: LoadCatalog,
   server: QueueServer,
-  by: Participant,
+  by: WorkerIdentity,
 ): Promise<PlannedRun | undefined> {
   try {
     return await planAnnouncedRun(announcement, loadCatalog);

@@ -2,27 +2,27 @@
 
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
-import { printable } from "../../../reports/text/printable.ts";
-import { shellWord } from "../../../reports/text/shell-word.ts";
+import { escapeUnprintable } from "../../../reports/text/printable.ts";
+import { quoteShellWord } from "../../../reports/text/shell-word.ts";
 import type { CoordinatorOptions } from "../../../search/distribute/coordinator.ts";
 import type { IdGroup } from "../../../search/explore/reduce/symmetry.ts";
 import { openCheckpoint } from "../checkpoints/checkpoints.ts";
 import { searchIdentityOf } from "../checkpoints/identity.ts";
-import { inputsWarning } from "../checkpoints/model-inputs.ts";
+import { uncomparedInputsWarning } from "../checkpoints/model-inputs.ts";
 import { makeFolder } from "../files/make-folder.ts";
-import { fileStemOf } from "../files/run-name.ts";
+import { runFileStem } from "../files/run-name.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckpointSettings } from "../plan/settings.ts";
 import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { pathFromHere } from "./announcement.ts";
+import { pathFromWorkingDirectory } from "./announcement.ts";
 import {
-  attemptPrefix,
   type CheckpointLocation,
-  completeSets,
-  fileSetPrefix,
-  partitionFile,
-  removeSets,
+  checkpointAttemptPrefix,
+  checkpointSetPrefix,
+  completeCheckpointSets,
+  partitionCheckpointPath,
+  removeCheckpointSets,
 } from "./partition-files.ts";
 
 export class SharedCheckpoints {
@@ -40,17 +40,19 @@ export class SharedCheckpoints {
     partitions: number,
   ) {
     const { target, instance } = plan;
-    const run = fileStemOf({ target, bounds: instance.bounds, faults: instance.budgets });
+    const run = runFileStem({ target, bounds: instance.bounds, faults: instance.budgets });
     this.#plan = plan;
     this.#partitions = partitions;
     this.#everySeconds = checkpointSeconds;
     if (checkpoint !== undefined)
       this.#location = { folder: folderFor("checkpoint", checkpoint), run, partitions };
     if (resume === undefined) return;
-    [this.latest] = completeSets({ folder: folderFor("resume", resume), run, partitions });
+    [this.latest] = completeCheckpointSets({ folder: folderFor("resume", resume), run, partitions });
     if (this.latest === undefined)
       printRemark(
-        printable(`${resume} has no checkpoint of this run on ${partitions} machines: ${target} begins anew`),
+        escapeUnprintable(
+          `${resume} has no checkpoint of this run on ${partitions} machines: ${target} begins anew`,
+        ),
       );
   }
 
@@ -61,26 +63,31 @@ export class SharedCheckpoints {
     for (let index = 0; index < this.#partitions; index++) {
       const partitionId = { index, count: this.#partitions };
       const now = await searchIdentityOf({ ...this.#plan, groups }, partitionId);
-      const { identity } = await openCheckpoint(partitionFile(this.latest, partitionId), this.#plan, now);
-      warning ??= await inputsWarning(this.#plan, identity.inputs);
+      const { identity } = await openCheckpoint(
+        partitionCheckpointPath(this.latest, partitionId),
+        this.#plan,
+        now,
+      );
+      warning ??= await uncomparedInputsWarning(this.#plan, identity.inputs);
     }
-    if (warning !== undefined) printRemark(printable(warning));
+    if (warning !== undefined) printRemark(escapeUnprintable(warning));
   }
 
   /** The checkpoint options of an attempt; `undefined` if it writes none. */
   savingFor(id: string): (CoordinatorOptions["checkpoints"] & { readonly to: string }) | undefined {
     const location = this.#location;
     if (location === undefined) return undefined;
-    const to = attemptPrefix(location, id);
+    const to = checkpointAttemptPrefix(location, id);
     const onSaved = (depth: number): void => {
-      if (completeSets(location).includes(fileSetPrefix(to, depth))) this.latest = fileSetPrefix(to, depth);
+      if (completeCheckpointSets(location).includes(checkpointSetPrefix(to, depth)))
+        this.latest = checkpointSetPrefix(to, depth);
       else
         printRemark(
-          printable(
+          escapeUnprintable(
             `the checkpoint of level ${depth} lacks files: can all machines write to the same ${location.folder}?`,
           ),
         );
-      removeSets(location, this.latest);
+      removeCheckpointSets(location, this.latest);
     };
     return { to, everySeconds: this.#everySeconds, onSaved };
   }
@@ -88,15 +95,15 @@ export class SharedCheckpoints {
   /** Called when the search is finished, or its states have turned out wrong. */
   discard(): void {
     this.latest = undefined;
-    if (this.#location !== undefined) removeSets(this.#location);
+    if (this.#location !== undefined) removeCheckpointSets(this.#location);
   }
 
   /** Tells the user how to go on, if a set was written. */
   mention(): void {
     if (this.#location === undefined || !this.latest?.startsWith(`${this.#location.folder}/`)) return;
     printRemark(
-      printable(
-        `left the checkpoint ${this.latest}; --resume ${shellWord(this.#location.folder)} goes on from there`,
+      escapeUnprintable(
+        `left the checkpoint ${this.latest}; --resume ${quoteShellWord(this.#location.folder)} goes on from there`,
       ),
     );
   }
@@ -104,7 +111,7 @@ export class SharedCheckpoints {
 
 function folderFor(option: "checkpoint" | "resume", path: string): string {
   if (path === "") throw new UsageError(`--${option} needs the name of a folder`);
-  const folder = resolve(path) === process.cwd() ? "." : pathFromHere(path);
+  const folder = resolve(path) === process.cwd() ? "." : pathFromWorkingDirectory(path);
   try {
     if (option === "checkpoint") makeFolder(folder);
     if (!statSync(folder).isDirectory()) throw new Error("it is a file");

@@ -1,7 +1,7 @@
 /** Hands out the runs of a distributed simulation in batches, and adds up the results that workers return. */
 
 import { type RunRange, RunRangeTally } from "../../../search/simulate/tally.ts";
-import type { BatchList, BatchReport } from "./batch-list.ts";
+import type { SimulationBatchQueue, SimulationBatchReport } from "./batch-list.ts";
 
 /** Runs of one batch: a fraction of a second, for most models. */
 const BATCH_RUNS = 256;
@@ -19,7 +19,7 @@ interface OpenBatch extends RunRange {
 
 export class SimulationBatches {
   readonly tally: RunRangeTally;
-  readonly #list: BatchList;
+  readonly #list: SimulationBatchQueue;
   readonly #to: number;
   /** The first run that was not handed out yet. */
   #next: number;
@@ -29,7 +29,7 @@ export class SimulationBatches {
   #end: (error?: Error) => void = () => {};
 
   /** @param transitions of the model */
-  constructor(list: BatchList, { from, to }: RunRange, transitions: number) {
+  constructor(list: SimulationBatchQueue, { from, to }: RunRange, transitions: number) {
     this.tally = new RunRangeTally(from, transitions);
     [this.#list, this.#next, this.#to] = [list, from, to];
   }
@@ -60,7 +60,7 @@ export class SimulationBatches {
     }
   }
 
-  #hear(report: BatchReport): void {
+  #hear(report: SimulationBatchReport): void {
     const batch = this.#open.get(report.from);
     if (batch === undefined) return;
     if (report.kind === "working") batch.silentLooks = 0;

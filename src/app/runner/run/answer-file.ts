@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { readCached, writeCached } from "../../../base/toolchain/cache.ts";
-import type { AnswerCache } from "../../../proofs/prove/solver/queries.ts";
+import type { SolverAnswerCache } from "../../../proofs/prove/solver/queries.ts";
 
 /**
  * Raise it if a file may hold a false answer. A change of the translation needs no new one, since an answer is kept by the digest
@@ -13,7 +13,7 @@ const FORMAT = 2;
 /** Those that were used last stay. */
 const MAX_ENTRIES = 10_000;
 
-export class AnswerFile implements AnswerCache {
+export class SolverAnswerCacheFile implements SolverAnswerCache {
   readonly #name: string;
   #entries = new Map<string, string>();
 

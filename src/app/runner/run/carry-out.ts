@@ -14,41 +14,48 @@
 import { isAddressSpaceLimited } from "../../../base/address-space.ts";
 import type { FinishedSearch } from "../../../search/explore/explore.ts";
 import { auditBeforeSearch } from "../../../search/explore/explore-briefly.ts";
-import { theoremOf, unprovableReason } from "../../../systems/language/theorem/theorem-of.ts";
-import { withTheorem } from "../../../verdicts/judge/blank-run.ts";
+import { theoremOfInstance, unprovableReason } from "../../../systems/language/theorem/theorem-of.ts";
+import { keepTheoremIfFullyChecked } from "../../../verdicts/judge/blank-run.ts";
 import { buildTraces } from "../../../verdicts/judge/build-traces.ts";
 import { checkLiveness } from "../../../verdicts/judge/check-liveness.ts";
 import { locateFailure } from "../../../verdicts/judge/failure-place.ts";
 import { assembleRun } from "../../../verdicts/judge/judge.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { bareFailure } from "../../../verdicts/judge/run.ts";
+import { failureFromMessage } from "../../../verdicts/judge/run.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
-import type { Reducers } from "../plan/reductions.ts";
-import { allowedReducers, NO_REDUCERS } from "../plan/reductions.ts";
-import { releaseReservations } from "../process/release-memory.ts";
-import { startWorkClock } from "./clock.ts";
+import type { ReductionSetup } from "../plan/reductions.ts";
+import { allowedReductionSetup, EMPTY_REDUCTION_SETUP } from "../plan/reductions.ts";
+import { releaseReservedMemory } from "../process/release-memory.ts";
+import { startCpuStopwatch } from "./clock.ts";
 import { runProofStages } from "./proof-stages.ts";
 import { raceSearches } from "./race/plain-first.ts";
 import { withDeadValueAdvice, withReductionAdvice } from "./reduction-advice.ts";
-import type { Resources, RunSettings } from "./run-context.ts";
+import type { RunResources, RunSettings } from "./run-context.ts";
 import { RunContext } from "./run-context.ts";
 import { searchWithEngines } from "./search.ts";
-import { settleCheck } from "./settle-known.ts";
-import { runTriageStage, sortsViolations } from "./sort-stage.ts";
+import { applyCheckExpectations } from "./settle-known.ts";
+import { needsViolationTriage, runTriageStage } from "./sort-stage.ts";
 import { reasonToDropSymmetry, withoutSymmetry } from "./symmetry-doubts.ts";
-import { runBrokenBy, withProofField } from "./unfinished-runs.ts";
+import { ensureProofField, runResultFromError } from "./unfinished-runs.ts";
 
 /**
  * Takes a plan through all its stages, and returns its result. An error in a stage becomes the `failure` of that result.
  * @throws UsageError if the run cannot resume its checkpoint
  */
-export async function carryOut(plan: RunPlan, settings: RunSettings, resources: Resources): Promise<Run> {
+export async function executeRunPlan(
+  plan: RunPlan,
+  settings: RunSettings,
+  resources: RunResources,
+): Promise<Run> {
   const context = new RunContext(plan, settings, resources);
   const run = await runStages(context)
-    .catch((error) => runBrokenBy(error, context))
+    .catch((error) => runResultFromError(error, context))
     .finally(() => context.close());
-  const whole = plan.proof ? withProofField(run, plan) : withReductionAdvice(run, plan);
-  return settleCheck(plan, locateFailure(withTheorem(whole, plan.instance, plan.properties), plan.instance));
+  const whole = plan.proof ? ensureProofField(run, plan) : withReductionAdvice(run, plan);
+  return applyCheckExpectations(
+    plan,
+    locateFailure(keepTheoremIfFullyChecked(whole, plan.instance, plan.properties), plan.instance),
+  );
 }
 
 async function runStages(context: RunContext): Promise<Run> {
@@ -64,10 +71,10 @@ async function runStages(context: RunContext): Promise<Run> {
 /** Runs the stages of a check. The result does not refer to the memory of the search, so that memory can be freed. */
 async function searchAndJudge(context: RunContext): Promise<Run> {
   const audited = auditCaching(context);
-  const reducers = audited ? NO_REDUCERS : chooseReductions(context);
+  const reducers = audited ? EMPTY_REDUCTION_SETUP : chooseReductions(context);
   const { run, doubt } = await judgeSearch(context, audited ?? (await searchWithEngines(context, reducers)));
   if (doubt === undefined) return withDeadValueAdvice(run, reducers.obstacles);
-  await releaseReservations();
+  await releaseReservedMemory();
   const again = await judgeSearch(
     context,
     await searchWithEngines(context, withoutSymmetry(context.plan, reducers)),
@@ -102,13 +109,13 @@ function auditCaching({ plan, hasTimeForBriefSearch }: RunContext): FinishedSear
 }
 
 /** The reductions to search with. Symmetry is added where it pays, unless the run has checkpoints, which fix its reductions. */
-function chooseReductions({ plan, settings, deadline }: RunContext): Reducers {
+function chooseReductions({ plan, settings, deadline }: RunContext): ReductionSetup {
   const { instance, properties, canReduce, isChosen } = plan;
   const { groups, dead, order, obstacles } = plan.choose?.(deadline) ?? plan;
   const { checkpoints } = settings;
   const asked = { groups, order, obstacles, dead: checkpoints?.dead ?? dead };
   if (checkpoints !== undefined || !canReduce || isChosen) return asked;
-  return allowedReducers(instance, properties, ["symmetry"], { earlier: asked });
+  return allowedReductionSetup(instance, properties, ["symmetry"], { earlier: asked });
 }
 
 /** Writes or removes the run's checkpoint. A problem with that or with the file of `--disk` fails the run. */
@@ -119,12 +126,12 @@ async function concludeFiles(
 ): Promise<Run> {
   const problems = [disk?.failureOf(exploration.memory), await settings.checkpoints?.conclude(exploration)];
   const message = problems.filter((problem) => problem !== undefined).join("; ");
-  return message === "" ? run : { ...run, failure: run.failure ?? bareFailure(message) };
+  return message === "" ? run : { ...run, failure: run.failure ?? failureFromMessage(message) };
 }
 
 /** If the safety theorem of a program holds, tests the program's invariants too. */
 async function testInvariants(run: Run, { instance }: RunPlan): Promise<Run> {
-  const theorem = theoremOf(instance)?.compiled;
+  const theorem = theoremOfInstance(instance)?.compiled;
   if (
     theorem === undefined ||
     unprovableReason(theorem) !== undefined ||
@@ -143,23 +150,23 @@ const mayRace = (context: RunContext): boolean =>
   context.plan.isPlainFirst === true &&
   context.settings.limits.disk === undefined &&
   !isAddressSpaceLimited() &&
-  !sortsViolations(context);
+  !needsViolationTriage(context);
 
 /** The stages of `--reduce all`: a search without reductions, and beside it their preparation and a search with them. */
 async function racePlainAndReduced(context: RunContext): Promise<Run> {
   const { settings, resources, ending } = context;
   const plan = { ...context.plan, isPlainFirst: false, choose: undefined };
-  let obstacles: Reducers["obstacles"];
+  let obstacles: ReductionSetup["obstacles"];
   const run = await raceSearches({
-    searchPlainly: (own) => carryOut(plan, settings, own),
+    searchPlainly: (own) => executeRunPlan(plan, settings, own),
     async searchReduced(own) {
-      const reduced = await (await import("./race/reduced-plan.ts")).reducedPlan(plan, own.signal);
+      const reduced = await (await import("./race/reduced-plan.ts")).planWithReductions(plan, own.signal);
       obstacles = reduced?.obstacles;
-      return reduced?.reductions.length ? carryOut(reduced, settingsWithin(context), own) : undefined;
+      return reduced?.reductions.length ? executeRunPlan(reduced, settingsWithin(context), own) : undefined;
     },
     resources: { ...resources, signal: ending },
     maxBytes: Math.min(settings.limits.maxBytes, resources.maxBytes),
-    spentSeconds: startWorkClock(settings.workers, resources.others),
+    spentSeconds: startCpuStopwatch(settings.workers, resources.others),
     onProgress: (progress) => context.showProgress(progress),
   });
   return withDeadValueAdvice({ ...run, seconds: context.seconds }, obstacles);
@@ -167,7 +174,10 @@ async function racePlainAndReduced(context: RunContext): Promise<Run> {
 
 /** Carries out another plan as a stage of a run. The stage ends when the time of that run is up. */
 function carryOutWithin(context: RunContext, plan: RunPlan, maxStates?: number): Promise<Run> {
-  return carryOut(plan, settingsWithin(context, maxStates), { ...context.resources, signal: context.ending });
+  return executeRunPlan(plan, settingsWithin(context, maxStates), {
+    ...context.resources,
+    signal: context.ending,
+  });
 }
 
 /** The settings for a stage that begins now: it has the time that the run has left. */

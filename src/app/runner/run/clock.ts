@@ -1,12 +1,16 @@
 /** The clocks of a run: its time limit, as a signal, and the processor time that it has had. */
 
-export interface RunClock {
+export interface RunDeadlineTimer {
   /** Aborted with the reason `"time"` when time is up. */
   readonly signal: AbortSignal;
   stop(): void;
 }
 
-export function startClock({ maxSeconds }: { readonly maxSeconds: number | undefined }): RunClock {
+export function startDeadlineTimer({
+  maxSeconds,
+}: {
+  readonly maxSeconds: number | undefined;
+}): RunDeadlineTimer {
   const controller = new AbortController();
   const ring = (): void => controller.abort("time");
   const timer = maxSeconds === undefined ? undefined : setTimeout(ring, Math.ceil(maxSeconds * 1000));
@@ -18,7 +22,7 @@ export function startClock({ maxSeconds }: { readonly maxSeconds: number | undef
  * which other runs may share, so the result is at most what the run's own workers can have used.
  * @param others resolves when the workers after the first may start
  */
-export function startWorkClock(workers: number, others: Promise<void> | undefined): () => number {
+export function startCpuStopwatch(workers: number, others: Promise<void> | undefined): () => number {
   const usage = process.cpuUsage();
   const start = performance.now();
   let othersStart = others === undefined ? start : Infinity;
@@ -61,10 +65,10 @@ const MIN_TRACE_SECONDS = 10;
  * as long again. After an interrupt it gets a moment.
  * @param signals each is aborted by the time limit or an interrupt
  */
-export function startTraceClock(
+export function startTraceBuildingTimer(
   signals: readonly AbortSignal[],
   { maxSeconds = 0 }: { readonly maxSeconds: number | undefined },
-): RunClock {
+): RunDeadlineTimer {
   const controller = new AbortController();
   const timers: NodeJS.Timeout[] = [];
   const begin = ({ reason }: AbortSignal): void => {

@@ -7,16 +7,16 @@ import { Difference } from "../../../proofs/prove/check/translation.ts";
 import { Misreading } from "../../../proofs/prove/programs/comparison.ts";
 import { ProgramProver } from "../../../proofs/prove/programs/prove-program.ts";
 import { Prover, type SolverScript } from "../../../proofs/prove/prove.ts";
-import { Queries } from "../../../proofs/prove/solver/queries.ts";
-import { Pace } from "../../../proofs/prove/stages/pace.ts";
-import { theoremOf } from "../../../systems/language/theorem/theorem-of.ts";
+import { SolverQueryRunner } from "../../../proofs/prove/solver/queries.ts";
+import { InterruptibleRunner } from "../../../proofs/prove/stages/pace.ts";
+import { theoremOfInstance } from "../../../systems/language/theorem/theorem-of.ts";
 import { blankProof, type Proof } from "../../../verdicts/judge/proof.ts";
-import type { Limit, Run } from "../../../verdicts/judge/run.ts";
+import type { Run, SearchLimitKind } from "../../../verdicts/judge/run.ts";
 import { vacuityMessages } from "../../../verdicts/judge/vacuity.ts";
 import type { ProofPlan } from "../plan/plan-model.ts";
 import { hasPendingSignal } from "../process/command-thread.ts";
-import { AnswerFile } from "./answer-file.ts";
-import { translatePristine } from "./pristine.ts";
+import { SolverAnswerCacheFile } from "./answer-file.ts";
+import { translateInFreshThread } from "./pristine.ts";
 import type { RunContext } from "./run-context.ts";
 
 const PROGRESS_MILLISECONDS = 250;
@@ -28,16 +28,16 @@ export async function proveByInduction(
   context: RunContext,
 ): Promise<Run> {
   const { plan, settings, resources, ending } = context;
-  const limitOf = (): Limit | null => (ending.aborted ? (ending.reason as Limit) : null);
+  const limitOf = (): SearchLimitKind | null => (ending.aborted ? (ending.reason as SearchLimitKind) : null);
   if (search.verdict === "violated")
     return { ...search, proof: { ...blankProof(scope), verdict: "violated" } };
   const { file, reference } = plan;
   const canBegin = (): boolean => search.failure === null && !ending.aborted;
-  const theorem = theoremOf(plan.instance)?.compiled;
+  const theorem = theoremOfInstance(plan.instance)?.compiled;
   // The built-in models are known to keep nothing, and a program cannot.
   const pristine =
     canBegin() && theorem === undefined && file !== undefined && reference !== undefined
-      ? await translatePristine({ reference, request: { scope, overridden } }, ending)
+      ? await translateInFreshThread({ reference, request: { scope, overridden } }, ending)
       : undefined;
   if (pristine !== undefined && "refusal" in pristine)
     return concludeFromProof(search, { ...blankProof(scope), verdict: "refused", ...pristine });
@@ -49,12 +49,12 @@ export async function proveByInduction(
   const [solver, memory] = [
     start(settings.workers),
     // The proof before inference has forgotten the old answers.
-    new AnswerFile(plan.instance.model.name, settings.isFresh === true && !isInner),
+    new SolverAnswerCacheFile(plan.instance.model.name, settings.isFresh === true && !isInner),
   ];
-  const queries = new Queries(solver, { threads: settings.workers, memory, signal });
+  const queries = new SolverQueryRunner(solver, { threads: settings.workers, memory, signal });
   const counts = Object.entries({ ...search.coverage.actions, ...search.coverage.faults });
   const seen = counts.flatMap(([name, count]) => (count > 0 ? [name] : []));
-  const pace = paceOf(context, signal);
+  const pace = createProofPace(context, signal);
   const prover = theorem
     ? new ProgramProver({
         theorem,
@@ -96,7 +96,7 @@ export async function proveByInduction(
       workers: settings.workers,
       seconds: context.seconds,
     };
-    scriptsByProof.set(proof, prover.scripts);
+    solverScriptsByProof.set(proof, prover.scripts);
     // A proof that throws keeps nothing, since the solver may be what is broken.
     memory.save();
     return run;
@@ -130,8 +130,8 @@ const ofModel = ({ neverEnabled }: Prover, { transitions }: Instance): Partial<R
     .map(({ name, budget }) => vacuityMessages[budget === undefined ? "action" : "fault"](name)),
 });
 
-export const paceOf = ({ deadline }: RunContext, signal: AbortSignal): Pace =>
-  new Pace(signal, () => performance.now() > deadline || hasPendingSignal());
+export const createProofPace = ({ deadline }: RunContext, signal: AbortSignal): InterruptibleRunner =>
+  new InterruptibleRunner(signal, () => performance.now() > deadline || hasPendingSignal());
 
 const withLack = (warnings: Run["warnings"] = []): string[] => [
   ...warnings,
@@ -139,7 +139,7 @@ const withLack = (warnings: Run["warnings"] = []): string[] => [
 ];
 
 /** The queries behind each proof, for `--out`. */
-export const scriptsByProof = new WeakMap<Proof, readonly SolverScript[]>();
+export const solverScriptsByProof = new WeakMap<Proof, readonly SolverScript[]>();
 
 /** A search says nothing of all sizes, so only the proof decides the properties. */
 export function concludeFromProof(run: Run, proof: Proof): Run {

@@ -1,30 +1,30 @@
 /** What follows a proof that has failed: a guess at the missing conjunct or, with `--infer`, a search for all of them. */
 
-import { variantOf } from "../../../modelling/model/audit/row-watch.ts";
+import { registerModelVariant } from "../../../modelling/model/audit/row-watch.ts";
 import { chosenProperties } from "../../../modelling/model/chosen-properties.ts";
-import { instanceAt, instantiate, SPENT } from "../../../modelling/model/instance.ts";
+import { FAULT_COUNTS_FIELD, instanceAt, instantiate } from "../../../modelling/model/instance.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import {
   guessConjunct,
-  Inference,
-  type InferenceEnding,
+  type InferenceOutcome,
   type InferredInvariant,
+  InvariantInference,
 } from "../../../proofs/infer/infer.ts";
 import { modelWithConjuncts, referenceWithConjuncts } from "../../../proofs/infer/invariant-code.ts";
-import { pathTo } from "../../../proofs/infer/samples.ts";
+import { traceToSample } from "../../../proofs/infer/samples.ts";
 import type { StateSample } from "../../../proofs/infer/separate/sizes.ts";
-import type { FoundSolver } from "../../../proofs/prove/solver/solver.ts";
-import type { Pace } from "../../../proofs/prove/stages/pace.ts";
-import { PlainInduction } from "../../../proofs/prove/stages/plain-induction.ts";
-import { asState } from "../../../proofs/prove/stages/plain-state.ts";
+import type { SolverFactory } from "../../../proofs/prove/solver/solver.ts";
+import type { InterruptibleRunner } from "../../../proofs/prove/stages/pace.ts";
+import { ConcreteInductionCheck } from "../../../proofs/prove/stages/plain-induction.ts";
+import { tryConvertToState } from "../../../proofs/prove/stages/plain-state.ts";
 import { explainViolation } from "../../../specifications/refine/explain-violation.ts";
 import { blankProof, type InductionCounterexample, type Proof } from "../../../verdicts/judge/proof.ts";
-import { findingsOf, type Limit, type Run } from "../../../verdicts/judge/run.ts";
+import { findingsOf, type Run, type SearchLimitKind } from "../../../verdicts/judge/run.ts";
 import { describePath } from "../../../verdicts/trace/describe-path.ts";
 import type { Trace } from "../../../verdicts/trace/trace.ts";
 import { extensionOf } from "../files/extension.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
-import { concludeFromProof, paceOf } from "./induction.ts";
+import { concludeFromProof, createProofPace } from "./induction.ts";
 import type { RunContext } from "./run-context.ts";
 
 /** How often inference begins again, after an answer of the prover. */
@@ -35,7 +35,7 @@ const MAX_UNDECIDED = 4;
 const MAX_BOUND = 32;
 
 /** The inferred conjuncts behind each proof, for `--out`. */
-export const modulesByProof = new WeakMap<Proof, InferredInvariant["module"]>();
+export const inferredInvariantsByProof = new WeakMap<Proof, InferredInvariant["module"]>();
 
 const isTyped = ({ file }: RunPlan): boolean => file === undefined || extensionOf(file).endsWith("ts");
 
@@ -49,7 +49,7 @@ export async function addGuessedConjunct(run: Run, context: RunContext): Promise
   const { plan, ending } = context;
   if (isTooLarge(run, plan)) return run;
   try {
-    const guess = await paceOf(context, ending).run(() =>
+    const guess = await createProofPace(context, ending).run(() =>
       guessConjunct(plan.instance, run.proof!, isTyped(plan)),
     );
     return { ...run, proof: { ...run.proof!, ...(guess && { guess }) }, seconds: context.seconds };
@@ -69,7 +69,7 @@ export async function inferAndProve(
 ): Promise<Run> {
   // A solver takes seconds to load and to warm up, so all rounds use the same.
   const solver = context.plan.proof!.solver(context.settings.workers);
-  const borrow: FoundSolver = () => ({ ...solver, close: async () => {} });
+  const borrow: SolverFactory = () => ({ ...solver, close: async () => {} });
   const rounds = new Rounds(failed, context, (plan) =>
     prove({ ...plan, proof: { ...plan.proof!, solver: borrow } }),
   );
@@ -80,7 +80,7 @@ export async function inferAndProve(
     return { ...run, seconds: context.seconds };
   } catch (error) {
     if (!context.ending.aborted) throw error;
-    const limit = context.ending.reason as Limit;
+    const limit = context.ending.reason as SearchLimitKind;
     const stopped = {
       ...concludeFromProof(failed, blankProof(context.plan.proof!.scope)),
       limit,
@@ -103,21 +103,22 @@ class Rounds {
   readonly #failed: Run;
   readonly #context: RunContext;
   readonly #prove: (plan: RunPlan) => Promise<Run>;
-  readonly #pace: Pace;
+  readonly #pace: InterruptibleRunner;
   /** By their code, the conjuncts that the prover has tried. */
   readonly #tried = new Map<string, Run>();
-  #inference: Inference | undefined;
+  #inference: InvariantInference | undefined;
 
   constructor(failed: Run, context: RunContext, prove: (plan: RunPlan) => Promise<Run>) {
     this.#failed = failed;
     this.#context = context;
     this.#prove = prove;
-    this.#pace = paceOf(context, context.ending);
+    this.#pace = createProofPace(context, context.ending);
   }
 
   async run(): Promise<Run> {
     const { plan } = this.#context;
-    const begin = () => new Inference(plan.instance, this.#failed.proof!, plan.proof!.inference!.seed);
+    const begin = () =>
+      new InvariantInference(plan.instance, this.#failed.proof!, plan.proof!.inference!.seed);
     const inference = await this.#pace.run(begin);
     this.#inference = inference;
     let undecided: Try[] = [];
@@ -143,7 +144,7 @@ class Rounds {
     return this.#inference?.written(isTyped(this.#context.plan));
   }
 
-  async #atFirst(inference: Inference): Promise<Try> {
+  async #atFirst(inference: InvariantInference): Promise<Try> {
     const { plan } = this.#context;
     const written = inference.written(isTyped(plan));
     const { code } = written.addition;
@@ -166,7 +167,7 @@ class Rounds {
   }
 
   /** @returns whether the prover has refuted the inferred conjuncts */
-  #tellRefutation(inference: Inference, run: Run): boolean {
+  #tellRefutation(inference: InvariantInference, run: Run): boolean {
     const { counterexample } = run.proof!;
     const trace = this.#ownViolation(run);
     if (counterexample !== null) inference.refute(counterexample);
@@ -181,7 +182,7 @@ class Rounds {
     return findings.some(({ name }) => own.includes(name)) ? undefined : findings[0]?.trace;
   }
 
-  async #search(inference: Inference): Promise<InferenceEnding> {
+  async #search(inference: InvariantInference): Promise<InferenceOutcome> {
     for (const context = this.#context; ; ) {
       const ending = await this.#pace.run(() => inference.advance());
       if (ending !== undefined) return ending;
@@ -190,11 +191,11 @@ class Rounds {
   }
 
   #violated(
-    { breach: { sample, name, property, why } }: InferenceEnding & { kind: "violated" },
+    { breach: { sample, name, property, why } }: InferenceOutcome & { kind: "violated" },
     samples: number,
   ): Run {
     const { instance } = sample.size;
-    const path = pathTo(sample);
+    const path = traceToSample(sample);
     const trace = describePath(instance, path, property);
     const counterexample = {
       obligation: "",
@@ -217,7 +218,7 @@ class Rounds {
   }
 
   /** Proves what can be proved, and shows the state that is left. */
-  async #stuck(inference: Inference, sample: StateSample | undefined): Promise<Run> {
+  async #stuck(inference: InvariantInference, sample: StateSample | undefined): Promise<Run> {
     const { plan } = this.#context;
     await this.#pace.run(() => inference.keepInductive());
     const written = inference.written(isTyped(plan), true);
@@ -245,14 +246,18 @@ function withInferred(
   const conjuncts = written?.conjuncts ?? [];
   // The proof keeps its identity, by which its queries are found.
   const proof = Object.assign(run.proof!, { inferred: { conjuncts, areProved } });
-  if (conjuncts.length > 0) modulesByProof.set(proof, written!.module);
+  if (conjuncts.length > 0) inferredInvariantsByProof.set(proof, written!.module);
   return run;
 }
 
 /** The plan of a proof with inferred conjuncts. Alone, they are all that is proved. */
 function planWith(plan: RunPlan, { addition }: InferredInvariant, { isHasty = false } = {}): RunPlan {
   const { model, bounds, budgets } = plan.instance;
-  const instance = instantiate(variantOf(model, modelWithConjuncts(model, addition)), bounds, budgets);
+  const instance = instantiate(
+    registerModelVariant(model, modelWithConjuncts(model, addition)),
+    bounds,
+    budgets,
+  );
   const { inference: _, ...proof } = plan.proof!;
   const properties = addition.isAlone ? [] : proof.scope.properties;
   return {
@@ -275,9 +280,9 @@ function counterexampleFrom(
   { unlimited }: Proof,
 ): InductionCounterexample | undefined {
   const instance = instanceAt(plan.instance, size.instance.bounds);
-  const { [SPENT]: _, ...fields } = state as { [SPENT]?: object };
-  const plain = new PlainInduction(instance, plan.proof!.scope, unlimited);
-  const own = asState(instance.root, fields);
+  const { [FAULT_COUNTS_FIELD]: _, ...fields } = state as { [FAULT_COUNTS_FIELD]?: object };
+  const plain = new ConcreteInductionCheck(instance, plan.proof!.scope, unlimited);
+  const own = tryConvertToState(instance.root, fields);
   for (const { name } of own ? instance.transitions : []) {
     const found = plain.from(own!, name, { isKept: true });
     if (found !== undefined) return found;

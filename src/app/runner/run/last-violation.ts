@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { cacheFolder, readCached, writeCached } from "../../../base/toolchain/cache.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { resultUnlessAborted } from "../../../search/explore/paths/interruptible.ts";
-import { documentFinding } from "../../../verdicts/judge/document-finding.ts";
+import { traceDocumentOfFinding } from "../../../verdicts/judge/document-finding.ts";
 import { type Run, tracesOf } from "../../../verdicts/judge/run.ts";
 import { decodeTrace, encodeTrace, UnreadableTrace } from "../../../verdicts/trace/trace-bytes.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
@@ -29,14 +29,18 @@ const fileName = (): string => PREFIX + createHash("sha256").update(process.cwd(
  * Keeps the first counterexample of a run. It never throws, since the run has its answer.
  * @returns whether there is one, and it is kept
  */
-export async function keepViolation(instance: Instance, run: Run, interrupt: AbortSignal): Promise<boolean> {
+export async function saveLastViolation(
+  instance: Instance,
+  run: Run,
+  interrupt: AbortSignal,
+): Promise<boolean> {
   const finding = tracesOf(run).findings.find(({ verdict }) => verdict === "violated");
   if (finding === undefined) return false;
   const { target, repeat, simulation } = run;
   const origin = { tool: readToolVersion(), target, repeat, ...(simulation && { seed: simulation.seed }) };
   try {
     const signal = AbortSignal.any([delayAbort(interrupt), AbortSignal.timeout(MAX_MILLISECONDS)]);
-    const work = documentFinding(instance, run, finding, origin);
+    const work = traceDocumentOfFinding(instance, run, finding, origin);
     const trace = await resultUnlessAborted(work, signal);
     forgetOldProjects();
     if (trace !== undefined && writeCached(fileName(), encodeTrace(trace, "json"))) return true;

@@ -1,6 +1,6 @@
 /** Stops the code of a model in hand that runs far beyond the time limit. No other thread watches such a model. */
 
-import { guarded } from "../../../modelling/model/audit/built-ins/guards.ts";
+import { runWithPatchedBuiltIns } from "../../../modelling/model/audit/built-ins/guards.ts";
 import { TimedOut, withinTime } from "../../../search/explore/steps/within-time.ts";
 import type { CheckLimits } from "../plan/settings.ts";
 
@@ -18,7 +18,7 @@ export class Overdue extends Error {
 }
 
 /** Calls `code`, and breaks it off wherever it is once the grace is over.  @throws Overdue in that case */
-export function runUntilOverdue<T>(
+export function runWithHardTimeout<T>(
   { maxSeconds }: Pick<CheckLimits, "maxSeconds">,
   spentSeconds: number,
   code: () => T,
@@ -26,7 +26,7 @@ export function runUntilOverdue<T>(
   if (maxSeconds === undefined) return code();
   const seconds = maxSeconds + Math.max(MIN_GRACE_SECONDS, maxSeconds) - spentSeconds;
   try {
-    return guarded(() => withinTime(Math.max(1, 1000 * seconds), code));
+    return runWithPatchedBuiltIns(() => withinTime(Math.max(1, 1000 * seconds), code));
   } catch (error) {
     throw error instanceof TimedOut ? new Overdue() : error;
   }

@@ -3,10 +3,13 @@
 import { loadModel } from "../../../modelling/model/load.ts";
 import { digestOfFormulas } from "../../../proofs/prove/stages/digest.ts";
 import { Unprovable } from "../../../proofs/prove/values/execution.ts";
-import { serveTask } from "../process/task-thread.ts";
-import type { PristineTask, PristineTranslation } from "./pristine.ts";
+import { serveThreadTask } from "../process/task-thread.ts";
+import type { IsolatedTranslationResult, IsolatedTranslationTask } from "./pristine.ts";
 
-void serveTask(async function* ({ reference, request }: PristineTask): AsyncGenerator<PristineTranslation> {
+void serveThreadTask(async function* ({
+  reference,
+  request,
+}: IsolatedTranslationTask): AsyncGenerator<IsolatedTranslationResult> {
   const model = await loadModel(reference);
   try {
     yield { digest: digestOfFormulas(model, request) };

@@ -10,25 +10,25 @@
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import type { ProofRequest } from "../../../proofs/prove/stages/all-sizes.ts";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
-import { runTask } from "../process/task-thread.ts";
-import { FIRST_ENVIRONMENT } from "../targets/model-file.ts";
+import { runTaskInThread } from "../process/task-thread.ts";
+import { INITIAL_PROCESS_ENV } from "../targets/model-file.ts";
 
-export interface PristineTask {
+export interface IsolatedTranslationTask {
   readonly reference: ModelReference;
   readonly request: ProofRequest;
 }
 
-export type PristineTranslation = { readonly digest: string } | { readonly refusal: string };
+export type IsolatedTranslationResult = { readonly digest: string } | { readonly refusal: string };
 
 /** The translation of a model as it is loaded; `undefined` if `signal` ends the wait.  @throws Error */
-export function translatePristine(
-  task: PristineTask,
+export function translateInFreshThread(
+  task: IsolatedTranslationTask,
   signal: AbortSignal,
-): Promise<PristineTranslation | undefined> {
+): Promise<IsolatedTranslationResult | undefined> {
   const done = new AbortController();
   // The model has printed once already.
-  const options = { stdout: true, stderr: true, env: FIRST_ENVIRONMENT, cancel: done.signal };
-  const pristine = runTask<PristineTranslation>(
+  const options = { stdout: true, stderr: true, env: INITIAL_PROCESS_ENV, cancel: done.signal };
+  const pristine = runTaskInThread<IsolatedTranslationResult>(
     new URL("./pristine-worker.js", import.meta.url),
     task,
     options,

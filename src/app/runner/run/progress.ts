@@ -18,6 +18,6 @@ export interface ProgressLine {
   end(): void;
 }
 
-export const NO_PROGRESS: ProgressDisplay = {
+export const SILENT_PROGRESS_DISPLAY: ProgressDisplay = {
   begin: () => ({ show() {}, showCount() {}, showStage() {}, tell() {}, end() {} }),
 };

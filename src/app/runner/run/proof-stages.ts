@@ -1,14 +1,14 @@
 /** The stages of `muchado prove`: a search at the given bounds, the induction, and what follows up a failed one. */
 
 import { chosenProperties } from "../../../modelling/model/chosen-properties.ts";
-import { instanceAt, isPlainOnly } from "../../../modelling/model/instance.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { applyExpectation, hasExpectedViolation } from "../../../verdicts/judge/expected-violation.ts";
+import { instanceAt, needsBoundlessInstance } from "../../../modelling/model/instance.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
+import { applyExpectedVerdict, hasExpectedViolation } from "../../../verdicts/judge/expected-violation.ts";
 import { blankProof } from "../../../verdicts/judge/proof.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { LAST_SEARCH_STATES, PROOF_STATES } from "../plan/defaults.ts";
+import { POST_INFERENCE_SEARCH_STATES, PRE_PROOF_SEARCH_STATES } from "../plan/defaults.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
-import { releaseReservations } from "../process/release-memory.ts";
+import { releaseReservedMemory } from "../process/release-memory.ts";
 import type { RunContext } from "./run-context.ts";
 
 /** The stages of a check, which a proof runs among its own. */
@@ -25,16 +25,16 @@ export async function runProofStages(context: RunContext, stages: CheckStages): 
   const refuted = await searchForExpectedViolation(instance.bounds, context, stages);
   if (refuted !== undefined) return refuted;
   const searched = await stages.searchAndJudge();
-  await releaseReservations();
+  await releaseReservedMemory();
   const induced = await (await import("./induction.ts")).proveByInduction(searched, proof!, context);
-  const run = applyExpectation(
+  const run = applyExpectedVerdict(
     (await searchAtCounterexampleBounds(induced, context, stages)) ??
       (await strengthenFailedProof(induced, context, stages)),
   );
   // A search stops at its first violation. A conjunct may break a few steps before a property does, and so hide the violation that the
   // model expects.
   const mayHide =
-    run.verdict === "violated" && !hasExpectedViolation(run) && !isSame(run.bounds, instance.bounds);
+    run.verdict === "violated" && !hasExpectedViolation(run) && !hasSameJsonText(run.bounds, instance.bounds);
   return (mayHide ? await searchForExpectedViolation(run.bounds, context, stages) : undefined) ?? run;
 }
 
@@ -48,14 +48,14 @@ async function searchForExpectedViolation(
   const { scope } = proof!;
   const names = [...scope.properties, ...scope.uncovered];
   if (instance.model.expected !== "violated" || names.length === 0) return undefined;
-  if (isPlainOnly(instance.model, { bounds, faults: {} })) return undefined;
+  if (needsBoundlessInstance(instance.model, { bounds, faults: {} })) return undefined;
   const check = {
     ...plan,
     instance: instanceAt(instance, bounds),
     properties: chosenProperties(instance, names),
   };
   const { reductionAdvice: _, ...found } = await stages.carryOut(check);
-  await releaseReservations();
+  await releaseReservedMemory();
   if (found.failure !== null) return found;
   if (!hasExpectedViolation(found)) return undefined;
   return { ...found, seconds: context.seconds, proof: { ...blankProof(scope), verdict: "violated" } };
@@ -73,9 +73,10 @@ async function searchAtCounterexampleBounds(
 ): Promise<Run | undefined> {
   const { proof: _, instance, ...plan } = context.plan;
   const bounds = run.proof?.counterexample?.bounds;
-  if (bounds === undefined || isPlainOnly(instance.model, { bounds, faults: {} })) return undefined;
-  if (moreStates === undefined && isSame(bounds, run.bounds)) return undefined;
-  const maxStates = context.settings.limits.maxStates ?? moreStates ?? PROOF_STATES;
+  if (bounds === undefined || needsBoundlessInstance(instance.model, { bounds, faults: {} }))
+    return undefined;
+  if (moreStates === undefined && hasSameJsonText(bounds, run.bounds)) return undefined;
+  const maxStates = context.settings.limits.maxStates ?? moreStates ?? PRE_PROOF_SEARCH_STATES;
   const found = await stages.carryOut({ ...plan, instance: instanceAt(instance, bounds) }, maxStates);
   if (found.verdict !== "violated" || found.failure !== null) return undefined;
   const proof = { ...run.proof!, verdict: "violated", counterexample: null } as const;
@@ -92,5 +93,7 @@ async function strengthenFailedProof(run: Run, context: RunContext, stages: Chec
   const { inferAndProve, addGuessedConjunct } = await import("./inference.ts");
   if (inference === undefined) return addGuessedConjunct(run, context);
   const inferred = await inferAndProve(run, context, (plan) => stages.carryOut(plan));
-  return (await searchAtCounterexampleBounds(inferred, context, stages, LAST_SEARCH_STATES)) ?? inferred;
+  return (
+    (await searchAtCounterexampleBounds(inferred, context, stages, POST_INFERENCE_SEARCH_STATES)) ?? inferred
+  );
 }

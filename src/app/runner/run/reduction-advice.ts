@@ -3,7 +3,7 @@
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { whyNoDeadValues } from "../../../search/explore/dead/find-dead-values.ts";
 import type { DeadValueObstacle } from "../../../search/explore/dead/obstacles.ts";
-import type { WholeReadCause } from "../../../search/explore/dead/whole-reads.ts";
+import type { WholeSetReadCause } from "../../../search/explore/dead/whole-reads.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
 
@@ -39,7 +39,7 @@ export function withDeadValueAdvice(run: Run, obstacles: readonly DeadValueObsta
   return { ...run, deadValueAdvice: obstacles.map(obstacleText) };
 }
 
-const REMEDIES: { readonly [Cause in WholeReadCause]: string } = {
+const REMEDIES: { readonly [Cause in WholeSetReadCause]: string } = {
   noTest: "ask with match, some, count or find",
   largeType: "they have too many values to try a test on, so ask with match",
   impureTest: "write its test without calls and assignments, or ask with match",

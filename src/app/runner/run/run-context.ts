@@ -2,19 +2,19 @@
 
 import type { CoordinatorOptions } from "../../../search/distribute/coordinator.ts";
 import type { Exploration, Progress } from "../../../search/explore/explore.ts";
-import { BRIEF_SECONDS } from "../../../search/explore/explore-briefly.ts";
+import { BRIEF_SEARCH_SECONDS } from "../../../search/explore/explore-briefly.ts";
 import type { Interruptible } from "../../../search/explore/paths/interruptible.ts";
 import { runUntilAborted } from "../../../search/explore/paths/interruptible.ts";
 import type { IdGroup } from "../../../search/explore/reduce/symmetry.ts";
 import type { SpareThreads } from "../../../search/explore/threads/spare-threads.ts";
 import type { Circumstances } from "../../../verdicts/judge/blank-run.ts";
 import type { RunCheckpoints } from "../checkpoints/checkpoints.ts";
-import { DiskFile } from "../files/disk-file.ts";
+import { StateSpillFile } from "../files/disk-file.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
 import type { CheckSettings } from "../plan/settings.ts";
-import type { RunClock } from "./clock.ts";
-import { delayAbort, startClock, startTraceClock } from "./clock.ts";
-import { finishInSlices } from "./in-slices.ts";
+import type { RunDeadlineTimer } from "./clock.ts";
+import { delayAbort, startDeadlineTimer, startTraceBuildingTimer } from "./clock.ts";
+import { finishInTimeSlices } from "./in-slices.ts";
 import type { ProgressLine } from "./progress.ts";
 
 export interface RunSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds" | "isFresh"> {
@@ -23,16 +23,16 @@ export interface RunSettings extends Pick<CheckSettings, "workers" | "limits" | 
   /** Whether the limit of depth only ends a search for violations, so that the run claims nothing about the runs up to it. */
   readonly seeksViolations?: boolean;
   readonly checkpoints?: RunCheckpoints | undefined;
-  readonly machines?: SearchOnMachines;
+  readonly machines?: DistributedSearchRunner;
 }
 
 /** Searches on several machines, in place of this one's threads. */
-export type SearchOnMachines = (
+export type DistributedSearchRunner = (
   options: Omit<CoordinatorOptions, "link" | "partitions"> & { readonly groups: readonly IdGroup[] },
 ) => Promise<Exploration>;
 
 /** The part of the machine that the scheduler gives to a run. */
-export interface Resources {
+export interface RunResources {
   /** Aborted by an interrupt. */
   readonly signal: AbortSignal;
   /** Resolves when the workers after the first may start. Without it they start at once. */
@@ -50,30 +50,30 @@ export interface Resources {
 }
 
 /** The resources of a run that has the machine to itself. */
-export function wholeMachine(signal: AbortSignal, line: ProgressLine): Resources {
+export function wholeMachineResources(signal: AbortSignal, line: ProgressLine): RunResources {
   return { signal, others: undefined, maxBytes: Infinity, line };
 }
 
 export class RunContext {
   readonly plan: RunPlan;
   readonly settings: RunSettings;
-  readonly resources: Resources;
+  readonly resources: RunResources;
   /** Aborted by the time limit or an interrupt. */
   readonly ending: AbortSignal;
-  readonly disk: DiskFile | undefined;
+  readonly disk: StateSpillFile | undefined;
   /** How far the search has come, for the result of a run that breaks. */
   progress: Progress | undefined;
   readonly #start = performance.now();
-  readonly #clock: RunClock;
+  readonly #clock: RunDeadlineTimer;
   #grace: AbortSignal | undefined;
 
   /** @throws UsageError if the file for `--disk` cannot be made */
-  constructor(plan: RunPlan, settings: RunSettings, resources: Resources) {
+  constructor(plan: RunPlan, settings: RunSettings, resources: RunResources) {
     this.plan = plan;
     this.settings = settings;
     this.resources = resources;
-    this.disk = settings.limits.disk && new DiskFile(settings.limits.disk);
-    this.#clock = startClock(settings.limits);
+    this.disk = settings.limits.disk && new StateSpillFile(settings.limits.disk);
+    this.#clock = startDeadlineTimer(settings.limits);
     this.ending = AbortSignal.any([resources.signal, this.#clock.signal]);
   }
 
@@ -97,20 +97,20 @@ export class RunContext {
 
   /** Whether there is time for a brief search, which blocks this thread, so that no timer or signal can end it early. */
   get hasTimeForBriefSearch(): boolean {
-    return (this.settings.limits.maxSeconds ?? Infinity) >= BRIEF_SECONDS && !this.ending.aborted;
+    return (this.settings.limits.maxSeconds ?? Infinity) >= BRIEF_SEARCH_SECONDS && !this.ending.aborted;
   }
 
   /** Does interruptible work, and breaks it off once `signal` is aborted, unless the model is in hand. */
   finish<T>(work: Interruptible<T>, signal: AbortSignal): Promise<T> {
     if (this.plan.reference !== undefined) return runUntilAborted(work, signal);
-    return finishInSlices(work, this.settings.limits, () => this.seconds);
+    return finishInTimeSlices(work, this.settings.limits, () => this.seconds);
   }
 
   /** Builds the traces of a search. If it has found a violation, they get much longer than {@link grace} after the time limit. */
   async finishTraces<T>(work: Interruptible<T>, { violations }: Exploration): Promise<T> {
     // The coordinator of several machines stops fetching paths when the grace is over.
     if (violations.length === 0 || this.settings.machines !== undefined) return this.finish(work, this.grace);
-    const clock = startTraceClock([this.ending, this.resources.signal], this.settings.limits);
+    const clock = startTraceBuildingTimer([this.ending, this.resources.signal], this.settings.limits);
     return this.finish(work, clock.signal).finally(clock.stop);
   }
 

@@ -1,6 +1,6 @@
 /** Runs the jobs of a check or a simulation, writes their files, and sums up their results. */
 
-import { composedRunOf, composedTheorems } from "../../../verdicts/judge/compose.ts";
+import { composableRunOf, composedTheorems } from "../../../verdicts/judge/compose.ts";
 import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
 import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
@@ -8,16 +8,16 @@ import { exitCodeOf, verdictOf } from "../../../verdicts/judge/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckSettings } from "../plan/settings.ts";
 import { wasSignalled } from "../process/command-thread.ts";
-import { runPreparation, watchForInterrupts } from "../process/interrupts.ts";
+import { runExitingOnInterrupt, watchForInterrupts } from "../process/interrupts.ts";
 import { readToolVersion } from "../process/tool-version.ts";
 import { typeErrorsIn } from "../targets/type-errors.ts";
-import { keepViolation } from "./last-violation.ts";
+import { saveLastViolation } from "./last-violation.ts";
 import type { ProgressDisplay } from "./progress.ts";
 import type { TraceFiles } from "./result-files.ts";
 import { ResultFiles } from "./result-files.ts";
-import type { Job } from "./scheduler.ts";
-import { schedule } from "./scheduler.ts";
-import { notBegun } from "./unfinished-runs.ts";
+import type { RunJob } from "./scheduler.ts";
+import { scheduleJobs } from "./scheduler.ts";
+import { unstartedRunResult } from "./unfinished-runs.ts";
 
 /** How a caller follows the runs. */
 export interface RunListener {
@@ -32,7 +32,7 @@ export interface RunListener {
 }
 
 /** The results of all runs. */
-export interface Results {
+export interface AllRunResults {
   /** The JSON result. It also lists the runs that an interrupt kept from beginning. */
   readonly document: ResultsDocument;
   /** One entry for each run that began. */
@@ -44,11 +44,11 @@ export interface Results {
 
 /** Plans and runs jobs until they are done or the process is interrupted.  @throws UsageError */
 export async function runJobs(
-  planJobs: () => Promise<readonly Job[]>,
+  planJobs: () => Promise<readonly RunJob[]>,
   settings: CheckSettings,
   { display, onRun, keepsViolation = false }: RunListener,
-): Promise<Results> {
-  const jobs = await runPreparation(planJobs);
+): Promise<AllRunResults> {
+  const jobs = await runExitingOnInterrupt(planJobs);
   const start = performance.now();
   const { signal } = watchForInterrupts();
   const files = new ResultFiles(settings);
@@ -56,7 +56,7 @@ export async function runJobs(
   const addTypeErrors = startTypeChecks(settings.checksTypes ? jobs : [], signal);
   const runs: Run[] = [];
   const traceFiles: TraceFiles[] = [];
-  const results = schedule(jobs, { workers, isSequential, signal, display, maxBytes: limits.maxBytes });
+  const results = scheduleJobs(jobs, { workers, isSequential, signal, display, maxBytes: limits.maxBytes });
   let mayKeep = keepsViolation;
   for await (const result of results) {
     const { plan } = jobs[runs.length]!;
@@ -65,15 +65,15 @@ export async function runJobs(
     const document = documentOf([run], settings, run.limit === "interrupted");
     traceFiles.push(await files.add(plan, document, signal));
     const isWanted: boolean = mayKeep && (jobs.length === 1 || run.expected === "holds");
-    const isKept: boolean = isWanted && (await keepViolation(plan.instance, run, signal));
+    const isKept: boolean = isWanted && (await saveLastViolation(plan.instance, run, signal));
     mayKeep &&= !isKept;
     onRun(run, traceFiles.at(-1)!, jobs.length, isKept);
   }
-  const unbegun = jobs.slice(runs.length).map(({ plan }) => notBegun(plan, "interrupted", workers));
+  const unbegun = jobs.slice(runs.length).map(({ plan }) => unstartedRunResult(plan, "interrupted", workers));
   const unwritten = await files.close();
   const isCut = unbegun.length > 0 || runs.some(({ limit }) => limit === "interrupted");
   const seconds = (performance.now() - start) / 1000;
-  const composed = composedTheorems(runs.map((run, i) => composedRunOf(jobs[i]!.plan.instance, run)));
+  const composed = composedTheorems(runs.map((run, i) => composableRunOf(jobs[i]!.plan.instance, run)));
   const document = {
     ...documentOf([...runs, ...unbegun], settings, signal.aborted && isCut),
     ...(composed.length > 0 && { composed }),
@@ -94,7 +94,7 @@ function documentOf(runs: readonly Run[], settings: CheckSettings, isInterrupted
 
 /** Starts to type-check the model files.  @returns a function that adds a file's errors to its first run, as warnings */
 function startTypeChecks(
-  jobs: readonly Job[],
+  jobs: readonly RunJob[],
   signal: AbortSignal,
 ): (plan: PlannedRun, run: Run) => Promise<Run> {
   const files = new Set(jobs.flatMap(({ plan }) => plan.file ?? []));

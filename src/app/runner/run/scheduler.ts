@@ -9,12 +9,12 @@ import type { Run } from "../../../verdicts/judge/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { releaseMemory } from "../process/release-memory.ts";
 import type { ProgressDisplay } from "./progress.ts";
-import type { Resources } from "./run-context.ts";
+import type { RunResources } from "./run-context.ts";
 
 /** A planned run, and a function that carries it out until it is done or interrupted. */
-export interface Job {
+export interface RunJob {
   readonly plan: PlannedRun;
-  carryOut(resources: Resources): Promise<Run>;
+  carryOut(resources: RunResources): Promise<Run>;
 }
 
 export interface ScheduleOptions {
@@ -32,8 +32,8 @@ export interface ScheduleOptions {
  * Yields the results in the order of the jobs; after an interrupt, only of those that had begun.
  * @throws what a job throws
  */
-export async function* schedule(
-  jobs: readonly Job[],
+export async function* scheduleJobs(
+  jobs: readonly RunJob[],
   options: ScheduleOptions,
 ): AsyncGenerator<Run, void, undefined> {
   const scheduler = new Scheduler(jobs, options);
@@ -63,7 +63,7 @@ interface Running {
  */
 class Scheduler {
   readonly spare = new SpareThreads();
-  readonly #jobs: readonly Job[];
+  readonly #jobs: readonly RunJob[];
   readonly #options: ScheduleOptions;
   readonly #waiting: number[];
   readonly #running = new Map<number, Running>();
@@ -72,7 +72,7 @@ class Scheduler {
   /** The memory of finished runs that may not have been collected yet. */
   #garbageBytes = 0;
 
-  constructor(jobs: readonly Job[], options: ScheduleOptions) {
+  constructor(jobs: readonly RunJob[], options: ScheduleOptions) {
     this.#jobs = jobs;
     this.#options = options;
     this.#waiting = [...jobs.keys()];
@@ -115,7 +115,7 @@ class Scheduler {
     this.#running.set(i, { admitOthers, ended: this.#carryOut(i, { signal, ...share }) });
   }
 
-  async #carryOut(i: number, resources: Omit<Resources, "line">): Promise<void> {
+  async #carryOut(i: number, resources: Omit<RunResources, "line">): Promise<void> {
     const { plan, carryOut } = this.#jobs[i]!;
     const line = this.#options.display.begin(plan.target);
     try {

@@ -1,6 +1,6 @@
 /** The search of black-box nodes. It drops the messages that seem to be ignored, and is repeated until that has been verified. */
 
-import type { BlackBox } from "../../../modelling/model/black-box.ts";
+import type { BlackBoxNodes } from "../../../modelling/model/black-box.ts";
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { type FinishedSearch, noteEarlierAttempt } from "../../../search/explore/explore.ts";
 import { Interrupted, type Interruptible } from "../../../search/explore/paths/interruptible.ts";
@@ -9,9 +9,9 @@ import type { RunContext } from "./run-context.ts";
 const TESTS_BETWEEN_LINES = 1000;
 
 /** @throws Error if the harness turns out to be wrong */
-export async function searchNodes(
+export async function searchBlackBoxNodes(
   context: RunContext,
-  clusters: readonly BlackBox[],
+  clusters: readonly BlackBoxNodes[],
   search: (isRepeated: boolean) => Promise<FinishedSearch>,
 ): Promise<FinishedSearch> {
   // A wrapper's own steps may need a message that the nodes ignore.
@@ -34,7 +34,7 @@ export async function searchNodes(
   }
 }
 
-function* verifyAll(clusters: readonly BlackBox[]): Interruptible<boolean> {
+function* verifyAll(clusters: readonly BlackBoxNodes[]): Interruptible<boolean> {
   for (const nodes of clusters) if (!(yield* nodes.verify())) return false;
   return true;
 }

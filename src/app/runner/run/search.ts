@@ -3,24 +3,31 @@
 import { blackBoxesIn } from "../../../modelling/model/black-box.ts";
 import type { ExploreOptions, FinishedSearch } from "../../../search/explore/explore.ts";
 import { hasKnownViolations } from "../../../verdicts/judge/violations.ts";
-import { PROOF_STATES } from "../plan/defaults.ts";
-import type { Reducers } from "../plan/reductions.ts";
+import { PRE_PROOF_SEARCH_STATES } from "../plan/defaults.ts";
+import type { ReductionSetup } from "../plan/reductions.ts";
 import { searchBriefly } from "./engines/brief.ts";
-import type { Engine, EngineOptions } from "./engines/engine.ts";
+import type { EngineOptions, SearchEngine } from "./engines/engine.ts";
 import { searchOnMachines } from "./engines/machines.ts";
 import { searchOnThisThread } from "./engines/this-thread.ts";
 import { searchOnThreads } from "./engines/threads.ts";
 import type { RunContext } from "./run-context.ts";
-import { searchNodes } from "./search-nodes.ts";
+import { searchBlackBoxNodes } from "./search-nodes.ts";
 
 /** The engines are asked in this order, and the first that returns a result has done the search. */
-const ENGINES: readonly Engine[] = [searchOnThisThread, searchOnMachines, searchBriefly, searchOnThreads];
+const ENGINES: readonly SearchEngine[] = [
+  searchOnThisThread,
+  searchOnMachines,
+  searchBriefly,
+  searchOnThreads,
+];
 
-export function searchWithEngines(context: RunContext, reducers: Reducers): Promise<FinishedSearch> {
+export function searchWithEngines(context: RunContext, reducers: ReductionSetup): Promise<FinishedSearch> {
   const options = { ...exploreOptionsOf(context), ...reducers };
   const nodes = blackBoxesIn(context.plan.instance);
   if (nodes.length > 0)
-    return searchNodes(context, nodes, (isRepeated) => searchOnce(context, { ...options, isRepeated }));
+    return searchBlackBoxNodes(context, nodes, (isRepeated) =>
+      searchOnce(context, { ...options, isRepeated }),
+    );
   return searchOnce(context, options);
 }
 
@@ -33,7 +40,7 @@ async function searchOnce(context: RunContext, options: EngineOptions): Promise<
 }
 
 function exploreOptionsOf({ plan, settings: { limits }, resources }: RunContext): ExploreOptions {
-  const maxStates = limits.maxStates ?? (plan.proof && PROOF_STATES);
+  const maxStates = limits.maxStates ?? (plan.proof && PRE_PROOF_SEARCH_STATES);
   return {
     properties: plan.properties,
     maxBytes: Math.min(limits.maxBytes, resources.maxBytes),

@@ -2,21 +2,25 @@
 
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { isLivenessProperty } from "../../../modelling/model/property.ts";
-import { NO_REASON } from "../../../modelling/model/violation.ts";
+import { DEFAULT_VIOLATION_MESSAGE } from "../../../modelling/model/violation.ts";
 import type { KnownViolation } from "../../../verdicts/gate/known-violations.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { resultGivenViolations } from "../../../verdicts/judge/sort-violations.ts";
-import { missingViolation } from "../../../verdicts/judge/vacuity.ts";
-import { includesRunsAt, signatureHasName, type Violation } from "../../../verdicts/judge/violations.ts";
-import { isAmong, isBareSignature } from "../../../verdicts/triage/signature.ts";
-import type { KnownPlan } from "../plan/known-plan.ts";
-import { isOutdated, isReplaced, warnOfOutdated } from "../plan/outdated-signatures.ts";
+import { propertyResultAfterTriage } from "../../../verdicts/judge/sort-violations.ts";
+import { missingViolationMessage } from "../../../verdicts/judge/vacuity.ts";
+import { signatureHasName, subsumesBounds, type Violation } from "../../../verdicts/judge/violations.ts";
+import { isBareSignature, matchesAnySignature } from "../../../verdicts/triage/signature.ts";
+import type { KnownViolationsPlan } from "../plan/known-plan.ts";
+import {
+  isSignatureOutdated,
+  isSignatureSuperseded,
+  warnOfOutdatedSignatures,
+} from "../plan/outdated-signatures.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
 
 /** Whether a check would have met a known violation, if that were still there. */
-export function wouldHaveFound(instance: Instance, run: Run, entry: KnownViolation): boolean {
+export function wouldHaveFoundViolation(instance: Instance, run: Run, entry: KnownViolation): boolean {
   const result = run.properties.find(({ name }) => name === entry.signature.property);
-  const isComplete = run.limit === null && run.failure === null && includesRunsAt(instance, entry);
+  const isComplete = run.limit === null && run.failure === null && subsumesBounds(instance, entry);
   if (!isComplete || result === undefined || result.verdict === "inconclusive") return false;
   return result.verdict !== "violated" || !mayHide(instance, run, entry);
 }
@@ -34,17 +38,17 @@ function mayHide(instance: Instance, { violations = [] }: Run, entry: KnownViola
 }
 
 /** The result of a check in the light of what its plan skips, knows and expects. */
-export function settleCheck({ known, instance, skipped }: RunPlan, result: Run): Run {
+export function applyCheckExpectations({ known, instance, skipped }: RunPlan, result: Run): Run {
   const run = skipped ? { ...result, skipped } : result;
   if (known === undefined) return run;
   // A new violation is the answer of its run, as if the search had ended there.
   const hasNew = run.violations?.some(({ isKnown }) => !isKnown) && !known.source?.file.accepts;
-  const isDecided = (entry: KnownViolation): boolean => wouldHaveFound(instance, run, entry);
-  const settled = settleKnown(known, hasNew ? { ...run, vacuous: [] } : run, isDecided);
+  const isDecided = (entry: KnownViolation): boolean => wouldHaveFoundViolation(instance, run, entry);
+  const settled = reconcileKnownViolations(known, hasNew ? { ...run, vacuous: [] } : run, isDecided);
   const outdatedNames = (run.violations ?? []).flatMap(({ id, signature }) =>
-    known.expected?.includes(id) && isOutdated(instance, signature) ? id : [],
+    known.expected?.includes(id) && isSignatureOutdated(instance, signature) ? id : [],
   );
-  return warnOfOutdated(againstNames(settled, known.expected), outdatedNames, renewalOfName);
+  return warnOfOutdatedSignatures(againstNames(settled, known.expected), outdatedNames, renewalOfName);
 }
 
 const renewalOfName = (repeat: string): string => `name in its place the ids that this shows: ${repeat}`;
@@ -55,8 +59,8 @@ const renewalOfEntry = (repeat: string): string => `renew it, and read what that
  * @param isDecided whether the run would have met the entry, if it were still there
  * @param placeOf the bounds at which later runs are to look for a new violation
  */
-export function settleKnown(
-  { source }: KnownPlan,
+export function reconcileKnownViolations(
+  { source }: KnownViolationsPlan,
   run: Run,
   isDecided: (entry: KnownViolation) => boolean,
   placeOf: (violation: Violation) => Pick<Violation, "bounds" | "faults"> = (violation) => violation,
@@ -65,13 +69,13 @@ export function settleKnown(
   const { file, target, entries, outdated } = source;
   const { violations = [] } = run;
   const met = violations.map(({ signature }) => signature);
-  const absent = entries.filter(({ signature }) => !isAmong(signature, met));
+  const absent = entries.filter(({ signature }) => !matchesAnySignature(signature, met));
   const isRenewed = (entry: KnownViolation): boolean =>
-    file.accepts && outdated.includes(entry) && isReplaced(entry.signature, run);
+    file.accepts && outdated.includes(entry) && isSignatureSuperseded(entry.signature, run);
   const gone = absent.filter((entry) => isDecided(entry) || isRenewed(entry));
   const ids = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
   const known = { file: file.path, gone: ids(gone), unmet: ids(absent.filter((one) => !gone.includes(one))) };
-  if (!file.accepts) return warnOfOutdated({ ...run, known }, ids(outdated), renewalOfEntry);
+  if (!file.accepts) return warnOfOutdatedSignatures({ ...run, known }, ids(outdated), renewalOfEntry);
   const fresh = violations.filter(({ isKnown }) => !isKnown);
   const present = entries.filter((one) => !absent.includes(one));
   const unchecked = run.uncheckedProperties ?? run.skipped;
@@ -84,7 +88,7 @@ export function settleKnown(
   return {
     ...run,
     ...(run.violations && { violations: passing }),
-    properties: run.properties.map((result) => resultGivenViolations(result, passing)),
+    properties: run.properties.map((result) => propertyResultAfterTriage(result, passing)),
     known: { ...known, accepted: ids(fresh) },
   };
 }
@@ -97,7 +101,7 @@ function entryOf(
     target,
     id,
     signature,
-    why: (explanation?.[0] ?? why ?? NO_REASON).split("\n")[0]!,
+    why: (explanation?.[0] ?? why ?? DEFAULT_VIOLATION_MESSAGE).split("\n")[0]!,
     bounds,
     faults,
   };
@@ -111,5 +115,7 @@ function againstNames(run: Run, names: readonly string[] = []): Run {
   const lacking = names.filter(
     (name) => !violations.some(({ signature }) => signatureHasName(signature, name)),
   );
-  return limit === null ? { ...run, vacuous: [...run.vacuous, ...lacking.map(missingViolation)] } : run;
+  return limit === null
+    ? { ...run, vacuous: [...run.vacuous, ...lacking.map(missingViolationMessage)] }
+    : run;
 }

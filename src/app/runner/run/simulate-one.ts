@@ -6,29 +6,31 @@ import { runsPerUnitCost, simulateInRounds } from "../../../search/simulate/in-r
 import type { SimulationResult } from "../../../search/simulate/simulate.ts";
 import { simulateParallel } from "../../../search/simulate/simulate.ts";
 import { defaultStrategy } from "../../../search/simulate/strategy.ts";
-import { brokenRun } from "../../../verdicts/judge/broken-run.ts";
+import { runEndedByError } from "../../../verdicts/judge/broken-run.ts";
 import { judgeSimulation } from "../../../verdicts/judge/judge-simulation.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { BLACK_BOX_RUNS } from "../plan/defaults.ts";
+import { DEFAULT_BLACK_BOX_RUNS } from "../plan/defaults.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckSettings, SimulationSettings } from "../plan/settings.ts";
-import { delayAbort, startClock, startTraceClock } from "./clock.ts";
-import type { Resources, RunSettings } from "./run-context.ts";
+import { delayAbort, startDeadlineTimer, startTraceBuildingTimer } from "./clock.ts";
+import type { RunResources, RunSettings } from "./run-context.ts";
 
-export interface SharedResult {
+export interface DistributedSimulationResult {
   readonly result: SimulationResult;
   /** Threads that took part, of all processes. */
   readonly workers: number;
 }
 
-export interface SharingOptions {
+export interface DistributedSimulationOptions {
   readonly signal: AbortSignal;
   /** Called periodically with the total numbers of finished runs and of threads. */
   readonly onProgress: (runs: number, workers: number) => void;
 }
 
 /** Runs the distributed simulation of a plan. */
-export type RunSharedSimulation = (sharing: SharingOptions) => Promise<SharedResult>;
+export type DistributedSimulationRunner = (
+  sharing: DistributedSimulationOptions,
+) => Promise<DistributedSimulationResult>;
 
 type Settings = RunSettings &
   Omit<SimulationSettings, keyof CheckSettings | "queue"> & {
@@ -39,11 +41,11 @@ type Settings = RunSettings &
   };
 
 /** Never throws: what breaks is the run's failure. */
-export async function simulateOne(
+export async function runSimulationPlan(
   plan: PlannedRun,
   settings: Settings,
-  resources: Resources,
-  share?: RunSharedSimulation,
+  resources: RunResources,
+  share?: DistributedSimulationRunner,
 ): Promise<Run> {
   const run = await simulateAndJudge(plan, settings, resources, share);
   return plan.skipped ? { ...run, skipped: plan.skipped } : run;
@@ -52,15 +54,15 @@ export async function simulateOne(
 async function simulateAndJudge(
   plan: PlannedRun,
   settings: Settings,
-  { signal, line }: Resources,
-  share?: RunSharedSimulation,
+  { signal, line }: RunResources,
+  share?: DistributedSimulationRunner,
 ): Promise<Run> {
   const { limits, seed, strategy = defaultStrategy(plan.instance), steps, from, stepSeconds } = settings;
   let { workers } = settings;
   const { target, instance, reference, properties, repeat } = plan;
   const isBlackBox = blackBoxOf(instance) !== undefined;
   const isShortened = isBlackBox && settings.hasDefaultRuns && share === undefined;
-  const runs = BLACK_BOX_RUNS * runsPerUnitCost(instance, strategy);
+  const runs = DEFAULT_BLACK_BOX_RUNS * runsPerUnitCost(instance, strategy);
   const { to, budget } = isShortened ? { to: runs, budget: `--runs ${runs}` } : settings;
   const start = performance.now();
   const elapsed = (): number => (performance.now() - start) / 1000;
@@ -73,7 +75,7 @@ async function simulateAndJudge(
     seconds: elapsed(),
     repeat: `${repeat} --strategy ${strategy} ${how}`,
   });
-  const clock = startClock(limits);
+  const clock = startDeadlineTimer(limits);
   const ending = AbortSignal.any([signal, clock.signal]);
   try {
     const show = (runs: number, workers?: number): void => line.showCount(runs, "run", elapsed(), workers);
@@ -99,11 +101,11 @@ async function simulateAndJudge(
     const judging = judgeSimulation(instance, result, circumstances(how));
     if (settings.awaitsTrace) return await runUntilAborted(judging, delayAbort(signal));
     if (result.violation === undefined) return await runUntilAborted(judging, delayAbort(ending));
-    const traceClock = startTraceClock([ending, signal], limits);
+    const traceClock = startTraceBuildingTimer([ending, signal], limits);
     return await runUntilAborted(judging, traceClock.signal).finally(traceClock.stop);
   } catch (error) {
     const message = `the simulation broke off: ${error instanceof Error ? error.message : String(error)}`;
-    return brokenRun(instance, message, undefined, circumstances(budget));
+    return runEndedByError(instance, message, undefined, circumstances(budget));
   } finally {
     clock.stop();
   }

@@ -2,26 +2,30 @@
 
 import type { FinishedSearch } from "../../../search/explore/explore.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { sortViolations } from "../../../verdicts/judge/sort-violations.ts";
-import { startTraceClock } from "./clock.ts";
+import { triageRunViolations } from "../../../verdicts/judge/sort-violations.ts";
+import { startTraceBuildingTimer } from "./clock.ts";
 import type { RunContext } from "./run-context.ts";
 
 const PROGRESS_MILLISECONDS = 200;
 
-export const sortsViolations = ({ plan, settings }: RunContext): boolean =>
+export const needsViolationTriage = ({ plan, settings }: RunContext): boolean =>
   plan.known !== undefined || settings.limits.pastViolations === true;
 
 /** Like the building of traces, it may go on for a while after the time limit. */
 export async function runTriageStage(context: RunContext, found: FinishedSearch, run: Run): Promise<Run> {
-  if (!sortsViolations(context) || run.verdict !== "violated" || run.failure !== null) return run;
+  if (!needsViolationTriage(context) || run.verdict !== "violated" || run.failure !== null) return run;
   const { plan, settings, resources, ending } = context;
   const progress = { states: 0 };
   const show = (): void => resources.line.showCount(progress.states, "sorted state", context.seconds);
   const timer = setInterval(show, PROGRESS_MILLISECONDS);
-  const clock = startTraceClock([ending, resources.signal], settings.limits);
+  const clock = startTraceBuildingTimer([ending, resources.signal], settings.limits);
   const maxBytes = Math.min(settings.limits.maxBytes, resources.maxBytes);
   try {
-    const work = sortViolations(found, run, { known: plan.known ?? { signatures: [] }, maxBytes, progress });
+    const work = triageRunViolations(found, run, {
+      known: plan.known ?? { signatures: [] },
+      maxBytes,
+      progress,
+    });
     return { ...(await context.finish(work, clock.signal)), seconds: context.seconds };
   } finally {
     clearInterval(timer);

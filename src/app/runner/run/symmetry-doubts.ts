@@ -3,8 +3,8 @@
 import type { FinishedSearch } from "../../../search/explore/explore.ts";
 import type { JudgedProperties } from "../../../verdicts/judge/judge-properties.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
-import type { Reducers } from "../plan/reductions.ts";
-import { allowedReducers, NO_REDUCERS } from "../plan/reductions.ts";
+import type { ReductionSetup } from "../plan/reductions.ts";
+import { allowedReductionSetup, EMPTY_REDUCTION_SETUP } from "../plan/reductions.ts";
 import type { RunContext } from "./run-context.ts";
 
 /**
@@ -27,6 +27,11 @@ export function reasonToDropSymmetry(
 }
 
 /** Drops the symmetry, and with it the observations of partial order, which depend on it. */
-export function withoutSymmetry({ instance, properties }: RunPlan, { dead, order }: Reducers): Reducers {
-  return order === undefined ? { ...NO_REDUCERS, dead } : allowedReducers(instance, properties, ["order"]);
+export function withoutSymmetry(
+  { instance, properties }: RunPlan,
+  { dead, order }: ReductionSetup,
+): ReductionSetup {
+  return order === undefined
+    ? { ...EMPTY_REDUCTION_SETUP, dead }
+    : allowedReductionSetup(instance, properties, ["order"]);
 }

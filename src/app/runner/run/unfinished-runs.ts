@@ -1,34 +1,37 @@
 /** The results of runs that did not get through their stages. */
 
 import { TimedOut } from "../../../search/explore/steps/within-time.ts";
-import { brokenRun, unbegunRun } from "../../../verdicts/judge/broken-run.ts";
+import { runEndedByError, unbegunRun } from "../../../verdicts/judge/broken-run.ts";
 import { blankProof } from "../../../verdicts/judge/proof.ts";
-import type { Limit, Run } from "../../../verdicts/judge/run.ts";
+import type { Run, SearchLimitKind } from "../../../verdicts/judge/run.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { Overdue } from "./overdue.ts";
 import type { RunContext } from "./run-context.ts";
 
 /** The result of a run whose stage has thrown.  @throws UsageError if that is the error */
-export function runBrokenBy(error: unknown, context: RunContext): Run {
+export function runResultFromError(error: unknown, context: RunContext): Run {
   if (error instanceof UsageError) throw error;
   if (error instanceof TimedOut)
-    return { ...notBegun(context.plan, "time", context.settings.workers), seconds: context.seconds };
+    return {
+      ...unstartedRunResult(context.plan, "time", context.settings.workers),
+      seconds: context.seconds,
+    };
   const cause = error instanceof Error ? error.message : String(error);
   const message =
     error instanceof Overdue ? cause : `the ${context.plan.proof ? "proof" : "search"} broke off: ${cause}`;
-  return brokenRun(context.plan.instance, message, context.progress, context.circumstances());
+  return runEndedByError(context.plan.instance, message, context.progress, context.circumstances());
 }
 
 /** The result of a planned run that a limit kept from beginning. */
-export function notBegun(plan: RunPlan, limit: Limit, workers: number): Run {
+export function unstartedRunResult(plan: RunPlan, limit: SearchLimitKind, workers: number): Run {
   const { instance, target, repeat, properties } = plan;
-  return withProofField(
+  return ensureProofField(
     unbegunRun(instance, limit, { target, repeat, properties, workers, seconds: 0 }),
     plan,
   );
 }
 
 /** Gives the result of a proof a blank `proof` if it has none, because the run ended before the solver was asked. */
-export const withProofField = (run: Run, { proof }: RunPlan): Run =>
+export const ensureProofField = (run: Run, { proof }: RunPlan): Run =>
   proof ? { proof: blankProof(proof.scope), ...run } : run;

@@ -1,11 +1,11 @@
 /** Tracks what is left of a suite's budget, and derives the limits of the next run from it. */
 
-import { allowedBytes } from "../../../base/machine.ts";
+import { allowedMemoryBytes } from "../../../base/machine.ts";
 import type { Budget } from "../../../verdicts/gate/config.ts";
-import type { Limit, Run } from "../../../verdicts/judge/run.ts";
+import type { Run, SearchLimitKind } from "../../../verdicts/judge/run.ts";
 import { parseByteCount } from "../plan/amounts.ts";
 import type { CheckLimits } from "../plan/settings.ts";
-import { defaultMemoryLimit, MIN_BYTES } from "../plan/settings.ts";
+import { defaultMemoryLimit, MIN_MEMORY_LIMIT_BYTES } from "../plan/settings.ts";
 
 export class BudgetTracker {
   readonly #whole: Budget;
@@ -21,7 +21,7 @@ export class BudgetTracker {
   }
 
   /** The limit that is used up, if any. */
-  get exhausted(): Limit | undefined {
+  get exhausted(): SearchLimitKind | undefined {
     if (this.#secondsLeft <= 0) return "time";
     return this.#statesLeft <= 0 ? "states" : undefined;
   }
@@ -30,7 +30,7 @@ export class BudgetTracker {
   limits({ seconds = Infinity, states = Infinity, memory }: Budget): CheckLimits {
     const maxSeconds = Math.min(seconds, this.#secondsLeft);
     const maxStates = Math.min(states, this.#statesLeft);
-    const maxBytes = Math.min(budgetBytes(memory), budgetBytes(this.#whole.memory));
+    const maxBytes = Math.min(memoryBudgetBytes(memory), memoryBudgetBytes(this.#whole.memory));
     return {
       maxSeconds: Number.isFinite(maxSeconds) ? Math.max(0.001, maxSeconds) : undefined,
       maxStates: Number.isFinite(maxStates) ? maxStates : undefined,
@@ -50,10 +50,10 @@ export class BudgetTracker {
 }
 
 /** The memory of a budget in bytes, capped at the memory of this machine or container.  @throws UsageError */
-export function budgetBytes(memory: Budget["memory"]): number {
+export function memoryBudgetBytes(memory: Budget["memory"]): number {
   if (memory === undefined) return Infinity;
   return Math.min(
-    allowedBytes(),
-    parseByteCount("memory", String(memory), { min: MIN_BYTES, max: Number.MAX_SAFE_INTEGER }),
+    allowedMemoryBytes(),
+    parseByteCount("memory", String(memory), { min: MIN_MEMORY_LIMIT_BYTES, max: Number.MAX_SAFE_INTEGER }),
   );
 }

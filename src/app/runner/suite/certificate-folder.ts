@@ -8,13 +8,13 @@ import {
   CERTIFICATE_FORMAT,
   CERTIFICATE_VERSION,
   type Certificate,
-  type CertifiedRun,
+  type CertifiedRunSettings,
   certificateDifference,
   isSameRun,
 } from "../../../verdicts/gate/certificate.ts";
 import { makeFolder } from "../files/make-folder.ts";
-import { fileStemOf, UniqueNames } from "../files/run-name.ts";
-import { checkFolder } from "../files/writable.ts";
+import { runFileStem, UniqueFileNames } from "../files/run-name.ts";
+import { checkFolderWritable } from "../files/writable.ts";
 import { UsageError } from "../process/usage-error.ts";
 
 interface Kept {
@@ -37,11 +37,11 @@ export class CertificateFolder {
 
   /** @throws UsageError if certificates cannot be written here */
   checkWritable(): void {
-    checkFolder(this.#path);
+    checkFolderWritable(this.#path);
   }
 
   /** The stored certificate of a run. */
-  of(run: CertifiedRun): Certificate | undefined {
+  of(run: CertifiedRunSettings): Certificate | undefined {
     return this.#find(run)?.certificate;
   }
 
@@ -54,7 +54,7 @@ export class CertificateFolder {
   }
 
   /** A message for each certificate that belongs to none of `runs`. */
-  leftOver(runs: readonly CertifiedRun[]): string[] {
+  leftOver(runs: readonly CertifiedRunSettings[]): string[] {
     return this.#kept
       .filter(({ certificate }) => !runs.some((run) => isSameRun(run, certificate)))
       .map(({ file }) => `${join(this.#path, file)} belongs to no run of the configuration: remove it`);
@@ -70,14 +70,14 @@ export class CertificateFolder {
     return join(this.#path, file);
   }
 
-  #find(run: CertifiedRun): Kept | undefined {
+  #find(run: CertifiedRunSettings): Kept | undefined {
     return this.#kept.find(({ certificate }) => isSameRun(certificate, run));
   }
 
-  #freshName(run: CertifiedRun): string {
-    const names = new UniqueNames(this.#kept.map(({ file }) => file));
+  #freshName(run: CertifiedRunSettings): string {
+    const names = new UniqueFileNames(this.#kept.map(({ file }) => file));
     return names.next(
-      [fileStemOf(run), ...run.reductions, ...(run.proof ? ["proof"] : [])].join("-"),
+      [runFileStem(run), ...run.reductions, ...(run.proof ? ["proof"] : [])].join("-"),
       ".json",
     );
   }

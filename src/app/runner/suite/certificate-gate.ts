@@ -2,19 +2,24 @@
 
 import { setTimeout as wait } from "node:timers/promises";
 import { writeFailureOf } from "../../../base/write-error.ts";
-import { foreignCodeIn, foreignExecutables } from "../../../modelling/model/foreign-code.ts";
+import { executableDigestsByCode, foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
 import type { Certificate } from "../../../verdicts/gate/certificate.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { oldFormatsOf } from "../old-formats/old-formats.ts";
+import { legacyFormatAdapterOf } from "../old-formats/old-formats.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { modelDigest } from "../targets/model-digest.ts";
-import { reachesBeyondDigest } from "../targets/model-reach.ts";
-import { canBeSealed, certifiedRunOf, isSealed, runFromCertificate } from "./certified-runs.ts";
+import { mayReadExternalInputs } from "../targets/model-reach.ts";
+import {
+  canSealCertificate,
+  certificateLookupKey,
+  isCertificateSealed,
+  runFromCertificate,
+} from "./certified-runs.ts";
 import type { Suite } from "./plan-suite.ts";
 import type { SuiteSettings } from "./suite-settings.ts";
 
 /** What is known of a run before it begins. */
-export interface RecalledRun {
+export interface CertificateLookupResult {
   readonly digest: string | undefined;
   /** Its result, if its certificate replaces the search. */
   readonly run?: Run;
@@ -24,23 +29,23 @@ export interface RecalledRun {
  * Finds the runs that need no search. A proof is never among them: it must pass the checks of today's prover. All digests are
  * taken here, since after a search this process may have reserved too much memory to start the bundler.
  */
-export async function recallCertifiedRuns(
+export async function lookUpCertifiedRuns(
   runs: Suite["runs"],
   { certificates, isCertifying, isFresh, isMerging }: SuiteSettings,
   signal: AbortSignal,
-): Promise<readonly RecalledRun[]> {
-  const all: RecalledRun[] = [];
+): Promise<readonly CertificateLookupResult[]> {
+  const all: CertificateLookupResult[] = [];
   for (const { plan, demands, certifiedAs } of runs) {
     // A sweep never holds, so it has no certificate.
     if (plan.sweep !== undefined) {
       all.push({ digest: undefined });
       continue;
     }
-    const kept = certificates?.of(certifiedRunOf(plan, certifiedAs));
+    const kept = certificates?.of(certificateLookupKey(plan, certifiedAs));
     const digest = await digestOf(plan, signal, isCertifying ? undefined : kept);
-    const isDue = isFresh || isMerging || plan.proof !== undefined || !canBeSealed(demands);
-    const isSame = kept !== undefined && digest === kept.digest && isSealed(kept);
-    const isKnown = !isDue && isSame && !dependsOnBuild(plan) && !(await reachesBeyondDigest(plan.origin));
+    const isDue = isFresh || isMerging || plan.proof !== undefined || !canSealCertificate(demands);
+    const isSame = kept !== undefined && digest === kept.digest && isCertificateSealed(kept);
+    const isKnown = !isDue && isSame && !dependsOnBuild(plan) && !(await mayReadExternalInputs(plan.origin));
     all.push(isKnown ? { digest, run: runFromCertificate(plan, kept) } : { digest });
   }
   return all;
@@ -48,7 +53,7 @@ export async function recallCertifiedRuns(
 
 /** Whether the model runs code whose build takes in more than the digest covers, such as a library of this machine. */
 const dependsOnBuild = ({ instance }: PlannedRun): boolean =>
-  foreignCodeIn(instance.root).some((code) => foreignExecutables.has(code));
+  foreignCodeDigestsIn(instance.root).some((code) => executableDigestsByCode.has(code));
 
 /** How much later this process may hear of an interrupt than its children. */
 const INTERRUPT_MILLISECONDS = 100;
@@ -66,7 +71,7 @@ async function digestOf(
     if (signal.aborted) return undefined;
     const digest = `sha256:${await modelDigest(plan.origin, plan.instance)}`;
     if (standing === undefined || standing.digest === digest) return digest;
-    return (await oldFormatsOf(plan).ownsCertificate(standing)) ? standing.digest : digest;
+    return (await legacyFormatAdapterOf(plan).ownsCertificate(standing)) ? standing.digest : digest;
   } catch (error) {
     await wait(INTERRUPT_MILLISECONDS);
     if (signal.aborted) return undefined;
@@ -83,7 +88,8 @@ export function reconcileCertificate(
 ): { readonly written?: string; readonly message?: string } {
   if (certificates === undefined) return {};
   const kept = certificates.of(certificate);
-  const isDue = isCertifying && certificate.seal !== undefined && kept !== undefined && !isSealed(kept);
+  const isDue =
+    isCertifying && certificate.seal !== undefined && kept !== undefined && !isCertificateSealed(kept);
   const objection = certificates.objection(certificate) ?? (isDue ? "it is of another build" : undefined);
   if (objection === undefined) return {};
   if (isCertifying && passes) {
@@ -93,7 +99,8 @@ export function reconcileCertificate(
       return { message: `${objection}; it cannot be written: ${writeFailureOf(error).reason}` };
     }
   }
-  const change = kept?.digest === certificate.digest ? oldFormatsOf(plan).changeSince(kept) : undefined;
+  const change =
+    kept?.digest === certificate.digest ? legacyFormatAdapterOf(plan).changeSince(kept) : undefined;
   const remedy = `${change === undefined ? "" : `${change}; `}\`muchado ci --certify\` writes it`;
   return { message: `${objection}; ${remedy}${passes ? "" : " once the run passes the other gates"}` };
 }

@@ -8,13 +8,17 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { assumptionFields } from "../../../base/explanations/assumptions.ts";
-import { engineFiles } from "../../../modelling/model/bundling/engine-modules.ts";
+import { engineModuleUrls } from "../../../modelling/model/bundling/engine-modules.ts";
 import { propertiesNamed } from "../../../modelling/model/instance.ts";
-import { witnessesOf } from "../../../modelling/model/property.ts";
+import { witnessNamesOf } from "../../../modelling/model/property.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
-import { type Certificate, type CertifiedRun, certifiedProof } from "../../../verdicts/gate/certificate.ts";
+import {
+  type Certificate,
+  type CertifiedRunSettings,
+  certifiedProofSettings,
+} from "../../../verdicts/gate/certificate.ts";
 import type { GateRequirements } from "../../../verdicts/gate/gates.ts";
-import { blankRun, warnOfSmallBounds, withTheorem } from "../../../verdicts/judge/blank-run.ts";
+import { blankRun, keepTheoremIfFullyChecked, warnOfSmallBounds } from "../../../verdicts/judge/blank-run.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
@@ -24,12 +28,12 @@ export function sealCertificate(certificate: Certificate): Certificate {
 }
 
 /** Whether this build wrote the certificate, and nobody has edited it. */
-export function isSealed(certificate: Certificate): boolean {
+export function isCertificateSealed(certificate: Certificate): boolean {
   return certificate.seal === sealOf(certificate);
 }
 
 /** Whether a certificate can replace the search. It cannot if `absent` allows omissions, since it does not record them. */
-export const canBeSealed = ({ absent = [] }: GateRequirements): boolean => absent.length === 0;
+export const canSealCertificate = ({ absent = [] }: GateRequirements): boolean => absent.length === 0;
 
 /** Rebuilds the result of a search from its certificate. */
 export function runFromCertificate(plan: PlannedRun, certificate: Certificate): Run {
@@ -57,31 +61,31 @@ export function runFromCertificate(plan: PlannedRun, certificate: Certificate): 
     ...assumptionFields(certificate.assumptions ?? []),
     isRecalled: true,
   };
-  return withTheorem(warnOfSmallBounds(run, instance), instance, properties);
+  return keepTheoremIfFullyChecked(warnOfSmallBounds(run, instance), instance, properties);
 }
 
 /** The key by which a run's certificate is looked up before the run. */
-export function certifiedRunOf(plan: PlannedRun, target: string): CertifiedRun {
+export function certificateLookupKey(plan: PlannedRun, target: string): CertifiedRunSettings {
   const { instance, reductions, proof } = plan;
-  if (proof !== undefined) return { target, ...certifiedProof(proof.scope, instance.budgets) };
+  if (proof !== undefined) return { target, ...certifiedProofSettings(proof.scope, instance.budgets) };
   const properties = propertiesNamed(instance, plan.properties).flatMap(([name, property]) => [
     ...(property.kind === "sometimes" ? [] : [name]),
-    ...witnessesOf(name, property),
+    ...witnessNamesOf(name, property),
   ]);
   return { target, bounds: instance.bounds, faults: instance.budgets, properties, reductions };
 }
 
 function sealOf({ seal: _, ...rest }: Certificate): string {
-  return `sha256:${createHash("sha256").update(buildDigest()).update(jsonText(rest)).digest("hex")}`;
+  return `sha256:${createHash("sha256").update(toolBuildDigest()).update(jsonText(rest)).digest("hex")}`;
 }
 
 let build: string | undefined;
 
 /** A digest of all code of the engine and the built-in models: a version says less, since it stays the same from commit to commit. */
-export function buildDigest(): string {
+export function toolBuildDigest(): string {
   if (build !== undefined) return build;
   const hash = createHash("sha256");
-  const folder = fileURLToPath(new URL("..", engineFiles.get("muchado")));
+  const folder = fileURLToPath(new URL("..", engineModuleUrls.get("muchado")));
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(isShipped).sort();
   for (const file of files) hash.update(file).update(readFileSync(join(folder, file)));
   build = hash.digest("hex");

@@ -3,17 +3,17 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import {
-  placeInJson,
+  offsetOfJsonPath,
   readJsonValue,
   skipJsonSpace,
 } from "../../../specifications/history/formats/json-reader.ts";
 import { HistoryFileError, TextCursor } from "../../../specifications/history/formats/text-cursor.ts";
 import type { Config } from "../../../verdicts/gate/config.ts";
-import { findConfigProblem, pathText } from "../../../verdicts/gate/validate.ts";
+import { findConfigProblem, jsonPathText } from "../../../verdicts/gate/validate.ts";
 import { extensionOf } from "../files/extension.ts";
 import { readText, requireFile } from "../files/text-file.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { openExports, withExplainedErrors } from "../targets/model-file.ts";
+import { loadModuleExports, runWithLocatedErrors } from "../targets/model-file.ts";
 
 export interface ConfigFile {
   readonly config: Config;
@@ -42,14 +42,14 @@ interface Source {
 export async function readConfig(given?: string): Promise<ConfigFile> {
   const path = given ?? findStandard();
   if (path === undefined) {
-    const place = (parts: readonly (string | number)[]): string => pathText(parts.map(String));
+    const place = (parts: readonly (string | number)[]): string => jsonPathText(parts.map(String));
     return { config: {}, path: "muchado.config.json", folder: ".", place };
   }
   requireFile(path, `--config ${path}`);
   const { value, locate } = await readSource(path);
   const place = (parts: readonly (string | number)[]): string => {
     const names = parts.map(String);
-    return names.length === 0 ? locate(names) : `${locate(names)}: ${pathText(names)}`;
+    return names.length === 0 ? locate(names) : `${locate(names)}: ${jsonPathText(names)}`;
   };
   const problem = findConfigProblem(value);
   if (problem !== undefined) throw new UsageError(`${place(problem.path)}: ${problem.message}`);
@@ -71,11 +71,11 @@ async function readSource(path: string): Promise<Source> {
     case ".mts":
     case ".js":
     case ".mjs": {
-      const exported = Object.fromEntries((await openExports(path)).exports);
+      const exported = Object.fromEntries((await loadModuleExports(path)).exports);
       if (!("default" in exported)) {
         throw new UsageError(`${path}: nothing is exported; write \`export default defineConfig({ … })\``);
       }
-      return { value: await withExplainedErrors(path, () => plain(exported.default)), locate: () => path };
+      return { value: await runWithLocatedErrors(path, () => plain(exported.default)), locate: () => path };
     }
     default:
       throw new UsageError(`--config ${path}: a configuration ends in .ts, .mts, .js, .mjs or .json`);
@@ -104,7 +104,7 @@ function readJson(path: string): Source {
     const value = readJsonValue(cursor);
     skipJsonSpace(cursor);
     if (!cursor.isAtEnd) throw new UsageError(`${placeOf(text, path, cursor.at)}: something after the end`);
-    return { value, locate: (names) => placeOf(text, path, placeInJson(cursor, start, names)) };
+    return { value, locate: (names) => placeOf(text, path, offsetOfJsonPath(cursor, start, names)) };
   } catch (error) {
     if (!(error instanceof HistoryFileError)) throw error;
     throw new UsageError(`${path}:${error.line}:${error.column}: ${error.problem}`);

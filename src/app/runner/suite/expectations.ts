@@ -4,11 +4,11 @@ import type { ConfiguredRun } from "../../../verdicts/gate/config.ts";
 import { propertyOfId } from "../../../verdicts/triage/signature.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
 import { UsageError } from "../process/usage-error.ts";
-import type { Target } from "../targets/targets.ts";
+import type { CheckTarget } from "../targets/targets.ts";
 
 /** @throws UsageError for a violation that the run cannot have */
 export function planExpectedViolations(
-  target: Target,
+  target: CheckTarget,
   options: RunOptions,
   { expected, violation }: Pick<ConfiguredRun, "expected" | "violation">,
 ): PlannedRun {

@@ -4,7 +4,7 @@ import { posix, resolve } from "node:path";
 import { didYouMean } from "../../../base/suggestion.ts";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../../modelling/model/catalog.ts";
 import { propertiesNamed } from "../../../modelling/model/instance.ts";
-import { witnessesOf } from "../../../modelling/model/property.ts";
+import { witnessNamesOf } from "../../../modelling/model/property.ts";
 import { displayPath } from "../../../modelling/model/stack.ts";
 import type {
   Budget,
@@ -14,23 +14,23 @@ import type {
   ConfiguredSweep,
 } from "../../../verdicts/gate/config.ts";
 import type { GateRequirements } from "../../../verdicts/gate/gates.ts";
-import type { KnownFile } from "../files/known-file.ts";
-import { type PlannedLog, planConfiguredLogs } from "../logs/planned-logs.ts";
-import { type MutantGeneration, planGeneration } from "../mutants/plan-generation.ts";
-import { PROOF_STATES, SWEEP_SECONDS } from "../plan/defaults.ts";
+import type { KnownViolationsFile } from "../files/known-file.ts";
+import { type LogValidationPlan, planConfiguredLogs } from "../logs/planned-logs.ts";
+import { type MutantGenerationPlan, planMutantGeneration } from "../mutants/plan-generation.ts";
+import { PRE_PROOF_SEARCH_STATES, SWEEP_SECONDS } from "../plan/defaults.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
 import { chosenMutants, type PlannedMutant, planMutantRuns } from "../plan/planned-mutants.ts";
 import { parseReductions } from "../plan/reductions.ts";
 import { UsageError } from "../process/usage-error.ts";
 import {
+  attachInductiveInvariant,
+  type CheckTarget,
+  catalogEntryToTarget,
   findTargets,
+  loadPinnedTargets,
   modelFileOf,
-  pinnedSuite,
-  type Target,
-  targetOf,
-  withInvariant,
 } from "../targets/targets.ts";
-import { budgetBytes } from "./budget.ts";
+import { memoryBudgetBytes } from "./budget.ts";
 import type { ConfigFile } from "./config-file.ts";
 import { planExpectedViolations, withExpectedVerdict } from "./expectations.ts";
 
@@ -51,13 +51,16 @@ export interface Suite {
   readonly runs: readonly SuiteRun[];
   readonly mutants: readonly SuiteMutant[];
   /** They are read on the main thread, after all runs. */
-  readonly logs: readonly PlannedLog[];
+  readonly logs: readonly LogValidationPlan[];
   /** The targets whose mutants are generated, last of all. */
-  readonly generations: readonly MutantGeneration[];
+  readonly generations: readonly MutantGenerationPlan[];
 }
 
 /** All searches of a suite in their order, those of mutants last. */
-export function runsIn({ runs, mutants }: Suite): { readonly plan: PlannedRun; readonly budget: Budget }[] {
+export function allSuiteRuns({
+  runs,
+  mutants,
+}: Suite): { readonly plan: PlannedRun; readonly budget: Budget }[] {
   return [...runs, ...mutants.flatMap(({ plans, budget }) => plans.map(({ plan }) => ({ plan, budget })))];
 }
 
@@ -65,11 +68,11 @@ export function runsIn({ runs, mutants }: Suite): { readonly plan: PlannedRun; r
 export async function planSuite(
   file: ConfigFile,
   loadCatalog: LoadCatalog,
-  known?: KnownFile,
+  known?: KnownViolationsFile,
 ): Promise<Suite> {
   const { config, place } = file;
-  await withPlaceInErrors(place(["budget"]), () => budgetBytes(config.budget?.memory));
-  await withPlaceInErrors(place(["runBudget"]), () => budgetBytes(config.runBudget?.memory));
+  await withPlaceInErrors(place(["budget"]), () => memoryBudgetBytes(config.budget?.memory));
+  await withPlaceInErrors(place(["runBudget"]), () => memoryBudgetBytes(config.runBudget?.memory));
   const planEach = async <Entry, Planned>(
     key: string,
     entries: readonly Entry[] | undefined,
@@ -97,7 +100,7 @@ export async function planSuite(
       : config.mutants?.map((one) => (typeof one === "string" ? { target: one } : one));
   const generations = await planEach("mutants", listed, async (entry: ConfiguredMutant) =>
     entry.generate
-      ? [await planGeneration(entry.target, optionsOf(entry, {}), loadCatalog, file.folder)]
+      ? [await planMutantGeneration(entry.target, optionsOf(entry, {}), loadCatalog, file.folder)]
       : [],
   );
   if ((config.runs ?? config.proofs ?? config.sweeps ?? config.logs ?? generations[0]) === undefined)
@@ -115,7 +118,7 @@ export async function planSuite(
 async function planPinned({ config }: ConfigFile, loadCatalog: LoadCatalog): Promise<SuiteRun[]> {
   const demands: GateRequirements = config.coverage === undefined ? {} : { floor: config.coverage };
   const budget = config.runBudget ?? {};
-  return (await pinnedSuite(loadCatalog))
+  return (await loadPinnedTargets(loadCatalog))
     .filter(({ pinned }) => !pinned?.isOnlyChecked)
     .map((target) => ({
       plan: planRun(target, optionsOf({}, budget)),
@@ -138,7 +141,7 @@ async function planConfigured(
     );
   }
   const budget: Budget = { ...config.runBudget, ...configured.budget };
-  budgetBytes(budget.memory);
+  memoryBudgetBytes(budget.memory);
   return targets.map((target) => {
     const plan = planExpectedViolations(target, { ...optionsOf(configured, budget), known }, configured);
     if (counts !== undefined && plan.instance.model.expected === "violated") {
@@ -161,7 +164,9 @@ async function planProof(
   loadCatalog: LoadCatalog,
 ): Promise<SuiteRun[]> {
   const { target: name, expected, absent, assumeInRange } = configured;
-  const targets = await Promise.all((await findTargets(name, loadCatalog, { folder })).map(withInvariant));
+  const targets = await Promise.all(
+    (await findTargets(name, loadCatalog, { folder })).map(attachInductiveInvariant),
+  );
   const seconds = configured.budget?.seconds ?? config.runBudget?.seconds;
   const budget: Budget = seconds === undefined ? {} : { seconds };
   return targets.map((target) => {
@@ -174,7 +179,8 @@ async function planProof(
       plan,
       demands: { ...(absent && { absent }) },
       // The search for an expected violation goes as far as that of a run.
-      budget: plan.instance.model.expected === "violated" ? budget : { ...budget, states: PROOF_STATES },
+      budget:
+        plan.instance.model.expected === "violated" ? budget : { ...budget, states: PRE_PROOF_SEARCH_STATES },
       certifiedAs: certifiedName(name, target, targets),
     };
   });
@@ -187,7 +193,7 @@ async function planSweep(
 ): Promise<SuiteRun[]> {
   const targets = await findTargets(name, loadCatalog, { folder });
   const budget: Budget = { seconds: SWEEP_SECONDS, ...own };
-  budgetBytes(budget.memory);
+  memoryBudgetBytes(budget.memory);
   const sweeping = { bounds, faults, seed, folder: results && displayPath(resolve(folder, results)) };
   return targets.map((target) => {
     const plan = planRun(target, { ...optionsOf(configured, budget), sweeping, known });
@@ -196,7 +202,7 @@ async function planSweep(
 }
 
 /** The name that the configuration gives to one of the targets in a file. */
-function certifiedName(name: string, target: Target, all: readonly Target[]): string {
+function certifiedName(name: string, target: CheckTarget, all: readonly CheckTarget[]): string {
   return posix.normalize(name) + (all.length > 1 ? target.name.slice(target.name.lastIndexOf(":")) : "");
 }
 
@@ -206,7 +212,7 @@ function checkNames({ target, instance, properties }: PlannedRun, names: readonl
     ...instance.transitions.map(({ name }) => name),
     ...propertiesNamed(instance, properties).flatMap(([name, property]) => {
       const events = property.kind === "refines" ? property.specification.events : [];
-      return [...events, ...witnessesOf(name, property)];
+      return [...events, ...witnessNamesOf(name, property)];
     }),
   ];
   for (const name of names) {
@@ -233,7 +239,9 @@ async function planMutant(
   );
   const known = isKnown ? chosenMutants(catalog, [name]) : [];
   if (isKnown && !isElsewhere) return planAll(known, budget);
-  const targets = isKnown ? known.map(targetOf) : await findTargets(name, loadCatalog, { folder });
+  const targets = isKnown
+    ? known.map(catalogEntryToTarget)
+    : await findTargets(name, loadCatalog, { folder });
   return targets.map((target) => ({
     ...planMutantRuns(target, { of: target.name, model: target.model, at }, optionsOf({}, budget)),
     budget,
@@ -242,7 +250,10 @@ async function planMutant(
 
 function planAll(mutants: readonly CatalogEntry[], budget: Budget): SuiteMutant[] {
   const options = optionsOf({}, budget);
-  return mutants.map((entry) => ({ ...planMutantRuns(targetOf(entry), entry.mutant!, options), budget }));
+  return mutants.map((entry) => ({
+    ...planMutantRuns(catalogEntryToTarget(entry), entry.mutant!, options),
+    budget,
+  }));
 }
 
 /** The options of a configured run. Its budget becomes flags of the command that repeats it. */

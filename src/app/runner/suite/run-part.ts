@@ -2,12 +2,12 @@
 
 import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import { exitCodeOf, type Run } from "../../../verdicts/judge/run.ts";
-import { oldFormatsOf, type PartKey } from "../old-formats/old-formats.ts";
+import { legacyFormatAdapterOf, type ShardModelKey } from "../old-formats/old-formats.ts";
 import { printRemark } from "../process/notices.ts";
 import { modelDigest, sha256 } from "../targets/model-digest.ts";
-import { runsIn, type Suite } from "./plan-suite.ts";
+import { allSuiteRuns, type Suite } from "./plan-suite.ts";
 import { runWithinBudget } from "./run-within-budget.ts";
-import { readParts, type Shard, selectShard, writePart } from "./suite-parts.ts";
+import { readShardFiles, type Shard, selectShard, writeShardFile } from "./suite-parts.ts";
 import type { SuiteListener, SuiteSettings } from "./suite-settings.ts";
 import { budgetOptions } from "./suite-settings.ts";
 
@@ -16,14 +16,14 @@ import { budgetOptions } from "./suite-settings.ts";
  * @returns the exit code of its own runs, without the mutants
  * @throws UsageError if the part cannot be written
  */
-export async function runPart(
+export async function runSuiteShard(
   suite: Suite,
   part: Shard,
   settings: SuiteSettings,
   listener: SuiteListener,
 ): Promise<number> {
   const { parts } = settings;
-  const all = runsIn(suite);
+  const all = allSuiteRuns(suite);
   const digests = await digestsOf(suite);
   const runs: Run[] = [];
   for await (const run of runWithinBudget(selectShard(all, part), budgetOptions(settings, listener))) {
@@ -32,7 +32,7 @@ export async function runPart(
   }
   if (listener.signal.aborted) return EXIT_INTERRUPTED;
   printRemark(
-    `wrote ${writePart(parts, part, digests, runs)}; \`muchado ci --merge ${parts}\` judges all parts together`,
+    `wrote ${writeShardFile(parts, part, digests, runs)}; \`muchado ci --merge ${parts}\` judges all parts together`,
   );
   const isMutant = selectShard(
     all.map((_, i) => i >= suite.runs.length),
@@ -41,14 +41,14 @@ export async function runPart(
   return exitCodeOf(runs.filter((_, i) => !isMutant[i]));
 }
 
-/** The results of all parts, in order. What another build has proved is proved again.  @throws UsageError as `readParts` does */
-export async function mergeParts(
+/** The results of all parts, in order. What another build has proved is proved again.  @throws UsageError as `readShardFiles` does */
+export async function mergeSuiteShards(
   suite: Suite,
   settings: SuiteSettings,
   listener: SuiteListener,
 ): Promise<AsyncIterator<Run>> {
-  const merged = await readPartResults(suite, settings.parts);
-  const due = runsIn(suite).filter((_, i) => merged[i] === null);
+  const merged = await readSuiteShardResults(suite, settings.parts);
+  const due = allSuiteRuns(suite).filter((_, i) => merged[i] === null);
   const proofs = runWithinBudget(due, budgetOptions(settings, listener));
   async function* inOrder(): AsyncGenerator<Run> {
     for (const run of merged) yield run ?? (await proofs.next()).value!;
@@ -56,14 +56,14 @@ export async function mergeParts(
   return inOrder();
 }
 
-/** The results that the parts in `folder` have for a suite.  @throws UsageError as `readParts` does */
-export async function readPartResults(suite: Suite, folder: string): Promise<(Run | null)[]> {
-  return readParts(folder, await digestsOf(suite), () => oldDigestsOf(suite));
+/** The results that the parts in `folder` have for a suite.  @throws UsageError as `readShardFiles` does */
+export async function readSuiteShardResults(suite: Suite, folder: string): Promise<(Run | null)[]> {
+  return readShardFiles(folder, await digestsOf(suite), () => oldDigestsOf(suite));
 }
 
 function digestsOf(suite: Suite): Promise<string[]> {
   return Promise.all(
-    runsIn(suite).map(async (run) =>
+    allSuiteRuns(suite).map(async (run) =>
       digestOfRun(run, { version: null, digest: await modelDigest(run.plan.origin, run.plan.instance) }),
     ),
   );
@@ -71,16 +71,16 @@ function digestsOf(suite: Suite): Promise<string[]> {
 
 function oldDigestsOf(suite: Suite): Promise<string[][]> {
   return Promise.all(
-    runsIn(suite).map(async (run) =>
-      (await oldFormatsOf(run.plan).partKeys()).map((key) => digestOfRun(run, key)),
+    allSuiteRuns(suite).map(async (run) =>
+      (await legacyFormatAdapterOf(run.plan).partKeys()).map((key) => digestOfRun(run, key)),
     ),
   );
 }
 
 /** It covers the model, the expected verdict, the known violations and the settings. */
 function digestOfRun(
-  { plan, budget }: ReturnType<typeof runsIn>[number],
-  { version, digest }: PartKey,
+  { plan, budget }: ReturnType<typeof allSuiteRuns>[number],
+  { version, digest }: ShardModelKey,
 ): string {
   const { instance, properties, reductions, proof, sweep, known } = plan;
   const { bounds, budgets, model } = instance;

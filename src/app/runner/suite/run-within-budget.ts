@@ -3,12 +3,12 @@
 import type { Budget } from "../../../verdicts/gate/config.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { callSeconds } from "../process/call-limit.ts";
-import { carryOut } from "../run/carry-out.ts";
+import { modelCallTimeoutSeconds } from "../process/call-limit.ts";
+import { executeRunPlan } from "../run/carry-out.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
-import { type Job, schedule } from "../run/scheduler.ts";
-import { notBegun } from "../run/unfinished-runs.ts";
-import { sweepLazily } from "../sweep/sweep-lazily.ts";
+import { type RunJob, scheduleJobs } from "../run/scheduler.ts";
+import { unstartedRunResult } from "../run/unfinished-runs.ts";
+import { importAndRunSweep } from "../sweep/sweep-lazily.ts";
 import { BudgetTracker } from "./budget.ts";
 
 export interface BudgetedRun {
@@ -34,17 +34,21 @@ export async function* runWithinBudget(
 ): AsyncGenerator<Run, void, undefined> {
   const tracker = new BudgetTracker(whole);
   const jobs = runs.map(
-    ({ plan, budget }): Job => ({
+    ({ plan, budget }): RunJob => ({
       plan,
       async carryOut(resources) {
         const { exhausted } = tracker;
-        if (exhausted !== undefined) return notBegun(plan, exhausted, workers);
+        if (exhausted !== undefined) return unstartedRunResult(plan, exhausted, workers);
         const limits = {
           ...tracker.limits(budget),
           pastViolations: plan.known?.source?.file.accepts === true,
         };
-        const options = { workers, isFresh, limits, stepSeconds: callSeconds() };
-        const run = await (plan.sweep === undefined ? carryOut : sweepLazily)(plan, options, resources);
+        const options = { workers, isFresh, limits, stepSeconds: modelCallTimeoutSeconds() };
+        const run = await (plan.sweep === undefined ? executeRunPlan : importAndRunSweep)(
+          plan,
+          options,
+          resources,
+        );
         tracker.add(run);
         return run;
       },
@@ -57,9 +61,9 @@ export async function* runWithinBudget(
     [whole, ...runs.map(({ budget }) => budget)].some(({ seconds }) => seconds !== undefined);
   const { maxBytes } = tracker.limits({});
   let begun = 0;
-  for await (const run of schedule(jobs, { workers, isSequential, maxBytes, signal, display })) {
+  for await (const run of scheduleJobs(jobs, { workers, isSequential, maxBytes, signal, display })) {
     begun++;
     yield run;
   }
-  for (const { plan } of runs.slice(begun)) yield notBegun(plan, "interrupted", workers);
+  for (const { plan } of runs.slice(begun)) yield unstartedRunResult(plan, "interrupted", workers);
 }

@@ -6,22 +6,24 @@ import { fileURLToPath } from "node:url";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { isEngineFile } from "../../../modelling/model/stack.ts";
 import type { FileLocation } from "../../../reports/pipeline/pipeline-report.ts";
-import { functionFactsOf, scriptAt } from "../../../search/explore/calls/own-inspector.ts";
-import { sourcePosition } from "../../../search/explore/calls/source-position.ts";
+import { inspectV8Function, scriptAt } from "../../../search/explore/calls/own-inspector.ts";
+import { originalSourcePosition } from "../../../search/explore/calls/source-position.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
 /** The file that a run's model is written in, if it is one of the repository. */
 export function modelSourceFile({ file, origin }: PlannedRun): string | undefined {
   const script = fileURLToPath(origin.module);
   if (file !== undefined || isEngineFile(script)) return file && pathFromRepositoryRoot(file);
-  return pathFromRepositoryRoot(sourcePosition({ file: script, line: 0, column: 0 })?.file ?? script);
+  return pathFromRepositoryRoot(originalSourcePosition({ file: script, line: 0, column: 0 })?.file ?? script);
 }
 
 /**
  * The position of each action's and fault's body, as far as V8 and source maps know it. Only files in the repository
  * are named, since reports point into it.
  */
-export function placesOfActions({ model, bounds }: Instance): { readonly [action: string]: FileLocation } {
+export function actionSourceLocations({ model, bounds }: Instance): {
+  readonly [action: string]: FileLocation;
+} {
   const { actions, faults } = model.system({ ...bounds });
   const found = Object.entries({ ...actions, ...faults }).flatMap(([name, { body }]) => {
     const place = placeOf(body);
@@ -31,7 +33,7 @@ export function placesOfActions({ model, bounds }: Instance): { readonly [action
 }
 
 function placeOf(body: object): FileLocation | undefined {
-  const { start } = functionFactsOf(body);
+  const { start } = inspectV8Function(body);
   const script = scriptAt(start);
   if (start === undefined || script === undefined || isEngineFile(script.file)) return undefined;
   const at = script.sourceOf(start.lineNumber, start.columnNumber);

@@ -1,18 +1,18 @@
 /** Fits a suite to the certificates and parts of a release, whose bundled theorems had a bound on their times, and whose libraries had fewer properties. */
 
-import { oldFormatsOf } from "../old-formats/old-formats.ts";
+import { legacyFormatAdapterOf } from "../old-formats/old-formats.ts";
 import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { modelDigest } from "../targets/model-digest.ts";
-import { certifiedRunOf } from "./certified-runs.ts";
+import { certificateLookupKey } from "./certified-runs.ts";
 import type { Suite, SuiteRun } from "./plan-suite.ts";
-import { readPartResults } from "./run-part.ts";
+import { readSuiteShardResults } from "./run-part.ts";
 import type { SuiteSettings } from "./suite-settings.ts";
 
 /** The suite with each theorem as it was stated when its certificate or the parts were written. `--certify` takes today's. */
-export async function withStoredTheorems(suite: Suite, settings: SuiteSettings): Promise<Suite> {
+export async function suiteWithStoredTheorems(suite: Suite, settings: SuiteSettings): Promise<Suite> {
   const released = suite.runs.map((run) => {
-    const old = oldFormatsOf(run.plan);
+    const old = legacyFormatAdapterOf(run.plan);
     return { ...run, plan: old.asReleased() ?? old.withReleasedProperties() ?? run.plan };
   });
   if (released.every(({ plan }, i) => plan === suite.runs[i]!.plan)) return suite;
@@ -37,7 +37,7 @@ async function isCertifiedAs(
 ): Promise<boolean> {
   if (released.plan === run.plan || certificates === undefined) return false;
   const [old, own] = [released, run].map(({ plan, certifiedAs }) =>
-    certificates.of(certifiedRunOf(plan, certifiedAs)),
+    certificates.of(certificateLookupKey(plan, certifiedAs)),
   );
   return (
     old !== undefined && own?.digest !== `sha256:${await modelDigest(run.plan.origin, run.plan.instance)}`
@@ -46,7 +46,7 @@ async function isCertifiedAs(
 
 async function hasParts(suite: Suite, folder: string): Promise<boolean> {
   try {
-    await readPartResults(suite, folder);
+    await readSuiteShardResults(suite, folder);
     return true;
   } catch (error) {
     if (error instanceof UsageError) return false;

@@ -8,7 +8,7 @@ import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { makeFolder } from "../files/make-folder.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { buildDigest } from "./certified-runs.ts";
+import { toolBuildDigest } from "./certified-runs.ts";
 
 /** Which of how many parts: `2/5`. */
 export interface Shard {
@@ -42,7 +42,7 @@ export function selectShard<T>(all: readonly T[], { number, of }: Shard): T[] {
 }
 
 /** @returns the path of the file.  @throws UsageError */
-export function writePart(
+export function writeShardFile(
   folder: string,
   part: Shard,
   suite: readonly string[],
@@ -54,7 +54,7 @@ export function writePart(
     version: 1,
     ...part,
     suite,
-    build: buildDigest(),
+    build: toolBuildDigest(),
     runs,
   };
   try {
@@ -73,7 +73,7 @@ export function writePart(
  * @param oldSuite computes for each run those that earlier versions may have given it
  * @throws UsageError if a part is missing or of another suite
  */
-export async function readParts(
+export async function readShardFiles(
   folder: string,
   suite: readonly string[],
   oldSuite: () => Promise<readonly (readonly string[])[]>,
@@ -96,7 +96,7 @@ export async function readParts(
         `${path}: it is of another suite, or a model has changed since; run all parts again`,
       );
     for (const [i, run] of own.entries())
-      runs[i * of + number - 1] = run?.proof && build !== buildDigest() ? null : run;
+      runs[i * of + number - 1] = run?.proof && build !== toolBuildDigest() ? null : run;
   }
   const missing = Array.from({ length: of }, (_, i) => i + 1).filter((number) => !seen.has(number));
   if (missing.length > 0)

@@ -1,6 +1,6 @@
 /** The settings of a suite's run, and how a caller follows it. */
 
-import type { GeneratedMutants } from "../../../verdicts/gate/generated-mutants.ts";
+import type { MutationTestResult } from "../../../verdicts/gate/generated-mutants.ts";
 import type { TriedMutant } from "../../../verdicts/gate/mutants.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
@@ -28,7 +28,7 @@ export interface SuiteListener {
   readonly signal: AbortSignal;
   onRun(run: Run): void;
   onMutant(tried: TriedMutant): void;
-  onGenerated(generated: GeneratedMutants): void;
+  onGenerated(generated: MutationTestResult): void;
 }
 
 /** The options for the searches of a suite. */

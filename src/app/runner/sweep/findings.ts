@@ -1,17 +1,22 @@
 /** The violations that a sweep has met, and those that its searches go past: the known ones, and with `--all` those found so far. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { isCostly } from "../../../modelling/model/property.ts";
+import { isCostlyInvariant } from "../../../modelling/model/property.ts";
 import type { KnownViolation } from "../../../verdicts/gate/known-violations.ts";
 import type { PropertyResult, Run } from "../../../verdicts/judge/run.ts";
 import type { ToleratedViolations, Violation } from "../../../verdicts/judge/violations.ts";
-import type { Axis } from "../../../verdicts/sweep/axes.ts";
+import type { SweepAxis } from "../../../verdicts/sweep/axes.ts";
 import type { NeededActions } from "../../../verdicts/sweep/turn.ts";
-import { isAmong, isBareSignature, NO_TRAP, type Signature } from "../../../verdicts/triage/signature.ts";
-import type { KnownPlan } from "../plan/known-plan.ts";
+import {
+  isBareSignature,
+  matchesAnySignature,
+  NO_TRAP,
+  type ViolationSignature,
+} from "../../../verdicts/triage/signature.ts";
+import type { KnownViolationsPlan } from "../plan/known-plan.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { settleKnown, wouldHaveFound } from "../run/settle-known.ts";
-import { leastBoundsOf } from "./narrowing.ts";
+import { reconcileKnownViolations, wouldHaveFoundViolation } from "../run/settle-known.ts";
+import { boundsUsedByViolation } from "./narrowing.ts";
 
 const isNew = (result?: PropertyResult): boolean => result?.verdict === "violated" && !result.isKnown;
 
@@ -19,16 +24,16 @@ export class SweepFindings {
   readonly isAll: boolean;
   /** Those that the file has for this target. */
   readonly entries: readonly KnownViolation[];
-  readonly #known: KnownPlan | undefined;
+  readonly #known: KnownViolationsPlan | undefined;
   /** The runs that have shown something new. */
   readonly #runs: Run[] = [];
   /** By id, each as it was first met. */
   readonly #met = new Map<string, Violation>();
   readonly #decided = new Set<KnownViolation>();
   /** What scouts have taken for new, although a check finds nothing new there. */
-  readonly #dismissed: Signature[] = [];
+  readonly #dismissed: ViolationSignature[] = [];
 
-  constructor(known: KnownPlan | undefined, isAll: boolean) {
+  constructor(known: KnownViolationsPlan | undefined, isAll: boolean) {
     this.#known = known;
     this.isAll = isAll;
     this.entries = known?.source?.entries ?? [];
@@ -42,7 +47,7 @@ export class SweepFindings {
   }
 
   /** What a scout does not report. The list only grows. */
-  get unsuspected(): readonly Signature[] {
+  get unsuspected(): readonly ViolationSignature[] {
     return [...(this.passing?.signatures ?? []), ...this.#dismissed];
   }
 
@@ -56,7 +61,7 @@ export class SweepFindings {
 
   /** What the violations need whose properties are costly, or are optional and so lacking in this instance. */
   costlyIn({ properties }: Instance): NeededActions[] {
-    const cheap = properties.flatMap(([name, property]) => (isCostly(property) ? [] : name));
+    const cheap = properties.flatMap(([name, property]) => (isCostlyInvariant(property) ? [] : name));
     return this.unsuspected.flatMap(({ property, needs }) =>
       needs && !cheap.includes(property) ? [needs] : [],
     );
@@ -81,19 +86,20 @@ export class SweepFindings {
     // Another worker may have found the same meanwhile.
     const unmet = run.violations?.filter(({ id }) => !this.#met.has(id));
     const passing = this.passing?.signatures ?? [];
-    const addsOne = unmet?.some(({ signature }) => !isAmong(signature, passing)) ?? true;
+    const addsOne = unmet?.some(({ signature }) => !matchesAnySignature(signature, passing)) ?? true;
     for (const one of unmet ?? [])
-      this.#met.set(one.id, { ...one, isKnown: isAmong(one.signature, passing) });
+      this.#met.set(one.id, { ...one, isKnown: matchesAnySignature(one.signature, passing) });
     if (addsOne) this.#runs.push(run);
     return addsOne;
   }
 
   /** Notes which known violations a check would have met. */
   noteCheck({ instance }: PlannedRun, run: Run): void {
-    for (const entry of this.entries) if (wouldHaveFound(instance, run, entry)) this.#decided.add(entry);
+    for (const entry of this.entries)
+      if (wouldHaveFoundViolation(instance, run, entry)) this.#decided.add(entry);
   }
 
-  dismiss(signature: Signature): void {
+  dismiss(signature: ViolationSignature): void {
     this.#dismissed.push(signature);
   }
 
@@ -113,16 +119,18 @@ export class SweepFindings {
   }
 
   /** The result of the sweep with all violations that it has met, and with what follows for the known ones. */
-  settle(result: Run, axes: readonly Axis[]): Run {
+  settle(result: Run, axes: readonly SweepAxis[]): Run {
     if (this.passing === undefined) return result;
     const all = [...this.#met.values()];
     const told = all.flatMap(({ signature }) => (isBareSignature(signature) ? [] : signature));
     const violations = all.filter(
-      ({ signature }) => !isBareSignature(signature) || !isAmong(signature, told),
+      ({ signature }) => !isBareSignature(signature) || !matchesAnySignature(signature, told),
     );
     const run = { ...result, violations };
     if (this.#known === undefined) return run;
     const isDecided = (entry: KnownViolation): boolean => this.#decided.has(entry);
-    return settleKnown(this.#known, run, isDecided, (violation) => leastBoundsOf(axes, violation));
+    return reconcileKnownViolations(this.#known, run, isDecided, (violation) =>
+      boundsUsedByViolation(axes, violation),
+    );
   }
 }

@@ -6,26 +6,26 @@ import { writeAtomically } from "../../../base/atomic-write.ts";
 import { throwIfDiskFull, writeFailureOf } from "../../../base/write-error.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
-import { foreignCodeIn, foreignExecutables } from "../../../modelling/model/foreign-code.ts";
+import { executableDigestsByCode, foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { theoremOf } from "../../../systems/language/theorem/theorem-of.ts";
-import type { TurnReport } from "../../../verdicts/sweep/turn.ts";
-import { type Signature, violationId } from "../../../verdicts/triage/signature.ts";
+import { theoremOfInstance } from "../../../systems/language/theorem/theorem-of.ts";
+import type { SweepTaskReport } from "../../../verdicts/sweep/turn.ts";
+import { type ViolationSignature, violationId } from "../../../verdicts/triage/signature.ts";
 import { searchIdentityOf } from "../checkpoints/identity.ts";
-import { inputsOf } from "../checkpoints/model-inputs.ts";
+import { externalInputsOf } from "../checkpoints/model-inputs.ts";
 import { makeFolder } from "../files/make-folder.ts";
 import { safeFileName } from "../files/run-name.ts";
-import { tryToKeep } from "../files/try-to-keep.ts";
+import { tryToWriteFile } from "../files/try-to-keep.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { sha256 } from "../targets/model-digest.ts";
-import { reachOf } from "../targets/model-reach.ts";
-import { KeptViolations } from "./kept-violations.ts";
+import { environmentAccessOf } from "../targets/model-reach.ts";
+import { SweepViolationStore } from "./kept-violations.ts";
 import type { SweepRow } from "./table.ts";
 
 /** What is known of one choice. */
-export interface ChoiceResult extends TurnReport {
+export interface SweepChoiceResult extends SweepTaskReport {
   /** Whether a check gave it, and not a scout. */
   readonly isChecked: boolean;
   /** Set if it holds. */
@@ -33,9 +33,9 @@ export interface ChoiceResult extends TurnReport {
 }
 
 /** The place of one choice in the file. */
-export interface KeptResultEntry {
-  readonly result: ChoiceResult | undefined;
-  keep(result: ChoiceResult): void;
+export interface SweepCacheEntry {
+  readonly result: SweepChoiceResult | undefined;
+  keep(result: SweepChoiceResult): void;
 }
 
 const FORMAT = 1;
@@ -44,18 +44,18 @@ const RESULTS_SINCE = "0.2.0";
 const HEAD_START = '{"format":';
 const MAX_NAME_BYTES = 160;
 
-export class KeptResults {
-  readonly violations: KeptViolations;
+export class SweepResultCache {
+  readonly violations: SweepViolationStore;
   readonly #file: string;
   /** Each key depends on this digest too, since a sweep of an older model may still be adding to the file. */
   readonly #model: string;
   readonly #mayHaveChanged: boolean;
-  readonly #results = new Map<string, ChoiceResult>();
+  readonly #results = new Map<string, SweepChoiceResult>();
   /** After a failed write, the file may lack its head or end within a line. So this sweep adds nothing more to it. */
   #canAppend = true;
 
   /** Results of another model, or of a version before {@link RESULTS_SINCE}, are dropped.  @throws UsageError */
-  static async open(folder: string, plan: PlannedRun): Promise<KeptResults> {
+  static async open(folder: string, plan: PlannedRun): Promise<SweepResultCache> {
     const { code, inputs } = await searchIdentityOf(plan);
     const model = sha256(JSON.stringify([RESULTS_SINCE, code, inputs]));
     const mayHaveChanged = await canChangeUnseen(plan);
@@ -63,10 +63,10 @@ export class KeptResults {
       makeFolder(folder);
       const target = targetFrom(folder, plan);
       const stem = join(folder, safeFileName(target, MAX_NAME_BYTES));
-      const violations = new KeptViolations(`${stem}.violations.json`, target, plan.sweep!);
+      const violations = new SweepViolationStore(`${stem}.violations.json`, target, plan.sweep!);
       violations.dropKnown(plan.known?.source?.entries ?? []);
       violations.forget(plan.sweep?.forgets ?? []);
-      return new KeptResults(`${stem}.sweep.jsonl`, model, { violations, mayHaveChanged });
+      return new SweepResultCache(`${stem}.sweep.jsonl`, model, { violations, mayHaveChanged });
     } catch (error) {
       throwIfDiskFull(error);
       throw new UsageError(`--results: ${folder} cannot be used: ${(error as Error).message}`);
@@ -76,7 +76,7 @@ export class KeptResults {
   private constructor(
     file: string,
     model: string,
-    known: { violations: KeptViolations; mayHaveChanged: boolean },
+    known: { violations: SweepViolationStore; mayHaveChanged: boolean },
   ) {
     this.#file = file;
     this.#model = model;
@@ -91,7 +91,7 @@ export class KeptResults {
     if (first !== head) printRemark(`${file} is of another model or version: the sweep begins anew`);
     for (const line of first === head ? lines : []) {
       try {
-        const [key, given] = JSON.parse(line) as [string, ChoiceResult & { readonly seconds?: number }];
+        const [key, given] = JSON.parse(line) as [string, SweepChoiceResult & { readonly seconds?: number }];
         // Version 0.2.0 has timed its searches.
         const { seconds, work = seconds!, ...result } = given;
         if (work >= 0) this.#results.set(key, { ...result, work });
@@ -117,17 +117,17 @@ export class KeptResults {
   async entryFor(
     plan: PlannedRun,
     isNovelty = false,
-    passed: readonly Signature[] = [],
-  ): Promise<KeptResultEntry | undefined> {
+    passed: readonly ViolationSignature[] = [],
+  ): Promise<SweepCacheEntry | undefined> {
     const ofChoice = await keyOf(this.#model, plan);
     if (ofChoice === undefined) return undefined;
     const ofSearch =
       passed.length === 0 ? ofChoice : sha256([ofChoice, ...passed.map(violationId).sort()].join());
     const key = isNovelty ? `${ofSearch} novelty` : ofSearch;
-    const keep = (result: ChoiceResult): void => {
+    const keep = (result: SweepChoiceResult): void => {
       this.#results.set(key, result);
       const line = `${JSON.stringify([key, result])}\n`;
-      this.#canAppend &&= tryToKeep(this.#file, () => appendFileSync(this.#file, line));
+      this.#canAppend &&= tryToWriteFile(this.#file, () => appendFileSync(this.#file, line));
     };
     const result = this.#results.get(key);
     return { result: result && this.#mayHaveChanged ? asScouted(result) : result, keep };
@@ -143,16 +143,19 @@ function targetFrom(folder: string, { target, file, sweep }: PlannedRun): string
 
 /** A library, or a model that reads files, can depend on what no digest covers. So its rows need a check in each sweep. */
 const canChangeUnseen = async ({ instance, file, origin }: PlannedRun): Promise<boolean> =>
-  hasBlackBoxes(instance) || (file !== undefined && (await reachOf(origin)).isOpen);
+  hasBlackBoxes(instance) || (file !== undefined && (await environmentAccessOf(origin)).isOpen);
 
-const asScouted = ({ row: _row, ...result }: ChoiceResult): ChoiceResult => ({ ...result, isChecked: false });
+const asScouted = ({ row: _row, ...result }: SweepChoiceResult): SweepChoiceResult => ({
+  ...result,
+  isChecked: false,
+});
 
 /** At other bounds, a model may read other files, and a library may run other code. */
 async function keyOf(model: string, plan: PlannedRun): Promise<string | undefined> {
   const { instance, properties, reductions } = plan;
   // To watch a library load would start its harness for each choice.
-  const inputs = hasBlackBoxes(instance) ? [] : await inputsOf(plan);
-  const code = foreignCodeIn(instance.root).map((one) => [one, foreignExecutables.get(one)]);
+  const inputs = hasBlackBoxes(instance) ? [] : await externalInputsOf(plan);
+  const code = foreignCodeDigestsIn(instance.root).map((one) => [one, executableDigestsByCode.get(one)]);
   const budgets = budgetsThatMatter(instance);
   return (
     inputs && sha256(JSON.stringify([model, instance.bounds, budgets, properties, reductions, inputs, code]))
@@ -162,5 +165,5 @@ async function keyOf(model: string, plan: PlannedRun): Promise<string | undefine
 /** A program with `late=0` is the same search as one that does not name that fault. */
 function budgetsThatMatter(instance: Instance): Assignments {
   const { late, ...others } = instance.budgets;
-  return late === 0 && theoremOf(instance) !== undefined ? others : instance.budgets;
+  return late === 0 && theoremOfInstance(instance) !== undefined ? others : instance.budgets;
 }

@@ -8,10 +8,10 @@ import { writeAtomically } from "../../../base/atomic-write.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import type { KnownViolation } from "../../../verdicts/gate/known-violations.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { assignmentsOf } from "../../../verdicts/sweep/axes.ts";
+import { assignmentsOfSweepPoint } from "../../../verdicts/sweep/axes.ts";
 import { nameWithHash } from "../../../verdicts/triage/signature.ts";
 import { readText } from "../files/text-file.ts";
-import { tryToKeep } from "../files/try-to-keep.ts";
+import { tryToWriteFile } from "../files/try-to-keep.ts";
 import type { SweepPlan } from "../plan/plan.ts";
 import type { AskedReduction } from "../plan/reductions.ts";
 import type { SeededRun } from "./scout-worker.ts";
@@ -23,7 +23,7 @@ export interface ViolationRecipe {
   readonly random?: SeededRun;
 }
 
-export interface KeptViolation extends ViolationRecipe {
+export interface SavedSweepViolation extends ViolationRecipe {
   /** Two targets may share a file. */
   readonly target: string;
   readonly property: string;
@@ -36,21 +36,21 @@ export interface KeptViolation extends ViolationRecipe {
 }
 
 /** The name by which the user can have it forgotten. */
-const nameOf = ({ id, property, bounds, faults }: KeptViolation): string =>
+const nameOf = ({ id, property, bounds, faults }: SavedSweepViolation): string =>
   id ?? nameWithHash(property, JSON.stringify([bounds, faults]));
 
-export const keptViolationWarning = (kept: KeptViolation): string =>
+export const unresolvedViolationWarning = (kept: SavedSweepViolation): string =>
   `an earlier sweep's violation has neither recurred nor been ruled out; if it is fixed, add --forget ${nameOf(kept)}; it was found by: ${kept.repeat}`;
 
 /** Whether two runs have the same values. A run leaves out what is off. */
 const areAlike = (one: Assignments, other: Assignments): boolean =>
   Object.keys({ ...one, ...other }).every((name) => (one[name] ?? 0) === (other[name] ?? 0));
 
-export class KeptViolations {
+export class SweepViolationStore {
   readonly #file: string;
   readonly #target: string;
   readonly #sweep: SweepPlan;
-  #all: readonly KeptViolation[];
+  #all: readonly SavedSweepViolation[];
 
   /** @throws Error if the file has anything else */
   constructor(file: string, target: string, sweep: SweepPlan) {
@@ -60,13 +60,16 @@ export class KeptViolations {
     this.#all = read(file);
   }
 
-  get all(): readonly KeptViolation[] {
+  get all(): readonly SavedSweepViolation[] {
     return this.#all.filter(({ target }) => target === this.#target);
   }
 
   /** Drops those that have been accepted since. One without an id is recognized by where it was found. */
   dropKnown(entries: readonly KnownViolation[]): void {
-    const isAccepted = ({ id, property, bounds, faults }: KeptViolation, entry: KnownViolation): boolean =>
+    const isAccepted = (
+      { id, property, bounds, faults }: SavedSweepViolation,
+      entry: KnownViolation,
+    ): boolean =>
       id === undefined
         ? entry.signature.property === property &&
           areAlike(entry.bounds, bounds) &&
@@ -83,7 +86,7 @@ export class KeptViolations {
   add({ properties, violations, bounds, faults, repeat }: Run, way: ViolationRecipe): void {
     const { axes, reductions } = this.#sweep;
     // A run leaves out what is off.
-    const off = assignmentsOf(
+    const off = assignmentsOfSweepPoint(
       axes,
       axes.map(() => 0),
     );
@@ -98,17 +101,17 @@ export class KeptViolations {
     }
   }
 
-  drop(violation: KeptViolation): void {
+  drop(violation: SavedSweepViolation): void {
     this.#replace(violation, []);
   }
 
-  #replace(old: KeptViolation, added: readonly KeptViolation[]): void {
-    const changed = (all: readonly KeptViolation[]): KeptViolation[] => [
+  #replace(old: SavedSweepViolation, added: readonly SavedSweepViolation[]): void {
+    const changed = (all: readonly SavedSweepViolation[]): SavedSweepViolation[] => [
       ...all.filter((other) => other.target !== old.target || nameOf(other) !== nameOf(old)),
       ...added,
     ];
     this.#all = changed(this.#all);
-    tryToKeep(this.#file, () => {
+    tryToWriteFile(this.#file, () => {
       // Another sweep may have written it meanwhile.
       const all = changed(read(this.#file));
       if (all.length === 0) rmSync(this.#file, { force: true });
@@ -117,7 +120,7 @@ export class KeptViolations {
   }
 }
 
-function read(file: string): KeptViolation[] {
+function read(file: string): SavedSweepViolation[] {
   const text = existsSync(file) ? readText(file) : "";
   if (text.trim() === "") return [];
   try {
@@ -129,7 +132,7 @@ function read(file: string): KeptViolation[] {
   throw new Error(`${file} was not written by a sweep: move it away`);
 }
 
-function isViolation(value: Partial<KeptViolation> | null): boolean {
+function isViolation(value: Partial<SavedSweepViolation> | null): boolean {
   const { target, property, repeat, bounds, faults, random = { seed: 0, number: 0 } } = value ?? {};
   const numbers = [random.seed, random.number, ...Object.values({ ...bounds, ...faults })];
   const isNamed = [target, property, repeat].every((text) => typeof text === "string");

@@ -8,26 +8,30 @@ import { DictionaryFull } from "../../../modelling/schema/types/interned.ts";
 import { WorkerActivity } from "../../../search/explore/steps/worker-activity.ts";
 import { type MonitorFindings, PropertyMonitor } from "../../../search/simulate/property-monitor.ts";
 import { newThreadBuffers } from "../../../search/simulate/shared.ts";
-import { isAmong, type Signature } from "../../../verdicts/triage/signature.ts";
+import { matchesAnySignature, type ViolationSignature } from "../../../verdicts/triage/signature.ts";
 import type { Trail } from "../../../verdicts/triage/trail.ts";
 import { Triage } from "../../../verdicts/triage/triage.ts";
-import { leadOf, type ViolationLead } from "./known-scout.ts";
-import type { WorkSlice } from "./slice.ts";
+import { type CandidateViolation, candidateViolationOf } from "./known-scout.ts";
+import type { SweepWorkMeter } from "./slice.ts";
 
 export interface NoveltyOptions {
   /** These are asked about every step, and the costly ones only about landmarks. */
   readonly cheap: readonly string[];
   readonly costly: readonly string[];
-  readonly slice: WorkSlice;
+  readonly slice: SweepWorkMeter;
   readonly maxBytes: number;
   /** The violations that it goes past. */
-  readonly known?: readonly Signature[];
+  readonly known?: readonly ViolationSignature[];
 }
 
 export type NoveltyResult =
   | { readonly ending: "complete" | "cut"; readonly steps: number }
   /** A violation or a fault. It has no state if the harness has failed. */
-  | { readonly ending: "suspect"; readonly state: Int32Array | undefined; readonly lead?: ViolationLead };
+  | {
+      readonly ending: "suspect";
+      readonly state: Int32Array | undefined;
+      readonly lead?: CandidateViolation;
+    };
 
 /** What a kept state takes besides its words. */
 const BYTES_PER_STATE = 320;
@@ -86,16 +90,16 @@ type ScoutStep = Pick<NovelStep, "action" | "after"> & { readonly before?: Int32
 /** Keeps the runs of a novelty search, so that its violations can be told from the known ones. */
 class Trails {
   readonly #triage: Triage;
-  readonly #known: readonly Signature[];
-  readonly #slice: WorkSlice;
+  readonly #known: readonly ViolationSignature[];
+  readonly #slice: SweepWorkMeter;
   /** A novelty search takes steps from the very arrays that its earlier steps have led to. */
   readonly #trails = new WeakMap<Int32Array, Trail & { readonly isBehind: boolean }>();
 
   constructor(
     instance: Instance,
     properties: readonly string[],
-    known: readonly Signature[],
-    slice: WorkSlice,
+    known: readonly ViolationSignature[],
+    slice: SweepWorkMeter,
   ) {
     this.#triage = new Triage(instance, properties, known);
     this.#known = known;
@@ -108,7 +112,10 @@ class Trails {
   }
 
   /** Notes a step, and the properties that it violates.  @returns a new violation, if it is one */
-  add({ action, before: source, after }: ScoutStep, violated: readonly string[]): ViolationLead | undefined {
+  add(
+    { action, before: source, after }: ScoutStep,
+    violated: readonly string[],
+  ): CandidateViolation | undefined {
     const before = source && this.#trails.get(source);
     const wasBehind = before?.isBehind ?? false;
     const trail = { state: after, before, action, isBehind: wasBehind || violated.length > 0 };
@@ -116,7 +123,8 @@ class Trails {
     for (const property of violated) {
       // To sort a failed recovery can take longer than the whole slice, and a new one would then be lost in every turn.
       const distinct = this.#slice.overrun(this.#triage.add(trail, property, wasBehind));
-      if (distinct !== undefined && !isAmong(distinct.signature, this.#known)) return leadOf(distinct);
+      if (distinct !== undefined && !matchesAnySignature(distinct.signature, this.#known))
+        return candidateViolationOf(distinct);
     }
     return undefined;
   }

@@ -4,11 +4,11 @@
  */
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { type Choice, choiceOfAssignments } from "../../../verdicts/sweep/axes.ts";
-import type { KeptViolation } from "./kept-violations.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
+import { type SweepPoint, sweepPointOfAssignments } from "../../../verdicts/sweep/axes.ts";
+import type { SavedSweepViolation } from "./kept-violations.ts";
 import type { SweepRow } from "./table.ts";
-import type { SweepUnderWay, SweepVerdicts } from "./verdicts.ts";
+import type { ActiveSweepContext, SweepVerdicts } from "./verdicts.ts";
 
 /** The most of a sweep's time that this takes. */
 const TIME_PART = 1 / 4;
@@ -28,14 +28,14 @@ const sizeOf = ({ bounds, faults }: RecheckSettings): number =>
   [...Object.values(bounds), ...Object.values(faults)].reduce((sum, value) => sum + value, 0);
 
 /** @param addRow gets the checks that are complete and find nothing new */
-export async function recheck(
-  sweep: SweepUnderWay,
+export async function recheckEarlierViolations(
+  sweep: ActiveSweepContext,
   verdicts: SweepVerdicts,
-  addRow: (choice: Choice, row: SweepRow) => void,
+  addRow: (choice: SweepPoint, row: SweepRow) => void,
 ): Promise<void> {
   const { axes, kept, findings } = sweep;
   const check = async ({ bounds, faults }: RecheckSettings, slot: Slot): Promise<SweepRow | undefined> => {
-    const choice = choiceOfAssignments(axes, bounds, faults);
+    const choice = sweepPointOfAssignments(axes, bounds, faults);
     // A model may have further faults at these bounds.
     const plan = choice && !slot.signal.aborted ? sweep.planAt(choice, { faults }) : undefined;
     const result = plan && (await verdicts.check(plan, { seconds: SEARCH_PART * slot.seconds }, slot.signal));
@@ -68,16 +68,16 @@ export async function recheck(
 
 /** Repeats a random run, or a check with other reductions than this sweep has. */
 async function repeatAsFound(
-  { bounds, faults, random, reductions = [] }: KeptViolation,
-  sweep: SweepUnderWay,
+  { bounds, faults, random, reductions = [] }: SavedSweepViolation,
+  sweep: ActiveSweepContext,
   verdicts: SweepVerdicts,
   { seconds, signal }: Slot,
 ): Promise<void> {
-  const choice = choiceOfAssignments(sweep.axes, bounds, faults);
+  const choice = sweepPointOfAssignments(sweep.axes, bounds, faults);
   if (choice === undefined) return;
   const share = { seconds: seconds / 2 };
   if (random === undefined) {
-    if (!isSame(reductions, sweep.reductions))
+    if (!hasSameJsonText(reductions, sweep.reductions))
       await verdicts.checkOtherwise(choice, { faults, reductions }, share, signal);
     return;
   }
@@ -94,8 +94,12 @@ async function repeatAsFound(
 }
 
 /** Whether a check of a kept violation's bounds would have met it. */
-function rulesOut(row: SweepRow, { property, bounds, faults }: KeptViolation, sweep: SweepUnderWay): boolean {
-  const plan = sweep.planAt(choiceOfAssignments(sweep.axes, bounds, faults)!, { faults })!;
+function rulesOut(
+  row: SweepRow,
+  { property, bounds, faults }: SavedSweepViolation,
+  sweep: ActiveSweepContext,
+): boolean {
+  const plan = sweep.planAt(sweepPointOfAssignments(sweep.axes, bounds, faults)!, { faults })!;
   // A new bound may have been a constant of another value.
   return plan.properties.includes(property) && Object.keys(row.bounds).every((name) => name in bounds);
 }

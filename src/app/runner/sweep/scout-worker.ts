@@ -2,7 +2,7 @@
 
 import { isAddressSpaceLimited } from "../../../base/address-space.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
-import { prepareLibraries } from "../../../modelling/model/audit/audit.ts";
+import { patchBuiltInsForLibraries } from "../../../modelling/model/audit/audit.ts";
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { loadModel, type ModelReference } from "../../../modelling/model/load.ts";
@@ -14,26 +14,26 @@ import { simulate } from "../../../search/simulate/simulate.ts";
 import { defaultStrategy } from "../../../search/simulate/strategy.ts";
 import { judge } from "../../../verdicts/judge/judge.ts";
 import type { BudgetUsage } from "../../../verdicts/sweep/axes.ts";
-import type { SweepTurn, TurnReport } from "../../../verdicts/sweep/turn.ts";
-import type { Signature } from "../../../verdicts/triage/signature.ts";
-import { allowedReducers } from "../plan/reductions.ts";
+import type { SweepSearchTask, SweepTaskReport } from "../../../verdicts/sweep/turn.ts";
+import type { ViolationSignature } from "../../../verdicts/triage/signature.ts";
+import { allowedReductionSetup } from "../plan/reductions.ts";
 import { releaseMemory } from "../process/release-memory.ts";
-import { firstNewLead, isKnownException, type ViolationLead } from "./known-scout.ts";
+import { type CandidateViolation, firstNewCandidateViolation, isKnownException } from "./known-scout.ts";
 import { runNoveltySearch } from "./novelty-scout.ts";
-import { type SliceOptions, WorkSlice } from "./slice.ts";
+import { SweepWorkMeter, type WorkMeterOptions } from "./slice.ts";
 
-export interface ScoutTask extends SliceOptions, Pick<SweepTurn, "seed"> {
+export interface SweepScoutTask extends WorkMeterOptions, Pick<SweepSearchTask, "seed"> {
   readonly reference: ModelReference;
   readonly bounds: Assignments;
   readonly faults: Assignments;
   readonly properties: readonly string[];
   readonly maxBytes: number;
   /** The violations that it goes past. To tell others from them, a search may take its slice once more. */
-  readonly known?: readonly Signature[];
+  readonly known?: readonly ViolationSignature[];
 }
 
 /** The longest random run. */
-export const RANDOM_STEPS = 200;
+export const MAX_RANDOM_RUN_STEPS = 200;
 
 /** One of the runs that a seed stands for. */
 export interface SeededRun {
@@ -42,7 +42,7 @@ export interface SeededRun {
 }
 
 /** A fault of the model ends the runs unreported: few models are made for such bounds. */
-export interface RandomReport extends Pick<TurnReport, "work"> {
+export interface RandomRunsReport extends Pick<SweepTaskReport, "work"> {
   readonly runs: number;
   readonly violating?: SeededRun;
   /** That of the violating run. */
@@ -50,16 +50,16 @@ export interface RandomReport extends Pick<TurnReport, "work"> {
 }
 
 /** A search has met a violation or a fault, which only a check can report. */
-export interface SuspectedViolation extends Pick<TurnReport, "work"> {
+export interface SuspectedViolation extends Pick<SweepTaskReport, "work"> {
   readonly ending: "suspect";
   /** That of a library's violating run. */
   readonly usage?: BudgetUsage;
   readonly isReduced?: boolean;
   /** Set if the scout has gone past known violations. */
-  readonly lead?: Omit<ViolationLead, "state">;
+  readonly lead?: Omit<CandidateViolation, "state">;
 }
 
-export type ScoutAnswer = TurnReport | SuspectedViolation | RandomReport;
+export type SweepScoutResult = SweepTaskReport | SuspectedViolation | RandomRunsReport;
 
 /** How much memory finished turns may keep. With a library's calls on the heap, a collection takes longer than most turns. */
 const MAX_LEFT_BYTES = 2 ** 28;
@@ -71,19 +71,19 @@ const MIN_PERMUTATIONS = 6;
 
 let leftBytes = 0;
 
-export default async function scout(task: ScoutTask): Promise<ScoutAnswer> {
+export default async function runSweepScout(task: SweepScoutTask): Promise<SweepScoutResult> {
   const instance = await instanceFor(task);
   if (task.method === "random") return runAtRandom(instance, task);
   return (task.method === "novelty" ? tryNovelty(instance, task) : undefined) ?? search(instance, task);
 }
 
-async function instanceFor({ reference, bounds, faults, work }: ScoutTask): Promise<Instance> {
+async function instanceFor({ reference, bounds, faults, work }: SweepScoutTask): Promise<Instance> {
   if (leftBytes > (isAddressSpaceLimited() ? 0 : MAX_LEFT_BYTES)) {
     leftBytes = 0;
     await releaseMemory();
   }
   leftBytes += work * BYTES_PER_WORK;
-  prepareLibraries();
+  patchBuiltInsForLibraries();
   const instance = instantiate(await loadModel(reference), bounds, faults);
   blackBoxOf(instance)?.shareCalls();
   return instance;
@@ -99,9 +99,9 @@ function byCost(instance: Instance, properties: readonly string[]): { cheap: str
   return { cheap: properties.filter((name) => !costly.includes(name)), costly };
 }
 
-async function runAtRandom(instance: Instance, task: ScoutTask): Promise<RandomReport> {
+async function runAtRandom(instance: Instance, task: SweepScoutTask): Promise<RandomRunsReport> {
   const { seed = 0, known = [] } = task;
-  const slice = new WorkSlice(task);
+  const slice = new SweepWorkMeter(task);
   // Some clusters stay stuck, and others are so in one state only.
   const isSparing = seed % 2 === 0;
   const { cheap, costly } = byCost(instance, task.properties);
@@ -109,7 +109,7 @@ async function runAtRandom(instance: Instance, task: ScoutTask): Promise<RandomR
   let steps = 0;
   const options = {
     seed,
-    steps: RANDOM_STEPS,
+    steps: MAX_RANDOM_RUN_STEPS,
     properties: isSparing ? cheap : task.properties,
     askedLast: isSparing ? costly : [],
     strategy: defaultStrategy(instance),
@@ -131,9 +131,12 @@ async function runAtRandom(instance: Instance, task: ScoutTask): Promise<RandomR
   }
 }
 
-function tryNovelty(instance: Instance, task: ScoutTask): TurnReport | SuspectedViolation | undefined {
+function tryNovelty(
+  instance: Instance,
+  task: SweepScoutTask,
+): SweepTaskReport | SuspectedViolation | undefined {
   const { properties, maxBytes, known = [] } = task;
-  const slice = new WorkSlice(task);
+  const slice = new SweepWorkMeter(task);
   const result = runNoveltySearch(instance, { ...byCost(instance, properties), slice, maxBytes, known });
   if (result === undefined) return undefined;
   if (result.ending === "suspect") return suspectAt(instance, slice, result.state, result.lead);
@@ -141,13 +144,13 @@ function tryNovelty(instance: Instance, task: ScoutTask): TurnReport | Suspected
   return { ending: result.ending, states: result.steps, work: slice.work, isReduced: true };
 }
 
-function search(instance: Instance, task: ScoutTask): TurnReport | SuspectedViolation {
+function search(instance: Instance, task: SweepScoutTask): SweepTaskReport | SuspectedViolation {
   const { properties, maxBytes, known = [] } = task;
   blackBoxOf(instance)?.dropIgnored();
   const pastViolations = known.length > 0;
   const groups = task.method === "symmetric" ? payingSymmetry(instance, properties) : [];
   const isReduced = groups.length > 0;
-  const slice = new WorkSlice({ ...task, method: isReduced ? "symmetric" : "exhaustive" });
+  const slice = new SweepWorkMeter({ ...task, method: isReduced ? "symmetric" : "exhaustive" });
   const { isSpent } = slice;
   const untested = { auditWork: 0, isTrusting: true };
   const exploration = explore(instance, {
@@ -159,20 +162,22 @@ function search(instance: Instance, task: ScoutTask): TurnReport | SuspectedViol
     ...untested,
   });
   leftBytes += exploration.bytes;
-  const report = (ending: TurnReport["ending"]): TurnReport => ({
+  const report = (ending: SweepTaskReport["ending"]): SweepTaskReport => ({
     ending,
     states: exploration.states,
     work: slice.work,
     isReduced,
   });
-  const suspect = (state?: Int32Array, lead?: ViolationLead): SuspectedViolation => ({
+  const suspect = (state?: Int32Array, lead?: CandidateViolation): SuspectedViolation => ({
     ...suspectAt(instance, slice, state, lead),
     isReduced,
   });
   const [first] = exploration.violations;
   if (exploration.ending === "violation" || exploration.ending === "fault")
     return suspect(first?.step?.after ?? first?.state);
-  const lead = pastViolations ? firstNewLead(instance, exploration, { known, maxBytes, slice }) : undefined;
+  const lead = pastViolations
+    ? firstNewCandidateViolation(instance, exploration, { known, maxBytes, slice })
+    : undefined;
   if (typeof lead === "object") return suspect(lead.state, lead);
   if (exploration.ending !== "complete" || lead === "cut") return report("cut");
   const run = judge(
@@ -185,15 +190,15 @@ function search(instance: Instance, task: ScoutTask): TurnReport | SuspectedViol
 }
 
 function payingSymmetry(instance: Instance, properties: readonly string[]): readonly IdGroup[] {
-  const { groups } = allowedReducers(instance, properties, ["symmetry"]);
+  const { groups } = allowedReductionSetup(instance, properties, ["symmetry"]);
   return countPermutations(groups) >= MIN_PERMUTATIONS ? groups : [];
 }
 
 function suspectAt(
   instance: Instance,
-  { work }: WorkSlice,
+  { work }: SweepWorkMeter,
   state?: Int32Array,
-  lead?: ViolationLead,
+  lead?: CandidateViolation,
 ): SuspectedViolation {
   return {
     ending: "suspect",

@@ -2,26 +2,26 @@
 
 import type { Piscina } from "piscina";
 import { workerPool } from "../../../search/explore/threads/worker-pool.ts";
-import type { ScoutAnswer, ScoutTask } from "./scout-worker.ts";
+import type { SweepScoutResult, SweepScoutTask } from "./scout-worker.ts";
 
-export interface Scouts {
+export interface SweepScoutPool {
   /** How many tasks they can work on at once. */
   readonly threads: number;
   /** `undefined` if the scout has broken, hung or been stopped. */
-  ask(task: ScoutTask, signal: AbortSignal): Promise<ScoutAnswer | undefined>;
+  ask(task: SweepScoutTask, signal: AbortSignal): Promise<SweepScoutResult | undefined>;
   close(): Promise<void>;
 }
 
-export interface ScoutSharing {
+export interface DistributedSweepOptions {
   /** Adds the threads of other machines to a sweep's own. */
-  readonly shareScouts?: ((local: Scouts) => Promise<Scouts>) | undefined;
+  readonly shareScouts?: ((local: SweepScoutPool) => Promise<SweepScoutPool>) | undefined;
 }
 
 /** A scout counts as hung if it makes no progress for the time of a step, and this time in which it may build its model. */
 const LOADING_SECONDS = 2;
 
 /** Threads of this process. They start on first use. */
-export class LocalScouts implements Scouts {
+export class LocalSweepScoutPool implements SweepScoutPool {
   readonly threads: number;
   readonly #stepSeconds: number;
   #pool: Promise<Piscina> | undefined;
@@ -31,7 +31,7 @@ export class LocalScouts implements Scouts {
     this.#stepSeconds = stepSeconds;
   }
 
-  async ask(task: ScoutTask, signal: AbortSignal): Promise<ScoutAnswer | undefined> {
+  async ask(task: SweepScoutTask, signal: AbortSignal): Promise<SweepScoutResult | undefined> {
     const module = new URL("./scout-worker.js", import.meta.url);
     this.#pool ??= workerPool({ module, threads: this.threads, keepsIdle: true });
     const pulse = new Int32Array(new SharedArrayBuffer(4));

@@ -3,5 +3,5 @@
 import type { runSweep } from "./sweep.ts";
 
 /** Carries out a planned sweep.  @throws UsageError */
-export const sweepLazily: typeof runSweep = async (...given) =>
+export const importAndRunSweep: typeof runSweep = async (...given) =>
   (await import("./sweep.ts")).runSweep(...given);

@@ -4,36 +4,40 @@ import { randomInt } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
 import { assumptionFields } from "../../../base/explanations/assumptions.ts";
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { brokerAddress } from "../../../base/toolchain/processes/broker.ts";
-import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
+import { processBrokerAddress } from "../../../base/toolchain/processes/broker.ts";
+import { foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
 import { MAX_SEED } from "../../../search/simulate/shared.ts";
 import { blankRun, type Circumstances } from "../../../verdicts/judge/blank-run.ts";
-import { brokenRun } from "../../../verdicts/judge/broken-run.ts";
+import { runEndedByError } from "../../../verdicts/judge/broken-run.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { assignmentsOf, type Choice, isRestrictedChoice } from "../../../verdicts/sweep/axes.ts";
-import { Scheduler } from "../../../verdicts/sweep/scheduler.ts";
 import {
-  isComplete,
-  makesTurnNeedless,
-  REFUSED_REPORT,
-  type SweepTurn,
+  assignmentsOfSweepPoint,
+  isRestrictedSweepPoint,
+  type SweepPoint,
+} from "../../../verdicts/sweep/axes.ts";
+import { SweepScheduler } from "../../../verdicts/sweep/scheduler.ts";
+import {
+  isCompleteUnreducedSearch,
+  makesSweepTaskRedundant,
+  REFUSED_BOUNDS_REPORT,
+  type SweepSearchTask,
 } from "../../../verdicts/sweep/turn.ts";
 import type { PlannedRun, SweepPlan, SweepRunOverrides } from "../plan/plan.ts";
-import { fixedValues } from "../plan/sweep-plan.ts";
+import { fixedAxisValues } from "../plan/sweep-plan.ts";
 import { yieldToEventLoop } from "../process/event-loop.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
-import { startClock } from "../run/clock.ts";
-import type { Resources, RunSettings } from "../run/run-context.ts";
+import { startDeadlineTimer } from "../run/clock.ts";
+import type { RunResources, RunSettings } from "../run/run-context.ts";
 import { SweepFindings } from "./findings.ts";
-import { type ChoiceResult, type KeptResultEntry, KeptResults } from "./kept-results.ts";
-import { keptViolationWarning } from "./kept-violations.ts";
-import { recheck } from "./recheck.ts";
-import { LocalScouts, type ScoutSharing } from "./scouts.ts";
+import { type SweepCacheEntry, type SweepChoiceResult, SweepResultCache } from "./kept-results.ts";
+import { unresolvedViolationWarning } from "./kept-violations.ts";
+import { recheckEarlierViolations } from "./recheck.ts";
+import { type DistributedSweepOptions, LocalSweepScoutPool } from "./scouts.ts";
 import { type SweepResources, SweepSearches } from "./searches.ts";
-import { SECONDS_PER_STEP } from "./slice.ts";
-import { spaceOf } from "./space.ts";
-import { type CheckCost, type ScoutedChoice, SweepTable } from "./table.ts";
-import { type SweepUnderWay, SweepVerdicts } from "./verdicts.ts";
+import { STEP_COST_SECONDS_BY_METHOD } from "./slice.ts";
+import { sweepSpaceOf } from "./space.ts";
+import { type CheckCost, type ScoutedSweepChoice, SweepTable } from "./table.ts";
+import { type ActiveSweepContext, SweepVerdicts } from "./verdicts.ts";
 
 /** With a longer slice, a model gets a check at once, unless other machines help. That is then as quick as a scout, and quicker with reductions. */
 const MAX_SCOUT_WORK = 4;
@@ -49,14 +53,14 @@ const PROGRESS_MILLISECONDS = 200;
 /** @returns the check that is violated or has failed, or else an inconclusive run; either has `sweep`  @throws UsageError */
 export async function runSweep(
   plan: PlannedRun,
-  settings: RunSettings & ScoutSharing,
-  resources: Resources,
+  settings: RunSettings & DistributedSweepOptions,
+  resources: RunResources,
 ): Promise<Run> {
   // Other bounds may need a compiler when the searches have reserved too much memory for this process to start one.
-  if (foreignCodeIn(plan.instance.root).length > 0) brokerAddress();
+  if (foreignCodeDigestsIn(plan.instance.root).length > 0) processBrokerAddress();
   const { folder } = plan.sweep!;
-  const kept = folder === undefined ? undefined : await KeptResults.open(folder, plan);
-  const local = new LocalScouts(settings.workers, settings.stepSeconds);
+  const kept = folder === undefined ? undefined : await SweepResultCache.open(folder, plan);
+  const local = new LocalSweepScoutPool(settings.workers, settings.stepSeconds);
   const scouts = (await settings.shareScouts?.(local)) ?? local;
   try {
     return await new Sweeper(plan, { settings, resources, scouts, kept }).run();
@@ -66,7 +70,7 @@ export async function runSweep(
 }
 
 interface SweepMeans extends SweepResources {
-  readonly kept: KeptResults | undefined;
+  readonly kept: SweepResultCache | undefined;
 }
 
 class Sweeper {
@@ -75,11 +79,11 @@ class Sweeper {
   readonly #means: SweepMeans;
   readonly #isLibrary: boolean;
   readonly #seed: number;
-  readonly #scheduler: Scheduler;
+  readonly #scheduler: SweepScheduler;
   readonly #table: SweepTable;
   readonly #findings: SweepFindings;
   readonly #searches: SweepSearches;
-  readonly #underWay: SweepUnderWay;
+  readonly #underWay: ActiveSweepContext;
   readonly #verdicts: SweepVerdicts;
   readonly #start: number;
   readonly #clock;
@@ -94,15 +98,15 @@ class Sweeper {
     this.#sweep = plan.sweep!;
     this.#means = means;
     this.#findings = new SweepFindings(plan.known, means.settings.limits.pastViolations === true);
-    const space = spaceOf(plan, this.#sweep.axes, (choice) => this.#planAt(choice, { isRandom: true }));
+    const space = sweepSpaceOf(plan, this.#sweep.axes, (choice) => this.#planAt(choice, { isRandom: true }));
     this.#isLibrary = space.isLibrary;
     this.#seed = this.#sweep.seed ?? randomInt(MAX_SEED);
-    this.#scheduler = new Scheduler(space, this.#seed);
+    this.#scheduler = new SweepScheduler(space, this.#seed);
     this.#table = new SweepTable(space.axes, space.isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
     this.#searches = new SweepSearches(means, this.#findings);
     // The time starts only now, since it may take minutes to build the harness with each feature.
     this.#start = performance.now();
-    this.#clock = startClock(means.settings.limits);
+    this.#clock = startDeadlineTimer(means.settings.limits);
     this.#underWay = {
       axes: this.#sweep.axes,
       reductions: this.#sweep.reductions,
@@ -141,7 +145,7 @@ class Sweeper {
     const progress = setInterval(show, PROGRESS_MILLISECONDS);
     const running = new Set<Promise<void>>();
     try {
-      await recheck(this.#underWay, verdicts, (choice, row) => this.#table.add(choice, row));
+      await recheckEarlierViolations(this.#underWay, verdicts, (choice, row) => this.#table.add(choice, row));
       for (;;) {
         while (running.size < scouts.threads && !verdicts.ending.aborted && !verdicts.isPending) {
           const task: Promise<void> | undefined = this.#nextTask(running.size === 0)?.then(
@@ -183,16 +187,16 @@ class Sweeper {
     return last && this.#confirm(last);
   }
 
-  async #take(turn: SweepTurn): Promise<void> {
+  async #take(turn: SweepSearchTask): Promise<void> {
     const plan = this.#planAt(turn.choice);
-    if (plan === undefined) return this.#scheduler.settle(turn, REFUSED_REPORT);
+    if (plan === undefined) return this.#scheduler.settle(turn, REFUSED_BOUNDS_REPORT);
     const passed = this.#findings.passing?.signatures ?? [];
     const kept = await this.#means.kept?.entryFor(plan, turn.method === "novelty", passed);
     const earlier = kept?.result;
-    const isKnown = earlier !== undefined && makesTurnNeedless(earlier, turn);
+    const isKnown = earlier !== undefined && makesSweepTaskRedundant(earlier, turn);
     const result = isKnown ? earlier : await this.#searchPastFinds(plan, turn);
     const isVacuous = result.ending === "vacuous";
-    if (isComplete(result))
+    if (isCompleteUnreducedSearch(result))
       getOrCreate(this.#searched, turn.choice.join(), () => ({ isRecalled: isKnown, isVacuous }));
     // An earlier sweep may have run in another folder.
     if (result.row !== undefined) this.#table.add(turn.choice, { ...result.row, repeat: plan.repeat });
@@ -206,9 +210,9 @@ class Sweeper {
     if (turn.method !== "novelty") this.#giveUpIfHopeless(result);
   }
 
-  async #runAtRandom(turn: SweepTurn): Promise<void> {
+  async #runAtRandom(turn: SweepSearchTask): Promise<void> {
     const plan = this.#planAt(turn.choice, { isRandom: true });
-    if (plan === undefined) return this.#scheduler.settle(turn, REFUSED_REPORT);
+    if (plan === undefined) return this.#scheduler.settle(turn, REFUSED_BOUNDS_REPORT);
     const { runs, work, violating, usage } = await this.#searches.runAtRandom(
       plan,
       turn,
@@ -220,7 +224,7 @@ class Sweeper {
   }
 
   /** Checks a choice that a scout has finished. */
-  async #confirm(scouted: ScoutedChoice): Promise<void> {
+  async #confirm(scouted: ScoutedSweepChoice): Promise<void> {
     const { choice } = scouted;
     this.#table.dropScouted(scouted);
     const plan = this.#planAt(choice);
@@ -233,7 +237,7 @@ class Sweeper {
     this.#giveUpIfHopeless(result);
   }
 
-  #giveUpIfHopeless({ ending }: ChoiceResult): void {
+  #giveUpIfHopeless({ ending }: SweepChoiceResult): void {
     if (
       ending === "failed" &&
       !this.#findings.hasNew &&
@@ -243,7 +247,7 @@ class Sweeper {
       this.#verdicts.close();
   }
 
-  #keep(kept: KeptResultEntry | undefined, result: ChoiceResult): void {
+  #keep(kept: SweepCacheEntry | undefined, result: SweepChoiceResult): void {
     const { ending, unconfirmed } = this.#verdicts;
     // A later sweep must meet an unconfirmed violation again.
     const isBrokenOff = result.ending === "cut" && (ending.aborted || unconfirmed.size > 0);
@@ -251,7 +255,7 @@ class Sweeper {
   }
 
   /** `undefined` if the model refuses these bounds. */
-  #planAt(choice: Choice, departure?: SweepRunOverrides): PlannedRun | undefined {
+  #planAt(choice: SweepPoint, departure?: SweepRunOverrides): PlannedRun | undefined {
     const skip = departure?.isRandom ? this.#findings.unfitForRandomRuns : [];
     try {
       return this.#sweep.planAt(choice, { ...departure, skip });
@@ -262,15 +266,15 @@ class Sweeper {
       if (departure?.isRandom) return undefined;
       const isMistake = error.cause instanceof TypeError || error.cause instanceof ReferenceError;
       if (isMistake) {
-        const broken = brokenRun(this.#plan.instance, error.message, undefined, this.#circumstances());
-        this.#verdicts.fail({ ...broken, ...assignmentsOf(this.#sweep.axes, choice) });
-      } else if (!isRestrictedChoice(this.#sweep.axes, choice)) this.#refusal ??= error.message;
+        const broken = runEndedByError(this.#plan.instance, error.message, undefined, this.#circumstances());
+        this.#verdicts.fail({ ...broken, ...assignmentsOfSweepPoint(this.#sweep.axes, choice) });
+      } else if (!isRestrictedSweepPoint(this.#sweep.axes, choice)) this.#refusal ??= error.message;
       return undefined;
     }
   }
 
   /** Repeats a search for as long as it stops at something that the next one can go past. */
-  async #searchPastFinds(plan: PlannedRun, turn: SweepTurn): Promise<ChoiceResult> {
+  async #searchPastFinds(plan: PlannedRun, turn: SweepSearchTask): Promise<SweepChoiceResult> {
     for (;;) {
       const passed = this.#findings.unsuspected.length;
       const result = await this.#search(plan, turn);
@@ -280,11 +284,11 @@ class Sweeper {
     }
   }
 
-  async #search(plan: PlannedRun, turn: SweepTurn): Promise<ChoiceResult> {
+  async #search(plan: PlannedRun, turn: SweepSearchTask): Promise<SweepChoiceResult> {
     const verdicts = this.#verdicts;
     const isAlone = this.#means.scouts.threads === this.#means.settings.workers;
     if (!this.#isLibrary && isAlone && turn.method === "exhaustive" && turn.work > MAX_SCOUT_WORK) {
-      const states = Math.ceil(turn.work / (STEPS_PER_STATE * SECONDS_PER_STEP.exhaustive));
+      const states = Math.ceil(turn.work / (STEPS_PER_STATE * STEP_COST_SECONDS_BY_METHOD.exhaustive));
       const result = await verdicts.check(plan, { states });
       return result.ending === "cut" ? { ...result, work: turn.work } : result;
     }
@@ -338,12 +342,12 @@ class Sweeper {
     const { resources, kept } = this.#means;
     const unsettled = kept?.violations.all.filter(({ property }) => !this.#findings.hasNewOf(property)) ?? [];
     const blank = blankRun(this.#plan.instance, this.#circumstances());
-    const warnings = [...(blank.warnings ?? []), ...unsettled.map(keptViolationWarning)];
+    const warnings = [...(blank.warnings ?? []), ...unsettled.map(unresolvedViolationWarning)];
     const assumptions = [...new Set(rows.flatMap((row) => row.assumptions))];
     return {
       ...blank,
       ...(warnings.length > 0 && { warnings }),
-      ...fixedValues(this.#sweep.axes),
+      ...fixedAxisValues(this.#sweep.axes),
       theorem: null,
       limit: resources.signal.aborted ? "interrupted" : this.#clock.signal.aborted ? "time" : null,
       ...assumptionFields(assumptions),

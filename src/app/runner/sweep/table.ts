@@ -1,11 +1,11 @@
 /** The table of a sweep: the largest choices that hold, and those that a scout has finished and that still need their check. */
 
-import { type Axis, type Choice, isAtLeast } from "../../../verdicts/sweep/axes.ts";
-import type { HeldChoice } from "../../../verdicts/sweep/summary.ts";
-import type { TurnReport } from "../../../verdicts/sweep/turn.ts";
+import { isSweepPointAtLeast, type SweepAxis, type SweepPoint } from "../../../verdicts/sweep/axes.ts";
+import type { PassedSweepPoint } from "../../../verdicts/sweep/summary.ts";
+import type { SweepTaskReport } from "../../../verdicts/sweep/turn.ts";
 
 /** A choice that holds, and what its check has assumed. */
-export interface SweepRow extends HeldChoice {
+export interface SweepRow extends PassedSweepPoint {
   readonly assumptions: readonly string[];
 }
 
@@ -15,8 +15,8 @@ export interface CheckCost {
   readonly timesScout: number;
 }
 
-export interface ScoutedChoice {
-  readonly choice: Choice;
+export interface ScoutedSweepChoice {
+  readonly choice: SweepPoint;
   readonly states: number;
   /** A guess of the work of its check. */
   readonly work: number;
@@ -43,14 +43,14 @@ const NEW_VALUE_WORTH = 10;
 const SMALL_WORTH = 1 / 100;
 
 export class SweepTable {
-  readonly #axes: readonly Axis[];
+  readonly #axes: readonly SweepAxis[];
   readonly #checkCost: CheckCost;
-  #rows: { readonly choice: Choice; readonly row: SweepRow }[] = [];
-  #scouted: ScoutedChoice[] = [];
+  #rows: { readonly choice: SweepPoint; readonly row: SweepRow }[] = [];
+  #scouted: ScoutedSweepChoice[] = [];
   /** The guesses for the checks that have begun. */
   #checkedWork = 0;
 
-  constructor(axes: readonly Axis[], checkCost: CheckCost) {
+  constructor(axes: readonly SweepAxis[], checkCost: CheckCost) {
     this.#checkCost = checkCost;
     this.#axes = axes;
   }
@@ -64,22 +64,22 @@ export class SweepTable {
     return this.#rows.map(({ row }) => row).sort((a, b) => b.states - a.states);
   }
 
-  add(choice: Choice, row: SweepRow): void {
+  add(choice: SweepPoint, row: SweepRow): void {
     if (this.#hasAtLeast(choice)) return;
-    const isLeft = (other: { readonly choice: Choice }): boolean =>
-      !isAtLeast(this.#axes, choice, other.choice);
+    const isLeft = (other: { readonly choice: SweepPoint }): boolean =>
+      !isSweepPointAtLeast(this.#axes, choice, other.choice);
     this.#rows = [...this.#rows.filter(isLeft), { choice, row }];
     this.#scouted = this.#scouted.filter(isLeft);
   }
 
-  addScouted(choice: Choice, { states, work }: Pick<TurnReport, "states" | "work">): void {
+  addScouted(choice: SweepPoint, { states, work }: Pick<SweepTaskReport, "states" | "work">): void {
     const cost = this.#checkCost;
     if (!this.#hasAtLeast(choice))
       this.#scouted.push({ choice, states, work: cost.fixed + cost.timesScout * work });
   }
 
   /** The scouted choice whose check should begin now. The clock only leaves out checks that would take too long, and starts the last ones. */
-  due({ work, seconds, secondsLeft, threads }: SweepProgress): ScoutedChoice | undefined {
+  due({ work, seconds, secondsLeft, threads }: SweepProgress): ScoutedSweepChoice | undefined {
     // A slow machine or library takes more than a second for a unit of work.
     const pace = Math.max(1, (threads * seconds) / Math.max(1, work + this.#checkedWork));
     const left = secondsLeft / pace;
@@ -93,8 +93,8 @@ export class SweepTable {
   }
 
   /** The scouted choice that would add most to the table, among those whose check takes at most so much work. */
-  bestScouted(work: number, minWorth = 0): ScoutedChoice | undefined {
-    let [best, most]: [ScoutedChoice | undefined, number] = [undefined, 0];
+  bestScouted(work: number, minWorth = 0): ScoutedSweepChoice | undefined {
+    let [best, most]: [ScoutedSweepChoice | undefined, number] = [undefined, 0];
     for (const one of this.#scouted) {
       const worth = one.work <= work ? this.#worthOf(one, minWorth) : undefined;
       if (worth !== undefined && (best === undefined || worth > most)) [best, most] = [one, worth];
@@ -106,7 +106,7 @@ export class SweepTable {
    * Its states, and more for each value that is above those of all its rivals: the rows whose system is at least as large.
    * @returns `undefined` if that is less than the part `minWorth` of a rival's states
    */
-  #worthOf({ choice, states }: ScoutedChoice, minWorth: number): number | undefined {
+  #worthOf({ choice, states }: ScoutedSweepChoice, minWorth: number): number | undefined {
     const sizes = [...this.#axes.keys()].filter((i) => this.#axes[i]!.kind === "size");
     const rivals = this.#rows.filter((other) => sizes.every((i) => other.choice[i]! >= choice[i]!));
     const newValues = choice.filter((value, i) => value > 0 && rivals.every((one) => value > one.choice[i]!));
@@ -116,12 +116,12 @@ export class SweepTable {
   }
 
   /** Its check has begun. */
-  dropScouted(scouted: ScoutedChoice): void {
+  dropScouted(scouted: ScoutedSweepChoice): void {
     this.#checkedWork += scouted.work;
     this.#scouted = this.#scouted.filter((other) => other !== scouted);
   }
 
-  #hasAtLeast(choice: Choice): boolean {
-    return this.#rows.some((other) => isAtLeast(this.#axes, other.choice, choice));
+  #hasAtLeast(choice: SweepPoint): boolean {
+    return this.#rows.some((other) => isSweepPointAtLeast(this.#axes, other.choice, choice));
   }
 }

@@ -2,19 +2,28 @@
 
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { runToCompletion } from "../../../search/explore/paths/interruptible.ts";
-import { hasOnlyKnown, lacksAnswer, type PropertyResult, type Run } from "../../../verdicts/judge/run.ts";
+import {
+  hasOnlyKnownViolations,
+  isRunUndecided,
+  type PropertyResult,
+  type Run,
+} from "../../../verdicts/judge/run.ts";
 import { addViolationSignature } from "../../../verdicts/judge/sort-violations.ts";
 import { hasKnownViolations } from "../../../verdicts/judge/violations.ts";
-import type { BudgetUsage, Choice } from "../../../verdicts/sweep/axes.ts";
-import { REFUSED_REPORT, type SearchMethod, type SweepTurn } from "../../../verdicts/sweep/turn.ts";
+import type { BudgetUsage, SweepPoint } from "../../../verdicts/sweep/axes.ts";
+import {
+  REFUSED_BOUNDS_REPORT,
+  type SearchMethod,
+  type SweepSearchTask,
+} from "../../../verdicts/sweep/turn.ts";
 import type { PlannedRun, SweepPlan, SweepRunOverrides } from "../plan/plan.ts";
 import type { SweepFindings } from "./findings.ts";
-import type { ChoiceResult } from "./kept-results.ts";
-import type { KeptViolations, ViolationRecipe } from "./kept-violations.ts";
-import { retryTurn, SuspectNarrower } from "./narrowing.ts";
+import type { SweepChoiceResult } from "./kept-results.ts";
+import type { SweepViolationStore, ViolationRecipe } from "./kept-violations.ts";
+import { sweepTurnForRetry, ViolationBoundsShrinker } from "./narrowing.ts";
 import type { SeededRun, SuspectedViolation } from "./scout-worker.ts";
-import type { CheckAllowance, SweepSearches } from "./searches.ts";
-import { SECONDS_PER_STEP } from "./slice.ts";
+import type { SweepCheckLimits, SweepSearches } from "./searches.ts";
+import { STEP_COST_SECONDS_BY_METHOD } from "./slice.ts";
 
 /** A false symmetry can feign a violation, so the check of such a find has a limit: this many times the slice of a further scout, or of one second. */
 const REDUCED_PATIENCE = 10;
@@ -23,14 +32,14 @@ const FITTED_WORK = { raw: 0.5, shrunk: 1, signed: 4 };
 /** A novelty search gets further than any check, so the check of its find ends this long after the time is up. */
 const NOVELTY_OVERTIME_SECONDS = 120;
 
-export interface SweepUnderWay extends Pick<SweepPlan, "axes" | "reductions"> {
+export interface ActiveSweepContext extends Pick<SweepPlan, "axes" | "reductions"> {
   readonly searches: SweepSearches;
   readonly findings: SweepFindings;
-  readonly kept: KeptViolations | undefined;
+  readonly kept: SweepViolationStore | undefined;
   readonly interrupt: AbortSignal;
   readonly timeUp: AbortSignal;
   /** `undefined` if the model refuses these bounds. */
-  planAt(choice: Choice, departure?: SweepRunOverrides): PlannedRun | undefined;
+  planAt(choice: SweepPoint, departure?: SweepRunOverrides): PlannedRun | undefined;
   secondsLeft(): number;
 }
 
@@ -40,10 +49,10 @@ type RandomFind = { readonly usage?: BudgetUsage | undefined; readonly signal?: 
 const lacksTrace = ({ verdict, trace, isKnown }: PropertyResult): boolean =>
   verdict === "violated" && trace === null && !isKnown;
 
-const workOf = ({ transitions }: Run): number => SECONDS_PER_STEP.exhaustive * transitions;
+const workOf = ({ transitions }: Run): number => STEP_COST_SECONDS_BY_METHOD.exhaustive * transitions;
 
 /** The limit of a check that is to see all runs of so many steps. To see that a run has ended takes a further level. */
-function depthFor({ instance }: PlannedRun, steps: number): CheckAllowance {
+function depthFor({ instance }: PlannedRun, steps: number): SweepCheckLimits {
   return { depth: steps + Number(instance.properties.some(([, { kind }]) => kind === "atEnd")) };
 }
 
@@ -53,19 +62,19 @@ export class SweepVerdicts {
   readonly ending: AbortSignal;
   /** The commands of the checks of suspects that a limit has stopped. */
   readonly unconfirmed = new Set<string>();
-  readonly #sweep: SweepUnderWay;
-  readonly #narrowing: SuspectNarrower;
+  readonly #sweep: ActiveSweepContext;
+  readonly #narrowing: ViolationBoundsShrinker;
   readonly #answered = new AbortController();
   #firstFailure: Run | undefined;
   /** By choice, what its latest suspicious scout has seen. */
   readonly #leads = new Map<string, SuspectedViolation["lead"]>();
   #suspects = 0;
 
-  constructor(sweep: SweepUnderWay) {
+  constructor(sweep: ActiveSweepContext) {
     this.#sweep = sweep;
     this.cancel = AbortSignal.any([sweep.interrupt, this.#answered.signal]);
     this.ending = AbortSignal.any([this.cancel, sweep.timeUp]);
-    this.#narrowing = new SuspectNarrower(sweep.axes, (turn) => this.#isSuspect(turn));
+    this.#narrowing = new ViolationBoundsShrinker(sweep.axes, (turn) => this.#isSuspect(turn));
   }
 
   /** The first new violation, or else the first failure. */
@@ -89,15 +98,15 @@ export class SweepVerdicts {
     if (run.failure !== null) this.#firstFailure ??= run;
     else if (findings.add(run) && !findings.isAccepting) kept?.add(run, way);
     if (findings.hasNew && !findings.isAll) this.close();
-    return run.failure !== null || !hasOnlyKnown(run);
+    return run.failure !== null || !hasOnlyKnownViolations(run);
   }
 
-  async check(plan: PlannedRun, share: CheckAllowance, signal = this.ending): Promise<ChoiceResult> {
+  async check(plan: PlannedRun, share: SweepCheckLimits, signal = this.ending): Promise<SweepChoiceResult> {
     return this.#resultOf(await this.#tracedCheck(plan, share, signal));
   }
 
   /** A violation gets its trace even if the time runs out. */
-  async #tracedCheck(plan: PlannedRun, share: CheckAllowance, signal: AbortSignal): Promise<Run> {
+  async #tracedCheck(plan: PlannedRun, share: SweepCheckLimits, signal: AbortSignal): Promise<Run> {
     const { searches, findings } = this.#sweep;
     const run = await searches.check(plan, share, signal);
     const untraced = run.properties.find(lacksTrace);
@@ -109,13 +118,13 @@ export class SweepVerdicts {
     return whole.verdict === "violated" ? whole : run;
   }
 
-  #resultOf(run: Run): ChoiceResult {
+  #resultOf(run: Run): SweepChoiceResult {
     const { bounds, faults, states, seconds, repeat, assumptions = [], violations = [] } = run;
     const cost = { states, work: workOf(run), isChecked: true };
     if ((run.failure !== null || run.verdict === "violated") && this.fail(run))
       return { ...cost, ending: "failed" };
     if (run.limit !== null) return { ...cost, ending: "cut" };
-    if (lacksAnswer(run) || run.vacuous.length > 0) return { ...cost, ending: "vacuous" };
+    if (isRunUndecided(run) || run.vacuous.length > 0) return { ...cost, ending: "vacuous" };
     const known = violations.length > 0 && { known: violations.length };
     return {
       ...cost,
@@ -125,8 +134,8 @@ export class SweepVerdicts {
   }
 
   /** Checks what a scout has found, even if the time runs out meanwhile. */
-  ofScout(found: SweepTurn, suspect: SuspectedViolation): Promise<ChoiceResult> {
-    const turn = retryTurn(found, suspect);
+  ofScout(found: SweepSearchTask, suspect: SuspectedViolation): Promise<SweepChoiceResult> {
+    const turn = sweepTurnForRetry(found, suspect);
     const { isReduced, usage, lead } = suspect;
     this.#leads.set(turn.choice.join(), lead);
     if (!isReduced) return this.#pending(() => this.#checkSuspect(turn, usage));
@@ -136,7 +145,7 @@ export class SweepVerdicts {
 
   ofRandomRun(
     plan: PlannedRun,
-    choice: Choice,
+    choice: SweepPoint,
     random: SeededRun,
     { usage, signal = this.cancel }: RandomFind = {},
   ): Promise<void> {
@@ -174,7 +183,7 @@ export class SweepVerdicts {
     return work().finally(() => this.#suspects--);
   }
 
-  async #isSuspect({ choice, method, work }: SweepTurn): Promise<SuspectedViolation | undefined> {
+  async #isSuspect({ choice, method, work }: SweepSearchTask): Promise<SuspectedViolation | undefined> {
     const sweep = this.#sweep;
     // The find of a novelty search must be narrowed even if the time runs out, since no check gets through its bounds.
     const signal =
@@ -186,9 +195,9 @@ export class SweepVerdicts {
     return report;
   }
 
-  async #checkSuspect(suspect: SweepTurn, usage?: BudgetUsage): Promise<ChoiceResult> {
+  async #checkSuspect(suspect: SweepSearchTask, usage?: BudgetUsage): Promise<SweepChoiceResult> {
     const least = await this.#narrowing.leastChoice(suspect, usage);
-    const checkAt = async (choice: Choice): Promise<ChoiceResult> => {
+    const checkAt = async (choice: SweepPoint): Promise<SweepChoiceResult> => {
       const plan = this.#sweep.planAt(choice)!;
       const lead = this.#leads.get(choice.join());
       const seconds = Math.max(suspect.work, this.#sweep.secondsLeft() + NOVELTY_OVERTIME_SECONDS);
@@ -213,13 +222,13 @@ export class SweepVerdicts {
 
   /** Checks with other reductions than the user's. Nobody has vouched for those, so only a violation with its trace counts. */
   async checkOtherwise(
-    choice: Choice,
+    choice: SweepPoint,
     departure: SweepRunOverrides & Required<Pick<ViolationRecipe, "reductions">>,
-    share: CheckAllowance,
+    share: SweepCheckLimits,
     signal = this.cancel,
-  ): Promise<ChoiceResult> {
+  ): Promise<SweepChoiceResult> {
     const plan = this.#sweep.planAt(choice, departure);
-    if (plan === undefined) return { ...REFUSED_REPORT, isChecked: false };
+    if (plan === undefined) return { ...REFUSED_BOUNDS_REPORT, isChecked: false };
     const run = await this.#sweep.searches.check(plan, share, signal);
     const result = { states: run.states, work: 0, isChecked: false, isReduced: true };
     const counts = run.failure === null && run.verdict === "violated" && !run.properties.some(lacksTrace);

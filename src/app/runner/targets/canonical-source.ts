@@ -5,8 +5,8 @@
 
 import { readFileSync } from "node:fs";
 import { sep } from "node:path";
-import { parseFile } from "../../../base/javascript/parse.ts";
-import { portableBytes } from "../../../base/toolchain/source-digest.ts";
+import { parseJavaScriptFile } from "../../../base/javascript/parse.ts";
+import { readNormalizedFileBytes } from "../../../base/toolchain/source-digest.ts";
 import type { ModuleCode } from "./module-code.ts";
 
 /**
@@ -16,7 +16,7 @@ import type { ModuleCode } from "./module-code.ts";
 export function canonicalSource({ files }: ModuleCode, { isPortable = true } = {}): string {
   const order = [...files.keys()].slice(0, 1);
   const textOf = (file: string): string =>
-    canonicalFile(file, isPortable ? portableBytes(file) : readFileSync(file), (specifier) => {
+    canonicalFile(file, isPortable ? readNormalizedFileBytes(file) : readFileSync(file), (specifier) => {
       const target = files.get(file)!.get(specifier) ?? specifier;
       if (!files.has(target)) return target;
       return order.includes(target) ? order.indexOf(target) : order.push(target) - 1;
@@ -34,7 +34,7 @@ export function canonicalSource({ files }: ModuleCode, { isPortable = true } = {
 type NameImport = (specifier: string) => string | number;
 
 function canonicalFile(file: string, bytes: Buffer, nameImport: NameImport): string {
-  const tree = parseFile(file, bytes.toString());
+  const tree = parseJavaScriptFile(file, bytes.toString());
   // A file without a tree counts byte by byte.
   return JSON.stringify(tree === undefined ? bytes.toString("base64") : canonical(tree, nameImport));
 }

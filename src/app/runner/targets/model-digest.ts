@@ -1,13 +1,16 @@
 /** Computes the digest of a model, which ties checkpoints, certificates and the parts of a suite to that model. */
 
 import { createHash } from "node:crypto";
-import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
+import { foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
-import { withoutHints } from "../../../systems/language/syntax/hints.ts";
+import { withoutProofHints } from "../../../systems/language/syntax/hints.ts";
 import { printWithOneTheorem } from "../../../systems/language/syntax/print.ts";
-import { compileNamedTheorem, type TheoremSource } from "../../../systems/language/theorem/load-theorem.ts";
-import { checkProgram } from "../../../systems/language/types/check.ts";
+import {
+  compileNamedTheorem,
+  type TheoremLoadArguments,
+} from "../../../systems/language/theorem/load-theorem.ts";
+import { typeCheckProgram } from "../../../systems/language/types/check.ts";
 import { readModuleCode } from "./module-code.ts";
 
 /** How digests are made. Only `old-formats` has other schemes than the current one. */
@@ -26,7 +29,7 @@ export interface DigestScheme {
 export const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 /** The scheme that hashes the `canonicalSource` of a module, with these options. */
-export const canonicalScheme = (options: { readonly isPortable: boolean }): DigestScheme => ({
+export const canonicalDigestScheme = (options: { readonly isPortable: boolean }): DigestScheme => ({
   async textOf(module) {
     const code = await readModuleCode(module);
     return code.files.size === 0
@@ -37,11 +40,11 @@ export const canonicalScheme = (options: { readonly isPortable: boolean }): Dige
   coversRules: true,
 });
 
-const CURRENT: DigestScheme = { ...canonicalScheme({ isPortable: true }), coversHints: true };
+const CURRENT: DigestScheme = { ...canonicalDigestScheme({ isPortable: true }), coversHints: true };
 
 /** SHA-256, in hexadecimal, of all that a model is made of: its module, and the compiled code that it runs at these bounds, if any. */
 export async function modelDigest(origin: ModelReference, { root }: Instance): Promise<string> {
-  return joinDigests(await moduleDigest(origin), foreignCodeIn(root));
+  return joinDigests(await moduleDigest(origin), foreignCodeDigestsIn(root));
 }
 
 /** The digest of a model, from that of its module and those of the compiled code that it runs. */
@@ -60,23 +63,23 @@ export async function moduleDigest(reference: ModelReference, scheme = CURRENT):
   return sha256(parts.map((part) => `${part.length}:${part}`).join(""));
 }
 
-export const isTheorem = (argument: unknown): argument is TheoremSource =>
+export const isTheoremSource = (argument: unknown): argument is TheoremLoadArguments =>
   typeof argument === "object" && argument !== null && "program" in argument;
 
 /** Makes a module's argument independent of paths: references to other modules become their digests. */
 async function portable(argument: unknown, scheme: DigestScheme): Promise<unknown> {
   if (typeof argument !== "object" || argument === null) return argument;
   if ("module" in argument && "export" in argument) return moduleDigest(argument as ModelReference, scheme);
-  if (isTheorem(argument)) {
+  if (isTheoremSource(argument)) {
     const { program, name, over } = argument;
     // Results of an engine whose pulls could not skip times belong to a different model.
     const rules =
-      scheme.coversRules && compileNamedTheorem(checkProgram(program).typed, name).canSkipTimes
+      scheme.coversRules && compileNamedTheorem(typeCheckProgram(program).typed, name).canSkipTimes
         ? ["pulls may skip times"]
         : [];
     return portable(
       [
-        printWithOneTheorem(name, scheme.coversHints ? program : withoutHints(program)),
+        printWithOneTheorem(name, scheme.coversHints ? program : withoutProofHints(program)),
         name,
         over ?? null,
         ...rules,

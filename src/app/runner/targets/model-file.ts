@@ -6,21 +6,21 @@ import { pathToFileURL } from "node:url";
 import { writeAtomically } from "../../../base/atomic-write.ts";
 import { temporaryFolder } from "../../../base/toolchain/temporary-folder.ts";
 import { throwIfDiskFull } from "../../../base/write-error.ts";
-import { prepareLibraries } from "../../../modelling/model/audit/audit.ts";
-import { bundleModule, bundleProblem } from "../../../modelling/model/bundling/bundle-module.ts";
+import { patchBuiltInsForLibraries } from "../../../modelling/model/audit/audit.ts";
+import { bundleModule, explainBundleError } from "../../../modelling/model/bundling/bundle-module.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import type { Bound, Model } from "../../../modelling/model/model.ts";
 import { userCodeLocation } from "../../../modelling/model/stack.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { STEP_SECONDS } from "../../../search/explore/threads/watchdog.ts";
+import { DEFAULT_STEP_TIMEOUT_SECONDS } from "../../../search/explore/threads/watchdog.ts";
 import { type UserCodeTask, withWatchdog } from "../process/command-thread.ts";
 import { UsageError } from "../process/usage-error.ts";
 
 /** The environment before any file was loaded, whose code may change it. */
-export const FIRST_ENVIRONMENT = { ...process.env };
+export const INITIAL_PROCESS_ENV = { ...process.env };
 
 /** A model that was found in a file, and the export it was found under. */
-export interface FoundModel {
+export interface ExportedModel {
   readonly export: string;
   readonly model: Model;
   readonly reference: ModelReference;
@@ -29,7 +29,7 @@ export interface FoundModel {
 }
 
 /** What a module exports, the default export first, and where to import it from. */
-export interface OpenedModule {
+export interface LoadedModuleExports {
   readonly module: string;
   readonly exports: readonly (readonly [name: string, value: unknown])[];
 }
@@ -39,12 +39,15 @@ export interface OpenedModule {
  * when the process ends.
  * @throws UsageError with file, line and column where the module cannot be read.
  */
-export async function openExports(path: string, seconds = STEP_SECONDS): Promise<OpenedModule> {
+export async function loadModuleExports(
+  path: string,
+  seconds = DEFAULT_STEP_TIMEOUT_SECONDS,
+): Promise<LoadedModuleExports> {
   return openBundle(path, await bundle(path, false), seconds);
 }
 
-async function openBundle(path: string, module: string, seconds: number): Promise<OpenedModule> {
-  prepareLibraries();
+async function openBundle(path: string, module: string, seconds: number): Promise<LoadedModuleExports> {
+  patchBuiltInsForLibraries();
   process.setSourceMapsEnabled(true);
   const exports = Object.entries(await load(module, { path, lack: "it was not loaded", seconds })).sort(
     ([a], [b]) => Number(b === "default") - Number(a === "default"),
@@ -53,13 +56,16 @@ async function openBundle(path: string, module: string, seconds: number): Promis
 }
 
 /** All models that the module at `path` exports. Loading may take up to `seconds`.  @throws UsageError */
-export async function openModule(path: string, seconds = STEP_SECONDS): Promise<FoundModel[]> {
+export async function loadExportedModels(
+  path: string,
+  seconds = DEFAULT_STEP_TIMEOUT_SECONDS,
+): Promise<ExportedModel[]> {
   const opened = await openBundle(path, await bundle(path, true), seconds);
-  return withExplainedErrors(path, () => modelsIn(path, opened));
+  return runWithLocatedErrors(path, () => modelsIn(path, opened));
 }
 
 /** @throws UsageError */
-function modelsIn(path: string, { module, exports }: OpenedModule): FoundModel[] {
+function modelsIn(path: string, { module, exports }: LoadedModuleExports): ExportedModel[] {
   const found = exports.filter(([, value]) => isModelLike(value));
   if (found.length === 0) {
     throw new UsageError(`${path}: no model is exported; write \`export default model({ … })\``);
@@ -77,7 +83,7 @@ type Exports = { readonly [name: string]: unknown };
 
 async function load(module: string, task: UserCodeTask): Promise<Exports> {
   const { path, lack, seconds } = task;
-  const loading = withExplainedErrors(path, () =>
+  const loading = runWithLocatedErrors(path, () =>
     withWatchdog(task, () => import(module) as Promise<Exports>),
   );
   const ended = new AbortController();
@@ -88,17 +94,17 @@ async function load(module: string, task: UserCodeTask): Promise<Exports> {
 }
 
 /** Calls `read`, which runs code of the file at `path`, and reports what it throws with its position.  @throws UsageError */
-export async function withExplainedErrors<T>(path: string, read: () => T | Promise<T>): Promise<T> {
+export async function runWithLocatedErrors<T>(path: string, read: () => T | Promise<T>): Promise<T> {
   try {
     return await read();
   } catch (error) {
     throwIfDiskFull(error);
-    throw usageErrorIn(path, error);
+    throw toLocatedUsageError(path, error);
   }
 }
 
 /** What code of the file at `path` threw, with its position. */
-export function usageErrorIn(path: string, error: unknown): UsageError {
+export function toLocatedUsageError(path: string, error: unknown): UsageError {
   if (error instanceof UsageError) return error;
   const what = error instanceof Error ? thrownText(error) : `threw ${thrownText(error)}`;
   return new UsageError(`${userCodeLocation(error) ?? path}: ${what}`);
@@ -137,7 +143,7 @@ export function temporaryFile(path: string, extension: string): string {
 const sources = new Map<string, readonly string[]>();
 
 /** Remembers what the module or program at `path` is made of. */
-export function noteSources(path: string, files: readonly string[]): void {
+export function recordSourceFiles(path: string, files: readonly string[]): void {
   sources.set(
     resolve(path),
     files.map((file) => resolve(file)),
@@ -145,7 +151,7 @@ export function noteSources(path: string, files: readonly string[]): void {
 }
 
 /** The files that the module or program at `path` was made of when it was opened last. */
-export const sourcesOf = (path: string): readonly string[] => sources.get(resolve(path)) ?? [];
+export const recordedSourceFilesOf = (path: string): readonly string[] => sources.get(resolve(path)) ?? [];
 
 /** Bundles a module with what it imports from near it, and with the sensors of the audit if asked.  @returns the URL of the bundle. */
 async function bundle(path: string, hasSensors: boolean): Promise<string> {
@@ -159,14 +165,14 @@ async function bundle(path: string, hasSensors: boolean): Promise<string> {
       hasSensors ? import("../../../modelling/model/audit/instrument.ts") : undefined,
     ]);
     const plain = { code: built.code, mappings: built.map.mappings };
-    const { code, mappings } = sensors?.instrument(plain) ?? plain;
+    const { code, mappings } = sensors?.instrumentModule(plain) ?? plain;
     const inline = Buffer.from(JSON.stringify({ ...built.map, mappings })).toString("base64");
     writeAtomically(outfile, `${code}//# sourceMappingURL=data:application/json;base64,${inline}\n`);
   } catch (error) {
-    const problem = bundleProblem(path, error);
+    const problem = explainBundleError(path, error);
     throw problem === undefined ? error : new UsageError(problem);
   } finally {
-    noteSources(path, [...files]);
+    recordSourceFiles(path, [...files]);
   }
   return pathToFileURL(outfile).href;
 }

@@ -1,11 +1,11 @@
 /** Finds out whether a model can read files or the environment, which its digest does not cover. */
 
-import { transform } from "../../../modelling/model/bundling/bundler.ts";
+import { transformWithEsbuild } from "../../../modelling/model/bundling/bundler.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import { readModuleCode } from "./module-code.ts";
 
 /** What a model can read that its digest does not cover. */
-export interface ModelReach {
+export interface ModelEnvironmentAccess {
   /** The environment variables that its code names. */
   readonly variables: readonly string[];
   /** Whether it may read anything else: files, other variables, or whatever an installed package reads. */
@@ -20,11 +20,11 @@ const NAMED_VARIABLE = /\$\$process\??\.env\??\.([\w$]+)(?![\w$(])/g;
 const READS_SURROUNDINGS =
   /\$\$process(?!\??\.std(out|err)\b)|\$\$global(?!\.(?!process\b|fetch\b))|\bfetch\(|\bimport\(|\btypeof require\b|\bparseArgs\b/;
 
-export async function reachOf({ module }: ModelReference): Promise<ModelReach> {
+export async function environmentAccessOf({ module }: ModelReference): Promise<ModelEnvironmentAccess> {
   const { text, externals } = await readModuleCode(module);
   const mayUseGlobals = /\b(process|global|globalThis)\b/.test(text);
   const marked = mayUseGlobals
-    ? (await transform(text, { define: MARKS, minifyWhitespace: true })).code
+    ? (await transformWithEsbuild(text, { define: MARKS, minifyWhitespace: true })).code
     : text;
   return {
     variables: [...new Set([...marked.matchAll(NAMED_VARIABLE)].map(([, name]) => name!))].sort(),
@@ -35,7 +35,7 @@ export async function reachOf({ module }: ModelReference): Promise<ModelReach> {
 }
 
 /** Whether a model can change while its digest stays, because it may read files or the environment. */
-export async function reachesBeyondDigest(origin: ModelReference): Promise<boolean> {
-  const { variables, isOpen } = await reachOf(origin);
+export async function mayReadExternalInputs(origin: ModelReference): Promise<boolean> {
+  const { variables, isOpen } = await environmentAccessOf(origin);
   return isOpen || variables.length > 0;
 }

@@ -4,10 +4,10 @@ import { isAbsolute, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "esbuild";
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { revisedSpecifier } from "../../../modelling/model/bundling/bundled-models.ts";
-import { build } from "../../../modelling/model/bundling/bundler.ts";
-import { engineFiles, engineNameOf } from "../../../modelling/model/bundling/engine-modules.ts";
-import { manifestIn } from "../../../modelling/model/bundling/manifest.ts";
+import { specifierWithRevision } from "../../../modelling/model/bundling/bundled-models.ts";
+import { buildWithEsbuild } from "../../../modelling/model/bundling/bundler.ts";
+import { engineImportNameOf, engineModuleUrls } from "../../../modelling/model/bundling/engine-modules.ts";
+import { readPackageManifest } from "../../../modelling/model/bundling/manifest.ts";
 import { isEngineFile } from "../../../modelling/model/stack.ts";
 
 /** A module with what it imports. */
@@ -41,7 +41,7 @@ type ExternalNames = Map<string, [specifier: string, name: string][]>;
 async function bundle(path: string, hasWorkspace: boolean): Promise<ModuleCode> {
   const names: ExternalNames = new Map();
   // Digests of version 0.1.0 are hashes of this output, so these options must stay.
-  const { outputFiles, metafile } = await build({
+  const { outputFiles, metafile } = await buildWithEsbuild({
     entryPoints: [path],
     bundle: true,
     write: false,
@@ -92,9 +92,9 @@ async function externalNameOf(
   const isUrl = path.startsWith("file:");
   const isLocal = isUrl || /^[./]/.test(path);
   const named = isUrl ? fileURLToPath(path) : resolve(resolveDir, path);
-  const engine = engineFiles.has(path) ? path : engineNameOf(named);
+  const engine = engineModuleUrls.has(path) ? path : engineImportNameOf(named);
   if (engine !== undefined) return engine;
-  const bundledModel = revisedSpecifier(path);
+  const bundledModel = specifierWithRevision(path);
   if (bundledModel !== undefined) return bundledModel;
   if (isLocal && !named.includes(NODE_MODULES)) return undefined;
   const found = isUrl ? named : await find();
@@ -112,6 +112,6 @@ function versionedPath(file: string): string {
   const parts = file.slice(at).split(sep);
   const name = parts.slice(0, parts[0]!.startsWith("@") ? 2 : 1);
   const rest = parts.slice(name.length);
-  const manifest = manifestIn(join(file.slice(0, at), ...name));
+  const manifest = readPackageManifest(join(file.slice(0, at), ...name));
   return [`${name.join("/")}@${manifest?.version}`, ...rest].join("/");
 }

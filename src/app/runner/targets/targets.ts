@@ -7,12 +7,12 @@ import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../../modelling/mo
 import { loadModel, type ModelReference } from "../../../modelling/model/load.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import { displayPath } from "../../../modelling/model/stack.ts";
-import { extensionOf, pathAndExport } from "../files/extension.ts";
+import { extensionOf, splitPathAndExport } from "../files/extension.ts";
 import { readText, requireFile } from "../files/text-file.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
-import { type FoundModel, noteSources, openModule } from "./model-file.ts";
+import { type ExportedModel, loadExportedModels, recordSourceFiles } from "./model-file.ts";
 
-export interface Target {
+export interface CheckTarget {
   /** Its name on the command line. */
   readonly name: string;
   readonly model: Model;
@@ -29,9 +29,9 @@ export interface Target {
   readonly proof?: ModelReference | undefined;
 }
 
-type Opener = (path: string, loadCatalog: LoadCatalog, seconds?: number) => Promise<FoundModel[]>;
+type Opener = (path: string, loadCatalog: LoadCatalog, seconds?: number) => Promise<ExportedModel[]>;
 
-const openModels: Opener = (path, _, seconds) => openModule(path, seconds);
+const openModels: Opener = (path, _, seconds) => loadExportedModels(path, seconds);
 
 /** How files are opened, by extension. */
 const openers: { readonly [extension: string]: Opener } = {
@@ -52,7 +52,7 @@ const openers: { readonly [extension: string]: Opener } = {
       return text;
     };
     const over = protocolsOf(source, path, readImported);
-    noteSources(path, [...imported]);
+    recordSourceFiles(path, [...imported]);
     const catalogs = await Promise.all(over.map((name) => loadCatalog(name)));
     const protocols = new Map(catalogs.flat().map(({ model, over: one }) => [model.name, one]));
     const known = [...protocols].flatMap(([name, one]) => (one?.kind === "implementation" ? [name] : []));
@@ -65,18 +65,20 @@ const openers: { readonly [extension: string]: Opener } = {
 };
 
 /** The runs of the pinned suite, in the order of the catalog. */
-export async function pinnedSuite(loadCatalog: LoadCatalog): Promise<Target[]> {
+export async function loadPinnedTargets(loadCatalog: LoadCatalog): Promise<CheckTarget[]> {
   const catalog = await loadCatalog(undefined, "pinned");
-  return catalog.flatMap((entry) => (entry.pinned ?? []).map((pinned) => ({ ...targetOf(entry), pinned })));
+  return catalog.flatMap((entry) =>
+    (entry.pinned ?? []).map((pinned) => ({ ...catalogEntryToTarget(entry), pinned })),
+  );
 }
 
 /** An entry of the catalog as a target. */
-export function targetOf({ model, reference, proof }: CatalogEntry): Target {
+export function catalogEntryToTarget({ model, reference, proof }: CatalogEntry): CheckTarget {
   return { name: model.name, model, reference, origin: reference, proof };
 }
 
 /** The target with its invariant. A model file has its own. */
-export async function withInvariant(target: Target): Promise<Target> {
+export async function attachInductiveInvariant(target: CheckTarget): Promise<CheckTarget> {
   const { proof } = target;
   return proof === undefined
     ? target
@@ -84,9 +86,11 @@ export async function withInvariant(target: Target): Promise<Target> {
 }
 
 /** The protocols of the catalog that have an invariant. */
-export async function provedSuite(loadCatalog: LoadCatalog): Promise<Target[]> {
+export async function loadProvableTargets(loadCatalog: LoadCatalog): Promise<CheckTarget[]> {
   const catalog = await loadCatalog(undefined, "pinned");
-  return catalog.filter(({ proof, mutant }) => proof !== undefined && mutant === undefined).map(targetOf);
+  return catalog
+    .filter(({ proof, mutant }) => proof !== undefined && mutant === undefined)
+    .map(catalogEntryToTarget);
 }
 
 /**
@@ -98,8 +102,8 @@ export async function findTargets(
   name: string,
   loadCatalog: LoadCatalog,
   { folder = ".", stepSeconds }: { readonly folder?: string; readonly stepSeconds?: number } = {},
-): Promise<Target[]> {
-  const { path, wanted } = pathAndExport(name);
+): Promise<CheckTarget[]> {
+  const { path, wanted } = splitPathAndExport(name);
   const open = openers[extensionOf(path)];
   if (open !== undefined) {
     const file = folder === "." ? path : displayPath(resolve(folder, path));
@@ -110,22 +114,22 @@ export async function findTargets(
   if (entry !== undefined) {
     const { mutant } = entry;
     // By default, a mutant runs at the bounds at which it is caught.
-    return [{ ...targetOf(entry), ...(mutant !== undefined && { pinned: mutant.at }) }];
+    return [{ ...catalogEntryToTarget(entry), ...(mutant !== undefined && { pinned: mutant.at }) }];
   }
   throw new UsageError(unknownTargetText(name, catalog));
 }
 
 /** The file of models that a target names, if it names one. */
 export function modelFileOf(name: string): string | undefined {
-  const { path } = pathAndExport(name);
+  const { path } = splitPathAndExport(name);
   return openers[extensionOf(path)] === undefined ? undefined : path;
 }
 
 async function openFile(
   path: string,
   wanted: string | undefined,
-  open: (path: string) => Promise<FoundModel[]>,
-): Promise<Target[]> {
+  open: (path: string) => Promise<ExportedModel[]>,
+): Promise<CheckTarget[]> {
   requireFile(path);
   const found = await open(path);
   const chosen = found.filter((candidate) => wanted === undefined || candidate.export === wanted);

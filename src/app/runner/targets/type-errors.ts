@@ -7,9 +7,9 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { writeAtomically } from "../../../base/atomic-write.ts";
 import { NAMED_MODELS_FOLDER } from "../../../modelling/model/bundling/bundled-models.ts";
-import { engineFiles } from "../../../modelling/model/bundling/engine-modules.ts";
+import { engineModuleUrls } from "../../../modelling/model/bundling/engine-modules.ts";
 import { displayPath, packageFolder } from "../../../modelling/model/stack.ts";
-import { tryToKeep } from "../files/try-to-keep.ts";
+import { tryToWriteFile } from "../files/try-to-keep.ts";
 import { temporaryFile } from "./model-file.ts";
 
 const MANIFEST = "typescript/package.json";
@@ -25,7 +25,7 @@ export async function typeErrorsIn(file: string, signal: AbortSignal): Promise<s
   if (compiler === undefined) return [];
   const project = temporaryFile("tsconfig", ".json");
   const settings = JSON.stringify({ files: [resolve(file)], compilerOptions: compilerOptions() });
-  if (!tryToKeep(project, () => writeAtomically(project, settings))) return [];
+  if (!tryToWriteFile(project, () => writeAtomically(project, settings))) return [];
   const output = await new Promise<string>((resolve) => {
     const words = [compiler, "--project", project, "--pretty", "false"];
     execFile(process.execPath, words, { signal, timeout: MAX_MILLISECONDS }, (_, stdout) => resolve(stdout));
@@ -64,7 +64,7 @@ function compilerOptions(): object {
     allowImportingTsExtensions: true,
     resolveJsonModule: true,
     paths: {
-      ...Object.fromEntries([...engineFiles].map(([name, module]) => [name, [declarations(module)]])),
+      ...Object.fromEntries([...engineModuleUrls].map(([name, module]) => [name, [declarations(module)]])),
       "muchado/models/*": [join(NAMED_MODELS_FOLDER, "*.d.ts")],
     },
   };

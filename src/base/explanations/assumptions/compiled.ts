@@ -1,8 +1,8 @@
 /** What is assumed of compiled code whose state is one struct. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const COMPILED = {
+export const COMPILED_CODE_ASSUMPTIONS = {
   "compiled-memory": {
     contracts: ["compiled"],
     summary: "the code reads no unset variable, and stays within its arrays",
@@ -65,4 +65,4 @@ export const COMPILED = {
     remedy: "Add `--property no-trap`, which reports failed assertions and other traps.",
     note: "not checked: traps; add --property no-trap",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

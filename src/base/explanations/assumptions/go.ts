@@ -1,8 +1,8 @@
 /** What the host of Go programs assumes, with and without goroutines. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const GO = {
+export const GO_ASSUMPTIONS = {
   "go-globals": {
     contracts: ["go"],
     summary: "no node keeps state in closures, package variables or omitted fields",
@@ -201,4 +201,4 @@ export const GO = {
     remedy:
       "Give the model the option `recovery`. It adds the property `recovers`, which finds a cluster that stays stuck.",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

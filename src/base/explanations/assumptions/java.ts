@@ -1,8 +1,8 @@
 /** What the host of programs on the JVM assumes. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const JAVA = {
+export const JAVA_ASSUMPTIONS = {
   "java-statics": {
     contracts: ["java"],
     summary: "no node keeps state in static fields, files or other threads",
@@ -80,4 +80,4 @@ export const JAVA = {
     remedy:
       "Pass such exceptions to `Failures.fail`, or call `Failures.failOnLogged` if the library logs them.",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

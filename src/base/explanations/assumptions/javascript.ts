@@ -1,8 +1,8 @@
 /** What the host of JavaScript nodes assumes. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const JAVASCRIPT = {
+export const JAVASCRIPT_ASSUMPTIONS = {
   "js-state": {
     contracts: ["javascript"],
     summary: "nodes share no objects, and hide no state from Muchado",
@@ -109,4 +109,4 @@ export const JAVASCRIPT = {
       "A plug-in is loaded by a computed path, so it gets its own copy of the module with the registry. It registers itself in that copy, and its code is never checked.",
     remedy: "Import such files by literal paths, at the top of the harness.",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

@@ -1,8 +1,8 @@
 /** What the search of black-box nodes assumes of their network, storage, clients and options, whatever their host. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const NODES = {
+export const NODE_ASSUMPTIONS = {
   "same-inputs": {
     contracts: ["nodes"],
     summary: "the same inputs always make a node do the same",
@@ -297,4 +297,4 @@ export const NODES = {
       "A node answers with an id that no request has. Muchado ignores that answer, so no property sees it.",
     remedy: "Add `--property no-trap`, which reports such answers.",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

@@ -1,8 +1,8 @@
 /** What is assumed where the observations of nodes do not show all that the built-in properties need. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const OBSERVATIONS = {
+export const OBSERVATION_ASSUMPTIONS = {
   "applied-log": {
     summary: "nodes apply exactly their committed entries",
     sentence:
@@ -182,4 +182,4 @@ export const OBSERVATIONS = {
     remedy: "Check without `--reduce symmetry` and `--reduce roles`, for instance with `--reduce none`.",
     note: "assumed: the permuted ids are not the observed nodes",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

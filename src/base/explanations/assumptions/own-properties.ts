@@ -1,8 +1,8 @@
 /** What the search of black-box nodes assumes of the properties and the object that a model brings. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const OWN_PROPERTIES = {
+export const USER_PROPERTY_ASSUMPTIONS = {
   "own-observations": {
     contracts: ["nodes"],
     summary: "your properties read observations as traces show them",
@@ -87,4 +87,4 @@ export const OWN_PROPERTIES = {
     remedy: "Have the harness report arrays and ordinary numbers, as in `[...votes]` for a `Set`.",
     note: "your properties see plain objects for: {names}",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

@@ -1,8 +1,8 @@
 /** What the host of any program assumes. Other hosts share its first two entries. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const PROGRAM = {
+export const NODE_PROGRAM_ASSUMPTIONS = {
   "whole-dump": {
     contracts: ["program", "java", "python", "rust"],
     summary: "the dump shows all of a node's state",
@@ -56,4 +56,4 @@ export const PROGRAM = {
       "The builds of a mutant and of the original write the same output file. All builds run before the first search, so both checks run whichever program was built last.",
     remedy: "Give each variant its own output file, or check one target at a time.",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

@@ -1,8 +1,8 @@
 /** What a proof by induction takes on trust. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const PROOFS = {
+export const PROOF_ASSUMPTIONS = {
   /** The formulas have integers of any size. */
   "exact-arithmetic": {
     summary: "numbers stay small enough for JavaScript to be exact",
@@ -150,4 +150,4 @@ export const PROOFS = {
     remedy:
       "Run `muchado prove` on the model's file, in place of passing the model to `prove()`. Muchado can then load the model afresh, and tests this assumption.",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

@@ -1,8 +1,8 @@
 /** What the host of harnesses in Python assumes. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const PYTHON = {
+export const PYTHON_ASSUMPTIONS = {
   "python-globals": {
     contracts: ["python"],
     summary: "no node keeps state in modules, classes or files",
@@ -50,4 +50,4 @@ export const PYTHON = {
     remedy:
       "Have the harness call the function inside that loop directly, so that the exception is not caught and Muchado reports it.",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

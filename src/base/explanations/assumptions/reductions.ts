@@ -1,6 +1,6 @@
 /** What the reductions, and the search of any model, test but do not prove. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
 export const REDUCTION_ASSUMPTIONS = {
   symmetry: {
@@ -64,4 +64,4 @@ export const REDUCTION_ASSUMPTIONS = {
     remedy:
       "Make the element a parameter of the action, so that each one is tried. Or sort the values before you take the first.",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

@@ -1,8 +1,8 @@
 /** What the host of Rust programs assumes. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const RUST = {
+export const RUST_ASSUMPTIONS = {
   "rust-state": {
     contracts: ["rust"],
     summary: "no node keeps state that `Debug` does not show",
@@ -60,4 +60,4 @@ export const RUST = {
     remedy:
       "Copy the `[patch]` tables and the `Cargo.lock` of your workspace to the harness. Have build scripts declare the files that they read with `rerun-if-changed`.",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

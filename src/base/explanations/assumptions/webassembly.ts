@@ -1,8 +1,8 @@
 /** What the host of WebAssembly modules assumes. */
 
-import type { Assumptions } from "../entries.ts";
+import type { AssumptionsById } from "../entries.ts";
 
-export const WEBASSEMBLY = {
+export const WEBASSEMBLY_ASSUMPTIONS = {
   /** The standard libraries return an error without asking the host, and the code may ignore that. */
   "wasm-system": {
     contracts: ["webassembly"],
@@ -192,4 +192,4 @@ export const WEBASSEMBLY = {
     remedy: "Remove the definition of `NDEBUG`; even `NDEBUG=0` turns assertions off.",
     note: "not checked: assertions; remove the definition of NDEBUG",
   },
-} satisfies Assumptions;
+} satisfies AssumptionsById;

@@ -2,12 +2,12 @@ import { expect, test } from "vitest";
 import {
   ASSUMPTIONS,
   assumptionFields,
-  assumptionsAbout,
   assumptionText,
+  assumptionTextsAbout,
   identifyAssumptions,
 } from "../assumptions.ts";
-import { REMARKS } from "../remarks.ts";
-import { fillTemplate, matchTemplate, outlineTemplate, type TemplateValues } from "../template.ts";
+import { VERDICT_REMARKS } from "../remarks.ts";
+import { fillTemplate, formatTemplateForReader, matchTemplate, type TemplateValues } from "../template.ts";
 
 /** A value for each place of a template, with characters that mean something in a pattern. */
 const particularsFor = (template: string, choice: boolean): TemplateValues =>
@@ -21,7 +21,7 @@ const particularsFor = (template: string, choice: boolean): TemplateValues =>
 test.for([true, false])(
   "a filled-in sentence is matched back to its catalogue entry and values (choices: %s)",
   (choice) => {
-    for (const entries of [ASSUMPTIONS, REMARKS])
+    for (const entries of [ASSUMPTIONS, VERDICT_REMARKS])
       for (const [id, { sentence, note = "" }] of Object.entries(entries)) {
         const particulars = particularsFor(sentence, choice);
         const found = matchTemplate<{ sentence: string }>(fillTemplate(sentence, particulars), entries);
@@ -39,7 +39,7 @@ test("a summary is one short line, and an example and a remedy are sentences", (
 });
 
 test("a template shows its placeholders in an outline, and refuses to leave one unfilled", () => {
-  expect(outlineTemplate("{ids} {up?rise|fall}{fast? fast}")).toBe("IDS [rise / fall][ fast]");
+  expect(formatTemplateForReader("{ids} {up?rise|fall}{fast? fast}")).toBe("IDS [rise / fall][ fast]");
   expect(() => assumptionText("small-quorum", { size: 1 })).toThrow("needs nodes");
 });
 
@@ -52,8 +52,8 @@ test("an assumption that several hosts share is listed under the contract of the
 
 test("a run lists assumptions with id and summary; a model's own has no id and keeps its text", () => {
   const assumptions = [
-    ...assumptionsAbout("entry-fields", ["type", "time"]),
-    ...assumptionsAbout("stand-ins", []),
+    ...assumptionTextsAbout("entry-fields", ["type", "time"]),
+    ...assumptionTextsAbout("stand-ins", []),
     "disks never lie",
   ];
   expect(assumptionFields(assumptions)).toEqual({

@@ -1,12 +1,17 @@
 import { expect, test } from "vitest";
-import { type AnyFunction, markInsertedCode, parameterOf, sourceOf } from "../function-source.ts";
+import {
+  type AnyFunction,
+  functionParameterAt,
+  markInsertedCode,
+  originalFunctionText,
+} from "../function-source.ts";
 
 const functionFrom = (text: string): AnyFunction => new Function(`return ${text};`)();
 
 test("the source of a function has no inserted code", () => {
-  expect(sourceOf(functionFrom(`(s) => ${markInsertedCode("probe(")}s.x${markInsertedCode(")")}`))).toBe(
-    "(s) => s.x",
-  );
+  expect(
+    originalFunctionText(functionFrom(`(s) => ${markInsertedCode("probe(")}s.x${markInsertedCode(")")}`)),
+  ).toBe("(s) => s.x");
 });
 
 test.for([
@@ -21,9 +26,9 @@ test.for([
   ["(s) => { var s = 1; return s; }", undefined],
   ["() => s", undefined],
 ] as const)("the first parameter of %s is used in syntax nodes of the types %j", ([text, parents]) => {
-  expect(parameterOf(functionFrom(text), 0)?.uses.map(({ parent }) => parent.type)).toEqual(parents);
+  expect(functionParameterAt(functionFrom(text), 0)?.uses.map(({ parent }) => parent.type)).toEqual(parents);
 });
 
 test("a use of a parameter is found in the default value of an earlier parameter", () => {
-  expect(parameterOf(functionFrom("(read = () => s, s) => read()"), 1)?.uses).toHaveLength(1);
+  expect(functionParameterAt(functionFrom("(read = () => s, s) => read()"), 1)?.uses).toHaveLength(1);
 });

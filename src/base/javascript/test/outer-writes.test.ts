@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { outerWriteIn } from "../outer-writes.ts";
+import { findOuterVariableWrite } from "../outer-writes.ts";
 import { parseFunction } from "../parse.ts";
 
 function outerWriteOf(body: string): string | undefined {
   const { syntax, source } = parseFunction(`(s) => { ${body} }`)!;
-  const write = outerWriteIn(syntax);
+  const write = findOuterVariableWrite(syntax);
   return write && source.slice(write.start, write.end);
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseFile, parseFunction } from "../parse.ts";
+import { parseFunction, parseJavaScriptFile } from "../parse.ts";
 
 test.for([
   ["(a, b) => a", 2],
@@ -34,5 +34,5 @@ test.for([
   ["sizes.json", '{ "a": 1, "b": 2 }', "Program"],
   ["notes.txt", "size", undefined],
 ] as const)("the parser for %s is chosen by the file's name", ([file, text, type]) => {
-  expect(parseFile(file, text)?.type).toBe(type);
+  expect(parseJavaScriptFile(file, text)?.type).toBe(type);
 });

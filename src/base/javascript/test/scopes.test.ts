@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parse, parseFile, parseFunction } from "../parse.ts";
+import { parseFunction, parseJavaScript, parseJavaScriptFile } from "../parse.ts";
 import { freeNamesOf, resolveNames, type VariableReference } from "../scopes.ts";
 
 test.for([
@@ -23,7 +23,9 @@ test.for([
 
 /** The last use of `a` in a module of TypeScript. */
 const lastUseIn = (code: string): VariableReference =>
-  [...resolveNames(parseFile("module.ts", code)!).uses.values()].findLast(({ name }) => name === "a")!;
+  [...resolveNames(parseJavaScriptFile("module.ts", code)!).uses.values()].findLast(
+    ({ name }) => name === "a",
+  )!;
 
 test.for([
   ["let a = 1; { let a = 2; } a", ["a = 1"]],
@@ -51,7 +53,7 @@ test.for([
 });
 
 test("a name used after a block that declares such a function may mean the function or an outer variable", () => {
-  const { uses, topLevel } = resolveNames(parse("let a; () => { { function a() {} } return a; }"));
+  const { uses, topLevel } = resolveNames(parseJavaScript("let a; () => { { function a() {} } return a; }"));
   const { variable, candidates } = [...uses.values()].at(-1)!;
   expect(variable).toBe(topLevel.get("a"));
   expect(candidates.map(({ declarations }) => declarations[0]!.type)).toEqual([

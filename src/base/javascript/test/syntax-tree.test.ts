@@ -1,9 +1,16 @@
 import { expect, test } from "vitest";
-import { parse } from "../parse.ts";
-import { assignedPatternOf, namesIn, nodesIn, targetsIn } from "../syntax-tree.ts";
+import { parseJavaScript } from "../parse.ts";
+import {
+  allSyntaxNodesIn,
+  assignedPatternOf,
+  assignmentTargetsIn,
+  namesBoundByPattern,
+} from "../syntax-tree.ts";
 
 test("a walk of a syntax tree goes level by level, and each level in the order of the text", () => {
-  const names = nodesIn(parse("do [c]; while (a + b)")).flatMap((node) => namesIn(node));
+  const names = allSyntaxNodesIn(parseJavaScript("do [c]; while (a + b)")).flatMap((node) =>
+    namesBoundByPattern(node),
+  );
   expect(names).toEqual(["a", "b", "c"]);
 });
 
@@ -14,7 +21,7 @@ test.for([
   ["for (a[0] of b);", "a[0]", ""],
   ["for (const a of b);", "", ""],
 ] as const)("%s assigns [%s], of which [%s] are variables", ([code, targets, names]) => {
-  const patterns = nodesIn(parse(code, { preserveParens: true })).map(assignedPatternOf);
-  const texts = patterns.flatMap(targetsIn).map(({ start, end }) => code.slice(start, end));
-  expect([texts.join(" "), patterns.flatMap(namesIn).join(" ")]).toEqual([targets, names]);
+  const patterns = allSyntaxNodesIn(parseJavaScript(code, { preserveParens: true })).map(assignedPatternOf);
+  const texts = patterns.flatMap(assignmentTargetsIn).map(({ start, end }) => code.slice(start, end));
+  expect([texts.join(" "), patterns.flatMap(namesBoundByPattern).join(" ")]).toEqual([targets, names]);
 });

@@ -24,7 +24,7 @@ export interface LaunchRequest {
  * The broker's first line tells where the program's stdin and stdout are, unless that is a tool. The program starts on a connection
  * to the socket, or on a line which says that the pipes are open. An ending is the broker's last line.
  */
-export type BrokerNotice =
+export type ProcessBrokerMessage =
   | { readonly kind: "listening"; readonly address: string }
   | { readonly kind: "piped"; readonly paths: PipePaths }
   | ProcessExit;
@@ -49,7 +49,7 @@ const running = new Set<ChildProcess>();
 let launches = 0;
 
 function serve(control: Socket): void {
-  const notify = (notice: BrokerNotice): void => void control.write(`${JSON.stringify(notice)}\n`);
+  const notify = (notice: ProcessBrokerMessage): void => void control.write(`${JSON.stringify(notice)}\n`);
   const lines = createInterface({ input: control }).on("error", () => control.destroy());
   const supervise = (child: ChildProcess, launch: LaunchRequest): void => {
     follow(child, launch, notify);

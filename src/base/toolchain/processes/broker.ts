@@ -14,7 +14,7 @@ const KEY = "muchado:broker";
 const LONGEST_FOLDER_BYTES = 70;
 
 /** Where the broker listens, or soon will: a socket in a private folder, or a named pipe. */
-export function brokerAddress(): string {
+export function processBrokerAddress(): string {
   if (getEnvironmentData(KEY) === undefined) setEnvironmentData(KEY, startBroker());
   return getEnvironmentData(KEY) as string;
 }

@@ -14,7 +14,7 @@ export interface PipePaths {
 }
 
 /** File descriptors, which all threads of the process share. Only `stdout` blocks. */
-export interface Pipes {
+export interface PipeDescriptors {
   readonly stdin: number;
   readonly stdout: number;
   /** Writes to the pipe of `stdout`. */
@@ -22,7 +22,7 @@ export interface Pipes {
 }
 
 /** Time is counted in slices, so a run that was suspended does not blame the program when it goes on. */
-export const SLICE_MILLISECONDS = 100;
+export const PIPE_WAIT_SLICE_MILLISECONDS = 100;
 
 /** It is part of no valid reply, and so short that it is written in one piece. */
 const MARKER = "\0muchado:wake\0";
@@ -32,30 +32,30 @@ const READ_BYTES = 2 ** 20;
 const MAX_LINE_BYTES = 2 ** 27;
 
 /** A pipe that is open for both reading and writing need not wait for its other end, and never breaks. */
-export function openPipes({ stdin, stdout }: PipePaths): Pipes {
+export function openPipes({ stdin, stdout }: PipePaths): PipeDescriptors {
   const flags = constants.O_RDWR | constants.O_NONBLOCK;
   const waker = openSync(stdout, flags);
   return { stdin: openSync(stdin, flags), stdout: openSync(stdout, "r"), waker };
 }
 
-export function closePipes(pipes: Pipes): void {
+export function closePipes(pipes: PipeDescriptors): void {
   for (const descriptor of Object.values(pipes)) closeSync(descriptor);
 }
 
 /** Makes the current or the next read return. A full pipe does that anyway. */
-export function wake({ waker }: Pipes): void {
+export function wakePipeReader({ waker }: PipeDescriptors): void {
   zeroOn("EAGAIN", () => writeSync(waker, MARKER));
 }
 
 /** @returns the bytes for which the pipe has no room */
-export function writeSome({ stdin }: Pipes, bytes: Buffer): Buffer {
+export function writeSome({ stdin }: PipeDescriptors, bytes: Buffer): Buffer {
   return bytes.subarray(zeroOn("EAGAIN", () => writeSync(stdin, bytes)));
 }
 
 let buffer: Buffer | undefined;
 
 /** Waits for output or a marker. The next call overwrites the result. */
-export function readSome({ stdout }: Pipes): Buffer {
+export function readSome({ stdout }: PipeDescriptors): Buffer {
   buffer ??= Buffer.alloc(READ_BYTES);
   const length = zeroOn("EINTR", () => readSync(stdout, buffer!, 0, READ_BYTES, null));
   return buffer.subarray(0, length);

@@ -8,19 +8,19 @@ import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type MessagePort, parentPort } from "node:worker_threads";
-import type { BrokerNotice, LaunchRequest, ProcessExit } from "./broker-process.ts";
+import type { LaunchRequest, ProcessBrokerMessage, ProcessExit } from "./broker-process.ts";
 import {
   closePipes,
   LineCutter,
   openPipes,
+  PIPE_WAIT_SLICE_MILLISECONDS,
+  type PipeDescriptors,
   type PipePaths,
-  type Pipes,
-  SLICE_MILLISECONDS,
-  wake,
+  wakePipeReader,
 } from "./pipes.ts";
 
 /** Asks for a new program. Each text on `port` then goes to its stdin, unless it has pipes, and `null` kills it. */
-export interface RelayRequest {
+export interface ProcessRelayRequest {
   readonly broker: string;
   readonly launch: LaunchRequest;
   readonly port: MessagePort;
@@ -31,9 +31,9 @@ export interface RelayRequest {
 }
 
 /** A line of the program's stdout, its pipes, its end, or the loss of the broker. */
-export type RelayEvent =
+export type ProcessRelayEvent =
   | string
-  | { readonly kind: "piped"; readonly pipes: Pipes }
+  | { readonly kind: "piped"; readonly pipes: PipeDescriptors }
   | ProcessExit
   | { readonly kind: "lost"; readonly why: string };
 
@@ -43,8 +43,8 @@ const RETRY_MILLISECONDS = 10;
 const MAX_RETRIES = 1000;
 
 async function relay(
-  { broker, launch, port, alarm }: RelayRequest,
-  tell: (heard: RelayEvent) => void,
+  { broker, launch, port, alarm }: ProcessRelayRequest,
+  tell: (heard: ProcessRelayEvent) => void,
 ): Promise<void> {
   const closed = once(port, "close");
   const control = await reach(broker);
@@ -54,7 +54,7 @@ async function relay(
     void closed.then(() => control.destroy());
     control.write(`${JSON.stringify(launch)}\n`);
     for await (const line of createInterface({ input: control })) {
-      const notice: BrokerNotice = JSON.parse(line);
+      const notice: ProcessBrokerMessage = JSON.parse(line);
       if (notice.kind === "ended") {
         // Its last words come through another socket, and may be late.
         if (stdio?.closed === false) await Promise.race([once(stdio, "close").catch(() => {}), sleep(500)]);
@@ -109,18 +109,18 @@ function converse(address: string, port: MessagePort, tell: (line: string) => vo
 
 /** Opens a program's pipes, and wakes their reader after each slice of time. */
 class PipeKeeper {
-  readonly pipes: Pipes;
+  readonly pipes: PipeDescriptors;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(paths: PipePaths, alarm: Int32Array) {
     this.pipes = openPipes(paths);
     this.#timer = setInterval(() => {
       if (Atomics.exchange(alarm, 0, 0) === 1) this.wakeReader();
-    }, SLICE_MILLISECONDS);
+    }, PIPE_WAIT_SLICE_MILLISECONDS);
   }
 
   wakeReader(): void {
-    if (this.#timer !== undefined) wake(this.pipes);
+    if (this.#timer !== undefined) wakePipeReader(this.pipes);
   }
 
   close(): void {
@@ -130,8 +130,8 @@ class PipeKeeper {
   }
 }
 
-parentPort!.on("message", (opening: RelayRequest) => {
-  const tell = (heard: RelayEvent): void => {
+parentPort!.on("message", (opening: ProcessRelayRequest) => {
+  const tell = (heard: ProcessRelayEvent): void => {
     opening.port.postMessage(heard);
     Atomics.add(opening.posted, 0, 1);
     Atomics.notify(opening.posted, 0);

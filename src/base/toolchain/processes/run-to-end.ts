@@ -4,10 +4,10 @@ import { spawnSync } from "node:child_process";
 import type { LaunchRequest, ProcessExit } from "./broker-process.ts";
 import { RunningProgram } from "./running-program.ts";
 
-export const NOT_FOUND = "was not found";
+export const PROGRAM_NOT_FOUND_MESSAGE = "was not found";
 
 /** After a search, this may work only if the broker was started before it. */
-export const runToEnd = (launch: LaunchRequest): ProcessExit =>
+export const runToolToCompletion = (launch: LaunchRequest): ProcessExit =>
   runHere(launch) ?? runByBroker({ ...launch, isTool: true });
 
 /** Ctrl-C reaches a tool that runs here. Returns `undefined` if an earlier search has reserved too much memory to fork. */
@@ -22,7 +22,7 @@ function runHere({ command, folder, env }: LaunchRequest): ProcessExit | undefin
   });
   const code = (error as NodeJS.ErrnoException | undefined)?.code;
   if (code === "ENOMEM") return undefined;
-  const how = code === "ENOENT" ? NOT_FOUND : code ? `could not be run (${code})` : "failed";
+  const how = code === "ENOENT" ? PROGRAM_NOT_FOUND_MESSAGE : code ? `could not be run (${code})` : "failed";
   return { kind: "ended", how, isSuccess: status === 0, stdout: stdout ?? "", stderr: stderr ?? "" };
 }
 

@@ -2,10 +2,17 @@
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
 import { HostError } from "../host-error.ts";
-import { brokerAddress } from "./broker.ts";
+import { processBrokerAddress } from "./broker.ts";
 import type { LaunchRequest, ProcessExit } from "./broker-process.ts";
-import { LineCutter, type Pipes, readSome, SLICE_MILLISECONDS, wake, writeSome } from "./pipes.ts";
-import type { RelayEvent, RelayRequest } from "./relay-worker.ts";
+import {
+  LineCutter,
+  PIPE_WAIT_SLICE_MILLISECONDS,
+  type PipeDescriptors,
+  readSome,
+  wakePipeReader,
+  writeSome,
+} from "./pipes.ts";
+import type { ProcessRelayEvent, ProcessRelayRequest } from "./relay-worker.ts";
 
 /** How long to wait for room in a full pipe. */
 const FULL_MILLISECONDS = 0.2;
@@ -22,7 +29,7 @@ export class RunningProgram {
   readonly #alarm = new Int32Array(new SharedArrayBuffer(4));
   #received = 0;
   /** Without them, lines go through the relay. */
-  #pipes: Pipes | undefined;
+  #pipes: PipeDescriptors | undefined;
   /** What has been written, and is not in the pipe yet. */
   #unsent: Buffer = Buffer.alloc(0);
   readonly #cutter = new LineCutter();
@@ -31,8 +38,8 @@ export class RunningProgram {
 
   constructor(launch: LaunchRequest) {
     const { port1, port2 } = new MessageChannel();
-    const opening: RelayRequest = {
-      broker: brokerAddress(),
+    const opening: ProcessRelayRequest = {
+      broker: processBrokerAddress(),
       launch,
       port: port2,
       posted: this.#posted,
@@ -86,21 +93,21 @@ export class RunningProgram {
   }
 
   /** Waits for a line until the time is up or the relay has news. What the program has written by then still counts. */
-  #readPipe(pipes: Pipes, seconds: number): string | undefined {
+  #readPipe(pipes: PipeDescriptors, seconds: number): string | undefined {
     // The first slice has begun already.
-    let left = 1000 * seconds + SLICE_MILLISECONDS;
+    let left = 1000 * seconds + PIPE_WAIT_SLICE_MILLISECONDS;
     Atomics.store(this.#alarm, 0, 1);
     for (let isOver = false; this.#lines.length === 0 && !isOver; ) {
-      if (Atomics.exchange(this.#alarm, 0, 1) === 0) left -= SLICE_MILLISECONDS;
+      if (Atomics.exchange(this.#alarm, 0, 1) === 0) left -= PIPE_WAIT_SLICE_MILLISECONDS;
       isOver = seconds === 0 || left <= 0 || this.#hasNews;
-      if (!this.#sendRest(pipes) || isOver) wake(pipes);
+      if (!this.#sendRest(pipes) || isOver) wakePipeReader(pipes);
       this.#lines = this.#cutter.cut(readSome(pipes));
     }
     return this.#lines.shift();
   }
 
   /** @returns whether all is sent; if not, after a short wait */
-  #sendRest(pipes: Pipes): boolean {
+  #sendRest(pipes: PipeDescriptors): boolean {
     if (this.#unsent.length > 0) this.#unsent = writeSome(pipes, this.#unsent);
     if (this.#unsent.length === 0) return true;
     Atomics.wait(this.#posted, 0, this.#received, FULL_MILLISECONDS);
@@ -113,12 +120,12 @@ export class RunningProgram {
 
   /** Waits for a message of the relay; `undefined` if none comes in time, or if it brings the pipes. */
   #hear(seconds: number): string | ProcessExit | undefined {
-    for (let left = seconds * 1000; !this.#hasNews; left -= SLICE_MILLISECONDS) {
+    for (let left = seconds * 1000; !this.#hasNews; left -= PIPE_WAIT_SLICE_MILLISECONDS) {
       if (left <= 0) return undefined;
-      Atomics.wait(this.#posted, 0, this.#received, Math.min(left, SLICE_MILLISECONDS));
+      Atomics.wait(this.#posted, 0, this.#received, Math.min(left, PIPE_WAIT_SLICE_MILLISECONDS));
     }
     this.#received = (this.#received + 1) | 0;
-    const heard: RelayEvent = receiveMessageOnPort(this.#port)!.message;
+    const heard: ProcessRelayEvent = receiveMessageOnPort(this.#port)!.message;
     if (typeof heard === "string" || heard.kind === "ended") return heard;
     if (heard.kind === "lost")
       throw new HostError(`the process that starts harnesses does not answer: ${heard.why}`);

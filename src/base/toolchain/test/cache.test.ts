@@ -14,7 +14,7 @@ import { dirname, join } from "node:path";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { folder } from "../../../app/cli/test/fixtures/command.ts";
 import { buildOnce } from "../../../systems/nodes/hosts/process/toolchain.ts";
-import { cachedFolder, cacheFolder, readCached, sendCacheNoticesTo, writeCached } from "../cache.ts";
+import { cacheFolder, readCached, sendCacheNoticesTo, trustedCacheSubfolder, writeCached } from "../cache.ts";
 
 const isRoot = process.geteuid?.() === 0;
 const STRANGER = 4321;
@@ -170,8 +170,8 @@ describe("a build in the cache", () => {
   test("keeps Cargo's world-writable files only while no other user can enter their folder", () => {
     const target = made(join(cacheFolder(), "cargo"), 0o700);
     made(join(target, "debug/deps"), 0o777);
-    expect(existsSync(cachedFolder("cargo", { isShielded: true }))).toBe(true);
+    expect(existsSync(trustedCacheSubfolder("cargo", { isShielded: true }))).toBe(true);
     chmodSync(target, 0o755);
-    expect(existsSync(cachedFolder("cargo", { isShielded: true }))).toBe(false);
+    expect(existsSync(trustedCacheSubfolder("cargo", { isShielded: true }))).toBe(false);
   });
 });

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { setTimeout as wait } from "node:timers/promises";
 import { setEnvironmentData, Worker } from "node:worker_threads";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { brokerAddress } from "../processes/broker.ts";
+import { processBrokerAddress } from "../processes/broker.ts";
 import { RunningProgram } from "../processes/running-program.ts";
 
 const SECONDS = 120;
@@ -21,7 +21,7 @@ describe.each([
   beforeAll(() => {
     setEnvironmentData("muchado:broker", undefined as never);
     vi.stubEnv("PATH", path);
-    brokerAddress();
+    processBrokerAddress();
     vi.unstubAllEnvs();
   });
 

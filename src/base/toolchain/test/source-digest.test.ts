@@ -1,12 +1,14 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { folder } from "../../../app/cli/test/fixtures/command.ts";
-import { isStrayFile, portableDigest } from "../source-digest.ts";
+import { isEditorOrOsJunkFile, portableFilesDigest } from "../source-digest.ts";
 
 function digestOf(files: { readonly [name: string]: string }, embedded: readonly string[] = []): string {
   const root = folder(files);
   const pathsOf = (names: readonly string[]): string[] => names.map((name) => join(root, name));
-  return portableDigest(root, pathsOf(Object.keys(files)), null, { embedded: new Set(pathsOf(embedded)) });
+  return portableFilesDigest(root, pathsOf(Object.keys(files)), null, {
+    embedded: new Set(pathsOf(embedded)),
+  });
 }
 
 test("a digest covers the names and texts of files, and neither their order nor their folder", () => {
@@ -36,5 +38,5 @@ test.each([
 
 test("files of editors and file managers count as stray, and files that may be data do not", () => {
   const stray = ["src/.DS_Store", "._a.go", "Thumbs.db", "a.rs~", "#a.rs#", ".#a.rs", ".a.rs.swp"];
-  expect([...stray, "a.rs", ".env", "state.bak"].filter(isStrayFile)).toEqual(stray);
+  expect([...stray, "a.rs", ".env", "state.bak"].filter(isEditorOrOsJunkFile)).toEqual(stray);
 });

@@ -2,7 +2,7 @@ import { join, relative, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { folder } from "../../../app/cli/test/fixtures/command.ts";
-import { builtPathOf, replaceIn, sourcePathOf } from "../sources.ts";
+import { builtPathOf, replaceExactlyOnce, sourcePathOf } from "../sources.ts";
 
 const root = folder({
   "check/main.go": "",
@@ -33,9 +33,9 @@ test("a path into dist is not mapped to src if it is to be run, or is relative",
 test("a replacement of several lines finds its text in a checkout on Windows, and only once", () => {
   const replacement = { text: "a\nb", by: "c" };
   const texts = new Map([["one", "a\r\nb\r\n"]]);
-  replaceIn(texts, replacement);
+  replaceExactlyOnce(texts, replacement);
   expect(texts.get("one")).toBe("c\r\n");
-  expect(() => replaceIn(new Map(Object.entries({ one: "a\r\nb", two: "a\nb" })), replacement)).toThrow(
-    "2 places",
-  );
+  expect(() =>
+    replaceExactlyOnce(new Map(Object.entries({ one: "a\r\nb", two: "a\nb" })), replacement),
+  ).toThrow("2 places");
 });

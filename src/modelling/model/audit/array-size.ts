@@ -3,10 +3,10 @@
  * and arrays.
  */
 
-import { runMuted } from "../../schema/drafts/alarm.ts";
+import { runWithSignalsMuted } from "../../schema/drafts/alarm.ts";
 import { StateMisuse } from "../../schema/drafts/errors.ts";
 
-export class ArraySizes {
+export class ArraySizeMisuseDetector {
   #asked: { readonly array: object; readonly error: StateMisuse } | undefined;
 
   /** Notes that the code reads the property `name` of an array. */
@@ -15,7 +15,9 @@ export class ArraySizes {
     if (name !== "size") return;
     this.#asked ??= {
       array,
-      error: runMuted(() => new StateMisuse("an array, sequence or subset has no size: write length")),
+      error: runWithSignalsMuted(
+        () => new StateMisuse("an array, sequence or subset has no size: write length"),
+      ),
     };
   }
 

@@ -6,17 +6,21 @@
  * large one, it gets the states in which the code did something for the first time, and a sample.
  */
 
-import { alarm } from "../../schema/drafts/alarm.ts";
+import { modelCodeSignals } from "../../schema/drafts/alarm.ts";
 import { type Instance, packState, propertiesNamed } from "../instance.ts";
 import type { PlainStep } from "../plain.ts";
-import { watching } from "./built-ins/guards.ts";
-import { now } from "./built-ins/impure-calls.ts";
+import { runWithPurityGuards } from "./built-ins/guards.ts";
+import { unguardedNowMilliseconds } from "./built-ins/impure-calls.ts";
 import { comparedConstants, hasSensors, resetSensors, sensorReadings } from "./sensors.ts";
 import { StateAudit } from "./state-audit.ts";
 
-export { guarded, prepareLibraries, watching } from "./built-ins/guards.ts";
-export { now } from "./built-ins/impure-calls.ts";
-export { findCachedAnswers } from "./cached-answers.ts";
+export {
+  patchBuiltInsForLibraries,
+  runWithPatchedBuiltIns,
+  runWithPurityGuards,
+} from "./built-ins/guards.ts";
+export { unguardedNowMilliseconds } from "./built-ins/impure-calls.ts";
+export { findUnsoundCaching } from "./cached-answers.ts";
 
 /** A packed state, and the length of a shortest path to it; −1 if that is unknown. */
 export interface StateAtDepth {
@@ -25,7 +29,7 @@ export interface StateAtDepth {
 }
 
 /** A state for which a sensor has asked. */
-export interface RequestedState extends StateAtDepth {
+export interface AuditRequestedState extends StateAtDepth {
   /** Whether the run has taken its steps. */
   readonly hasSteps: boolean;
   /** The number of its steps by transition, if a sensor in a body asked. */
@@ -46,9 +50,9 @@ export interface VisitedStates {
 }
 
 /** The work for auditing a whole run: enough for a few thousand states, and a few tenths of a second. */
-export const AUDIT_WORK = 200_000;
+export const AUDIT_WORK_BUDGET = 200_000;
 /** The same for a model that is passed as an object, and so has no sensors: a few seconds. */
-export const AUDIT_WORK_WITHOUT_SENSORS = 3_000_000;
+export const SENSORLESS_AUDIT_WORK_BUDGET = 3_000_000;
 
 /** A sample has at least this many states, unless they take `MIN_SHARE` of the work. */
 const MIN_STATES = 16;
@@ -59,11 +63,11 @@ const MIN_SHARE = 0.01;
 const MAX_REPEATING = 1024;
 
 /** The audit of one run on one thread. */
-export class Audit {
+export class ModelCodeAudit {
   readonly #instance: Instance;
   readonly #properties: Instance["properties"];
   readonly #onState: (reached: StateAtDepth) => void;
-  #wanted: RequestedState[] = [];
+  #wanted: AuditRequestedState[] = [];
   /** The steps so far by transition, and the transitions that had none yet. */
   readonly #fired: Float64Array;
   #unfired: readonly number[];
@@ -94,8 +98,8 @@ export class Audit {
 
   /** To be called after the steps of each state.  @throws the error that a body has swallowed */
   afterSteps(state: Int32Array, depth: number): void {
-    if (alarm.error !== undefined) throw alarm.error;
-    if (alarm.wantsAudit) this.#want(state, depth);
+    if (modelCodeSignals.error !== undefined) throw modelCodeSignals.error;
+    if (modelCodeSignals.wantsAudit) this.#want(state, depth);
     for (let i = 0; i < this.#firedBefore.length; i++) this.#firedBefore[i] = this.#fired[i]!;
     for (let i = 0; i < this.#unfired.length; i++)
       if (this.#fired[this.#unfired[i]!]! > 0) this.#noteFirstSteps(state, depth);
@@ -109,7 +113,7 @@ export class Audit {
 
   /** Notes the states in which the sensors of properties have asked for an audit. */
   afterQuestions(depth: number): void {
-    alarm.wantsAudit = false;
+    modelCodeSignals.wantsAudit = false;
     // The run may end before it takes the steps of a state that a property was asked about.
     for (const asked of sensorReadings.states.splice(0)) this.#wanted.push({ ...asked, depth });
   }
@@ -135,7 +139,7 @@ export class Audit {
    * @param also runs a further check on each state that a sensor asked for
    * @throws ActionError or Misread for a mistake
    */
-  auditNoted(also?: (wanted: RequestedState) => void): void {
+  auditNoted(also?: (wanted: AuditRequestedState) => void): void {
     const { transitions } = this.#instance;
     if (this.#states !== undefined) this.#states.repeatsStores = true;
     for (const reached of this.#firstSteps.splice(0))
@@ -166,14 +170,14 @@ export class Audit {
   /** @returns whether it has audited all states, and not only a sample */
   #auditAll({ count, states, maxWork, sampleMilliseconds, isHurried }: VisitedStates): boolean {
     const audit = this.#begin();
-    const deadline = now() + sampleMilliseconds;
+    const deadline = unguardedNowMilliseconds() + sampleMilliseconds;
     const before = audit.work;
     let audited = 0;
     for (const reached of states()) {
       const work = audit.work - before;
       const isSample = work * count > maxWork * audited;
       const isEnough = isHurried || audited >= MIN_STATES || work > MIN_SHARE * maxWork;
-      if (isSample && isEnough && now() > deadline) return false;
+      if (isSample && isEnough && unguardedNowMilliseconds() > deadline) return false;
       this.#audit(reached, this.#properties, this.#instance.transitions);
       audited++;
     }
@@ -245,5 +249,5 @@ export function auditPath(
 function withAudit(instance: Instance, use: (audit: StateAudit) => void): void {
   if (instance.isPure) return;
   const audit = new StateAudit(instance);
-  watching(() => use(audit));
+  runWithPurityGuards(() => use(audit));
 }

@@ -4,12 +4,12 @@
  */
 
 import { StateMisuse } from "../../schema/drafts/errors.ts";
-import { type Blame, type BlameSubject, blameProperty } from "../blame.ts";
+import { type BlameSubject, blameProperty, type FailureBlame } from "../blame.ts";
 import { thrownText } from "../thrown.ts";
 
 /** The error for a body that is not deterministic, or that writes before its guards have passed. */
 export class Breach extends Error {
-  readonly blame: Blame | undefined;
+  readonly blame: FailureBlame | undefined;
 
   /** @param what the message, or what follows the subject in it */
   constructor(what: string, subject?: BlameSubject) {
@@ -24,7 +24,7 @@ export const actionBreach = (name: string, what: string): Breach =>
 
 /** A mistake that the audit found in a property. */
 export class PropertyMisuse extends StateMisuse {
-  readonly blame: Blame;
+  readonly blame: FailureBlame;
 
   constructor(name: string, cause: unknown) {
     super(`property ${name} threw ${thrownText(cause)}`, { cause });
@@ -40,5 +40,5 @@ export const BREACH_MESSAGES = {
 } as const;
 
 /** The explanation for a body or property that reads other parts of the state when it runs again. */
-export const CACHED_ANSWERS_MESSAGE =
+export const HIDDEN_CACHE_MESSAGE =
   "it keeps answers in a variable of its own, where one may be that of another state; it must depend on the state alone";

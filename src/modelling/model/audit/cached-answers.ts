@@ -6,13 +6,13 @@
 
 import { CodeUnit } from "../../schema/drafts/code-unit.ts";
 import { noAccessPatterns } from "../../schema/drafts/replaced-parts.ts";
-import type { Blame } from "../blame.ts";
+import type { FailureBlame } from "../blame.ts";
 import type { Instance } from "../instance.ts";
 import { parameterChoices } from "../plain.ts";
-import { actionBreach, Breach, CACHED_ANSWERS_MESSAGE } from "./breach.ts";
-import { guarded, watching } from "./built-ins/guards.ts";
+import { actionBreach, Breach, HIDDEN_CACHE_MESSAGE } from "./breach.ts";
+import { runWithPatchedBuiltIns, runWithPurityGuards } from "./built-ins/guards.ts";
 
-const KEEPS = `looked at other parts of the state when it was run again: ${CACHED_ANSWERS_MESSAGE}`;
+const KEEPS = `looked at other parts of the state when it was run again: ${HIDDEN_CACHE_MESSAGE}`;
 
 /** The number of states whose steps are tried, and the total number of choices. */
 const STATES = 16;
@@ -21,13 +21,13 @@ const CHOICES = 300;
 /** A body that caches answers, and the packed state in which it does. */
 interface Caching {
   readonly message: string;
-  readonly blame: Blame | undefined;
+  readonly blame: FailureBlame | undefined;
   readonly state: Int32Array;
 }
 
 /** Looks for such a body in the first states of a search. */
-export const findCachedAnswers = (instance: Instance): Caching | undefined =>
-  instance.isPure ? undefined : guarded(() => findIn(instance));
+export const findUnsoundCaching = (instance: Instance): Caching | undefined =>
+  instance.isPure ? undefined : runWithPatchedBuiltIns(() => findIn(instance));
 
 function findIn(instance: Instance): Caching | undefined {
   const { root, address, transitions } = instance;
@@ -80,7 +80,7 @@ function findIn(instance: Instance): Caching | undefined {
   const begin = state.slice();
   const attempt = (transition: Instance["init"], from: Int32Array): Caching | undefined => {
     try {
-      watching(() => tryAll(transition, from));
+      runWithPurityGuards(() => tryAll(transition, from));
     } catch (error) {
       // The search reports all other errors.
       if (error instanceof Breach) return { message: error.message, blame: error.blame, state: from };

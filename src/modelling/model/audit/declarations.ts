@@ -1,10 +1,15 @@
 /** Validates the declarations of a model at run time, because it may not have been type-checked. */
 
-import { requireFlag, requireNamed, requireSpelling, suggestionFor } from "../../schema/arguments.ts";
-import { requireArity, requireNoAction } from "../../schema/drafts/callbacks.ts";
+import {
+  didYouMeanSuffix,
+  rejectMisspeltOptions,
+  rejectStringAsFlag,
+  requireEntriesAsProperties,
+} from "../../schema/arguments.ts";
+import { rejectActionNameArgument, requireArity } from "../../schema/drafts/callbacks.ts";
 import { describeKind, noSuchFieldError } from "../../schema/drafts/errors.ts";
 import { Scalar } from "../../schema/drafts/type.ts";
-import { declarationOf } from "../declared.ts";
+import { declarationSiteOf } from "../declared.ts";
 import type { Action, Bound, Fault, Model, System } from "../model.ts";
 import type { Property, Specification } from "../property.ts";
 
@@ -81,7 +86,7 @@ export function checkDeclarations(declared: Model, system: System<unknown> | und
     checkAll(declared, system);
   } catch (error) {
     // The model's own code has returned by now, so no line of it is on the stack.
-    const calls = declarationOf(culprits.get(error as Error) ?? system)?.stack?.replace(/^.*/, "");
+    const calls = declarationSiteOf(culprits.get(error as Error) ?? system)?.stack?.replace(/^.*/, "");
     if (error instanceof Error && calls !== undefined)
       error.stack = `${error.name}: ${error.message}${calls}`;
     throw error;
@@ -96,10 +101,12 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
   requireKnown(model, "the model", declared, MODEL);
   if (![undefined, "violated"].includes(declared.expected))
     refuse(model, `expected is ${JSON.stringify(declared.expected)}: write "violated", or leave it out`);
-  for (const [name, bound] of Object.entries(requireNamed(`${model}: its bounds`, declared.bounds))) {
+  for (const [name, bound] of Object.entries(
+    requireEntriesAsProperties(`${model}: its bounds`, declared.bounds),
+  )) {
     requireKnown(model, `bound ${name}`, bound, BOUND);
     for (const flag of ["runsOut", "isFree", "isOptional", "isRestriction"] as const)
-      requireFlag(`${model}: ${flag} of ${name}`, bound[flag]);
+      rejectStringAsFlag(`${model}: ${flag} of ${name}`, bound[flag]);
   }
   if (typeof system !== "object")
     refuse(model, `its system is ${describeKind(system)}: return system(state, …)`);
@@ -108,7 +115,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
   const { init, actions, faults = {}, properties = {}, extraProperties = {} } = system;
   if (actions === undefined) refuse(model, "it has no actions");
   for (const [what, named] of Object.entries({ actions, faults, properties, extraProperties }))
-    requireNamed(`${model}: its ${what}`, named ?? {});
+    requireEntriesAsProperties(`${model}: its ${what}`, named ?? {});
   const twice = Object.keys(extraProperties ?? {}).find((name) => Object.hasOwn(properties ?? {}, name));
   if (twice !== undefined)
     refuse(
@@ -117,7 +124,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
       extraProperties[twice],
     );
   for (const [name, test] of Object.entries(
-    requireNamed(`${model}: its invariant`, system.invariant ?? {}),
+    requireEntriesAsProperties(`${model}: its invariant`, system.invariant ?? {}),
   )) {
     if (typeof test !== "function")
       refuse(model, `conjunct ${name} is ${describeKind(test)}: write ${name}: (s) => …, without always`);
@@ -136,8 +143,8 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
     requireKnown(model, name, declaration, word === "action" ? ACTION : FAULT);
     if (typeof parameters !== "object" || typeof body !== "function")
       refuse(model, `${name} needs parameters, if only {}, and a body: write ${word}({}, (s) => { … })`);
-    requireNamed(`${model}: the parameters of ${name}`, parameters);
-    requireFlag(`${model}: mayBeAbsent of ${name}`, declaration.mayBeAbsent);
+    requireEntriesAsProperties(`${model}: the parameters of ${name}`, parameters);
+    rejectStringAsFlag(`${model}: mayBeAbsent of ${name}`, declaration.mayBeAbsent);
     checkFairness(model, name, declaration as Action<unknown>);
   };
   if (init !== undefined) check("init", "action", init);
@@ -158,7 +165,9 @@ function checkRestsOn(model: string, { restsOn = {}, invariant = {}, ...rest }: 
   const names = [...conjuncts, ...properties];
   const isClaim = (name: string): boolean =>
     names.includes(name) || properties.some((property) => name.startsWith(`${property}/`));
-  for (const [claim, others] of Object.entries(requireNamed(`${model}: its restsOn`, restsOn))) {
+  for (const [claim, others] of Object.entries(
+    requireEntriesAsProperties(`${model}: its restsOn`, restsOn),
+  )) {
     if (!Array.isArray(others) || others.some((one) => typeof one !== "string"))
       refuse(model, `restsOn.${claim} is no list of names: write ${claim}: ["…", "…"]`);
     const steps = Object.keys({ ...rest.actions, ...rest.faults });
@@ -174,13 +183,13 @@ function checkRestsOn(model: string, { restsOn = {}, invariant = {}, ...rest }: 
         model,
         `restsOn names ${stray}, but only a conjunct in a list can have a prime. To rest on a property after a step, state it as a conjunct too`,
       );
-    const advice = suggestionFor(stray, names);
+    const advice = didYouMeanSuffix(stray, names);
     refuse(model, `restsOn names ${stray}, which is neither a conjunct nor a property${advice}`);
   }
 }
 
 function checkHints(model: string, { hints = {} }: System<unknown>): void {
-  for (const [name, hint] of Object.entries(requireNamed(`${model}: its hints`, hints))) {
+  for (const [name, hint] of Object.entries(requireEntriesAsProperties(`${model}: its hints`, hints))) {
     const { of = [], is, value } = Object(hint) as typeof hint;
     if (!/^[a-z_]\w*$/i.test(name)) refuse(model, `hint ${name} needs a name that a variable can have`);
     if (
@@ -205,10 +214,12 @@ function checkHints(model: string, { hints = {} }: System<unknown>): void {
 
 /** Checks the functions and flags beside the actions and properties, which only some commands use. */
 function checkOthers(model: string, system: System<unknown>): void {
-  requireFlag(`${model}: isPure`, system.isPure);
+  rejectStringAsFlag(`${model}: isPure`, system.isPure);
   for (const name of ["objects", "cost"] as const)
     requireArity(system[name], 1, `${model}: ${name}`, "the state", name);
-  for (const [path, isDead] of Object.entries(requireNamed(`${model}: its dead values`, system.dead ?? {}))) {
+  for (const [path, isDead] of Object.entries(
+    requireEntriesAsProperties(`${model}: its dead values`, system.dead ?? {}),
+  )) {
     const what = `dead["${path}"]`;
     const indices = path.split("[*]").length - 1;
     requireArity(isDead, indices + 2, `${model}: ${what}`, "the state, the indices and a message", path);
@@ -231,7 +242,7 @@ function checkProperty(
   // A text may describe the property, and asks nothing of the check.
   const asked = Object.entries(property).filter(([, value]) => typeof value !== "string");
   requireKnown(model, name, Object.fromEntries(asked), PROPERTY[property.kind]);
-  if (property.kind === "step") requireNoAction(property.test, `${model}: ${name}`, steps);
+  if (property.kind === "step") rejectActionNameArgument(property.test, `${model}: ${name}`, steps);
   if (property.kind === "refines") checkSpecification(model, name, property.specification, steps);
 }
 
@@ -242,8 +253,8 @@ function checkSpecification(
   steps: readonly string[],
 ): void {
   const { explain, outcomes = {}, witnesses = [] } = specification;
-  requireSpelling(`the specification of ${name}`, specification, OPTIONAL_IN_SPECIFICATION);
-  requireNoAction(explain, `${model}: explain of ${name}`, steps);
+  rejectMisspeltOptions(`the specification of ${name}`, specification, OPTIONAL_IN_SPECIFICATION);
+  rejectActionNameArgument(explain, `${model}: explain of ${name}`, steps);
   const stray = Object.keys(outcomes).find((action) => !steps.includes(action));
   if (stray !== undefined)
     refuse(
@@ -278,7 +289,7 @@ function requireKnown(model: string, what: string, given: object, names: readonl
   const stray = Object.keys(given).find((name) => !names.includes(name));
   if (stray === undefined) return;
   const error = noSuchFieldError(model, stray, what, names);
-  error.message += suggestionFor(stray, names);
+  error.message += didYouMeanSuffix(stray, names);
   throw error;
 }
 

@@ -6,12 +6,12 @@
 
 import { StateMisuse } from "../../schema/drafts/errors.ts";
 import { equal } from "../../schema/equal.ts";
-import { contentOf, contentOfValue } from "./content.ts";
-import { type ModelConstants, ownObjectsIn } from "./model-constants.ts";
-import { comparisonKeyOf, isLikeValue } from "./sorts.ts";
+import { canonicalTextOf, canonicalTextOfValue } from "./content.ts";
+import { type ModelConstants, nonStateObjectsIn } from "./model-constants.ts";
+import { isLikeValue, typeSortKey } from "./sorts.ts";
 import type { MutablePart } from "./strict/draft-observer.ts";
 
-export const IDENTITY_ADVICE =
+export const COMPARE_BY_EQUAL_ADVICE =
   "parts of the state are never the same object as other parts, values or constants: compare them by equal(a, b), which muchado exports, not by === or includes";
 
 /**
@@ -23,7 +23,7 @@ export const IDENTITY_ADVICE =
  * * `shared if flat`: like `shared`, but an object that the run has stored stands for nothing if it holds further objects.
  * * `apart`: a part is a new object each time that it is read.
  */
-export type IdentityMode = "own" | "bare" | "shared" | "shared with values" | "shared if flat" | "apart";
+export type ObjectSharingMode = "own" | "bare" | "shared" | "shared with values" | "shared if flat" | "apart";
 
 /** Each part is compared with at most this many others. */
 const MAX_PARTS = 64;
@@ -48,7 +48,7 @@ export class ObjectSharing {
   hasEquals = false;
   /** The paths that the run has written to. */
   readonly written: string[] = [];
-  readonly #identities: IdentityMode;
+  readonly #identities: ObjectSharingMode;
   readonly #constants: ModelConstants;
   readonly #keepsOrder: boolean;
   readonly #groupOf = new Map<object, Group>();
@@ -59,7 +59,7 @@ export class ObjectSharing {
   #enumerated: Set<string | undefined> | undefined;
 
   /** @param own the same code's run with its own objects */
-  constructor(identities: IdentityMode, constants: ModelConstants, own?: ObjectSharing) {
+  constructor(identities: ObjectSharingMode, constants: ModelConstants, own?: ObjectSharing) {
     this.#keepsOrder = own !== undefined && own.#enumerated !== undefined;
     this.#identities = identities;
     this.#constants = constants;
@@ -79,7 +79,7 @@ export class ObjectSharing {
     const known = this.#groupOf.get(part.view);
     if (known !== undefined) return this.#shown(known, part.view);
     // Code that copies a record field by field would make one copy of two parts.
-    if (comparisonKeyOf(part.type) === undefined || this.#enumerated?.has(part.parent)) return part.view;
+    if (typeSortKey(part.type) === undefined || this.#enumerated?.has(part.parent)) return part.view;
     const own = { draft: part.draft, type: part.type, path: part.path, isRow: part.isRow, state };
     const group = this.#groupFor(own) ?? this.#begin(part.view, part.draft, undefined);
     if (!this.#hasOrderOf(group, part.draft)) return part.view;
@@ -91,7 +91,7 @@ export class ObjectSharing {
     if (this.#identities === "bare") return value;
     const known = this.#groupOf.get(view);
     if (known !== undefined) return this.#shown(known, view);
-    const content = contentOfValue(value);
+    const content = canonicalTextOfValue(value);
     const group =
       this.#ofValues.get(content) ??
       this.#ofConstant(content) ??
@@ -107,7 +107,7 @@ export class ObjectSharing {
       this.#identities.startsWith("shared") &&
       this.sharedPaths.some((shared) => pathsOverlap(shared, path))
     )
-      throw new StateMisuse(IDENTITY_ADVICE);
+      throw new StateMisuse(COMPARE_BY_EQUAL_ADVICE);
   }
 
   /** Whether the run has put an object into the state, to which a part may be equal. */
@@ -127,17 +127,17 @@ export class ObjectSharing {
   #groupFor(part: ShownPart): Group | undefined {
     const accepts = (group: Group): boolean => group.parts.every((other) => this.#canShare(part, other));
     const rivals = this.#ofParts.filter(
-      (group) => comparisonKeyOf(group.parts[0]!.type) === comparisonKeyOf(part.type) && accepts(group),
+      (group) => typeSortKey(group.parts[0]!.type) === typeSortKey(part.type) && accepts(group),
     );
     const mayBeValue =
       isLikeValue(part.type) && (this.#ofValues.size > 0 || this.#constants.size > 0 || this.hasStored);
     if (rivals.length === 0 && !mayBeValue) return undefined;
-    const content = contentOf(part.draft);
+    const content = canonicalTextOf(part.draft);
     const ofValue = mayBeValue
       ? (this.#ofValues.get(content) ?? this.#ofConstant(content, { isPart: true }))
       : undefined;
     if (ofValue !== undefined && accepts(ofValue)) return ofValue;
-    return rivals.find(({ parts }) => contentOf(parts[0]!.draft) === content);
+    return rivals.find(({ parts }) => canonicalTextOf(parts[0]!.draft) === content);
   }
 
   /** Whether the code cannot tell `data` from that of the group by the order of their fields. */
@@ -162,7 +162,7 @@ export class ObjectSharing {
   }
 
   #constantWith(content: string): object | undefined {
-    const stored = this.#stored.length === 0 ? [] : [...ownObjectsIn(this.#stored)].slice(1);
+    const stored = this.#stored.length === 0 ? [] : [...nonStateObjectsIn(this.#stored)].slice(1);
     const fit =
       this.#identities === "shared if flat" ? stored.filter((own) => objectsIn(own).length === 0) : stored;
     return fit.findLast((own) => this.#constants.lend(own, content)) ?? this.#constants.withContent(content);
@@ -174,7 +174,7 @@ export class ObjectSharing {
    */
   #hasEqualCopies(constant: object, isPart: boolean): boolean {
     const inner = objectsIn(constant);
-    const contents = inner.map((one) => contentOf(one));
+    const contents = inner.map((one) => canonicalTextOf(one));
     const hasValues = !isPart || Array.isArray(constant);
     if (hasValues && new Set(contents).size < inner.length) return true;
     const standingFor = (content: string): object | undefined =>
@@ -202,7 +202,7 @@ export class ObjectSharing {
 
 /** All that lie within an object of the model's own, but not those within parts and values. */
 const objectsIn = (object: object): object[] =>
-  [...new Set([...ownObjectsIn(object)].flatMap(Object.values))].filter((one) => Object(one) === one);
+  [...new Set([...nonStateObjectsIn(object)].flatMap(Object.values))].filter((one) => Object(one) === one);
 
 /** Whether one path is the other, or leads to a part of it. */
 export function pathsOverlap(a: string, b: string): boolean {

@@ -6,23 +6,28 @@
 
 import type { AnyNode, WhileStatement } from "acorn";
 import { markInsertedCode } from "../../../base/javascript/function-source.ts";
-import { parse } from "../../../base/javascript/parse.ts";
-import { childrenOf, isFunction, isOptionalChain, targetsIn } from "../../../base/javascript/syntax-tree.ts";
-import { type Insertion, insert, type MappedCode } from "../bundling/insertions.ts";
+import { parseJavaScript } from "../../../base/javascript/parse.ts";
+import {
+  assignmentTargetsIn,
+  childrenOf,
+  isFunction,
+  isOptionalChain,
+} from "../../../base/javascript/syntax-tree.ts";
+import { applyTextInsertions, type MappedCode, type TextInsertion } from "../bundling/insertions.ts";
 import { arrayQueryIn } from "./array-query-syntax.ts";
 
 const SENSOR_RUNTIME = new URL("./sensors.js", import.meta.url);
 
 /** The module with sensors. */
-export function instrument({ code, mappings }: MappedCode): MappedCode {
+export function instrumentModule({ code, mappings }: MappedCode): MappedCode {
   const sensors = new Sensors();
-  sensors.visit(parse(code, { sourceType: "module" }), false);
+  sensors.visit(parseJavaScript(code, { sourceType: "module" }), false);
   const names =
     "queried: $probeQueried, spread: $probeSpread, query: $probeQuery, counts: $probeCounts, reach: $probeReach, present: $probePresent, left: $probeLeft, right: $probeRight, sought: $probeSought, target: $probeTarget";
   const prelude = `import { probesOfFile as $probesOfFile } from ${JSON.stringify(SENSOR_RUNTIME.href)}; const { ${names} } = $probesOfFile(${sensors.count});`;
   const start = code.startsWith("#!") ? code.indexOf("\n") + 1 : 0;
   const insertions = [[start, prelude] as const, ...sensors.insertions].sort(([a], [b]) => a - b);
-  return insert({ code, mappings }, insertions);
+  return applyTextInsertions({ code, mappings }, insertions);
 }
 
 const COMPARISONS = ["===", "!==", "==", "!="];
@@ -37,7 +42,7 @@ const STRAIGHT = ["ExpressionStatement", "VariableDeclaration", "FunctionDeclara
 
 class Sensors {
   /** In the order in which they nest. */
-  readonly insertions: Insertion[] = [];
+  readonly insertions: TextInsertion[] = [];
   count = 0;
   /** What to put around nodes that are still to be visited. */
   readonly #wrappers = new Map<AnyNode, (readonly [before: string, after: string])[]>();
@@ -78,7 +83,7 @@ class Sensors {
   }
 
   #target(pattern: AnyNode): void {
-    for (const target of targetsIn(pattern))
+    for (const target of assignmentTargetsIn(pattern))
       if (target.type === "MemberExpression" && target.computed && target.object.type !== "Super")
         this.#wrap(target.object, " $probeTarget((", "))");
   }

@@ -3,7 +3,7 @@
 import { StateMisuse } from "../../schema/drafts/errors.ts";
 
 /** The objects that one run of a body has put into the state. */
-export class StoredObjects {
+export class ObjectsStoredInState {
   readonly #stored = new Map<object, { readonly path: string; readonly text: string }>();
 
   /** Notes that `value` was copied to `path`. */

@@ -4,7 +4,7 @@
  */
 
 import { isHashConsed } from "../../schema/plain/hash-consing.ts";
-import { contentOf } from "./content.ts";
+import { canonicalTextOf } from "./content.ts";
 
 /** A model with more distinct constants is probably making them as it goes. */
 const MAX_CONSTANTS = 1024;
@@ -25,18 +25,18 @@ export class ModelConstants {
 
   /** Notes an object that a step has put into the state. It is a constant if an earlier step stored it, too. */
   noteStored(object: object): void {
-    for (const own of ownObjectsIn(object)) {
+    for (const own of nonStateObjectsIn(object)) {
       const was = this.#stored.get(own);
       if (was === undefined) this.#stored.set(own, true);
       if (was === undefined || was === null) continue;
-      const is = contentOf(own);
+      const is = canonicalTextOf(own);
       this.#stored.set(own, was === true || was === is ? is : null);
       if (was === true) this.add(own);
     }
   }
 
   add(constant: object): void {
-    if (this.#byContent.size < MAX_CONSTANTS) this.#byContent.set(contentOf(constant), constant);
+    if (this.#byContent.size < MAX_CONSTANTS) this.#byContent.set(canonicalTextOf(constant), constant);
   }
 
   /** A constant with this content. Code that gets it may write to it, so {@link restore} has to follow. */
@@ -48,14 +48,14 @@ export class ModelConstants {
 
   /** Like {@link withContent}, for a given object of the model: hands it out if it has this content. */
   lend(constant: object, content: string): object | undefined {
-    if (contentOf(constant) !== content) return undefined;
+    if (canonicalTextOf(constant) !== content) return undefined;
     this.protect(constant);
     return constant;
   }
 
   /** Lets {@link restore} undo writes to an object. */
   protect(object: object): void {
-    for (const own of ownObjectsIn(object))
+    for (const own of nonStateObjectsIn(object))
       this.#lent.push([own, Array.isArray(own) ? [...own] : { ...own }]);
   }
 
@@ -68,7 +68,7 @@ export class ModelConstants {
       this.#isLockHit = true;
       throw new TypeError("a constant stands in for this part");
     };
-    for (const own of ownObjectsIn(constant))
+    for (const own of nonStateObjectsIn(constant))
       for (const [name, field] of Object.entries(Object.getOwnPropertyDescriptors(own))) {
         const { value, configurable } = field;
         if (typeof value !== "object" || value === null || !configurable) continue;
@@ -108,7 +108,7 @@ function hasFields(own: object, fields: object): boolean {
 }
 
 /** An object and those inside it, without the parts and values of a state. */
-export function ownObjectsIn(object: object): Set<object> {
+export function nonStateObjectsIn(object: object): Set<object> {
   const found = new Set([object]);
   for (const own of found) {
     if ("$path" in own || isHashConsed(own)) found.delete(own);

@@ -7,7 +7,7 @@ import { type Instance, packState, propertiesNamed } from "../instance.ts";
 import { enabledSteps, initialStates, isSameState, plainDraftOf } from "../plain.ts";
 import { isPassingAnswer } from "../property.ts";
 import { actionBreach, BREACH_MESSAGES, Breach } from "./breach.ts";
-import { now } from "./built-ins/impure-calls.ts";
+import { unguardedNowMilliseconds } from "./built-ins/impure-calls.ts";
 
 /** The number of states whose steps are taken again, each at least once. */
 const STATES_REVISITED = 8;
@@ -76,8 +76,8 @@ export class DeterminismCheck {
     const again = (): string => JSON.stringify(initialStates(this.#instance, FIRST_STATES));
     const first =
       this.#first.length > 0 ? JSON.stringify(this.#first.map((words) => this.#plain(words))) : again();
-    const deadline = now() + MILLISECONDS;
-    for (let i = 0; i < FIRST_VISITS && (i === 0 || now() < deadline); i++) {
+    const deadline = unguardedNowMilliseconds() + MILLISECONDS;
+    for (let i = 0; i < FIRST_VISITS && (i === 0 || unguardedNowMilliseconds() < deadline); i++) {
       if (again() !== first)
         return {
           breach: actionBreach(this.#instance.init.name, BREACH_MESSAGES.differs),
@@ -86,12 +86,12 @@ export class DeterminismCheck {
         };
     }
     for (let i = 0; i < (this.#visits.length === 0 ? 0 : VISITS); i++) {
-      if (i >= this.#visits.length && now() > deadline + MILLISECONDS) break;
+      if (i >= this.#visits.length && unguardedNowMilliseconds() > deadline + MILLISECONDS) break;
       const visit = this.#visits[i % this.#visits.length]!;
       const { words, depth } = visit;
       const breach =
         findStepDivergence(this.#instance, words, visit.steps) ??
-        findAnswerDivergence(this.#instance, words, properties);
+        findInvariantDivergence(this.#instance, words, properties);
       if (breach !== undefined) return { breach, words, depth };
     }
     return undefined;
@@ -120,7 +120,7 @@ export function findStepDivergence(
 }
 
 /** Names the invariant that fails on plain data, though no packed state has violated it; `undefined` if none. */
-export function findAnswerDivergence(
+export function findInvariantDivergence(
   instance: Instance,
   words: Int32Array,
   properties: readonly string[],

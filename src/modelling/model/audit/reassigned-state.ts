@@ -2,7 +2,11 @@
 
 import type { AnyNode } from "acorn";
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { type AnyFunction, parameterOf, sourceOf } from "../../../base/javascript/function-source.ts";
+import {
+  type AnyFunction,
+  functionParameterAt,
+  originalFunctionText,
+} from "../../../base/javascript/function-source.ts";
 import type { VariableReference } from "../../../base/javascript/scopes.ts";
 import { StateMisuse } from "../../schema/drafts/errors.ts";
 
@@ -10,7 +14,7 @@ const LOST =
   "the body assigns a next state to its parameter, which is not used: change the state itself, as in s.count = s.count + 1";
 
 /** @throws Misread if a body assigns an object literal to its state, and keeps the state under no other name */
-export function requireStateKept(body: AnyFunction): void {
+export function requireStateNotReplaced(body: AnyFunction): void {
   const uses = usesIfAssigned(body);
   const isKept = ({ node, parent }: VariableReference): boolean =>
     (parent.type === "VariableDeclarator" && parent.id.type === "Identifier") ||
@@ -23,7 +27,7 @@ export function requireStateKept(body: AnyFunction): void {
  * `s = next(s)` from a function that changes `s` and returns it.
  * @throws Misread if the body assigns to its state
  */
-export function requireNoAssignment(body: AnyFunction): void {
+export function requireStateNotReassigned(body: AnyFunction): void {
   if (usesIfAssigned(body).some((use) => assignedBy(use) !== undefined)) throw new StateMisuse(LOST);
 }
 
@@ -36,10 +40,10 @@ const FIRST_PARAMETER = /^(?:[^(=]*\(\s*)?([\p{ID_Continue}$]+)/u;
 function usesIfAssigned(body: AnyFunction): readonly VariableReference[] {
   if (typeof body !== "function") return [];
   return getOrCreate(known, body, () => {
-    const source = sourceOf(body);
+    const source = originalFunctionText(body);
     const name = FIRST_PARAMETER.exec(source)?.[1]?.replaceAll("$", "\\$");
     if (name === undefined || !new RegExp(`(?<![.\\w$])${name}\\s*=(?![=>])`).test(source)) return [];
-    return parameterOf(body, 0)?.uses ?? [];
+    return functionParameterAt(body, 0)?.uses ?? [];
   });
 }
 

@@ -5,20 +5,20 @@
 
 import { types } from "node:util";
 import { StateMisuse } from "../../schema/drafts/errors.ts";
-import type { AnyType } from "../../schema/drafts/type.ts";
+import type { AnySchemaType } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
 import { isHashConsed } from "../../schema/plain/hash-consing.ts";
 import { RecordPlace } from "../../schema/types/record.ts";
-import type { StoredObjects } from "./lost-writes.ts";
+import type { ObjectsStoredInState } from "./lost-writes.ts";
 
 /**
  * Any other object is the value of an expression such as `s.lease = { age: 0 }`, and means that the action was enabled.
  * @throws Misread
  */
-export function requireNoResult(
+export function requireNoReturnedState(
   answer: unknown,
   root: RecordPlace<object, unknown>,
-  stored: StoredObjects,
+  stored: ObjectsStoredInState,
 ): void {
   if (typeof answer === "function")
     throw new StateMisuse("the body returned a function, which nobody calls: write (s, { … }) => { … }");
@@ -29,7 +29,7 @@ export function requireNoResult(
     if (typeof one !== "object" || one === null || "$path" in one || stored.has(one)) return false;
     if (isHashConsed(one)) return false;
     const names = Object.keys(one);
-    const isOf = (type: AnyType): boolean =>
+    const isOf = (type: AnySchemaType): boolean =>
       type instanceof RecordPlace &&
       (type === root || type.names.length === names.length) &&
       names.every((name) => type.names.includes(name));

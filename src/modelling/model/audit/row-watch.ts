@@ -4,9 +4,9 @@
  */
 
 import type { AccessPatterns } from "../../schema/drafts/replaced-parts.ts";
-import type { AnyType } from "../../schema/drafts/type.ts";
+import type { AnySchemaType } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
-import { RowsPlace } from "../../schema/types/rows.ts";
+import { NestedArrayPlace } from "../../schema/types/rows.ts";
 import type { Model } from "../model.ts";
 
 const WATCHED_STATES = 16_384;
@@ -20,30 +20,30 @@ const watched = new WeakSet<AccessPatterns>();
 
 interface Built {
   readonly model: Model;
-  readonly root: AnyType;
+  readonly root: AnySchemaType;
   readonly accessPatterns: AccessPatterns;
 }
 
 /** Notes that a caller has passed this model as an object. */
-export function noteInHand(model: Model): void {
+export function markModelUninstrumented(model: Model): void {
   if (!unwatched.has(model)) unwatched.set(model, []);
 }
 
 /** Returns `variant`, which runs the code of `model`, and so is in hand if that is. */
-export function variantOf(model: Model, variant: Model): Model {
+export function registerModelVariant(model: Model, variant: Model): Model {
   if (unwatched.has(model)) unwatched.set(variant, unwatched.get(model)!);
   return variant;
 }
 
 /** Lets a new instance expect the assignment, if it needs to. */
-export function beginRowWatch({ model, root, accessPatterns }: Built): void {
-  if (!unwatched.has(model) || !typesIn(root).some((type) => type instanceof RowsPlace)) return;
+export function beginElementWriteWatch({ model, root, accessPatterns }: Built): void {
+  if (!unwatched.has(model) || !typesIn(root).some((type) => type instanceof NestedArrayPlace)) return;
   accessPatterns.assignsElements = true;
   watched.add(accessPatterns);
 }
 
 /** @returns whether the watch has ended just now, so that the search should begin again with faster code */
-export function endRowWatch({ model, accessPatterns }: Built, states: number): boolean {
+export function endElementWriteWatchIfDue({ model, accessPatterns }: Built, states: number): boolean {
   // Only a real assignment sets `keepsReplaced` too.
   if (states <= WATCHED_STATES || accessPatterns.keepsReplaced || !watched.delete(accessPatterns))
     return false;
@@ -52,5 +52,5 @@ export function endRowWatch({ model, accessPatterns }: Built, states: number): b
   return true;
 }
 
-export const rowWarnings = (model: Model): string[] =>
+export const elementWriteWarnings = (model: Model): string[] =>
   unwatched.get(model)?.some(({ assignsElements }) => assignsElements) ? [LATE_ASSIGNMENT] : [];

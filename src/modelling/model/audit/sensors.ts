@@ -4,15 +4,15 @@
  * equal objects apart.
  */
 
-import { alarm } from "../../schema/drafts/alarm.ts";
+import { modelCodeSignals } from "../../schema/drafts/alarm.ts";
 import { beforeArrayQuery, beforeSpreadQuery, noteArrayQuery } from "../../schema/drafts/array-queries.ts";
-import { beforeAssignment } from "../../schema/drafts/guarded-arrays.ts";
+import { elementAssignmentTarget } from "../../schema/drafts/guarded-arrays.ts";
 import { equal } from "../../schema/equal.ts";
 import { isHashConsed } from "../../schema/plain/hash-consing.ts";
-import { contentOfValue, knownContent } from "./content.ts";
-import { valueBehind } from "./strict/strict-values.ts";
+import { cachedCanonicalText, canonicalTextOfValue } from "./content.ts";
+import { unwrapStrictView } from "./strict/strict-values.ts";
 
-export { sourceOf } from "../../../base/javascript/function-source.ts";
+export { originalFunctionText } from "../../../base/javascript/function-source.ts";
 
 /** What sensors have seen since {@link resetSensors}. */
 export const sensorReadings: {
@@ -23,7 +23,7 @@ export const sensorReadings: {
   /** Holds the stack of the latest comparison of equal objects, while `keepsStack` is set. */
   comparison: Error | undefined;
   keepsStack: boolean;
-  /** How many branches were reached, and how many runs they have reported; see {@link watchBranches}. */
+  /** How many branches were reached, and how many runs they have reported; see {@link countNextBranchRuns}. */
   branches: number;
   branchRuns: number;
 } = {
@@ -49,7 +49,7 @@ const files: {
 let reportedRuns = 1;
 
 /** Lets each branch count its next `times` runs in `seen.branchRuns`. Only its very first run asks for an audit. */
-export function watchBranches(times: number): void {
+export function countNextBranchRuns(times: number): void {
   reportedRuns = times;
   for (const { counts, runs } of files)
     for (const sensor of runs.keys()) if (runs[sensor]! > 0) [counts[sensor], runs[sensor]] = [0, 1];
@@ -68,11 +68,11 @@ export function resetSensors(): void {
   reportedRuns = 1;
   sensorReadings.states.length = 0;
   sensorReadings.constants.clear();
-  alarm.wantsAudit = false;
+  modelCodeSignals.wantsAudit = false;
 }
 
 /** The functions for the `count` sensors of one file. */
-export function probesOfFile(count: number) {
+export function createFileSensors(count: number) {
   const counts = new Int32Array(new ArrayBuffer(4 * count));
   const runs = new Int32Array(count);
   files.push({ counts, runs });
@@ -85,8 +85,8 @@ export function probesOfFile(count: number) {
       wasSame[sensor] = 1;
       return;
     }
-    if (alarm.isMuted) {
-      if (sensorReadings.keepsStack && areMistaken(valueBehind(a), valueBehind(b)))
+    if (modelCodeSignals.isMuted) {
+      if (sensorReadings.keepsStack && areMistaken(unwrapStrictView(a), unwrapStrictView(b)))
         sensorReadings.comparison = new Error();
       return;
     }
@@ -94,7 +94,7 @@ export function probesOfFile(count: number) {
     const times = ++counts[sensor]!;
     // A valid test of identity comes here again and again.
     if ((times & (times - 1)) !== 0) return;
-    alarm.wantsAudit = true;
+    modelCodeSignals.wantsAudit = true;
     for (const one of [a, b])
       if (!isOfState(one) && sensorReadings.constants.size < MAX_CONSTANTS)
         sensorReadings.constants.set(one, () => wasSame[sensor] === 1);
@@ -105,12 +105,12 @@ export function probesOfFile(count: number) {
   }
 
   function reach(sensor: number): void {
-    if (alarm.isMuted) return;
+    if (modelCodeSignals.isMuted) return;
     sensorReadings.branchRuns++;
     if (runs[sensor] === 0) {
       runs[sensor] = 1;
       sensorReadings.branches++;
-      alarm.wantsAudit = true;
+      modelCodeSignals.wantsAudit = true;
     }
     if (++runs[sensor]! > reportedRuns) counts[sensor] = 1;
   }
@@ -122,7 +122,7 @@ export function probesOfFile(count: number) {
     query: noteArrayQuery,
     counts,
     reach,
-    target: beforeAssignment,
+    target: elementAssignmentTarget,
     present: <V>(value: V, sensor: number): V => {
       if (counts[sensor] === 0 && value !== null && value !== undefined) reach(sensor);
       return value;
@@ -146,9 +146,10 @@ const isOfState = (thing: object): boolean => "$path" in thing || isHashConsed(t
 
 /** Whether two distinct objects are equal in content, so that comparing them by `===` is probably a mistake. */
 function areMistaken(a: object, b: object): boolean {
-  const [one, other] = [knownContent(a), knownContent(b)];
+  const [one, other] = [cachedCanonicalText(a), cachedCanonicalText(b)];
   if (one !== undefined && other !== undefined) return a !== b && one === other;
-  if (isHashConsed(a) && isHashConsed(b)) return a !== b && contentOfValue(a) === contentOfValue(b);
+  if (isHashConsed(a) && isHashConsed(b))
+    return a !== b && canonicalTextOfValue(a) === canonicalTextOfValue(b);
   if (!isOfState(a) && !isOfState(b)) return false;
   if (isRow(a) && isRow(b) && a.$path !== b.$path) return false;
   const isData = (thing: object): boolean =>

@@ -3,31 +3,31 @@
  * for another.
  */
 
-import { type AnyType, Scalar } from "../../schema/drafts/type.ts";
+import { type AnySchemaType, Scalar } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
-import { CellsPlace } from "../../schema/types/array.ts";
+import { ScalarArrayPlace } from "../../schema/types/array.ts";
 import { InternedType } from "../../schema/types/interned.ts";
 import { ListPlace } from "../../schema/types/list.ts";
 import { RecordPlace } from "../../schema/types/record.ts";
 import { RecordValueType } from "../../schema/types/record-values.ts";
-import { RowsPlace } from "../../schema/types/rows.ts";
+import { NestedArrayPlace } from "../../schema/types/rows.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import type { Instance } from "../instance.ts";
 
-const sorts = new WeakMap<AnyType, string | undefined>();
+const sorts = new WeakMap<AnySchemaType, string | undefined>();
 
 /** A key that is equal for types of the same sort; `undefined` for types whose parts are never compared. */
-export function comparisonKeyOf(type: AnyType): string | undefined {
+export function typeSortKey(type: AnySchemaType): string | undefined {
   if (!sorts.has(type)) sorts.set(type, makeSort(type));
   return sorts.get(type);
 }
 
 /** Whether a record has no lists, sets or arrays in it, so that it is read like a value or an ordinary object. */
-export const isLikeValue = (type: AnyType): boolean => comparisonKeyOf(type)?.startsWith("value") === true;
+export const isLikeValue = (type: AnySchemaType): boolean => typeSortKey(type)?.startsWith("value") === true;
 
-function makeSort(type: AnyType): string | undefined {
+function makeSort(type: AnySchemaType): string | undefined {
   if (type instanceof RecordPlace || type instanceof RecordValueType) {
-    const fields: readonly (readonly [string, AnyType])[] = type.fields;
+    const fields: readonly (readonly [string, AnySchemaType])[] = type.fields;
     const isValue = ([, field]: (typeof fields)[number]): boolean =>
       field instanceof Scalar || isLikeValue(field);
     const names = fields.map((field) =>
@@ -36,20 +36,20 @@ function makeSort(type: AnyType): string | undefined {
     return `${fields.every(isValue) ? "value" : "record"} of ${names.sort()}`;
   }
   if (type instanceof ListPlace) return `list of ${type.item.size}`;
-  if (type instanceof CellsPlace) return `array of ${type.index.domain}`;
+  if (type instanceof ScalarArrayPlace) return `array of ${type.index.domain}`;
   if (!(type instanceof SetPlace)) return undefined;
   const { item, isBag } = type;
   return `${isBag ? "bag" : "set"} of ${item.domain} ${item instanceof RecordValueType ? item.tag : ""}`;
 }
 
 /** An array of parts has no sort, but it tells its record from others. */
-const sortOfField = (type: AnyType): string | undefined =>
-  type instanceof RowsPlace
+const sortOfField = (type: AnySchemaType): string | undefined =>
+  type instanceof NestedArrayPlace
     ? `array of ${type.index.domain} of ${sortOfField(type.row)}`
-    : comparisonKeyOf(type);
+    : typeSortKey(type);
 
 /** The types of the parts that can be equal to another part of the same state, or to a value. */
-export function typesWithEquals({ root, transitions }: Instance): ReadonlySet<AnyType> {
+export function typesWithEqualParts({ root, transitions }: Instance): ReadonlySet<AnySchemaType> {
   const places = placesIn(root, false);
   const parameters = transitions.flatMap(({ parameters }) =>
     parameters.flatMap(([, { type }]) => type ?? []),
@@ -57,10 +57,10 @@ export function typesWithEquals({ root, transitions }: Instance): ReadonlySet<An
   const values = [root, ...parameters].flatMap(typesIn);
   // Any record can be equal to a JSON value.
   const hasJson = values.some((type) => type instanceof InternedType);
-  const all = [...places, ...values.filter((type) => type instanceof RecordValueType)].map(comparisonKeyOf);
+  const all = [...places, ...values.filter((type) => type instanceof RecordValueType)].map(typeSortKey);
   const isShared = (sort: string | undefined): boolean => all.indexOf(sort) !== all.lastIndexOf(sort);
   return new Set(
-    places.filter((type) => isShared(comparisonKeyOf(type)) || (hasJson && type instanceof RecordPlace)),
+    places.filter((type) => isShared(typeSortKey(type)) || (hasJson && type instanceof RecordPlace)),
   );
 }
 
@@ -68,15 +68,15 @@ export function typesWithEquals({ root, transitions }: Instance): ReadonlySet<An
  * The types of all parts. A type that an array repeats is listed twice, except the array's own records, which are never
  * shared.
  */
-function placesIn(type: AnyType, isRepeated: boolean): AnyType[] {
+function placesIn(type: AnySchemaType, isRepeated: boolean): AnySchemaType[] {
   const own =
-    comparisonKeyOf(type) === undefined || type instanceof RecordValueType
+    typeSortKey(type) === undefined || type instanceof RecordValueType
       ? []
       : isRepeated
         ? [type, type]
         : [type];
   if (type instanceof RecordPlace)
     return [...own, ...type.fields.flatMap(([, field]) => placesIn(field, isRepeated))];
-  if (!(type instanceof RowsPlace)) return own;
+  if (!(type instanceof NestedArrayPlace)) return own;
   return placesIn(type.row, true).slice(type.row instanceof RecordPlace ? 1 : 0);
 }

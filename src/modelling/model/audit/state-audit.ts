@@ -3,16 +3,16 @@
  * notice.
  */
 
-import { alarm, runMuted, takeError } from "../../schema/drafts/alarm.ts";
+import { modelCodeSignals, runWithSignalsMuted, takePendingError } from "../../schema/drafts/alarm.ts";
 import { StateMisuse } from "../../schema/drafts/errors.ts";
 import { hashCons } from "../../schema/plain/hash-consing.ts";
-import { isSame } from "../../schema/plain/same.ts";
+import { hasSameJsonText } from "../../schema/plain/same.ts";
 import { type RunUnwatched, rebindParts } from "../../schema/same-parts.ts";
-import { RowsPlace } from "../../schema/types/rows.ts";
+import { NestedArrayPlace } from "../../schema/types/rows.ts";
 import { type Instance, systemOf, type Transition } from "../instance.ts";
 import {
   ActionError,
-  isUntyped,
+  isUntypedParameter,
   parameterChoices,
   ReusableDraft,
   rebindChoice,
@@ -20,19 +20,19 @@ import {
   stepLabelOf,
 } from "../plain.ts";
 import type { Property } from "../property.ts";
-import { ArraySizes } from "./array-size.ts";
+import { ArraySizeMisuseDetector } from "./array-size.ts";
 import { PropertyMisuse } from "./breach.ts";
-import { contentOf } from "./content.ts";
-import { IDENTITY_ADVICE, type IdentityMode, ObjectSharing, pathsOverlap } from "./identity.ts";
-import { StoredObjects } from "./lost-writes.ts";
+import { canonicalTextOf } from "./content.ts";
+import { COMPARE_BY_EQUAL_ADVICE, ObjectSharing, type ObjectSharingMode, pathsOverlap } from "./identity.ts";
+import { ObjectsStoredInState } from "./lost-writes.ts";
 import { ModelConstants } from "./model-constants.ts";
-import { requireNoAssignment } from "./reassigned-state.ts";
-import { requireNoResult } from "./returned-state.ts";
+import { requireStateNotReassigned } from "./reassigned-state.ts";
+import { requireNoReturnedState } from "./returned-state.ts";
 import { hasSensors, sensorReadings } from "./sensors.ts";
-import { typesWithEquals } from "./sorts.ts";
+import { typesWithEqualParts } from "./sorts.ts";
 import type { DraftObserver } from "./strict/draft-observer.ts";
 import { WrongIndex } from "./strict/strict-draft.ts";
-import { StrictValues } from "./strict/strict-values.ts";
+import { StrictValueViews } from "./strict/strict-values.ts";
 
 /** Model code that can be run several times. It returns its result as comparable data. */
 type Code = () => unknown;
@@ -67,10 +67,10 @@ export class StateAudit {
   #hasListedState = false;
   readonly #instance: Instance;
   readonly constants = new ModelConstants();
-  readonly #stored = new StoredObjects();
-  readonly #sizes = new ArraySizes();
+  readonly #stored = new ObjectsStoredInState();
+  readonly #sizes = new ArraySizeMisuseDetector();
   readonly #stages: readonly [before: ReusableDraft, after: ReusableDraft];
-  readonly #values: StrictValues;
+  readonly #values: StrictValueViews;
   readonly #shown = (value: unknown): unknown => this.#values.within(value);
   readonly #remembered: object[] = [];
   #sharing = new ObjectSharing("own", this.constants);
@@ -78,7 +78,7 @@ export class StateAudit {
   readonly #testingIdentity = new Set<object>();
 
   constructor(instance: Instance) {
-    const withEquals = typesWithEquals(instance);
+    const withEquals = typesWithEqualParts(instance);
     const observer = (state: number): DraftObserver => ({
       reading: () => {
         if (++this.work > this.#maxWork) throw new RangeError("it does not end with other objects");
@@ -102,7 +102,7 @@ export class StateAudit {
     });
     this.#instance = instance;
     this.#stages = [new ReusableDraft(instance, observer(0)), new ReusableDraft(instance, observer(1))];
-    this.#values = new StrictValues(instance.root, observer(0));
+    this.#values = new StrictValueViews(instance.root, observer(0));
   }
 
   /**
@@ -124,7 +124,7 @@ export class StateAudit {
       if (transition === undefined) return;
       // The choice may hold parts of another draft. A run that shares objects could not find their places in this one.
       this.#sharing = new ObjectSharing("bare", this.constants);
-      const own = transition.parameters.some(isUntyped)
+      const own = transition.parameters.some(isUntypedParameter)
         ? rebindParts(this.#stages[0].show(state), { ...choice })
         : choice;
       this.#auditSteps(state, transition, [own], successors);
@@ -139,7 +139,7 @@ export class StateAudit {
     if (this.#remembered.length < MAX_REMEMBERED) this.#remembered.push(state);
     this.work += WORK_OF_RUN + this.#instance.words;
     this.#isOfStep = false;
-    runMuted(() => {
+    runWithSignalsMuted(() => {
       const successors: object[] = [];
       auditSteps(successors);
       this.#auditProperties(state, properties, successors);
@@ -208,7 +208,7 @@ export class StateAudit {
     let values = choice;
     // The head of a channel is an ordinary object. As a value, it gets a strict view.
     for (const [name, { within }] of transition.parameters)
-      if (within instanceof RowsPlace)
+      if (within instanceof NestedArrayPlace)
         values = { ...values, [name]: hashCons(Object.freeze({ ...(choice[name] as object) }), false) };
     return () => {
       const draft = stage.show(state);
@@ -217,7 +217,7 @@ export class StateAudit {
         draft,
         rebindChoice(draft, transition, values, this.#shown, this.#barely),
       );
-      requireNoResult(answer, this.#instance.root, this.#stored);
+      requireNoReturnedState(answer, this.#instance.root, this.#stored);
       this.#stored.check();
       if (answer !== false && this.#hasListedState) this.#requireEffect(transition, state, stage.state);
       return answer !== false && stage.state;
@@ -238,10 +238,10 @@ export class StateAudit {
   /** @throws Misread if a step has changed nothing because its body assigned the next state to a variable */
   #requireEffect(transition: Transition, before: object, after: object): void {
     const { root, init } = this.#instance;
-    if (!root.keys.every((name) => isSame(before[name as never], after[name as never]))) return;
+    if (!root.keys.every((name) => hasSameJsonText(before[name as never], after[name as never]))) return;
     // The body of a fault's transition only wraps the one that the model wrote.
     const fault = transition === init ? undefined : systemOf(this.#instance)?.faults?.[transition.name];
-    requireNoAssignment((fault ?? transition).body);
+    requireStateNotReassigned((fault ?? transition).body);
   }
 
   /** Code that asks a property about a state, or about each of its steps. */
@@ -250,7 +250,7 @@ export class StateAudit {
     const ask = (question: (draft: unknown) => unknown): Code => {
       return () => {
         const answer = question(before.show(state));
-        return typeof answer === "object" ? contentOf(answer) : answer;
+        return typeof answer === "object" ? canonicalTextOf(answer) : answer;
       };
     };
     switch (property.kind) {
@@ -295,7 +295,7 @@ export class StateAudit {
     const comparison = this.#comparisonIn(code);
     // What code reads out of a stored object is not shared. So where no sensor has seen a comparison, that may be the cause.
     if (comparison === undefined && hasSensors() && !this.#differs(code, own, "shared if flat")) return own;
-    throw Object.assign(new StateMisuse(IDENTITY_ADVICE), comparison && { stack: comparison.stack });
+    throw Object.assign(new StateMisuse(COMPARE_BY_EQUAL_ADVICE), comparison && { stack: comparison.stack });
   }
 
   /** Notes the objects that the last run has stored.  @returns whether another run could reveal more */
@@ -306,20 +306,20 @@ export class StateAudit {
     return (isFirstRun && this.repeatsStores) || this.constants.size > known;
   }
 
-  #run(code: Code, identities: IdentityMode, own?: ObjectSharing): Outcome {
+  #run(code: Code, identities: ObjectSharingMode, own?: ObjectSharing): Outcome {
     const sharing = new ObjectSharing(identities, this.constants, own);
     this.#sharing = sharing;
     this.work += WORK_OF_RUN;
     const start = this.work;
     this.#maxWork = identities === "own" ? Infinity : start + 2 * this.#workOfOwn + MAX_WORK_OF_RUN;
     this.#stored.clear();
-    alarm.error = undefined;
+    modelCodeSignals.error = undefined;
     try {
       const result = code();
-      const swallowed = takeError() ?? this.#sizes.take();
+      const swallowed = takePendingError() ?? this.#sizes.take();
       return swallowed === undefined ? { sharing, result } : { sharing, thrown: swallowed };
     } catch (thrown) {
-      const first = takeError();
+      const first = takePendingError();
       return { sharing, thrown: thrown instanceof ActionError ? thrown : (first ?? thrown) };
     } finally {
       this.#maxWork = Infinity;
@@ -332,13 +332,13 @@ export class StateAudit {
   }
 
   /** Whether code behaves differently from its `own` run when it gets other objects. */
-  #differs(code: Code, own: Outcome, identities: IdentityMode): boolean {
+  #differs(code: Code, own: Outcome, identities: ObjectSharingMode): boolean {
     const other = this.#run(code, identities, own.sharing);
     const { written } = own.sharing;
     // A write to a shared object ends the run. That says nothing if the code writes there anyway.
     if (this.constants.restore()) return written.length === 0;
     if (!("result" in own)) return false;
-    if ("result" in other) return !isSame(own.result, other.result);
+    if ("result" in other) return !hasSameJsonText(own.result, other.result);
     return !other.sharing.sharedPaths.some((shared) => written.some((path) => pathsOverlap(shared, path)));
   }
 

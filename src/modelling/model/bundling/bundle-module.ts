@@ -6,8 +6,8 @@ import { pathToFileURL } from "node:url";
 import type { BuildFailure, Plugin } from "esbuild";
 import { displayPath } from "../stack.ts";
 import { bundledModelFile } from "./bundled-models.ts";
-import { build } from "./bundler.ts";
-import { ENGINE_NAMESPACE, engineFiles, engineNameOf } from "./engine-modules.ts";
+import { buildWithEsbuild } from "./bundler.ts";
+import { ENGINE_NAMESPACE, engineImportNameOf, engineModuleUrls } from "./engine-modules.ts";
 
 /** An ES module, and its source map. */
 export interface Bundle {
@@ -28,12 +28,12 @@ export interface BundleOptions {
 
 const CHATTER = ["log", "info", "debug", "dir", "table"];
 
-/** @throws an error that {@link bundleProblem} explains */
+/** @throws an error that {@link explainBundleError} explains */
 export async function bundleModule(
   path: string,
   { outfile, files, keepsConsole, replaced }: BundleOptions,
 ): Promise<Bundle> {
-  const { outputFiles } = await build({
+  const { outputFiles } = await buildWithEsbuild({
     entryPoints: [resolve(path)],
     outfile,
     bundle: true,
@@ -63,7 +63,7 @@ export async function bundleModule(
 }
 
 /** Why the module at `path` could not be bundled, with file, line and column; `undefined` for any other error. */
-export function bundleProblem(path: string, error: unknown): string | undefined {
+export function explainBundleError(path: string, error: unknown): string | undefined {
   const [first] = (error as Partial<BuildFailure>).errors ?? [];
   if (first === undefined) return undefined;
   const { file, line, column } = first.location ?? { file: path };
@@ -99,7 +99,7 @@ const engine: Plugin = {
   name: "engine",
   setup(build) {
     build.onResolve({ filter: /^muchado(\/|$)/ }, ({ path }) =>
-      engineFiles.has(path) ? { path, namespace: ENGINE_NAMESPACE } : undefined,
+      engineModuleUrls.has(path) ? { path, namespace: ENGINE_NAMESPACE } : undefined,
     );
     build.onResolve({ filter: /^muchado\/models\// }, ({ path }) => {
       const file = bundledModelFile(path);
@@ -107,12 +107,12 @@ const engine: Plugin = {
       return file === undefined ? { errors: [{ text }] } : { path: file };
     });
     build.onResolve({ filter: /^\..*\.[tj]s$/ }, ({ path, resolveDir }) => {
-      const name = engineNameOf(resolve(resolveDir, path));
+      const name = engineImportNameOf(resolve(resolveDir, path));
       return name === undefined ? undefined : { path: name, namespace: ENGINE_NAMESPACE };
     });
     build.onResolve({ filter: /^file:/ }, ({ path }) => ({ path, external: true }));
     build.onLoad({ filter: /^/, namespace: ENGINE_NAMESPACE }, async ({ path }) => {
-      const { href } = engineFiles.get(path)!;
+      const { href } = engineModuleUrls.get(path)!;
       const names = Object.keys((await import(href)) as object);
       return { contents: `export { ${names.join(", ")} } from ${JSON.stringify(href)};` };
     });

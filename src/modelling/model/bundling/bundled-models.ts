@@ -11,7 +11,7 @@ const PREFIX = "muchado/models/";
 export const NAMED_MODELS_FOLDER = join(packageFolder, "lib", "models", "by-name");
 
 /** The import of a bundled model; `undefined` for any other model. */
-export function specifierOf({ identity }: ModelReference): string | undefined {
+export function bundledModelSpecifier({ identity }: ModelReference): string | undefined {
   return identity && PREFIX + identity.replace(/@\d+$/, "");
 }
 
@@ -23,7 +23,7 @@ export function bundledModelFile(specifier: string): string | undefined {
 }
 
 /** `muchado/models/NAME@revision`, which stands for such an import in a digest; `undefined` for any other import. */
-export function revisedSpecifier(specifier: string): string | undefined {
+export function specifierWithRevision(specifier: string): string | undefined {
   if (bundledModelFile(specifier) === undefined) return undefined;
   const revisions = JSON.parse(readFileSync(join(NAMED_MODELS_FOLDER, "..", "revisions.json"), "utf8"));
   return `${specifier}@${revisions[specifier.slice(PREFIX.length)]?.revision ?? 1}`;

@@ -4,10 +4,11 @@ import type { BuildOptions, BuildResult, SameShape, TransformOptions, TransformR
 
 type Esbuild = typeof import("esbuild");
 
-export const build = <T extends BuildOptions>(options: SameShape<BuildOptions, T>): Promise<BuildResult<T>> =>
-  withRestart((esbuild) => esbuild.build<T>(options));
+export const buildWithEsbuild = <T extends BuildOptions>(
+  options: SameShape<BuildOptions, T>,
+): Promise<BuildResult<T>> => withRestart((esbuild) => esbuild.build<T>(options));
 
-export const transform = (text: string, options: TransformOptions): Promise<TransformResult> =>
+export const transformWithEsbuild = (text: string, options: TransformOptions): Promise<TransformResult> =>
   withRestart((esbuild) => esbuild.transform(text, options));
 
 const HAS_ENDED = /The service (was stopped|is no longer running)/;

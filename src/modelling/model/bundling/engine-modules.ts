@@ -12,12 +12,12 @@ const modules: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The URLs of those modules. */
-export const engineFiles: ReadonlyMap<string, URL> = new Map(
+export const engineModuleUrls: ReadonlyMap<string, URL> = new Map(
   [...modules].map(([name, module]) => [name, new URL(`../../../${module}`, import.meta.url)]),
 );
 
 /** The name by which models import a file of the package, built or as a source, if there is one. */
-export function engineNameOf(file: string): string | undefined {
+export function engineImportNameOf(file: string): string | undefined {
   const folder = engineFolders.find((folder) => file.startsWith(folder + sep));
   if (folder === undefined) return undefined;
   const module = relative(folder, file).replaceAll(sep, "/").replace(/\.ts$/, ".js");

@@ -8,15 +8,18 @@ export interface MappedCode {
   readonly mappings: string;
 }
 
-export type Insertion = readonly [offset: number, text: string];
+export type TextInsertion = readonly [offset: number, text: string];
 
 /** Inserts texts without line breaks, which are sorted by offset. */
-export function insert({ code, mappings }: MappedCode, insertions: readonly Insertion[]): MappedCode {
+export function applyTextInsertions(
+  { code, mappings }: MappedCode,
+  insertions: readonly TextInsertion[],
+): MappedCode {
   const segments = decode(mappings);
   let next = 0;
   let lineStart = 0;
   const lines = code.split("\n").map((line, number) => {
-    const added: Insertion[] = [];
+    const added: TextInsertion[] = [];
     for (; next < insertions.length && insertions[next]![0] <= lineStart + line.length; next++)
       added.push([insertions[next]![0] - lineStart, insertions[next]![1]]);
     lineStart += line.length + 1;

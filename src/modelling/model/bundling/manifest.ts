@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
 /** As for Node, the file may be absent, or begin with a byte order mark. */
-export function manifestIn(
+export function readPackageManifest(
   folder: string,
 ): { readonly name?: string; readonly version?: string } | undefined {
   const file = join(folder, "package.json");

@@ -3,7 +3,7 @@ import { received } from "../../schema/received.ts";
 import { channels, messages, range } from "../../schema/schema.ts";
 import { instantiate } from "../instance.ts";
 import { BoundsError, model, type Vocabulary } from "../model.ts";
-import { enabledSteps, initialStates, openChoices } from "../plain.ts";
+import { enabledSteps, initialStates, printedParameterValues } from "../plain.ts";
 import type { Specification } from "../property.ts";
 import { system } from "../vocabulary.ts";
 
@@ -268,7 +268,7 @@ test("a parameter's choices are not computed if an earlier parameter has no choi
     properties: {},
   }));
   const instance = instantiate(model({ name: "guarded", about: "", bounds: {}, system: () => made }));
-  expect(openChoices(instance, instance.root.initial, instance.transitions[0]!)).toEqual([
+  expect(printedParameterValues(instance, instance.root.initial, instance.transitions[0]!)).toEqual([
     ["at", []],
     ["item", []],
   ]);

@@ -30,4 +30,4 @@ export interface SetWatcher {
 }
 
 /** What {@link SetWatcher.match} gets for a query without a pattern or a test, such as `size`. */
-export const ALL_ELEMENTS: object = Object.freeze({});
+export const MATCH_ALL_PATTERN: object = Object.freeze({});

@@ -4,8 +4,8 @@
  * throws it again.
  */
 
-export const alarm: {
-  /** The first error that was noted since the last {@link takeError}. */
+export const modelCodeSignals: {
+  /** The first error that was noted since the last {@link takePendingError}. */
   error: Error | undefined;
   /** Whether the code did something for the first time, so that its state should be audited. */
   wantsAudit: boolean;
@@ -14,39 +14,39 @@ export const alarm: {
 } = { error: undefined, wantsAudit: false, isMuted: false };
 
 /** Notes an error that is about to be thrown into model code. */
-export function noteError<E extends Error>(error: E): E {
-  alarm.error ??= error;
+export function recordPendingError<E extends Error>(error: E): E {
+  modelCodeSignals.error ??= error;
   return error;
 }
 
 /** Removes and returns the noted error. */
-export function takeError(): Error | undefined {
-  const { error } = alarm;
-  alarm.error = undefined;
+export function takePendingError(): Error | undefined {
+  const { error } = modelCodeSignals;
+  modelCodeSignals.error = undefined;
   return error;
 }
 
 /** Calls model code.  @throws the error that it threw, or else a noted error that it swallowed */
-export function rethrowSwallowed<T>(code: () => T): T {
-  const earlier = takeError();
+export function runRethrowingSwallowed<T>(code: () => T): T {
+  const earlier = takePendingError();
   try {
     const answer = code();
-    if (alarm.error !== undefined) throw alarm.error;
+    if (modelCodeSignals.error !== undefined) throw modelCodeSignals.error;
     return answer;
   } finally {
-    alarm.error = earlier;
+    modelCodeSignals.error = earlier;
   }
 }
 
 /** Calls model code on a state that may be unreachable, and discards whatever it notes. */
-export function runMuted<T>(code: () => T): T {
-  const { error, wantsAudit, isMuted } = alarm;
-  alarm.isMuted = true;
+export function runWithSignalsMuted<T>(code: () => T): T {
+  const { error, wantsAudit, isMuted } = modelCodeSignals;
+  modelCodeSignals.isMuted = true;
   try {
     return code();
   } finally {
-    alarm.error = error;
-    alarm.wantsAudit = wantsAudit;
-    alarm.isMuted = isMuted;
+    modelCodeSignals.error = error;
+    modelCodeSignals.wantsAudit = wantsAudit;
+    modelCodeSignals.isMuted = isMuted;
   }
 }

@@ -1,17 +1,17 @@
 /** Sets of bits of a packed state. */
 
-import type { Address } from "./layout.ts";
-import type { AnyType } from "./type.ts";
+import type { PackedAddress } from "./layout.ts";
+import type { AnySchemaType } from "./type.ts";
 
 /** Some bits of a state, word by word. */
 export type WordMasks = readonly { readonly word: number; readonly mask: number }[];
 
-export const bitsOf = (masks: Int32Array): WordMasks =>
+export const sparseWordMasks = (masks: Int32Array): WordMasks =>
   Array.from(masks, (mask, word) => ({ word, mask })).filter(({ mask }) => mask !== 0);
 
 /** The bits that a part occupies in a state of `words` words. */
-export function maskOf(
-  { type, address }: { readonly type: AnyType; readonly address: Address },
+export function statePartBitMask(
+  { type, address }: { readonly type: AnySchemaType; readonly address: PackedAddress },
   words: number,
 ): Int32Array {
   const mask = new Int32Array(words);

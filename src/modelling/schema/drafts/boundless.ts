@@ -11,7 +11,7 @@ let mode: "packed" | "unpacked" | "boundless" = "packed";
 export const isBoundless = (): boolean => mode === "boundless";
 
 /** Whether the types that are now created can be packed. */
-export const isPacked = (): boolean => mode === "packed";
+export const isTypeModePacked = (): boolean => mode === "packed";
 
 /** Calls `make`; the types that it creates are of this kind. */
 export function withTypeMode<T>(kind: typeof mode, make: () => T): T {

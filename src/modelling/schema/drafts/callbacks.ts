@@ -4,13 +4,13 @@ import type { AnyNode } from "acorn";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import {
   type AnyFunction,
-  parameterOf,
+  functionParameterAt,
+  originalFunctionText,
   returnedExpression,
-  sourceOf,
 } from "../../../base/javascript/function-source.ts";
 import type { VariableReference } from "../../../base/javascript/scopes.ts";
 import { childrenOf } from "../../../base/javascript/syntax-tree.ts";
-import { noteError } from "./alarm.ts";
+import { recordPendingError } from "./alarm.ts";
 import { StateMisuse } from "./errors.ts";
 
 /**
@@ -28,10 +28,10 @@ export function requireArity(code: unknown, count: number, what: string, gets: s
 }
 
 /** Checks the test of `some`, `every`, `find` or `count`.  @throws TypeError unless it is a function of one element */
-export function requireTest(test: unknown, path: string): void {
+export function requireElementPredicate(test: unknown, path: string): void {
   if (typeof test !== "function") {
     const advice = "such as (one) => one.x === 1; only match takes fields";
-    throw noteError(new TypeError(`${path} must be queried with a function, ${advice}`));
+    throw recordPendingError(new TypeError(`${path} must be queried with a function, ${advice}`));
   }
   if (test.length <= 1 || passed.has(test)) return;
   requireArity(test, 1, `the test for ${path}`, `the element: for an index, query ${path}.values()`);
@@ -47,7 +47,10 @@ const passed = new WeakSet<object>();
 export function requirePrinter(print: unknown, what: string, member = ""): void {
   if (typeof print !== "function") throw new StateMisuse(`${what} must be a function: write (value) => text`);
   requireArity(print, 1, what, "one value", member);
-  if (MAY_TEST.test(sourceOf(print as AnyFunction)) && isTest(returnedExpression(print as AnyFunction)))
+  if (
+    MAY_TEST.test(originalFunctionText(print as AnyFunction)) &&
+    isTest(returnedExpression(print as AnyFunction))
+  )
     throw new StateMisuse(`${what} is a test, but only prints a value: it selects none`);
 }
 
@@ -73,15 +76,15 @@ const OWNERS = /(?<![\p{ID_Continue}$.])[\p{ID_Continue}$]+(?=\??\.)/gu;
  * Checks the body of an action with these `parameters`.
  * @throws Misread if it takes the object with all parameters for the value of one, as `(s, at) => at === 0` does
  */
-export function requireWholeChoice(body: unknown, parameters: readonly string[]): void {
+export function requireParameterObjectUse(body: unknown, parameters: readonly string[]): void {
   if (typeof body !== "function" || parameters.length === 0) return;
-  const source = sourceOf(body as AnyFunction);
+  const source = originalFunctionText(body as AnyFunction);
   const name = SECOND_PARAMETER.exec(source)?.[1];
   // A body that reads a field of it knows that it is an object.
   if (name === undefined || source.match(OWNERS)?.includes(name)) return;
   const isOwnName = parameters.includes(name);
   const isMistaken = getOrCreate(known, `choice ${isOwnName} ${source}`, () => {
-    const uses = parameterOf(body as AnyFunction, 1)?.uses ?? [];
+    const uses = functionParameterAt(body as AnyFunction, 1)?.uses ?? [];
     if (uses.some(({ node, parent }) => parent.type === "AssignmentExpression" && parent.left === node))
       return false;
     // An object is always true, but a function with other callers may ask whether it got one.
@@ -113,9 +116,9 @@ function takesForPrimitive(use: VariableReference): boolean {
  * Checks a function of two states or views. Even one that has a name and other callers has no use for the names of `actions`.
  * @throws Misread if it compares a third argument with one
  */
-export function requireNoAction(code: unknown, what: string, actions: readonly string[]): void {
+export function rejectActionNameArgument(code: unknown, what: string, actions: readonly string[]): void {
   if (typeof code !== "function" || code.length < 3) return;
-  const uses = parameterOf(code as AnyFunction, 2)?.uses ?? [];
+  const uses = functionParameterAt(code as AnyFunction, 2)?.uses ?? [];
   const name = actions.find((action) => uses.some(({ parent }) => comparedIn(parent).includes(action)));
   if (name !== undefined)
     throw new StateMisuse(
@@ -142,7 +145,7 @@ const known = new Map<string, boolean>();
 function needs(code: AnyFunction, position: number, member: string): boolean {
   const isNamed = code.name !== "" && code.name !== member;
   return getOrCreate(known, `${position} ${isNamed} ${Function.prototype.toString.call(code)}`, () => {
-    const parameter = parameterOf(code, position);
+    const parameter = functionParameterAt(code, position);
     if (parameter === undefined) return false;
     const { pattern, uses } = parameter;
     if (pattern.type !== "Identifier") return true;

@@ -14,13 +14,13 @@
  */
 
 import type { AccessWatcher } from "./access-watcher.ts";
-import { noteError } from "./alarm.ts";
-import { hide, seal } from "./collection.ts";
-import { CapacityExceeded, join, OutOfRange } from "./errors.ts";
-import { GuardedArray, GuardedArrays, type ReplaceRow } from "./guarded-arrays.ts";
+import { recordPendingError } from "./alarm.ts";
+import { defineHiddenProperty, sealCollectionDraft } from "./collection.ts";
+import { CapacityExceeded, joinFieldPath, OutOfRange } from "./errors.ts";
+import { type ArrayElementReplacer, GuardedArray, GuardedArrays } from "./guarded-arrays.ts";
 import { bitCount } from "./layout.ts";
-import { OpenArrays } from "./open-arrays.ts";
-import { type AccessPatterns, noAccessPatterns, ReplacedParts } from "./replaced-parts.ts";
+import { UnpackedArrays } from "./open-arrays.ts";
+import { type AccessPatterns, noAccessPatterns, ReplacedPartTracker } from "./replaced-parts.ts";
 
 /** Bit masks in which accessors record their accesses. The owner may clear them at any time. */
 export interface AccessMasks {
@@ -37,7 +37,7 @@ export interface AccessMasks {
 }
 
 /** Returns source that records an access to the bits `mask` of word `word`. */
-export type RecordAccessSource = (word: string, mask: string) => string;
+export type AccessTrackingSource = (word: string, mask: string) => string;
 
 /** What a unit needs of a scalar type to generate its encoder; `Scalar` documents the members. */
 export interface Encodable<V> {
@@ -50,7 +50,7 @@ export interface Encodable<V> {
 interface Write {
   readonly prepare?: string;
   /** Records the bits that are written. */
-  readonly note: (note: RecordAccessSource) => string;
+  readonly note: (note: AccessTrackingSource) => string;
   readonly write: string;
   /**
    * By default the bits are overwritten. `added` sets the bit of an element, `inserted` and `removed` change a sorted
@@ -66,14 +66,14 @@ export class CodeUnit {
   /** Costly checks that can be switched off. `names` checks the fields of messages, and the parameters of tests. */
   readonly checks = { names: true };
   /** Tracks the parts that bodies replace whole. */
-  readonly replaced: ReplacedParts;
+  readonly replaced: ReplacedPartTracker;
   readonly #length: number;
   readonly #notes: AccessMasks | undefined;
   readonly watcher: AccessWatcher | undefined;
   /** Whether bodies get arrays of values as ordinary arrays, so that they can be indexed fast. */
   readonly opensArrays: boolean;
   /** The open arrays. The code that takes steps must close them after each body. */
-  readonly opened = new OpenArrays();
+  readonly opened = new UnpackedArrays();
   /** Whether every write sets `dirty.is`, so that a wide state which nobody wrote to need not be compared. */
   readonly marksWrites: boolean;
   /** Whether a replaced record can still be read. That costs a test in each accessor. */
@@ -103,7 +103,7 @@ export class CodeUnit {
     this.#length = words.length;
     this.#notes = notes;
     this.#accessPatterns = accessPatterns;
-    this.replaced = new ReplacedParts(accessPatterns);
+    this.replaced = new ReplacedPartTracker(accessPatterns);
     this.#guarded = new GuardedArrays(this.replaced);
     const { replacesRecords, keepsReplaced, assignsElements } = accessPatterns;
     this.#hasSetters = assignsElements;
@@ -128,7 +128,18 @@ export class CodeUnit {
     if (notes?.look) this.#constants.set(notes.look, "look");
     if (notes?.written) this.#constants.set(notes.written.wrote, "wrote").set(notes.written.added, "added");
     // A bundler may rename functions, so the keys give the names.
-    const known = { hide, seal, bitCount, refuse, overflow, missing, unmatched, readonly, choosing, join };
+    const known = {
+      hide: defineHiddenProperty,
+      seal: sealCollectionDraft,
+      bitCount,
+      refuse,
+      overflow: throwCapacityExceeded,
+      missing: throwMessageNotInFlight,
+      unmatched: throwNotMatchableByFields,
+      readonly,
+      choosing: throwWriteWhileChoosing,
+      join: joinFieldPath,
+    };
     for (const [name, value] of Object.entries(known)) this.#constants.set(value, name);
   }
 
@@ -169,14 +180,14 @@ export class CodeUnit {
   }
 
   /** Source that records a read of the bits `mask` of word `word`, if reads are tracked. */
-  readonly touch: RecordAccessSource = (word, mask) => {
+  readonly touch: AccessTrackingSource = (word, mask) => {
     if (this.watcher) return watching("watchedReads", "look")(word, mask);
     if (this.#notes?.look) return `look(${word}, ${mask});`;
     return this.#notes ? `read[${word}] |= ${mask};` : "";
   };
 
   /** The same for a read of what the bits were before the body replaced them. */
-  readonly touchOld: RecordAccessSource = (word, mask) =>
+  readonly touchOld: AccessTrackingSource = (word, mask) =>
     this.watcher ? `watcher.lookAtOld(${word}, ${mask});` : this.touch(word, mask);
 
   /**
@@ -255,7 +266,7 @@ export class CodeUnit {
   }
 
   /** Makes sure that an assignment to an element of an array of drafts is noticed. */
-  readonly guard = (path: string, array: unknown[], replace?: ReplaceRow): readonly unknown[] => {
+  readonly guard = (path: string, array: unknown[], replace?: ArrayElementReplacer): readonly unknown[] => {
     // With `look`, a body runs here, and could catch the error of a frozen array.
     if (this.onlyLooks) return this.#notes?.look ? interruptOnWrite(array, readonly) : Object.freeze(array);
     const guarded = new GuardedArray(this.#guarded, path, array, replace);
@@ -278,7 +289,7 @@ export class CodeUnit {
 }
 
 const watching =
-  (masks: string, method: keyof AccessWatcher): RecordAccessSource =>
+  (masks: string, method: keyof AccessWatcher): AccessTrackingSource =>
   (word, mask) =>
     `if ((${masks}[${word}] & (${mask})) !== 0) watcher.${method}(${word}, ${mask});`;
 
@@ -299,23 +310,25 @@ function refuse(type: Encodable<unknown>, value: unknown, path: string): never {
   throw new OutOfRange(path, value, type.domain);
 }
 
-export function overflow(path: string, capacity: number): never {
+export function throwCapacityExceeded(path: string, capacity: number): never {
   throw new CapacityExceeded(path, "one more element", `its capacity of ${capacity}; give it a larger one`);
 }
 
-export function missing<V>(path: string, type: { print(value: V): string }, value: V): never {
-  throw noteError(new TypeError(`${path}: no copy of ${type.print(value)} is in flight`));
+export function throwMessageNotInFlight<V>(path: string, type: { print(value: V): string }, value: V): never {
+  throw recordPendingError(new TypeError(`${path}: no copy of ${type.print(value)} is in flight`));
 }
 
-export function unmatched(path: string): never {
-  throw noteError(new TypeError(`${path}: only records and messages can be matched by their fields`));
+export function throwNotMatchableByFields(path: string): never {
+  throw recordPendingError(
+    new TypeError(`${path}: only records and messages can be matched by their fields`),
+  );
 }
 
 /** @throws TypeError since a function that chooses parameters wrote to the state */
-export function choosing(): never {
-  throw noteError(new TypeError("`where` and `chosen` only look: write to the state in the body"));
+export function throwWriteWhileChoosing(): never {
+  throw recordPendingError(new TypeError("`where` and `chosen` only look: write to the state in the body"));
 }
 
 function readonly(): never {
-  throw noteError(new TypeError("a property only looks: write to the state in actions"));
+  throw recordPendingError(new TypeError("a property only looks: write to the state in actions"));
 }

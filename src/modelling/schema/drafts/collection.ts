@@ -4,8 +4,8 @@
  * comparing it field by field throws.
  */
 
-import { noteError } from "./alarm.ts";
-import { noSuchFieldError, requireAtMost, StateMisuse, showValue } from "./errors.ts";
+import { recordPendingError } from "./alarm.ts";
+import { noSuchFieldError, requireAtMostArguments, StateMisuse, showValue } from "./errors.ts";
 
 /**
  * The return type of `push`, `add` and `delete`, which return what those of an array or a `Set` do. It is `any` so that
@@ -91,8 +91,8 @@ export const flatteningError = (path: string): StateMisuse =>
   );
 
 /** @throws Misread if `method` got more than the one element that it takes */
-export function requireOneElement(path: string, method: string, given: ArrayLike<unknown>): void {
-  requireAtMost(1, given, `${path}.${method}`, "call it once for each element");
+export function requireSingleArgument(path: string, method: string, given: ArrayLike<unknown>): void {
+  requireAtMostArguments(1, given, `${path}.${method}`, "call it once for each element");
 }
 
 /** The prototype of lists. As with an array, a loop sees the changes made while it runs. */
@@ -110,10 +110,12 @@ export const listPrototype: object = Object.create(collectionPrototype, {
 });
 
 /** Marks collections whose elements have no order of their own. */
-export const UNORDERED = Symbol("unordered");
+export const UNORDERED_COLLECTION_MARK = Symbol("unordered");
 
 /** The prototype of bags. */
-export const bagPrototype: object = Object.create(collectionPrototype, { [UNORDERED]: { value: true } });
+export const bagPrototype: object = Object.create(collectionPrototype, {
+  [UNORDERED_COLLECTION_MARK]: { value: true },
+});
 
 /** The prototype of sets. As with a `Set`, a loop sees elements added while it runs, and skips deleted ones. */
 export const setPrototype: object = Object.create(bagPrototype, {
@@ -133,34 +135,34 @@ export const setPrototype: object = Object.create(bagPrototype, {
 });
 
 /** Adds a non-enumerable property to a draft, for use by its accessors. */
-export function hide(draft: object, name: string | symbol, value: unknown): void {
+export function defineHiddenProperty(draft: object, name: string | symbol, value: unknown): void {
   Object.defineProperty(draft, name, { value, writable: true });
 }
 
 /** Finishes the draft of a collection: it can no longer be extended, or copied field by field. */
-export function seal(draft: object): void {
+export function sealCollectionDraft(draft: object): void {
   Object.defineProperty(draft, UNREADABLE, unreadable);
   Object.preventExtensions(draft);
 }
 
 /** Creates the draft of a plain collection from its methods; `kind` becomes their prototype. */
-export function asCollection<D extends object>(methods: D, path: string, kind: object): D {
+export function createCollectionDraft<D extends object>(methods: D, path: string, kind: object): D {
   const prototype = Object.setPrototypeOf(methods, kind);
   const draft = Object.create(prototype, { $path: { value: path } }) as D;
-  seal(draft);
+  sealCollectionDraft(draft);
   return draft;
 }
 
 /** The elements of an iterable, in order. An array is read by index. */
-export function elementsOf(list: Iterable<unknown>): unknown[] {
+export function iterableToArray(list: Iterable<unknown>): unknown[] {
   return Array.isArray(list) ? Array.from({ length: list.length }, (_, i) => list[i]) : [...list];
 }
 
 /** The elements of a value that a body assigns to a whole collection.  @throws TypeError if it is not iterable */
-export function elementsFrom(given: unknown, path: string): unknown[] {
+export function assignedElements(given: unknown, path: string): unknown[] {
   if (typeof given === "object" && given !== null && Symbol.iterator in given)
-    return elementsOf(given as Iterable<unknown>);
-  throw noteError(new TypeError(`${path}: ${showValue(given)} is no list of elements`));
+    return iterableToArray(given as Iterable<unknown>);
+  throw recordPendingError(new TypeError(`${path}: ${showValue(given)} is no list of elements`));
 }
 
 function unknownMemberError(draft: object & { readonly $path?: string }, name: string): TypeError {

@@ -1,7 +1,7 @@
 /** The errors for misusing a state, and the functions that word their messages. */
 
-import { jsonOf } from "../plain/plain-copy.ts";
-import { alarm, noteError } from "./alarm.ts";
+import { stringifyWithoutCycles } from "../plain/plain-copy.ts";
+import { modelCodeSignals, recordPendingError } from "./alarm.ts";
 
 /** A write outside a type's domain. The message names the field, the value and the range. */
 export class OutOfRange extends RangeError {
@@ -13,7 +13,7 @@ export class OutOfRange extends RangeError {
     super(`${path}: ${showValue(value)} is not in ${domain}`);
     this.path = path;
     this.value = value;
-    noteError(this);
+    recordPendingError(this);
   }
 }
 
@@ -21,9 +21,9 @@ export class OutOfRange extends RangeError {
 export class CapacityExceeded extends OutOfRange {}
 
 /** Whether a caught error is an {@link OutOfRange}. The caller deals with it, so it no longer counts as swallowed. */
-export function claimOutOfRange(error: unknown): error is OutOfRange {
+export function acknowledgeOutOfRange(error: unknown): error is OutOfRange {
   if (!(error instanceof OutOfRange)) return false;
-  if (alarm.error === error) alarm.error = undefined;
+  if (modelCodeSignals.error === error) modelCodeSignals.error = undefined;
   return true;
 }
 
@@ -31,13 +31,13 @@ export function claimOutOfRange(error: unknown): error is OutOfRange {
 export class StateMisuse extends TypeError {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);
-    noteError(this);
+    recordPendingError(this);
   }
 }
 
 /** Prints any value for an error message. */
 export function showValue(value: unknown): string {
-  return typeof value === "number" ? String(value) : (jsonOf(value) ?? String(value));
+  return typeof value === "number" ? String(value) : (stringifyWithoutCycles(value) ?? String(value));
 }
 
 /** Names the kind of a value for an error message: `a promise`, `nothing`. */
@@ -52,7 +52,7 @@ export function describeKind(value: unknown): string {
  * The first field of `value` that is not in `names`. It ignores `type`, so that a whole message can be passed where a
  * record is expected.
  */
-export function strayField(value: object, names: readonly string[]): string | undefined {
+export function findUnknownField(value: object, names: readonly string[]): string | undefined {
   return Object.keys(value).find((name) => name !== "type" && !names.includes(name));
 }
 
@@ -67,20 +67,25 @@ export function noSuchFieldError(
   return new StateMisuse(`${where}${name} is not a field of ${what}; it has ${names.join(", ") || "none"}`);
 }
 
-/** Whether `forEach` or `map` made these arguments: an element, its index, and the collection. */
-export const isCallback = (given: ArrayLike<unknown>): boolean =>
+/** Whether `forEachInArray` or `map` made these arguments: an element, its index, and the collection. */
+export const areArrayCallbackArguments = (given: ArrayLike<unknown>): boolean =>
   given.length === 3 && typeof given[2] === "object" && given[2] !== null && given[2] !== given[0]
     ? Symbol.iterator in given[2] && (typeof given[1] === "number" || given[1] === given[0])
     : false;
 
 /** @throws Misread if a call has more than the `most` arguments that it uses; `advice` says what to write instead */
-export function requireAtMost(most: number, given: ArrayLike<unknown>, what: string, advice: string): void {
-  if (given.length <= most || isCallback(given)) return;
+export function requireAtMostArguments(
+  most: number,
+  given: ArrayLike<unknown>,
+  what: string,
+  advice: string,
+): void {
+  if (given.length <= most || areArrayCallbackArguments(given)) return;
   const takes = ["no argument", "one argument", "two arguments"][most];
   throw new StateMisuse(`${what} takes ${takes} and got ${given.length}: ${advice}`);
 }
 
 /** The path of a field: `leader.ballot`. */
-export function join(path: string, field: string): string {
+export function joinFieldPath(path: string, field: string): string {
   return path === "" ? field : `${path}.${field}`;
 }

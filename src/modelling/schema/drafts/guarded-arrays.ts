@@ -4,23 +4,23 @@
  * assignments from them, and they are checked for other changes after every step.
  */
 
-import { hide } from "./collection.ts";
-import { type ReplacedParts, Unforeseen } from "./replaced-parts.ts";
+import { defineHiddenProperty } from "./collection.ts";
+import { type ReplacedPartTracker, Unforeseen } from "./replaced-parts.ts";
 
 const GUARD = Symbol("guard");
 
 /** Replaces the element at an index of the array. It is generated, and ends with a call of {@link GuardedArray.install}. */
-export type ReplaceRow = (guarded: GuardedArray, at: number, value: unknown) => void;
+export type ArrayElementReplacer = (guarded: GuardedArray, at: number, value: unknown) => void;
 
-export const guardOf = (array: unknown): GuardedArray | undefined =>
+export const guardedArrayOf = (array: unknown): GuardedArray | undefined =>
   (array as { [GUARD]?: GuardedArray })[GUARD];
 
 /**
  * The sensors of a model file assign an element of what this returns, in place of `target`. After the step it would be too late:
  * the array would have held the body's own object, which may be a constant, and a write to the row would have changed it.
  */
-export function beforeAssignment<T>(target: T): T {
-  return (Array.isArray(target) ? (guardOf(target)?.assigner ?? target) : target) as T;
+export function elementAssignmentTarget<T>(target: T): T {
+  return (Array.isArray(target) ? (guardedArrayOf(target)?.assigner ?? target) : target) as T;
 }
 
 export class GuardedArray {
@@ -33,11 +33,11 @@ export class GuardedArray {
   /** Whether a body has replaced the whole array. */
   isRetired = false;
   readonly #all: GuardedArrays;
-  readonly #replace: ReplaceRow | undefined;
+  readonly #replace: ArrayElementReplacer | undefined;
   #hasSetters = false;
 
   /** @param replace without it, a body that assigns an element runs again on plain data */
-  constructor(all: GuardedArrays, path: string, array: unknown[], replace: ReplaceRow | undefined) {
+  constructor(all: GuardedArrays, path: string, array: unknown[], replace: ArrayElementReplacer | undefined) {
     this.path = path;
     this.array = array;
     this.parts = [...array];
@@ -78,21 +78,21 @@ export class GuardedArray {
 }
 
 export class GuardedArrays {
-  readonly replaced: ReplacedParts;
+  readonly replaced: ReplacedPartTracker;
   /** An unrolled {@link check} for the hot loop. It must follow every step, because a second swap would undo the first. */
   afterStep: () => void = () => {};
   readonly #watched: GuardedArray[] = [];
   /** Whether each array still has its first drafts, which {@link afterStep} then takes as constants. */
   #hasFirstDrafts = true;
 
-  constructor(replaced: ReplacedParts) {
+  constructor(replaced: ReplacedPartTracker) {
     this.replaced = replaced;
   }
 
   /** Checks an array without setters from now on. */
   watch(guarded: GuardedArray): void {
     for (const method of ["fill", "splice"])
-      hide(guarded.array, method, () => this.replaced.interrupt("assignsElements"));
+      defineHiddenProperty(guarded.array, method, () => this.replaced.interrupt("assignsElements"));
     this.#watched.push(guarded);
     this.#compileLater();
   }

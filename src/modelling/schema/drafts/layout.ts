@@ -7,10 +7,13 @@ export interface BitPosition {
 }
 
 /** Positions of a type's parts, shaped like the type. */
-export type Address = BitPosition | readonly Address[] | { readonly [part: string]: Address };
+export type PackedAddress =
+  | BitPosition
+  | readonly PackedAddress[]
+  | { readonly [part: string]: PackedAddress };
 
 /** Allocates bit positions in order. A run of bits crosses a word boundary only if it starts at one. */
-export class Allocator {
+export class BitAllocator {
   /** Whether some run was too long for one word. */
   wide = false;
   readonly #wordBits: number;

@@ -8,7 +8,7 @@
 import { OutOfRange } from "./errors.ts";
 
 /** Manages an open array, or an array of them. Its class is generated for each type. */
-export interface OpenArray {
+export interface UnpackedArray {
   /** Decodes the values from the current state. */
   fill(): void;
   /** Packs the changed values into the state, and restores the array's previous values. */
@@ -24,16 +24,16 @@ export interface OpenArray {
 }
 
 /** The part of `Place.retargetSource` that all open arrays share. */
-export const retargetOpenSource = (array: string, address: string | undefined): string =>
+export const retargetUnpackedArraySource = (array: string, address: string | undefined): string =>
   `${array}.isFresh = false; ${array}.isRetired = ${address === undefined};`;
 
 /** Tracks the open arrays of one draft. */
-export class OpenArrays {
+export class UnpackedArrays {
   /** How many arrays the running body has received. */
   count = 0;
-  readonly #given: OpenArray[] = [];
+  readonly #given: UnpackedArray[] = [];
   #filled = 0;
-  readonly #fresh: OpenArray[] = [];
+  readonly #fresh: UnpackedArray[] = [];
   readonly #all: { readonly path: string; readonly cells: readonly unknown[] }[] = [];
   #wroteBeside = false;
 
@@ -51,14 +51,14 @@ export class OpenArrays {
   }
 
   /** Called by generated code before a body gets an array for the first time. */
-  give(array: OpenArray): void {
+  give(array: UnpackedArray): void {
     if (!array.isFresh) this.#fill(array);
     array.note();
     array.isGiven = true;
     this.#given[this.count++] = array;
   }
 
-  #fill(array: OpenArray): void {
+  #fill(array: UnpackedArray): void {
     array.fill();
     array.isFresh = true;
     this.#fresh[this.#filled++] = array;
@@ -99,6 +99,6 @@ export class OpenArrays {
 }
 
 /** Throws because a body changed the length of an array, which must be `length`. */
-export function refuseLength(path: string, cells: readonly unknown[], length: number): never {
+export function throwArrayLengthChanged(path: string, cells: readonly unknown[], length: number): never {
   throw new OutOfRange(`${path}.length`, cells.length, String(length));
 }

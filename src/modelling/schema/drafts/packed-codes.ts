@@ -1,7 +1,7 @@
 /** Packs a run of codes of equal width into a state's words. Arrays, lists and sparse sets use this layout. */
 
-import type { RecordAccessSource } from "./code-unit.ts";
-import { type Address, type Allocator, type BitPosition, bitsFor } from "./layout.ts";
+import type { AccessTrackingSource } from "./code-unit.ts";
+import { type BitAllocator, type BitPosition, bitsFor, type PackedAddress } from "./layout.ts";
 
 /** `count` codes with `size` possible values each. A short run lies within one word; a longer one starts a new word. */
 export class PackedCodes {
@@ -22,27 +22,27 @@ export class PackedCodes {
     return this.#isShort ? this.count * this.#bits : Math.ceil(this.count / this.#perWord) * 32;
   }
 
-  allocate(space: Allocator): BitPosition {
+  allocate(space: BitAllocator): BitPosition {
     return space.take(this.bits);
   }
 
-  read(words: Int32Array, address: Address, index: number): number {
+  read(words: Int32Array, address: PackedAddress, index: number): number {
     const { word, shift } = this.at(address as BitPosition, index);
     return (words[word]! >>> shift) & this.#mask;
   }
 
-  write(words: Int32Array, address: Address, index: number, code: number): void {
+  write(words: Int32Array, address: PackedAddress, index: number, code: number): void {
     const { word, shift } = this.at(address as BitPosition, index);
     words[word] = (words[word]! & ~(this.#mask << shift)) | (code << shift);
   }
 
   /** Sets the bits of every code in `mask`. */
-  mark(mask: Int32Array, address: Address): void {
+  mark(mask: Int32Array, address: PackedAddress): void {
     for (let i = 0; i < this.count; i++) this.markAt(mask, address, i);
   }
 
   /** Sets the bits of one code in `mask`. */
-  markAt(mask: Int32Array, address: Address, index: number): void {
+  markAt(mask: Int32Array, address: PackedAddress, index: number): void {
     this.write(mask, address, index, this.#mask);
   }
 
@@ -60,13 +60,13 @@ export class PackedCodes {
   }
 
   /** Source that records an access to the code at `index`. */
-  noteSource(note: RecordAccessSource, o: string, b: string, index: string): string {
+  noteSource(note: AccessTrackingSource, o: string, b: string, index: string): string {
     const { word, shift } = this.#addressSource(o, b, index);
     return note(word, `${this.#mask} << ${shift}`);
   }
 
   /** Source that records an access to the whole run. */
-  noteAllSource(note: RecordAccessSource, o: string, b: string): string {
+  noteAllSource(note: AccessTrackingSource, o: string, b: string): string {
     if (this.#isShort) return note(o, `${2 ** this.bits - 1} << ${b}`);
     return `for (let k = 0; k < ${this.bits / 32}; k++) { ${note(`${o} + k`, "-1")} }`;
   }

@@ -1,20 +1,20 @@
 /** Manages the draft of one mutable part of a plain state. */
 
 import { StateMisuse } from "./errors.ts";
-import type { Place, Slot } from "./type.ts";
+import type { MutablePartType, ValueSlot } from "./type.ts";
 
 /**
  * A part that a body can change in place or replace whole. After a replacement, the old draft still reads the old
  * value, so a body can swap two parts. Drafts are created on first use, because most are never needed.
  */
-export class PlainPart<V, D> {
-  readonly #type: Place<V, D>;
-  readonly #slot: Slot<V>;
+export class ReplaceablePlainPart<V, D> {
+  readonly #type: MutablePartType<V, D>;
+  readonly #slot: ValueSlot<V>;
   readonly #path: string;
   /** The current draft, and the slot that it reads and writes. */
-  #shown: { readonly draft: D; readonly place: { slot: Slot<V> } } | undefined;
+  #shown: { readonly draft: D; readonly place: { slot: ValueSlot<V> } } | undefined;
 
-  constructor(type: Place<V, D>, slot: Slot<V>, path: string) {
+  constructor(type: MutablePartType<V, D>, slot: ValueSlot<V>, path: string) {
     this.#type = type;
     this.#slot = slot;
     this.#path = path;

@@ -46,10 +46,10 @@ export class Unforeseen extends TypeError {
 /**
  * Tracks the parts that bodies replace whole. A packed state has no room for the old value, yet a body may still hold
  * its draft, as in a swap. So the field gets a new draft, and the old one is *retired*. A retired record reads from an
- * {@link OldValue}. In other drafts {@link gone} replaces the word indices, which spares their accessors a test. A body that
+ * {@link ReplacedPartSnapshot}. In other drafts {@link gone} replaces the word indices, which spares their accessors a test. A body that
  * uses one of those, or writes to a retired record, is interrupted, and runs again on plain data.
  */
-export class ReplacedParts {
+export class ReplacedPartTracker {
   /** Whether {@link settle} follows each call of a body that replaces something. */
   isForeseen = true;
   /** Whether the running body has replaced something. */
@@ -104,17 +104,17 @@ export class ReplacedParts {
 }
 
 /** A pool of the retired drafts of one part, which later calls reuse. */
-export class SpareDrafts {
+export class RetiredDraftPool {
   /** How many of the drafts the latest call has retired. */
   held = 0;
   /** What each of those reads. Generated code fills it. */
-  readonly olds: OldValue[] = [];
-  readonly #replaced: ReplacedParts;
+  readonly olds: ReplacedPartSnapshot[] = [];
+  readonly #replaced: ReplacedPartTracker;
   readonly #make: () => object;
   readonly #drafts: object[] = [];
   #call = -1;
 
-  constructor(replaced: ReplacedParts, make: () => object) {
+  constructor(replaced: ReplacedPartTracker, make: () => object) {
     this.#replaced = replaced;
     this.#make = make;
   }
@@ -133,7 +133,7 @@ export class SpareDrafts {
   }
 }
 
-/** What {@link OldValue} needs of a type; `Place` documents the members. */
+/** What {@link ReplacedPartSnapshot} needs of a type; `Place` documents the members. */
 interface PartType<A> {
   load(words: Int32Array, address: A): unknown;
   mark(mask: Int32Array, address: A): void;
@@ -141,8 +141,8 @@ interface PartType<A> {
 }
 
 /** The words that a part had when a body replaced it. */
-export class OldValue {
-  readonly #replaced: ReplacedParts;
+export class ReplacedPartSnapshot {
+  readonly #replaced: ReplacedPartTracker;
   readonly #state: Int32Array;
   readonly #kept: Int32Array;
   readonly #bits: WordMasks;
@@ -150,7 +150,7 @@ export class OldValue {
 
   /** @param look records a read of the bits as they were before the replacement */
   constructor(
-    replaced: ReplacedParts,
+    replaced: ReplacedPartTracker,
     state: Int32Array,
     bits: WordMasks,
     look: (word: number, mask: number) => void,

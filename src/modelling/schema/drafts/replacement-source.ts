@@ -5,13 +5,13 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { bitsOf, maskOf, type WordMasks } from "./bits.ts";
+import { sparseWordMasks, statePartBitMask, type WordMasks } from "./bits.ts";
 import type { CodeUnit } from "./code-unit.ts";
-import type { Address } from "./layout.ts";
-import { OldValue, SpareDrafts } from "./replaced-parts.ts";
-import type { AnyType, Copier, Place } from "./type.ts";
+import type { PackedAddress } from "./layout.ts";
+import { ReplacedPartSnapshot, RetiredDraftPool } from "./replaced-parts.ts";
+import type { AnySchemaType, MutablePartType, ValueCopierCode } from "./type.ts";
 
-type AnyPlace = Place<unknown, unknown>;
+type AnyPlace = MutablePartType<unknown, unknown>;
 
 /** The sources that concern a part which is replaced. */
 interface ReplacedPart {
@@ -25,43 +25,48 @@ interface ReplacedPart {
 }
 
 /** Statements that replace a part by `value`. */
-export function replacementSource(unit: CodeUnit, type: AnyPlace, part: ReplacedPart): string {
+export function replacePartSource(unit: CodeUnit, type: AnyPlace, part: ReplacedPart): string {
   const bits = `${unit.bind(bitsAt, "bitsAt")}(${unit.bind(type, "type")}, address, w.length)`;
   const make = `${unit.bind(spareDraftsOf, "spareDraftsOf")}(replaced, ${type.accessor(unit)}, ${part.path}, address)`;
-  const keep = `(spares.olds[spares.held - 1] ??= new ${unit.bind(OldValue, "OldValue")}(replaced, w, ${bits}, ${lookAtOld(unit)})).keep()`;
+  const keep = `(spares.olds[spares.held - 1] ??= new ${unit.bind(ReplacedPartSnapshot, "OldValue")}(replaced, w, ${bits}, ${defineSnapshotReadTracker(unit)})).keep()`;
   return `const { gone } = replaced, old = ${part.draft}, address = ${part.address};
-    const taken = ${takeSource(unit, type, "value", "old")};
+    const taken = ${readAssignedValueSource(unit, type, "value", "old")};
     const spares = (${part.spares} ??= ${make}), next = spares.exchange(old);
     ${unit.keepsOldValues ? `const oldValue = ${keep};` : ""}
     ${part.install}
     ${type.retargetSource(unit, "old")} ${type.retargetSource(unit, "next", "address")}
-    ${putSource(unit, type, "taken", "next", "address")}`;
+    ${writeAssignedValueSource(unit, type, "taken", "next", "address")}`;
 }
 
 const spareDraftsOf = (
   replaced: CodeUnit["replaced"],
-  make: (path: string, address: Address) => object,
+  make: (path: string, address: PackedAddress) => object,
   path: string,
-  address: Address,
-): SpareDrafts => new SpareDrafts(replaced, () => make(path, address));
+  address: PackedAddress,
+): RetiredDraftPool => new RetiredDraftPool(replaced, () => make(path, address));
 
 /** The name of a function `(word, mask)` that records a read of an old value. */
-export const lookAtOld = (unit: CodeUnit): string =>
+export const defineSnapshotReadTracker = (unit: CodeUnit): string =>
   unit.define(
-    OldValue,
+    ReplacedPartSnapshot,
     "lookAtOld",
     (name) => `function ${name}(word, mask) { ${unit.touchOld("word", "mask")} }`,
   );
 
 /** An expression for what must be written to make `value` of the part with this `draft`; `undefined` if it is that part. */
-export function takeSource(unit: CodeUnit, type: AnyPlace, value: string, draft: string): string {
+export function readAssignedValueSource(
+  unit: CodeUnit,
+  type: AnyPlace,
+  value: string,
+  draft: string,
+): string {
   const take = `${copierOf(unit, type).take}(${value}, ${draft})`;
   // The changes to an open array are not packed yet, and are dropped when it is retired.
   return type.holdsOpenArrays(unit) ? take : `(${value} === ${draft} ? undefined : ${take})`;
 }
 
-/** A statement that writes a result of {@link takeSource}. */
-export const putSource = (
+/** A statement that writes a result of {@link readAssignedValueSource}. */
+export const writeAssignedValueSource = (
   unit: CodeUnit,
   type: AnyPlace,
   taken: string,
@@ -70,7 +75,7 @@ export const putSource = (
 ): string => `if (${taken} !== undefined) ${copierOf(unit, type).put}(${taken}, ${draft}, ${address});`;
 
 function copierOf(unit: CodeUnit, type: AnyPlace): { readonly take: string; readonly put: string } {
-  const sources = (): Copier => type.copier?.(unit) ?? plainCopier(unit, type);
+  const sources = (): ValueCopierCode => type.copier?.(unit) ?? copierViaPlainValue(unit, type);
   const key = unit.bind(type, "type");
   return {
     take: unit.define(
@@ -87,7 +92,7 @@ function copierOf(unit: CodeUnit, type: AnyPlace): { readonly take: string; read
 }
 
 /** Copies any part by way of its plain value. */
-export function plainCopier(unit: CodeUnit, type: AnyPlace): Copier {
+export function copierViaPlainValue(unit: CodeUnit, type: AnyPlace): ValueCopierCode {
   const place = unit.bind(type, "type");
   const isOpen = type.opensIn(unit);
   return {
@@ -105,6 +110,6 @@ export function plainCopier(unit: CodeUnit, type: AnyPlace): Copier {
 const knownBits = new WeakMap<object, WordMasks>();
 
 /** The bits that a place occupies, word by word. */
-function bitsAt(type: AnyType, address: Address, words: number): WordMasks {
-  return getOrCreate(knownBits, address, () => bitsOf(maskOf({ type, address }, words)));
+function bitsAt(type: AnySchemaType, address: PackedAddress, words: number): WordMasks {
+  return getOrCreate(knownBits, address, () => sparseWordMasks(statePartBitMask({ type, address }, words)));
 }

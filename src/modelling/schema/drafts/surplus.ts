@@ -1,7 +1,7 @@
 /** Refuses the arguments that a method of a draft would ignore, as in `s.waiting.clear(1)`. */
 
 import type { CodeUnit } from "./code-unit.ts";
-import { requireAtMost } from "./errors.ts";
+import { requireAtMostArguments } from "./errors.ts";
 
 const ONE_TEST = { parameters: ["test"], advice: "join tests by && or ||" };
 const NESTED = "it takes a single index; of several arrays or lists, choose one by [i] first";
@@ -22,14 +22,14 @@ const METHODS = {
 
 type Method = keyof typeof METHODS;
 
-/** Two further arguments are enough to tell a mistake from a call by `map` or `forEach`. */
+/** Two further arguments are enough to tell a mistake from a call by `map` or `forEachInArray`. */
 const FURTHER = ["further", "last"];
 
 /**
  * Source of a method's parameters, and of the start of its body. It names the further arguments, because `arguments`
  * would cost an allocation in each call until the method is optimized.
  */
-export function methodSource(unit: CodeUnit, method: Method, path = "this.$path"): string {
+export function methodPrologueSource(unit: CodeUnit, method: Method, path = "this.$path"): string {
   const all = [...METHODS[method].parameters, ...FURTHER].join(", ");
   const refuse = unit.define(`surplus of ${method}`, "surplus", (name) => {
     const call = `${unit.bind(requireNoSurplus, "requireNoSurplus")}(path, "${method}", [${all}])`;
@@ -54,5 +54,5 @@ export function rejectExtraArguments<A extends unknown[], R>(
 function requireNoSurplus(path: string, method: Method, given: readonly unknown[]): void {
   const { parameters, advice } = METHODS[method];
   const present = given.at(-1) === undefined ? given.slice(0, parameters.length + 1) : given;
-  requireAtMost(parameters.length, present, `${path}.${method}`, advice);
+  requireAtMostArguments(parameters.length, present, `${path}.${method}`, advice);
 }

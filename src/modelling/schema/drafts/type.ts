@@ -3,26 +3,26 @@
  * action bodies use, the plain reference implementation and the printer are all derived from that tree.
  *
  * There are two kinds of type. A {@link Scalar} is an immutable value of a finite domain: it is read and replaced
- * whole, and stored as one small integer, its *code*. A {@link Place} is a part of the state that is changed in place,
+ * whole, and stored as one small integer, its *code*. A {@link MutablePartType} is a part of the state that is changed in place,
  * through a mutable view called its *draft*.
  */
 
-import { hashCons, keepForGood, registerCache } from "../plain/hash-consing.ts";
+import { hashCons, pinHashConsedValue, registerCache } from "../plain/hash-consing.ts";
 import { isBoundless } from "./boundless.ts";
 import type { CodeUnit, Encodable } from "./code-unit.ts";
-import { type Address, type Allocator, type BitPosition, bitsFor } from "./layout.ts";
+import { type BitAllocator, type BitPosition, bitsFor, type PackedAddress } from "./layout.ts";
 
 /** What scalars and places have in common. `V` is the value as plain data, and `D` is what an action body holds. */
 export interface Type<V, D = V> {
   /** The value of a fresh state. */
   readonly initial: V;
   /** Reserves the bits; what it returns is handed back to `load`, `store` and the accessors. */
-  allocate(space: Allocator): Address;
-  load(words: Int32Array, address: Address): V;
+  allocate(space: BitAllocator): PackedAddress;
+  load(words: Int32Array, address: PackedAddress): V;
   /** @throws OutOfRange naming `path`. */
-  store(words: Int32Array, address: Address, value: V, path: string): void;
+  store(words: Int32Array, address: PackedAddress, value: V, path: string): void;
   /** Sets every bit in `mask` that the type occupies. */
-  mark(mask: Int32Array, address: Address): void;
+  mark(mask: Int32Array, address: PackedAddress): void;
   /** Whether a crash resets some part of a value. */
   readonly isVolatile: boolean;
   /** `value` after a crash: with its volatile fields, at any depth, at their initial values. */
@@ -35,7 +35,7 @@ export interface Type<V, D = V> {
 }
 
 /** The largest domain whose values are stored as one code; see `wide.ts` for larger ones. */
-export const MAX_CODES = 2 ** 31;
+export const MAX_SCALAR_DOMAIN_SIZE = 2 ** 31;
 /** Domains up to this size keep their decoded values in an array. */
 const SMALL = 2 ** 20;
 /** The initial length of that array. Most large domains have few values in use. */
@@ -77,7 +77,7 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
 
   get initial(): V {
     const value = this.decode(0);
-    if (value !== this.#initial) keepForGood(value);
+    if (value !== this.#initial) pinHashConsedValue(value);
     this.#initial = value;
     return value;
   }
@@ -119,7 +119,7 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
    * domain. Interned values have no such order, and are compared by when they first appeared.
    */
   compareValues(a: V, b: V): number {
-    if (this.isBoundless || this.size > MAX_CODES) return this.order(a, b);
+    if (this.isBoundless || this.size > MAX_SCALAR_DOMAIN_SIZE) return this.order(a, b);
     return this.encode(a, "") - this.encode(b, "");
   }
 
@@ -190,30 +190,30 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
     const all: V[] = [];
     for (let code = 0; code < this.size; code++) all.push(this.decode(code));
     // A model may keep some of them, and compare them by identity.
-    if (!this.isLasting && !this.#isKeptWhole) all.forEach(keepForGood);
+    if (!this.isLasting && !this.#isKeptWhole) all.forEach(pinHashConsedValue);
     this.#isKeptWhole = true;
     if (this.size <= FIRST_KEPT) this.#listed = all.slice();
     return all;
   }
 
-  allocate(space: Allocator): Address {
-    if (this.size > MAX_CODES)
+  allocate(space: BitAllocator): PackedAddress {
+    if (this.size > MAX_SCALAR_DOMAIN_SIZE)
       throw new RangeError(`${this.domain} has too many values to be stored as a code`);
     return space.take(this.bits);
   }
 
-  load(words: Int32Array, address: Address): V {
+  load(words: Int32Array, address: PackedAddress): V {
     const { word, shift } = address as BitPosition;
     return this.decode((words[word]! >>> shift) & (2 ** this.bits - 1));
   }
 
-  store(words: Int32Array, address: Address, value: V, path: string): void {
+  store(words: Int32Array, address: PackedAddress, value: V, path: string): void {
     const { word, shift } = address as BitPosition;
     const mask = (2 ** this.bits - 1) << shift;
     words[word] = (words[word]! & ~mask) | (this.encode(value, path) << shift);
   }
 
-  mark(mask: Int32Array, address: Address): void {
+  mark(mask: Int32Array, address: PackedAddress): void {
     const { word, shift } = address as BitPosition;
     mask[word]! |= (2 ** this.bits - 1) << shift;
   }
@@ -237,37 +237,37 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
 }
 
 /** A part of the state that is changed in place; `D` is its draft. */
-export abstract class Place<V, D> implements Type<V, D> {
+export abstract class MutablePartType<V, D> implements Type<V, D> {
   declare readonly value?: V;
   declare readonly draft?: D;
   abstract readonly initial: V;
-  abstract allocate(space: Allocator): Address;
-  abstract load(words: Int32Array, address: Address): V;
-  abstract store(words: Int32Array, address: Address, value: V, path: string): void;
-  abstract mark(mask: Int32Array, address: Address): void;
+  abstract allocate(space: BitAllocator): PackedAddress;
+  abstract load(words: Int32Array, address: PackedAddress): V;
+  abstract store(words: Int32Array, address: PackedAddress, value: V, path: string): void;
+  abstract mark(mask: Int32Array, address: PackedAddress): void;
   abstract print(value: V): string;
   abstract readonly isVolatile: boolean;
   abstract forgotten(value: V): V;
   /** Sets every bit in `mask` that a crash resets. Returns `false` if those depend on the value. */
-  markVolatile(_mask: Int32Array, _address: Address): boolean {
+  markVolatile(_mask: Int32Array, _address: PackedAddress): boolean {
     return !this.isVolatile;
   }
   /** Generates a function `(path, address)` that creates a draft over the unit's words, and returns its name. */
   abstract accessor(unit: CodeUnit): string;
   /** Source that points `draft` at `address`, or retires it if there is none; see `replaced-parts.ts`. `gone` and `oldValue` are in scope. */
   abstract retargetSource(unit: CodeUnit, draft: string, address?: string): string;
-  /** Whether the accessor creates an `OpenArray`, which hands out the draft when a body asks for it. */
+  /** Whether the accessor creates an `UnpackedArray`, which hands out the draft when a body asks for it. */
   opensIn(_unit: CodeUnit): boolean {
     return false;
   }
-  /** Whether it is an `OpenArray`, or has one at any depth. */
+  /** Whether it is an `UnpackedArray`, or has one at any depth. */
   holdsOpenArrays(unit: CodeUnit): boolean {
     return this.opensIn(unit);
   }
   /** How an assigned value is copied into the place, if there is a faster way than by {@link from} and {@link store}. */
-  copier?(unit: CodeUnit): Copier;
+  copier?(unit: CodeUnit): ValueCopierCode;
   /** Creates the same draft over plain data. It is slow and simple: the reference for the generated draft. */
-  abstract plain(slot: Slot<V>, path: string): D;
+  abstract plain(slot: ValueSlot<V>, path: string): D;
   /**
    * Converts what a body assigns to this place, either plain data or another draft, to a plain value.
    * @throws TypeError or OutOfRange naming `path`, if it is not a value of the type
@@ -276,29 +276,29 @@ export abstract class Place<V, D> implements Type<V, D> {
 }
 
 /** The statements of the two functions that copy a value into a place. All reads come first, since the value may hold parts of the place. */
-export interface Copier {
+export interface ValueCopierCode {
   /** Reads `value`, and returns what it has read. `draft` is that of the place. */
   readonly take: string;
   /** Writes that result, `taken`, to the place with this `draft` and `address`. */
   readonly put: string;
 }
 
-/** For {@link Place.retargetSource}: the source of the part of `address` at `path`, or `gone` without an address. */
-export const targetSource = (address: string | undefined, path: string): string =>
+/** For {@link MutablePartType.retargetSource}: the source of the part of `address` at `path`, or `gone` without an address. */
+export const retargetAddressSource = (address: string | undefined, path: string): string =>
   address === undefined ? "gone" : `${address}.${path}`;
 
-/** Converts what a body assigns to any part of the state to a plain value.  @throws as {@link Place.from} does */
-export function valueFrom(type: AnyType, given: unknown, path: string): unknown {
+/** Converts what a body assigns to any part of the state to a plain value.  @throws as {@link MutablePartType.from} does */
+export function assignedPlainValue(type: AnySchemaType, given: unknown, path: string): unknown {
   return type instanceof Scalar ? type.taken(given, path) : type.from(given, path);
 }
 
 /** A variable that holds plain data. A plain draft reads and writes its part of the state through one. */
-export interface Slot<V> {
+export interface ValueSlot<V> {
   get(): V;
   set(value: V): void;
 }
 
-export type AnyType = Scalar<unknown> | Place<unknown, unknown>;
+export type AnySchemaType = Scalar<unknown> | MutablePartType<unknown, unknown>;
 /** The plain value of a type. */
 export type ValueOf<T> = T extends { readonly value?: infer V } ? Exclude<V, undefined> : never;
 /** What an action body sees of a type. */

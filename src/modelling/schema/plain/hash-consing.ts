@@ -55,9 +55,9 @@ export function hashCons<V>(value: V, isLasting: boolean): V {
 }
 
 /** Saves a canonical value and its parts from eviction, because a model may keep it. */
-export function keepForGood(value: unknown): void {
+export function pinHashConsedValue(value: unknown): void {
   if (typeof value !== "object" || value === null || !isHashConsed(value)) return;
-  Object.values(value).forEach(keepForGood);
+  Object.values(value).forEach(pinHashConsedValue);
   hashCons(value, true);
 }
 
@@ -90,7 +90,7 @@ function part(value: unknown): string {
 }
 
 /** Evicts the values of large domains if there are too many. Call it only when no code holds a value of a state. */
-export function evictIfFull(): void {
+export function evictHashConsedIfFull(): void {
   if (passing.size <= MAX_PASSING && characters <= MAX_CHARACTERS) return;
   era++;
   characters = 0;

@@ -1,6 +1,6 @@
 /** Computes and applies JSON Patches (RFC 6902) with `replace`, `add` and `remove`. It also runs in the browser. */
 
-import { isSame } from "./same.ts";
+import { hasSameJsonText } from "./same.ts";
 
 /** One change; the path is a JSON Pointer (RFC 6901). */
 export type Operation =
@@ -10,13 +10,17 @@ export type Operation =
 type Fields = { readonly [name: string]: unknown };
 
 /** The patch that turns `before` into `after`. Parts that both share cost nothing. */
-export function patchOf(before: unknown, after: unknown, path = ""): Operation[] {
+export function jsonPatchBetween(before: unknown, after: unknown, path = ""): Operation[] {
   if (before === after) return [];
   if (Array.isArray(before) && Array.isArray(after)) return patchOfLists(before, after, path);
-  if (!isObject(before) || !isObject(after) || !isSame(Object.keys(before), Object.keys(after)))
-    return isSame(before, after) ? [] : [{ op: "replace", path, value: after }];
+  if (!isObject(before) || !isObject(after) || !hasSameJsonText(Object.keys(before), Object.keys(after)))
+    return hasSameJsonText(before, after) ? [] : [{ op: "replace", path, value: after }];
   return Object.keys(after).flatMap((name) =>
-    patchOf(before[name], after[name], `${path}/${name.replaceAll("~", "~0").replaceAll("/", "~1")}`),
+    jsonPatchBetween(
+      before[name],
+      after[name],
+      `${path}/${name.replaceAll("~", "~0").replaceAll("/", "~1")}`,
+    ),
   );
 }
 
@@ -27,13 +31,14 @@ const isObject = (value: unknown): value is Fields =>
 function patchOfLists(before: readonly unknown[], after: readonly unknown[], path: string): Operation[] {
   const least = Math.min(before.length, after.length);
   let start = 0;
-  while (start < least && isSame(before[start], after[start])) start++;
+  while (start < least && hasSameJsonText(before[start], after[start])) start++;
   let end = 0;
-  while (end < least - start && isSame(before.at(-1 - end), after.at(-1 - end))) end++;
+  while (end < least - start && hasSameJsonText(before.at(-1 - end), after.at(-1 - end))) end++;
   const [gone, come] = [before.length - end - start, after.length - end - start];
   const both = Math.min(gone, come);
   const operations: Operation[] = [];
-  for (let i = start; i < start + both; i++) operations.push(...patchOf(before[i], after[i], `${path}/${i}`));
+  for (let i = start; i < start + both; i++)
+    operations.push(...jsonPatchBetween(before[i], after[i], `${path}/${i}`));
   for (let i = start + gone - 1; i >= start + both; i--)
     operations.push({ op: "remove", path: `${path}/${i}` });
   for (let i = start + both; i < start + come; i++)

@@ -1,4 +1,4 @@
-import { jsonOf } from "./plain-copy.ts";
+import { stringifyWithoutCycles } from "./plain-copy.ts";
 
 /** Serializes a document as indented JSON, with a final newline. */
 export function jsonText(document: object): string {
@@ -19,7 +19,7 @@ function* parts(value: unknown, margin: string, levels: number): Generator<strin
   const entries = isParted ? Object.entries(value).filter(([, part]) => isWritten(value, part)) : [];
   if (levels === 0 || entries.length === 0) {
     // JSON escapes newlines in strings, so every newline here is layout.
-    yield inert(jsonOf(value, 2) ?? "null").replaceAll("\n", `\n${margin}`);
+    yield inert(stringifyWithoutCycles(value, 2) ?? "null").replaceAll("\n", `\n${margin}`);
     return;
   }
   const [start, end] = Array.isArray(value) ? "[]" : "{}";

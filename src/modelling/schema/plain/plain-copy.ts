@@ -1,5 +1,5 @@
 /** Copies values as a JSON round trip would, but preserves sharing: a part of several values is copied once. */
-export class PlainCopies {
+export class SharingJsonCopier {
   readonly #known = new WeakMap<object, unknown>();
 
   /** The copy of a value; `undefined` if JSON cannot represent it. */
@@ -23,11 +23,11 @@ export class PlainCopies {
 }
 
 /** Like `JSON.stringify`, but it leaves out references that close a cycle: a model may choose among constants that have them. */
-export function jsonOf(value: unknown, indent?: number): string | undefined {
+export function stringifyWithoutCycles(value: unknown, indent?: number): string | undefined {
   try {
     return JSON.stringify(value, null, indent);
   } catch {
-    return JSON.stringify(new PlainCopies().of(value), null, indent);
+    return JSON.stringify(new SharingJsonCopier().of(value), null, indent);
   }
 }
 

@@ -4,7 +4,7 @@ import { isJsonPrimitive } from "./json.ts";
 import { sharedPrefixLength } from "./shared-list.ts";
 
 /** Whether two values have the same JSON text. */
-export function isSame(a: unknown, b: unknown): boolean {
+export function hasSameJsonText(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (isJsonPrimitive(a) && isJsonPrimitive(b)) return false;
   if (Array.isArray(a) && Array.isArray(b))
@@ -14,19 +14,19 @@ export function isSame(a: unknown, b: unknown): boolean {
   const others = Object.keys(b);
   if (names.length !== others.length || names.some((name, i) => name !== others[i]))
     return JSON.stringify(a) === JSON.stringify(b);
-  return names.every((name) => isSame(a[name], b[name]));
+  return names.every((name) => hasSameJsonText(a[name], b[name]));
 }
 
 /** The first of each group of values that have the same JSON text. */
 export const distinctByJson = <T>(all: readonly T[]): T[] =>
-  all.filter((one, i) => all.findIndex((other) => isSame(one, other)) === i);
+  all.filter((one, i) => all.findIndex((other) => hasSameJsonText(one, other)) === i);
 
 function isSameFrom(start: number, a: readonly unknown[], b: readonly unknown[]): boolean {
-  for (let i = start; i < a.length; i++) if (!isSame(a[i], b[i])) return false;
+  for (let i = start; i < a.length; i++) if (!hasSameJsonText(a[i], b[i])) return false;
   return true;
 }
 
-/** Like {@link isSame}, but the order of an object's fields does not matter. A field that is `undefined` counts as absent. */
+/** Like {@link hasSameJsonText}, but the order of an object's fields does not matter. A field that is `undefined` counts as absent. */
 export function isSameData(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (isJsonPrimitive(a) && isJsonPrimitive(b)) return false;
@@ -42,7 +42,8 @@ export function isSameData(a: unknown, b: unknown): boolean {
   let names = 0;
   for (const name of Object.keys(a)) {
     if (a[name] === undefined) continue;
-    if ((others[names] !== name && !isKeyOf(b, name)) || !isSameData(a[name], b[name])) return false;
+    if ((others[names] !== name && !isOwnEnumerableKey(b, name)) || !isSameData(a[name], b[name]))
+      return false;
     names++;
   }
   for (const name of others) if (b[name] !== undefined) names--;
@@ -50,7 +51,7 @@ export function isSameData(a: unknown, b: unknown): boolean {
 }
 
 /** Whether `Object.keys` lists a name. It does not list all own fields: a state has `spent` and its history besides. */
-export const isKeyOf = (object: object, name: string): boolean =>
+export const isOwnEnumerableKey = (object: object, name: string): boolean =>
   Object.prototype.propertyIsEnumerable.call(object, name);
 
 const hasJson = (value: unknown): boolean =>

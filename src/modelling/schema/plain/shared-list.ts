@@ -145,14 +145,14 @@ const arrayOf = (trunk: SharedListStorage, length: number): readonly unknown[] =
   new Proxy([], new SharedList(trunk, length));
 
 /** The trunk and length of a shared list; `undefined` for an ordinary array. */
-export const sharedPart = (
+export const sharedListBacking = (
   array: object,
 ): { readonly trunk: SharedListStorage; readonly length: number } | undefined =>
   (array as { readonly [SHARED]?: SharedList })[SHARED];
 
 /** A lower bound on the length of the common prefix of two arrays, found without reading their items. */
 export function sharedPrefixLength(a: readonly unknown[], b: readonly unknown[]): number {
-  const [one, other] = [sharedPart(a), sharedPart(b)];
+  const [one, other] = [sharedListBacking(a), sharedListBacking(b)];
   if (one === undefined || other === undefined) return 0;
   return Math.min(one.length, other.length, one.trunk.common(other.trunk));
 }
@@ -161,7 +161,7 @@ export function sharedPrefixLength(a: readonly unknown[], b: readonly unknown[])
 const FEW = 4;
 
 /** Creates the shared lists of one item type. */
-export class SharedLists<V> {
+export class SharedListFactory<V> {
   /** The recent trunks, most recently used first. */
   #trunks: SharedListStorage[] = [];
   readonly #take: (item: V, i: number) => V;
@@ -173,7 +173,7 @@ export class SharedLists<V> {
 
   /** The shared list with the items of an array. */
   of(array: readonly V[]): readonly V[] {
-    const part = sharedPart(array);
+    const part = sharedListBacking(array);
     if (part !== undefined && part.trunk.taker === this) {
       this.#takeUpTo(part.trunk, part.length);
       return array;

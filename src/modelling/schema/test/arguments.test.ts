@@ -1,7 +1,7 @@
 /** A method of a draft does what its arguments say, or refuses them. */
 
 import { describe, expect, test } from "vitest";
-import { runMuted } from "../drafts/alarm.ts";
+import { runWithSignalsMuted } from "../drafts/alarm.ts";
 import { equal } from "../equal.ts";
 import { array, bags, interned, list, messages, range, record, set } from "../schema.ts";
 import { Packed, Plain } from "./fixtures/packed.ts";
@@ -31,7 +31,8 @@ describe.each<[string, () => unknown]>([
   ["plain", () => new Plain(type).draft],
 ])("a %s draft", (_, make) => {
   /** Runs code that the types would not allow. */
-  const run = (code: string): unknown => runMuted(() => new Function("s", "equal", code)(make(), equal));
+  const run = (code: string): unknown =>
+    runWithSignalsMuted(() => new Function("s", "equal", code)(make(), equal));
 
   test.each([
     [

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { diff } from "../diff.ts";
+import { stateDiffLines } from "../diff.ts";
 import { channels, interned, node, oneOf, option, range, record, sequence, subset } from "../schema.ts";
 
 const entry = record({ round: range(0, 3), text: oneOf("a", "b", "c") });
@@ -14,7 +14,7 @@ const [a, b, c] = (["a", "b", "c"] as const).map((text, i) => ({ round: i, text 
 
 /** What changes when some fields of a fresh state do, given before and after. */
 function changes(before: object, after: object): string[] {
-  return diff(state, { ...state.initial, ...before }, { ...state.initial, ...after });
+  return stateDiffLines(state, { ...state.initial, ...before }, { ...state.initial, ...after });
 }
 
 describe("the difference between two values", () => {
@@ -46,7 +46,7 @@ describe("the difference between two values", () => {
   test("a value of unknown type shows the printed parts that differ", () => {
     const type = interned({ parts: ["a"] }, { print: ({ parts }) => parts.join("; ") });
     const changed = (before: string[], after: string[]) =>
-      diff(type, { parts: before }, { parts: after }, "x");
+      stateDiffLines(type, { parts: before }, { parts: after }, "x");
     expect(changed(["a", "b"], ["a", "c", "d"])).toEqual(["x: b → c; d"]);
     expect(changed(["a"], ["a", "b"])).toEqual(["x: + b"]);
     expect(changed(["a", "b"], ["b"])).toEqual(["x: − a"]);

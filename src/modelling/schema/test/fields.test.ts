@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { diff } from "../diff.ts";
+import { stateDiffLines } from "../diff.ts";
 import { changedFields, printedFields } from "../fields.ts";
 import { array, messages, node, range, record, sequence, set } from "../schema.ts";
 import { states } from "./fixtures/states.ts";
@@ -28,7 +28,7 @@ describe("the printed fields of a value", () => {
     const twoValues = states.chain(({ type, value }) => fc.tuple(fc.constant(type), value, value));
     const property = fc.property(twoValues, ([type, before, after]) => {
       const changed = changedFields(type, before, after).map(({ path }) => path);
-      const lines = diff(type, before, after);
+      const lines = stateDiffLines(type, before, after);
       const isOf = (line: string, path: string) =>
         line.startsWith(path) && /^(: |[.[])/.test(line.slice(path.length));
       expect(lines.every((line) => changed.some((path) => isOf(line, path)))).toBe(true);

@@ -2,21 +2,25 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Domain } from "../domain.ts";
 import { CodeUnit } from "../drafts/code-unit.ts";
-import type { Address } from "../drafts/layout.ts";
-import type { AnyType } from "../drafts/type.ts";
+import type { PackedAddress } from "../drafts/layout.ts";
+import type { AnySchemaType } from "../drafts/type.ts";
 import type { Head } from "../heads.ts";
 import { asDomain, ComputedDomain, elementOf, FilteredDomain, received } from "../received.ts";
 import { bags, channels, node, range, record, set } from "../schema.ts";
 import { ListPlace } from "../types/list.ts";
 import { fieldAddress, RecordPlace } from "../types/record.ts";
-import { RowsPlace } from "../types/rows.ts";
+import { NestedArrayPlace } from "../types/rows.ts";
 import { SetPlace } from "../types/set.ts";
 import { Packed, Plain } from "./fixtures/packed.ts";
 import { scalars } from "./fixtures/scalars.ts";
 import { states } from "./fixtures/states.ts";
 
 /** The choices that the generated loop runs through, each with its code. */
-function looped(packed: Packed, domain: Domain<unknown>, address: Address): [code: number, value: unknown][] {
+function looped(
+  packed: Packed,
+  domain: Domain<unknown>,
+  address: PackedAddress,
+): [code: number, value: unknown][] {
   const unit = new CodeUnit(packed.words);
   const root = unit.bind(packed.address as object, "address");
   const loop = domain.loopSource(unit, "w", address, (code, value) => `found.push([${code}, ${value}]);`);
@@ -27,10 +31,14 @@ function looped(packed: Packed, domain: Domain<unknown>, address: Address): [cod
 }
 
 /** Everything that a parameter could be drawn from in a part of a state, with its address and plain value. */
-function domainsIn(type: AnyType, address: Address, value: unknown): [Domain<unknown>, Address, unknown][] {
+function domainsIn(
+  type: AnySchemaType,
+  address: PackedAddress,
+  value: unknown,
+): [Domain<unknown>, PackedAddress, unknown][] {
   if (type instanceof SetPlace) return [[elementOf(type), address, value]];
-  if (type instanceof RowsPlace) {
-    const isMesh = type.row instanceof RowsPlace && type.row.row instanceof ListPlace;
+  if (type instanceof NestedArrayPlace) {
+    const isMesh = type.row instanceof NestedArrayPlace && type.row.row instanceof ListPlace;
     return isMesh ? [[received(type as never) as Domain<unknown>, address, value]] : [];
   }
   if (!(type instanceof RecordPlace)) return [];

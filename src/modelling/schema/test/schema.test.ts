@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Allocator } from "../drafts/layout.ts";
+import { BitAllocator } from "../drafts/layout.ts";
 import { fieldAddress } from "../types/record.ts";
 import { Packed } from "./fixtures/packed.ts";
 import { states } from "./fixtures/states.ts";
@@ -50,7 +50,7 @@ describe("the layout of any state", () => {
 
   test("uses no more than 31 bits of a word where that is asked for and no field is wider", () => {
     const property = fc.property(states, ({ type }) => {
-      const space = new Allocator(31);
+      const space = new BitAllocator(31);
       const address = type.allocate(space);
       const mask = new Int32Array(space.words);
       type.mark(mask, address);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { Allocator } from "../drafts/layout.ts";
+import { BitAllocator } from "../drafts/layout.ts";
 import {
   array,
   channels,
@@ -14,19 +14,19 @@ import {
   sequence,
   set,
 } from "../schema.ts";
-import { gaugeOf } from "../sizes.ts";
+import { sizeGaugeOf } from "../sizes.ts";
 
 const member = node(3);
 const large = range(10, 1000);
 
 /** All sizes in a value, each as `field: size unit, least..most`. */
 function sizesIn(type: ReturnType<typeof record>, value: object): string[] {
-  const space = new Allocator();
+  const space = new BitAllocator();
   const address = type.allocate(space);
   const words = new Int32Array(space.words);
   type.store(words, address, value as never, "");
   const sizes: string[] = [];
-  gaugeOf(type, 100)?.(words, address, ({ field, unit, least, most }, size) => {
+  sizeGaugeOf(type, 100)?.(words, address, ({ field, unit, least, most }, size) => {
     sizes.push(`${field}: ${size} ${unit}, ${least}..${most}`);
   });
   return sizes;
@@ -90,6 +90,6 @@ describe("the sizes in a state", () => {
       node: option(node(200)),
       votes: set(record({ from: member, ballot: range(0, 99), for: range(0, 1) })),
     });
-    expect(gaugeOf(type, 100)).toBeUndefined();
+    expect(sizeGaugeOf(type, 100)).toBeUndefined();
   });
 });

@@ -1,22 +1,22 @@
 /** Fixed arrays of values, indexed by nodes, a range, or 0 … n−1. */
 
 import type { CodeUnit } from "../drafts/code-unit.ts";
-import { hide } from "../drafts/collection.ts";
-import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
-import { refuseLength, retargetOpenSource } from "../drafts/open-arrays.ts";
+import { defineHiddenProperty } from "../drafts/collection.ts";
+import type { BitAllocator, BitPosition, PackedAddress } from "../drafts/layout.ts";
+import { retargetUnpackedArraySource, throwArrayLengthChanged } from "../drafts/open-arrays.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
-import { methodSource, rejectExtraArguments } from "../drafts/surplus.ts";
-import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
+import { methodPrologueSource, rejectExtraArguments } from "../drafts/surplus.ts";
+import { MutablePartType, retargetAddressSource, type Scalar, type ValueSlot } from "../drafts/type.ts";
 import {
+  assignedArrayElements,
+  defineDraftElements,
   elementPath,
-  hideIteration,
-  newCells,
+  emptyScalarArrayDraft,
+  forbidOffsetArrayIteration,
   printElements,
-  rowsFrom,
-  showElements,
 } from "./array-elements.ts";
 import { EnumerationType, FlagType, OptionType, RangeType } from "./values.ts";
-import { storedType } from "./wide.ts";
+import { internTypeIfWide } from "./wide.ts";
 
 /** The most elements of an open array, since each is compared with its old value after every body. */
 const MAX_OPEN = 64;
@@ -31,7 +31,7 @@ export interface Cells<V> extends Iterable<V> {
 }
 
 /** An array of values, packed one after another. */
-export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
+export class ScalarArrayPlace<V> extends MutablePartType<readonly V[], Cells<V>> {
   readonly index: RangeType;
   readonly item: Scalar<V>;
   readonly #run: PackedCodes;
@@ -39,7 +39,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
   constructor(index: RangeType, item: Scalar<V>) {
     super();
     this.index = index;
-    this.item = storedType(item);
+    this.item = internTypeIfWide(item);
     this.#run = new PackedCodes(index.size, this.item.size);
   }
 
@@ -55,33 +55,33 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
     return value.map((item) => this.item.forgotten(item));
   }
 
-  allocate(space: Allocator): Address {
+  allocate(space: BitAllocator): PackedAddress {
     return this.#run.allocate(space);
   }
 
   /** The position of the i-th element. */
-  positionOf(address: Address, i: number): BitPosition {
+  positionOf(address: PackedAddress, i: number): BitPosition {
     return this.#run.at(address as BitPosition, i);
   }
 
-  load(words: Int32Array, address: Address): readonly V[] {
+  load(words: Int32Array, address: PackedAddress): readonly V[] {
     return Array.from({ length: this.index.size }, (_, i) =>
       this.item.decode(this.#run.read(words, address, i)),
     );
   }
 
-  store(words: Int32Array, address: Address, value: readonly V[], path: string): void {
+  store(words: Int32Array, address: PackedAddress, value: readonly V[], path: string): void {
     for (const [i, item] of value.entries()) {
       this.#run.write(words, address, i, this.item.encode(item, elementPath(path, this.index, i)));
     }
   }
 
-  mark(mask: Int32Array, address: Address): void {
+  mark(mask: Int32Array, address: PackedAddress): void {
     this.#run.mark(mask, address);
   }
 
   /** Sets the bits of the i-th element in `mask`. */
-  markElement(mask: Int32Array, address: Address, i: number): void {
+  markElement(mask: Int32Array, address: PackedAddress, i: number): void {
     this.#run.markAt(mask, address, i);
   }
 
@@ -98,10 +98,10 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
   }
 
   retargetSource(unit: CodeUnit, draft: string, address?: string): string {
-    const aim = `${draft}.o = ${targetSource(address, "word")};`;
+    const aim = `${draft}.o = ${retargetAddressSource(address, "word")};`;
     // A retired open array keeps its values, and only a later change has to be packed.
     return this.opensIn(unit)
-      ? `${aim} ${draft}.old = ${draft}.cells.slice(0, ${draft}.old.length); ${retargetOpenSource(draft, address)}`
+      ? `${aim} ${draft}.old = ${draft}.cells.slice(0, ${draft}.old.length); ${retargetUnpackedArraySource(draft, address)}`
       : aim;
   }
 
@@ -133,10 +133,10 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
           const cells = this.cells = [...this.old];
           opened.watch(path, cells);
           hide(cells, "$path", path);
-          ${unit.bind(hideIteration, "hideIteration")}(cells, ${index});
-          hide(cells, "get", function ${methodSource(unit, "get", "path")} ${position} return cells[i + ${first}]; });
-          hide(cells, "set", function ${methodSource(unit, "set", "path")} ${unit.writes({ prepare: `${position} ${encode}`, note: () => "", write: `cells[i + ${first}] = value;` })} });
-          hide(cells, "values", function ${methodSource(unit, "values", "path")} return cells.slice(${first}); });
+          ${unit.bind(forbidOffsetArrayIteration, "hideIteration")}(cells, ${index});
+          hide(cells, "get", function ${methodPrologueSource(unit, "get", "path")} ${position} return cells[i + ${first}]; });
+          hide(cells, "set", function ${methodPrologueSource(unit, "set", "path")} ${unit.writes({ prepare: `${position} ${encode}`, note: () => "", write: `cells[i + ${first}] = value;` })} });
+          hide(cells, "values", function ${methodPrologueSource(unit, "values", "path")} return cells.slice(${first}); });
         }
         fill() {
           const { cells, old } = this;
@@ -144,7 +144,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
         }
         pack() {
           const { cells, old } = this;
-          if (cells.length !== ${length}) ${unit.bind(refuseLength, "refuseLength")}(this.path, cells, ${length});
+          if (cells.length !== ${length}) ${unit.bind(throwArrayLengthChanged, "refuseLength")}(this.path, cells, ${length});
           ${Array.from({ length: first }, (_, at) => `if (cells[${at}] !== undefined) refuse(${index}, ${at}, this.path + ".index");`).join("\n")}
           ${codes.map((i) => `if (cells[${first + i}] !== old[${first + i}]) { this.put(${i}, cells[${first + i}]); cells[${first + i}] = old[${first + i}]; }`).join("\n")}
         }
@@ -173,19 +173,19 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
             `{ get() { ${unit.noteIndexing} return this.get(${i}); }, set(value) { this.set(${i}, value); }, enumerable: true }`,
         );
       return `const ${name}$methods = {
-        get${methodSource(unit, "get")}
+        get${methodPrologueSource(unit, "get")}
           ${position}
           ${run.noteSource(unit.touch, "this.o", "this.b", "i")}
           return ${this.item.decoderSource(unit, read)};
         },
-        set${methodSource(unit, "set")}
+        set${methodPrologueSource(unit, "set")}
           ${unit.writes({
             prepare: `${position} ${unit.encode(this.item, "code", "value", path)}`,
             note: (note) => run.noteSource(note, "this.o", "this.b", "i"),
             write: run.writeSource("this.o", "this.b", "i", "code"),
           })}
         },
-        values${methodSource(unit, "values")}
+        values${methodPrologueSource(unit, "values")}
           const values = [];
           for (let i = 0; i < ${this.index.size}; i++) {
             ${run.noteSource(unit.touch, "this.o", "this.b", "i")}
@@ -196,16 +196,16 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
       };
       const ${name}$elements = [${elements.join(", ")}];
       function ${name}(path, { word, shift }) {
-        const cells = ${unit.bind(newCells, "newCells")}(${index});
+        const cells = ${unit.bind(emptyScalarArrayDraft, "newCells")}(${index});
         hide(cells, "$path", path); hide(cells, "o", word); hide(cells, "b", shift);
         for (const name in ${name}$methods) hide(cells, name, ${name}$methods[name]);
-        ${unit.bind(showElements, "showElements")}(cells, ${index}, ${name}$elements);
+        ${unit.bind(defineDraftElements, "showElements")}(cells, ${index}, ${name}$elements);
         return cells;
       }`;
     });
   }
 
-  plain(slot: Slot<readonly V[]>, path: string): Cells<V> {
+  plain(slot: ValueSlot<readonly V[]>, path: string): Cells<V> {
     const methods = {
       get: (index: number) => slot.get()[this.index.encode(index, `${path}.index`)]!,
       set: (index: number, value: V) => {
@@ -214,21 +214,21 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
       },
       values: () => [...slot.get()],
     };
-    const cells = newCells(this.index);
-    hide(cells, "$path", path);
+    const cells = emptyScalarArrayDraft(this.index);
+    defineHiddenProperty(cells, "$path", path);
     for (const name of ["get", "set", "values"] as const)
-      hide(cells, name, rejectExtraArguments<never[], unknown>(path, name, methods[name]));
+      defineHiddenProperty(cells, name, rejectExtraArguments<never[], unknown>(path, name, methods[name]));
     const elements = this.index.values().map((i) => ({
       get: () => methods.get(i),
       set: (value: V) => methods.set(i, value),
       enumerable: true,
     }));
-    showElements(cells, this.index, elements);
+    defineDraftElements(cells, this.index, elements);
     return cells as unknown as Cells<V>;
   }
 
   from(given: unknown, path: string): readonly V[] {
-    return rowsFrom(this.index, given, path).map((item, i) =>
+    return assignedArrayElements(this.index, given, path).map((item, i) =>
       this.item.taken(item as V, elementPath(path, this.index, i)),
     );
   }

@@ -6,13 +6,13 @@
 import { addressSpaceLimit } from "../../../base/address-space.ts";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hashText } from "../../../base/hash-text.ts";
-import { noteError } from "../drafts/alarm.ts";
+import { recordPendingError } from "../drafts/alarm.ts";
 import type { CodeUnit } from "../drafts/code-unit.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
 import { hashConsJson, isHashConsed } from "../plain/hash-consing.ts";
 import { asJson } from "../plain/json.ts";
-import { isSame, isSameData } from "../plain/same.ts";
+import { hasSameJsonText, isSameData } from "../plain/same.ts";
 import type { NodeType } from "./values.ts";
 
 /** The total length of JSON text that one dictionary can hold, in characters. */
@@ -29,7 +29,7 @@ export class DictionaryFull extends Error {
 
   constructor(message: string) {
     super(message);
-    noteError(this);
+    recordPendingError(this);
   }
 }
 
@@ -43,7 +43,7 @@ export class BrokenRename extends Error {
 }
 
 /** Numbers texts, in memory that all workers of a run share. */
-export class Dictionary {
+export class SharedInternTable {
   readonly buffer: SharedArrayBuffer;
   readonly #capacity: number;
   readonly #control: Int32Array;
@@ -172,7 +172,7 @@ export class Dictionary {
 }
 
 /** Interchangeable ids in the values of an interned type. */
-export interface IdsWithin<V> {
+export interface EmbeddedNodeIds<V> {
   readonly of: NodeType;
   /** Replaces each id `i` in the value by `image[i]`. The result must have the form that the model itself would write. */
   rename(value: V, image: readonly number[]): V;
@@ -190,13 +190,13 @@ export class InternedType<V> extends Scalar<V> {
    * Created on first use, because it reserves much memory, and a process that has reserved too much cannot spawn
    * another.
    */
-  #dictionary: Dictionary | undefined;
+  #dictionary: SharedInternTable | undefined;
   readonly #numbers = new Map<string, number>();
   /** Caches the numbers of values by object identity. */
   #known = new WeakMap<object, number>();
   readonly #show: (value: V) => string;
   /** How to rename the ids in a value. Without it, symmetry reduction does not see them. */
-  readonly ids: IdsWithin<V> | undefined;
+  readonly ids: EmbeddedNodeIds<V> | undefined;
   /** For each permutation, maps a value's number to that of the renamed value. */
   readonly #images = new Map<string, (number | undefined)[]>();
   /** Caches signs by id and by the value's number. */
@@ -206,7 +206,7 @@ export class InternedType<V> extends Scalar<V> {
     first: V,
     capacity: number,
     print: (value: V) => string,
-    ids?: IdsWithin<V>,
+    ids?: EmbeddedNodeIds<V>,
     domain = `at most ${capacity} different values`,
   ) {
     super(capacity, domain);
@@ -219,16 +219,16 @@ export class InternedType<V> extends Scalar<V> {
   }
 
   /** The shared dictionary. A worker adopts the buffer of its run's dictionary. */
-  get dictionary(): Dictionary {
+  get dictionary(): SharedInternTable {
     if (this.#dictionary === undefined) {
-      this.#dictionary = new Dictionary(this.size);
+      this.#dictionary = new SharedInternTable(this.size);
       this.#dictionary.numberOf(JSON.stringify(this.plain(this.#first)));
     }
     return this.#dictionary;
   }
 
   adopt(buffer: SharedArrayBuffer): void {
-    this.#dictionary = new Dictionary(this.size, buffer);
+    this.#dictionary = new SharedInternTable(this.size, buffer);
   }
 
   /** Adopts the values that were copied into the dictionary. This invalidates all earlier numbers. */
@@ -276,7 +276,7 @@ export class InternedType<V> extends Scalar<V> {
     try {
       return deepFreeze(asJson(value, "the value") as V);
     } catch (error) {
-      throw noteError(error as Error);
+      throw recordPendingError(error as Error);
     }
   }
 
@@ -317,7 +317,7 @@ export class InternedType<V> extends Scalar<V> {
       const back = this.#renamed(this.decode(renamed), inverse);
       if (!isSameData(value, back))
         throw new BrokenRename(value, `cannot be undone: it comes back as ${JSON.stringify(back)}`);
-      if (isSame(value, back)) origins[renamed] = number;
+      if (hasSameJsonText(value, back)) origins[renamed] = number;
       return renamed;
     };
     return (number) => {
@@ -326,7 +326,7 @@ export class InternedType<V> extends Scalar<V> {
     };
   }
 
-  /** A memoized map from a value's number to its sign for `id`; only for a type with {@link IdsWithin.signOf}. */
+  /** A memoized map from a value's number to its sign for `id`; only for a type with {@link EmbeddedNodeIds.signOf}. */
   signsOf(id: number): (number: number) => number {
     const known = getOrCreate(this.#signs, id, () => []);
     return (number) => {
@@ -361,7 +361,7 @@ export class InternedType<V> extends Scalar<V> {
 }
 
 /** The type behind `interned()`. Its values and their parts are the same objects as equal values of any other type. */
-export class JsonType<V> extends InternedType<V> {
+export class InternedJsonType<V> extends InternedType<V> {
   override get initial(): V {
     return this.shown(this.plain(super.initial));
   }

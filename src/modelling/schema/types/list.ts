@@ -2,18 +2,18 @@
 
 import type { CodeUnit } from "../drafts/code-unit.ts";
 import {
-  asCollection,
-  elementsFrom,
+  assignedElements,
+  createCollectionDraft,
   listPrototype,
   type MutatorResult,
-  requireOneElement,
+  requireSingleArgument,
 } from "../drafts/collection.ts";
-import { CapacityExceeded, OutOfRange, requireAtMost } from "../drafts/errors.ts";
-import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
+import { CapacityExceeded, OutOfRange, requireAtMostArguments } from "../drafts/errors.ts";
+import type { BitAllocator, BitPosition, PackedAddress } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
-import { methodSource, rejectExtraArguments } from "../drafts/surplus.ts";
-import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
-import { storedType } from "./wide.ts";
+import { methodPrologueSource, rejectExtraArguments } from "../drafts/surplus.ts";
+import { MutablePartType, retargetAddressSource, type Scalar, type ValueSlot } from "../drafts/type.ts";
+import { internTypeIfWide } from "./wide.ts";
 
 /** A list of bounded length. Positions count from 0. */
 export interface ListDraft<V> extends Iterable<V> {
@@ -33,7 +33,7 @@ export interface ListDraft<V> extends Iterable<V> {
 /** A channel that neither loses, duplicates nor reorders; faults that do are actions of the model. */
 export type Fifo<V> = Omit<ListDraft<V>, "push"> & { send(message: V): void };
 
-export class ListPlace<V, D> extends Place<readonly V[], D> {
+export class ListPlace<V, D> extends MutablePartType<readonly V[], D> {
   readonly item: Scalar<V>;
   readonly max: number;
   readonly #length: PackedCodes;
@@ -41,7 +41,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
 
   constructor(item: Scalar<V>, max: number) {
     super();
-    this.item = storedType(item);
+    this.item = internTypeIfWide(item);
     this.max = max;
     this.#length = new PackedCodes(1, max + 1);
     this.#items = new PackedCodes(max, this.item.size);
@@ -59,17 +59,17 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     return value.map((item) => this.item.forgotten(item));
   }
 
-  allocate(space: Allocator): Address {
+  allocate(space: BitAllocator): PackedAddress {
     return { length: this.#length.allocate(space), items: this.#items.allocate(space) };
   }
 
-  load(words: Int32Array, address: Address): readonly V[] {
+  load(words: Int32Array, address: PackedAddress): readonly V[] {
     const { length, items } = address as { length: BitPosition; items: BitPosition };
     const count = this.#length.read(words, length, 0);
     return Array.from({ length: count }, (_, i) => this.item.decode(this.#items.read(words, items, i)));
   }
 
-  store(words: Int32Array, address: Address, value: readonly V[], path: string): void {
+  store(words: Int32Array, address: PackedAddress, value: readonly V[], path: string): void {
     const { length, items } = address as { length: BitPosition; items: BitPosition };
     if (value.length > this.max) throw this.#badLength(path, value.length);
     this.#length.write(words, length, 0, value.length);
@@ -80,7 +80,12 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
   }
 
   /** Source that writes the list at `from` in `words` to `to` in `w`, with the `image` of each code. */
-  replaceSource(words: string, from: Address, to: Address, image: (code: string) => string): string {
+  replaceSource(
+    words: string,
+    from: PackedAddress,
+    to: PackedAddress,
+    image: (code: string) => string,
+  ): string {
     const [old, fresh] = [from, to] as { length: BitPosition; items: BitPosition }[];
     const place = ({ word, shift }: BitPosition): [string, string] => [String(word), String(shift)];
     const code = `i < length ? ${image(this.#items.readSource(words, ...place(old!.items), "i"))} : 0`;
@@ -95,14 +100,14 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
   }
 
   /** Source that mixes the `hash` of each item into `sum`. The result depends on their order. */
-  sumSource(words: string, address: Address, hash: (code: string) => string): string {
+  sumSource(words: string, address: PackedAddress, hash: (code: string) => string): string {
     const { length, items } = address as { length: BitPosition; items: BitPosition };
     const code = this.#items.readSource(words, String(items.word), String(items.shift), "i");
     return `for (let i = 0, n = ${this.#length.readSource(words, String(length.word), String(length.shift), "0")}; i < n; i++)
       sum = (Math.imul(sum, 31) + ${hash(code)}) | 0;`;
   }
 
-  mark(mask: Int32Array, address: Address): void {
+  mark(mask: Int32Array, address: PackedAddress): void {
     const { length, items } = address as { length: BitPosition; items: BitPosition };
     this.#length.mark(mask, length);
     this.#items.mark(mask, items);
@@ -113,7 +118,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
   }
 
   /** Source of statements that run `body` with the code of the first item in `words`, if there is one. */
-  headSource(words: string, address: Address, body: (code: string) => string): string {
+  headSource(words: string, address: PackedAddress, body: (code: string) => string): string {
     const { length, items } = address as { length: BitPosition; items: BitPosition };
     const count = this.#length.readSource(words, String(length.word), String(length.shift), "0");
     const first = this.#items.readSource(words, String(items.word), String(items.shift), "0");
@@ -156,17 +161,17 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
           seal(this);
         }
         get length() { ${touchLength} return ${length}; }
-        at${methodSource(unit, "at")}
+        at${methodPrologueSource(unit, "at")}
           if (!(${isInside})) i = ${type}.position(this.$path, i, this.length);
           ${touchItem}
           return ${item.decoderSource(unit, read("i"))};
         }
-        values${methodSource(unit, "values")}
+        values${methodPrologueSource(unit, "values")}
           const values = [];
           for (let i = 0, n = this.length; i < n; i++) values.push(this.at(i));
           return values;
         }
-        set${methodSource(unit, "set")}
+        set${methodPrologueSource(unit, "set")}
           const i = index;
           ${writes(`${check} ${encode} ${write("i", "code")}`)}
         }
@@ -176,7 +181,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
           return this.length;
         }
         send(value) {
-          if (arguments.length > 1) ${unit.bind(requireOneElement, "requireOne")}(this.$path, "send", [...arguments]);
+          if (arguments.length > 1) ${unit.bind(requireSingleArgument, "requireOne")}(this.$path, "send", [...arguments]);
           this.$append(value);
         }
         $append(value) {
@@ -194,7 +199,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
           const last = n - 1; ${write("last", "0")} ${resize("last")}
           return first;`)}
         }
-        truncate${methodSource(unit, "truncate")}
+        truncate${methodPrologueSource(unit, "truncate")}
           if (length === 0) { ${writes(truncate, "wrote")} } else { ${writes(truncate)} }
         }
       }
@@ -204,10 +209,10 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
   }
 
   retargetSource(_unit: CodeUnit, draft: string, address?: string): string {
-    return `${draft}.lo = ${targetSource(address, "length.word")}; ${draft}.o = ${targetSource(address, "items.word")};`;
+    return `${draft}.lo = ${retargetAddressSource(address, "length.word")}; ${draft}.o = ${retargetAddressSource(address, "items.word")};`;
   }
 
-  plain(slot: Slot<readonly V[]>, path: string): D {
+  plain(slot: ValueSlot<readonly V[]>, path: string): D {
     const check = (i: number): void => {
       if (!(Number.isInteger(i) && i >= 0 && i < slot.get().length)) this.outside(path, i, slot.get().length);
     };
@@ -231,7 +236,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         return slot.get().length;
       },
       send: (...given: [V]) => {
-        requireOneElement(path, "send", given);
+        requireSingleArgument(path, "send", given);
         append(given[0]);
       },
       shift: (...given: []) => {
@@ -246,11 +251,11 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         slot.set(slot.get().slice(0, length));
       }),
     };
-    return asCollection(draft, path, listPrototype) as unknown as D;
+    return createCollectionDraft(draft, path, listPrototype) as unknown as D;
   }
 
   from(given: unknown, path: string): readonly V[] {
-    const items = elementsFrom(given, path);
+    const items = assignedElements(given, path);
     if (items.length > this.max) throw this.#badLength(path, items.length);
     return items.map((item, i) => this.item.taken(item as V, `${path}[${i}]`));
   }
@@ -273,7 +278,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
 
   /** @throws Misread if `shift` got arguments */
   shiftsOne(path: string, given: readonly unknown[]): void {
-    requireAtMost(0, given, `${path}.shift`, "it removes the first element");
+    requireAtMostArguments(0, given, `${path}.shift`, "it removes the first element");
   }
 
   /** @throws OutOfRange always: the list has its greatest length. */

@@ -1,19 +1,29 @@
 /** Generates the draft of a record in a packed state: an object with an accessor for each field. */
 
 import type { CodeUnit } from "../drafts/code-unit.ts";
-import type { Address } from "../drafts/layout.ts";
-import { putSource, replacementSource, takeSource } from "../drafts/replacement-source.ts";
-import { type AnyType, type Copier, type Place, Scalar, targetSource } from "../drafts/type.ts";
-import { type ConstantFields, recordPrototype, withConstants } from "../drafts/unknown-names.ts";
+import type { PackedAddress } from "../drafts/layout.ts";
+import {
+  readAssignedValueSource,
+  replacePartSource,
+  writeAssignedValueSource,
+} from "../drafts/replacement-source.ts";
+import {
+  type AnySchemaType,
+  type MutablePartType,
+  retargetAddressSource,
+  Scalar,
+  type ValueCopierCode,
+} from "../drafts/type.ts";
+import { type ConstantFields, defineConstantFields, recordPrototype } from "../drafts/unknown-names.ts";
 
 /** What this file needs of a `RecordPlace`, which documents the members. */
-interface RecordType extends Place<object, unknown> {
-  readonly fields: readonly (readonly [string, AnyType])[];
+interface RecordType extends MutablePartType<object, unknown> {
+  readonly fields: readonly (readonly [string, AnySchemaType])[];
   readonly names: readonly string[];
   readonly keys: readonly string[];
 }
 
-/** See `Place.accessor`. */
+/** See `MutablePartType.accessor`. */
 export function recordDraftSource(unit: CodeUnit, record: RecordType, constants: ConstantFields): string {
   return unit.define(record, "record", (name) => {
     const hidden = record.fields.flatMap(([field, type]) => hiddenSource(unit, field, type));
@@ -38,7 +48,7 @@ export function recordDraftSource(unit: CodeUnit, record: RecordType, constants:
         ${hidden.map(([part, value]) => `hide(this, "${part}", ${value});`).join("\n")}
         Object.defineProperties(this, ${name}$hidden);
         Object.defineProperties(this, ${name}$own);
-        Object.preventExtensions(${unit.bind(withConstants, "withConstants")}(this, ${unit.bind(constants, "constants")}));
+        Object.preventExtensions(${unit.bind(defineConstantFields, "withConstants")}(this, ${unit.bind(constants, "constants")}));
       }
       ${name}$Record.prototype = ${unit.bind(recordPrototype, "recordPrototype")};
       function ${name}(path, address) { return new ${name}$Record(path, address); }`;
@@ -46,7 +56,7 @@ export function recordDraftSource(unit: CodeUnit, record: RecordType, constants:
 }
 
 /** The hidden properties that a draft needs for a field, with the sources of their values. */
-function hiddenSource(unit: CodeUnit, field: string, type: AnyType): [name: string, value: string][] {
+function hiddenSource(unit: CodeUnit, field: string, type: AnySchemaType): [name: string, value: string][] {
   if (type instanceof Scalar)
     return [
       [`o$${field}`, `address.${field}.word`],
@@ -59,7 +69,7 @@ function hiddenSource(unit: CodeUnit, field: string, type: AnyType): [name: stri
   ];
 }
 
-const accessorSource = (unit: CodeUnit, field: string, type: AnyType): string =>
+const accessorSource = (unit: CodeUnit, field: string, type: AnySchemaType): string =>
   type instanceof Scalar ? valueAccessorSource(unit, field, type) : placeAccessorSource(unit, field, type);
 
 const REFUSE_RETIRED = `if (this.$old !== undefined) replaced.interrupt("keepsReplaced");`;
@@ -81,7 +91,7 @@ function valueAccessorSource(unit: CodeUnit, field: string, type: Scalar<unknown
   return `get ${field}() { ${get} }, set ${field}(value) { ${unit.keepsOldValues ? REFUSE_RETIRED : ""} ${set} }`;
 }
 
-function placeAccessorSource(unit: CodeUnit, field: string, type: Place<unknown, unknown>): string {
+function placeAccessorSource(unit: CodeUnit, field: string, type: MutablePartType<unknown, unknown>): string {
   const [draft, address] = [`this.d$${field}`, `this.a$${field}`];
   const path = `join(this.$path, "${field}")`;
   // A nested record has the old value too. An open array may have changes that the old value lacks.
@@ -94,11 +104,11 @@ function placeAccessorSource(unit: CodeUnit, field: string, type: Place<unknown,
     ? REFUSE_RETIRED
     : `if (${address} === replaced.gone) replaced.interrupt("keepsReplaced");`;
   const part = { draft, address, path, spares: `this.s$${field}`, install: `${draft} = next;` };
-  const set = unit.onlyLooks ? "readonly();" : `${refuse} ${replacementSource(unit, type, part)}`;
+  const set = unit.onlyLooks ? "readonly();" : `${refuse} ${replacePartSource(unit, type, part)}`;
   return `get ${field}() { ${get} }, set ${field}(value) { ${set} }`;
 }
 
-/** See `Place.retargetSource`. */
+/** See `MutablePartType.retargetSource`. */
 export function retargetRecordSource(
   unit: CodeUnit,
   record: RecordType,
@@ -107,7 +117,7 @@ export function retargetRecordSource(
 ): string {
   const statements = record.fields.map(([name, type]) => {
     const aim = (property: string, part: string): string =>
-      unit.keepsOldValues ? "" : `${draft}.${property}$${name} = ${targetSource(address, part)};`;
+      unit.keepsOldValues ? "" : `${draft}.${property}$${name} = ${retargetAddressSource(address, part)};`;
     if (type instanceof Scalar) return aim("o", `${name}.word`);
     return `${aim("a", name)} ${type.retargetSource(unit, `${draft}.d$${name}`, address && `${address}.${name}`)}`;
   });
@@ -117,14 +127,16 @@ export function retargetRecordSource(
 }
 
 /** Copies a value field by field. */
-export function recordCopier(unit: CodeUnit, record: RecordType): Copier {
+export function recordCopier(unit: CodeUnit, record: RecordType): ValueCopierCode {
   const takes = record.fields.map(([name, type]) =>
-    type instanceof Scalar ? `value.${name}` : takeSource(unit, type, `value.${name}`, `draft.d$${name}`),
+    type instanceof Scalar
+      ? `value.${name}`
+      : readAssignedValueSource(unit, type, `value.${name}`, `draft.d$${name}`),
   );
   const puts = record.fields.map(([name, type], i) =>
     type instanceof Scalar
       ? `draft.${name} = taken[${i}];`
-      : putSource(unit, type, `taken[${i}]`, `draft.d$${name}`, `address.${name}`),
+      : writeAssignedValueSource(unit, type, `taken[${i}]`, `draft.d$${name}`, `address.${name}`),
   );
   return {
     take: `if (checks.names) ${unit.bind(record, "type")}.checkNames(value, draft.$path); return [${takes.join(", ")}];`,
@@ -140,9 +152,9 @@ class Eraser {
   readonly reads: readonly number[];
   readonly #words: Int32Array;
   readonly #type: RecordType;
-  readonly #address: Address;
+  readonly #address: PackedAddress;
 
-  constructor(words: Int32Array, type: RecordType, address: Address) {
+  constructor(words: Int32Array, type: RecordType, address: PackedAddress) {
     const mask = new Int32Array(words.length);
     const initial = new Int32Array(words.length);
     const isFixed = type.markVolatile(mask, address);
@@ -167,7 +179,7 @@ class Eraser {
 }
 
 /** Source of the method `$forget` of a record's draft. */
-function forgetSource(unit: CodeUnit, type: AnyType): string {
+function forgetSource(unit: CodeUnit, type: AnySchemaType): string {
   // A watcher learns which elements of a set are read only from the set's draft.
   const reads = unit.watcher
     ? `if (this.$eraser.reads.length > 0) ${unit.bind(type, "type")}.from(this, this.$path);`

@@ -1,7 +1,7 @@
 /** Records and messages as immutable values. */
 
 import type { CodeUnit } from "../drafts/code-unit.ts";
-import { join, noSuchFieldError, OutOfRange, strayField } from "../drafts/errors.ts";
+import { findUnknownField, joinFieldPath, noSuchFieldError, OutOfRange } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
 import { isHashConsed } from "../plain/hash-consing.ts";
 
@@ -85,7 +85,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
    */
   encodePattern(pattern: Partial<V>, path: string): (number | undefined)[] {
     const codes = this.fields.map(([name, type]) =>
-      hasField(pattern, name) ? type.encode(pattern[name as keyof V], join(path, name)) : undefined,
+      hasField(pattern, name) ? type.encode(pattern[name as keyof V], joinFieldPath(path, name)) : undefined,
     );
     const wrong = this.misnamed(pattern, path);
     if (wrong !== undefined) throw wrong;
@@ -97,8 +97,8 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     const { tag } = this;
     const names = this.fields.map(([name]) => name);
     if (tag !== undefined && "type" in value && value.type !== tag)
-      return new OutOfRange(join(path, "type"), value.type, tag);
-    const stray = strayField(value, names);
+      return new OutOfRange(joinFieldPath(path, "type"), value.type, tag);
+    const stray = findUnknownField(value, names);
     if (stray === undefined) return undefined;
     return noSuchFieldError(path, stray, tag === undefined ? "the record" : `message ${tag}`, names);
   }
@@ -106,7 +106,9 @@ export class RecordValueType<V extends object> extends Scalar<V> {
   protected override copied(value: V, path: string): V {
     if (typeof value !== "object" || value === null) throw new OutOfRange(path, value, this.domain);
     if (this.#copies.has(value)) return value;
-    const values = this.fields.map(([name, type]) => type.taken(value[name as keyof V], join(path, name)));
+    const values = this.fields.map(([name, type]) =>
+      type.taken(value[name as keyof V], joinFieldPath(path, name)),
+    );
     const wrong = this.#hasItsNames(value) ? undefined : this.misnamed(value, path);
     if (wrong !== undefined) throw wrong;
     const copy = this.withValues(values);

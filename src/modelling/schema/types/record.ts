@@ -1,17 +1,30 @@
 /** Records: named fields, as a place (`s.leader.ballot = 2`) or, where another type holds them, as a value. */
 
-import { noteError } from "../drafts/alarm.ts";
+import { recordPendingError } from "../drafts/alarm.ts";
 import type { CodeUnit } from "../drafts/code-unit.ts";
-import { hide } from "../drafts/collection.ts";
-import { join, noSuchFieldError, requireAtMost, showValue, strayField } from "../drafts/errors.ts";
-import type { Address, Allocator } from "../drafts/layout.ts";
-import { PlainPart } from "../drafts/plain-part.ts";
-import { type AnyType, type Copier, Place, Scalar, type Slot, valueFrom } from "../drafts/type.ts";
-import { type ConstantFields, withConstants } from "../drafts/unknown-names.ts";
+import { defineHiddenProperty } from "../drafts/collection.ts";
+import {
+  findUnknownField,
+  joinFieldPath,
+  noSuchFieldError,
+  requireAtMostArguments,
+  showValue,
+} from "../drafts/errors.ts";
+import type { BitAllocator, PackedAddress } from "../drafts/layout.ts";
+import { ReplaceablePlainPart } from "../drafts/plain-part.ts";
+import {
+  type AnySchemaType,
+  assignedPlainValue,
+  MutablePartType,
+  Scalar,
+  type ValueCopierCode,
+  type ValueSlot,
+} from "../drafts/type.ts";
+import { type ConstantFields, defineConstantFields } from "../drafts/unknown-names.ts";
 import { recordCopier, recordDraftSource, retargetRecordSource } from "./record-draft.ts";
 import { RecordValueType } from "./record-values.ts";
 import { asScalar, type NodeType, Volatile } from "./values.ts";
-import { storedType, WideType } from "./wide.ts";
+import { InternedWideType, internTypeIfWide } from "./wide.ts";
 
 interface RecordOptions {
   readonly isByNode?: boolean;
@@ -23,10 +36,10 @@ interface RecordOptions {
 }
 
 /** The name of the field of the state that counts faults. */
-export const SPENT = "spent";
+export const FAULT_COUNTS_FIELD = "spent";
 
-export class RecordPlace<V extends object, D> extends Place<V, D> {
-  readonly fields: readonly (readonly [string, AnyType])[];
+export class RecordPlace<V extends object, D> extends MutablePartType<V, D> {
+  readonly fields: readonly (readonly [string, AnySchemaType])[];
   /** Their names. */
   readonly names: readonly string[];
   /** The names that a draft lists as its keys. */
@@ -42,7 +55,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   #value: RecordValueType<V> | undefined;
 
   constructor(
-    fields: { readonly [name: string]: AnyType | Volatile<AnyType> },
+    fields: { readonly [name: string]: AnySchemaType | Volatile<AnySchemaType> },
     { isByNode = false, areObjects = false, nodes, unlisted = [], constants = {} }: RecordOptions = {},
   ) {
     super();
@@ -59,10 +72,13 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     }
     this.fields = entries.map(([name, field]) => [name, field instanceof Volatile ? field.type : field]);
     for (const [name, type] of this.fields) {
-      if (!(type instanceof Scalar || type instanceof Place))
+      if (!(type instanceof Scalar || type instanceof MutablePartType))
         throw new TypeError(`field ${name} has no type: write range(0, 9), flag(), set(…)`);
     }
-    this.fields = this.fields.map(([name, type]) => [name, type instanceof Scalar ? storedType(type) : type]);
+    this.fields = this.fields.map(([name, type]) => [
+      name,
+      type instanceof Scalar ? internTypeIfWide(type) : type,
+    ]);
     this.names = entries.map(([name]) => name);
     this.keys = this.names.filter((name) => !unlisted.includes(name));
     this.#volatile = new Set(entries.filter(([, field]) => field instanceof Volatile).map(([name]) => name));
@@ -78,14 +94,14 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     return this.#volatile.has(name);
   }
 
-  /** A record with more fields after these. If {@link SPENT} is one of them, it is no key of a draft: no model has declared it. */
-  with(fields: { readonly [name: string]: AnyType }, constants?: ConstantFields): RecordPlace<V, D> {
-    return this.withUnlisted(fields, [SPENT], constants);
+  /** A record with more fields after these. If {@link FAULT_COUNTS_FIELD} is one of them, it is no key of a draft: no model has declared it. */
+  with(fields: { readonly [name: string]: AnySchemaType }, constants?: ConstantFields): RecordPlace<V, D> {
+    return this.withUnlisted(fields, [FAULT_COUNTS_FIELD], constants);
   }
 
   /** A record with more fields after these, of which those in `names` are no keys of a draft. */
   withUnlisted(
-    fields: { readonly [name: string]: AnyType | Volatile<AnyType> },
+    fields: { readonly [name: string]: AnySchemaType | Volatile<AnySchemaType> },
     names = Object.keys(fields),
     constants = this.#constants,
   ): RecordPlace<V, D> {
@@ -102,7 +118,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
 
   asScalar(): Scalar<V> {
     this.#value ??= new RecordValueType<V>(
-      this.fields.map(([name, type]) => [name, asScalar(type instanceof WideType ? type.of : type)]),
+      this.fields.map(([name, type]) => [name, asScalar(type instanceof InternedWideType ? type.of : type)]),
       undefined,
       this.#volatile,
     );
@@ -118,23 +134,23 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     return Object.fromEntries(this.fields.map(([name, type]) => [name, type.initial])) as V;
   }
 
-  allocate(space: Allocator): Address {
+  allocate(space: BitAllocator): PackedAddress {
     return Object.fromEntries(this.fields.map(([name, type]) => [name, type.allocate(space)]));
   }
 
-  load(words: Int32Array, address: Address): V {
+  load(words: Int32Array, address: PackedAddress): V {
     return Object.fromEntries(
       this.fields.map(([name, type]) => [name, type.load(words, fieldAddress(address, name))]),
     ) as V;
   }
 
-  store(words: Int32Array, address: Address, value: V, path: string): void {
+  store(words: Int32Array, address: PackedAddress, value: V, path: string): void {
     for (const [name, type] of this.fields) {
-      type.store(words, fieldAddress(address, name), value[name as keyof V], join(path, name));
+      type.store(words, fieldAddress(address, name), value[name as keyof V], joinFieldPath(path, name));
     }
   }
 
-  mark(mask: Int32Array, address: Address): void {
+  mark(mask: Int32Array, address: PackedAddress): void {
     for (const [name, type] of this.fields) type.mark(mask, fieldAddress(address, name));
   }
 
@@ -151,20 +167,20 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   }
 
   override holdsOpenArrays(unit: CodeUnit): boolean {
-    return this.fields.some(([, type]) => type instanceof Place && type.holdsOpenArrays(unit));
+    return this.fields.some(([, type]) => type instanceof MutablePartType && type.holdsOpenArrays(unit));
   }
 
-  override copier(unit: CodeUnit): Copier {
+  override copier(unit: CodeUnit): ValueCopierCode {
     return recordCopier(unit, this);
   }
 
-  plain(slot: Slot<V>, path: string): D {
+  plain(slot: ValueSlot<V>, path: string): D {
     const draft = {};
     for (const [name, type] of this.fields) {
       const key = name as keyof V;
-      const where = join(path, name);
+      const where = joinFieldPath(path, name);
       const enumerable = this.keys.includes(name);
-      const field: Slot<unknown> = {
+      const field: ValueSlot<unknown> = {
         get: () => slot.get()[key],
         set: (value) => slot.set({ ...slot.get(), [key]: value }),
       };
@@ -172,21 +188,21 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
         const set = (value: unknown): void => field.set(type.taken(value, where));
         Object.defineProperty(draft, name, { get: field.get, set, enumerable });
       } else {
-        const part = new PlainPart(type, field, where);
+        const part = new ReplaceablePlainPart(type, field, where);
         const set = (value: unknown): void => part.replace(value);
         Object.defineProperty(draft, name, { get: () => part.draft, set, enumerable });
       }
     }
-    hide(draft, "$path", path);
-    if (this.isVolatile) hide(draft, "$forget", () => slot.set(this.forgotten(slot.get())));
-    return Object.preventExtensions(withConstants(draft, this.#constants)) as D;
+    defineHiddenProperty(draft, "$path", path);
+    if (this.isVolatile) defineHiddenProperty(draft, "$forget", () => slot.set(this.forgotten(slot.get())));
+    return Object.preventExtensions(defineConstantFields(draft, this.#constants)) as D;
   }
 
   from(given: unknown, path: string): V {
     this.checkNames(given, path);
     const values = this.fields.map(([name, type]) => [
       name,
-      valueFrom(type, given[name as never], join(path, name)),
+      assignedPlainValue(type, given[name as never], joinFieldPath(path, name)),
     ]);
     return Object.fromEntries(values) as V;
   }
@@ -194,10 +210,10 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   /** @throws TypeError if `value` is not an object, or has a field that the record lacks */
   checkNames(value: unknown, path: string): asserts value is object {
     if (typeof value !== "object" || value === null)
-      throw noteError(
+      throw recordPendingError(
         new TypeError(`${path}: ${showValue(value)} is not a record with ${this.names.join(", ")}`),
       );
-    const stray = strayField(value, this.names);
+    const stray = findUnknownField(value, this.names);
     if (stray !== undefined) throw noSuchFieldError(path, stray, "the record", this.names);
   }
 
@@ -205,12 +221,12 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     const kept = this.fields.map(([name, type]) => {
       const field = value[name as keyof V];
       if (this.#volatile.has(name)) return [name, type.initial];
-      return [name, type.isVolatile ? valueFrom(type, type.forgotten(field), name) : field];
+      return [name, type.isVolatile ? assignedPlainValue(type, type.forgotten(field), name) : field];
     });
     return Object.fromEntries(kept) as V;
   }
 
-  override markVolatile(mask: Int32Array, address: Address): boolean {
+  override markVolatile(mask: Int32Array, address: PackedAddress): boolean {
     return this.fields.every(([name, type]) => {
       if (!this.#volatile.has(name))
         return type instanceof Scalar
@@ -226,12 +242,12 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
 export function forget(record: object): void;
 export function forget(...given: [object]): void {
   const [record] = given;
-  requireAtMost(1, given, "forget", "call it once for each record");
+  requireAtMostArguments(1, given, "forget", "call it once for each record");
   if (!("$forget" in Object(record)))
-    throw noteError(new TypeError("forget() takes a record of the state with volatile fields"));
+    throw recordPendingError(new TypeError("forget() takes a record of the state with volatile fields"));
   (record as { $forget(): void }).$forget();
 }
 
-export function fieldAddress(address: Address, name: string): Address {
-  return (address as { readonly [part: string]: Address })[name]!;
+export function fieldAddress(address: PackedAddress, name: string): PackedAddress {
+  return (address as { readonly [part: string]: PackedAddress })[name]!;
 }

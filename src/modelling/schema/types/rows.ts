@@ -1,27 +1,37 @@
 /** Fixed arrays of places, such as records, sets or other arrays. Their elements are called rows. */
 
 import type { CodeUnit } from "../drafts/code-unit.ts";
-import { hide } from "../drafts/collection.ts";
-import { guardOf } from "../drafts/guarded-arrays.ts";
-import type { Address, Allocator } from "../drafts/layout.ts";
-import { retargetOpenSource } from "../drafts/open-arrays.ts";
-import { PlainPart } from "../drafts/plain-part.ts";
-import { plainCopier, putSource, replacementSource, takeSource } from "../drafts/replacement-source.ts";
-import { type Copier, Place, type Slot } from "../drafts/type.ts";
-import { belowRangeProperties, elementPath, printElements, rowsFrom } from "./array-elements.ts";
+import { defineHiddenProperty } from "../drafts/collection.ts";
+import { guardedArrayOf } from "../drafts/guarded-arrays.ts";
+import type { BitAllocator, PackedAddress } from "../drafts/layout.ts";
+import { retargetUnpackedArraySource } from "../drafts/open-arrays.ts";
+import { ReplaceablePlainPart } from "../drafts/plain-part.ts";
+import {
+  copierViaPlainValue,
+  readAssignedValueSource,
+  replacePartSource,
+  writeAssignedValueSource,
+} from "../drafts/replacement-source.ts";
+import { MutablePartType, type ValueCopierCode, type ValueSlot } from "../drafts/type.ts";
+import {
+  assignedArrayElements,
+  belowRangeIndexDescriptors,
+  elementPath,
+  printElements,
+} from "./array-elements.ts";
 import type { RangeType } from "./values.ts";
 
 /** The drafts of an array of places. What is assigned to an element is copied there. */
-export interface Rows<D> extends ReadonlyArray<D> {
+export interface NestedArrayDraft<D> extends ReadonlyArray<D> {
   [index: number]: D;
 }
 
 /** An array of places: an ordinary array of their drafts, whose indices are the values of the index type. */
-export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
+export class NestedArrayPlace<V, D> extends MutablePartType<readonly V[], NestedArrayDraft<D>> {
   readonly index: RangeType;
-  readonly row: Place<V, D>;
+  readonly row: MutablePartType<V, D>;
 
-  constructor(index: RangeType, row: Place<V, D>) {
+  constructor(index: RangeType, row: MutablePartType<V, D>) {
     super();
     if (index.low < 0) {
       throw new RangeError(
@@ -44,31 +54,31 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
     return value.map((row) => this.row.forgotten(row));
   }
 
-  override markVolatile(mask: Int32Array, address: Address): boolean {
-    return (address as readonly Address[]).every((row) => this.row.markVolatile(mask, row));
+  override markVolatile(mask: Int32Array, address: PackedAddress): boolean {
+    return (address as readonly PackedAddress[]).every((row) => this.row.markVolatile(mask, row));
   }
 
-  allocate(space: Allocator): Address {
+  allocate(space: BitAllocator): PackedAddress {
     return Array.from({ length: this.index.size }, () => this.row.allocate(space));
   }
 
-  load(words: Int32Array, address: Address): readonly V[] {
-    return (address as readonly Address[]).map((row) => this.row.load(words, row));
+  load(words: Int32Array, address: PackedAddress): readonly V[] {
+    return (address as readonly PackedAddress[]).map((row) => this.row.load(words, row));
   }
 
-  store(words: Int32Array, address: Address, value: readonly V[], path: string): void {
-    for (const [i, row] of (address as readonly Address[]).entries()) {
+  store(words: Int32Array, address: PackedAddress, value: readonly V[], path: string): void {
+    for (const [i, row] of (address as readonly PackedAddress[]).entries()) {
       this.row.store(words, row, value[i]!, elementPath(path, this.index, i));
     }
   }
 
-  mark(mask: Int32Array, address: Address): void {
-    for (const row of address as readonly Address[]) this.row.mark(mask, row);
+  mark(mask: Int32Array, address: PackedAddress): void {
+    for (const row of address as readonly PackedAddress[]) this.row.mark(mask, row);
   }
 
   /** Sets the bits of the i-th element in `mask`. */
-  markElement(mask: Int32Array, address: Address, i: number): void {
-    this.row.mark(mask, (address as readonly Address[])[i]!);
+  markElement(mask: Int32Array, address: PackedAddress, i: number): void {
+    this.row.mark(mask, (address as readonly PackedAddress[])[i]!);
   }
 
   print(value: readonly V[]): string {
@@ -121,9 +131,9 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
     );
   }
 
-  /** The statements of a `ReplaceRow`. The array's `path`, `address` and `spares` are in scope. */
+  /** The statements of a `ArrayElementReplacer`. The array's `path`, `address` and `spares` are in scope. */
   #replaceRowSource(unit: CodeUnit): string {
-    const replace = replacementSource(unit, this.row, {
+    const replace = replacePartSource(unit, this.row, {
       draft: "guarded.parts[at]",
       address: "addresses[i]",
       path: `${unit.bind(elementPath, "elementPath")}(path, ${unit.bind(this.index, "index")}, i)`,
@@ -134,17 +144,17 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
   }
 
   /** Copies a value row by row. */
-  override copier(unit: CodeUnit): Copier {
-    if (this.opensIn(unit)) return plainCopier(unit, this);
+  override copier(unit: CodeUnit): ValueCopierCode {
+    if (this.opensIn(unit)) return copierViaPlainValue(unit, this);
     const { low, size } = this.index;
-    const path = `${unit.bind(guardOf, "guardOf")}(draft).path`;
-    const checked = `${unit.bind(rowsFrom, "rowsFrom")}(${unit.bind(this.index, "index")}, value, ${path})`;
+    const path = `${unit.bind(guardedArrayOf, "guardOf")}(draft).path`;
+    const checked = `${unit.bind(assignedArrayElements, "rowsFrom")}(${unit.bind(this.index, "index")}, value, ${path})`;
     const row = `draft[i + ${low}]`;
     return {
       take: `const rows = Array.isArray(value) && value.length === ${size} ? value : ${checked}, taken = new Array(${size});
-        for (let i = 0; i < ${size}; i++) taken[i] = ${takeSource(unit, this.row, "rows[i]", row)};
+        for (let i = 0; i < ${size}; i++) taken[i] = ${readAssignedValueSource(unit, this.row, "rows[i]", row)};
         return taken;`,
-      put: `for (let i = 0; i < ${size}; i++) ${putSource(unit, this.row, "taken[i]", row, "address[i]")}`,
+      put: `for (let i = 0; i < ${size}; i++) ${writeAssignedValueSource(unit, this.row, "taken[i]", row, "address[i]")}`,
     };
   }
 
@@ -153,17 +163,17 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
     const isOpen = this.opensIn(unit);
     const row = isOpen ? `${draft}.rows[${i}]` : `${draft}[${i} + ${this.index.low}]`;
     return `for (let ${i} = 0; ${i} < ${this.index.size}; ${i}++) { ${this.row.retargetSource(unit, row, address && `${address}[${i}]`)} }
-      ${isOpen ? retargetOpenSource(draft, address) : `${unit.bind(guardOf, "guardOf")}(${draft}).isRetired = ${address === undefined};`}`;
+      ${isOpen ? retargetUnpackedArraySource(draft, address) : `${unit.bind(guardedArrayOf, "guardOf")}(${draft}).isRetired = ${address === undefined};`}`;
   }
 
-  plain(slot: Slot<readonly V[]>, path: string): Rows<D> {
+  plain(slot: ValueSlot<readonly V[]>, path: string): NestedArrayDraft<D> {
     const rows: D[] = [];
-    hide(rows, "$path", path);
-    for (const [i, place] of belowRangeProperties(rows, this.index).entries())
+    defineHiddenProperty(rows, "$path", path);
+    for (const [i, place] of belowRangeIndexDescriptors(rows, this.index).entries())
       Object.defineProperty(rows, i, place);
     for (const [i, at] of this.index.values().entries()) {
       const row = { get: () => slot.get()[i]!, set: (value: V) => slot.set(slot.get().with(i, value)) };
-      const part = new PlainPart(this.row, row, elementPath(path, this.index, i));
+      const part = new ReplaceablePlainPart(this.row, row, elementPath(path, this.index, i));
       const set = (value: unknown): void => part.replace(value);
       Object.defineProperty(rows, at, { get: () => part.draft, set, enumerable: true });
     }
@@ -171,7 +181,7 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
   }
 
   from(given: unknown, path: string): readonly V[] {
-    return rowsFrom(this.index, given, path).map((row, i) =>
+    return assignedArrayElements(this.index, given, path).map((row, i) =>
       this.row.from(row, elementPath(path, this.index, i)),
     );
   }

@@ -28,18 +28,18 @@ export interface SetDraft<V> extends Elements<V> {
 }
 
 /** The set of messages ever sent: loss, duplication, reordering and delay need no steps of their own. */
-export interface Sent<V> extends Elements<V> {
-  has(message: V | Sendable<V>): boolean;
-  send(message: Sendable<V>): void;
+export interface SentMessageSet<V> extends Elements<V> {
+  has(message: V | MessageWithoutType<V>): boolean;
+  send(message: MessageWithoutType<V>): void;
 }
 
 /** A bag of messages in flight: each `send` adds one copy, each `take` removes one. */
-export interface Bag<V> extends Elements<V> {
-  has(message: V | Sendable<V>): boolean;
-  send(message: Sendable<V>): void;
+export interface MessageBag<V> extends Elements<V> {
+  has(message: V | MessageWithoutType<V>): boolean;
+  send(message: MessageWithoutType<V>): void;
   /** Removes one copy.  @throws TypeError if there is none */
-  take(message: V | Sendable<V>): void;
+  take(message: V | MessageWithoutType<V>): void;
 }
 
 /** A message without its `type`, for calls in which the type is already known. */
-export type Sendable<V> = Omit<V, "type">;
+export type MessageWithoutType<V> = Omit<V, "type">;

@@ -1,12 +1,12 @@
 /** `match`, which finds the first record or message of a set that has the fields of a *pattern*. */
 
-import { type CodeUnit, unmatched } from "../drafts/code-unit.ts";
-import { describeKind, join, StateMisuse } from "../drafts/errors.ts";
-import { MAX_CODES, type Scalar } from "../drafts/type.ts";
+import { type CodeUnit, throwNotMatchableByFields } from "../drafts/code-unit.ts";
+import { describeKind, joinFieldPath, StateMisuse } from "../drafts/errors.ts";
+import { MAX_SCALAR_DOMAIN_SIZE, type Scalar } from "../drafts/type.ts";
 import { isSameData } from "../plain/same.ts";
 import { hasField, RecordValueType } from "./record-values.ts";
 import type { SetStorage } from "./set-storage.ts";
-import { canonicalValue, holdsJson, unwrapWide } from "./wide.ts";
+import { canonicalValue, containsInternedJson, unwrapWide } from "./wide.ts";
 
 type Fields = { readonly [name: string]: unknown };
 
@@ -14,10 +14,10 @@ type Fields = { readonly [name: string]: unknown };
 export function elementMatcher<V>(item: Scalar<V>, pattern: unknown, path: string): (element: V) => boolean {
   requirePattern(pattern, path);
   const record = unwrapWide(item);
-  if (!(record instanceof RecordValueType)) unmatched(path);
+  if (!(record instanceof RecordValueType)) throwNotMatchableByFields(path);
   const given = record.fields
     .filter(([name]) => hasField(pattern, name))
-    .map(([name, type]) => [name, soughtIn(type, pattern[name], join(path, name))] as const);
+    .map(([name, type]) => [name, soughtIn(type, pattern[name], joinFieldPath(path, name))] as const);
   const wrong = record.misnamed(pattern, path);
   if (wrong !== undefined) throw wrong;
   return (element) => given.every(([name, sought]) => isSameData((element as Fields)[name], sought));
@@ -25,7 +25,7 @@ export function elementMatcher<V>(item: Scalar<V>, pattern: unknown, path: strin
 
 /** A field of a pattern, in the form that elements have. */
 function soughtIn(type: Scalar<unknown>, value: unknown, path: string): unknown {
-  if (type.isBoundless || type.size <= MAX_CODES) return type.taken(value, path);
+  if (type.isBoundless || type.size <= MAX_SCALAR_DOMAIN_SIZE) return type.taken(value, path);
   // Called only to throw for an invalid value.
   type.encode(value, path);
   return canonicalValue(type, value);
@@ -42,7 +42,7 @@ function requirePattern(pattern: unknown, path: string): asserts pattern is Fiel
 }
 
 /** Source that checks the kind of the pattern `fields`. */
-export const patternSource = (unit: CodeUnit): string =>
+export const checkPatternKindSource = (unit: CodeUnit): string =>
   `if (typeof fields !== "object" || fields === null || (checks.names && Symbol.iterator in fields))
     ${unit.bind(requirePattern, "requirePattern")}(fields, this.$path);`;
 
@@ -54,11 +54,15 @@ interface Loops {
 }
 
 /** Source of `match` for the pattern `fields`. */
-export function matchSource(unit: CodeUnit, item: Scalar<unknown>, { storage, each }: Loops): string {
+export function setMatchMethodSource(
+  unit: CodeUnit,
+  item: Scalar<unknown>,
+  { storage, each }: Loops,
+): string {
   const record = unwrapWide(item);
   if (!(record instanceof RecordValueType)) return "unmatched(this.$path);";
   const search =
-    record === item && !holdsJson(item)
+    record === item && !containsInternedJson(item)
       ? byDigitsSource(unit, record, storage)
       : byValuesSource(unit, item, each);
   return `if (checks.names) this.$checkNames(fields); ${search} return undefined;`;
@@ -107,13 +111,13 @@ function byValuesSource(unit: CodeUnit, item: Scalar<unknown>, each: Loops["each
   const places = sourcesOf(unwrapWide(item) as RecordValueType<object>);
   const take = places.map(({ type, isGiven, given, path, sought }) => {
     const assign =
-      type.size <= MAX_CODES
+      type.size <= MAX_SCALAR_DOMAIN_SIZE
         ? `${unit.encode(type, "code", given, path)} ${sought} = ${type.decoderSource(unit, "code")};`
         : `${sought} = ${unit.bind(soughtIn, "soughtIn")}(${unit.bind(type, "type")}, ${given}, ${path});`;
     return `let ${sought}; if (${isGiven}) { ${assign} }`;
   });
   const tests = places.map(({ type, key, sought }) => {
-    const isEqual = holdsJson(type)
+    const isEqual = containsInternedJson(type)
       ? `${unit.bind(isSameData, "isSameData")}(value[${key}], ${sought})`
       : `value[${key}] === ${sought}`;
     return `(${sought} === undefined || ${isEqual})`;
@@ -124,7 +128,7 @@ function byValuesSource(unit: CodeUnit, item: Scalar<unknown>, each: Loops["each
 }
 
 /** Source that counts the names in a pattern. A mismatch means a wrong name or a draft, so the full check then runs. */
-export function checkNamesSource(unit: CodeUnit, item: Scalar<unknown>): string {
+export function checkPatternFieldsSource(unit: CodeUnit, item: Scalar<unknown>): string {
   const record = unwrapWide(item);
   if (!(record instanceof RecordValueType)) return "";
   const hasTag = `("type" in fields && fields.type === ${JSON.stringify(record.tag)})`;

@@ -1,11 +1,11 @@
 /** The methods of a set or bag over plain data, which is a sorted array. They are the reference for the generated ones. */
 
-import { LongList, partitionPoint, spliceList } from "../../../base/long-list.ts";
-import { requireTest } from "../drafts/callbacks.ts";
-import { missing, overflow } from "../drafts/code-unit.ts";
-import { requireOneElement } from "../drafts/collection.ts";
+import { ChunkedList, partitionPoint, spliceList } from "../../../base/long-list.ts";
+import { requireElementPredicate } from "../drafts/callbacks.ts";
+import { throwCapacityExceeded, throwMessageNotInFlight } from "../drafts/code-unit.ts";
+import { requireSingleArgument } from "../drafts/collection.ts";
 import { rejectExtraArguments } from "../drafts/surplus.ts";
-import type { Scalar, Slot } from "../drafts/type.ts";
+import type { Scalar, ValueSlot } from "../drafts/type.ts";
 import { isSameData } from "../plain/same.ts";
 import type { Elements } from "./set-drafts.ts";
 import { elementMatcher } from "./set-match.ts";
@@ -24,9 +24,9 @@ export const findEqualElement = <V>(elements: readonly V[], value: V): V =>
   elements.find((element) => isSameData(element, value)) ?? value;
 
 /** The methods of the draft.  @param whole gives the draft itself, which `add` returns */
-export function plainSet<V>(
+export function plainSetMethods<V>(
   type: SetType<V>,
-  slot: Slot<readonly V[]>,
+  slot: ValueSlot<readonly V[]>,
   path: string,
   whole: () => object,
 ): object {
@@ -52,19 +52,19 @@ export function plainSet<V>(
     const { at, isThere } = placeOf(item, slot.get(), element);
     if (isThere && !type.isBag) return;
     const elements = splice(slot.get(), at, 0, element);
-    if (elements.length > type.capacity) overflow(path, type.capacity);
+    if (elements.length > type.capacity) throwCapacityExceeded(path, type.capacity);
     slot.set(elements);
   };
   const remove = (value: V): boolean => {
     const i = position(value);
-    if (i < 0 && type.isBag) missing(path, item, value);
+    if (i < 0 && type.isBag) throwMessageNotInFlight(path, item, value);
     if (i >= 0) slot.set(splice(slot.get(), i, 1));
     return i >= 0;
   };
   const one =
     <A, R>(method: string, call: (value: A) => R) =>
     (...given: [A]): R => {
-      requireOneElement(path, method, given);
+      requireSingleArgument(path, method, given);
       return call(given[0]);
     };
   const add = (value: V): object => {
@@ -76,7 +76,7 @@ export function plainSet<V>(
     ? { send, take: one("take", (value: V) => void remove(value)) }
     : { add: one("add", add), send, delete: one("delete", remove) };
   const asked = (test: (value: V) => unknown): typeof test => {
-    requireTest(test, path);
+    requireElementPredicate(test, path);
     return (value) => test(value);
   };
   const queries: Omit<Elements<V>, typeof Symbol.iterator> = {
@@ -101,7 +101,7 @@ export function plainSet<V>(
 function placeOf<V>(item: Scalar<V>, elements: readonly V[], sought: V): { at: number; isThere: boolean } {
   const isBefore = (element: V): boolean => item.compareValues(element, sought) < 0;
   const at =
-    elements instanceof LongList
+    elements instanceof ChunkedList
       ? elements.count(isBefore)
       : partitionPoint(elements.length, (i) => isBefore(elements[i]!));
   return { at, isThere: at < elements.length && item.compareValues(elements.at(at)!, sought) === 0 };

@@ -1,24 +1,24 @@
 /** The two packed representations of a set, a bit set and a sorted list of codes, with the source of their operations. */
 
-import { type CodeUnit, overflow, type RecordAccessSource } from "../drafts/code-unit.ts";
-import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
+import { type AccessTrackingSource, type CodeUnit, throwCapacityExceeded } from "../drafts/code-unit.ts";
+import type { BitAllocator, BitPosition, PackedAddress } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 
 /** How a set's elements are stored. In sources, `code` is the element's code and `this.o`, `this.b` the word and shift. */
 export interface SetStorage {
-  allocate(space: Allocator): Address;
-  codes(words: Int32Array, address: Address): number[];
-  fill(words: Int32Array, address: Address, codes: readonly number[], path: string): void;
-  mark(mask: Int32Array, address: Address): void;
+  allocate(space: BitAllocator): PackedAddress;
+  codes(words: Int32Array, address: PackedAddress): number[];
+  fill(words: Int32Array, address: PackedAddress, codes: readonly number[], path: string): void;
+  mark(mask: Int32Array, address: PackedAddress): void;
   /** Source of statements that run `body(code)` for each element by ascending code, a bag's copies one by one. */
   each(words: string, o: string, b: string, body: (code: string) => string): string;
   /** The same for the elements with `low` ≤ code < `high`, two variables in scope. */
   between(low: string, high: string, body: (code: string) => string): string;
   /** Source that records an access to the whole set. */
-  noteAll(note: RecordAccessSource): string;
+  noteAll(note: AccessTrackingSource): string;
   /** The same for the codes with `low` ≤ code < `high`, and for `code` alone, if they have bits of their own. */
-  noteBetween(note: RecordAccessSource, low: string, high: string): string;
-  noteCode(note: RecordAccessSource): string;
+  noteBetween(note: AccessTrackingSource, low: string, high: string): string;
+  noteCode(note: AccessTrackingSource): string;
   /** Source of statements that return the number of elements. */
   size: string;
   /** The most elements there can be. */
@@ -29,7 +29,7 @@ export interface SetStorage {
   clear: string;
 }
 
-const clearBits: RecordAccessSource = (word, mask) => `w[${word}] &= ~(${mask});`;
+const clearBits: AccessTrackingSource = (word, mask) => `w[${word}] &= ~(${mask});`;
 
 /** A set over `universe` codes, one bit each. */
 export class BitSetStorage implements SetStorage {
@@ -51,11 +51,11 @@ export class BitSetStorage implements SetStorage {
     return this.isShort ? 1 : Math.ceil(this.#universe / 32);
   }
 
-  allocate(space: Allocator): Address {
+  allocate(space: BitAllocator): PackedAddress {
     return space.take(this.isShort ? this.#universe : this.#words * 32);
   }
 
-  codes(words: Int32Array, address: Address): number[] {
+  codes(words: Int32Array, address: PackedAddress): number[] {
     const found: number[] = [];
     const { word, shift } = this.at(address as BitPosition, 0);
     for (let code = 0; code < this.#universe; code++)
@@ -63,7 +63,7 @@ export class BitSetStorage implements SetStorage {
     return found;
   }
 
-  fill(words: Int32Array, address: Address, codes: readonly number[]): void {
+  fill(words: Int32Array, address: PackedAddress, codes: readonly number[]): void {
     const elements = new Set(codes);
     for (let code = 0; code < this.#universe; code++) {
       const { word, shift } = this.at(address as BitPosition, code);
@@ -71,7 +71,7 @@ export class BitSetStorage implements SetStorage {
     }
   }
 
-  mark(mask: Int32Array, address: Address): void {
+  mark(mask: Int32Array, address: PackedAddress): void {
     for (let code = 0; code < this.#universe; code++) {
       const { word, shift } = this.at(address as BitPosition, code);
       mask[word]! |= 1 << shift;
@@ -108,12 +108,12 @@ export class BitSetStorage implements SetStorage {
     }`;
   }
 
-  noteAll(note: RecordAccessSource): string {
+  noteAll(note: AccessTrackingSource): string {
     if (this.isShort) return note("this.o", `${this.#mask} << this.b`);
     return `for (let k = 0; k < ${this.#words}; k++) { ${note("this.o + k", "-1")} }`;
   }
 
-  noteBetween(note: RecordAccessSource, low: string, high: string): string {
+  noteBetween(note: AccessTrackingSource, low: string, high: string): string {
     if (this.isShort) return note("this.o", `((-1 >>> (32 - (${high} - ${low}))) << ${low}) << this.b`);
     return `for (let k = ${low} >>> 5, last = (${high} - 1) >>> 5; k <= last; k++) {
       let mask = k === ${low} >>> 5 ? -1 << ${low} : -1;
@@ -122,7 +122,7 @@ export class BitSetStorage implements SetStorage {
     }`;
   }
 
-  noteCode(note: RecordAccessSource): string {
+  noteCode(note: AccessTrackingSource): string {
     return this.isShort ? note("this.o", "1 << (this.b + code)") : note("this.o + (code >>> 5)", "1 << code");
   }
 
@@ -179,32 +179,37 @@ export class SortedCodeStorage implements SetStorage {
     return this.#count.bits + this.#codes.bits;
   }
 
-  allocate(space: Allocator): Address {
+  allocate(space: BitAllocator): PackedAddress {
     return { count: this.#count.allocate(space), codes: this.#codes.allocate(space) };
   }
 
-  codes(words: Int32Array, address: Address): number[] {
+  codes(words: Int32Array, address: PackedAddress): number[] {
     const { count, codes } = address as { count: BitPosition; codes: BitPosition };
     const length = this.#count.read(words, count, 0);
     return Array.from({ length }, (_, i) => this.#codes.read(words, codes, i));
   }
 
-  fill(words: Int32Array, address: Address, values: readonly number[], path: string): void {
+  fill(words: Int32Array, address: PackedAddress, values: readonly number[], path: string): void {
     const { count, codes } = address as { count: BitPosition; codes: BitPosition };
-    if (values.length > this.capacity) overflow(path, this.capacity);
+    if (values.length > this.capacity) throwCapacityExceeded(path, this.capacity);
     const ascending = values.toSorted((a, b) => a - b);
     this.#count.write(words, count, 0, ascending.length);
     for (let i = 0; i < this.capacity; i++) this.#codes.write(words, codes, i, ascending[i] ?? 0);
   }
 
-  mark(mask: Int32Array, address: Address): void {
+  mark(mask: Int32Array, address: PackedAddress): void {
     const { count, codes } = address as { count: BitPosition; codes: BitPosition };
     this.#count.mark(mask, count);
     this.#codes.mark(mask, codes);
   }
 
   /** Source that writes the set at `from` in `words` to `to` in `w`, with the `image` of each code. */
-  replaceSource(words: string, from: Address, to: Address, image: (code: string) => string): string {
+  replaceSource(
+    words: string,
+    from: PackedAddress,
+    to: PackedAddress,
+    image: (code: string) => string,
+  ): string {
     const [old, fresh] = [from, to] as { count: BitPosition; codes: BitPosition }[];
     const place = ({ word, shift }: BitPosition): [string, string] => [String(word), String(shift)];
     const read = (i: string): string => this.#codes.readSource("w", ...place(fresh!.codes), i);
@@ -232,7 +237,7 @@ export class SortedCodeStorage implements SetStorage {
   }
 
   /** Source that removes from the set in `w` each code that fails a test. */
-  filterSource(address: Address, keeps: (code: string) => string): string {
+  filterSource(address: PackedAddress, keeps: (code: string) => string): string {
     const { count, codes } = address as { count: BitPosition; codes: BitPosition };
     const [o, b] = [String(codes.word), String(codes.shift)];
     return `{
@@ -250,7 +255,7 @@ export class SortedCodeStorage implements SetStorage {
   }
 
   /** Source that adds the `hash` of each code to `sum`. The result does not depend on their order. */
-  sumSource(words: string, address: Address, hash: (code: string) => string): string {
+  sumSource(words: string, address: PackedAddress, hash: (code: string) => string): string {
     const { count, codes } = address as { count: BitPosition; codes: BitPosition };
     const code = this.#codes.readSource(words, String(codes.word), String(codes.shift), "i");
     return `for (let i = 0, n = ${this.#count.readSource(words, String(count.word), String(count.shift), "0")}; i < n; i++)
@@ -274,16 +279,16 @@ export class SortedCodeStorage implements SetStorage {
     );
   }
 
-  noteAll(note: RecordAccessSource): string {
+  noteAll(note: AccessTrackingSource): string {
     return `${this.#count.noteAllSource(note, "this.o.count", "this.b.count")}
       ${this.#codes.noteAllSource(note, "this.o.codes", "this.b.codes")}`;
   }
 
-  noteBetween(note: RecordAccessSource): string {
+  noteBetween(note: AccessTrackingSource): string {
     return this.noteAll(note);
   }
 
-  noteCode(note: RecordAccessSource): string {
+  noteCode(note: AccessTrackingSource): string {
     return this.noteAll(note);
   }
 

@@ -4,29 +4,29 @@
  * have equal bits.
  */
 
-import { ALL_ELEMENTS } from "../drafts/access-watcher.ts";
+import { MATCH_ALL_PATTERN } from "../drafts/access-watcher.ts";
 import { registerWatchedSet } from "../drafts/array-queries.ts";
-import { isPacked } from "../drafts/boundless.ts";
-import { requireTest } from "../drafts/callbacks.ts";
-import { type CodeUnit, overflow, type RecordAccessSource } from "../drafts/code-unit.ts";
+import { isTypeModePacked } from "../drafts/boundless.ts";
+import { requireElementPredicate } from "../drafts/callbacks.ts";
+import { type AccessTrackingSource, type CodeUnit, throwCapacityExceeded } from "../drafts/code-unit.ts";
 import {
-  asCollection,
+  assignedElements,
   bagPrototype,
-  elementsFrom,
-  requireOneElement,
+  createCollectionDraft,
+  requireSingleArgument,
   setPrototype,
 } from "../drafts/collection.ts";
-import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
-import { methodSource } from "../drafts/surplus.ts";
-import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
+import type { BitAllocator, BitPosition, PackedAddress } from "../drafts/layout.ts";
+import { methodPrologueSource } from "../drafts/surplus.ts";
+import { MutablePartType, retargetAddressSource, type Scalar, type ValueSlot } from "../drafts/type.ts";
 import { isSameData } from "../plain/same.ts";
-import { wholeCapacity } from "./capacity.ts";
+import { floorCapacity } from "./capacity.ts";
 import { RecordValueType } from "./record-values.ts";
 import type { Elements } from "./set-drafts.ts";
-import { checkNamesSource, matchSource, patternSource } from "./set-match.ts";
-import { findEqualElement, plainSet } from "./set-plain.ts";
+import { checkPatternFieldsSource, checkPatternKindSource, setMatchMethodSource } from "./set-match.ts";
+import { findEqualElement, plainSetMethods } from "./set-plain.ts";
 import { BitSetStorage, type SetStorage, SortedCodeStorage } from "./set-storage.ts";
-import { holdsJson, storedType, unwrapWide, WideType } from "./wide.ts";
+import { containsInternedJson, InternedWideType, internTypeIfWide, unwrapWide } from "./wide.ts";
 
 export interface SetOptions {
   /** The most elements the set ever holds; needed where the domain is large. Exceeding it is an error, not a loss. */
@@ -37,7 +37,7 @@ export interface SetOptions {
 const DENSE = 1024;
 
 /** A set, a set of messages, or a bag. The draft type `D` determines which methods a model sees. */
-export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
+export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly V[], D> {
   readonly item: Scalar<V>;
   readonly isBag: boolean;
   /** Whether elements hold JSON values. Those whose fields differ only in order have different codes, but are one element. */
@@ -48,11 +48,11 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
 
   constructor(item: Scalar<V>, { capacity, isBag = false }: SetOptions & { isBag?: boolean }) {
     super();
-    this.item = storedType(item);
+    this.item = internTypeIfWide(item);
     this.isBag = isBag;
-    this.hasJson = holdsJson(item);
+    this.hasJson = containsInternedJson(item);
     this.#packed =
-      isPacked() && !this.item.isBoundless ? chooseStorage(this.item, capacity, isBag) : undefined;
+      isTypeModePacked() && !this.item.isBoundless ? chooseStorage(this.item, capacity, isBag) : undefined;
   }
 
   /** How elements are packed. */
@@ -79,23 +79,23 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     return this.from(elements, "");
   }
 
-  allocate(space: Allocator): Address {
+  allocate(space: BitAllocator): PackedAddress {
     return this.#storage.allocate(space);
   }
 
-  load(words: Int32Array, address: Address): readonly V[] {
+  load(words: Int32Array, address: PackedAddress): readonly V[] {
     const codes = this.#storage.codes(words, address);
-    return (this.item instanceof WideType ? this.item.sorter.of(codes) : codes).map((code) =>
+    return (this.item instanceof InternedWideType ? this.item.sorter.of(codes) : codes).map((code) =>
       this.item.decode(code),
     );
   }
 
-  store(words: Int32Array, address: Address, value: readonly V[], path: string): void {
+  store(words: Int32Array, address: PackedAddress, value: readonly V[], path: string): void {
     const codes = value.map((element) => this.item.encode(element, path));
     this.#storage.fill(words, address, codes, path);
   }
 
-  mark(mask: Int32Array, address: Address): void {
+  mark(mask: Int32Array, address: PackedAddress): void {
     this.#storage.mark(mask, address);
   }
 
@@ -104,7 +104,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 
   /** The bit that says whether the element with `code` is in the set, if it has one of its own. */
-  bitOf(address: Address, code: number): BitPosition | undefined {
+  bitOf(address: PackedAddress, code: number): BitPosition | undefined {
     return this.#packed instanceof BitSetStorage ? this.#packed.at(address as BitPosition, code) : undefined;
   }
 
@@ -119,7 +119,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 
   /** Source of a loop over the different elements in `words`, for drawing a step's parameter from them. */
-  loopSource(unit: CodeUnit, words: string, address: Address, body: (code: string) => string): string {
+  loopSource(unit: CodeUnit, words: string, address: PackedAddress, body: (code: string) => string): string {
     const at = isPosition(address) ? address : (address as { readonly [part: string]: BitPosition });
     if (isPosition(at)) return this.#storage.each(words, String(at.word), String(at.shift), body);
     const o = unit.bind({ count: at.count!.word, codes: at.codes!.word }, "words");
@@ -139,7 +139,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     [words, o, b] = ["w", "this.o", "this.b"],
   ): string {
     const { item } = this;
-    if (!(item instanceof WideType)) return this.#storage.each(words, o, b, body);
+    if (!(item instanceof InternedWideType)) return this.#storage.each(words, o, b, body);
     // These codes are stored in the order in which the run met their values.
     const sorted = unit.define(
       this.#storage,
@@ -167,11 +167,11 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       `${storage.noteAll(unit.touch)} ${this.#eachSource(unit, body)}`;
     const isWatched = unit.watcher !== undefined && unwrapWide(this.item) instanceof RecordValueType;
     const watch = (statement: string): string => (isWatched ? statement : "");
-    const all = isWatched ? `this.$watcher.match(${unit.bind(ALL_ELEMENTS, "allElements")});` : "";
+    const all = isWatched ? `this.$watcher.match(${unit.bind(MATCH_ALL_PATTERN, "allElements")});` : "";
     const values = (): string =>
       `const values = []; ${each((code) => `values.push(${decode(code)});`)} return values;`;
     const isAsked = (sought = true): string =>
-      `if (typeof test !== "function" || (checks.names && test.length > 1)) ${unit.bind(requireTest, "requireTest")}(test, this.$path);
+      `if (typeof test !== "function" || (checks.names && test.length > 1)) ${unit.bind(requireElementPredicate, "requireTest")}(test, this.$path);
       ${watch(`this.$watcher.test(test, ${sought});`)}`;
     return unit.define(
       this,
@@ -188,17 +188,17 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
         }
         get size() { ${all} ${storage.noteAll(unit.touch)} ${storage.size} }
         has(value) { ${oneElementSource(unit, "has")} ${encode} ${watch("if (this.$watcher.has(code)) return true;")} ${storage.has(unit)} }
-        some${methodSource(unit, "some")} ${isAsked()} ${each((code) => `if (test(${decode(code)})) return true;`)} return false; }
-        every${methodSource(unit, "every")} ${isAsked(false)} ${each((code) => `if (!test(${decode(code)})) return false;`)} return true; }
-        find${methodSource(unit, "find")} ${isAsked()} ${each((code) => `{ const value = ${decode(code)}; if (test(value)) return value; }`)} return undefined; }
-        count${methodSource(unit, "count")} ${isAsked()} let count = 0; ${each((code) => `if (test(${decode(code)})) count++;`)} return count; }
+        some${methodPrologueSource(unit, "some")} ${isAsked()} ${each((code) => `if (test(${decode(code)})) return true;`)} return false; }
+        every${methodPrologueSource(unit, "every")} ${isAsked(false)} ${each((code) => `if (!test(${decode(code)})) return false;`)} return true; }
+        find${methodPrologueSource(unit, "find")} ${isAsked()} ${each((code) => `{ const value = ${decode(code)}; if (test(value)) return value; }`)} return undefined; }
+        count${methodPrologueSource(unit, "count")} ${isAsked()} let count = 0; ${each((code) => `if (test(${decode(code)})) count++;`)} return count; }
         match(fields) {
-          ${oneElementSource(unit, "match")} ${patternSource(unit)} ${watch("this.$watcher.match(fields);")}
-          ${matchSource(unit, this.item, { storage, each })}
+          ${oneElementSource(unit, "match")} ${checkPatternKindSource(unit)} ${watch("this.$watcher.match(fields);")}
+          ${setMatchMethodSource(unit, this.item, { storage, each })}
         }
-        $checkNames(fields) { ${checkNamesSource(unit, this.item)} }
+        $checkNames(fields) { ${checkPatternFieldsSource(unit, this.item)} }
         ${this.hasJson ? this.#heldSource(unit) : ""}
-        values${methodSource(unit, "values")} ${all} ${values()} }
+        values${methodPrologueSource(unit, "values")} ${all} ${values()} }
         ${isWatched ? `$unwatchedValues() { ${values()} }` : ""}
         ${this.#changesSource(unit, encode)}
       }
@@ -229,7 +229,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   /** Source of the methods that change the set. `encode` declares the `code` of `value`. */
   #changesSource(unit: CodeUnit, encode: string): string {
     const storage = this.#storage;
-    const note = (note: RecordAccessSource): string => storage.noteCode(note);
+    const note = (note: AccessTrackingSource): string => storage.noteCode(note);
     const isDense = storage instanceof BitSetStorage;
     const one = (method: string): string => oneElementSource(unit, method);
     const add = unit.writes({
@@ -250,17 +250,17 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     return `${own}
       send(value) { ${one("send")} ${add} }
       $remove(value) { ${unit.writes({ prepare: encode, note, write: storage.delete, kind: isDense ? "wrote" : "removed" })} }
-      clear${methodSource(unit, "clear")} ${unit.writes({ note: (note) => storage.noteAll(note), write: storage.clear })} }`;
+      clear${methodPrologueSource(unit, "clear")} ${unit.writes({ note: (note) => storage.noteAll(note), write: storage.clear })} }`;
   }
 
   retargetSource(_unit: CodeUnit, draft: string, address?: string): string {
-    if (this.sparse === undefined) return `${draft}.o = ${targetSource(address, "word")};`;
+    if (this.sparse === undefined) return `${draft}.o = ${retargetAddressSource(address, "word")};`;
     return `${draft}.o = ${address ? `{ count: ${address}.count.word, codes: ${address}.codes.word }` : "gone"};`;
   }
 
-  plain(slot: Slot<readonly V[]>, path: string): D {
-    const set: object = asCollection(
-      plainSet(this, slot, path, () => set),
+  plain(slot: ValueSlot<readonly V[]>, path: string): D {
+    const set: object = createCollectionDraft(
+      plainSetMethods(this, slot, path, () => set),
       path,
       this.#prototype,
     );
@@ -268,19 +268,19 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 
   from(given: unknown, path: string): readonly V[] {
-    const taken = elementsFrom(given, path).map((element) => this.item.taken(element as V, path));
+    const taken = assignedElements(given, path).map((element) => this.item.taken(element as V, path));
     const elements = this.hasJson ? taken.map((element) => findEqualElement(taken, element)) : taken;
     elements.sort((a, b) => this.item.compareValues(a, b));
     const isOther = (element: V, i: number): boolean =>
       i === 0 || this.item.compareValues(element, elements[i - 1]!) !== 0;
     const kept = this.isBag ? elements : elements.filter(isOther);
-    if (kept.length > this.capacity) overflow(path, this.capacity);
+    if (kept.length > this.capacity) throwCapacityExceeded(path, this.capacity);
     return kept;
   }
 }
 
 const oneElementSource = (unit: CodeUnit, method: string): string =>
-  `if (arguments.length > 1) ${unit.bind(requireOneElement, "requireOne")}(this.$path, "${method}", arguments);`;
+  `if (arguments.length > 1) ${unit.bind(requireSingleArgument, "requireOne")}(this.$path, "${method}", arguments);`;
 
 function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBag: boolean): SetStorage {
   if (capacity === undefined) {
@@ -288,10 +288,10 @@ function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBa
     const need = isBag ? "a bag" : `a set over ${item.size} values (${item.domain})`;
     throw new RangeError(`${need} needs a capacity: the most elements it ever holds`);
   }
-  const sorted = new SortedCodeStorage(item.size, wholeCapacity("the capacity", capacity), isBag);
+  const sorted = new SortedCodeStorage(item.size, floorCapacity("the capacity", capacity), isBag);
   return !isBag && item.size <= sorted.bits ? new BitSetStorage(item.size) : sorted;
 }
 
-function isPosition(address: Address): address is BitPosition {
+function isPosition(address: PackedAddress): address is BitPosition {
   return "word" in (address as object) && typeof (address as BitPosition).word === "number";
 }

@@ -3,7 +3,7 @@
 import type { CodeUnit } from "../drafts/code-unit.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { bitCount } from "../drafts/layout.ts";
-import { MAX_CODES, Scalar } from "../drafts/type.ts";
+import { MAX_SCALAR_DOMAIN_SIZE, Scalar } from "../drafts/type.ts";
 
 /** For domains up to this size, all subsets are listed in the order of their bit masks. */
 const LISTED_ELEMENTS = 16;
@@ -65,7 +65,7 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
     const codes = value.map(encode);
     // Different elements of a large domain may have the same code.
     const code = this.#codeOf(
-      this.of.size > MAX_CODES ? sortDistinct(this.of, value).map(encode) : differentOf(codes),
+      this.of.size > MAX_SCALAR_DOMAIN_SIZE ? sortDistinct(this.of, value).map(encode) : differentOf(codes),
     );
     if (code < 0) throw new OutOfRange(path, value, this.domain);
     return code;
@@ -78,7 +78,7 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
   }
 
   protected override copied(value: readonly V[], path: string): readonly V[] {
-    if (this.size <= MAX_CODES) return super.copied(value, path);
+    if (this.size <= MAX_SCALAR_DOMAIN_SIZE) return super.copied(value, path);
     // Called only to throw for an invalid value.
     this.encode(value, path);
     return this.only(Object.freeze(this.listed(value.map((element) => this.of.taken(element, path)))));

@@ -2,8 +2,8 @@
 
 import type { CodeUnit } from "../drafts/code-unit.ts";
 import { CapacityExceeded, OutOfRange, showValue } from "../drafts/errors.ts";
-import { type AnyType, Place, Scalar, type ValueOf } from "../drafts/type.ts";
-import { SharedLists, sharedPrefixLength } from "../plain/shared-list.ts";
+import { type AnySchemaType, MutablePartType, Scalar, type ValueOf } from "../drafts/type.ts";
+import { SharedListFactory, sharedPrefixLength } from "../plain/shared-list.ts";
 
 /** Integers from `low` to `high`, both included. */
 export class RangeType extends Scalar<number> {
@@ -211,7 +211,7 @@ export class OptionType<V> extends Scalar<V | null> {
   }
 }
 
-const lists = new WeakMap<object, SharedLists<unknown>>();
+const lists = new WeakMap<object, SharedListFactory<unknown>>();
 
 /** At most `max` values in order, as a frozen array; initially empty. Replace it whole: `s.log = [...s.log, entry]`. */
 export class SequenceType<V> extends Scalar<readonly V[]> {
@@ -258,10 +258,11 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
   }
 
   /** The factory of boundless lists. Types with the same item type share it, so their values share storage. */
-  get #lists(): SharedLists<V> {
-    const known = lists.get(this.item) ?? new SharedLists((item: V, i) => this.item.taken(item, `[${i}]`));
-    lists.set(this.item, known as SharedLists<unknown>);
-    return known as SharedLists<V>;
+  get #lists(): SharedListFactory<V> {
+    const known =
+      lists.get(this.item) ?? new SharedListFactory((item: V, i) => this.item.taken(item, `[${i}]`));
+    lists.set(this.item, known as SharedListFactory<unknown>);
+    return known as SharedListFactory<V>;
   }
 
   protected make(code: number): readonly V[] {
@@ -306,7 +307,7 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
  * Converts a type to a scalar, for message fields, options, sequences and sets.  @throws RangeError if it has no such
  * form
  */
-export function asScalar<T extends AnyType>(type: T): Scalar<ValueOf<T>> {
+export function asScalar<T extends AnySchemaType>(type: T): Scalar<ValueOf<T>> {
   if (type instanceof Scalar) return type as Scalar<ValueOf<T>>;
   const value = (type as { asScalar?(): Scalar<ValueOf<T>> }).asScalar?.();
   if (value === undefined) requireType(type);
@@ -318,7 +319,7 @@ export function asScalar<T extends AnyType>(type: T): Scalar<ValueOf<T>> {
 }
 
 /** Marks a field that a crash loses; see `forget`. */
-export class Volatile<T extends AnyType> {
+export class Volatile<T extends AnySchemaType> {
   readonly type: T;
   constructor(type: T) {
     requireType(type);
@@ -328,7 +329,7 @@ export class Volatile<T extends AnyType> {
 
 /** @throws TypeError if `type` is not a type. A `volatile` marker is valid only on a field of a record. */
 export function requireType(type: unknown): void {
-  if (type instanceof Scalar || type instanceof Place) return;
+  if (type instanceof Scalar || type instanceof MutablePartType) return;
   throw new TypeError(
     type instanceof Volatile
       ? "volatile marks a whole field of a record or of the state, and nothing inside one: write votes: volatile(array(…))"

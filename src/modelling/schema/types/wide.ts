@@ -5,10 +5,10 @@
 
 import type { CodeUnit } from "../drafts/code-unit.ts";
 import { OutOfRange } from "../drafts/errors.ts";
-import { type AnyType, MAX_CODES, type Scalar } from "../drafts/type.ts";
+import { type AnySchemaType, MAX_SCALAR_DOMAIN_SIZE, type Scalar } from "../drafts/type.ts";
 import { hashCons } from "../plain/hash-consing.ts";
 import { NumberSorter } from "../plain/number-sorter.ts";
-import { DictionaryFull, InternedType, JsonType } from "./interned.ts";
+import { DictionaryFull, InternedJsonType, InternedType } from "./interned.ts";
 import { RecordValueType, VariantType } from "./record-values.ts";
 import { SubsetType } from "./subset.ts";
 import { OptionType, SequenceType } from "./values.ts";
@@ -19,7 +19,7 @@ const MAX_VALUES = 2 ** 22;
 const MAX_KNOWN = 2 ** 18;
 
 /** Numbers those values of a large type that appear in a run. */
-export class WideType<V> extends InternedType<V> {
+export class InternedWideType<V> extends InternedType<V> {
   /** The type whose values these are. */
   readonly of: Scalar<V>;
   #sorter: NumberSorter | undefined;
@@ -107,21 +107,24 @@ const hasInterned = (type: Scalar<unknown>): boolean =>
   type instanceof InternedType || type.inner.some(hasInterned);
 
 /** Whether the values of a type hold those of `interned()`. */
-export const holdsJson = (type: Scalar<unknown>): boolean =>
-  type instanceof WideType ? holdsJson(type.of) : type instanceof JsonType || type.inner.some(holdsJson);
+export const containsInternedJson = (type: Scalar<unknown>): boolean =>
+  type instanceof InternedWideType
+    ? containsInternedJson(type.of)
+    : type instanceof InternedJsonType || type.inner.some(containsInternedJson);
 
-const wide = new WeakMap<Scalar<unknown>, WideType<unknown>>();
+const wide = new WeakMap<Scalar<unknown>, InternedWideType<unknown>>();
 
-/** The type that a state stores: `type` itself, or a {@link WideType} if it has too many values. */
-export function storedType<V>(type: Scalar<V>): Scalar<V> {
-  if (type.isBoundless || type.size <= MAX_CODES) return type;
-  const known = wide.get(type) ?? new WideType<unknown>(type);
+/** The type that a state stores: `type` itself, or a {@link InternedWideType} if it has too many values. */
+export function internTypeIfWide<V>(type: Scalar<V>): Scalar<V> {
+  if (type.isBoundless || type.size <= MAX_SCALAR_DOMAIN_SIZE) return type;
+  const known = wide.get(type) ?? new InternedWideType<unknown>(type);
   wide.set(type, known);
   return known as unknown as Scalar<V>;
 }
 
-/** The type that {@link storedType} was given. */
-export const unwrapWide = (type: AnyType): AnyType => (type instanceof WideType ? type.of : type);
+/** The type that {@link internTypeIfWide} was given. */
+export const unwrapWide = (type: AnySchemaType): AnySchemaType =>
+  type instanceof InternedWideType ? type.of : type;
 
 /** The canonical object for a value of a type.  @throws OutOfRange or TypeError if it is outside the domain */
 export function canonicalValue<V>(type: Scalar<V>, value: V): V {
@@ -129,7 +132,7 @@ export function canonicalValue<V>(type: Scalar<V>, value: V): V {
 }
 
 function plain(type: Scalar<unknown>, value: unknown): unknown {
-  if (type.size <= MAX_CODES) return type.decode(type.encode(value, ""));
+  if (type.size <= MAX_SCALAR_DOMAIN_SIZE) return type.decode(type.encode(value, ""));
   if (type instanceof OptionType) return value === null ? null : plain(type.some, value);
   if (type instanceof VariantType) {
     const variant = type.variants.get((value as { readonly type: string })?.type);

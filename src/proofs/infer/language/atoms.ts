@@ -2,23 +2,23 @@
 
 import { cartesianProduct } from "../../../base/cartesian-product.ts";
 import {
-  type BoundFormula,
   type ClauseExpression,
-  compare,
+  comparisonExpression,
   constantExpression,
+  type FormulaOverBounds,
   joinExpressions,
   type QuantifiedVariable,
 } from "./expression.ts";
-import type { NumberForm } from "./forms.ts";
-import { positionAtoms } from "./positions.ts";
+import type { ParametricNumberType } from "./forms.ts";
+import { adoPositionAtoms } from "./positions.ts";
 import type { ModelSignature } from "./signature.ts";
 import {
   type BooleanTerm,
   binderOver,
   type CollectionTerm,
-  fitsForm,
   type ScalarTerm,
-  type Terms,
+  type TermsByKind,
+  termFitsType,
   termsOfBinders,
 } from "./terms.ts";
 
@@ -28,21 +28,27 @@ export interface Atom extends BooleanTerm {
 }
 
 /** The variable of a quantifier over the elements of a set. */
-export const ELEMENT: QuantifiedVariable = { kind: "variable", id: "element", noun: "x" };
+export const ELEMENT_VARIABLE: QuantifiedVariable = { kind: "variable", id: "element", noun: "x" };
 
 /** A fixed range is compared with so many of its values. */
 const MAX_CONSTANTS = 6;
 const MAX_LOOKUPS = 30;
 
-export const formulaExpression = (formula: BoundFormula): ClauseExpression => ({ kind: "formula", formula });
+export const formulaExpression = (formula: FormulaOverBounds): ClauseExpression => ({
+  kind: "formula",
+  formula,
+});
 
-export function atomsOf(signature: ModelSignature, { terms, tests, collections, records }: Terms): Atom[] {
+export function atomsOf(
+  signature: ModelSignature,
+  { terms, tests, collections, records }: TermsByKind,
+): Atom[] {
   // In a refinement, that a message was sent is a last resort; see `quantified.ts`.
   const sets = collections.filter(
     ({ form, item }) => form.kind === "set" && !(signature.refinement && item.kind === "record"),
   );
   return [
-    ...positionAtoms(signature, records),
+    ...adoPositionAtoms(signature, records),
     ...tests,
     ...terms.flatMap((term, i) => [
       ...comparisonsWithConstants(signature, term),
@@ -59,22 +65,27 @@ const areComparable = ({ form: a }: ScalarTerm, { form: b }: ScalarTerm): boolea
     (a.names?.filter((name) => b.names?.includes(name)).length ?? 0) > 1);
 
 /** Two values have no order worth asking for. */
-export const hasOrder = (signature: ModelSignature, { form }: ScalarTerm): boolean =>
+export const isOrderedTerm = (signature: ModelSignature, { form }: ScalarTerm): boolean =>
   form.kind === "number" &&
   signature.isOrdered(form) &&
   (form.bounds.length > 0 || form.highs[0]! - form.low > 1);
 
 /** A number, in which `null` counts as less than all others. */
 const numberOf = ({ expression, form, isNullable }: ScalarTerm): ClauseExpression =>
-  isNullable ? { kind: "default", of: expression, value: (form as NumberForm).low - 1 } : expression;
+  isNullable
+    ? { kind: "default", of: expression, value: (form as ParametricNumberType).low - 1 }
+    : expression;
 
 function equality(a: ScalarTerm, b: ScalarTerm): ClauseExpression {
   const mayMeet = (none: ScalarTerm, other: ScalarTerm): boolean =>
     none.isNullable === true &&
-    (other.isNullable === true || (other.form as NumberForm).low < (none.form as NumberForm).low);
+    (other.isNullable === true ||
+      (other.form as ParametricNumberType).low < (none.form as ParametricNumberType).low);
   const isNumeric =
     a.form.kind === "number" && a.form.prefix === undefined && (mayMeet(a, b) || mayMeet(b, a));
-  return isNumeric ? compare(numberOf(a), "===", numberOf(b)) : compare(a.expression, "===", b.expression);
+  return isNumeric
+    ? comparisonExpression(numberOf(a), "===", numberOf(b))
+    : comparisonExpression(a.expression, "===", b.expression);
 }
 
 /** The names of a term, or the numbers of a small fixed range. */
@@ -87,7 +98,7 @@ function constantsOf({ form }: ScalarTerm): (string | number)[] {
 function comparisonsWithConstants(signature: ModelSignature, term: ScalarTerm): Atom[] {
   const { expression, form, name, isFar, isNullable } = term;
   const equals = (value: string | number): Atom => ({
-    test: compare(expression, "===", constantExpression(value)),
+    test: comparisonExpression(expression, "===", constantExpression(value)),
     isFar,
   });
   const all = constantsOf(term);
@@ -98,29 +109,36 @@ function comparisonsWithConstants(signature: ModelSignature, term: ScalarTerm): 
   // A clause about the last ballot is seldom of use, but one about the last vote is.
   const isCount = signature.domains.some(({ quorums, counts }) => quorums && form.sort === counts);
   for (const limit of signature.limitsOf(form, name))
-    atoms.push({ test: compare(numberOf(term), ">=", formulaExpression(limit)), isFar: isFar || !isCount });
+    atoms.push({
+      test: comparisonExpression(numberOf(term), ">=", formulaExpression(limit)),
+      isFar: isFar || !isCount,
+    });
   for (const limit of signature.ceilingsOf(form, name))
-    atoms.push({ test: compare(numberOf(term), "<=", formulaExpression(limit)), isFar: true });
+    atoms.push({ test: comparisonExpression(numberOf(term), "<=", formulaExpression(limit)), isFar: true });
   return atoms;
 }
 
 function comparisonsOf(signature: ModelSignature, a: ScalarTerm, b: ScalarTerm): Atom[] {
   if (!areComparable(a, b)) return [];
   const isFar = a.isFar || b.isFar;
-  if (!hasOrder(signature, a) && !hasOrder(signature, b)) return [{ test: equality(a, b), isFar }];
+  if (!isOrderedTerm(signature, a) && !isOrderedTerm(signature, b)) return [{ test: equality(a, b), isFar }];
   const [left, right] = [numberOf(a), numberOf(b)];
   const near = [
     { test: equality(a, b), isFar, isOrdered: !a.isNullable && !b.isNullable },
-    ...(["<", ">"] as const).map((by) => ({ test: compare(left, by, right), isFar, isOrdered: true })),
+    ...(["<", ">"] as const).map((by) => ({
+      test: comparisonExpression(left, by, right),
+      isFar,
+      isOrdered: true,
+    })),
   ];
   const apart = (one: ClauseExpression, other: ClauseExpression): Atom[] =>
     signature.offsets.flatMap((formula) =>
       (["===", "<="] as const).map((by) => ({
-        test: compare(one, by, { kind: "formula", formula, of: other, isLink: true }),
+        test: comparisonExpression(one, by, { kind: "formula", formula, of: other, isLink: true }),
         isFar: true,
       })),
     );
-  const mayBeApart = !isFar && ![a, b].some(({ form }) => signature.isNode(form as NumberForm));
+  const mayBeApart = !isFar && ![a, b].some(({ form }) => signature.isNode(form as ParametricNumberType));
   return mayBeApart ? [...near, ...apart(left, right), ...apart(right, left)] : near;
 }
 
@@ -133,10 +151,10 @@ function sizeAtoms(
   const size: ClauseExpression = { kind: "size", of: expression, name: form.isValue ? "length" : "size" };
   const own: ScalarTerm = { expression: size, name, form: form.size, isFar: isFar === true };
   return [
-    { test: compare(size, "===", constantExpression(0)), isFar: true },
+    { test: comparisonExpression(size, "===", constantExpression(0)), isFar: true },
     ...signature
       .limitsOf(form.size, name)
-      .map((limit) => ({ test: compare(size, ">=", formulaExpression(limit)), isFar })),
+      .map((limit) => ({ test: comparisonExpression(size, ">=", formulaExpression(limit)), isFar })),
     ...terms.flatMap((term) => comparisonsOf(signature, own, term)).map((atom) => ({ ...atom, isFar: true })),
   ];
 }
@@ -148,7 +166,7 @@ function lookupsIn(set: CollectionTerm, terms: readonly ScalarTerm[]): Atom[] {
   const choices = fields.map((field) =>
     comparableTerms(
       field,
-      isWide ? terms.filter((term) => !term.isFar && fitsForm(term, field.form)) : terms,
+      isWide ? terms.filter((term) => !term.isFar && termFitsType(term, field.form)) : terms,
     ),
   );
   if (isWide && choices.reduce((product, { length }) => product * length, 1) > MAX_LOOKUPS) return [];
@@ -163,7 +181,7 @@ function lookupsIn(set: CollectionTerm, terms: readonly ScalarTerm[]): Atom[] {
 
 /** The numbers, names and flags in an element. */
 export function elementFields(collection: CollectionTerm): ScalarTerm[] {
-  const { terms, tests } = termsOfBinders([binderOver(collection, ELEMENT, true)]);
+  const { terms, tests } = termsOfBinders([binderOver(collection, ELEMENT_VARIABLE, true)]);
   const flags = tests.filter(({ test }) => test.kind !== "compare");
   return [...terms, ...flags.map(({ test }): ScalarTerm => ({ expression: test, name: "", form: FLAG }))];
 }
@@ -186,8 +204,8 @@ export interface FieldCondition {
   readonly value: ScalarTerm;
 }
 
-export const conditionTest = ({ field, by, value }: FieldCondition): ClauseExpression =>
-  by === "===" ? equality(field, value) : compare(numberOf(field), by, numberOf(value));
+export const fieldConditionExpression = ({ field, by, value }: FieldCondition): ClauseExpression =>
+  by === "===" ? equality(field, value) : comparisonExpression(numberOf(field), by, numberOf(value));
 
 /** Whether some element meets all conditions. */
 export function someElementMatches(
@@ -202,7 +220,13 @@ export function someElementMatches(
     conditions.length === parts.length &&
     parts.every(({ kind }) => kind === "number" || kind === "name" || kind === "flag") &&
     conditions.every(({ by }) => by === "===");
-  const isLookup = isDetermined && conditions.every(({ field, value }) => fitsForm(value, field.form));
-  const body = joinExpressions("and", conditions.map(conditionTest));
-  return { kind: "some", binder: binderOver(collection, ELEMENT, true), body, isDetermined, isLookup };
+  const isLookup = isDetermined && conditions.every(({ field, value }) => termFitsType(value, field.form));
+  const body = joinExpressions("and", conditions.map(fieldConditionExpression));
+  return {
+    kind: "some",
+    binder: binderOver(collection, ELEMENT_VARIABLE, true),
+    body,
+    isDetermined,
+    isLookup,
+  };
 }

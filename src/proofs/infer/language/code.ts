@@ -1,10 +1,10 @@
 /** Writes expressions as JavaScript or TypeScript. */
 
 import type { ClauseExpression, Primitive, Quantifier } from "./expression.ts";
-import { compare, constantExpression, joinExpressions } from "./expression.ts";
+import { comparisonExpression, constantExpression, joinExpressions } from "./expression.ts";
 
 /** What differs between the code that tests samples and the code that a person gets. */
-export interface CodeStyle {
+export interface ExpressionPrintStyle {
   /** Whether an element of an array needs a `!`. */
   readonly isTyped: boolean;
   /** The code of a quantifier; and of any other expression that it writes in its own way. */
@@ -14,10 +14,10 @@ export interface CodeStyle {
 const constantCode = (value: Primitive): string => JSON.stringify(value) ?? "undefined";
 
 /** The field of a message may have any name. */
-export const keyCode = (name: string): string =>
+export const objectKeyCode = (name: string): string =>
   /^[a-z_$][\w$]*$/i.test(name) ? name : JSON.stringify(name);
 
-export function expressionCode(expression: ClauseExpression, style: CodeStyle): string {
+export function expressionCode(expression: ClauseExpression, style: ExpressionPrintStyle): string {
   const own = style.own(expression);
   if (own !== undefined) return own;
   const code = (part: ClauseExpression): string => expressionCode(part, style);
@@ -28,8 +28,8 @@ export function expressionCode(expression: ClauseExpression, style: CodeStyle): 
       return constantCode(expression.value);
     case "field": {
       const { of, isOptional, name } = expression;
-      if (keyCode(name) === name) return `${code(of)}${isOptional ? "?" : ""}.${name}`;
-      return `${code(of)}${isOptional ? "?." : ""}[${keyCode(name)}]`;
+      if (objectKeyCode(name) === name) return `${code(of)}${isOptional ? "?" : ""}.${name}`;
+      return `${code(of)}${isOptional ? "?." : ""}[${objectKeyCode(name)}]`;
     }
     case "element": {
       const [of, index] = [code(expression.of), code(expression.index)];
@@ -78,12 +78,16 @@ function loosenessOf(expression: ClauseExpression): number {
 }
 
 /** The body of a quantifier, with the test of a message's type before it. */
-export function taggedBody({ kind, binder: { variable, tag }, body }: Quantifier): ClauseExpression {
+export function quantifierBodyWithTagTest({
+  kind,
+  binder: { variable, tag },
+  body,
+}: Quantifier): ClauseExpression {
   if (tag === undefined) return body;
   const type: ClauseExpression = { kind: "field", of: variable, name: "type", isOptional: false };
   const [connective, by] = kind === "every" ? (["or", "!=="] as const) : (["and", "==="] as const);
   const rest = body.kind === connective ? body.parts : [body];
-  return joinExpressions(connective, [compare(type, by, constantExpression(tag)), ...rest]);
+  return joinExpressions(connective, [comparisonExpression(type, by, constantExpression(tag)), ...rest]);
 }
 
 /** A quantifier as a call of a method of `array`. */

@@ -6,14 +6,14 @@
 import type { AnyNode } from "acorn";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { resolveNames } from "../../../base/javascript/scopes.ts";
-import { childrenOf, isFunction, nodesIn } from "../../../base/javascript/syntax-tree.ts";
+import { allSyntaxNodesIn, childrenOf, isFunction } from "../../../base/javascript/syntax-tree.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { functionsIn, lastName, type ModelFunction, readModelFunction } from "./model-functions.ts";
+import { functionsIn, lastAccessedName, type ModelFunction, readModelFunction } from "./model-functions.ts";
 
 /** A mark for the places in a copy where TypeScript needs a type, since the types of the original are gone. */
 export const MISSING_TYPE_MARK = "/*: any */";
 
-export class CopiedDeclarations {
+export class CopiedModelDeclarations {
   /** Each uses only bounds and earlier ones, unless it is a function. */
   readonly declarations: string[] = [];
   readonly #instance: Instance;
@@ -29,14 +29,14 @@ export class CopiedDeclarations {
 
   /** The code of an expression within a function. */
   codeOf(root: AnyNode, within: ModelFunction): string {
-    const parameters = nodesIn(root)
+    const parameters = allSyntaxNodesIn(root)
       .flatMap((node): AnyNode[] => (isFunction(node) ? node.params : []))
       .map((node) => (node.type === "AssignmentPattern" ? node.left : node));
     const copied = (node: AnyNode): string => {
       const value = isMethodOfValue(node, within) ? undefined : within.outerValue(node);
       if (value !== undefined) return this.#codeOfOuter(value, node, within);
       if (node.type === "Property" && node.shorthand && within.outerValue(node.value) !== undefined)
-        return `${lastName(node.key)}: ${copied(node.value)}`;
+        return `${lastAccessedName(node.key)}: ${copied(node.value)}`;
       let code = "";
       let at = node.start;
       for (const part of partsOf(node)) {
@@ -64,7 +64,7 @@ export class CopiedDeclarations {
   }
 
   #codeOfOuter(value: unknown, node: AnyNode, within: ModelFunction): string {
-    const name = lastName(node);
+    const name = lastAccessedName(node);
     if (this.#free.includes(name) && this.#instance.bounds[name] === value) return name;
     if (Object(value) === value) return this.#declare(value, name, () => this.codeOfValue(value));
     // A number may depend on the bounds.
@@ -72,7 +72,7 @@ export class CopiedDeclarations {
       for (const declaration of declarationsOf(node, { within, around }))
         if (
           declaration.type === "VariableDeclarator" &&
-          lastName(declaration.id) === name &&
+          lastAccessedName(declaration.id) === name &&
           declaration.init
         )
           return `(${this.codeOf(declaration.init, around)})`;
@@ -99,7 +99,7 @@ function declarationsOf(
 ): readonly AnyNode[] {
   const offset = around.source.indexOf(within.source.slice(within.syntax.start, within.syntax.end));
   if (offset < 0) return [];
-  if (node.type !== "Identifier") return nodesIn(around.syntax);
+  if (node.type !== "Identifier") return allSyntaxNodesIn(around.syntax);
   const start = offset + node.start - within.syntax.start;
   const uses = [...resolveNames(around.syntax).uses.values()];
   return uses.find((use) => use.node.start === start)?.variable?.declarations ?? [];
@@ -115,7 +115,7 @@ const literalOf = (value: unknown): string =>
 const isMethodOfValue = (node: AnyNode, { outerValue }: ModelFunction): boolean =>
   node.type === "MemberExpression" &&
   typeof outerValue(node) === "function" &&
-  !Object.hasOwn(Object(outerValue(node.object)), lastName(node));
+  !Object.hasOwn(Object(outerValue(node.object)), lastAccessedName(node));
 
 /** The children of a node in their order, without those that only name it or a field. */
 function partsOf(node: AnyNode): AnyNode[] {

@@ -7,7 +7,7 @@ export type Primitive = number | string | boolean | null | undefined;
 export type ComparisonOperator = "===" | "!==" | "<" | "<=" | ">" | ">=";
 
 /** Arithmetic on the bounds and on at most one operand, such as `($ + 1) % nodes`. */
-export interface BoundFormula {
+export interface FormulaOverBounds {
   /** `$` stands for the operand, and the other names for bounds. */
   readonly text: string;
   at(bounds: Assignments, operand?: number): number | boolean;
@@ -20,9 +20,9 @@ export interface VariableDomain {
   readonly id: string;
   readonly isNode: boolean;
   readonly low: number;
-  readonly high: BoundFormula;
+  readonly high: FormulaOverBounds;
   /** The number of its values. */
-  readonly count: BoundFormula;
+  readonly count: FormulaOverBounds;
 }
 
 export const domainValues = ({ count, low }: VariableDomain, bounds: Assignments): number[] =>
@@ -71,7 +71,7 @@ export type ClauseExpression =
   | { readonly kind: "default"; readonly of: ClauseExpression; readonly value: number }
   | {
       readonly kind: "formula";
-      readonly formula: BoundFormula;
+      readonly formula: FormulaOverBounds;
       readonly of?: ClauseExpression;
       /** Whether it leads to another value of the same sort. */
       readonly isLink?: boolean;
@@ -102,11 +102,11 @@ export interface Quantifier {
   readonly isLookup?: boolean;
 }
 
-export const STATE: QuantifiedVariable = { kind: "variable", id: "s", noun: "s" };
+export const STATE_VARIABLE: QuantifiedVariable = { kind: "variable", id: "s", noun: "s" };
 
 export const constantExpression = (value: Primitive): ClauseExpression => ({ kind: "constant", value });
 
-export const compare = (
+export const comparisonExpression = (
   left: ClauseExpression,
   by: ComparisonOperator,
   right: ClauseExpression,

@@ -1,11 +1,11 @@
 /** The types of a model at all sizes. Values can be compared if they have one *sort*, such as ballots or the ids of servers. */
 
-import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import { CellsPlace } from "../../../modelling/schema/types/array.ts";
+import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
+import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
 import { ListPlace } from "../../../modelling/schema/types/list.ts";
-import { RecordPlace, SPENT } from "../../../modelling/schema/types/record.ts";
+import { FAULT_COUNTS_FIELD, RecordPlace } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../../modelling/schema/types/record-values.ts";
-import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import {
@@ -16,10 +16,10 @@ import {
   RangeType,
   SequenceType,
 } from "../../../modelling/schema/types/values.ts";
-import type { BoundFormula } from "./expression.ts";
-import type { NearbySizes, ValuesBySize } from "./formulas.ts";
+import type { FormulaOverBounds } from "./expression.ts";
+import type { InstancesAtNearbyBounds, ValuesAtNearbyBounds } from "./formulas.ts";
 
-export interface NumberForm {
+export interface ParametricNumberType {
   readonly kind: "number";
   readonly sort: string;
   /** Set for the ids of nodes. */
@@ -27,56 +27,56 @@ export interface NumberForm {
   /** The free bounds with which it grows. */
   readonly bounds: readonly string[];
   readonly low: number;
-  readonly highs: ValuesBySize;
-  readonly high: BoundFormula | undefined;
+  readonly highs: ValuesAtNearbyBounds;
+  readonly high: FormulaOverBounds | undefined;
 }
 
-export interface NameForm {
+export interface ParametricEnumType {
   readonly kind: "name";
   readonly sort: string;
   /** Unless they depend on a bound. */
   readonly names: readonly string[] | undefined;
 }
 
-export interface RecordForm {
+export interface ParametricRecordType {
   readonly kind: "record";
   readonly tag: string | undefined;
-  readonly fields: readonly (readonly [string, TypeForm])[];
+  readonly fields: readonly (readonly [string, ParametricType])[];
 }
 
-export interface CollectionForm {
+export interface ParametricCollectionType {
   readonly kind: "set" | "list";
   /** Whether it is an array of JavaScript, and no draft. */
   readonly isValue: boolean;
   readonly isBag: boolean;
-  readonly item: TypeForm;
+  readonly item: ParametricType;
   /** The form of its size or length. */
-  readonly size: NumberForm;
+  readonly size: ParametricNumberType;
 }
 
-export type TypeForm =
-  | NumberForm
-  | NameForm
-  | RecordForm
-  | CollectionForm
+export type ParametricType =
+  | ParametricNumberType
+  | ParametricEnumType
+  | ParametricRecordType
+  | ParametricCollectionType
   | { readonly kind: "flag" | "other" }
-  | { readonly kind: "option"; readonly some: TypeForm }
+  | { readonly kind: "option"; readonly some: ParametricType }
   | {
       readonly kind: "array";
       readonly hasCells: boolean;
-      readonly index: NumberForm;
-      readonly item: TypeForm;
+      readonly index: ParametricNumberType;
+      readonly item: ParametricType;
     }
-  | { readonly kind: "variant"; readonly records: readonly RecordForm[] };
+  | { readonly kind: "variant"; readonly records: readonly ParametricRecordType[] };
 
-const OTHER: TypeForm = { kind: "other" };
+const OTHER: ParametricType = { kind: "other" };
 
-export function numberForm(
-  nearby: NearbySizes,
+export function parametricNumberType(
+  nearby: InstancesAtNearbyBounds,
   low: number,
-  highs: ValuesBySize,
+  highs: ValuesAtNearbyBounds,
   prefix?: string,
-): NumberForm {
+): ParametricNumberType {
   const bounds = nearby.boundsOf(highs);
   const high = nearby.fit(highs);
   const sort = `${prefix ?? ""}:${high ? bounds.join() || highs[0] : highs}`;
@@ -84,23 +84,32 @@ export function numberForm(
 }
 
 /** @param types one type, as it is at each of the nearby sizes */
-export function formOfType(types: readonly (AnyType | undefined)[], nearby: NearbySizes): TypeForm {
+export function parametricTypeOf(
+  types: readonly (AnySchemaType | undefined)[],
+  nearby: InstancesAtNearbyBounds,
+): ParametricType {
   const [type] = types;
   if (type === undefined || types.some((other) => other?.constructor !== type.constructor)) return OTHER;
-  const each = <T extends AnyType, V>(_: T, read: (own: T) => V): V[] => (types as T[]).map(read);
-  const inner = <T extends AnyType>(own: T, read: (own: T) => AnyType | undefined): TypeForm =>
-    formOfType(each(own, read), nearby);
-  const collection = (kind: "set" | "list", item: TypeForm, sizes: ValuesBySize): TypeForm => ({
+  const each = <T extends AnySchemaType, V>(_: T, read: (own: T) => V): V[] => (types as T[]).map(read);
+  const inner = <T extends AnySchemaType>(
+    own: T,
+    read: (own: T) => AnySchemaType | undefined,
+  ): ParametricType => parametricTypeOf(each(own, read), nearby);
+  const collection = (
+    kind: "set" | "list",
+    item: ParametricType,
+    sizes: ValuesAtNearbyBounds,
+  ): ParametricType => ({
     kind,
     isValue: type instanceof SubsetType || type instanceof SequenceType,
     isBag: type instanceof SetPlace && type.isBag,
     item,
-    size: numberForm(nearby, 0, sizes),
+    size: parametricNumberType(nearby, 0, sizes),
   });
 
   if (type instanceof RangeType) {
     if (each(type, ({ low }) => low).some((low) => low !== type.low)) return OTHER;
-    return numberForm(
+    return parametricNumberType(
       nearby,
       type.low,
       each(type, ({ high }) => high),
@@ -114,11 +123,11 @@ export function formOfType(types: readonly (AnyType | undefined)[], nearby: Near
   }
   if (type instanceof FlagType) return { kind: "flag" };
   if (type instanceof OptionType) return { kind: "option", some: inner(type, ({ some }) => some) };
-  if (type instanceof CellsPlace || type instanceof RowsPlace) {
+  if (type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace) {
     const index = inner(type, (own) => own.index);
-    const item = inner(type, (own) => (own instanceof CellsPlace ? own.item : own.row));
+    const item = inner(type, (own) => (own instanceof ScalarArrayPlace ? own.item : own.row));
     if (index.kind !== "number" || index.low < 0) return OTHER;
-    return { kind: "array", hasCells: type instanceof CellsPlace, index, item };
+    return { kind: "array", hasCells: type instanceof ScalarArrayPlace, index, item };
   }
   if (type instanceof SetPlace)
     return collection(
@@ -146,7 +155,7 @@ export function formOfType(types: readonly (AnyType | undefined)[], nearby: Near
   }
   if (!(type instanceof RecordPlace || type instanceof RecordValueType)) return OTHER;
   const fields = type.fields
-    .filter(([name]) => name !== SPENT)
+    .filter(([name]) => name !== FAULT_COUNTS_FIELD)
     .map(
       ([name]) => [name, inner(type, (own) => own.fields.find(([other]) => other === name)?.[1])] as const,
     );
@@ -154,17 +163,21 @@ export function formOfType(types: readonly (AnyType | undefined)[], nearby: Near
 }
 
 /** A form and all within it, each with the name of the nearest field. */
-export function formsIn(form: TypeForm, name = ""): (readonly [name: string, form: TypeForm])[] {
-  const inner = (): (readonly [string, TypeForm])[] => {
-    if (form.kind === "record") return form.fields.flatMap(([field, own]) => formsIn(own, field));
-    if (form.kind === "variant") return form.records.flatMap((own) => formsIn(own, name));
-    if (form.kind === "option") return formsIn(form.some, name);
-    if (form.kind === "array") return [...formsIn(form.index), ...formsIn(form.item, name)];
-    return "item" in form ? formsIn(form.item, name) : [];
+export function parametricTypesIn(
+  form: ParametricType,
+  name = "",
+): (readonly [name: string, form: ParametricType])[] {
+  const inner = (): (readonly [string, ParametricType])[] => {
+    if (form.kind === "record") return form.fields.flatMap(([field, own]) => parametricTypesIn(own, field));
+    if (form.kind === "variant") return form.records.flatMap((own) => parametricTypesIn(own, name));
+    if (form.kind === "option") return parametricTypesIn(form.some, name);
+    if (form.kind === "array")
+      return [...parametricTypesIn(form.index), ...parametricTypesIn(form.item, name)];
+    return "item" in form ? parametricTypesIn(form.item, name) : [];
   };
   return [[name, form], ...inner()];
 }
 
 /** Whether all values of one form are values of another. */
-export const isSubform = (some: NumberForm, all: NumberForm): boolean =>
+export const isNumberSubtype = (some: ParametricNumberType, all: ParametricNumberType): boolean =>
   some.sort === all.sort && some.low >= all.low && some.highs.every((high, i) => high! <= all.highs[i]!);

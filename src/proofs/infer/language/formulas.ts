@@ -1,14 +1,14 @@
 /** Finds out how the numbers of a model depend on its bounds, by building it at several. */
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
-import { type Instance, instantiatePlainly } from "../../../modelling/model/instance.ts";
-import type { BoundFormula } from "./expression.ts";
+import { type Instance, instantiateBoundless } from "../../../modelling/model/instance.ts";
+import type { FormulaOverBounds } from "./expression.ts";
 
 /** The name of a bound in code, where `s` is the state. */
-export const boundCode = (name: string): string => name.replaceAll(/^(?=\d|s$)|\W/g, "_");
+export const boundIdentifier = (name: string): string => name.replaceAll(/^(?=\d|s$)|\W/g, "_");
 
-export function formulaOf(text: string, bounds: readonly string[]): BoundFormula {
-  const code = new Function("$", ...bounds.map(boundCode), `return ${text}`);
+export function compileFormulaOverBounds(text: string, bounds: readonly string[]): FormulaOverBounds {
+  const code = new Function("$", ...bounds.map(boundIdentifier), `return ${text}`);
   return { text, at: (values, operand) => code(operand, ...bounds.map((name) => values[name])) };
 }
 
@@ -16,11 +16,11 @@ export function formulaOf(text: string, bounds: readonly string[]): BoundFormula
 const BOUND_OFFSETS = [6, 3, 2, 1, -1];
 const DIVISORS = [1, 2, 3];
 
-/** A number of the model, with one value for each of the {@link NearbySizes.instances}. */
-export type ValuesBySize = readonly (number | undefined)[];
+/** A number of the model, with one value for each of the {@link InstancesAtNearbyBounds.instances}. */
+export type ValuesAtNearbyBounds = readonly (number | undefined)[];
 
 /** The model at its given bounds and at nearby ones, from which formulas for its numbers are fitted. */
-export class NearbySizes {
+export class InstancesAtNearbyBounds {
   /** The first one has the given bounds, and each other one differs from it in one bound. */
   readonly instances: readonly Instance[];
   readonly free: readonly string[];
@@ -32,7 +32,7 @@ export class NearbySizes {
     this.free = free;
     this.instances = [bounds, ...moved].flatMap((other) => {
       try {
-        return instantiatePlainly(model, other, budgets);
+        return instantiateBoundless(model, other, budgets);
       } catch {
         // A model throws for bounds that make no sense together.
         return [];
@@ -41,20 +41,20 @@ export class NearbySizes {
   }
 
   /** The free bounds on which a number depends. */
-  boundsOf(readings: ValuesBySize): string[] {
+  boundsOf(readings: ValuesAtNearbyBounds): string[] {
     return this.free.filter((name) => this.#moved(name).some((i) => readings[i] !== readings[0]));
   }
 
   /** A formula that gives these readings: a product of two bounds, or a sum of bounds that is perhaps divided. */
-  fit(readings: ValuesBySize): BoundFormula | undefined {
+  fit(readings: ValuesAtNearbyBounds): FormulaOverBounds | undefined {
     const names = this.boundsOf(readings);
     const texts = [
       ...DIVISORS.flatMap((by) => this.#quotients(readings, names, by)),
       ...this.#products(readings, names),
     ];
-    const fits = ({ at }: BoundFormula): boolean =>
+    const fits = ({ at }: FormulaOverBounds): boolean =>
       this.instances.every(({ bounds }, i) => at(bounds) === readings[i]);
-    return texts.map((text) => formulaOf(text, this.free)).find(fits);
+    return texts.map((text) => compileFormulaOverBounds(text, this.free)).find(fits);
   }
 
   /** The indices of the instances in which a bound is moved, the farthest first. */
@@ -66,12 +66,12 @@ export class NearbySizes {
     return this.instances[index]!.bounds;
   }
 
-  #quotients(readings: ValuesBySize, names: readonly string[], divisor: number): string[] {
+  #quotients(readings: ValuesAtNearbyBounds, names: readonly string[], divisor: number): string[] {
     const base = this.#bounds(0);
     const terms = names.map((name) => {
       const far = this.#moved(name)[0]!;
       const slope = (readings[far]! - readings[0]!) / (this.#bounds(far)[name]! - base[name]!);
-      return { code: boundCode(name), factor: Math.round(divisor * slope), value: base[name]! };
+      return { code: boundIdentifier(name), factor: Math.round(divisor * slope), value: base[name]! };
     });
     const rest = divisor * readings[0]! - terms.reduce((sum, { factor, value }) => sum + factor * value, 0);
     if (divisor === 1) return [sumText(terms, rest)];
@@ -83,10 +83,10 @@ export class NearbySizes {
     });
   }
 
-  #products(readings: ValuesBySize, names: readonly string[]): string[] {
+  #products(readings: ValuesAtNearbyBounds, names: readonly string[]): string[] {
     if (names.length !== 2) return [];
     const rest = readings[0]! - names.reduce((product, name) => product * this.#bounds(0)[name]!, 1);
-    return [sumText([{ code: names.map(boundCode).join(" * "), factor: 1 }], rest)];
+    return [sumText([{ code: names.map(boundIdentifier).join(" * "), factor: 1 }], rest)];
   }
 }
 

@@ -4,21 +4,21 @@ import type { AnyNode } from "acorn";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { childrenOf } from "../../../base/javascript/syntax-tree.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import type { BoundFormula } from "./expression.ts";
-import { boundCode, formulaOf, type NearbySizes } from "./formulas.ts";
-import { lastName, type ModelFunction, modelFunctionsOf } from "./model-functions.ts";
+import type { FormulaOverBounds } from "./expression.ts";
+import { boundIdentifier, compileFormulaOverBounds, type InstancesAtNearbyBounds } from "./formulas.ts";
+import { lastAccessedName, type ModelFunction, modelFunctionsOf } from "./model-functions.ts";
 
-export interface Arithmetic {
-  readonly formula: BoundFormula;
+export interface MinedArithmeticFormula {
+  readonly formula: FormulaOverBounds;
   /** The last name in its operand. */
   readonly operand: string;
 }
 
-export interface ModelCode {
+export interface MinedModelArithmetic {
   /** Comparisons of one value with numbers and bounds. */
-  readonly tests: readonly Arithmetic[];
+  readonly tests: readonly MinedArithmeticFormula[];
   /** Numbers that are computed from one value and some bounds. */
-  readonly functions: readonly Arithmetic[];
+  readonly functions: readonly MinedArithmeticFormula[];
   /** The constants that it adds to a value, or subtracts. */
   readonly offsets: readonly number[];
   /** The last names in values that are compared by size with other values. */
@@ -27,7 +27,7 @@ export interface ModelCode {
   readonly hasFirst: boolean;
 }
 
-export function readModelCode(nearby: NearbySizes): ModelCode {
+export function mineModelArithmetic(nearby: InstancesAtNearbyBounds): MinedModelArithmetic {
   const all = new Map<Instance, ModelFunction[]>();
   const functionsAt = (instance: Instance): ModelFunction[] =>
     getOrCreate(all, instance, () => modelFunctionsOf(instance));
@@ -36,9 +36,10 @@ export function readModelCode(nearby: NearbySizes): ModelCode {
   for (const [i, own] of functionsAt(first).entries()) {
     const fixedCode = (node: AnyNode): string | undefined => {
       const value = own.outerValue(node);
-      const name = lastName(node);
+      const name = lastAccessedName(node);
       if (typeof value !== "number") return undefined;
-      if (first.bounds[name] === value) return nearby.free.includes(name) ? boundCode(name) : String(value);
+      if (first.bounds[name] === value)
+        return nearby.free.includes(name) ? boundIdentifier(name) : String(value);
       const readings = nearby.instances.map(
         (instance) => functionsAt(instance)[i]?.outerValue(node) as number,
       );
@@ -57,18 +58,18 @@ interface FunctionContext {
 }
 
 class ArithmeticCollector {
-  readonly #bounds: NearbySizes["free"];
-  readonly #tests = new Map<string, Arithmetic>();
-  readonly #functions = new Map<string, Arithmetic>();
+  readonly #bounds: InstancesAtNearbyBounds["free"];
+  readonly #tests = new Map<string, MinedArithmeticFormula>();
+  readonly #functions = new Map<string, MinedArithmeticFormula>();
   readonly #ordered = new Set<string>();
   readonly #offsets: number[] = [];
   #hasFirst = false;
 
-  constructor(bounds: NearbySizes["free"]) {
+  constructor(bounds: InstancesAtNearbyBounds["free"]) {
     this.#bounds = bounds;
   }
 
-  get code(): ModelCode {
+  get code(): MinedModelArithmetic {
     return {
       tests: [...this.#tests.values()],
       functions: [...this.#functions.values()],
@@ -85,11 +86,14 @@ class ArithmeticCollector {
     const distinct = new Set(operands.map(sourceOf)).size;
     const isTest = node.type === "BinaryExpression" && /[<>=]/.test(node.operator);
     if (distinct === 1 && (isTest || (!isInFormula && /[a-z]/i.test(text)))) {
-      const arithmetic = { formula: formulaOf(text, this.#bounds), operand: lastName(operands[0]!) };
+      const arithmetic = {
+        formula: compileFormulaOverBounds(text, this.#bounds),
+        operand: lastAccessedName(operands[0]!),
+      };
       (isTest ? this.#tests : this.#functions).set(`${text} ${arithmetic.operand}`, arithmetic);
     }
     if (isTest && /[<>]/.test(node.operator) && distinct > 1)
-      for (const one of operands) this.#ordered.add(lastName(one));
+      for (const one of operands) this.#ordered.add(lastAccessedName(one));
     this.#offsets.push(...(/^\$ [+-] ([1-9]\d*)$/.exec(text)?.slice(1).map(Number) ?? []));
     this.#hasFirst ||= /(\[|\.get\()0[\])]$/.test(sourceOf(node));
     const skipped = node.type === "ForStatement" ? node.test : undefined;
@@ -107,8 +111,8 @@ function isArithmetic(node: AnyNode): boolean {
   const callee = node.type === "CallExpression" ? node.callee : undefined;
   return (
     callee?.type === "MemberExpression" &&
-    lastName(callee.object) === "Math" &&
-    ROUNDINGS.includes(lastName(callee))
+    lastAccessedName(callee.object) === "Math" &&
+    ROUNDINGS.includes(lastAccessedName(callee))
   );
 }
 
@@ -125,7 +129,7 @@ function formulaText(
   if (isArithmetic(node)) {
     if (node.type === "BinaryExpression") return `${inner(node.left)} ${node.operator} ${inner(node.right)}`;
     if (node.type === "CallExpression")
-      return `Math.${lastName(node.callee)}(${node.arguments.map(text).join(", ")})`;
+      return `Math.${lastAccessedName(node.callee)}(${node.arguments.map(text).join(", ")})`;
     if (node.type === "ConditionalExpression")
       return `${text(node.test)} ? ${text(node.consequent)} : ${text(node.alternate)}`;
   }

@@ -2,9 +2,9 @@
 
 import type { AnyNode } from "acorn";
 import { resolveNames, type VariableReference } from "../../../base/javascript/scopes.ts";
-import { nodesIn } from "../../../base/javascript/syntax-tree.ts";
+import { allSyntaxNodesIn } from "../../../base/javascript/syntax-tree.ts";
 import { type Instance, systemOf } from "../../../modelling/model/instance.ts";
-import { type RealFunction, reflect } from "../../prove/code/reflection.ts";
+import { type RealFunction, reflectFunction } from "../../prove/code/reflection.ts";
 
 export interface ModelFunction {
   readonly syntax: AnyNode;
@@ -38,7 +38,7 @@ export function functionsIn(root: unknown): ModelFunction[] {
     if (own === undefined) return;
     if (own.isOfModel) found.push(own);
     // A function of the engine may wrap one of the model.
-    for (const node of nodesIn(own.syntax))
+    for (const node of allSyntaxNodesIn(own.syntax))
       if (node.type === "Identifier")
         visit(own.outerValue(node), own.isOfModel ? 2 : Math.max(depth + 1, MAX_DEPTH));
   };
@@ -48,7 +48,7 @@ export function functionsIn(root: unknown): ModelFunction[] {
 
 /** The syntax and closure of a function; `undefined` for anything but a function with a source. */
 export function readModelFunction(value: unknown): ModelFunction | undefined {
-  const reflection = typeof value === "function" ? reflect(value as RealFunction) : undefined;
+  const reflection = typeof value === "function" ? reflectFunction(value as RealFunction) : undefined;
   if (reflection === undefined) return undefined;
   const { syntax, source, scopes, placeOf } = reflection;
   const { uses } = resolveNames(syntax);
@@ -56,10 +56,10 @@ export function readModelFunction(value: unknown): ModelFunction | undefined {
   const isOuter = (use: VariableReference | undefined): boolean =>
     use !== undefined && (use.variable?.declarations.includes(syntax as AnyNode) ?? true);
   // A node from the same function at other bounds may belong to another tree, so this lists the names that are not outer.
-  const inner = new Set(nodesIn(syntax as AnyNode).filter((node) => !isOuter(uses.get(node))));
+  const inner = new Set(allSyntaxNodesIn(syntax as AnyNode).filter((node) => !isOuter(uses.get(node))));
   const outerValue = (node: AnyNode): unknown => {
     if (node.type === "MemberExpression" && !node.computed)
-      return Object(outerValue(node.object))[lastName(node)];
+      return Object(outerValue(node.object))[lastAccessedName(node)];
     if (node.type !== "Identifier" || inner.has(node)) return undefined;
     return scopes.find((scope) => Object.hasOwn(scope, node.name))?.[node.name];
   };
@@ -67,10 +67,10 @@ export function readModelFunction(value: unknown): ModelFunction | undefined {
 }
 
 /** `term` in `message.term` and in `s.term.get(at)`. */
-export function lastName(node: AnyNode): string {
+export function lastAccessedName(node: AnyNode): string {
   if (node.type === "Identifier") return node.name;
-  if (node.type === "MemberExpression") return lastName(node.computed ? node.object : node.property);
+  if (node.type === "MemberExpression") return lastAccessedName(node.computed ? node.object : node.property);
   if (node.type === "CallExpression" && node.callee.type === "MemberExpression")
-    return lastName(node.callee.object);
+    return lastAccessedName(node.callee.object);
   return "";
 }

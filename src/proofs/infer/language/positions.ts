@@ -1,8 +1,8 @@
 /** Atoms about the records that stand for a position in the ADO's tree, such as `{ ballot, index, value }`. */
 
-import { type ClauseExpression, compare, joinExpressions } from "./expression.ts";
-import type { TypeForm } from "./forms.ts";
-import { formulaOf } from "./formulas.ts";
+import { type ClauseExpression, comparisonExpression, joinExpressions } from "./expression.ts";
+import type { ParametricType } from "./forms.ts";
+import { compileFormulaOverBounds } from "./formulas.ts";
 import type { ModelSignature } from "./signature.ts";
 import type { BooleanTerm, RecordTerm } from "./terms.ts";
 
@@ -15,10 +15,10 @@ interface Position {
 }
 
 /** The index in a protocol whose rounds have one method each. */
-const ONLY_INDEX = formulaOf("Math.min($, 1)", []);
+const ONLY_INDEX = compileFormulaOverBounds("Math.min($, 1)", []);
 
-export function positionAtoms(signature: ModelSignature, records: readonly RecordTerm[]): BooleanTerm[] {
-  const pairs = pairsIn(signature, records);
+export function adoPositionAtoms(signature: ModelSignature, records: readonly RecordTerm[]): BooleanTerm[] {
+  const pairs = indexedAdoPositionsIn(signature, records);
   return [
     ...positionsIn(signature, records).flatMap(({ round, index, contents, isFar }) =>
       isFar
@@ -29,29 +29,34 @@ export function positionAtoms(signature: ModelSignature, records: readonly Recor
     ),
     ...pairs.flatMap((a) =>
       pairs.flatMap((b) =>
-        a === b || (a.isFar && b.isFar) ? [] : { test: positionAtMost(a, b), isFar: a.isFar || b.isFar },
+        a === b || (a.isFar && b.isFar) ? [] : { test: adoPositionAtMost(a, b), isFar: a.isFar || b.isFar },
       ),
     ),
   ];
 }
 
-export const positionAtMost = (a: Position, b: Position): ClauseExpression =>
+export const adoPositionAtMost = (a: Position, b: Position): ClauseExpression =>
   joinExpressions("or", [
-    compare(a.round, "<", b.round),
-    joinExpressions("and", [compare(a.round, "===", b.round), compare(a.index, "<=", b.index)]),
+    comparisonExpression(a.round, "<", b.round),
+    joinExpressions("and", [
+      comparisonExpression(a.round, "===", b.round),
+      comparisonExpression(a.index, "<=", b.index),
+    ]),
   ]);
 
 /** Where rounds have one method each, their order says all. */
-export const pairsIn = (signature: ModelSignature, records: readonly RecordTerm[]): Position[] =>
-  signature.hasIndices ? positionsIn(signature, records) : [];
+export const indexedAdoPositionsIn = (
+  signature: ModelSignature,
+  records: readonly RecordTerm[],
+): Position[] => (signature.hasIndices ? positionsIn(signature, records) : []);
 
 function positionsIn(signature: ModelSignature, records: readonly RecordTerm[]): Position[] {
-  const isContent = (form: TypeForm): boolean =>
+  const isContent = (form: ParametricType): boolean =>
     form.kind === "number"
       ? !signature.isNode(form) && !signature.isRound(form) && !signature.isIndex(form)
       : form.kind === "name" || form.kind === "option" || (form.kind === "list" && form.isValue);
   return records.flatMap(({ expression: of, form: { fields }, isFar }) => {
-    const where = (test: (form: TypeForm) => boolean): ClauseExpression[] =>
+    const where = (test: (form: ParametricType) => boolean): ClauseExpression[] =>
       fields.flatMap(([name, form]) => (test(form) ? { kind: "field", of, name, isOptional: false } : []));
     return where((form) => signature.isRound(form)).flatMap((round) => {
       const indices: ClauseExpression[] = signature.hasIndices

@@ -1,20 +1,20 @@
 /** Atoms with a quantifier of their own: that a set has an element like this, or that some node or a quorum passes a test. */
 
-import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import {
   atomsOf,
   comparableTerms,
-  conditionTest,
-  ELEMENT,
+  ELEMENT_VARIABLE,
   elementFields,
   type FieldCondition,
+  fieldConditionExpression,
   formulaExpression,
-  hasOrder,
+  isOrderedTerm,
   someElementMatches,
 } from "./atoms.ts";
 import {
   type ClauseExpression,
-  compare,
+  comparisonExpression,
   constantExpression,
   joinExpressions,
   mentionsVariable,
@@ -22,29 +22,29 @@ import {
   type QuantifiedVariable,
   type VariableBinder,
 } from "./expression.ts";
-import { formulaOf } from "./formulas.ts";
-import { pairsIn, positionAtMost } from "./positions.ts";
+import { compileFormulaOverBounds } from "./formulas.ts";
+import { adoPositionAtMost, indexedAdoPositionsIn } from "./positions.ts";
 import type { ModelSignature, NamedDomain } from "./signature.ts";
 import {
   availableTerms,
   binderOver,
   type CollectionTerm,
   type ScalarTerm,
-  type Terms,
+  type TermsByKind,
   type TypedBinder,
   termsOfBinders,
 } from "./terms.ts";
 
 /** There are thousands of such atoms. Those of one group share their binder, and are conjunctions of a few tests. */
-export interface AtomGroup {
+export interface QuantifiedAtomGroup {
   readonly binder: VariableBinder;
   readonly tests: readonly ClauseExpression[];
   /** How many values of the binder must pass. */
   readonly thresholds: readonly ClauseExpression[];
-  readonly members: readonly GroupMember[];
+  readonly members: readonly QuantifiedAtomGroupMember[];
 }
 
-export interface GroupMember {
+export interface QuantifiedAtomGroupMember {
   /** Twice the index of each test, and one more if it must fail. */
   readonly conjuncts: readonly number[];
   readonly kind: QuantifiedAtomKind;
@@ -63,7 +63,7 @@ export interface QuantifiedAtomKind {
   testOf(conjuncts: readonly number[]): ClauseExpression;
 }
 
-export const MAX_CONJUNCTS = 4;
+export const MAX_CONJUNCTS_PER_ATOM = 4;
 const MAX_PATTERNS = 6000;
 const MAX_VOTER_PATTERNS = 60;
 const MAX_PAIRS = 12_000;
@@ -72,13 +72,13 @@ const LAST_RESORT_COST = 6;
 
 const [ONE, TWO] = [constantExpression(1), constantExpression(2)];
 const VOTER: QuantifiedVariable = { kind: "variable", id: "voter", noun: "q" };
-const DOUBLE = formulaOf("2 * $", []);
+const DOUBLE = compileFormulaOverBounds("2 * $", []);
 
-export function atomGroupsOf(
+export function quantifiedAtomGroupsOf(
   signature: ModelSignature,
   binders: readonly TypedBinder[],
-  found: Terms,
-): AtomGroup[] {
+  found: TermsByKind,
+): QuantifiedAtomGroup[] {
   const near = found.terms.filter(({ isFar }) => !isFar);
   return [
     ...found.collections.filter(hasPatterns).map((collection) => patternGroup(signature, collection, near)),
@@ -92,7 +92,7 @@ const hasPatterns = (collection: CollectionTerm): boolean =>
   !collection.isFar &&
   (collection.form.kind === "list" || collection.form.isBag || elementFields(collection).length > 1);
 
-/** Each field is free or equal to a term, and one may be above or below a term if `isOrdered` says so. */
+/** Each field is free or equal to a term, and one may be above or below a term if `areParentRoundsEarlier` says so. */
 function patternsIn(
   collection: CollectionTerm,
   terms: readonly ScalarTerm[],
@@ -105,7 +105,8 @@ function patternsIn(
       relations.map((by) => ({ field, by, value })),
     );
     const mayFollow = (pattern: readonly FieldCondition[], next: FieldCondition): boolean =>
-      pattern.length < MAX_CONJUNCTS && (next.by === "===" || pattern.every(({ by }) => by === "==="));
+      pattern.length < MAX_CONJUNCTS_PER_ATOM &&
+      (next.by === "===" || pattern.every(({ by }) => by === "==="));
     patterns = patterns.flatMap((pattern) => [
       pattern,
       ...conditions.filter((next) => mayFollow(pattern, next)).map((next) => [...pattern, next]),
@@ -121,9 +122,9 @@ function patternGroup(
   signature: ModelSignature,
   collection: CollectionTerm,
   terms: readonly ScalarTerm[],
-): AtomGroup {
-  const binder = binderOver(collection, ELEMENT, true);
-  const patterns = patternsIn(collection, terms, (field) => hasOrder(signature, field));
+): QuantifiedAtomGroup {
+  const binder = binderOver(collection, ELEMENT_VARIABLE, true);
+  const patterns = patternsIn(collection, terms, (field) => isOrderedTerm(signature, field));
   const conditions = [...new Set(patterns.flat())];
   const places = new Map(conditions.map((condition, i) => [condition, 2 * i]));
   const patternOf = (conjuncts: readonly number[]): FieldCondition[] =>
@@ -145,13 +146,17 @@ function patternGroup(
     mayNegate: true,
     rank: 0,
     testOf: (conjuncts) =>
-      compare(
-        { kind: "count", binder, body: joinExpressions("and", patternOf(conjuncts).map(conditionTest)) },
+      comparisonExpression(
+        {
+          kind: "count",
+          binder,
+          body: joinExpressions("and", patternOf(conjuncts).map(fieldConditionExpression)),
+        },
         ">",
         ONE,
       ),
   };
-  const kinds = Array.from({ length: MAX_CONJUNCTS + 1 }, (_, equalities) => ({
+  const kinds = Array.from({ length: MAX_CONJUNCTS_PER_ATOM + 1 }, (_, equalities) => ({
     shallow: [some(equalities, false), ...(collection.form.isBag && equalities === fields ? [several] : [])],
     deep: [some(equalities, true)],
   }));
@@ -163,15 +168,15 @@ function patternGroup(
       kind,
     }));
   });
-  return { binder, tests: conditions.map(conditionTest), thresholds: [ONE, TWO], members };
+  return { binder, tests: conditions.map(fieldConditionExpression), thresholds: [ONE, TWO], members };
 }
 
 function nodeGroup(
   signature: ModelSignature,
   binders: readonly TypedBinder[],
   named: NamedDomain,
-  near: Terms,
-): AtomGroup {
+  near: TermsByKind,
+): QuantifiedAtomGroup {
   const { terms } = near;
   const { domain, form, quorums = [] } = named;
   const binder: TypedBinder = { variable: VOTER, over: domain, form };
@@ -193,7 +198,7 @@ function nodeGroup(
       .filter(isAboutVoter);
   const wide = patternsWith([...terms, ...termsOfBinders([binder]).terms]);
   const simple = [...plain, ...(wide.length <= MAX_VOTER_PATTERNS ? wide : patternsWith(known))];
-  const reports = !mayHaveReports(signature, binders)
+  const reports = !bindsOnlyAdoRound(signature, binders)
     ? []
     : near.collections.filter(hasPatterns).flatMap((one) => reportsIn(signature, one, known, near));
   const tests = [...simple, ...reports];
@@ -237,7 +242,7 @@ function nodeGroup(
       testOf: (own: readonly number[]) => quorumTest(count(own), threshold, named),
     })),
   ]);
-  const members: GroupMember[] = [];
+  const members: QuantifiedAtomGroupMember[] = [];
   const add = (kinds: readonly QuantifiedAtomKind[], ...conjuncts: number[]): void => {
     for (const kind of kinds) members.push({ conjuncts, kind });
   };
@@ -251,7 +256,7 @@ function nodeGroup(
 }
 
 /** Whether the only variable is a round of the ADO. */
-export const mayHaveReports = (signature: ModelSignature, binders: readonly TypedBinder[]): boolean =>
+export const bindsOnlyAdoRound = (signature: ModelSignature, binders: readonly TypedBinder[]): boolean =>
   binders.length === 1 && signature.isRound(binders[0]!.form);
 
 /** That the voter has sent a message for a round of the ADO, and perhaps that what it reports is at most, or at least, some term. */
@@ -259,17 +264,17 @@ function reportsIn(
   signature: ModelSignature,
   collection: CollectionTerm,
   known: readonly ScalarTerm[],
-  near: Terms,
+  near: TermsByKind,
 ): ClauseExpression[] {
-  const binder = binderOver(collection, ELEMENT, true);
+  const binder = binderOver(collection, ELEMENT_VARIABLE, true);
   const own = termsOfBinders([binder]);
-  const pairs = pairsIn(signature, near.records).filter(({ isFar }) => !isFar);
+  const pairs = indexedAdoPositionsIn(signature, near.records).filter(({ isFar }) => !isFar);
   const ordersOf = (field: ScalarTerm): ClauseExpression[] =>
     comparableTerms(field, near.terms).flatMap((value) =>
-      (["<=", ">="] as const).map((by) => conditionTest({ field, by, value })),
+      (["<=", ">="] as const).map((by) => fieldConditionExpression({ field, by, value })),
     );
-  const upTo = pairsIn(signature, own.records).flatMap((pair) =>
-    pairs.map((other) => positionAtMost(pair, other)),
+  const upTo = indexedAdoPositionsIn(signature, own.records).flatMap((pair) =>
+    pairs.map((other) => adoPositionAtMost(pair, other)),
   );
   const isVote = (pattern: readonly FieldCondition[]): boolean =>
     pattern.length === 2 &&
@@ -280,14 +285,14 @@ function reportsIn(
     .flatMap((pattern) => {
       const free = own.terms.filter(
         (term) =>
-          hasOrder(signature, term) &&
-          !pattern.some(({ field }) => isSame(field.expression, term.expression)),
+          isOrderedTerm(signature, term) &&
+          !pattern.some(({ field }) => hasSameJsonText(field.expression, term.expression)),
       );
       const bounded = [...upTo, ...free.flatMap(ordersOf)].map(
         (order): ClauseExpression => ({
           kind: "some",
           binder,
-          body: joinExpressions("and", [...pattern.map(conditionTest), order]),
+          body: joinExpressions("and", [...pattern.map(fieldConditionExpression), order]),
         }),
       );
       return [someElementMatches(collection, pattern), ...bounded];
@@ -303,6 +308,10 @@ function quorumTest(
   const isMajority =
     quorum.kind === "formula" && quorum.formula.text === `Math.floor(${domain.count.text} / 2) + 1`;
   return isMajority
-    ? compare({ kind: "formula", formula: DOUBLE, of: count }, ">", formulaExpression(domain.count))
-    : compare(count, ">=", quorum);
+    ? comparisonExpression(
+        { kind: "formula", formula: DOUBLE, of: count },
+        ">",
+        formulaExpression(domain.count),
+      )
+    : comparisonExpression(count, ">=", quorum);
 }

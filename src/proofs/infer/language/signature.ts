@@ -3,36 +3,43 @@
 import { type Instance, systemOf } from "../../../modelling/model/instance.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
-import type { BoundFormula, VariableDomain } from "./expression.ts";
-import { formOfType, formsIn, isSubform, type NumberForm, numberForm, type TypeForm } from "./forms.ts";
-import { formulaOf, NearbySizes, type ValuesBySize } from "./formulas.ts";
-import { type Arithmetic, type ModelCode, readModelCode } from "./model-code.ts";
-import { type AdoRefinement, refinementOf } from "./refinement.ts";
+import type { FormulaOverBounds, VariableDomain } from "./expression.ts";
+import {
+  isNumberSubtype,
+  type ParametricNumberType,
+  type ParametricType,
+  parametricNumberType,
+  parametricTypeOf,
+  parametricTypesIn,
+} from "./forms.ts";
+import { compileFormulaOverBounds, InstancesAtNearbyBounds, type ValuesAtNearbyBounds } from "./formulas.ts";
+import { type MinedArithmeticFormula, type MinedModelArithmetic, mineModelArithmetic } from "./model-code.ts";
+import { type AdoRefinement, adoRefinementOf } from "./refinement.ts";
 
 export interface NamedDomain {
   readonly domain: VariableDomain;
-  readonly form: NumberForm;
+  readonly form: ParametricNumberType;
   /** What its variables are called. */
   readonly noun: string;
   /** The numbers of its nodes that the model waits for; `undefined` if its values are no nodes. */
-  readonly quorums: readonly BoundFormula[] | undefined;
+  readonly quorums: readonly FormulaOverBounds[] | undefined;
   /** The sort of the numbers that can count its values. */
   readonly counts: string;
 }
 
 /** The least value at which a guard changes its answer. */
 interface Limit {
-  readonly formula: BoundFormula;
-  readonly readings: ValuesBySize;
+  readonly formula: FormulaOverBounds;
+  readonly readings: ValuesAtNearbyBounds;
   readonly bounds: readonly string[];
   /** The name of what the guard compares. */
   readonly operand: string;
 }
 
-export interface HintForm {
+export interface HintSignature {
   readonly name: string;
-  readonly given: readonly TypeForm[];
-  readonly result: TypeForm;
+  readonly given: readonly ParametricType[];
+  readonly result: ParametricType;
 }
 
 /** No guard is asked about larger numbers. */
@@ -41,39 +48,41 @@ const MAX_OFFSETS = 3;
 
 export class ModelSignature {
   readonly free: readonly string[];
-  readonly state: TypeForm;
+  readonly state: ParametricType;
   /** The free bounds with which the state grows. Any other is a limit, such as the size of a quorum. */
   readonly sizing: readonly string[];
   readonly domains: readonly NamedDomain[];
-  readonly hints: readonly HintForm[];
+  readonly hints: readonly HintSignature[];
   readonly refinement: AdoRefinement | undefined;
   /** `$ + 1`, and the like for each other number that the model adds or subtracts. */
-  readonly offsets: readonly BoundFormula[];
-  readonly #nearby: NearbySizes;
-  readonly #code: ModelCode;
+  readonly offsets: readonly FormulaOverBounds[];
+  readonly #nearby: InstancesAtNearbyBounds;
+  readonly #code: MinedModelArithmetic;
   readonly #limits: readonly Limit[];
   /** The numbers in fields and parameters, by name. */
-  readonly #numbers: readonly (readonly [string, NumberForm])[];
+  readonly #numbers: readonly (readonly [string, ParametricNumberType])[];
 
   constructor(instance: Instance, scope: ProofScope) {
     const { free } = scope;
-    const nearby = new NearbySizes(instance, free);
+    const nearby = new InstancesAtNearbyBounds(instance, free);
     const { instances } = nearby;
     this.free = free;
     this.#nearby = nearby;
-    this.#code = readModelCode(nearby);
-    this.state = formOfType(
+    this.#code = mineModelArithmetic(nearby);
+    this.state = parametricTypeOf(
       instances.map(({ root }) => root),
       nearby,
     );
-    this.sizing = formsIn(this.state).flatMap(([, own]) =>
+    this.sizing = parametricTypesIn(this.state).flatMap(([, own]) =>
       own.kind === "number" ? own.bounds : own.kind === "list" ? own.size.bounds : [],
     );
     const parameters = instances.map(({ transitions }) => transitions.flatMap((one) => one.parameters));
     const typesOf = (i: number) => parameters.map((all) => all[i]?.[1].type);
-    const chosen = parameters[0]!.flatMap(([name], i) => formsIn(formOfType(typesOf(i), nearby), name));
-    this.#numbers = [...formsIn(this.state), ...chosen].filter(
-      (one): one is [string, NumberForm] => one[0] !== "" && one[1].kind === "number",
+    const chosen = parameters[0]!.flatMap(([name], i) =>
+      parametricTypesIn(parametricTypeOf(typesOf(i), nearby), name),
+    );
+    this.#numbers = [...parametricTypesIn(this.state), ...chosen].filter(
+      (one): one is [string, ParametricNumberType] => one[0] !== "" && one[1].kind === "number",
     );
     this.#limits = [
       ...parameters[0]!.map((_, i) =>
@@ -91,10 +100,10 @@ export class ModelSignature {
     ].filter((limit) => limit !== undefined);
     this.offsets = [...new Set([1, ...this.#code.offsets])]
       .slice(0, MAX_OFFSETS)
-      .map((by) => formulaOf(`$ + ${by}`, []));
+      .map((by) => compileFormulaOverBounds(`$ + ${by}`, []));
     this.domains = this.#domains();
     this.hints = hintsOf(nearby);
-    this.refinement = refinementOf(instances[0]!, scope);
+    this.refinement = adoRefinementOf(instances[0]!, scope);
   }
 
   get hasFirst(): boolean {
@@ -102,17 +111,19 @@ export class ModelSignature {
   }
 
   /** Whether its values are nodes, also if the model numbers them with a range. */
-  isNode(form: NumberForm): boolean {
-    return form.prefix !== undefined || this.domains.some((one) => one.quorums && isSubform(form, one.form));
+  isNode(form: ParametricNumberType): boolean {
+    return (
+      form.prefix !== undefined || this.domains.some((one) => one.quorums && isNumberSubtype(form, one.form))
+    );
   }
 
   /** Whether its values are rounds of the ADO. */
-  isRound(form: TypeForm): boolean {
+  isRound(form: ParametricType): boolean {
     return this.#isCalled(form, this.refinement?.rounds);
   }
 
   /** Whether its values count the methods of a round. */
-  isIndex(form: TypeForm): boolean {
+  isIndex(form: ParametricType): boolean {
     return this.#isCalled(form, this.refinement?.indices) && !this.isRound(form);
   }
 
@@ -120,7 +131,7 @@ export class ModelSignature {
     return this.#numbers.some(([, form]) => this.isIndex(form));
   }
 
-  #isCalled(form: TypeForm, names: readonly string[] = []): boolean {
+  #isCalled(form: ParametricType, names: readonly string[] = []): boolean {
     return (
       form.kind === "number" &&
       this.#numbers.some(([name, { sort }]) => form.sort === sort && names.includes(name))
@@ -128,7 +139,7 @@ export class ModelSignature {
   }
 
   /** Numbers are ordered, and nodes only if the model compares their ids. */
-  isOrdered({ prefix, sort }: NumberForm): boolean {
+  isOrdered({ prefix, sort }: ParametricNumberType): boolean {
     return (
       prefix === undefined ||
       this.#numbers.some(([name, form]) => form.sort === sort && this.#code.ordered.has(name))
@@ -136,7 +147,7 @@ export class ModelSignature {
   }
 
   /** What the guards compare a number of this form and name with. */
-  limitsOf(form: NumberForm, name: string): BoundFormula[] {
+  limitsOf(form: ParametricNumberType, name: string): FormulaOverBounds[] {
     const applies = ({ bounds, operand, readings }: Limit): boolean =>
       (operand === name || bounds.some((one) => form.bounds.includes(one))) &&
       readings.some((limit, i) => limit! > form.low + 1 && limit! <= form.highs[i]!);
@@ -144,15 +155,17 @@ export class ModelSignature {
   }
 
   /** The limits in the guards on a field of this name that its type goes beyond. A guard may keep the field from passing them. */
-  ceilingsOf(form: NumberForm, name: string): BoundFormula[] {
+  ceilingsOf(form: ParametricNumberType, name: string): FormulaOverBounds[] {
     const applies = ({ operand, readings }: Limit): boolean =>
       operand === name && readings.some((limit, i) => limit! > form.low + 1 && limit! < form.highs[i]!);
     return distinctFormulas(this.#limits.filter(applies));
   }
 
   /** The functions of the model that take a number of this form, each with the form of its result. */
-  functionsOn(form: NumberForm): { readonly formula: BoundFormula; readonly form: NumberForm }[] {
-    const takes = ({ operand }: Arithmetic): boolean => {
+  functionsOn(
+    form: ParametricNumberType,
+  ): { readonly formula: FormulaOverBounds; readonly form: ParametricNumberType }[] {
+    const takes = ({ operand }: MinedArithmeticFormula): boolean => {
       const named = this.#numbers.filter(([name]) => name === operand);
       return named.length === 0 || named.some(([, other]) => other.sort === form.sort);
     };
@@ -164,7 +177,7 @@ export class ModelSignature {
         ),
       );
       const low = Math.min(...results.flat());
-      const holdsAll = ({ highs, bounds }: NumberForm): boolean =>
+      const holdsAll = ({ highs, bounds }: ParametricNumberType): boolean =>
         bounds.some((name) => formula.text.includes(name)) &&
         results.every((own, i) => own.every((value) => Number.isInteger(value) && value <= highs[i]!));
       const target = [form, ...this.domains.map((one) => one.form)].find(holdsAll);
@@ -172,14 +185,14 @@ export class ModelSignature {
     });
   }
 
-  #limit(readings: ValuesBySize, operand: string): Limit | undefined {
+  #limit(readings: ValuesAtNearbyBounds, operand: string): Limit | undefined {
     const formula = readings.includes(undefined) ? undefined : this.#nearby.fit(readings);
     return formula && { formula, readings, bounds: this.#nearby.boundsOf(readings), operand };
   }
 
   /** The domains of the indices of arrays, and of nodes. */
   #domains(): NamedDomain[] {
-    const forms = formsIn(this.state).flatMap(([, form]) =>
+    const forms = parametricTypesIn(this.state).flatMap(([, form]) =>
       form.kind === "array" ? form.index : form.kind === "number" && form.prefix !== undefined ? form : [],
     );
     const distinct = new Map(forms.map((form) => [`${form.sort} ${form.low} ${form.highs}`, form]));
@@ -201,16 +214,16 @@ export class ModelSignature {
         domain,
         form,
         noun: prefix ?? "i",
-        counts: numberForm(this.#nearby, 0, sizes).sort,
+        counts: parametricNumberType(this.#nearby, 0, sizes).sort,
         quorums: hasNodes ? this.#quorums(form, sizes) : undefined,
       };
     });
   }
 
-  #quorums(form: NumberForm, sizes: readonly number[]): BoundFormula[] {
+  #quorums(form: ParametricNumberType, sizes: readonly number[]): FormulaOverBounds[] {
     const isQuorum = ({ bounds, readings, operand }: Limit): boolean =>
       !this.#numbers.some(
-        ([name, other]) => name === operand && isSubform(other, form) && isSubform(form, other),
+        ([name, other]) => name === operand && isNumberSubtype(other, form) && isNumberSubtype(form, other),
       ) &&
       (bounds.length === 0
         ? form.bounds.length === 0
@@ -221,22 +234,22 @@ export class ModelSignature {
   }
 }
 
-const distinctFormulas = (all: readonly { readonly formula: BoundFormula }[]): BoundFormula[] => [
+const distinctFormulas = (all: readonly { readonly formula: FormulaOverBounds }[]): FormulaOverBounds[] => [
   ...new Map(all.map(({ formula }) => [formula.text, formula])).values(),
 ];
 
-function thresholdOf({ formula }: Arithmetic, { bounds }: Instance): number | undefined {
+function thresholdOf({ formula }: MinedArithmeticFormula, { bounds }: Instance): number | undefined {
   for (let value = 0; value <= MAX_LIMIT; value++)
     if (formula.at(bounds, value) !== formula.at(bounds, -1)) return value;
   return undefined;
 }
 
-function hintsOf(nearby: NearbySizes): HintForm[] {
+function hintsOf(nearby: InstancesAtNearbyBounds): HintSignature[] {
   const all = nearby.instances.map((instance) => systemOf(instance)!.hints ?? {});
   return Object.entries(all[0]!).map(([name, { of = [], is }]) => ({
     name,
     given: of.map((_, i) =>
-      formOfType(
+      parametricTypeOf(
         all.map((hints) => hints[name]?.of?.[i]),
         nearby,
       ),
@@ -244,7 +257,7 @@ function hintsOf(nearby: NearbySizes): HintForm[] {
     result:
       is === undefined
         ? { kind: "flag" }
-        : formOfType(
+        : parametricTypeOf(
             all.map((hints) => hints[name]?.is),
             nearby,
           ),

@@ -1,6 +1,6 @@
 /** The quantifiers with which a clause can begin. */
 
-import { spendSteps } from "../../prove/logic/work.ts";
+import { spendWorkSteps } from "../../prove/logic/work.ts";
 import { elementFields } from "./atoms.ts";
 import { type ClauseExpression, type QuantifiedVariable, subexpressions } from "./expression.ts";
 import type { ModelSignature } from "./signature.ts";
@@ -16,7 +16,7 @@ const MAX = { cost: 3, indices: 4, binders: 6 };
 const STEPS_PER_CHOICE = 20;
 
 /** Far and quantified atoms stand for one more variable. */
-export const hasRoomForMore = ({ cost, binders }: ClauseTemplate): boolean =>
+export const hasRoomForAnotherBinder = ({ cost, binders }: ClauseTemplate): boolean =>
   cost < MAX.cost && binders.length <= MAX.indices;
 
 /** All templates, cheap ones first. Each has variables for nodes and indices, and then for elements of sets and lists. */
@@ -41,7 +41,7 @@ export function templatesOf(signature: ModelSignature): ClauseTemplate[] {
       }))
       .filter(({ indices }) => !indices.includes(-1) && new Set(indices).size === indices.length);
     for (const chosen of multisets(placed, Math.min(MAX.cost, MAX.binders - outer.length))) {
-      spendSteps(STEPS_PER_CHOICE);
+      spendWorkSteps(STEPS_PER_CHOICE);
       const used = [...new Set(chosen.flatMap(({ indices }) => indices))];
       const cost = outer.length - used.length + chosen.length;
       // Variables of one domain are alike, so they are used in their order.

@@ -3,20 +3,20 @@
 import { cartesianProduct } from "../../../base/cartesian-product.ts";
 import {
   type ClauseExpression,
-  compare,
+  comparisonExpression,
   constantExpression,
   type QuantifiedVariable,
-  STATE,
+  STATE_VARIABLE,
   subexpressions,
   type VariableBinder,
 } from "./expression.ts";
 import {
-  type CollectionForm,
-  isSubform,
-  type NameForm,
-  type NumberForm,
-  type RecordForm,
-  type TypeForm,
+  isNumberSubtype,
+  type ParametricCollectionType,
+  type ParametricEnumType,
+  type ParametricNumberType,
+  type ParametricRecordType,
+  type ParametricType,
 } from "./forms.ts";
 import type { ModelSignature } from "./signature.ts";
 
@@ -31,7 +31,7 @@ interface Reached {
 
 /** A number or a name. */
 export interface ScalarTerm extends Reached {
-  readonly form: NumberForm | NameForm;
+  readonly form: ParametricNumberType | ParametricEnumType;
 }
 
 /** A test that is no comparison of terms. */
@@ -42,18 +42,18 @@ export interface BooleanTerm {
 
 /** A set or a list; of a channel, the messages of one type. */
 export interface CollectionTerm extends Reached {
-  readonly form: CollectionForm;
-  readonly item: TypeForm;
+  readonly form: ParametricCollectionType;
+  readonly item: ParametricType;
   /** What its elements are called. */
   readonly noun: string;
   readonly tag?: string | undefined;
 }
 
 export interface RecordTerm extends Reached {
-  readonly form: RecordForm;
+  readonly form: ParametricRecordType;
 }
 
-export interface Terms {
+export interface TermsByKind {
   readonly terms: ScalarTerm[];
   readonly tests: BooleanTerm[];
   readonly collections: CollectionTerm[];
@@ -62,17 +62,17 @@ export interface Terms {
 
 /** A binder with the form of its variable, and that of its position. */
 export interface TypedBinder extends VariableBinder {
-  readonly form: TypeForm;
-  readonly positions?: NumberForm | undefined;
+  readonly form: ParametricType;
+  readonly positions?: ParametricNumberType | undefined;
 }
 
-const noTerms = (): Terms => ({ terms: [], tests: [], collections: [], records: [] });
+const noTerms = (): TermsByKind => ({ terms: [], tests: [], collections: [], records: [] });
 
 /** Whether a term is always a value of a form. */
-export const fitsForm = ({ form, isNullable }: ScalarTerm, other: TypeForm): boolean =>
+export const termFitsType = ({ form, isNullable }: ScalarTerm, other: ParametricType): boolean =>
   !isNullable &&
   (form.kind === "number"
-    ? other.kind === "number" && isSubform(form, other)
+    ? other.kind === "number" && isNumberSubtype(form, other)
     : "sort" in other && form.sort === other.sort);
 
 export function binderOver(
@@ -95,7 +95,7 @@ export function binderOver(
 }
 
 /** The variables of some binders, and their fields. */
-export function termsOfBinders(binders: readonly TypedBinder[]): Terms {
+export function termsOfBinders(binders: readonly TypedBinder[]): TermsByKind {
   const found = noTerms();
   for (const { variable, form, position, positions } of binders) {
     collect(form, { expression: variable, name: "" }, [], found);
@@ -105,15 +105,20 @@ export function termsOfBinders(binders: readonly TypedBinder[]): Terms {
 }
 
 /** The terms of some binders, of the state, and of the model's functions and hints. */
-export function availableTerms(signature: ModelSignature, binders: readonly TypedBinder[]): Terms {
+export function availableTerms(signature: ModelSignature, binders: readonly TypedBinder[]): TermsByKind {
   const found = termsOfBinders(binders);
-  const globals = collect(signature.state, { expression: STATE, name: "" }, [], noTerms()).terms;
+  const globals = collect(signature.state, { expression: STATE_VARIABLE, name: "" }, [], noTerms()).terms;
   const direct = [...found.terms, ...globals];
   const computed = direct.flatMap((term) => resultsFor(signature, term));
   const firsts = signature.domains.flatMap(({ form }): ScalarTerm[] =>
     signature.hasFirst && form.low === 0 ? [{ expression: constantExpression(0), name: "", form }] : [],
   );
-  collect(signature.state, { expression: STATE, name: "" }, [...direct, ...computed, ...firsts], found);
+  collect(
+    signature.state,
+    { expression: STATE_VARIABLE, name: "" },
+    [...direct, ...computed, ...firsts],
+    found,
+  );
   found.terms.push(...computed);
   for (const { name, given, result } of signature.hints)
     for (const operands of cartesianProduct(
@@ -130,13 +135,13 @@ export function availableTerms(signature: ModelSignature, binders: readonly Type
 }
 
 /** An optional parameter takes `null`, but not the `undefined` of a field that is missing. */
-function isArgument(term: ScalarTerm, form: TypeForm): boolean {
+function isArgument(term: ScalarTerm, form: ParametricType): boolean {
   const mayBeMissing = subexpressions(term.expression).some(
     (part) => (part.kind === "field" && part.isOptional) || (part.kind === "element" && part.by === "at"),
   );
   return form.kind === "option"
-    ? fitsForm({ ...term, isNullable: mayBeMissing }, form.some)
-    : fitsForm(term, form);
+    ? termFitsType({ ...term, isNullable: mayBeMissing }, form.some)
+    : termFitsType(term, form);
 }
 
 function resultsFor(signature: ModelSignature, { expression, form, isNullable }: ScalarTerm): ScalarTerm[] {
@@ -150,24 +155,33 @@ function resultsFor(signature: ModelSignature, { expression, form, isNullable }:
 }
 
 /** Adds what lies in a value to `found`. Arrays and lists are read at each of `indices` that suits them. */
-function collect(form: TypeForm, from: Reached, indices: readonly ScalarTerm[], found: Terms): Terms {
+function collect(
+  form: ParametricType,
+  from: Reached,
+  indices: readonly ScalarTerm[],
+  found: TermsByKind,
+): TermsByKind {
   const { expression: of, isNullable = false, isFar } = from;
-  const into = (inner: TypeForm, next: Partial<Reached>): void =>
+  const into = (inner: ParametricType, next: Partial<Reached>): void =>
     void collect(inner, { ...from, ...next }, indices, found);
-  const fieldsOf = (record: RecordForm): void => {
+  const fieldsOf = (record: ParametricRecordType): void => {
     if (!isNullable) found.records.push({ ...from, form: record });
     for (const [name, field] of record.fields)
       into(field, { expression: { kind: "field", of, name, isOptional: isNullable }, name });
   };
   if (form.kind === "number" || form.kind === "name") found.terms.push({ ...from, form });
   else if (form.kind === "flag")
-    found.tests.push({ test: isNullable ? compare(of, "===", constantExpression(true)) : of, isFar });
+    found.tests.push({
+      test: isNullable ? comparisonExpression(of, "===", constantExpression(true)) : of,
+      isFar,
+    });
   else if (form.kind === "record") fieldsOf(form);
   else if (form.kind === "option") {
-    if (!isNullable) found.tests.push({ test: compare(of, "===", constantExpression(null)), isFar });
+    if (!isNullable)
+      found.tests.push({ test: comparisonExpression(of, "===", constantExpression(null)), isFar });
     into(form.some, { isNullable: true });
   } else if (form.kind === "array") {
-    for (const { expression: index } of indices.filter((term) => fitsForm(term, form.index)))
+    for (const { expression: index } of indices.filter((term) => termFitsType(term, form.index)))
       into(form.item, {
         expression: {
           kind: "element",
@@ -185,15 +199,15 @@ function collect(form: TypeForm, from: Reached, indices: readonly ScalarTerm[], 
 
 /** Collects the terms about the items of a set or a list. */
 function collectItems(
-  form: CollectionForm,
+  form: ParametricCollectionType,
   from: Reached,
   indices: readonly ScalarTerm[],
-  found: Terms,
+  found: TermsByKind,
 ): void {
   const { expression: of, isFar } = from;
   const items = form.item.kind === "variant" ? form.item.records : [form.item];
   for (const item of items) {
-    const tag = item === form.item ? undefined : (item as RecordForm).tag;
+    const tag = item === form.item ? undefined : (item as ParametricRecordType).tag;
     const noun = tag ?? (form.kind === "list" && !from.name.endsWith("s") ? "item" : from.name);
     found.collections.push({ ...from, form, item, noun, tag: items.length > 1 ? tag : undefined });
   }

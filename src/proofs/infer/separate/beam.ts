@@ -2,13 +2,13 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Random } from "../../../base/random.ts";
-import { variantOf } from "../../../modelling/model/audit/row-watch.ts";
+import { registerModelVariant } from "../../../modelling/model/audit/row-watch.ts";
 import { type Instance, instantiate, packState } from "../../../modelling/model/instance.ts";
 import { EnabledSteps } from "../../../search/explore/steps/enabled-steps.ts";
-import { firstStates } from "../../../search/explore/steps/sample.ts";
-import { spendSteps } from "../../prove/logic/work.ts";
-import { addWordToHash, stateLoaderOf } from "./loader.ts";
-import type { SampledSize, StateSample } from "./sizes.ts";
+import { packedInitialStatesOrNone } from "../../../search/explore/steps/sample.ts";
+import { spendWorkSteps } from "../../prove/logic/work.ts";
+import { addWordToHash, sharingStateUnpacker } from "./loader.ts";
+import type { SampledInstance, StateSample } from "./sizes.ts";
 
 /** A sample that a run has reached from its `parent`. */
 export interface ReachedSample extends StateSample {
@@ -38,7 +38,7 @@ const STEPS_PER_STATE = 150;
 
 /** @param from where to begin, instead of the first states.  @returns no states if the model is too large at this size */
 export function sampleByBeamSearch(
-  size: SampledSize,
+  size: SampledInstance,
   wanted: number,
   random: Random,
   from?: object,
@@ -57,19 +57,19 @@ export function sampleByBeamSearch(
 class Sampler {
   /** Whether the beam has left no state out. */
   isComplete = true;
-  readonly #size: SampledSize;
+  readonly #size: SampledInstance;
   readonly #random: Random;
   readonly #steps: EnabledSteps;
-  readonly #load: ReturnType<typeof stateLoaderOf>;
+  readonly #load: ReturnType<typeof sharingStateUnpacker>;
   readonly #cost: number;
   /** By their hashes. */
   readonly #found = new Map<number, ReachedSample>();
 
-  constructor(size: SampledSize, packed: Instance, random: Random) {
+  constructor(size: SampledInstance, packed: Instance, random: Random) {
     this.#size = size;
     this.#random = random;
     this.#steps = new EnabledSteps(packed);
-    this.#load = stateLoaderOf(packed.root, packed.address, packed.words);
+    this.#load = sharingStateUnpacker(packed.root, packed.address, packed.words);
     this.#cost = STEPS_PER_STATE + choicesOf(packed);
   }
 
@@ -140,7 +140,7 @@ class Sampler {
 
   /** Takes a state as a sample, and as the current state. */
   #visit({ words, parent }: Candidate): ReachedSample {
-    spendSteps(this.#cost);
+    spendWorkSteps(this.#cost);
     this.#steps.before.set(words);
     const sample = { state: this.#load(words) as object, size: this.#size, parent };
     getOrCreate(this.#found, hashOf(words, 0, words.length), () => sample);
@@ -175,11 +175,14 @@ function packedStart({ model, bounds, budgets }: Instance, from: object | undefi
   ]);
   try {
     const instance = instantiate(
-      variantOf(model, { ...model, bounds: Object.fromEntries(unlimited) }),
+      registerModelVariant(model, { ...model, bounds: Object.fromEntries(unlimited) }),
       bounds,
       budgets,
     );
-    return { instance, starts: from ? [packState(instance, from)] : firstStates(instance, MAX_FIRST_STATES) };
+    return {
+      instance,
+      starts: from ? [packState(instance, from)] : packedInitialStatesOrNone(instance, MAX_FIRST_STATES),
+    };
   } catch {
     return undefined;
   }

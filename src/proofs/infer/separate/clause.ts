@@ -3,7 +3,7 @@
 import { formulaExpression } from "../language/atoms.ts";
 import {
   type ClauseExpression,
-  compare,
+  comparisonExpression,
   forAll,
   joinExpressions,
   mentionsVariable,
@@ -11,9 +11,9 @@ import {
   subexpressions,
 } from "../language/expression.ts";
 import type { ModelSignature } from "../language/signature.ts";
-import { type ClauseTemplate, hasRoomForMore } from "../language/templates.ts";
+import { type ClauseTemplate, hasRoomForAnotherBinder } from "../language/templates.ts";
 import { availableTerms } from "../language/terms.ts";
-import { type BinderValues, EvaluatorGenerator } from "./generated.ts";
+import { type BinderValues, ClauseEvaluatorCompiler } from "./generated.ts";
 import { type StateSample, sizeVariableNames } from "./sizes.ts";
 
 export interface Clause {
@@ -29,9 +29,9 @@ export interface Clause {
   counterexampleIn(sample: StateSample): BinderValues | undefined;
 }
 
-export function clauseOf(
+export function buildClause(
   parts: Omit<Clause, "test" | "key" | "counterexampleIn">,
-  generator: EvaluatorGenerator,
+  generator: ClauseEvaluatorCompiler,
 ): Clause {
   const { template, literals } = parts;
   const counterexample = generator.counterexample(literals);
@@ -43,7 +43,7 @@ export function clauseOf(
   };
 }
 
-export const excludes = (clause: Clause, sample: StateSample): boolean =>
+export const clauseExcludesSample = (clause: Clause, sample: StateSample): boolean =>
   clause.counterexampleIn(sample) !== undefined;
 
 /** Whether it asserts that something exists, which the prover has to find. An element with given fields is no such thing. */
@@ -53,17 +53,17 @@ const isExistential = (part: ClauseExpression): boolean =>
   part.kind === "count" || (part.kind === "some" ? !part.isDetermined : operandsOf(part).some(isExistential));
 
 /** Whether it speaks of a successor or the like. A chain of such links ends at each small size, but the prover cannot follow it. */
-export const hasSuccessorLinks = ({ test }: Clause): boolean =>
+export const hasSuccessorArithmetic = ({ test }: Clause): boolean =>
   subexpressions(test).some((part) => part.kind === "formula" && part.isLink);
 
 /** Whether it means something only where the view is defined, and its rounds form a tree. */
-export const needsTree = ({ test }: Clause): boolean =>
+export const needsAdoTree = ({ test }: Clause): boolean =>
   subexpressions(test).some(({ kind }) => kind === "matches");
 
 /** For each list that grows with a bound, that it stays within its type. A proof takes no such limit for granted, and a small size must. */
 export function lengthClauses(signature: ModelSignature, templates: readonly ClauseTemplate[]): Clause[] {
   const clauses = new Map<unknown, Clause>();
-  for (const template of templates.filter(hasRoomForMore))
+  for (const template of templates.filter(hasRoomForAnotherBinder))
     for (const { expression, form, isFar } of availableTerms(signature, template.binders).terms) {
       const limit = form.kind === "number" && form.bounds.length > 0 ? form.high : undefined;
       const isOwn =
@@ -79,13 +79,13 @@ export function lengthClauses(signature: ModelSignature, templates: readonly Cla
         continue;
       const parts = {
         template,
-        literals: [compare(expression, "<=", formulaExpression(limit))],
+        literals: [comparisonExpression(expression, "<=", formulaExpression(limit))],
         cost: template.cost,
         isDeep: false,
       };
       clauses.set(
         form,
-        clauseOf(parts, new EvaluatorGenerator(template.binders, sizeVariableNames(signature))),
+        buildClause(parts, new ClauseEvaluatorCompiler(template.binders, sizeVariableNames(signature))),
       );
     }
   return [...clauses.values()];

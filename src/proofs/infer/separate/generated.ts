@@ -1,20 +1,25 @@
 /** Generates the code that evaluates atoms and clauses on plain states. */
 
-import { type CodeStyle, expressionCode, quantifierCode, taggedBody } from "../language/code.ts";
+import {
+  type ExpressionPrintStyle,
+  expressionCode,
+  quantifierBodyWithTagTest,
+  quantifierCode,
+} from "../language/code.ts";
 import { type ClauseExpression, mentionsVariable, type VariableBinder } from "../language/expression.ts";
-import type { AtomGroup } from "../language/quantified.ts";
-import type { SampledSize } from "./sizes.ts";
+import type { QuantifiedAtomGroup } from "../language/quantified.ts";
+import type { SampledInstance } from "./sizes.ts";
 
 /** A value for each variable of some binders. */
 export type BinderValues = readonly unknown[];
 
 type Code<Given extends unknown[], Result> = (
   state: object,
-  names: SampledSize["names"],
+  names: SampledInstance["names"],
   ...given: Given
 ) => Result;
 
-const ON_PLAIN_DATA: CodeStyle = {
+const ON_PLAIN_DATA: ExpressionPrintStyle = {
   isTyped: false,
   own(expression) {
     switch (expression.kind) {
@@ -33,7 +38,7 @@ const ON_PLAIN_DATA: CodeStyle = {
       case "every":
       case "some":
       case "count": {
-        const callback = `(${expression.binder.variable.id}) => ${code(taggedBody(expression))}`;
+        const callback = `(${expression.binder.variable.id}) => ${code(quantifierBodyWithTagTest(expression))}`;
         return quantifierCode(expression, arrayCode(expression.binder), callback);
       }
       default:
@@ -56,7 +61,7 @@ function loopCode(binder: VariableBinder): string {
     ${tag === undefined ? "" : `if (${variable.id}.type !== ${JSON.stringify(tag)}) continue;`}`;
 }
 
-export class EvaluatorGenerator {
+export class ClauseEvaluatorCompiler {
   readonly #binders: readonly VariableBinder[];
   readonly #names: readonly string[];
   readonly #tuple: string;
@@ -101,7 +106,7 @@ export class EvaluatorGenerator {
     binder,
     tests,
     thresholds,
-  }: AtomGroup): Code<[BinderValues, Int32Array], { all: number; thresholds: number[] }> {
+  }: QuantifiedAtomGroup): Code<[BinderValues, Int32Array], { all: number; thresholds: number[] }> {
     const lines = tests.map((test, i) => `$masks[(${code(test)}) ? ${2 * i} : ${2 * i + 1}] |= $bit;`);
     return this.#compile(
       [this.#tuple, "$masks"],

@@ -4,12 +4,12 @@
  */
 
 import { bitCount } from "../../../modelling/schema/drafts/layout.ts";
-import { spendSteps } from "../../prove/logic/work.ts";
+import { spendWorkSteps } from "../../prove/logic/work.ts";
 import type { StateSample } from "./sizes.ts";
 import { type AtomRow, type AtomTable, hasBit } from "./table.ts";
 
 /** A step from a state that no simple clause excludes. It is no use to try a clause that holds before it and not after it. */
-export interface DeadEnd {
+export interface DeadEndStep {
   readonly before: StateSample;
   readonly after: StateSample;
 }
@@ -23,7 +23,7 @@ export interface ChosenAtoms {
   readonly members: Members | undefined;
 }
 
-export function memberIndices(members: Members): number[] {
+export function groupMemberIndices(members: Members): number[] {
   const all: number[] = [];
   for (let i = 0; i < members.length; i += 2) all.push(...bitsIn(members[i]!, members[i + 1]!));
   return all;
@@ -35,13 +35,13 @@ function bitsIn(word: number, bits: number): number[] {
   return all;
 }
 
-export class HittingSet {
+export class AtomHittingSetSearch {
   readonly #table: AtomTable;
   readonly #bad: AtomRow;
-  readonly #deadEnds: readonly DeadEnd[];
+  readonly #deadEnds: readonly DeadEndStep[];
 
   /** @param deadEnds may grow between searches */
-  constructor(table: AtomTable, bad: AtomRow, deadEnds: readonly DeadEnd[]) {
+  constructor(table: AtomTable, bad: AtomRow, deadEnds: readonly DeadEndStep[]) {
     this.#table = table;
     this.#bad = bad;
     this.#deadEnds = deadEnds;
@@ -119,7 +119,7 @@ export class HittingSet {
         count += bitCount((plain[word]! ^ bad[word]!) & allowed[word]!);
       if (count < least) [hardest, least] = [at, count];
     }
-    spendSteps(rows.length * bad.length);
+    spendWorkSteps(rows.length * bad.length);
     const row = rows[hardest]!;
     rows[hardest] = rows.at(-1)!;
     rows.pop();
@@ -147,7 +147,7 @@ export class HittingSet {
   }
 
   #missed(rows: readonly AtomRow[], atoms: readonly number[]): readonly AtomRow[] {
-    spendSteps(rows.length);
+    spendWorkSteps(rows.length);
     let missed = rows;
     for (const atom of atoms) {
       const isSet = hasBit(this.#bad.plain, atom);
@@ -169,7 +169,7 @@ export class HittingSet {
       for (const own of spared!) bits |= ~(own[word]! ^ bad[word]!);
       if ((bits & members[i + 1]!) !== 0) kept.push(word, bits & members[i + 1]!);
     }
-    spendSteps(members.length * (unless.length + rows.length));
+    spendWorkSteps(members.length * (unless.length + rows.length));
     return kept;
   }
 }

@@ -1,17 +1,17 @@
 /** Unpacks states so that they share their equal parts. Samples then take little memory, and a clause runs through them faster. */
 
-import type { Address } from "../../../modelling/schema/drafts/layout.ts";
-import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
+import type { PackedAddress } from "../../../modelling/schema/drafts/layout.ts";
+import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
-import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
 
 type Loader = (words: Int32Array) => unknown;
 
 /** @param length the words of a state */
-export function stateLoaderOf(type: AnyType, address: Address, length: number): Loader {
-  const inner = (own: AnyType, key: string | number): Loader =>
+export function sharingStateUnpacker(type: AnySchemaType, address: PackedAddress, length: number): Loader {
+  const inner = (own: AnySchemaType, key: string | number): Loader =>
     cachingLoader(own, address[key as never], length);
-  if (type instanceof RowsPlace) {
+  if (type instanceof NestedArrayPlace) {
     const rows = Array.from({ length: type.index.size }, (_, i) => inner(type.row, i));
     return (words) => rows.map((load) => load(words));
   }
@@ -22,11 +22,11 @@ export function stateLoaderOf(type: AnyType, address: Address, length: number): 
   );
 }
 
-function cachingLoader(type: AnyType, address: Address, length: number): Loader {
+function cachingLoader(type: AnySchemaType, address: PackedAddress, length: number): Loader {
   const mask = new Int32Array(length);
   type.mark(mask, address);
   const places = [...mask.keys()].filter((i) => mask[i] !== 0);
-  const load = stateLoaderOf(type, address, length);
+  const load = sharingStateUnpacker(type, address, length);
   const known = new Map<number, { readonly words: Int32Array; readonly value: unknown }>();
   return (words) => {
     let hash = 0;

@@ -4,20 +4,25 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { spendSteps, stepsTaken } from "../../prove/logic/work.ts";
+import { spendWorkSteps, workStepsSpent } from "../../prove/logic/work.ts";
 import { type ClauseExpression, mentionsVariable, negateExpression } from "../language/expression.ts";
-import { mayHaveReports } from "../language/quantified.ts";
+import { bindsOnlyAdoRound } from "../language/quantified.ts";
 import type { ModelSignature } from "../language/signature.ts";
-import { type ClauseTemplate, hasRoomForMore, templatesOf } from "../language/templates.ts";
-import { type Clause, clauseOf, excludes } from "./clause.ts";
-import { type ChosenAtoms, type DeadEnd, HittingSet, memberIndices } from "./hitting-set.ts";
+import { type ClauseTemplate, hasRoomForAnotherBinder, templatesOf } from "../language/templates.ts";
+import { buildClause, type Clause, clauseExcludesSample } from "./clause.ts";
+import {
+  AtomHittingSetSearch,
+  type ChosenAtoms,
+  type DeadEndStep,
+  groupMemberIndices,
+} from "./hitting-set.ts";
 import type { StateSample } from "./sizes.ts";
 import { type AtomRow, AtomTable, type CostTier, hasBit } from "./table.ts";
 
 export interface ClauseCriteria {
   readonly maxCost: number;
   readonly mayBeDeep: boolean;
-  readonly deadEnds: readonly DeadEnd[];
+  readonly deadEnds: readonly DeadEndStep[];
   isBanned(clause: Clause): boolean;
   /** Further counterexamples of the same step. */
   others(): readonly StateSample[];
@@ -47,14 +52,14 @@ const FURTHER_STEPS = 2_000_000;
 
 const STRICTER = { "!==": ["<", ">"], "<=": ["<", "==="], ">=": [">", "==="] } as const;
 
-export class Separator {
+export class SeparatingClauseFinder {
   /** The states in which a clause must hold. One that refutes a clause moves forward, so that it is tried sooner next time. */
   readonly samples: StateSample[] = [];
   readonly templates: readonly ClauseTemplate[];
   readonly #signature: ModelSignature;
   readonly #tables = new Map<ClauseTemplate, AtomTable>();
   /** The dead ends that have ruled out a clause of each table. */
-  readonly #deadEnds = new Map<AtomTable, DeadEnd[]>();
+  readonly #deadEnds = new Map<AtomTable, DeadEndStep[]>();
   /** For each clause's key, the number of samples when it last held in all of them. Samples are never removed. */
   readonly #held = new Map<string, number>();
 
@@ -66,15 +71,15 @@ export class Separator {
   /** The cheapest clause that excludes `state`, or a slightly costlier one that excludes more of the `others`. */
   separate(state: StateSample, sought: ClauseCriteria): Clause | undefined {
     const { maxCost, mayBeDeep, others } = sought;
-    const start = stepsTaken();
+    const start = workStepsSpent();
     let best: { clause: Clause; score: number; maxCost: number; maxSteps: number } | undefined;
     for (let cost = 1; cost <= Math.min(maxCost, best?.maxCost ?? maxCost); cost++)
       for (const [family, bad] of this.#badRowsAt(cost, state, mayBeDeep)) {
-        if (best && (best.score === others().length || stepsTaken() > best.maxSteps)) return best.clause;
+        if (best && (best.score === others().length || workStepsSpent() > best.maxSteps)) return best.clause;
         const found = this.#clauseAgainst([bad], family, sought, best ? best.score + 1 : 0);
         if (found === undefined) continue;
         const clause = this.#widen(found, bad, family, sought);
-        const maxSteps = stepsTaken() + Math.max(FURTHER_STEPS, stepsTaken() - start);
+        const maxSteps = workStepsSpent() + Math.max(FURTHER_STEPS, workStepsSpent() - start);
         best = { maxCost: cost + 1, maxSteps, ...best, clause, score: scoreOf(clause, sought) };
       }
     return best?.clause;
@@ -92,7 +97,7 @@ export class Separator {
     let clause = first;
     for (const other of sought.others())
       for (const row of badRows(family, other)) {
-        if (excludes(clause, other)) break;
+        if (clauseExcludesSample(clause, other)) break;
         clause = this.#clauseAgainst([bad, row], family, sought, scoreOf(clause, sought) + 1) ?? clause;
       }
     return clause;
@@ -109,11 +114,11 @@ export class Separator {
       const plain = { table, cost, hasFarAtoms: false, tier: undefined };
       if (table.rowsOf(state).length === 0) continue;
       if (!isDeep && left <= MAX_LITERALS.alone) yield { ...plain, literals: left };
-      if (!hasRoomForMore(template)) continue;
+      if (!hasRoomForAnotherBinder(template)) continue;
       const literals = left - Math.max(1, template.cost);
       if (!isDeep && literals > 0 && literals <= MAX_LITERALS.alone)
         yield { ...plain, literals, hasFarAtoms: true };
-      const least = mayHaveReports(this.#signature, template.binders) ? 1 : MIN_QUANTIFIED_COST;
+      const least = bindsOnlyAdoRound(this.#signature, template.binders) ? 1 : MIN_QUANTIFIED_COST;
       for (const tier of left < least ? [] : table.quantified.tiers)
         if (tier.isDeep === isDeep && tier.cost <= left && left - tier.cost <= MAX_LITERALS.withQuantified)
           yield { ...plain, tier, literals: left - tier.cost };
@@ -134,7 +139,7 @@ export class Separator {
     const members = tier && falseMembers(table, tier, bad, also);
     const known = getOrCreate(this.#deadEnds, table, () => []);
     const relevant = known.filter((step) => deadEnds.includes(step));
-    const search = new HittingSet(table, bad, relevant);
+    const search = new AtomHittingSetSearch(table, bad, relevant);
     for (let refuted = 0; refuted < MAX_REFUTED && members?.length !== 0; refuted++) {
       const choice = search.extend({ atoms: [], members }, table.refuting, family.literals, allowed);
       if (choice === undefined) break;
@@ -156,7 +161,7 @@ export class Separator {
     if (this.#held.get(clause.key) === samples.length) return true;
     for (let i = 0; i < samples.length; i++) {
       const sample = samples[i]!;
-      spendSteps(STEPS_PER_SAMPLE);
+      spendWorkSteps(STEPS_PER_SAMPLE);
       const tuple = clause.counterexampleIn(sample);
       if (tuple === undefined) continue;
       table.refuting.push(table.rowOf(sample, tuple));
@@ -172,7 +177,7 @@ export class Separator {
     family: Family,
     first: Clause,
     { atoms }: ChosenAtoms,
-    deadEnds: readonly DeadEnd[],
+    deadEnds: readonly DeadEndStep[],
   ): Clause {
     let clause = first;
     for (const [i, atom] of atoms.toSorted((a, b) => a - b).entries()) {
@@ -192,10 +197,10 @@ export class Separator {
 const STEPS_PER_SAMPLE = 50;
 
 const scoreOf = (clause: Clause, { others }: ClauseCriteria): number =>
-  others().filter((other) => excludes(clause, other)).length;
+  others().filter((other) => clauseExcludesSample(clause, other)).length;
 
-const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean =>
-  excludes(clause, after) && !excludes(clause, before);
+const leadsOut = (clause: Clause, { before, after }: DeadEndStep): boolean =>
+  clauseExcludesSample(clause, after) && !clauseExcludesSample(clause, before);
 
 /** Whether a clause mentions all its variables over domains. If not, a cheaper clause says the same, and that one was ruled out. */
 const usesAllVariables = ({ template, test }: Clause): boolean =>
@@ -230,7 +235,7 @@ function literalsOf(table: AtomTable, bad: AtomRow, { atoms, members }: ChosenAt
     .slice(-STRONGEST.rows);
   const weaknessOf = (i: number): number =>
     rows.filter((own) => hasBit(own, i) !== hasBit(bits, i)).length + quantified.members[i]!.kind.rank;
-  const scored = memberIndices(members)
+  const scored = groupMemberIndices(members)
     .slice(0, STRONGEST.members)
     .map((member) => ({ member, weakness: weaknessOf(member) }));
   const { member } = scored.reduce((best, other) => (other.weakness < best.weakness ? other : best));
@@ -241,4 +246,4 @@ function literalsOf(table: AtomTable, bad: AtomRow, { atoms, members }: ChosenAt
 const clauseIn = (
   { table: { template, generator }, tier, cost }: Family,
   literals: readonly ClauseExpression[],
-): Clause => clauseOf({ template, literals, cost, isDeep: tier?.isDeep === true }, generator);
+): Clause => buildClause({ template, literals, cost, isDeep: tier?.isDeep === true }, generator);

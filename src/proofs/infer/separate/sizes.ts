@@ -9,12 +9,12 @@ import { distinctByJson, isSameData } from "../../../modelling/schema/plain/same
 import { branch, positionExists } from "../../../specifications/ado/ado-r.ts";
 import type { AdoView } from "../../../specifications/refine/ado-view.ts";
 import { domainValues } from "../language/expression.ts";
-import { formsIn } from "../language/forms.ts";
-import { boundCode } from "../language/formulas.ts";
+import { parametricTypesIn } from "../language/forms.ts";
+import { boundIdentifier } from "../language/formulas.ts";
 import type { AdoRefinement } from "../language/refinement.ts";
 import type { ModelSignature } from "../language/signature.ts";
 
-export interface SampledSize {
+export interface SampledInstance {
   /** The model as a proof takes it, but with a few of each fault. */
   readonly instance: Instance;
   /** What generated code reads besides the state: the bounds, the values of each domain, the hints, and the test of a branch. */
@@ -26,7 +26,7 @@ export interface SampledSize {
 /** A state, which need not be reachable. */
 export interface StateSample {
   readonly state: object;
-  readonly size: SampledSize;
+  readonly size: SampledInstance;
 }
 
 const FIRST_VALUE = 3;
@@ -35,18 +35,18 @@ const MAX_NODES = 7;
 const BUDGET = 3;
 
 export const sizeVariableNames = ({ free, domains }: ModelSignature): string[] => [
-  ...free.map(boundCode),
+  ...free.map(boundIdentifier),
   ...domains.map(({ domain }) => domain.id),
   "hints",
   "$matches",
 ];
 
 /** `undefined` if the model throws for these bounds. */
-export function sizeAt(
+export function sampledInstanceAt(
   { model, budgets }: Instance,
   signature: ModelSignature,
   bounds: Assignments,
-): SampledSize | undefined {
+): SampledInstance | undefined {
   let instance: Instance;
   try {
     const faults = Object.entries(budgets).map(([name, budget]) => [
@@ -99,10 +99,10 @@ function matcherAt(instance: Instance, refinement: AdoRefinement) {
  * Small sizes mislead: two nodes are each other's neighbours, with three or four all majorities nearly agree, and two ballots have none between them.
  * @returns sizes to try induction at, the most telling first; and larger ones, which are only sampled unless the prover fails
  */
-export function samplingSizes(
+export function instancesToSample(
   instance: Instance,
   signature: ModelSignature,
-): { tried: SampledSize[]; larger: SampledSize[] } {
+): { tried: SampledInstance[]; larger: SampledInstance[] } {
   const { free, domains } = signature;
   const changed = (
     from: Assignments,
@@ -115,7 +115,7 @@ export function samplingSizes(
     ),
   });
   const ofNodes = domains.flatMap(({ form, quorums }) => (quorums ? form.bounds : []));
-  const indices = formsIn(signature.state).flatMap(([, form]) =>
+  const indices = parametricTypesIn(signature.state).flatMap(([, form]) =>
     form.kind === "array" ? form.index.bounds : [],
   );
   const main = domains.flatMap(({ domain, quorums }) =>
@@ -124,16 +124,18 @@ export function samplingSizes(
   const lowered = changed(instance.bounds, ofNodes, (value) => Math.min(value, FIRST_VALUE));
   const first =
     [changed(lowered, main, () => FIRST_VALUE), lowered].find((bounds) =>
-      sizeAt(instance, signature, bounds),
+      sampledInstanceAt(instance, signature, bounds),
     ) ?? instance.bounds;
   const unsized = free.filter((name) => !signature.sizing.includes(name));
   // More nodes may need larger quorums, where those are bounds of their own.
   const raised = (names: readonly string[], by: number): Assignments[] =>
     names.map((name) => {
       const alone = changed(first, [name], (value) => value + by);
-      return sizeAt(instance, signature, alone) ? alone : changed(alone, unsized, (value) => value + 1);
+      return sampledInstanceAt(instance, signature, alone)
+        ? alone
+        : changed(alone, unsized, (value) => value + 1);
     });
-  const numbers = formsIn(signature.state).flatMap(([, form]) =>
+  const numbers = parametricTypesIn(signature.state).flatMap(([, form]) =>
     form.kind === "number" && form.prefix === undefined ? form.bounds : [],
   );
   const ordered = free.filter((name) => numbers.includes(name) && !ofNodes.includes(name));
@@ -162,16 +164,17 @@ export function samplingSizes(
   const isSmall = (bounds: Assignments): boolean =>
     bounds === first ||
     domains.every(({ domain, quorums }) => !quorums || (domain.count.at(bounds) as number) <= MAX_NODES);
-  const built = (some: readonly Assignments[]): SampledSize[] =>
-    some.filter(isSmall).flatMap((bounds) => sizeAt(instance, signature, bounds) ?? []);
+  const built = (some: readonly Assignments[]): SampledInstance[] =>
+    some.filter(isSmall).flatMap((bounds) => sampledInstanceAt(instance, signature, bounds) ?? []);
   return { tried: built(tried), larger: built(all.slice(tried.length)) };
 }
 
-/** Each bound by itself beyond the sizes of {@link samplingSizes}, at an even and an odd value. */
-export const farSizes = (instance: Instance, signature: ModelSignature): SampledSize[] =>
+/** Each bound by itself beyond the sizes of {@link instancesToSample}, at an even and an odd value. */
+export const largeSampledInstances = (instance: Instance, signature: ModelSignature): SampledInstance[] =>
   [3, 4].flatMap((by) =>
     signature.free.flatMap(
       (name) =>
-        sizeAt(instance, signature, { ...instance.bounds, [name]: instance.bounds[name]! + by }) ?? [],
+        sampledInstanceAt(instance, signature, { ...instance.bounds, [name]: instance.bounds[name]! + by }) ??
+        [],
     ),
   );

@@ -3,13 +3,18 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { bitCount } from "../../../modelling/schema/drafts/layout.ts";
 import { distinctByJson } from "../../../modelling/schema/plain/same.ts";
-import { spendSteps } from "../../prove/logic/work.ts";
+import { spendWorkSteps } from "../../prove/logic/work.ts";
 import { type Atom, atomsOf } from "../language/atoms.ts";
-import { type AtomGroup, atomGroupsOf, type GroupMember, MAX_CONJUNCTS } from "../language/quantified.ts";
+import {
+  MAX_CONJUNCTS_PER_ATOM,
+  type QuantifiedAtomGroup,
+  type QuantifiedAtomGroupMember,
+  quantifiedAtomGroupsOf,
+} from "../language/quantified.ts";
 import type { ModelSignature } from "../language/signature.ts";
-import { type ClauseTemplate, hasRoomForMore } from "../language/templates.ts";
-import { availableTerms, type Terms } from "../language/terms.ts";
-import { type BinderValues, EvaluatorGenerator } from "./generated.ts";
+import { type ClauseTemplate, hasRoomForAnotherBinder } from "../language/templates.ts";
+import { availableTerms, type TermsByKind } from "../language/terms.ts";
+import { type BinderValues, ClauseEvaluatorCompiler } from "./generated.ts";
 import { type StateSample, sizeVariableNames } from "./sizes.ts";
 
 export interface AtomRow {
@@ -30,7 +35,7 @@ function bitsWhere<T>(items: readonly T[], test: (item: T) => boolean): Int32Arr
 
 export class AtomTable {
   readonly template: ClauseTemplate;
-  readonly generator: EvaluatorGenerator;
+  readonly generator: ClauseEvaluatorCompiler;
   readonly atoms: readonly Atom[];
   /** The bits of all atoms, and of those that are not far. */
   readonly all: Int32Array;
@@ -40,18 +45,20 @@ export class AtomTable {
   /** Rows of samples. There are some typical ones, and one for each clause that a sample has refuted. */
   readonly refuting: AtomRow[] = [];
   readonly #signature: ModelSignature;
-  readonly #terms: Terms;
-  readonly #tuples: ReturnType<EvaluatorGenerator["tuples"]>;
-  readonly #bits: ReturnType<EvaluatorGenerator["bits"]>;
+  readonly #terms: TermsByKind;
+  readonly #tuples: ReturnType<ClauseEvaluatorCompiler["tuples"]>;
+  readonly #bits: ReturnType<ClauseEvaluatorCompiler["bits"]>;
   readonly #rows = new WeakMap<StateSample, AtomRow[]>();
   #quantified: QuantifiedAtoms | undefined;
 
   constructor(signature: ModelSignature, template: ClauseTemplate, typical: readonly StateSample[] = []) {
     this.template = template;
-    this.generator = new EvaluatorGenerator(template.binders, sizeVariableNames(signature));
+    this.generator = new ClauseEvaluatorCompiler(template.binders, sizeVariableNames(signature));
     this.#signature = signature;
     this.#terms = availableTerms(signature, template.binders);
-    this.atoms = atomsOf(signature, this.#terms).filter(({ isFar }) => !isFar || hasRoomForMore(template));
+    this.atoms = atomsOf(signature, this.#terms).filter(
+      ({ isFar }) => !isFar || hasRoomForAnotherBinder(template),
+    );
     this.all = bitsWhere(this.atoms, () => true);
     this.near = bitsWhere(this.atoms, ({ isFar }) => !isFar);
     this.#tuples = this.generator.tuples();
@@ -64,12 +71,12 @@ export class AtomTable {
     this.shares = this.atoms.map(
       (_, atom) => rows.filter(({ plain }) => hasBit(plain, atom)).length / (rows.length || 1),
     );
-    spendSteps(STEPS_PER_ATOM * this.atoms.length);
+    spendWorkSteps(STEPS_PER_ATOM * this.atoms.length);
   }
 
   get quantified(): QuantifiedAtoms {
     this.#quantified ??= new QuantifiedAtoms(
-      atomGroupsOf(this.#signature, this.template.binders, this.#terms),
+      quantifiedAtomGroupsOf(this.#signature, this.template.binders, this.#terms),
       this.generator,
     );
     return this.#quantified;
@@ -82,7 +89,7 @@ export class AtomTable {
         over.kind === "domain" ? over.count.at(size.instance.bounds) : 1,
       );
       // A limit must stop it before the tuples fill the memory.
-      spendSteps(counts.reduce<number>((product, count) => product * (count as number), STEPS_PER_TUPLE));
+      spendWorkSteps(counts.reduce<number>((product, count) => product * (count as number), STEPS_PER_TUPLE));
       return this.#tuples(state, size.names).map((tuple) => this.rowOf(sample, tuple));
     });
   }
@@ -90,7 +97,7 @@ export class AtomTable {
   rowOf(sample: StateSample, tuple: BinderValues): AtomRow {
     const plain = new Int32Array((this.atoms.length + 31) >> 5);
     this.#bits(sample.state, sample.size.names, tuple, plain);
-    spendSteps(this.atoms.length);
+    spendWorkSteps(this.atoms.length);
     return { sample, tuple, plain };
   }
 }
@@ -106,16 +113,16 @@ export interface CostTier {
 }
 
 export class QuantifiedAtoms {
-  readonly members: readonly GroupMember[];
+  readonly members: readonly QuantifiedAtomGroupMember[];
   readonly tiers: readonly CostTier[];
   readonly negatable: Int32Array;
   readonly #groups: {
-    fill: ReturnType<EvaluatorGenerator["masks"]>;
+    fill: ReturnType<ClauseEvaluatorCompiler["masks"]>;
     masks: Int32Array;
     program: Int32Array;
   }[];
 
-  constructor(groups: readonly AtomGroup[], generator: EvaluatorGenerator) {
+  constructor(groups: readonly QuantifiedAtomGroup[], generator: ClauseEvaluatorCompiler) {
     const members = groups.flatMap((group) => group.members);
     const kinds = [...new Set(members.map(({ kind }) => kind))];
     this.members = members;
@@ -129,14 +136,16 @@ export class QuantifiedAtoms {
     this.negatable = bitsWhere(members, ({ kind }) => kind.mayNegate);
     this.#groups = groups.map((group) => {
       // Each member has the places of its masks, and then its threshold. The last mask has all values.
-      const program = new Int32Array((MAX_CONJUNCTS + 1) * group.members.length).fill(2 * group.tests.length);
+      const program = new Int32Array((MAX_CONJUNCTS_PER_ATOM + 1) * group.members.length).fill(
+        2 * group.tests.length,
+      );
       for (const [i, { conjuncts, kind }] of group.members.entries()) {
-        program.set(conjuncts, (MAX_CONJUNCTS + 1) * i);
-        program[(MAX_CONJUNCTS + 1) * i + MAX_CONJUNCTS] = kind.threshold;
+        program.set(conjuncts, (MAX_CONJUNCTS_PER_ATOM + 1) * i);
+        program[(MAX_CONJUNCTS_PER_ATOM + 1) * i + MAX_CONJUNCTS_PER_ATOM] = kind.threshold;
       }
       return { fill: generator.masks(group), masks: new Int32Array(2 * group.tests.length + 1), program };
     });
-    spendSteps(STEPS_PER_ATOM * members.length);
+    spendWorkSteps(STEPS_PER_ATOM * members.length);
   }
 
   bitsOf(row: AtomRow): Int32Array {
@@ -150,16 +159,17 @@ export class QuantifiedAtoms {
     for (const { fill, masks, program } of this.#groups) {
       const { all, thresholds } = fill(state, size.names, tuple, masks.fill(0));
       masks[masks.length - 1] = all;
-      for (let at = 0; at < program.length; at += MAX_CONJUNCTS + 1, member++) {
+      for (let at = 0; at < program.length; at += MAX_CONJUNCTS_PER_ATOM + 1, member++) {
         const passing =
           masks[program[at]!]! &
           masks[program[at + 1]!]! &
           masks[program[at + 2]!]! &
           masks[program[at + 3]!]!;
-        if (bitCount(passing) >= thresholds[program[at + MAX_CONJUNCTS]!]!) bits[member >> 5]! |= 1 << member;
+        if (bitCount(passing) >= thresholds[program[at + MAX_CONJUNCTS_PER_ATOM]!]!)
+          bits[member >> 5]! |= 1 << member;
       }
     }
-    spendSteps(member);
+    spendWorkSteps(member);
     return bits;
   }
 }

@@ -1,22 +1,22 @@
 /** Boolean circuits of `and` and `not`. A *wire* is twice the number of a gate or an input, and one more for its negation. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { tick } from "../../prove/logic/work.ts";
+import { spendOneWorkStep } from "../../prove/logic/work.ts";
 
 export type Wire = number;
 
-export const ON = 0;
-export const OFF = 1;
+export const TRUE_WIRE = 0;
+export const FALSE_WIRE = 1;
 
 export const notWire = (wire: Wire): Wire => wire ^ 1;
 
 /** The values that something can have, each with the wire that says so. At most one wire is on. */
 export type WireCases<T> = ReadonlyMap<T, Wire>;
 
-export const constantCases = <T>(value: T): WireCases<T> => new Map([[value, ON]]);
+export const constantCases = <T>(value: T): WireCases<T> => new Map([[value, TRUE_WIRE]]);
 
 export const truthCases = (wire: Wire): WireCases<boolean> =>
-  new Map([[true, wire] as const, [false, notWire(wire)] as const].filter(([, when]) => when !== OFF));
+  new Map([[true, wire] as const, [false, notWire(wire)] as const].filter(([, when]) => when !== FALSE_WIRE));
 
 export class Circuit {
   /** The operands of each gate; `undefined` for an input. */
@@ -45,7 +45,7 @@ export class Circuit {
   }
 
   #binaryChoice<T>(values: readonly T[]): WireCases<T> {
-    let wires = [ON];
+    let wires = [TRUE_WIRE];
     while (wires.length < values.length) {
       const bit = this.input();
       wires = wires.flatMap((wire) => [this.both(wire, notWire(bit)), this.both(wire, bit)]);
@@ -56,16 +56,16 @@ export class Circuit {
 
   both(a: Wire, b: Wire): Wire {
     if (a > b) return this.both(b, a);
-    if (a === ON || a === b) return b;
-    if (a === OFF || a === notWire(b)) return OFF;
+    if (a === TRUE_WIRE || a === b) return b;
+    if (a === FALSE_WIRE || a === notWire(b)) return FALSE_WIRE;
     return getOrCreate(this.#gates, a * WIRES + b, () => this.#add([a, b]));
   }
 
   and(wires: readonly Wire[]): Wire {
-    if (wires.includes(OFF)) return OFF;
-    const open = [...new Set(wires)].filter((wire) => wire !== ON).sort((a, b) => a - b);
-    if (open.length <= 2) return this.both(open[0] ?? ON, open[1] ?? ON);
-    if (open.some((wire, i) => open[i + 1] === notWire(wire))) return OFF;
+    if (wires.includes(FALSE_WIRE)) return FALSE_WIRE;
+    const open = [...new Set(wires)].filter((wire) => wire !== TRUE_WIRE).sort((a, b) => a - b);
+    if (open.length <= 2) return this.both(open[0] ?? TRUE_WIRE, open[1] ?? TRUE_WIRE);
+    if (open.some((wire, i) => open[i + 1] === notWire(wire))) return FALSE_WIRE;
     return getOrCreate(this.#gates, open.join(), () => this.#add(open));
   }
 
@@ -76,8 +76,9 @@ export class Circuit {
   /** One case for each value among some that exclude each other, and of which one applies. */
   merged<T>(cases: readonly (readonly [T, Wire])[]): WireCases<T> {
     const wires = new Map<T, Wire[]>();
-    for (const [value, wire] of cases) if (wire !== OFF) getOrCreate(wires, value, () => []).push(wire);
-    return new Map([...wires].map(([value, own]) => [value, wires.size === 1 ? ON : this.or(own)]));
+    for (const [value, wire] of cases)
+      if (wire !== FALSE_WIRE) getOrCreate(wires, value, () => []).push(wire);
+    return new Map([...wires].map(([value, own]) => [value, wires.size === 1 ? TRUE_WIRE : this.or(own)]));
   }
 
   map<A, B>(cases: WireCases<A>, code: (value: A) => B): WireCases<B> {
@@ -96,25 +97,25 @@ export class Circuit {
     const wires: Wire[] = [];
     for (const [a, wire] of some) {
       const passing = [...others].flatMap(([b, own]) => (test(a, b) ? own : []));
-      wires.push(this.both(wire, passing.length === others.size ? ON : this.or(passing)));
+      wires.push(this.both(wire, passing.length === others.size ? TRUE_WIRE : this.or(passing)));
     }
     return this.or(wires);
   }
 
   /** How many of some wires are on. */
   count(wires: readonly Wire[]): WireCases<number> {
-    let atLeast = [ON];
-    for (const wire of wires.filter((one) => one !== OFF)) {
+    let atLeast = [TRUE_WIRE];
+    for (const wire of wires.filter((one) => one !== FALSE_WIRE)) {
       const before = atLeast;
-      atLeast = [...before, OFF].map((own, i) =>
-        i === 0 ? ON : this.or([own, this.both(before[i - 1]!, wire)]),
+      atLeast = [...before, FALSE_WIRE].map((own, i) =>
+        i === 0 ? TRUE_WIRE : this.or([own, this.both(before[i - 1]!, wire)]),
       );
     }
-    return this.merged(atLeast.map((own, i) => [i, this.both(own, notWire(atLeast[i + 1] ?? OFF))]));
+    return this.merged(atLeast.map((own, i) => [i, this.both(own, notWire(atLeast[i + 1] ?? FALSE_WIRE))]));
   }
 
   #add(operands: readonly Wire[] | undefined): Wire {
-    tick();
+    spendOneWorkStep();
     return 2 * (this.operands.push(operands) - 1);
   }
 }

@@ -2,24 +2,32 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
-import { taggedBody } from "../language/code.ts";
+import { quantifierBodyWithTagTest } from "../language/code.ts";
 import {
   type ClauseExpression,
   type ComparisonOperator,
   domainValues,
   type Primitive,
   type Quantifier,
-  STATE,
+  STATE_VARIABLE,
   subexpressions,
 } from "../language/expression.ts";
-import { type Circuit, constantCases, notWire, OFF, ON, truthCases, type Wire } from "./circuit.ts";
-import type { WiredData, WiredItems } from "./term-wires.ts";
+import {
+  type Circuit,
+  constantCases,
+  FALSE_WIRE,
+  notWire,
+  TRUE_WIRE,
+  truthCases,
+  type Wire,
+} from "./circuit.ts";
+import type { CircuitEncodedItems, CircuitEncodedValue } from "./term-wires.ts";
 
-export interface WiredState {
-  readonly data: WiredData;
-  hint(name: string, given: readonly Primitive[]): WiredData;
+export interface CircuitEncodedState {
+  readonly data: CircuitEncodedValue;
+  hint(name: string, given: readonly Primitive[]): CircuitEncodedValue;
   /** The replay of the branch up to a position; `undefined` outside the tree. */
-  replayTo(round: number, index: number): WiredData;
+  replayTo(round: number, index: number): CircuitEncodedValue;
 }
 
 const COMPARISONS: { readonly [By in ComparisonOperator]: (a: unknown, b: unknown) => boolean } = {
@@ -31,19 +39,19 @@ const COMPARISONS: { readonly [By in ComparisonOperator]: (a: unknown, b: unknow
   ">=": (a, b) => (a as number) >= (b as number),
 };
 
-const NOTHING: WiredData = constantCases(undefined);
+const NOTHING: CircuitEncodedValue = constantCases(undefined);
 const noMemo = (): Memo => ({});
 
 /** The values of an expression. Each level of branches is for one of its variables. */
 interface Memo {
-  data?: WiredData;
+  data?: CircuitEncodedValue;
   branches?: Map<unknown, Memo>;
 }
 
 export function wireOfClause(
   clause: ClauseExpression,
   circuit: Circuit,
-  state: WiredState,
+  state: CircuitEncodedState,
   bounds: Assignments,
 ): Wire {
   return new Evaluation(circuit, state, bounds).wireOf(clause);
@@ -51,16 +59,19 @@ export function wireOfClause(
 
 class Evaluation {
   readonly #circuit: Circuit;
-  readonly #state: WiredState;
+  readonly #state: CircuitEncodedState;
   readonly #bounds: Assignments;
   /** For each variable, its value and what identifies that. */
-  readonly #bindings = new Map<ClauseExpression, { readonly data: WiredData; readonly key: unknown }>();
+  readonly #bindings = new Map<
+    ClauseExpression,
+    { readonly data: CircuitEncodedValue; readonly key: unknown }
+  >();
   readonly #known = new Map<
     ClauseExpression,
     { readonly variables: ClauseExpression[]; readonly root: Memo }
   >();
 
-  constructor(circuit: Circuit, state: WiredState, bounds: Assignments) {
+  constructor(circuit: Circuit, state: CircuitEncodedState, bounds: Assignments) {
     this.#circuit = circuit;
     this.#state = state;
     this.#bounds = bounds;
@@ -68,9 +79,9 @@ class Evaluation {
 
   wireOf(test: ClauseExpression): Wire {
     if (test.kind === "not") return notWire(this.wireOf(test.of));
-    if (test.kind !== "and" && test.kind !== "or") return this.#dataOf(test).get(true) ?? OFF;
+    if (test.kind !== "and" && test.kind !== "or") return this.#dataOf(test).get(true) ?? FALSE_WIRE;
     const wires = [] as Wire[];
-    const decisive = test.kind === "and" ? OFF : ON;
+    const decisive = test.kind === "and" ? FALSE_WIRE : TRUE_WIRE;
     for (const part of test.parts) {
       wires.push(this.wireOf(part));
       if (wires.at(-1) === decisive) return decisive;
@@ -78,7 +89,7 @@ class Evaluation {
     return this.#circuit[test.kind](wires);
   }
 
-  #dataOf(expression: ClauseExpression): WiredData {
+  #dataOf(expression: ClauseExpression): CircuitEncodedValue {
     const { variables, root } = getOrCreate(this.#known, expression, () => ({
       variables: [...new Set(subexpressions(expression))].filter((part) => this.#bindings.has(part)),
       root: {},
@@ -92,11 +103,11 @@ class Evaluation {
     return memo.data;
   }
 
-  #compute(expression: ClauseExpression): WiredData {
+  #compute(expression: ClauseExpression): CircuitEncodedValue {
     const circuit = this.#circuit;
     switch (expression.kind) {
       case "variable":
-        return expression === STATE ? this.#state.data : this.#bindings.get(expression)!.data;
+        return expression === STATE_VARIABLE ? this.#state.data : this.#bindings.get(expression)!.data;
       case "constant":
         return constantCases(expression.value);
       case "field":
@@ -145,12 +156,12 @@ class Evaluation {
     }
   }
 
-  #areSame(some: WiredData, others: WiredData): Wire {
+  #areSame(some: CircuitEncodedValue, others: CircuitEncodedValue): Wire {
     const circuit = this.#circuit;
     const areSame = (a: unknown, b: unknown): Wire => {
       if (a instanceof Map && b instanceof Map && a.size === b.size)
         return circuit.and([...a].map(([name, field]) => this.#areSame(field, b.get(name) ?? NOTHING)));
-      if (!Array.isArray(a) || !Array.isArray(b)) return a === b ? ON : OFF;
+      if (!Array.isArray(a) || !Array.isArray(b)) return a === b ? TRUE_WIRE : FALSE_WIRE;
       const longer = a.length > b.length ? a : b;
       return circuit.and(longer.map((_, i) => this.#areSame(this.#itemAt(a, i), this.#itemAt(b, i))));
     };
@@ -161,7 +172,7 @@ class Evaluation {
     );
   }
 
-  #hint(call: ClauseExpression & { kind: "hint" }, given: readonly Primitive[]): WiredData {
+  #hint(call: ClauseExpression & { kind: "hint" }, given: readonly Primitive[]): CircuitEncodedValue {
     const next = call.given[given.length];
     if (next === undefined) return this.#state.hint(call.name, given);
     return this.#circuit.flatMap(this.#dataOf(next), (value) =>
@@ -169,14 +180,14 @@ class Evaluation {
     );
   }
 
-  #quantified(quantifier: Quantifier): WiredData {
+  #quantified(quantifier: Quantifier): CircuitEncodedValue {
     const circuit = this.#circuit;
     const { kind, binder } = quantifier;
-    const body = taggedBody(quantifier);
+    const body = quantifierBodyWithTagTest(quantifier);
     const { variable, over, position } = binder;
     const items =
       over.kind === "domain"
-        ? domainValues(over, this.#bounds).map((value) => ({ when: ON, item: constantCases(value) }))
+        ? domainValues(over, this.#bounds).map((value) => ({ when: TRUE_WIRE, item: constantCases(value) }))
         : this.#itemsOf(over);
     const wires = items.map(({ when, item }, i) => {
       this.#bind(variable, item);
@@ -189,28 +200,31 @@ class Evaluation {
     return truthCases(kind === "every" ? notWire(circuit.or(wires)) : circuit.or(wires));
   }
 
-  #bind(variable: ClauseExpression, data: WiredData): void {
+  #bind(variable: ClauseExpression, data: CircuitEncodedValue): void {
     this.#bindings.set(variable, { data, key: data.size === 1 ? data.keys().next().value : data });
   }
 
-  #itemsOf(expression: ClauseExpression): WiredItems {
+  #itemsOf(expression: ClauseExpression): CircuitEncodedItems {
     return [...this.#dataOf(expression)].flatMap(([items, wire]) =>
       Array.isArray(items)
-        ? (items as WiredItems).map(({ when, item }) => ({ when: this.#circuit.both(wire, when), item }))
+        ? (items as CircuitEncodedItems).map(({ when, item }) => ({
+            when: this.#circuit.both(wire, when),
+            item,
+          }))
         : [],
     );
   }
 
-  #positionOf(items: WiredItems, at: number): WiredData {
+  #positionOf(items: CircuitEncodedItems, at: number): CircuitEncodedValue {
     return this.#circuit.count(items.slice(0, at).map(({ when }) => when));
   }
 
-  #itemAt(items: WiredItems, position: number): WiredData {
-    if (items.every(({ when }) => when === ON)) return items[position]?.item ?? NOTHING;
+  #itemAt(items: CircuitEncodedItems, position: number): CircuitEncodedValue {
+    if (items.every(({ when }) => when === TRUE_WIRE)) return items[position]?.item ?? NOTHING;
     const circuit = this.#circuit;
     const cases = items.map(
       ({ when, item }, i) =>
-        [item, circuit.both(when, this.#positionOf(items, i).get(position) ?? OFF)] as const,
+        [item, circuit.both(when, this.#positionOf(items, i).get(position) ?? FALSE_WIRE)] as const,
     );
     const none = notWire(circuit.or(cases.map(([, wire]) => wire)));
     return circuit.flatMap(circuit.merged([...cases, [NOTHING, none]]), (item) => item);

@@ -7,28 +7,28 @@ import type { AdoView } from "../../../specifications/refine/ado-view.ts";
 import type { Proof } from "../../../verdicts/judge/proof.ts";
 import { readNamedMember } from "../../prove/code/members.ts";
 import { and, not as negation } from "../../prove/logic/formulas.ts";
-import { asState } from "../../prove/stages/plain-state.ts";
-import type { Store } from "../../prove/state/store.ts";
-import { claimsOf } from "../../prove/system/claims.ts";
-import { Obligations } from "../../prove/system/obligations.ts";
+import { tryConvertToState } from "../../prove/stages/plain-state.ts";
+import type { SymbolicStore } from "../../prove/state/store.ts";
+import { collectSystemClaims } from "../../prove/system/claims.ts";
+import { ObligationGenerator } from "../../prove/system/obligations.ts";
 import { SymbolicSystem } from "../../prove/system/symbolic-system.ts";
-import { call } from "../../prove/values/callable.ts";
-import { execute, noHazardGoal } from "../../prove/values/execution.ts";
+import { callSymbolicFunction } from "../../prove/values/callable.ts";
+import { executeSymbolically, noHazardGoal } from "../../prove/values/execution.ts";
 import type { Value } from "../../prove/values/value.ts";
 import type { ClauseExpression } from "../language/expression.ts";
-import type { AdoRefinement, BranchReplay } from "../language/refinement.ts";
-import { Circuit, notWire, OFF, type Wire } from "./circuit.ts";
+import type { AdoBranchReplay, AdoRefinement } from "../language/refinement.ts";
+import { Circuit, FALSE_WIRE, notWire, type Wire } from "./circuit.ts";
 import { CircuitQuery } from "./circuit-query.ts";
-import { type WiredState, wireOfClause } from "./clause-wires.ts";
-import { TermWires, type WiredData, type WiredItems } from "./term-wires.ts";
+import { type CircuitEncodedState, wireOfClause } from "./clause-wires.ts";
+import { type CircuitEncodedItems, type CircuitEncodedValue, TermCircuitEncoder } from "./term-wires.ts";
 
 /** The most elements of a set with a large domain. */
 const SLOTS = 6;
 
 /** In place of an action: the question is whether some clauses imply the goal, in any one state. */
-export const IMPLICATION_ONLY = "";
+export const IMPLICATION_PSEUDO_ACTION = "";
 
-interface KnownState extends WiredState {
+interface KnownState extends CircuitEncodedState {
   readonly clauses: Map<ClauseExpression, Wire>;
 }
 
@@ -51,13 +51,13 @@ export interface InductionQuery {
 
 export class FiniteInduction {
   readonly #instance: Instance;
-  readonly #refinement: { readonly property: string; readonly replay: BranchReplay } | undefined;
+  readonly #refinement: { readonly property: string; readonly replay: AdoBranchReplay } | undefined;
   readonly #isRoomChecked: boolean;
   readonly #circuit = new Circuit();
-  readonly #wires = new TermWires(this.#circuit);
+  readonly #wires = new TermCircuitEncoder(this.#circuit);
   readonly #system: SymbolicSystem;
-  readonly #obligations: Obligations;
-  readonly #states = new Map<Store, KnownState>();
+  readonly #obligations: ObligationGenerator;
+  readonly #states = new Map<SymbolicStore, KnownState>();
   readonly #failures = new Map<string, Wire[]>();
 
   /** @throws Unprovable if the model cannot be written out at this size, as the methods do */
@@ -71,7 +71,11 @@ export class FiniteInduction {
       slots: SLOTS,
       hasFlags: true,
     });
-    this.#obligations = new Obligations(this.#system, claimsOf(this.#system, properties), proof);
+    this.#obligations = new ObligationGenerator(
+      this.#system,
+      collectSystemClaims(this.#system, properties),
+      proof,
+    );
     // The inputs of the state come first, so that they keep their defaults before those of the parameters do.
     this.#stateOf(this.#system.arbitrary);
   }
@@ -95,21 +99,26 @@ export class FiniteInduction {
             this.#failuresOf(action, isImplied),
           )
         : [this.#breach(goal, action)];
-    if (failures.every((wire) => wire === OFF)) return [];
-    const implied = action === IMPLICATION_ONLY || !assumesProperties ? this.#obligations.properties : [];
+    if (failures.every((wire) => wire === FALSE_WIRE)) return [];
+    const implied =
+      action === IMPLICATION_PSEUDO_ACTION || !assumesProperties ? this.#obligations.properties : [];
     const hypotheses = assumesModel && action !== undefined ? this.#obligations.hypotheses(implied) : [];
     // The prover's quick strategies do without the minor ones.
     const givens = [this.#system.setup, ...hypotheses.filter(({ isMinor }) => !isMinor)].map(({ term }) =>
       this.#wires.wireOf(term),
     );
-    const after = action === IMPLICATION_ONLY ? this.#system.arbitrary : this.#obligations.step(action).after;
-    return failures.flatMap((failure) => (failure === OFF ? [] : this.#attempt(failure, givens, after)));
+    const after =
+      action === IMPLICATION_PSEUDO_ACTION ? this.#system.arbitrary : this.#obligations.step(action).after;
+    return failures.flatMap((failure) =>
+      failure === FALSE_WIRE ? [] : this.#attempt(failure, givens, after),
+    );
   }
 
-  #attempt(failure: Wire, givens: readonly Wire[], after: Store): InductionQuery {
+  #attempt(failure: Wire, givens: readonly Wire[], after: SymbolicStore): InductionQuery {
     let question: CircuitQuery;
     const before = this.#system.arbitrary;
-    const read = (store: Store) => asState(this.#instance.root, plainOf(this.#stateOf(store).data, question));
+    const read = (store: SymbolicStore) =>
+      tryConvertToState(this.#instance.root, plainOf(this.#stateOf(store).data, question));
     return {
       assuming: (clauses, conflicts) => {
         question ??= new CircuitQuery(this.#circuit, failure, givens);
@@ -131,17 +140,17 @@ export class FiniteInduction {
   }
 
   #breach(clause: ClauseExpression, action: string | undefined): Wire {
-    if (action === IMPLICATION_ONLY) return notWire(this.#wireOf(clause, this.#system.arbitrary));
+    if (action === IMPLICATION_PSEUDO_ACTION) return notWire(this.#wireOf(clause, this.#system.arbitrary));
     const { term, hazards, after } = this.#obligations.step(action);
     const holds = this.#wireOf(clause, after);
-    if (action !== undefined && holds === this.#wireOf(clause, this.#system.arbitrary)) return OFF;
+    if (action !== undefined && holds === this.#wireOf(clause, this.#system.arbitrary)) return FALSE_WIRE;
     return this.#circuit.both(this.#wires.wireOf(and(term, noHazardGoal(hazards))), notWire(holds));
   }
 
   #failuresOf(action: string | undefined, isImplied: boolean): Wire[] {
     const obligations = this.#obligations;
     const all =
-      action === IMPLICATION_ONLY
+      action === IMPLICATION_PSEUDO_ACTION
         ? obligations.properties.flatMap((claim) => obligations.ofImplication(claim))
         : obligations.ofStep(action, isImplied ? obligations.properties : []);
     const open = all.filter(({ isEvident }) => !isEvident);
@@ -153,18 +162,19 @@ export class FiniteInduction {
     );
   }
 
-  #wireOf(clause: ClauseExpression, store: Store): Wire {
+  #wireOf(clause: ClauseExpression, store: SymbolicStore): Wire {
     const state = this.#stateOf(store);
     return getOrCreate(state.clauses, clause, () =>
       wireOfClause(clause, this.#circuit, state, this.#instance.bounds),
     );
   }
 
-  #stateOf(store: Store): KnownState {
+  #stateOf(store: SymbolicStore): KnownState {
     const system = this.#system;
-    const dataOf = (code: () => Value): WiredData => execute(true, () => this.#wires.dataOf(code())).result;
+    const dataOf = (code: () => Value): CircuitEncodedValue =>
+      executeSymbolically(true, () => this.#wires.dataOf(code())).result;
     const { hints } = systemOf(this.#instance)!;
-    const asked = new Map<string, WiredData>();
+    const asked = new Map<string, CircuitEncodedValue>();
     let view: Value;
     return getOrCreate(this.#states, store, () => ({
       data: dataOf(() => system.draft(store).contents()),
@@ -173,7 +183,7 @@ export class FiniteInduction {
         getOrCreate(asked, `${round} ${index}`, () =>
           dataOf(() => {
             const { property, replay } = this.#refinement!;
-            view ??= call(
+            view ??= callSymbolicFunction(
               readNamedMember(system.find(property, "properties"), "view"),
               system.draftOfModel(store),
             );
@@ -190,26 +200,26 @@ export class FiniteInduction {
   }
 }
 
-const replayTo = ({ rounds }: AdoView, at: Position, replay: BranchReplay): unknown =>
+const replayTo = ({ rounds }: AdoView, at: Position, replay: AdoBranchReplay): unknown =>
   positionExists(rounds, at) ? replay(branch(rounds, at)) : undefined;
 
 /** The wires that are on if some data is a plain value. */
-function wishesFor(data: WiredData, plain: unknown): Wire[] {
+function wishesFor(data: CircuitEncodedValue, plain: unknown): Wire[] {
   return [...data]
     .flatMap(([value, wire]) => {
       if (Object(value) !== value || Object(plain) !== plain) return value === plain ? wire : [];
       if (value instanceof Map)
         return [wire, ...[...value].flatMap(([name, own]) => wishesFor(own, Object(plain)[name]))];
       const left = [...(plain as unknown[])];
-      return (value as WiredItems).flatMap(({ when, item }) => {
+      return (value as CircuitEncodedItems).flatMap(({ when, item }) => {
         const at = left.findIndex((one) => mayBe(item, one));
         return at < 0 ? notWire(when) : [when, ...wishesFor(item, left.splice(at, 1)[0])];
       });
     })
-    .filter((wire) => wire > OFF);
+    .filter((wire) => wire > FALSE_WIRE);
 }
 
-function mayBe(data: WiredData, plain: unknown): boolean {
+function mayBe(data: CircuitEncodedValue, plain: unknown): boolean {
   if (Object(plain) !== plain) return data.has(plain as never);
   return (
     Array.isArray(plain) ||
@@ -219,12 +229,12 @@ function mayBe(data: WiredData, plain: unknown): boolean {
   );
 }
 
-function plainOf(data: WiredData, question: CircuitQuery): unknown {
+function plainOf(data: CircuitEncodedValue, question: CircuitQuery): unknown {
   const [value] = [...data].find(([, wire]) => question.isOn(wire)) ?? [];
   if (value instanceof Map)
     return Object.fromEntries([...value].map(([name, field]) => [name, plainOf(field, question)]));
   if (!Array.isArray(value)) return value;
-  return (value as WiredItems)
+  return (value as CircuitEncodedItems)
     .filter(({ when }) => question.isOn(when))
     .map(({ item }) => plainOf(item, question));
 }

@@ -4,7 +4,7 @@
  */
 
 import { growWords } from "../../../search/explore/steps/words.ts";
-import { spendSteps } from "../../prove/logic/work.ts";
+import { spendWorkSteps } from "../../prove/logic/work.ts";
 import { ActivityQueue } from "./activity-queue.ts";
 
 export type SatAnswer = "sat" | "unsat" | "unknown";
@@ -151,7 +151,7 @@ export class SatSolver {
     let conflict: Clause | undefined;
     while (conflict === undefined && this.#propagated < this.#trail.length)
       conflict = this.#visitWatchers(this.#trail[this.#propagated++]! ^ 1);
-    spendSteps(this.#propagated - first);
+    spendWorkSteps(this.#propagated - first);
     return conflict;
   }
 

@@ -8,30 +8,32 @@ import { type FunctionSymbol, literal, type Term } from "../../prove/logic/term.
 import { refuseToProve } from "../../prove/values/execution.ts";
 import { isIterableObject } from "../../prove/values/list.ts";
 import { SymbolicRecord } from "../../prove/values/record.ts";
-import { casesOf, type SingleValue, SymbolicObject, type Value } from "../../prove/values/value.ts";
+import { type NonUnionValue, SymbolicObject, unionCasesOf, type Value } from "../../prove/values/value.ts";
 import type { Primitive } from "../language/expression.ts";
 import {
   type Circuit,
   constantCases,
+  FALSE_WIRE,
   notWire,
-  OFF,
-  ON,
+  TRUE_WIRE,
   truthCases,
   type Wire,
   type WireCases,
 } from "./circuit.ts";
 
 /** Plain data, in which each part depends on wires. */
-export type WiredData = WireCases<Primitive | WiredItems | ReadonlyMap<string, WiredData>>;
+export type CircuitEncodedValue = WireCases<
+  Primitive | CircuitEncodedItems | ReadonlyMap<string, CircuitEncodedValue>
+>;
 
 /** The elements of an array, a set or a list. */
-export type WiredItems = readonly { readonly when: Wire; readonly item: WiredData }[];
+export type CircuitEncodedItems = readonly { readonly when: Wire; readonly item: CircuitEncodedValue }[];
 
 /** What stands for the values of a number that has too many to list, such as the place of a choice. */
 const ANY_NUMBER = Array.from({ length: 128 }, (_, i) => i);
 const MAX_INDICES = 8;
 
-export class TermWires {
+export class TermCircuitEncoder {
   readonly #circuit: Circuit;
   readonly #wires = new Map<Term, Wire>();
   readonly #cases = new Map<Term, WireCases<Literal>>();
@@ -47,15 +49,15 @@ export class TermWires {
   }
 
   /** Must run within an execution.  @param value has no drafts */
-  dataOf(value: Value): WiredData {
+  dataOf(value: Value): CircuitEncodedValue {
     const circuit = this.#circuit;
     const cases = circuit.merged(
-      casesOf(value).map(({ when, value }) => [value, this.wireOf(when)] as const),
+      unionCasesOf(value).map(({ when, value }) => [value, this.wireOf(when)] as const),
     );
     return circuit.flatMap(cases, (single) => this.#dataOf(single));
   }
 
-  #dataOf(single: SingleValue): WiredData {
+  #dataOf(single: NonUnionValue): CircuitEncodedValue {
     if (single instanceof SymbolicRecord)
       return constantCases(new Map(single.entries().map(([name, field]) => [name, this.dataOf(field)])));
     if (!(single instanceof SymbolicObject)) return single ? this.#casesOf(single) : constantCases(single);
@@ -85,7 +87,7 @@ export class TermWires {
     if (operator === "forall") return circuit.and(instancesOf(term).map((one) => this.wireOf(one)));
     if (operator === "=") return related((a, b) => a === b);
     if (operator === "<=") return related((a, b) => a <= b);
-    return this.#value(term).get(true) ?? OFF;
+    return this.#value(term).get(true) ?? FALSE_WIRE;
   }
 
   #value({ operator, operands, details: { value, factors, symbol } }: Term): WireCases<Literal> {
@@ -128,8 +130,8 @@ export class TermWires {
       symbol.range === "Bool" ? [false, true] : (symbol.values?.map((one) => one.literal!) ?? ANY_NUMBER);
     const cell = getOrCreate(cells, JSON.stringify(keys), () => circuit.choice([...new Set(values)]));
     for (const { term, level } of isNew ? symbol.facts : []) {
-      const fact = level === 0 ? this.wireOf(term) : ON;
-      if (fact !== ON) circuit.facts.push(fact);
+      const fact = level === 0 ? this.wireOf(term) : TRUE_WIRE;
+      if (fact !== TRUE_WIRE) circuit.facts.push(fact);
     }
     return cell;
   }

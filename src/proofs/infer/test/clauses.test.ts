@@ -4,27 +4,27 @@ import { instantiate, propertiesNamed } from "../../../modelling/model/instance.
 import { plainDraftOf } from "../../../modelling/model/plain.ts";
 import type { Always } from "../../../modelling/model/property.ts";
 import { blankProof } from "../../../verdicts/judge/proof.ts";
-import { scopeOf } from "../../prove/stages/scope.ts";
+import { proofScopeOfModel } from "../../prove/stages/scope.ts";
 import { modelFrom } from "../../prove/test/fixtures/random-program.ts";
 import { groupIntoConjuncts } from "../conjuncts.ts";
-import { functionCode, modelWithConjuncts } from "../invariant-code.ts";
+import { conjunctsFunctionCode, modelWithConjuncts } from "../invariant-code.ts";
 import { negateExpression } from "../language/expression.ts";
-import { hasRoomForMore } from "../language/templates.ts";
+import { hasRoomForAnotherBinder } from "../language/templates.ts";
 import { wrapCode } from "../layout.ts";
-import { pathTo, StateSampler } from "../samples.ts";
-import { type Clause, clauseOf, excludes } from "../separate/clause.ts";
-import { Separator } from "../separate/separator.ts";
+import { StateSampler, traceToSample } from "../samples.ts";
+import { buildClause, type Clause, clauseExcludesSample } from "../separate/clause.ts";
+import { SeparatingClauseFinder } from "../separate/separator.ts";
 import { AtomTable } from "../separate/table.ts";
 import { FiniteInduction } from "../solver/finite-induction.ts";
 import { EVERYTHING, RING } from "./fixtures/models.ts";
 
 const instance = instantiate(EVERYTHING);
-const proof = blankProof(scopeOf(instance, ["any"], {}));
+const proof = blankProof(proofScopeOfModel(instance, ["any"], {}));
 const { signature, separator, sizes, reachable } = new StateSampler(instance, proof, { seed: 1, width: 5 });
 const size = sizes[0]!;
 
 function randomClauses(random: Random, count: number): Clause[] {
-  const templates = separator.templates.filter(hasRoomForMore);
+  const templates = separator.templates.filter(hasRoomForAnotherBinder);
   const tables = Array.from({ length: 8 }, () => new AtomTable(signature, random.pick(templates)));
   return Array.from({ length: count }, () => {
     const { template, generator, atoms, quantified } = random.pick(tables);
@@ -34,7 +34,7 @@ function randomClauses(random: Random, count: number): Clause[] {
       random.oneIn(2) ? kind.testOf(conjuncts) : random.pick(atoms).test,
     ];
     const literals = tests.map((one) => (random.oneIn(2) ? negateExpression(one) : one));
-    return clauseOf({ template, literals, cost: 0, isDeep: false }, generator);
+    return buildClause({ template, literals, cost: 0, isDeep: false }, generator);
   });
 }
 
@@ -56,7 +56,7 @@ describe("the signature of a model", () => {
 
 test("each sampled state is one step away from its parent", () => {
   const random = new Random(3);
-  for (let i = 0; i < 10; i++) expect(pathTo(random.pick(reachable)).steps).not.toContain(undefined);
+  for (let i = 0; i < 10; i++) expect(traceToSample(random.pick(reachable)).steps).not.toContain(undefined);
 });
 
 describe("a random clause", () => {
@@ -69,16 +69,16 @@ describe("a random clause", () => {
       const { name, code } = conjuncts[0]!;
       const lines = [{ name, code: wrapCode(code).join("\n") }];
       const added = modelWithConjuncts(EVERYTHING, {
-        code: functionCode(lines, signature, false),
+        code: conjunctsFunctionCode(lines, signature, false),
         isAlone: false,
       });
       const { test: holds } = propertiesNamed(instantiate(added, size.instance.bounds), [
         name,
       ])[0]![1] as Always<unknown>;
       for (const sample of [1, 2, 3].map(() => random.pick(samples))) {
-        outcomes.add(excludes(clause, sample));
+        outcomes.add(clauseExcludesSample(clause, sample));
         expect(holds(plainDraftOf(size.instance, { state: sample.state }), 0), code).toBe(
-          !excludes(clause, sample),
+          !clauseExcludesSample(clause, sample),
         );
       }
     }
@@ -95,14 +95,14 @@ describe("a random clause", () => {
       if (answer === undefined || "core" in answer) continue;
       found++;
       const states = [answer.before, answer.after()!];
-      expect(states.map((state) => excludes(clause, { state, size }))).toEqual([false, true]);
+      expect(states.map((state) => clauseExcludesSample(clause, { state, size }))).toEqual([false, true]);
     }
     expect(found).toBeGreaterThan(40);
   });
 });
 
 test("a candidate clause that held in all samples is dropped when a new sample refutes it", () => {
-  const own = new Separator(signature);
+  const own = new SeparatingClauseFinder(signature);
   const [first, ...later] = reachable.filter((sample) => sample.size === size);
   const sought = { maxCost: 1, mayBeDeep: false, deadEnds: [], isBanned: () => false, others: () => [] };
   own.samples.push(first!);
@@ -113,7 +113,7 @@ test("a candidate clause that held in all samples is dropped when a new sample r
 
 test("induction seeks no step that breaks a property which is marked as implied by the clauses", () => {
   const ring = instantiate(modelFrom(RING));
-  const scope = scopeOf(
+  const scope = proofScopeOfModel(
     ring,
     ring.properties.map(([name]) => name),
     {},

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { scopeOf } from "../../prove/stages/scope.ts";
+import { proofScopeOfModel } from "../../prove/stages/scope.ts";
 import { sourceOf } from "../../prove/test/fixtures/false-models.ts";
 import { modelFrom } from "../../prove/test/fixtures/random-program.ts";
-import { refinementOf } from "../language/refinement.ts";
+import { adoRefinementOf } from "../language/refinement.ts";
 
 test.for([
   ["a bound", "", "(all) => all.length + nodes", 7],
@@ -48,6 +48,6 @@ test.for([
     }),
   );
   const instance = instantiate(model);
-  const refinement = refinementOf(instance, scopeOf(instance, ["ado"], {}))!;
+  const refinement = adoRefinementOf(instance, proofScopeOfModel(instance, ["ado"], {}))!;
   expect(refinement.at(instantiate(model, { nodes: 5 })).replay([3, 4])).toEqual(expected);
 });

@@ -1,14 +1,23 @@
 /** The methods on a branch of the ADO's tree, as a symbolic array. The branch has any length, so it is defined by recursion. */
 
 import { positionExists, roundAt } from "../../../specifications/ado/ado-r.ts";
-import { itemsOf, sliceList } from "../code/lists.ts";
+import { sliceList, symbolicItemsOf } from "../code/lists.ts";
 import { readNamedMember } from "../code/members.ts";
-import type { JavaScriptProgram } from "../code/program.ts";
-import { compareNumbers, type Datum, Sequence } from "../logic/data.ts";
+import type { SymbolicValueLifter } from "../code/program.ts";
+import { type ConcreteDatum, ConcreteSequence, compareNumberTuples } from "../logic/data.ts";
 import { defineSymbols } from "../logic/definitions.ts";
-import { allEqual, and, atMost, equals, implies, ite, not, precedes } from "../logic/formulas.ts";
+import {
+  and,
+  atMost,
+  equals,
+  implies,
+  ite,
+  lexicographicallyLess,
+  not,
+  tuplesEqual,
+} from "../logic/formulas.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
-import { isIn } from "../logic/sizes.ts";
+import { isInSpan } from "../logic/sizes.ts";
 import {
   FALSE,
   type FunctionSymbol,
@@ -17,19 +26,19 @@ import {
   ONE,
   type SymbolMeaning,
   Term,
-  type TermValues,
+  type TermEvaluator,
   TRUE,
   ZERO,
 } from "../logic/term.ts";
-import { iterate } from "../loops/iterate.ts";
+import { iterateSymbolicArray } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
-import { call } from "../values/callable.ts";
-import { sameData } from "../values/equality.ts";
-import { execute, execution, noteHazard, refuseToProve } from "../values/execution.ts";
+import { callSymbolicFunction } from "../values/callable.ts";
+import { equalAsJson } from "../values/equality.ts";
+import { executeSymbolically, noteHazard, refuseToProve, symbolicExecution } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { commonShapeOf, SequenceShape, type Shape } from "../values/shapes.ts";
-import { concatenate, requirePrintable, SOME_TEXT } from "../values/texts.ts";
+import { commonShapeOf, SequenceShape, type TermTupleShape } from "../values/shapes.ts";
+import { ANY_OPAQUE_TEXT, concatenateAsString, requirePrintable } from "../values/texts.ts";
 import {
   integerTermOf,
   isNullish,
@@ -40,19 +49,19 @@ import {
   type Value,
   withoutNullish,
 } from "../values/value.ts";
-import { isTree, methodAt, previous } from "./rules.ts";
+import { isRoundTree, methodAt, previousAdoPosition } from "./rules.ts";
 
-export class SymbolicBranches {
-  readonly #program: JavaScriptProgram;
+export class SymbolicAdoBranches {
+  readonly #program: SymbolicValueLifter;
 
-  constructor(program: JavaScriptProgram) {
+  constructor(program: SymbolicValueLifter) {
     this.#program = program;
   }
 
   #run(code: unknown, ...given: readonly Value[]): Value {
-    const { place } = execution;
-    const result = call(this.#program.valueOf(code), ...given);
-    execution.place = place;
+    const { place } = symbolicExecution;
+    const result = callSymbolicFunction(this.#program.valueOf(code), ...given);
+    symbolicExecution.place = place;
     return result;
   }
 
@@ -61,15 +70,15 @@ export class SymbolicBranches {
     const need = (answer: Value, message: string): void =>
       noteHazard("limit", not(isTruthy(answer)), message, { isOfValues: true });
     need(this.#run(positionExists, rounds, at), "this position is not in the tree");
-    need(this.#run(isTree, rounds), "a round continues at a position that is not in the tree");
+    need(this.#run(isRoundTree, rounds), "a round continues at a position that is not in the tree");
     // The recursion reads these too, and its hazards are lost.
     integerTermOf(readNamedMember(rounds, "length"));
-    iterate(itemsOf(rounds), (round) => {
+    iterateSymbolicArray(symbolicItemsOf(rounds), (round) => {
       coordinates(readNamedMember(round, "parent"));
-      itemsOf(readNamedMember(round, "methods"));
+      symbolicItemsOf(readNamedMember(round, "methods"));
       return NO_EXIT;
     });
-    if (execution.isFinite) return unrollBranch(itemsOf(rounds), at);
+    if (symbolicExecution.isFinite) return unrollBranch(symbolicItemsOf(rounds), at);
     const { shape, unfolded } = this.#recursion(rounds);
     return shape.inflate([unfolded.of(...coordinates(at))]);
   }
@@ -78,11 +87,15 @@ export class SymbolicBranches {
   matches(rounds: Value, held: Value, replay: Value): Value {
     const [at, content] = [readNamedMember(held, "at"), readNamedMember(held, "content")];
     for (const printed of [readNamedMember(held, "where"), at]) requirePrintable(printed);
-    const isSame = (): Value => sameData(content, call(replay, this.at(rounds, at)));
+    const isSame = (): Value => equalAsJson(content, callSymbolicFunction(replay, this.at(rounds, at)));
     const holds = isTruthy(
       runBothBranches(isTruthy(this.#run(positionExists, rounds, at)), isSame, () => FALSE),
     );
-    return mergeValues(holds, TRUE, concatenate([literal("the log does not match: "), SOME_TEXT]));
+    return mergeValues(
+      holds,
+      TRUE,
+      concatenateAsString([literal("the log does not match: "), ANY_OPAQUE_TEXT]),
+    );
   }
 
   /** That the branches of `before` are those of `after`, and the symbol of which that says something. */
@@ -92,7 +105,7 @@ export class SymbolicBranches {
     const position = [freshVariable("Int"), freshVariable("Int")];
     if (was.symbol === now.symbol || !areAlike(old.item, next.item)) return undefined;
     const isSame = implies(
-      isTruthy(this.#run(positionExists, before, symbolicPosition(position))),
+      isTruthy(this.#run(positionExists, before, symbolicAdoPosition(position))),
       equals(was.of(...position), now.of(...position)),
     );
     return { term: forall(position, isSame, [[now.of(...position)]]), about: now.symbol };
@@ -101,18 +114,18 @@ export class SymbolicBranches {
   /** Two symbols for one function. The solver unfolds the definition only of the first, so it does not go on for ever. */
   #recursion(rounds: Value) {
     const position = [freshVariable("Int"), freshVariable("Int")];
-    const { result } = execute(false, () => {
-      const earlier = this.#run(previous, rounds, symbolicPosition(position));
+    const { result } = executeSymbolically(false, () => {
+      const earlier = this.#run(previousAdoPosition, rounds, symbolicAdoPosition(position));
       const from = coordinates(withoutNullish(earlier));
       // The definition is stated in all states, and would contradict itself where a position came before itself.
       const descends = hasPlainParent(this.#run(roundAt, rounds, position[0]))
         ? TRUE
-        : precedes(from, position);
-      const method = this.#run(methodAt, rounds, symbolicPosition(position));
+        : lexicographicallyLess(from, position);
+      const method = this.#run(methodAt, rounds, symbolicAdoPosition(position));
       // A branch has copies of the methods, so none of them may change later.
       substituteInValue(method, (term) => term);
-      const methods = itemsOf(rounds).segments.flatMap(
-        ({ item }) => itemsOf(readNamedMember(item, "methods")).segments,
+      const methods = symbolicItemsOf(rounds).segments.flatMap(
+        ({ item }) => symbolicItemsOf(readNamedMember(item, "methods")).segments,
       );
       const item = commonShapeOf(methods.map((segment) => segment.item));
       return { item, goesOn: and(not(isNullish(earlier)), descends), from, method: item.flatten(method) };
@@ -121,19 +134,19 @@ export class SymbolicBranches {
     const shape = new SequenceShape(item, { isStored: false });
     const { theory } = shape;
     /** The positions on the branch to `end` that have a method, from the root on. */
-    const walk = (world: TermValues, ...end: Datum[]): Datum[][] => {
-      const found: Datum[][] = [];
+    const walk = (world: TermEvaluator, ...end: ConcreteDatum[]): ConcreteDatum[][] => {
+      const found: ConcreteDatum[][] = [];
       for (let at = end; world.with(position, at, () => world.value(goesOn)); ) {
         if ((at[1] as number) >= 1) found.unshift(at);
         const next = world.with(position, at, () => from.map((term) => world.value(term) as number));
         // In a circle, the check of the translation then finds the definition false.
-        if (compareNumbers(next, at as number[]) >= 0) break;
+        if (compareNumberTuples(next, at as number[]) >= 0) break;
         at = next;
       }
       return found;
     };
     const methodsTo: SymbolMeaning = (world, ...end) =>
-      new Sequence(
+      new ConcreteSequence(
         walk(world, ...end).map((at) =>
           world.with(position, at, () => method.map((term) => world.value(term))),
         ),
@@ -165,8 +178,8 @@ export class SymbolicBranches {
         );
         const items = theory.at(whole, i);
         const isMethod = implies(
-          isIn(i, { low: ZERO, high: theory.length(whole) }),
-          and(origin(and(goesOn, hasMethod)), allEqual(items, method.map(origin))),
+          isInSpan(i, { low: ZERO, high: theory.length(whole) }),
+          and(origin(and(goesOn, hasMethod)), tuplesEqual(items, method.map(origin))),
         );
         if (items.length > 0)
           outer.symbol.state(
@@ -191,16 +204,16 @@ function hasPlainParent(round: Value): boolean {
 }
 
 /** Whether two shapes write `equal` values as the same terms. */
-function areAlike(one: Shape, other: Shape): boolean {
+function areAlike(one: TermTupleShape, other: TermTupleShape): boolean {
   if (!one.isCanonical || !other.isCanonical || String(one.sorts) !== String(other.sorts)) return false;
   const value = one.inflate(one.sorts.map(freshVariable));
-  return other.fits(value) === TRUE && allEqual(one.flatten(value), other.flatten(value)) === TRUE;
+  return other.fits(value) === TRUE && tuplesEqual(one.flatten(value), other.flatten(value)) === TRUE;
 }
 
 /** The sorts of a position. */
 const AT = ["Int", "Int"];
 
-export const symbolicPosition = ([round, index]: readonly Term[]): SymbolicRecord =>
+export const symbolicAdoPosition = ([round, index]: readonly Term[]): SymbolicRecord =>
   SymbolicRecord.of({ round, index });
 
 const coordinates = (position: Value): Term[] =>
@@ -212,9 +225,9 @@ function unrollBranch(rounds: SymbolicArray, at: Value): SymbolicArray {
   const parts = rounds.segments.toReversed().map(({ when, binders, item }) => {
     if (binders.length > 0) refuseToProve("there are too many rounds to write them out at a small size");
     const isOnBranch = and(when, equals(round, integerTermOf(readNamedMember(item, "round"))));
-    const methods = sliceList(itemsOf(readNamedMember(item, "methods")), ZERO, index).segments;
+    const methods = sliceList(symbolicItemsOf(readNamedMember(item, "methods")), ZERO, index).segments;
     [round, index] = coordinates(
-      mergeValues(isOnBranch, readNamedMember(item, "parent"), symbolicPosition([round, index])),
+      mergeValues(isOnBranch, readNamedMember(item, "parent"), symbolicAdoPosition([round, index])),
     ) as [Term, Term];
     return methods.map((segment) => ({ ...segment, when: and(isOnBranch, segment.when) }));
   });

@@ -16,20 +16,20 @@ import {
 import type { AdoView } from "../../../specifications/refine/ado-view.ts";
 import type { RefinesAdoOptions } from "../../../specifications/refine/refines-ado.ts";
 
-export const isBefore = (a: Position, b: Position): boolean =>
+export const isAdoPositionBefore = (a: Position, b: Position): boolean =>
   a.round < b.round || (a.round === b.round && a.index < b.index);
 
 const commitOf = ({ round, committed }: Round): Position => ({ round, index: committed });
 
 /** What a view must be like, apart from the order of its rounds. */
-export const isWellFormed = (rounds: AdoR): boolean =>
+export const areRoundsWellFormed = (rounds: AdoR): boolean =>
   rounds.every(
     ({ round, owner, methods, committed }) =>
       round >= 1 && owner >= 0 && Array.isArray(methods) && committed >= -1 && committed <= methods.length,
   );
 
 /** No round vanishes, changes its owner or its parent, loses a method, or undoes a commit. */
-export const keepsHistory = (before: AdoR, after: AdoR): boolean =>
+export const preservesRoundHistory = (before: AdoR, after: AdoR): boolean =>
   before.every((was) => {
     const now = roundAt(after, was.round);
     if (now === undefined || now.owner !== was.owner || now.committed < was.committed) return false;
@@ -45,7 +45,7 @@ export const pullsAreAllowed = (before: AdoR, after: AdoR): boolean =>
   after.every(({ round, parent }) => {
     if (roundAt(before, round) !== undefined) return true;
     const skips = (earlier: Round): boolean =>
-      earlier.round < round && earlier.committed >= 0 && isBefore(parent, commitOf(earlier));
+      earlier.round < round && earlier.committed >= 0 && isAdoPositionBefore(parent, commitOf(earlier));
     return parent.round < round && positionExists(after, parent) && !before.some(skips);
   });
 
@@ -55,7 +55,7 @@ export const pushesAreAllowed = (before: AdoR, after: AdoR, { leastPush = 0 }: R
     if (now.committed <= (roundAt(before, now.round)?.committed ?? -1)) return true;
     return (
       now.committed >= leastPush &&
-      !after.some((later) => later.round > now.round && isBefore(later.parent, commitOf(now)))
+      !after.some((later) => later.round > now.round && isAdoPositionBefore(later.parent, commitOf(now)))
     );
   });
 
@@ -64,7 +64,7 @@ export const isCommitted = (rounds: AdoR, { round, index }: Position): boolean =
   index >= 0 && index <= (roundAt(rounds, round)?.committed ?? -1);
 
 /** Clients are told the truth. This asks more than a search, which accepts a position that only a later round has committed. */
-export const answersAreTrue = ({ rounds, answers }: AdoView, options: RefinesAdoOptions): boolean =>
+export const areClientAnswersCorrect = ({ rounds, answers }: AdoView, options: RefinesAdoOptions): boolean =>
   answers.every(
     ({ at, result }) =>
       isCommitted(rounds, at) &&
@@ -73,22 +73,25 @@ export const answersAreTrue = ({ rounds, answers }: AdoView, options: RefinesAdo
         isSameData(options.result(branch(rounds, at)), result)),
   );
 
-export const isOrdered = (rounds: AdoR): boolean => rounds.every(({ round, parent }) => parent.round < round);
+export const areParentRoundsEarlier = (rounds: AdoR): boolean =>
+  rounds.every(({ round, parent }) => parent.round < round);
 
 /** Each round continues an earlier one. The rules keep this true; see `theorems.ts`. */
-export const isTree = (rounds: AdoR): boolean =>
-  isOrdered(rounds) && rounds.every(({ parent }) => positionExists(rounds, parent));
+export const isRoundTree = (rounds: AdoR): boolean =>
+  areParentRoundsEarlier(rounds) && rounds.every(({ parent }) => positionExists(rounds, parent));
 
 /** No round has adopted less than an earlier one has committed. The rules keep this true as well. */
-export const isSafe = (rounds: AdoR): boolean =>
+export const areCommitsAdopted = (rounds: AdoR): boolean =>
   rounds.every(
     (earlier) =>
       earlier.committed < 0 ||
-      rounds.every((later) => later.round <= earlier.round || !isBefore(later.parent, commitOf(earlier))),
+      rounds.every(
+        (later) => later.round <= earlier.round || !isAdoPositionBefore(later.parent, commitOf(earlier)),
+      ),
   );
 
 /** The position of the method before that at `at`; for index 0, the parent. `undefined` at the root, and outside the tree. */
-export function previous(rounds: AdoR, at: Position): Position | undefined {
+export function previousAdoPosition(rounds: AdoR, at: Position): Position | undefined {
   const own = roundAt(rounds, at.round);
   if (own === undefined || at.round < 1 || !positionExists(rounds, at) || own.parent.round >= at.round)
     return undefined;

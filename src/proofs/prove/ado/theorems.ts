@@ -14,31 +14,32 @@ import {
   positionExists,
 } from "../../../specifications/ado/ado-r.ts";
 import {
-  isBefore,
+  areCommitsAdopted,
+  areRoundsWellFormed,
+  isAdoPositionBefore,
   isCommitted,
-  isSafe,
-  isTree,
-  isWellFormed,
-  keepsHistory,
+  isRoundTree,
   methodAt,
-  previous,
+  preservesRoundHistory,
+  previousAdoPosition,
   pullsAreAllowed,
   pushesAreAllowed,
 } from "./rules.ts";
 
 /** Any two views, and any two positions. */
-export interface TheoremVariables {
+export interface AdoTheoremVariables {
   readonly before: AdoR;
   readonly after: AdoR;
   readonly at: Position;
   readonly commit: Position;
 }
 
-const isSound = (rounds: AdoR): boolean => isWellFormed(rounds) && isTree(rounds) && isSafe(rounds);
+const isSound = (rounds: AdoR): boolean =>
+  areRoundsWellFormed(rounds) && isRoundTree(rounds) && areCommitsAdopted(rounds);
 
 const isStep = (before: AdoR, after: AdoR): boolean =>
-  isWellFormed(after) &&
-  keepsHistory(before, after) &&
+  areRoundsWellFormed(after) &&
+  preservesRoundHistory(before, after) &&
   pullsAreAllowed(before, after) &&
   pushesAreAllowed(before, after, {});
 
@@ -47,8 +48,10 @@ const isPrefix = (start: readonly Method[], whole: readonly Method[]): boolean =
 
 /** One step of an induction over the positions of a tree. */
 function byInduction(rounds: AdoR, at: Position, claim: (at: Position) => boolean): boolean {
-  const earlier = previous(rounds, at);
-  return earlier === undefined ? claim(at) : isBefore(earlier, at) && (!claim(earlier) || claim(at));
+  const earlier = previousAdoPosition(rounds, at);
+  return earlier === undefined
+    ? claim(at)
+    : isAdoPositionBefore(earlier, at) && (!claim(earlier) || claim(at));
 }
 
 const staysAt = (before: AdoR, after: AdoR, at: Position): boolean =>
@@ -57,24 +60,24 @@ const staysAt = (before: AdoR, after: AdoR, at: Position): boolean =>
 const continuesAt = (rounds: AdoR, commit: Position, at: Position): boolean =>
   !isCommitted(rounds, commit) ||
   !positionExists(rounds, at) ||
-  isBefore(at, commit) ||
+  isAdoPositionBefore(at, commit) ||
   isPrefix(branch(rounds, commit), branch(rounds, at));
 
-export const THEOREMS: { readonly [name: string]: (any: TheoremVariables) => boolean } = {
+export const ADO_THEOREMS: { readonly [name: string]: (any: AdoTheoremVariables) => boolean } = {
   "the rounds stay a safe tree": ({ before, after }) =>
-    !isSound(before) || !isStep(before, after) || (isTree(after) && isSafe(after)),
+    !isSound(before) || !isStep(before, after) || (isRoundTree(after) && areCommitsAdopted(after)),
 
   "a branch never changes": ({ before, after, at }) =>
     !isSound(before) ||
     !isSound(after) ||
-    !keepsHistory(before, after) ||
+    !preservesRoundHistory(before, after) ||
     byInduction(before, at, (own) => staysAt(before, after, own)),
 
   "every later branch continues a commit": ({ after, commit, at }) =>
     !isSound(after) || byInduction(after, at, (own) => continuesAt(after, commit, own)),
 
   "the committed log only grows"({ before, after }) {
-    if (!isSound(before) || !isSound(after) || !keepsHistory(before, after)) return true;
+    if (!isSound(before) || !isSound(after) || !preservesRoundHistory(before, after)) return true;
     const [was, now] = [best(before), best(after)];
     return (
       !staysAt(before, after, was) ||

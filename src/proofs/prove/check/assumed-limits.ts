@@ -4,24 +4,24 @@
  */
 
 import type { Interpretation } from "../evaluate/interpretation.ts";
-import type { CodeFormula } from "../system/symbolic-system.ts";
-import type { Hazard } from "../values/execution.ts";
+import type { FormulaWithExecutionNotes } from "../system/symbolic-system.ts";
+import type { ExecutionHazard } from "../values/execution.ts";
 import { loadCells, stateCellsOf } from "./cells.ts";
-import type { ComparisonContext } from "./comparison-context.ts";
+import type { TranslationCheckContext } from "./comparison-context.ts";
 import type { ModelTranslation } from "./translation.ts";
 import { interpretationAt } from "./translation.ts";
 
-const isLimit = ({ kind }: Hazard): boolean => kind === "limit";
+const isLimit = ({ kind }: ExecutionHazard): boolean => kind === "limit";
 
-export class AssumedLimits {
+export class AssumedClaimCheck {
   readonly #translation: ModelTranslation;
-  readonly #scene: ComparisonContext;
+  readonly #scene: TranslationCheckContext;
   /** Has the state after a step, while that of the scene keeps the one before it. */
   readonly #world: Interpretation;
-  readonly #limited: readonly (readonly [string, CodeFormula])[];
+  readonly #limited: readonly (readonly [string, FormulaWithExecutionNotes])[];
   readonly #steps = new Map<string | undefined, number>();
 
-  constructor(translation: ModelTranslation, scene: ComparisonContext) {
+  constructor(translation: ModelTranslation, scene: TranslationCheckContext) {
     this.#translation = translation;
     this.#scene = scene;
     this.#world = interpretationAt(translation, scene.instance.bounds);
@@ -40,7 +40,7 @@ export class AssumedLimits {
     if (!this.#scene.isRare && !Number.isInteger(Math.log2(steps))) return;
 
     const world = this.#world;
-    const isMet = ({ happens }: Hazard): boolean => world.holds(happens);
+    const isMet = ({ happens }: ExecutionHazard): boolean => world.holds(happens);
     loadCells(world, stateCellsOf(world, this.#translation.system.root, after));
     for (const [, { hazards, presumed = [] }] of shown) {
       const passed = hazards.filter(isLimit).find(isMet);

@@ -1,21 +1,21 @@
 /** Compares the conjuncts and properties, and makes sure that the obligations say what their formulas do. */
 
 import { propertiesNamed } from "../../../modelling/model/instance.ts";
-import type { StepProperty } from "../../../modelling/model/property.ts";
-import { violationAt } from "../../../modelling/model/violation.ts";
+import type { SafetyProperty } from "../../../modelling/model/property.ts";
+import { violationReasonAt } from "../../../modelling/model/violation.ts";
 import { not } from "../logic/formulas.ts";
 import { skolemize, splitGoal } from "../logic/goals.ts";
 import type { Term } from "../logic/term.ts";
-import { withinSteps } from "../logic/work.ts";
+import { runWithinWorkBudget } from "../logic/work.ts";
 import type { Obligation } from "../system/obligations.ts";
-import type { CodeFormula } from "../system/symbolic-system.ts";
-import { AssumedLimits } from "./assumed-limits.ts";
+import type { FormulaWithExecutionNotes } from "../system/symbolic-system.ts";
+import { AssumedClaimCheck } from "./assumed-limits.ts";
 import { findCircularReasoning } from "./circles.ts";
-import type { ComparisonContext } from "./comparison-context.ts";
-import type { OperandComparison } from "./operand-comparison.ts";
-import { type PlainClaims, plainClaims } from "./plain-claims.ts";
+import type { TranslationCheckContext } from "./comparison-context.ts";
+import type { OperandTranslationCheck } from "./operand-comparison.ts";
+import { type ConcreteClaimTests, concreteClaimTests } from "./plain-claims.ts";
 import { tryModelCode } from "./plain-steps.ts";
-import { entryFunctionOf, type ModelTranslation } from "./translation.ts";
+import { entryFunctionLocation, type ModelTranslation } from "./translation.ts";
 
 /** A formula that takes more steps is left out in that state. */
 const MAX_STEPS = 150_000;
@@ -23,28 +23,32 @@ const MAX_STEPS = 150_000;
 /** Whether each claim holds; `undefined` where the formulas do not say. */
 type Answers = Map<string, boolean | undefined>;
 
-export class ClaimComparison {
+export class ClaimTranslationCheck {
   readonly #translation: ModelTranslation;
-  readonly #scene: ComparisonContext;
-  readonly #plain: PlainClaims;
-  readonly #operands: OperandComparison;
-  readonly #limits: AssumedLimits;
+  readonly #scene: TranslationCheckContext;
+  readonly #plain: ConcreteClaimTests;
+  readonly #operands: OperandTranslationCheck;
+  readonly #limits: AssumedClaimCheck;
   #before: Answers = new Map();
 
   /** @throws Difference, as its methods do */
-  constructor(translation: ModelTranslation, scene: ComparisonContext, operands: OperandComparison) {
+  constructor(
+    translation: ModelTranslation,
+    scene: TranslationCheckContext,
+    operands: OperandTranslationCheck,
+  ) {
     this.#translation = translation;
     this.#scene = scene;
     this.#operands = operands;
-    this.#limits = new AssumedLimits(translation, scene);
-    this.#plain = plainClaims(scene.instance, translation.scope);
+    this.#limits = new AssumedClaimCheck(translation, scene);
+    this.#plain = concreteClaimTests(scene.instance, translation.scope);
     this.#requireAllClaims();
   }
 
   #requireAllClaims(): void {
     const { obligations, steps, implied, system } = this.#translation;
     const plain = this.#plain;
-    const lack = (what: string): never => this.#scene.differ(entryFunctionOf(system.setup), what);
+    const lack = (what: string): never => this.#scene.differ(entryFunctionLocation(system.setup), what);
     const stated = new Map(obligations.before.map(([claim]) => [claim.name, claim]));
     const ofStates = [...plain.states.keys()].map(
       (name) => stated.get(name) ?? lack(`there is no formula for ${name}`),
@@ -86,29 +90,32 @@ export class ClaimComparison {
     const { steps, obligations, scope } = this.#translation;
     const all = steps.get(action)!;
     const before = action === undefined ? undefined : scene.state;
-    const differ = (what: string): never => scene.differ(entryFunctionOf(obligations.step(action)), what);
+    const differ = (what: string): never =>
+      scene.differ(entryFunctionLocation(obligations.step(action)), what);
     const answers: Answers = new Map();
     for (const one of all) {
       const { claim, formula, premise, name } = one;
       if (!scene.world.holds(premise)) differ(`the step is enabled, and "${name}" leaves it out`);
       if (claim === "") continue;
-      const test = (plain: PlainClaims) =>
+      const test = (plain: ConcreteClaimTests) =>
         plain.states.get(claim)?.(after) ?? plain.steps.get(claim)!(before, after);
       if (!answers.has(claim)) answers.set(claim, this.#compare(claim, formula, test));
-      if (answers.get(claim) === false && withinSteps(MAX_STEPS, () => this.#isLost(one)))
+      if (answers.get(claim) === false && runWithinWorkBudget(MAX_STEPS, () => this.#isLost(one)))
         differ(`"${name}" fails, and what the solver is asked does not`);
     }
-    withinSteps(MAX_STEPS, () => this.#limits.test(action, after, (claim) => answers.get(claim) === true));
+    runWithinWorkBudget(MAX_STEPS, () =>
+      this.#limits.test(action, after, (claim) => answers.get(claim) === true),
+    );
     if (before !== undefined) this.#requireConsequences(action, answers);
     if (before !== undefined && !this.isAssumed) return;
     if ([...answers.values()].includes(undefined)) {
-      withinSteps(MAX_STEPS, () => this.#requireExcluded(all));
+      runWithinWorkBudget(MAX_STEPS, () => this.#requireExcluded(all));
       return;
     }
     const broken = propertiesNamed(scene.instance, [...scope.conjuncts, ...scope.properties]).find(
       ([, property]) => {
         const result = tryModelCode(() =>
-          violationAt(scene.instance, property as StepProperty<unknown>, { before, after }),
+          violationReasonAt(scene.instance, property as SafetyProperty<unknown>, { before, after }),
         );
         return "error" in result || result.value !== undefined;
       },
@@ -143,7 +150,7 @@ export class ClaimComparison {
     const { hypotheses } = steps.get(action)!.at(-1)!;
     if (isLawful && hypotheses.some(({ term, about }) => about !== undefined && !scene.world.holds(term)))
       scene.differ(
-        entryFunctionOf(obligations.step(action)),
+        entryFunctionLocation(obligations.step(action)),
         "the step obeys the ADO's rules, and changes a branch",
       );
   }
@@ -156,9 +163,13 @@ export class ClaimComparison {
       findings.breaches.push({ instance, action, what, occasion: this.#scene.occasion });
   }
 
-  #compare(name: string, formula: CodeFormula, test: (plain: PlainClaims) => boolean): boolean | undefined {
+  #compare(
+    name: string,
+    formula: FormulaWithExecutionNotes,
+    test: (plain: ConcreteClaimTests) => boolean,
+  ): boolean | undefined {
     const scene = this.#scene;
-    return withinSteps(MAX_STEPS, () => {
+    return runWithinWorkBudget(MAX_STEPS, () => {
       if (formula.presumed?.some(({ happens }) => scene.world.holds(happens))) return undefined;
       const trouble = scene.troubleIn(formula);
       const holds = trouble.kind === "none" && scene.world.holds(formula.term);
@@ -166,10 +177,10 @@ export class ClaimComparison {
       if (trouble.kind === "limit") return undefined;
       const result = tryModelCode(() => test(this.#plain));
       const claim = scene.stepText === undefined ? name : `after the step, ${name}`;
-      if (holds && "error" in result) scene.unforeseen(entryFunctionOf(formula), claim, result.error);
+      if (holds && "error" in result) scene.unforeseen(entryFunctionLocation(formula), claim, result.error);
       if ("value" in result && result.value !== holds)
         scene.differ(
-          trouble.kind === "throws" ? trouble.hazard.place : entryFunctionOf(formula),
+          trouble.kind === "throws" ? trouble.hazard.place : entryFunctionLocation(formula),
           `${claim} ${holds ? "fails" : "holds"}, and the formulas say the opposite`,
         );
       if (trouble.kind === "none") this.#operands.compare(formula.watchpoints, ({ claims }) => test(claims));

@@ -6,28 +6,33 @@ import { isThrownByEngine } from "../../../modelling/model/stack.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import type { Term } from "../logic/term.ts";
-import { withinSteps } from "../logic/work.ts";
+import { runWithinWorkBudget } from "../logic/work.ts";
 import {
   type CodeLocation,
+  type ExecutionHazard,
   type ExecutionNotes,
-  type Hazard,
+  type TranslationWatchpoint,
   Unprovable,
-  type Watchpoint,
 } from "../values/execution.ts";
 import { type BranchCoverage, mayGrowLists, requireQuickLoops } from "./coverage.ts";
 import { hasLargeNumbers } from "./random-values.ts";
-import { type ComparisonPoint, Difference, interpretationAt, type ModelTranslation } from "./translation.ts";
+import {
+  Difference,
+  interpretationAt,
+  type ModelTranslation,
+  type TranslationCheckPoint,
+} from "./translation.ts";
 
 /** A step that goes wrong, from a state that satisfies all claims. No true proof has one. */
 export interface ViolatingStep {
   readonly instance: Instance;
   readonly action: string | undefined;
   readonly what: string;
-  readonly occasion: ComparisonPoint;
+  readonly occasion: TranslationCheckPoint;
 }
 
 /** What the comparisons of all sizes have found, short of a difference. */
-export interface ComparisonFindings {
+export interface TranslationCheckFindings {
   readonly coverage: BranchCoverage;
   /** The formulas and obligations that were compared at least once. */
   readonly compared: Set<object>;
@@ -40,7 +45,7 @@ export interface ComparisonFindings {
 /** What the formulas say of errors. After a `limit` they do not say what the code does. */
 export type PredictedErrors =
   | { readonly kind: "none" | "limit" }
-  | { readonly kind: "throws"; readonly hazard: Hazard };
+  | { readonly kind: "throws"; readonly hazard: ExecutionHazard };
 
 type Code = Pick<ExecutionNotes, "hazards" | "watchpoints">;
 
@@ -48,18 +53,18 @@ type Code = Pick<ExecutionNotes, "hazards" | "watchpoints">;
 const MAX_STEPS_OF_HAZARD = 5000;
 const MAX_DOUBLINGS = 16;
 
-export class ComparisonContext {
+export class TranslationCheckContext {
   readonly instance: Instance;
   readonly world: Interpretation;
-  readonly findings: ComparisonFindings;
+  readonly findings: TranslationCheckFindings;
   state: object;
   stepText: (() => string) | undefined;
   /** Whether the state or the step has gone a way that few others have. */
   isRare = false;
   #mayLoopLong = false;
-  readonly #fillsMemory = new Map<readonly Watchpoint[], boolean>();
+  readonly #fillsMemory = new Map<readonly TranslationWatchpoint[], boolean>();
 
-  constructor(translation: ModelTranslation, instance: Instance, findings: ComparisonFindings) {
+  constructor(translation: ModelTranslation, instance: Instance, findings: TranslationCheckFindings) {
     this.instance = instance;
     this.world = interpretationAt(translation, instance.bounds);
     this.findings = findings;
@@ -76,7 +81,7 @@ export class ComparisonContext {
     this.#mayLoopLong ||= hasLargeParameters;
   }
 
-  get occasion(): ComparisonPoint {
+  get occasion(): TranslationCheckPoint {
     const { bounds, root } = this.instance;
     return { bounds, root, state: this.state, step: this.stepText?.() };
   }
@@ -94,7 +99,7 @@ export class ComparisonContext {
   }
 
   /** Whether some code may double a list too often at this size. */
-  mayFillMemory(watchpoints: readonly Watchpoint[]): boolean {
+  mayFillMemory(watchpoints: readonly TranslationWatchpoint[]): boolean {
     const isLarge = (): boolean => Math.max(...Object.values(this.instance.bounds)) > MAX_DOUBLINGS;
     return getOrCreate(this.#fillsMemory, watchpoints, () => isLarge() && mayGrowLists(watchpoints));
   }
@@ -108,7 +113,7 @@ export class ComparisonContext {
     if (this.#mayLoopLong || this.mayFillMemory(watchpoints)) requireQuickLoops(world, watchpoints);
     const met = hazards.filter(({ happens }) => world.holds(happens));
     const seems = (term: Term): boolean | undefined =>
-      withinSteps(MAX_STEPS_OF_HAZARD, () => world.holds(term));
+      runWithinWorkBudget(MAX_STEPS_OF_HAZARD, () => world.holds(term));
     const [first] = met;
     if (first === undefined) {
       const stray = hazards.find(({ surely, happens }) => surely !== happens && seems(surely));

@@ -3,50 +3,54 @@
 import { inspect } from "node:util";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Domain } from "../../../modelling/schema/domain.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { blankDatum, type Datum, tupleKey } from "../logic/data.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
+import { type ConcreteDatum, defaultDatumOfSort, tupleKey } from "../logic/data.ts";
 import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
 import type { SymbolicParameter, SymbolicStep } from "../system/symbolic-system.ts";
-import { describesRealValue, plainDataOf } from "../values/concrete.ts";
-import { loadCells, mismatchOf, type StateCells, stateCellsOf } from "./cells.ts";
-import { ClaimComparison } from "./claim-comparison.ts";
-import { ComparisonContext, type ComparisonFindings, type PredictedErrors } from "./comparison-context.ts";
-import { OperandComparison } from "./operand-comparison.ts";
+import { concretizeValue, matchesConcreteValue } from "../values/concrete.ts";
+import { findCellMismatch, loadCells, type StateCells, stateCellsOf } from "./cells.ts";
+import { ClaimTranslationCheck } from "./claim-comparison.ts";
 import {
+  type PredictedErrors,
+  TranslationCheckContext,
+  type TranslationCheckFindings,
+} from "./comparison-context.ts";
+import { OperandTranslationCheck } from "./operand-comparison.ts";
+import {
+  ConcreteStepRunner,
   hasLargePicks,
-  labelWith,
   type ParameterPicks,
-  PlainSteps,
-  pickedPosition,
+  pickedChoiceIndex,
+  stepLabelFromValues,
   type ValueOrThrown,
 } from "./plain-steps.ts";
 import { SampleAudit } from "./sample-audit.ts";
-import { entryFunctionOf, type ModelTranslation, mayBeEndless } from "./translation.ts";
+import { entryFunctionLocation, type ModelTranslation, mayBeEndless } from "./translation.ts";
 
 /** A value that the formulas allow for a parameter. */
 interface Offer {
   /** The values of the parameter's constants that give it. */
-  readonly data: readonly Datum[];
+  readonly data: readonly ConcreteDatum[];
   readonly value: unknown;
 }
 
-export class StepComparison {
-  readonly scene: ComparisonContext;
-  readonly plain: PlainSteps;
+export class StepTranslationCheck {
+  readonly scene: TranslationCheckContext;
+  readonly plain: ConcreteStepRunner;
   readonly #translation: ModelTranslation;
-  readonly #operands: OperandComparison;
-  readonly #claims: ClaimComparison;
+  readonly #operands: OperandTranslationCheck;
+  readonly #claims: ClaimTranslationCheck;
   readonly #audit: SampleAudit;
   /** The contents of the current state, as values for the symbols of the formulas. */
   #cells: StateCells = new Map();
 
   /** @throws Difference, as its methods do. They also throw TooMuchWork */
-  constructor(translation: ModelTranslation, instance: Instance, findings: ComparisonFindings) {
-    this.scene = new ComparisonContext(translation, instance, findings);
-    this.plain = new PlainSteps(instance);
+  constructor(translation: ModelTranslation, instance: Instance, findings: TranslationCheckFindings) {
+    this.scene = new TranslationCheckContext(translation, instance, findings);
+    this.plain = new ConcreteStepRunner(instance);
     this.#translation = translation;
-    this.#operands = new OperandComparison(translation, this.scene);
-    this.#claims = new ClaimComparison(translation, this.scene, this.#operands);
+    this.#operands = new OperandTranslationCheck(translation, this.scene);
+    this.#claims = new ClaimTranslationCheck(translation, this.scene, this.#operands);
     this.#audit = new SampleAudit(instance, translation.scope);
   }
 
@@ -70,7 +74,7 @@ export class StepComparison {
     scene.begin(() => `${transition.name}(…)`, hasLargePicks(transition, picks));
     const values = this.#choose(action, picks);
     if (values === undefined) return undefined;
-    scene.stepText = () => labelWith(transition, values).text;
+    scene.stepText = () => stepLabelFromValues(transition, values).text;
 
     const trouble = scene.troubleIn(step);
     const isEndless = trouble.kind === "limit" && mayBeEndless(step);
@@ -90,10 +94,10 @@ export class StepComparison {
     const after = "error" in result ? undefined : result.value;
     if (trouble.kind !== "none") return after;
     if (after !== undefined) this.#claims.ofStep(action, after);
-    if (action === undefined) this.#audit.start(labelWith(transition, values), scene);
+    if (action === undefined) this.#audit.start(stepLabelFromValues(transition, values), scene);
     else if (this.#claims.isAssumed) {
       if (after !== undefined) scene.findings.enabled.add(action);
-      this.#audit.step(scene.state, labelWith(transition, values), scene);
+      this.#audit.step(scene.state, stepLabelFromValues(transition, values), scene);
     }
     return after;
   }
@@ -105,7 +109,7 @@ export class StepComparison {
   ): void {
     const { scene } = this;
     if ("error" in result) {
-      if (trouble.kind === "none") scene.unforeseen(entryFunctionOf(step), "the step", result.error);
+      if (trouble.kind === "none") scene.unforeseen(entryFunctionLocation(step), "the step", result.error);
       return;
     }
     const after = result.value;
@@ -117,7 +121,7 @@ export class StepComparison {
     if (trouble.kind === "limit") return;
     if (scene.world.holds(step.term) !== (after !== undefined))
       scene.differ(
-        entryFunctionOf(step),
+        entryFunctionLocation(step),
         `the step is ${after ? "" : "not "}enabled, and the formulas say the opposite`,
       );
     if (after !== undefined) this.#compareStates(step, after);
@@ -127,11 +131,11 @@ export class StepComparison {
   #choose(action: string | undefined, picks: ParameterPicks): unknown[] | undefined {
     const { scene } = this;
     const step = this.#translation.obligations.step(action);
-    const differ = (what: string): never => scene.differ(entryFunctionOf(step), what);
+    const differ = (what: string): never => scene.differ(entryFunctionLocation(step), what);
     const all = step.parameters.flatMap(({ constants }) => constants);
     scene.world.choose(
       all,
-      all.map(({ sort }) => blankDatum(sort)),
+      all.map(({ sort }) => defaultDatumOfSort(sort)),
     );
     const chosen: unknown[] = [];
     for (const [i, [name, domain]] of this.plain.transition(action).parameters.entries()) {
@@ -143,21 +147,22 @@ export class StepComparison {
         return "error" in real
           ? undefined
           : differ(`choosing ${name} has no error, and the formulas have one`);
-      if ("error" in real) return scene.unforeseen(entryFunctionOf(step), `choosing ${name}`, real.error);
+      if ("error" in real)
+        return scene.unforeseen(entryFunctionLocation(step), `choosing ${name}`, real.error);
       this.#operands.compare(
         parameter.watchpoints,
         ({ steps }) => steps.offered(scene.state, steps.transition(action).parameters[i]![1], picks[i]),
         (evaluate) => this.#withEachChoice(parameter, evaluate),
       );
       const values = offers.map(({ value }) => value);
-      if (!describesRealValue(values, real.value))
+      if (!matchesConcreteValue(values, real.value))
         differ(
           `the choices of ${name} are ${inspectOnOneLine(real.value)}, and in the formulas ${inspectOnOneLine(values)}`,
         );
       if (offers.length === 0 && scene.world.holds(step.term) && !scene.world.holds(parameter.when))
         differ(`${name} has no choice, and the formulas say that the step is enabled`);
       if (offers.length === 0) return undefined;
-      const position = pickedPosition(domain, picks[i], offers.length);
+      const position = pickedChoiceIndex(domain, picks[i], offers.length);
       scene.world.choose(parameter.constants, offers[position]!.data);
       chosen.push(real.value[position]);
     }
@@ -195,9 +200,9 @@ export class StepComparison {
       const trouble = troubleNow();
       if (trouble !== undefined) return trouble;
       if (!scene.world.holds(when)) continue;
-      const own = plainDataOf(scene.world, value);
+      const own = concretizeValue(scene.world, value);
       // The copies in a bag are one choice.
-      const isCopy = within !== undefined && offers.length > 0 && isSame(own, offers.at(-1)!.value);
+      const isCopy = within !== undefined && offers.length > 0 && hasSameJsonText(own, offers.at(-1)!.value);
       if (!isCopy) offers.push({ data, value: own });
     }
     return offers;
@@ -216,14 +221,14 @@ export class StepComparison {
   #compareStates(step: SymbolicStep, after: object): void {
     const { scene } = this;
     const cells = stateCellsOf(scene.world, this.#translation.system.root, after);
-    const mismatch = mismatchOf(scene.world, step.after, { before: this.#cells, after: cells });
+    const mismatch = findCellMismatch(scene.world, step.after, { before: this.#cells, after: cells });
     if (mismatch === undefined) return;
     const { part, keys, symbolic } = mismatch;
     const real = cells.get(part)!.get(tupleKey(keys))?.data ?? [false];
     const what = keys.length === 0 ? part.path : `${part.path} at ${tupleKey(keys)}`;
     const place = step.after.written.get(part.leaf)?.place;
     scene.differ(
-      place?.isOfModel() ? place : entryFunctionOf(step),
+      place?.isOfModel() ? place : entryFunctionLocation(step),
       `after the step, ${what} is ${tupleKey(real)}, and in the formulas ${tupleKey(symbolic)}`,
     );
   }

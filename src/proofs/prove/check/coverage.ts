@@ -2,20 +2,25 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
-import { blankDatum, Sequence } from "../logic/data.ts";
+import { ConcreteSequence, defaultDatumOfSort } from "../logic/data.ts";
 import type { SymbolicLoop } from "../logic/loop.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
-import { ifExact } from "../logic/sums.ts";
+import { tryWithSafeIntegers } from "../logic/sums.ts";
 import { FALSE, type Term } from "../logic/term.ts";
 import { TooMuchWork } from "../logic/work.ts";
-import type { BranchWatchpoint, CodeLocation, Watchpoint, WorkExtent } from "../values/execution.ts";
+import type {
+  BranchWatchpoint,
+  CodeLocation,
+  TranslationWatchpoint,
+  WorkSizeWatchpoint,
+} from "../values/execution.ts";
 
 /** Code that runs in a state: `"state"` stands for the claims about it, and an action for its steps. The action `undefined` is `init`. */
 export type StateCodeOrigin = "state" | { readonly action: string | undefined };
 export type CodeOrigin = "system" | StateCodeOrigin;
 
 /** One way that some code can go: a {@link BranchWatchpoint} with all its occurrences in the formulas, and how often it was covered. */
-export interface CoveredBranch {
+export interface BranchCoverageEntry {
   readonly key: string;
   readonly place: CodeLocation;
   readonly outcome: string;
@@ -40,15 +45,17 @@ const ENOUGH = 6;
 const MAX_VISITS = 24;
 
 type Watched =
-  | { readonly when: Term; readonly way: CoveredBranch }
+  | { readonly when: Term; readonly way: BranchCoverageEntry }
   | { readonly when: Term; readonly loop: SymbolicLoop; readonly inner: readonly Watched[] };
 
-const isWitnessedError = ({ of, isTakenInError }: CoveredBranch): boolean => of === "error" && isTakenInError;
+const isWitnessedError = ({ of, isTakenInError }: BranchCoverageEntry): boolean =>
+  of === "error" && isTakenInError;
 
-export const isRareBranch = (way: CoveredBranch): boolean =>
+export const isRareBranch = (way: BranchCoverageEntry): boolean =>
   (way.count < ENOUGH && !isWitnessedError(way)) || way.isFollowed === true;
 
-export const isMissedBranch = (way: CoveredBranch): boolean => way.count === 0 && !isWitnessedError(way);
+export const isMissedBranch = (way: BranchCoverageEntry): boolean =>
+  way.count === 0 && !isWitnessedError(way);
 
 /** Whether code may go a rare way there. */
 const isRare = (one: Watched, isInError: boolean): boolean =>
@@ -57,7 +64,7 @@ const isRare = (one: Watched, isInError: boolean): boolean =>
     : one.inner.some((inner) => isRare(inner, isInError));
 
 /** Whether the comparisons that `code` makes go some way. */
-export function takesBranch(way: CoveredBranch, code: () => void): boolean {
+export function takesBranch(way: BranchCoverageEntry, code: () => void): boolean {
   const { count } = way;
   way.isFollowed = true;
   code();
@@ -67,18 +74,18 @@ export function takesBranch(way: CoveredBranch, code: () => void): boolean {
 
 export class BranchCoverage {
   /** The ways that were taken for the first time, until somebody notes where. */
-  readonly newlyTaken: CoveredBranch[] = [];
-  readonly #ways = new Map<string, CoveredBranch>();
-  readonly #watched = new Map<readonly Watchpoint[], readonly Watched[]>();
+  readonly newlyTaken: BranchCoverageEntry[] = [];
+  readonly #ways = new Map<string, BranchCoverageEntry>();
+  readonly #watched = new Map<readonly TranslationWatchpoint[], readonly Watched[]>();
 
   /** The ways whose conditions do not simplify to false. */
-  get ways(): CoveredBranch[] {
+  get ways(): BranchCoverageEntry[] {
     return [...this.#ways.values()].filter(({ visits }) => visits.length > 0);
   }
 
   /** Registers the branches of some code, so that {@link note} can count them. */
-  watch(origin: CodeOrigin, watchpoints: readonly Watchpoint[]): void {
-    const prepare = (watchpoint: Watchpoint): Watched[] => {
+  watch(origin: CodeOrigin, watchpoints: readonly TranslationWatchpoint[]): void {
+    const prepare = (watchpoint: TranslationWatchpoint): Watched[] => {
       if (watchpoint.kind === "loop")
         return [{ ...watchpoint, inner: watchpoint.watchpoints.flatMap(prepare) }];
       if (watchpoint.kind !== "branch") return [];
@@ -104,8 +111,8 @@ export class BranchCoverage {
   }
 
   /** Counts the ways that some watched code takes.  @returns whether one of them is rare */
-  note(world: Interpretation, watchpoints: readonly Watchpoint[], isInError: boolean): boolean {
-    const taken = new Set<CoveredBranch>();
+  note(world: Interpretation, watchpoints: readonly TranslationWatchpoint[], isInError: boolean): boolean {
+    const taken = new Set<BranchCoverageEntry>();
     const visit = (one: Watched): void => {
       if (!isRare(one, isInError) || ("way" in one && taken.has(one.way)) || !world.holds(one.when)) return;
       if ("way" in one) taken.add(one.way);
@@ -124,11 +131,14 @@ export class BranchCoverage {
 }
 
 /** Runs every loop of some code, before the real code is tried.  @throws TooMuchWork if that would take long; Unprovable */
-export function requireQuickLoops(world: Interpretation, watchpoints: readonly Watchpoint[]): void {
+export function requireQuickLoops(
+  world: Interpretation,
+  watchpoints: readonly TranslationWatchpoint[],
+): void {
   for (const watchpoint of watchpoints) {
     if (
       watchpoint.kind === "extent" &&
-      (ifExact(() => world.value(watchpoint.amount) as number) ?? Infinity) > watchpoint.most
+      (tryWithSafeIntegers(() => world.value(watchpoint.amount) as number) ?? Infinity) > watchpoint.most
     )
       throw watchpoint.refusal?.() ?? new TooMuchWork();
     if (watchpoint.kind !== "loop" || !world.holds(watchpoint.when)) continue;
@@ -138,17 +148,17 @@ export function requireQuickLoops(world: Interpretation, watchpoints: readonly W
 }
 
 /** Whether a loop hands a list on to its next iteration. */
-export const mayGrowLists = (watchpoints: readonly Watchpoint[]): boolean =>
+export const mayGrowLists = (watchpoints: readonly TranslationWatchpoint[]): boolean =>
   watchpoints.some(
     (one) =>
       one.kind === "loop" &&
-      (one.loop.handed.some(({ before }) => blankDatum(before.sort) instanceof Sequence) ||
+      (one.loop.handed.some(({ before }) => defaultDatumOfSort(before.sort) instanceof ConcreteSequence) ||
         mayGrowLists(one.watchpoints)),
   );
 
 /** The extents that the bounds alone decide. They tell whether a size is too slow before any state is tried. */
-export function extentsOfBounds(watchpoints: readonly Watchpoint[]): WorkExtent[] {
-  const all = (some: readonly Watchpoint[]): WorkExtent[] =>
+export function workExtentsFromBounds(watchpoints: readonly TranslationWatchpoint[]): WorkSizeWatchpoint[] {
+  const all = (some: readonly TranslationWatchpoint[]): WorkSizeWatchpoint[] =>
     some.flatMap((one) => (one.kind === "loop" ? all(one.watchpoints) : one.kind === "extent" ? [one] : []));
   const different = new Map(all(watchpoints).map((one) => [`${one.amount.id} ${one.most}`, one]));
   return [...different.values()].filter(

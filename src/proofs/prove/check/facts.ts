@@ -4,14 +4,14 @@ import type { Random } from "../../../base/random.ts";
 import { narrowestVariable } from "../evaluate/candidates.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import { type TermNode, termNodeOf, withBindings } from "../evaluate/node.ts";
-import { rangeSize, valueAt } from "../evaluate/ranges.ts";
-import { type Datum, FiniteSet, Sequence } from "../logic/data.ts";
+import { rangeSize, rangeValueAt } from "../evaluate/ranges.ts";
+import { type ConcreteDatum, ConcreteSequence, FiniteSet } from "../logic/data.ts";
 import { conjunctsOf } from "../logic/formulas.ts";
-import { theoryOf } from "../logic/sequences.ts";
-import { theoryFor } from "../logic/smt-lib.ts";
-import { ifExact } from "../logic/sums.ts";
+import { sequenceTheoryOfTerm } from "../logic/sequences.ts";
+import { reachableSymbolsAndFacts } from "../logic/smt-lib.ts";
+import { tryWithSafeIntegers } from "../logic/sums.ts";
 import { type FunctionSymbol, freshVariable, type Sort, subterms, type Term } from "../logic/term.ts";
-import { withinSteps } from "../logic/work.ts";
+import { runWithinWorkBudget } from "../logic/work.ts";
 import type { RandomValues } from "./random-values.ts";
 
 interface Fact {
@@ -31,18 +31,18 @@ export interface RandomValueSource {
 const TRIES = 3;
 const MAX_STEPS = 50_000;
 
-/** The facts that some formulas rest on. Each call of {@link FactTester.testNext} tests one, in a round robin. */
-export class FactTester {
+/** The facts that some formulas rest on. Each call of {@link AssumedFactTester.testNext} tests one, in a round robin. */
+export class AssumedFactTester {
   readonly #facts: Fact[] = [];
   readonly #names: readonly string[];
   #next = 0;
 
   /** @param known the facts that other objects already test. Those are left out here, and the rest are added to it */
   constructor(formulas: readonly Term[], known: Set<Term>) {
-    const goals = theoryFor(formulas, Infinity).symbols.flatMap(({ lemmas }) =>
+    const goals = reachableSymbolsAndFacts(formulas, Infinity).symbols.flatMap(({ lemmas }) =>
       lemmas.map(({ goal }) => goal),
     );
-    const { symbols, facts } = theoryFor([...formulas, ...goals], Infinity);
+    const { symbols, facts } = reachableSymbolsAndFacts([...formulas, ...goals], Infinity);
     for (const symbol of symbols)
       for (const term of symbol.facts.flatMap((fact) => conjunctsOf(fact.term)))
         if (!known.has(term)) {
@@ -61,7 +61,11 @@ export class FactTester {
   testNext(source: RandomValueSource): FunctionSymbol | undefined {
     const { symbol, term } = this.#facts[this.#next++ % this.#facts.length]!;
     for (let i = 0; i < (term.operator === "forall" ? TRIES : 1); i++)
-      if (withinSteps(MAX_STEPS, () => ifExact(() => this.#seemsFalse(termNodeOf(term), source))))
+      if (
+        runWithinWorkBudget(MAX_STEPS, () =>
+          tryWithSafeIntegers(() => this.#seemsFalse(termNodeOf(term), source)),
+        )
+      )
         return symbol;
     return undefined;
   }
@@ -77,7 +81,7 @@ export class FactTester {
         const { variable, range } = narrowestVariable(source.world, open, body, false);
         const count = rangeSize(range);
         if (count === 0) return false;
-        if (count < Infinity) variable.datum = valueAt(range, source.random.below(count));
+        if (count < Infinity) variable.datum = rangeValueAt(range, source.random.below(count));
         else {
           // Sets and sequences come first, since they restrict their elements.
           const free = open.find(({ term }) => term.sort !== "Int") ?? open[0]!;
@@ -89,7 +93,7 @@ export class FactTester {
   }
 
   /** A fact must hold for all arguments, and not only for those that the model has. */
-  #any(sort: Sort, source: RandomValueSource): Datum {
+  #any(sort: Sort, source: RandomValueSource): ConcreteDatum {
     const { world, random, values, largest } = source;
     if (sort === "Int") return values.number(-2, Math.min(largest, 100) + 2);
     if (sort === "Bool") return random.oneIn(2);
@@ -99,7 +103,7 @@ export class FactTester {
     const some = <T>(make: () => T): T[] =>
       Array.from({ length: random.below(random.oneIn(4) ? 9 : 4) }, make);
     if (sort === "Set") return new FiniteSet(some(() => this.#any("Int", source) as number));
-    const { sorts } = theoryOf(freshVariable(sort));
-    return new Sequence(some(() => sorts.map((part) => this.#any(part, source))));
+    const { sorts } = sequenceTheoryOfTerm(freshVariable(sort));
+    return new ConcreteSequence(some(() => sorts.map((part) => this.#any(part, source))));
   }
 }

@@ -5,12 +5,12 @@
 
 import {
   type AssumptionId,
-  assumptionsAbout,
   assumptionText,
+  assumptionTextsAbout,
 } from "../../../base/explanations/assumptions.ts";
-import { type Instance, typesOf } from "../../../modelling/model/instance.ts";
-import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import { isAskedByLibraries } from "../../../modelling/schema/drafts/unknown-names.ts";
+import { type Instance, stateAndParameterTypes } from "../../../modelling/model/instance.ts";
+import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
+import { isNameProbedByLibraries } from "../../../modelling/schema/drafts/unknown-names.ts";
 import { typesIn } from "../../../modelling/schema/parts.ts";
 import { RecordValueType } from "../../../modelling/schema/types/record-values.ts";
 import {
@@ -34,7 +34,7 @@ export function assumptionsAboutCode(
   ];
   const about = (isMeant: (code: ExecutionNotes) => boolean, id: AssumptionId): string[] => {
     const names = new Set(all.filter(({ formula }) => isMeant(formula)).map(({ name }) => name));
-    return assumptionsAbout(id, [...names]);
+    return assumptionTextsAbout(id, [...names]);
   };
   const has = (doubt: SuspectedMistake) => (code: ExecutionNotes) => code.doubts.has(doubt);
   const mayBeMisspelt = spellingTest(instance);
@@ -42,7 +42,7 @@ export function assumptionsAboutCode(
     ...(system.namedTypes.some((type) => Object.hasOwn(type, "print"))
       ? about(has("print"), "pure-print")
       : []),
-    ...assumptionsAbout("pure-hooks", system.hooks),
+    ...assumptionTextsAbout("pure-hooks", system.hooks),
     ...(system.hasBareObject ? [assumptionText("bare-objects")] : []),
     ...about(has("identity"), "compared-identity"),
     ...about(({ doubts }) => doubts.has("same row") && doubts.has("replacement"), "replaced-records"),
@@ -73,7 +73,7 @@ const HEAD_OF_CHANNEL = keyOf(["from", "to", "message"]);
 /** An object may come from the state if it has the fields of one of its types, as `s.lease ?? { age: 0 }` does. */
 function spellingTest(instance: Instance): (absence: AbsentFieldRead) => boolean {
   const { fields: parts, keys } = instance.root;
-  const [root, ...ofParameters] = typesOf(instance);
+  const [root, ...ofParameters] = stateAndParameterTypes(instance);
   const withoutHistory = parts.flatMap(([name, type]) => (keys.includes(name) ? type : []));
   const all = recordsIn([root!, ...ofParameters]);
   const own = recordsIn([...withoutHistory, ...ofParameters]);
@@ -83,14 +83,14 @@ function spellingTest(instance: Instance): (absence: AbsentFieldRead) => boolean
     const { ofMessages } = own.forms.has(form) ? own : all;
     return (
       (isStored || form === HEAD_OF_CHANNEL || all.forms.has(form)) &&
-      !isAskedByLibraries(name) &&
+      !isNameProbedByLibraries(name) &&
       !(fields.includes("type") && ofMessages.has(name))
     );
   };
 }
 
 /** The keys of the records in some types, and the fields of those that are messages. */
-function recordsIn(types: readonly AnyType[]): { forms: Set<string>; ofMessages: Set<string> } {
+function recordsIn(types: readonly AnySchemaType[]): { forms: Set<string>; ofMessages: Set<string> } {
   const records = types.flatMap(typesIn).filter((type) => type instanceof RecordValueType);
   return {
     forms: new Set(records.map((type) => keyOf(fieldsOf(type)))),

@@ -5,16 +5,16 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { elementsOf } from "../../../modelling/schema/drafts/collection.ts";
+import { iterableToArray } from "../../../modelling/schema/drafts/collection.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
-import { withinSteps } from "../logic/work.ts";
+import { runWithinWorkBudget } from "../logic/work.ts";
 import { UNKNOWN_DATA } from "../values/concrete.ts";
-import type { CodeLocation, Watchpoint } from "../values/execution.ts";
-import type { ComparisonContext } from "./comparison-context.ts";
-import { type PlainClaims, plainClaims } from "./plain-claims.ts";
-import { PlainSteps, tryModelCode } from "./plain-steps.ts";
+import type { CodeLocation, TranslationWatchpoint } from "../values/execution.ts";
+import type { TranslationCheckContext } from "./comparison-context.ts";
+import { type ConcreteClaimTests, concreteClaimTests } from "./plain-claims.ts";
+import { ConcreteStepRunner, tryModelCode } from "./plain-steps.ts";
 import type { ModelTranslation } from "./translation.ts";
-import { WatchedCode, type WatchedOperand } from "./watched-code.ts";
+import { OperandTracingFunctions, type WatchedOperand } from "./watched-code.ts";
 
 /** The steps for going through all iterations of some code, and through a sample of them. Later operands are not compared. */
 const MAX_STEPS = { all: 10_000, sample: 200_000 };
@@ -30,8 +30,8 @@ const sampleFor =
 
 /** The plain implementation, with copies of the model's functions. */
 interface Watched {
-  readonly steps: PlainSteps;
-  readonly claims: PlainClaims;
+  readonly steps: ConcreteStepRunner;
+  readonly claims: ConcreteClaimTests;
 }
 
 /** The values of one operand, as texts. */
@@ -50,17 +50,17 @@ interface Mismatch {
 }
 
 /** Compares the operands in the states of one size. */
-export class OperandComparison {
-  readonly #scene: ComparisonContext;
+export class OperandTranslationCheck {
+  readonly #scene: TranslationCheckContext;
   readonly #operands = new OperandCollector();
   readonly #watched: Watched;
   /** How often each piece of code has run at this size. */
-  readonly #runs = new Map<readonly Watchpoint[], number>();
+  readonly #runs = new Map<readonly TranslationWatchpoint[], number>();
 
-  constructor({ scope }: ModelTranslation, scene: ComparisonContext) {
+  constructor({ scope }: ModelTranslation, scene: TranslationCheckContext) {
     const instance = this.#operands.code.of(scene.instance);
     this.#scene = scene;
-    this.#watched = { steps: new PlainSteps(instance), claims: plainClaims(instance, scope) };
+    this.#watched = { steps: new ConcreteStepRunner(instance), claims: concreteClaimTests(instance, scope) };
   }
 
   /**
@@ -69,7 +69,7 @@ export class OperandComparison {
    * @throws Difference
    */
   compare(
-    watchpoints: readonly Watchpoint[],
+    watchpoints: readonly TranslationWatchpoint[],
     run: (watched: Watched) => unknown,
     repeat?: Run["repeat"],
   ): void {
@@ -93,7 +93,7 @@ export class OperandComparison {
 /** One piece of code, as formulas and as it really runs. */
 interface Run {
   readonly world: Interpretation;
-  readonly watchpoints: readonly Watchpoint[];
+  readonly watchpoints: readonly TranslationWatchpoint[];
   /** Calls the copies. */
   real(): unknown;
   /** Calls its argument for each call that `real` makes of that code. */
@@ -104,7 +104,7 @@ interface Run {
 
 /** Collects the operands of a run from both sides. */
 export class OperandCollector {
-  readonly code = new WatchedCode((operand, value, isWhole) => {
+  readonly code = new OperandTracingFunctions((operand, value, isWhole) => {
     if (isWhole || Object(value) !== value) this.#sidesOf(operand, isWhole).real.add(textOf(value));
   });
   readonly #operands = new Map<string, Sides>();
@@ -123,9 +123,9 @@ export class OperandCollector {
       repeat(() => this.#evaluate(world, watchpoints, ALL));
       return true;
     };
-    const isComplete = withinSteps(MAX_STEPS.all, evaluateAll) ?? false;
+    const isComplete = runWithinWorkBudget(MAX_STEPS.all, evaluateAll) ?? false;
     if (!isComplete && sample)
-      withinSteps(MAX_STEPS.sample, () => this.#evaluate(world, watchpoints, sample));
+      runWithinWorkBudget(MAX_STEPS.sample, () => this.#evaluate(world, watchpoints, sample));
     tryModelCode(real);
     const mismatch = this.#mismatch(isComplete);
     if (mismatch === undefined || isComplete) return mismatch;
@@ -160,7 +160,7 @@ export class OperandCollector {
     return undefined;
   }
 
-  #evaluate(world: Interpretation, watchpoints: readonly Watchpoint[], thinned: Thinning): void {
+  #evaluate(world: Interpretation, watchpoints: readonly TranslationWatchpoint[], thinned: Thinning): void {
     for (const watchpoint of watchpoints) {
       if (watchpoint.kind === "loop" && world.holds(watchpoint.when))
         for (const data of thinned(watchpoint.loop.run(world).iterations))
@@ -188,7 +188,7 @@ function textOf(value: unknown): string {
   if (typeof value !== "object" || value === null)
     return typeof value === "string" ? JSON.stringify(value) : String(value);
   if (Symbol.iterator in value)
-    return `[${elementsOf(value as Iterable<unknown>)
+    return `[${iterableToArray(value as Iterable<unknown>)
       .map(textOf)
       .join(", ")}]`;
   const fields = Object.keys(value)

@@ -4,16 +4,16 @@ import type { Random } from "../../../base/random.ts";
 import { BREACH_MESSAGES, Breach } from "../../../modelling/model/audit/breach.ts";
 import type { Instance, Transition } from "../../../modelling/model/instance.ts";
 import {
-  partWithin,
   ReusableDraft,
   rebindChoice,
   type StepLabel,
+  statePartValue,
   stepLabelOf,
 } from "../../../modelling/model/plain.ts";
 import type { Domain } from "../../../modelling/schema/domain.ts";
-import { rethrowSwallowed, runMuted } from "../../../modelling/schema/drafts/alarm.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { tick } from "../logic/work.ts";
+import { runRethrowingSwallowed, runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
+import { spendOneWorkStep } from "../logic/work.ts";
 import { hasLargeNumbers, type RandomValues } from "./random-values.ts";
 
 /** For each parameter: a value of its type if it {@link isChosenFromType}, and otherwise a position among its choices. */
@@ -40,15 +40,15 @@ export type ValueOrThrown<T> = { readonly value: T } | { readonly error: unknown
 
 /** Runs code of the model, on a state that need not be reachable. */
 export function tryModelCode<T>(code: () => T): ValueOrThrown<T> {
-  tick();
+  spendOneWorkStep();
   try {
-    return { value: runMuted(() => rethrowSwallowed(code)) };
+    return { value: runWithSignalsMuted(() => runRethrowingSwallowed(code)) };
   } catch (error) {
     return { error };
   }
 }
 
-export class PlainSteps {
+export class ConcreteStepRunner {
   readonly #instance: Instance;
   readonly #stage: ReusableDraft;
 
@@ -68,7 +68,7 @@ export class PlainSteps {
     return tryModelCode(() => {
       const draft = this.#stage.show(state);
       if (isChosenFromType(domain)) return domain.numbering!.passes?.(draft, pick) === false ? [] : [pick];
-      return domain.choices(domain.within && partWithin(this.#stage.root, state, domain.within), draft);
+      return domain.choices(domain.within && statePartValue(this.#stage.root, state, domain.within), draft);
     });
   }
 
@@ -78,7 +78,8 @@ export class PlainSteps {
       const draft = this.#stage.show(state);
       const answer = transition.body(draft, rebindChoice(draft, transition, choiceOf(transition, values)));
       const after = this.#stage.state;
-      if (answer === false && !isSame(after, state)) throw new Breach(`the body ${BREACH_MESSAGES.wrote}`);
+      if (answer === false && !hasSameJsonText(after, state))
+        throw new Breach(`the body ${BREACH_MESSAGES.wrote}`);
       if (answer === false) return undefined;
       return transition.budget === undefined ? after : { ...after, spent: Reflect.get(state, "spent") };
     });
@@ -90,7 +91,7 @@ export class PlainSteps {
     for (const [i, [, domain]] of transition.parameters.entries()) {
       const offered = this.offered(state, domain, picks[i]);
       if (!("value" in offered) || offered.value.length === 0) return undefined;
-      values.push(offered.value[pickedPosition(domain, picks[i], offered.value.length)]);
+      values.push(offered.value[pickedChoiceIndex(domain, picks[i], offered.value.length)]);
     }
     const result = this.run(state, transition, values);
     return "value" in result ? result.value : undefined;
@@ -98,11 +99,11 @@ export class PlainSteps {
 }
 
 /** Which of so many offered values a pick means. */
-export const pickedPosition = (domain: Domain<unknown>, pick: unknown, count: number): number =>
+export const pickedChoiceIndex = (domain: Domain<unknown>, pick: unknown, count: number): number =>
   isChosenFromType(domain) ? 0 : (pick as number) % count;
 
 const choiceOf = ({ parameters }: Transition, values: readonly unknown[]) =>
   Object.fromEntries(parameters.map(([name], i) => [name, values[i]]));
 
-export const labelWith = (transition: Transition, values: readonly unknown[]): StepLabel =>
+export const stepLabelFromValues = (transition: Transition, values: readonly unknown[]): StepLabel =>
   stepLabelOf(transition, choiceOf(transition, values));

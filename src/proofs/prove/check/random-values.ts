@@ -4,22 +4,26 @@
  */
 
 import type { Random } from "../../../base/random.ts";
-import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
-import { type AnyType, type Scalar, valueFrom } from "../../../modelling/schema/drafts/type.ts";
-import { CellsPlace } from "../../../modelling/schema/types/array.ts";
+import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import {
+  type AnySchemaType,
+  assignedPlainValue,
+  type Scalar,
+} from "../../../modelling/schema/drafts/type.ts";
+import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
 import { ListPlace } from "../../../modelling/schema/types/list.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../../modelling/schema/types/record-values.ts";
-import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import { OptionType, RangeType, SequenceType } from "../../../modelling/schema/types/values.ts";
 import { unwrapWide } from "../../../modelling/schema/types/wide.ts";
-import { spendSteps, tick } from "../logic/work.ts";
+import { spendOneWorkStep, spendWorkSteps } from "../logic/work.ts";
 
 /** A loop up to a larger number may take long, so a list or set gets more items only if the code has that number. */
 const MAX_ITEMS = 70;
-export const MAX_NOTABLE_LENGTH = 2000;
+export const MAX_RANDOM_LIST_LENGTH = 2000;
 
 const MAX_RECENT = 6;
 
@@ -31,13 +35,13 @@ export class RandomValues {
   readonly #arrays: readonly (readonly number[])[];
   #recent: unknown[] = [];
   /** The latest compound values of each type. */
-  readonly #earlier = new Map<AnyType, unknown>();
+  readonly #earlier = new Map<AnySchemaType, unknown>();
 
   /** @param constants those of the code, and the bounds */
   constructor(random: Random, constants: readonly (number | readonly number[])[]) {
     this.#random = random;
     this.#notable = constants.filter((one) => typeof one === "number");
-    this.#lengths = this.#notable.filter((one) => MAX_ITEMS <= one && one <= MAX_NOTABLE_LENGTH);
+    this.#lengths = this.#notable.filter((one) => MAX_ITEMS <= one && one <= MAX_RANDOM_LIST_LENGTH);
     this.#arrays = constants.filter((one) => typeof one !== "number");
   }
 
@@ -75,8 +79,8 @@ export class RandomValues {
   }
 
   /** Data that the type takes. The elements of a set may repeat, and come in any order. */
-  of(given: AnyType): unknown {
-    tick();
+  of(given: AnySchemaType): unknown {
+    spendOneWorkStep();
     const type = unwrapWide(given);
     if (type instanceof RangeType) return this.number(type.low, type.high);
     const isRepeated = this.#earlier.has(type) && this.#random.oneIn(5);
@@ -85,19 +89,19 @@ export class RandomValues {
   }
 
   /** Data in which each number is the least or the greatest, and each list or set is empty or longer than a number in the code. */
-  extreme(given: AnyType): unknown {
+  extreme(given: AnySchemaType): unknown {
     const type = unwrapWide(given);
     const random = this.#random;
     if (type instanceof RecordPlace)
       return Object.fromEntries(type.fields.map(([name, field]) => [name, this.extreme(field)]));
-    if (type instanceof CellsPlace || type instanceof RowsPlace) {
+    if (type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace) {
       const items = [this.extreme(itemOf(type)), this.extreme(itemOf(type))];
-      spendSteps(type.index.size * numbersIn(items).length);
+      spendWorkSteps(type.index.size * numbersIn(items).length);
       return Array.from({ length: type.index.size }, () => random.pick(items));
     }
     if (random.oneIn(2)) return type.initial;
     if (type instanceof RangeType) return type.high;
-    const long = Math.max(...this.#notable.filter((one) => one <= MAX_NOTABLE_LENGTH)) + random.below(2);
+    const long = Math.max(...this.#notable.filter((one) => one <= MAX_RANDOM_LIST_LENGTH)) + random.below(2);
     if (type instanceof ListPlace || type instanceof SequenceType)
       return Array.from({ length: Math.min(long, type.max) }, () => this.of(type.item));
     if (!(type instanceof SetPlace)) return this.of(type);
@@ -107,9 +111,9 @@ export class RandomValues {
   }
 
   /** Now and then, an array of the code that the type takes, or all of it but one item. */
-  #fromCode(type: AnyType): unknown {
+  #fromCode(type: AnySchemaType): unknown {
     const random = this.#random;
-    const isListed = [SetPlace, ListPlace, SequenceType, SubsetType, CellsPlace].some(
+    const isListed = [SetPlace, ListPlace, SequenceType, SubsetType, ScalarArrayPlace].some(
       (kind) => type instanceof kind,
     );
     if (!isListed || this.#arrays.length === 0 || !random.oneIn(4)) return undefined;
@@ -117,20 +121,21 @@ export class RandomValues {
     this.#recent = [...array];
     const items = random.oneIn(2) ? array : array.toSpliced(random.below(array.length), 1);
     try {
-      return runMuted(() => valueFrom(type, items, ""));
+      return runWithSignalsMuted(() => assignedPlainValue(type, items, ""));
     } catch {
       return undefined;
     }
   }
 
-  #fresh(type: AnyType): unknown {
-    const many = (item: AnyType, length: number): unknown[] => Array.from({ length }, () => this.of(item));
+  #fresh(type: AnySchemaType): unknown {
+    const many = (item: AnySchemaType, length: number): unknown[] =>
+      Array.from({ length }, () => this.of(item));
     if (type instanceof RecordPlace || type instanceof RecordValueType) {
       const fields = type.fields.map(([name, field]) => [name, this.of(field)]);
       const tag = type instanceof RecordValueType ? type.tag : undefined;
       return Object.fromEntries(tag === undefined ? fields : [["type", tag], ...fields]);
     }
-    if (type instanceof CellsPlace || type instanceof RowsPlace) {
+    if (type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace) {
       // With many nodes, a state in which all differ passes no guard.
       const item = itemOf(type);
       const isSparse = this.#random.oneIn(2);
@@ -163,7 +168,7 @@ export class RandomValues {
   }
 
   /** Data that differs from `value` in one small part. */
-  changed(given: AnyType, value: unknown): unknown {
+  changed(given: AnySchemaType, value: unknown): unknown {
     const type = unwrapWide(given);
     const random = this.#random;
     if (random.oneIn(8)) return this.of(type);
@@ -173,7 +178,8 @@ export class RandomValues {
     }
     if (type instanceof OptionType && value !== null) return this.changed(type.some, value);
     const hasLength = type instanceof ListPlace || type instanceof SequenceType || type instanceof SetPlace;
-    if (!(hasLength || type instanceof CellsPlace || type instanceof RowsPlace)) return this.of(type);
+    if (!(hasLength || type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace))
+      return this.of(type);
     const items = value as readonly unknown[];
     const item = itemOf(type);
     const hasRoom = hasLength && items.length + 1 <= (type instanceof SetPlace ? roomOf(type) : type.max);
@@ -189,7 +195,7 @@ export class RandomValues {
 const roomOf = ({ capacity }: { readonly capacity: number }): number =>
   Math.min(Math.floor(capacity), MAX_ITEMS);
 
-const itemOf = (type: { readonly item: AnyType } | { readonly row: AnyType }): AnyType =>
+const itemOf = (type: { readonly item: AnySchemaType } | { readonly row: AnySchemaType }): AnySchemaType =>
   "item" in type ? type.item : type.row;
 
 /** Whether the real code may loop long if it gets this data. */

@@ -4,28 +4,28 @@ import { type Assignments, assignmentsText } from "../../../modelling/model/assi
 import { type Instance, instantiateUnpacked, systemOf } from "../../../modelling/model/instance.ts";
 import { isThrownByEngine } from "../../../modelling/model/stack.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { findReorderings } from "../../../modelling/schema/common-order.ts";
+import { findReorderedTypeKinds } from "../../../modelling/schema/common-order.ts";
 import { withTypeMode } from "../../../modelling/schema/drafts/boundless.ts";
-import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
+import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
 import { adoOptionsOf } from "../../../specifications/refine/refines-ado.ts";
 import { readNamedMember } from "../code/members.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
-import type { StatePart } from "../state/layout.ts";
-import { PARTS } from "../system/symbolic-system.ts";
+import type { StateLayoutNode } from "../state/layout.ts";
+import { SYSTEM_SECTIONS } from "../system/symbolic-system.ts";
 import { AdoSpecification } from "../system/vocabulary.ts";
-import { plainDataOf } from "../values/concrete.ts";
+import { concretizeValue } from "../values/concrete.ts";
 import {
   type CodeLocation,
   type ExecutionNotes,
-  executeSafely,
-  NOWHERE,
+  executeHazardFree,
+  NO_CODE_LOCATION,
   Unprovable,
 } from "../values/execution.ts";
 import { type BranchCoverage, requireQuickLoops } from "./coverage.ts";
 import { firstInvalidSize } from "./invalid-size.ts";
 import type { OperandCollector } from "./operand-comparison.ts";
 import { tryModelCode } from "./plain-steps.ts";
-import { Difference, entryFunctionOf, interpretationAt, type ModelTranslation } from "./translation.ts";
+import { Difference, entryFunctionLocation, interpretationAt, type ModelTranslation } from "./translation.ts";
 
 interface Building {
   readonly bounds: Assignments;
@@ -42,14 +42,14 @@ interface Building {
  * @param like has the budgets that the search had
  * @throws Difference, TooMuchWork
  */
-export function sameSystemAt(
+export function instantiateAndCompareSystem(
   translation: ModelTranslation,
   like: Instance,
   { bounds, coverage, operands, unbuilt, invalid }: Building,
 ): Instance | undefined {
   const { setup, refusals } = translation.system;
   const world = interpretationAt(translation, bounds);
-  const differ = (what: string, place = entryFunctionOf(setup)): never => {
+  const differ = (what: string, place = entryFunctionLocation(setup)): never => {
     throw new Difference(place, what, { bounds });
   };
   requireQuickLoops(world, setup.watchpoints);
@@ -86,15 +86,15 @@ export function sameSystemAt(
 }
 
 /** Real values that are equal have one order, that of the first type, and the formulas do not know it.  @throws Unprovable */
-export function requireOwnOrders(
-  types: readonly AnyType[],
+export function requireDeclaredOrdersKept(
+  types: readonly AnySchemaType[],
   code: readonly Pick<ExecutionNotes, "listings">[],
 ): void {
-  const { subset, record } = findReorderings(types);
+  const { subset, record } = findReorderedTypeKinds(types);
   const [listing] = code.flatMap(({ listings }) => listings);
   if (subset)
     throw new Unprovable(
-      NOWHERE,
+      NO_CODE_LOCATION,
       "two subsets have the same elements in different orders: declare them in one order",
     );
   if (record && listing !== undefined)
@@ -117,7 +117,7 @@ function requireSameParts(
         `its ${what} are ${plain.join(", ") || "none"}, and in the formulas ${symbolic.join(", ") || "none"}`,
       );
   };
-  for (const part of PARTS) requireSame(part, Object.keys(real[part] ?? {}), system.names(part));
+  for (const part of SYSTEM_SECTIONS) requireSame(part, Object.keys(real[part] ?? {}), system.names(part));
   requireSame("fields", real.state.names, [...system.root.children.keys()]);
   const actions = [...steps.keys()].filter((action) => action !== undefined);
   requireSame(
@@ -139,17 +139,20 @@ function requireSameParts(
   }
   for (const [name, property] of instance.properties.filter(([own]) => scope.properties.includes(own))) {
     const symbolic = system.find(name, "properties", "extraProperties");
-    const [kind, specification] = executeSafely(false, () =>
+    const [kind, specification] = executeHazardFree(false, () =>
       ["kind", "specification"].map((own) => readNamedMember(symbolic, own)),
     );
     const isAdo = property.kind === "refines" && adoOptionsOf(property.specification) !== undefined;
-    if (property.kind !== plainDataOf(world, kind) || isAdo !== specification instanceof AdoSpecification)
+    if (property.kind !== concretizeValue(world, kind) || isAdo !== specification instanceof AdoSpecification)
       differ(`the formulas take ${name} for another kind of property`);
   }
 }
 
-export function cellsIn({ type: { form }, children }: StatePart, world: Interpretation): number {
-  const own = [...children.values()].reduce((sum, child) => sum + cellsIn(child, world), 0) || 1;
+export function countStateCells(
+  { type: { form }, children }: StateLayoutNode,
+  world: Interpretation,
+): number {
+  const own = [...children.values()].reduce((sum, child) => sum + countStateCells(child, world), 0) || 1;
   if (form.kind !== "array") return own;
   return own * ((world.value(form.index.span.high) as number) - (world.value(form.index.span.low) as number));
 }

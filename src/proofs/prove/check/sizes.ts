@@ -5,7 +5,7 @@ import type { Assignments } from "../../../modelling/model/assignments.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { distinctByJson } from "../../../modelling/schema/plain/same.ts";
 import { atMost } from "../logic/formulas.ts";
-import { ifExact } from "../logic/sums.ts";
+import { tryWithSafeIntegers } from "../logic/sums.ts";
 import { subterms, type Term } from "../logic/term.ts";
 import type { ModelTranslation } from "./translation.ts";
 import { interpretationAt } from "./translation.ts";
@@ -15,7 +15,7 @@ const LARGE = { all: [7, 13], one: 17 };
 /** How many numbers of the code get sizes of their own, besides those that are compared with a bound. */
 const MAX_NUMBERS = 4;
 
-export interface ComparisonSizes {
+export interface TranslationCheckSizes {
   /** The default, the least, both sides of each comparison of bounds, and some large sizes; the more important ones first. */
   readonly all: readonly Assignments[];
   /** The sizes that the numbers in the code call for. */
@@ -23,11 +23,11 @@ export interface ComparisonSizes {
 }
 
 /** @param formulas all those of the translation.  @param numbers those of the code */
-export function comparisonSizes(
+export function translationCheckSizes(
   translation: ModelTranslation,
   { model, bounds }: Instance,
   { formulas, numbers }: { readonly formulas: readonly Term[]; readonly numbers: readonly number[] },
-): ComparisonSizes {
+): TranslationCheckSizes {
   const { free } = translation.scope;
   const at = (names: readonly string[], value: (name: string) => number): Assignments => ({
     ...bounds,
@@ -76,7 +76,7 @@ export function comparisonSizes(
 
 /** `undefined` where a number is not exact. */
 const holdsAt = (translation: ModelTranslation, bounds: Assignments, test: Term): boolean | undefined =>
-  ifExact(() => interpretationAt(translation, bounds).holds(test));
+  tryWithSafeIntegers(() => interpretationAt(translation, bounds).holds(test));
 
 const MAX_RAISE = 128;
 

@@ -4,33 +4,33 @@
  */
 
 import { Random } from "../../../base/random.ts";
-import { type Assignments, totalOf } from "../../../modelling/model/assignments.ts";
-import { type Instance, typesOf } from "../../../modelling/model/instance.ts";
+import { type Assignments, sumOfAssignedValues } from "../../../modelling/model/assignments.ts";
+import { type Instance, stateAndParameterTypes } from "../../../modelling/model/instance.ts";
 import { distinctByJson } from "../../../modelling/schema/plain/same.ts";
 import type { TranslationTest } from "../../../verdicts/judge/proof.ts";
-import { ifExact } from "../logic/sums.ts";
+import { tryWithSafeIntegers } from "../logic/sums.ts";
 import { subterms, type Term } from "../logic/term.ts";
-import { stepsTaken, withinSteps } from "../logic/work.ts";
-import type { Store } from "../state/store.ts";
+import { runWithinWorkBudget, workStepsSpent } from "../logic/work.ts";
+import type { SymbolicStore } from "../state/store.ts";
 import type { Obligation } from "../system/obligations.ts";
-import type { CodeFormula } from "../system/symbolic-system.ts";
-import { messageAt, type WorkExtent } from "../values/execution.ts";
+import type { FormulaWithExecutionNotes } from "../system/symbolic-system.ts";
+import { messageWithLocation, type WorkSizeWatchpoint } from "../values/execution.ts";
 import type { ViolatingStep } from "./comparison-context.ts";
 import {
   BranchCoverage,
+  type BranchCoverageEntry,
   type CodeOrigin,
-  type CoveredBranch,
-  extentsOfBounds,
   isMissedBranch,
   isRareBranch,
+  workExtentsFromBounds,
 } from "./coverage.ts";
-import { FactTester } from "./facts.ts";
+import { AssumedFactTester } from "./facts.ts";
 import { requireKnownFields } from "./mistakes.ts";
 import { OperandCollector } from "./operand-comparison.ts";
-import { cellsIn, requireOwnOrders, sameSystemAt } from "./same-system.ts";
-import { comparisonSizes } from "./sizes.ts";
+import { countStateCells, instantiateAndCompareSystem, requireDeclaredOrdersKept } from "./same-system.ts";
+import { translationCheckSizes } from "./sizes.ts";
 import { interpretationAt, type ModelTranslation } from "./translation.ts";
-import { SizeTrial, type TestBench } from "./trial.ts";
+import { type TranslationTestBench, TranslationTrialAtSize } from "./trial.ts";
 
 /** The steps of evaluation for all sizes together. Ten million take a second or two. */
 const EFFORT = {
@@ -52,7 +52,7 @@ const MAX_CELLS = 3000;
 const MAX_STEPS_TO_BUILD = 3_000_000;
 
 export class TranslationCheck {
-  readonly #bench: TestBench;
+  readonly #bench: TranslationTestBench;
   readonly #instance: Instance;
   readonly sizes: readonly Assignments[];
   /** The sizes that the numbers in the code call for. */
@@ -60,11 +60,11 @@ export class TranslationCheck {
   /** The small sizes at which a type or a budget is invalid, each with the reason. */
   readonly unbuilt: string[] = [];
   readonly #invalid = new Set<string>();
-  readonly #trials = new Map<string, SizeTrial | undefined>();
+  readonly #trials = new Map<string, TranslationTrialAtSize | undefined>();
   /** Collects the operands in the code of `system`. */
   readonly #operands = new OperandCollector();
-  readonly #formulas: readonly CodeFormula[];
-  readonly #extents: readonly WorkExtent[];
+  readonly #formulas: readonly FormulaWithExecutionNotes[];
+  readonly #extents: readonly WorkSizeWatchpoint[];
   readonly #stepsOfSize: number;
   /** How many values a state of the search has. */
   readonly #cells: number;
@@ -74,7 +74,7 @@ export class TranslationCheck {
     const { system, obligations, steps } = translation;
     const coverage = new BranchCoverage();
     const actions = [...steps.keys()];
-    const code: (readonly [CodeOrigin, CodeFormula])[] = [
+    const code: (readonly [CodeOrigin, FormulaWithExecutionNotes])[] = [
       ["system", system.setup],
       ...obligations.before.map(([, formula]) => ["state", formula] as const),
       ...actions.map((action) => [{ action }, obligations.step(action)] as const),
@@ -82,7 +82,7 @@ export class TranslationCheck {
     ];
     const inStates = code.flatMap(([origin, formula]) => (origin === "system" ? [] : [formula]));
     this.#formulas = [system.setup, ...inStates];
-    requireOwnOrders([...typesOf(instance), ...system.namedTypes], this.#formulas);
+    requireDeclaredOrdersKept([...stateAndParameterTypes(instance), ...system.namedTypes], this.#formulas);
     requireKnownFields(instance, inStates);
     for (const action of actions)
       for (const { watchpoints } of obligations.step(action).parameters)
@@ -104,13 +104,13 @@ export class TranslationCheck {
     const all = [...code.flatMap(([, one]) => [...one.constants]), ...folded];
     const constants = [...new Map(all.map((one) => [String(one), one])).values()];
     const numbers = constants.filter((one) => typeof one === "number");
-    this.#extents = extentsOfBounds(
+    this.#extents = workExtentsFromBounds(
       [...code.map(([, one]) => one), ...actions.flatMap((one) => obligations.step(one).parameters)].flatMap(
         ({ watchpoints }) => watchpoints,
       ),
     );
     const known = new Set<Term>();
-    const stateFacts = new FactTester(ofStates, known);
+    const stateFacts = new AssumedFactTester(ofStates, known);
     this.#bench = {
       translation,
       coverage,
@@ -118,7 +118,7 @@ export class TranslationCheck {
       random: new Random(0),
       facts: {
         ofStates: stateFacts,
-        ofSteps: new Map(ofSteps.map(([action, own]) => [action, new FactTester(own, known)])),
+        ofSteps: new Map(ofSteps.map(([action, own]) => [action, new AssumedFactTester(own, known)])),
       },
       compared: new Set(),
       breaches: [],
@@ -127,9 +127,9 @@ export class TranslationCheck {
       witnesses: [],
     };
     this.#instance = instance;
-    const sizes = comparisonSizes(translation, instance, { formulas, numbers });
+    const sizes = translationCheckSizes(translation, instance, { formulas, numbers });
     [this.sizes, this.sizesOfNumbers] = [sizes.all.slice(0, MAX_SIZES), sizes.ofNumbers];
-    this.#cells = cellsIn(system.root, interpretationAt(translation, instance.bounds));
+    this.#cells = countStateCells(system.root, interpretationAt(translation, instance.bounds));
     const effort = Math.min(
       EFFORT.most,
       EFFORT.least + EFFORT.forEachTerm * terms.length + EFFORT.forEachCell * this.#cells,
@@ -139,7 +139,9 @@ export class TranslationCheck {
 
   /** The failing steps that were met in states that satisfy all claims, those at small sizes first. */
   get breaches(): ViolatingStep[] {
-    return this.#bench.breaches.toSorted((a, b) => totalOf(a.instance.bounds) - totalOf(b.instance.bounds));
+    return this.#bench.breaches.toSorted(
+      (a, b) => sumOfAssignedValues(a.instance.bounds) - sumOfAssignedValues(b.instance.bounds),
+    );
   }
 
   /** Whether some compared state satisfies all claims, and enables `action`. */
@@ -167,7 +169,7 @@ export class TranslationCheck {
   }
 
   /** The ways of the model's own code that no comparison has taken, or only one that ended in an error. */
-  get missed(): CoveredBranch[] {
+  get missed(): BranchCoverageEntry[] {
     return this.#bench.coverage.ways.filter((way) => isMissedBranch(way) && way.place.isOfModel());
   }
 
@@ -175,8 +177,8 @@ export class TranslationCheck {
   sampleAt(bounds: Assignments): void {
     const trial = this.trialAt(bounds);
     for (
-      let end = stepsTaken() + this.#stepsOfSize;
-      trial !== undefined && stepsTaken() < end;
+      let end = workStepsSpent() + this.#stepsOfSize;
+      trial !== undefined && workStepsSpent() < end;
       end -= STEPS_OF_ROUND
     )
       trial.round();
@@ -184,10 +186,10 @@ export class TranslationCheck {
 
   /** Compares states with empty and full parts, at the sizes that the numbers in the code call for.  @throws Difference */
   sampleExtremes(isDone: () => boolean): void {
-    const end = stepsTaken() + EFFORT.ofExtremes;
+    const end = workStepsSpent() + EFFORT.ofExtremes;
     for (let round = 0; round < ROUNDS_OF_EXTREMES; round++)
       for (const bounds of [this.#instance.bounds, ...this.sizesOfNumbers]) {
-        if (isDone() || stepsTaken() > end) return;
+        if (isDone() || workStepsSpent() > end) return;
         this.trialAt(bounds)?.extremeRound();
       }
   }
@@ -205,19 +207,20 @@ export class TranslationCheck {
     const steps = effort * Math.min(VARYING.each, 1 / rare.length);
     // One sample is often the witness of many ways, and its first variations go most of them.
     for (const one of rare) one.trial.vary(one, isRareBranch(one.way) ? steps : VARYING.common * steps);
-    const end = stepsTaken() + VARYING.common * effort;
+    const end = workStepsSpent() + VARYING.common * effort;
     for (const one of all.toReversed())
-      if (!rare.includes(one) && stepsTaken() < end) one.trial.vary(one, effort * VARYING.each);
+      if (!rare.includes(one) && workStepsSpent() < end) one.trial.vary(one, effort * VARYING.each);
   }
 
   /** The comparisons at one size; `undefined` if the model refuses these bounds, or is too large there.  @throws Difference */
-  trialAt(bounds: Assignments): SizeTrial | undefined {
+  trialAt(bounds: Assignments): TranslationTrialAtSize | undefined {
     const key = JSON.stringify(bounds);
     const { translation, coverage } = this.#bench;
     if (!this.#trials.has(key)) {
-      const ifSmall = <T>(code: () => T) => withinSteps(MAX_STEPS_TO_BUILD, () => ifExact(code));
+      const ifSmall = <T>(code: () => T) =>
+        runWithinWorkBudget(MAX_STEPS_TO_BUILD, () => tryWithSafeIntegers(code));
       const instance = ifSmall(() =>
-        sameSystemAt(translation, this.#instance, {
+        instantiateAndCompareSystem(translation, this.#instance, {
           bounds,
           coverage,
           operands: this.#operands,
@@ -226,16 +229,18 @@ export class TranslationCheck {
         }),
       );
       // Each instance settles the order of fields in shared types anew, so the test is repeated at each size.
-      if (instance !== undefined) requireOwnOrders(typesOf(instance), this.#formulas);
+      if (instance !== undefined) requireDeclaredOrdersKept(stateAndParameterTypes(instance), this.#formulas);
       const world = interpretationAt(translation, bounds);
       const amounts =
-        instance && cellsIn(translation.system.root, world) <= this.#cells + MAX_CELLS
+        instance && countStateCells(translation.system.root, world) <= this.#cells + MAX_CELLS
           ? ifSmall(() => this.#extents.map(({ amount }) => world.value(amount) as number))
           : undefined;
       const isQuick = amounts?.every((amount, i) => amount <= this.#extents[i]!.most);
       this.#trials.set(
         key,
-        isQuick ? new SizeTrial(this.#bench, instance!, Math.max(STEPS_OF_PLAIN, ...amounts!)) : undefined,
+        isQuick
+          ? new TranslationTrialAtSize(this.#bench, instance!, Math.max(STEPS_OF_PLAIN, ...amounts!))
+          : undefined,
       );
     }
     return this.#trials.get(key);
@@ -264,19 +269,19 @@ export class TranslationCheck {
   get summary(): TranslationTest {
     const { coverage, counts } = this.#bench;
     // The summary leaves out impossible counts of iterations, such as none for a loop over a quorum, and errors that did not happen.
-    const isWay = ({ of, isImpossible }: CoveredBranch): boolean =>
+    const isWay = ({ of, isImpossible }: BranchCoverageEntry): boolean =>
       of === "condition" || (of === "loop" && !isImpossible);
     const untaken = this.missed.filter((way) => !way.isTakenInError && isWay(way));
     return {
       sizes: this.tried.length,
       ...counts,
       branches: coverage.ways.filter((way) => way.place.isOfModel() && isWay(way)).length,
-      untaken: [...new Set(untaken.map(({ place, outcome }) => messageAt(place, outcome)))],
+      untaken: [...new Set(untaken.map(({ place, outcome }) => messageWithLocation(place, outcome)))],
     };
   }
 }
 
-const termsIn = ({ term, hazards }: CodeFormula): Term[] => [
+const termsIn = ({ term, hazards }: FormulaWithExecutionNotes): Term[] => [
   term,
   ...hazards.flatMap(({ when, surely }) => [when, surely]),
 ];
@@ -287,4 +292,5 @@ const termsOfObligation = ({ premise, goal, hypotheses }: Obligation): Term[] =>
   ...hypotheses.map(({ term }) => term),
 ];
 
-const writtenIn = (store: Store): Term[] => [...store.written.keys()].flatMap((leaf) => store.terms(leaf));
+const writtenIn = (store: SymbolicStore): Term[] =>
+  [...store.written.keys()].flatMap((leaf) => store.terms(leaf));

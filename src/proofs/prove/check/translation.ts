@@ -4,17 +4,22 @@ import { type Assignments, assignmentsText } from "../../../modelling/model/assi
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { fieldLine, printedFields } from "../../../modelling/schema/fields.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
-import type { Failure } from "../../../verdicts/judge/run.ts";
+import type { ToolOrModelFailure } from "../../../verdicts/judge/run.ts";
 import { Interpretation } from "../evaluate/interpretation.ts";
 import type { StateClaim } from "../system/claims.ts";
-import type { Obligation, Obligations } from "../system/obligations.ts";
+import type { Obligation, ObligationGenerator } from "../system/obligations.ts";
 import type { SymbolicSystem } from "../system/symbolic-system.ts";
-import { type CodeLocation, type ExecutionNotes, messageAt, NOWHERE } from "../values/execution.ts";
+import {
+  type CodeLocation,
+  type ExecutionNotes,
+  messageWithLocation,
+  NO_CODE_LOCATION,
+} from "../values/execution.ts";
 
 /** A model as formulas for all sizes. */
 export interface ModelTranslation {
   readonly system: SymbolicSystem;
-  readonly obligations: Obligations;
+  readonly obligations: ObligationGenerator;
   readonly scope: ProofScope;
   /** The faults whose budgets the user or the catalog has set. */
   readonly overridden: readonly string[];
@@ -38,7 +43,7 @@ export function interpretationAt(
 }
 
 /** Where the formulas were compared with the model. */
-export interface ComparisonPoint {
+export interface TranslationCheckPoint {
   readonly bounds: Instance["bounds"];
   readonly root?: Instance["root"];
   readonly state?: object | undefined;
@@ -48,11 +53,11 @@ export interface ComparisonPoint {
 /** The formulas say something else than the model's code. That is a defect of Muchado, and nothing is proved. */
 export class Difference extends Error {
   override readonly name = "Difference";
-  readonly failure: Failure;
+  readonly failure: ToolOrModelFailure;
 
-  constructor(place: CodeLocation, what: string, { bounds, root, state, step }: ComparisonPoint) {
+  constructor(place: CodeLocation, what: string, { bounds, root, state, step }: TranslationCheckPoint) {
     const size = assignmentsText(bounds);
-    super(messageAt(place, `the proof has misread this code${size && ` at ${size}`}: ${what}`));
+    super(messageWithLocation(place, `the proof has misread this code${size && ` at ${size}`}: ${what}`));
     this.failure = {
       message: `${this.message}\nThis is a defect of Muchado. Please report it; the same code may be read correctly in other words.`,
       step: step ?? null,
@@ -64,8 +69,8 @@ export class Difference extends Error {
 }
 
 /** The model's function that some code begins with. */
-export const entryFunctionOf = ({ entered }: Pick<ExecutionNotes, "entered">): CodeLocation =>
-  entered.find((place) => place.isOfModel()) ?? NOWHERE;
+export const entryFunctionLocation = ({ entered }: Pick<ExecutionNotes, "entered">): CodeLocation =>
+  entered.find((place) => place.isOfModel()) ?? NO_CODE_LOCATION;
 
 /** Whether some code has a loop that may not end, at least in states that no run reaches. */
 export const mayBeEndless = ({ hazards }: Pick<ExecutionNotes, "hazards">): boolean =>

@@ -5,16 +5,16 @@
 
 import type { Random } from "../../../base/random.ts";
 import type { Instance, Transition } from "../../../modelling/model/instance.ts";
-import { INEXACT_MESSAGE, InexactNumber } from "../logic/sums.ts";
-import { spendSteps, stepsTaken, UnboundedWork, withinSteps } from "../logic/work.ts";
+import { InexactNumber, UNSAFE_INTEGER_MESSAGE } from "../logic/sums.ts";
+import { runWithinWorkBudget, spendWorkSteps, UnboundedWork, workStepsSpent } from "../logic/work.ts";
 import { Unprovable } from "../values/execution.ts";
-import { StepComparison } from "./comparison.ts";
-import type { ComparisonFindings } from "./comparison-context.ts";
-import { type CoveredBranch, takesBranch } from "./coverage.ts";
-import type { FactTester } from "./facts.ts";
+import { StepTranslationCheck } from "./comparison.ts";
+import type { TranslationCheckFindings } from "./comparison-context.ts";
+import { type BranchCoverageEntry, takesBranch } from "./coverage.ts";
+import type { AssumedFactTester } from "./facts.ts";
 import { hasLargePicks, type ParameterPicks, randomPicks } from "./plain-steps.ts";
 import { hasLargeNumbers, RandomValues } from "./random-values.ts";
-import { entryFunctionOf, type ModelTranslation, mayBeEndless } from "./translation.ts";
+import { entryFunctionLocation, type ModelTranslation, mayBeEndless } from "./translation.ts";
 
 /** A state, and perhaps a step from it. For `init`, the state is the initial one. */
 export interface StepSample {
@@ -24,21 +24,21 @@ export interface StepSample {
 
 /** The first sample that has taken some way. */
 export interface BranchWitness {
-  readonly way: CoveredBranch;
-  readonly trial: SizeTrial;
+  readonly way: BranchCoverageEntry;
+  readonly trial: TranslationTrialAtSize;
   readonly sample: StepSample;
 }
 
 /** What the trials of all sizes share. */
-export interface TestBench extends ComparisonFindings {
+export interface TranslationTestBench extends TranslationCheckFindings {
   readonly translation: ModelTranslation;
   readonly random: Random;
   /** The numbers that the model's code mentions, and its arrays of several. */
   readonly constants: readonly (number | readonly number[])[];
   /** The facts behind the claims about a state, and the further facts behind each action. */
   readonly facts: {
-    readonly ofStates: FactTester;
-    readonly ofSteps: ReadonlyMap<string | undefined, FactTester>;
+    readonly ofStates: AssumedFactTester;
+    readonly ofSteps: ReadonlyMap<string | undefined, AssumedFactTester>;
   };
   readonly counts: { states: number; steps: number };
   /** In the order in which they were found, so those of rare ways come last. */
@@ -59,12 +59,12 @@ const VARIATIONS = 24;
 const UNBOUNDED =
   "the formulas for this code list infinitely many values, so they cannot be compared with it: please report this";
 
-export class SizeTrial {
+export class TranslationTrialAtSize {
   readonly instance: Instance;
-  readonly comparison: StepComparison;
+  readonly comparison: StepTranslationCheck;
   /** Whether some state took little enough work. */
   hasCompared = false;
-  readonly #bench: TestBench;
+  readonly #bench: TranslationTestBench;
   readonly #weight: number;
   readonly #values: RandomValues;
   readonly #rare: StepSample[] = [];
@@ -78,9 +78,9 @@ export class SizeTrial {
   #rounds = 0;
 
   /** @param weight the steps that a plain step counts as.  @throws Difference, as its methods do */
-  constructor(bench: TestBench, instance: Instance, weight: number) {
+  constructor(bench: TranslationTestBench, instance: Instance, weight: number) {
     this.instance = instance;
-    this.comparison = new StepComparison(bench.translation, instance, bench);
+    this.comparison = new StepTranslationCheck(bench.translation, instance, bench);
     this.#bench = bench;
     this.#weight = weight;
     this.#values = new RandomValues(bench.random, [
@@ -111,7 +111,9 @@ export class SizeTrial {
   /** Like {@link round}, for a state whose numbers and lengths are all at one of their ends. */
   extremeRound(): void {
     this.#rounds++;
-    const state = withinSteps(MAX_STEPS, () => this.#asState(this.#values.extreme(this.instance.root)));
+    const state = runWithinWorkBudget(MAX_STEPS, () =>
+      this.#asState(this.#values.extreme(this.instance.root)),
+    );
     if (state !== undefined && this.compare({ state })) this.#someSteps(state);
   }
 
@@ -149,9 +151,9 @@ export class SizeTrial {
    * So each field and each parameter gets other values, and keeps those with which the code still goes that way.
    */
   vary({ way, sample }: BranchWitness, steps: number): void {
-    const end = stepsTaken() + steps;
+    const end = workStepsSpent() + steps;
     const changes = this.#changesOf(sample);
-    for (let i = 0, latest = sample; i < VARIATIONS * changes.length && stepsTaken() < end; i++) {
+    for (let i = 0, latest = sample; i < VARIATIONS * changes.length && workStepsSpent() < end; i++) {
       const next = changes[i % changes.length]!(latest);
       if (takesBranch(way, () => this.compare(next))) latest = next;
     }
@@ -184,30 +186,31 @@ export class SizeTrial {
   }
 
   /** Makes a comparison, and then spends half as much work on facts. */
-  #testing(facts: FactTester, sample: StepSample, compare: () => void): boolean {
+  #testing(facts: AssumedFactTester, sample: StepSample, compare: () => void): boolean {
     const { scene } = this.comparison;
-    const start = stepsTaken();
+    const start = workStepsSpent();
     const { random, translation, coverage, witnesses } = this.#bench;
     const code = sample.step ? translation.obligations.step(sample.step.action) : translation.system.setup;
-    const isDone = withinSteps(MAX_STEPS, () => {
-      spendSteps(this.#weight);
+    const isDone = runWithinWorkBudget(MAX_STEPS, () => {
+      spendWorkSteps(this.#weight);
       try {
         compare();
       } catch (error) {
-        if (error instanceof InexactNumber) throw new Unprovable(entryFunctionOf(code), INEXACT_MESSAGE);
-        throw error instanceof UnboundedWork ? new Unprovable(entryFunctionOf(code), UNBOUNDED) : error;
+        if (error instanceof InexactNumber)
+          throw new Unprovable(entryFunctionLocation(code), UNSAFE_INTEGER_MESSAGE);
+        throw error instanceof UnboundedWork ? new Unprovable(entryFunctionLocation(code), UNBOUNDED) : error;
       }
       return true;
     });
     for (const way of coverage.newlyTaken.splice(0)) witnesses.push({ way, trial: this, sample });
     if (!isDone) return false;
     if (scene.isRare) this.#rare.push(sample);
-    const end = stepsTaken() + (stepsTaken() - start) / 2;
+    const end = workStepsSpent() + (workStepsSpent() - start) / 2;
     const largest = Math.max(1, ...Object.values(this.instance.bounds));
-    for (let i = 0; i < facts.count && (i < 2 || stepsTaken() < end); i++) {
+    for (let i = 0; i < facts.count && (i < 2 || workStepsSpent() < end); i++) {
       const symbol = facts.testNext({ world: scene.world, random, values: this.#values, largest });
       if (symbol !== undefined)
-        scene.differ(entryFunctionOf(code), `a fact about the symbol "${symbol.name}" is false`);
+        scene.differ(entryFunctionLocation(code), `a fact about the symbol "${symbol.name}" is false`);
     }
     return true;
   }
@@ -280,7 +283,7 @@ export class SizeTrial {
     if (mayBeEndless(step) || hasLargeNumbers([state, this.instance.bounds])) return undefined;
     if (this.comparison.scene.mayFillMemory(step.watchpoints)) return undefined;
     for (let left = transition.parameters.length === 0 ? 1 : TRIES; left > 0; left--) {
-      spendSteps(this.#weight);
+      spendWorkSteps(this.#weight);
       const picks = this.#anyPicks(transition);
       const after = hasLargePicks(transition, picks)
         ? undefined

@@ -6,17 +6,17 @@
 import { types } from "node:util";
 import type { AnyNode } from "acorn";
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { outerWriteIn } from "../../../base/javascript/outer-writes.ts";
+import { findOuterVariableWrite } from "../../../base/javascript/outer-writes.ts";
 import { freeNamesOf } from "../../../base/javascript/scopes.ts";
 import { childrenOf, isOptionalChain } from "../../../base/javascript/syntax-tree.ts";
-import { wrappedFunctions } from "../../../modelling/model/declared.ts";
+import { originalsByWrapper } from "../../../modelling/model/declared.ts";
 import type { Instance, Transition } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import type { Answer, Property } from "../../../modelling/model/property.ts";
 import type { CodeTransform } from "../../../modelling/schema/domain.ts";
-import { Place, Scalar } from "../../../modelling/schema/drafts/type.ts";
+import { MutablePartType, Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { equal } from "../../../modelling/schema/equal.ts";
-import { type RealFunction, type Reflection, reflect } from "../code/reflection.ts";
+import { type FunctionReflection, type RealFunction, reflectFunction } from "../code/reflection.ts";
 import type { CodeLocation } from "../values/execution.ts";
 
 /** One side of an operator, one argument of a call, one item of an array, an index, or what a branch tests. */
@@ -39,7 +39,7 @@ const CALLING = /^(every|some|find\w*|filter|map|flatMap|forEach|reduce\w*|sort|
 /** How deep within arrays and objects helpers are sought. */
 const MAX_TABLE_DEPTH = 16;
 
-export class WatchedCode {
+export class OperandTracingFunctions {
   readonly #watcher: OperandWatcher;
   readonly #copies = new Map<RealFunction, RealFunction>();
   /** What the copies close over, with the contents of tables. Any other function was made during a call, by a copy. */
@@ -63,7 +63,7 @@ export class WatchedCode {
     // The inspector takes long for a function of the engine, and `always` wraps each test in a new one at each size.
     const watchedProperty = (property: Property<unknown>): Property<unknown> => {
       if (property.kind !== "always") return withCopies(property);
-      const own = wrappedFunctions.get(property.test);
+      const own = originalsByWrapper.get(property.test);
       const test = copy(own ?? property.test) as (state: unknown, part?: number) => Answer;
       // The formulas stop at the first part that fails, and a search does not.
       const passes = (state: unknown): boolean => {
@@ -89,8 +89,8 @@ export class WatchedCode {
   /** The function itself if it cannot be copied.  The engine is only copied on its way to the model, as in a fault. */
   #copyOf(code: RealFunction, isCalledByModel = false): RealFunction {
     return getOrCreate(this.#copies, code, () => {
-      const real = reflect(code);
-      if (real === undefined || outerWriteIn(real.syntax) !== undefined) return code;
+      const real = reflectFunction(code);
+      if (real === undefined || findOuterVariableWrite(real.syntax) !== undefined) return code;
       if (isCalledByModel && !isOfModel(real)) return code;
       try {
         return this.#compiled(real, code);
@@ -102,7 +102,7 @@ export class WatchedCode {
     });
   }
 
-  #compiled(real: Reflection, original: RealFunction): RealFunction {
+  #compiled(real: FunctionReflection, original: RealFunction): RealFunction {
     const [outer, isCallerOfModel] = [outerValuesOf(real), isOfModel(real)];
     if (real.syntax.id) outer.set(real.syntax.id.name, original);
     for (const value of outer.values()) this.#noteOuter(value, isCallerOfModel ? MAX_TABLE_DEPTH : 0);
@@ -127,7 +127,7 @@ export class WatchedCode {
 
   #noteOuter(value: unknown, depth: number): void {
     if (value === null || (typeof value !== "object" && typeof value !== "function")) return;
-    if (value instanceof Scalar || value instanceof Place || this.#outer.has(value)) return;
+    if (value instanceof Scalar || value instanceof MutablePartType || this.#outer.has(value)) return;
     this.#outer.add(value);
     if (depth > 0) for (const part of contentsOf(value)) this.#noteOuter(part, depth - 1);
   }
@@ -149,10 +149,10 @@ export class WatchedCode {
   }
 }
 
-const isOfModel = ({ syntax, placeOf }: Reflection): boolean => placeOf(syntax).isOfModel();
+const isOfModel = ({ syntax, placeOf }: FunctionReflection): boolean => placeOf(syntax).isOfModel();
 
 /** The variables that a function closes over. */
-function outerValuesOf({ syntax, scopes }: Reflection): Map<string, unknown> {
+function outerValuesOf({ syntax, scopes }: FunctionReflection): Map<string, unknown> {
   return new Map(
     [...freeNamesOf(syntax)].flatMap((name) => {
       const scope = scopes.find((one) => Object.hasOwn(one, name));
@@ -183,7 +183,7 @@ const isCallee = (node: AnyNode, parent: AnyNode | undefined): boolean =>
   parent?.type === "CallExpression" && parent.callee === node;
 
 /** The text in which each operand goes through a hook, as does each helper that is called. A hook gets its index in `hooks`. */
-function watchedSource({ syntax, source, placeOf }: Reflection): {
+function watchedSource({ syntax, source, placeOf }: FunctionReflection): {
   readonly source: string;
   readonly hooks: readonly WatchedOperand[];
 } {

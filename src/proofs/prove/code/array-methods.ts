@@ -1,43 +1,44 @@
 /** The methods of arrays. Those with a callback are loops, so `iterate` does their work. */
 
-import { and, atMost, greatest, not } from "../logic/formulas.ts";
-import { isIn } from "../logic/sizes.ts";
+import { and, atMost, maxTerm, not } from "../logic/formulas.ts";
+import { isInSpan } from "../logic/sizes.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
-import { assignItem } from "../loops/item-writes.ts";
-import { iterateAsWritten } from "../loops/iterate.ts";
+import { assignArrayItem } from "../loops/item-writes.ts";
+import { iterateModelLoop } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
 import { reduceSequence } from "../loops/recursion.ts";
 import { builtInMethods, lookUpBuiltIn } from "../values/built-in.ts";
-import { call, mayHaveSource, SymbolicFunction } from "../values/callable.ts";
+import { callSymbolicFunction, mayBeFunctionMatching, SymbolicFunction } from "../values/callable.ts";
 import { strictEquals } from "../values/equality.ts";
-import { noteCondition, noteHazard, refuseToProve } from "../values/execution.ts";
+import { noteConditionBranches, noteHazard, refuseToProve } from "../values/execution.ts";
 import { MutableCell } from "../values/journal.ts";
 import { isIterableObject, SymbolicArray } from "../values/list.ts";
 import { joinToText } from "../values/printed.ts";
 import { SymbolicRecord } from "../values/record.ts";
 import { singleItemSegment } from "../values/segment.ts";
 import {
-  casesOf,
-  holdsForCase,
+  activeCaseSatisfies,
   integerTermOf,
   isTruthy,
-  mapCases,
+  javaScriptTypeOf,
+  mapUnionCases,
   mergeValues,
-  NEVER,
-  Opaque,
-  type SingleValue,
+  type NonUnionValue,
+  OpaqueValue,
   SymbolicObject,
-  typeOf,
+  UNREACHABLE_VALUE,
+  unionCasesOf,
   type Value,
 } from "../values/value.ts";
 import { ItemIterator } from "./collections/iterator.ts";
 import { sortList } from "./collections/sorting.ts";
-import { concatLists, itemsOf, listIncludes, sliceList, withItem } from "./lists.ts";
+import { concatLists, listIncludes, listWithItemAt, sliceList, symbolicItemsOf } from "./lists.ts";
 
 /** Whether `Array.isArray` is true of it.  @throws Unprovable if a proof cannot tell */
-export function isArray(one: SingleValue): boolean {
-  if (one instanceof Opaque && one.type === "object") refuseToProve(`a proof cannot look into ${one.noun}`);
+export function isArray(one: NonUnionValue): boolean {
+  if (one instanceof OpaqueValue && one.type === "object")
+    refuseToProve(`a proof cannot look into ${one.noun}`);
   return isIterableObject(one) && one.isArray === true;
 }
 
@@ -57,26 +58,26 @@ function searchUntil(list: SymbolicArray, { needsPosition, isBackwards, result }
     ? list.positioned((item, position) => SymbolicArray.of([item, position]))
     : list;
   const ordered = isBackwards ? items.reversed() : items;
-  return iterateAsWritten(ordered === list ? list : ordered.showing(list), (one) => {
+  return iterateModelLoop(ordered === list ? list : ordered.showing(list), (one) => {
     const [item, position] = needsPosition ? (one as SymbolicArray).fixedItems() : [one];
     return { when: isTruthy(exits(item, position)), value: result?.(item, position) };
   });
 }
 
 const looksAtPosition = (callback: Value, before = 1): boolean =>
-  casesOf(callback).some(({ value }) => value instanceof SymbolicFunction && value.arity > before);
+  unionCasesOf(callback).some(({ value }) => value instanceof SymbolicFunction && value.arity > before);
 
 /** A callback of an array method. */
 const callbackOf =
   (list: SymbolicArray, callback: Value): Visit =>
   (item, position) =>
-    call(callback, item, position, list.draft ?? list);
+    callSymbolicFunction(callback, item, position, list.draft ?? list);
 
 /** A callback whose answer is true or false. */
 const predicateOf =
   (list: SymbolicArray, callback: Value) =>
   (item: Value, position: Value): Term =>
-    noteCondition(isTruthy(callbackOf(list, callback)(item, position)), "the test of an item");
+    noteConditionBranches(isTruthy(callbackOf(list, callback)(item, position)), "the test of an item");
 
 /** The array of all that `produce` gives for each item. */
 export function flatMapArray(
@@ -123,11 +124,15 @@ function findIndex(list: SymbolicArray, test: Visit, isBackwards = false): Value
 }
 
 /** @param given the arguments for an item, if they are not those of an array */
-export function forEach(list: SymbolicArray, code: Value, given?: (item: Value) => Value[]): void {
-  const hasStatements = mayHaveSource(code, (source) => source.hasStatements);
+export function forEachInArray(list: SymbolicArray, code: Value, given?: (item: Value) => Value[]): void {
+  const hasStatements = mayBeFunctionMatching(code, (source) => source.hasStatements);
   searchUntil(list, { needsPosition: !given && looksAtPosition(code) }, (item, position) => {
-    const answer = given ? call(code, ...given(item)) : callbackOf(list, code)(item, position);
-    const isAnswer = holdsForCase(answer, (one) => literal(["boolean", "string"].includes(typeOf(one))));
+    const answer = given
+      ? callSymbolicFunction(code, ...given(item))
+      : callbackOf(list, code)(item, position);
+    const isAnswer = activeCaseSatisfies(answer, (one) =>
+      literal(["boolean", "string"].includes(javaScriptTypeOf(one))),
+    );
     if (hasStatements) noteHazard("limit", isAnswer, "forEach does nothing with what its function returns");
     return FALSE;
   });
@@ -135,8 +140,8 @@ export function forEach(list: SymbolicArray, code: Value, given?: (item: Value) 
 
 /** An array stands for its items, and anything else for itself. */
 const spread = (value: Value): SymbolicArray =>
-  itemsOf(
-    mapCases(value, (one) => {
+  symbolicItemsOf(
+    mapUnionCases(value, (one) => {
       if (one instanceof SymbolicArray) return one;
       if (isArray(one) || isIterableObject(one))
         refuseToProve(`write [...it] to use ${(one as SymbolicObject).noun} as an array`);
@@ -162,13 +167,13 @@ export function reduceArray(
   const replay = initial.length > 0 ? reduceSequence(list, next, initial[0]) : undefined;
   if (replay !== undefined) return replay.value;
   const total = new MutableCell(initial.length > 0 ? initial[0] : NO_TOTAL);
-  iterateAsWritten(list, (item) => {
-    total.assign(mapCases(total.value, (one) => (one === NO_TOTAL ? item : next(one, item))));
+  iterateModelLoop(list, (item) => {
+    total.assign(mapUnionCases(total.value, (one) => (one === NO_TOTAL ? item : next(one, item))));
     return NO_EXIT;
   });
-  return mapCases(total.value, (one) => {
+  return mapUnionCases(total.value, (one) => {
     if (one === NO_TOTAL) noteHazard("throws", TRUE, "reduce has neither an item nor an initial value");
-    return one === NO_TOTAL ? NEVER : one;
+    return one === NO_TOTAL ? UNREACHABLE_VALUE : one;
   });
 }
 
@@ -181,13 +186,20 @@ function reduceWith(
   const ordered = (items: SymbolicArray): SymbolicArray =>
     isBackwards ? items.reversed().showing(list) : items;
   if (!looksAtPosition(step, 2))
-    return reduceArray(ordered(list), (total, item) => call(step, total, item), ...initial);
+    return reduceArray(ordered(list), (total, item) => callSymbolicFunction(step, total, item), ...initial);
   // The first item is the first total, so totals are pairs too.
   const pair = (item: Value, position: Value): Value => SymbolicRecord.of({ item, position });
-  const part = (one: Value, name: string): Value => mapCases(one, (own) => (own as SymbolicRecord).get(name));
+  const part = (one: Value, name: string): Value =>
+    mapUnionCases(one, (own) => (own as SymbolicRecord).get(name));
   const next = (total: Value, one: Value): Value =>
     pair(
-      call(step, part(total, "item"), part(one, "item"), part(one, "position"), list.draft ?? list),
+      callSymbolicFunction(
+        step,
+        part(total, "item"),
+        part(one, "item"),
+        part(one, "position"),
+        list.draft ?? list,
+      ),
       undefined,
     );
   const pairs = ordered(list.positioned(pair).showing(list));
@@ -206,8 +218,8 @@ function spliced(
   list: SymbolicArray,
   given: readonly Value[],
 ): { readonly removed: SymbolicArray; readonly result: SymbolicArray } {
-  const low = greatest(list.fromEnd(integerTermOf(given[0])), ZERO);
-  const high = given.length > 2 ? plus(low, greatest(integerTermOf(given[1]), ZERO)) : undefined;
+  const low = maxTerm(list.fromEnd(integerTermOf(given[0])), ZERO);
+  const high = given.length > 2 ? plus(low, maxTerm(integerTermOf(given[1]), ZERO)) : undefined;
   const rest =
     high === undefined ? [] : [given[2] as SymbolicArray, list.within({ low: high, high: list.length })];
   return {
@@ -228,9 +240,9 @@ function replaceItems(list: SymbolicArray, items: SymbolicArray): SymbolicArray 
 }
 
 /** What `push` and `unshift` return. Reading the length would keep a loop from collecting. */
-const NEW_LENGTH = new Opaque("the result of push or unshift", "number");
+const NEW_LENGTH = new OpaqueValue("the result of push or unshift", "number");
 
-const arrayReceiverOf = (self: SingleValue): SymbolicArray | undefined =>
+const arrayReceiverOf = (self: NonUnionValue): SymbolicArray | undefined =>
   isIterableObject(self) && self.isArray ? self.items() : undefined;
 
 const METHODS = builtInMethods("an array", arrayReceiverOf, {
@@ -262,7 +274,7 @@ const METHODS = builtInMethods("an array", arrayReceiverOf, {
     "callback",
     (list, make) => flatMapArray(list, make, (item, i) => spread(callbackOf(list, make)(item, i))),
   ],
-  forEach: ["callback", (list, code) => forEach(list, code)],
+  forEach: ["callback", (list, code) => forEachInArray(list, code)],
   includes: ["value", listIncludes],
   indexOf: [
     "value number?",
@@ -325,25 +337,25 @@ const METHODS = builtInMethods("an array", arrayReceiverOf, {
       const position = list.fromEnd(integerTermOf(given));
       noteHazard(
         "throws",
-        not(isIn(position, { low: ZERO, high: list.length })),
+        not(isInSpan(position, { low: ZERO, high: list.length })),
         "the position is outside the array",
       );
-      return withItem(list, position, value);
+      return listWithItemAt(list, position, value);
     },
   ],
 });
 
-export const arrayMethod = (name: unknown): Value => lookUpBuiltIn(METHODS, name);
+export const symbolicArrayMethod = (name: unknown): Value => lookUpBuiltIn(METHODS, name);
 
 /** A field or an item of an array. */
-export function readArray(list: SymbolicArray, key: Term): Value {
+export function readArrayMember(list: SymbolicArray, key: Term): Value {
   if (key.sort === "Int") return list.at(key);
-  return key.literal === "length" ? list.length : arrayMethod(key.literal);
+  return key.literal === "length" ? list.length : symbolicArrayMethod(key.literal);
 }
 
-export function writeArray(list: SymbolicArray, key: Term, value: Value): void {
+export function writeArrayMember(list: SymbolicArray, key: Term, value: Value): void {
   if (key.literal === "length") truncate(list, integerTermOf(value));
-  else assignItem(list, integerTermOf(key), value);
+  else assignArrayItem(list, integerTermOf(key), value);
 }
 
 function truncate(list: SymbolicArray, length: Term): void {

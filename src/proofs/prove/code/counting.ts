@@ -4,12 +4,12 @@ import type { AnyNode, Expression, ForStatement, Statement } from "acorn";
 import { equals, not } from "../logic/formulas.ts";
 import { plusConstant } from "../logic/sums.ts";
 import { FALSE, Term, ZERO } from "../logic/term.ts";
-import { noteUnwatched } from "../values/concrete.ts";
-import { execution, noteHazard } from "../values/execution.ts";
-import { BEFORE_PROOF, MutableCell, withoutEffects } from "../values/journal.ts";
+import { noteUnwatchedOperations } from "../values/concrete.ts";
+import { noteHazard, symbolicExecution } from "../values/execution.ts";
+import { ALLOCATED_BEFORE_PROOF, MutableCell, runWithoutSideEffects } from "../values/journal.ts";
 import { SymbolicArray } from "../values/list.ts";
-import { floor, negateNumber } from "../values/numbers.ts";
-import { denseSpan, interval } from "../values/segment.ts";
+import { floorNumber, negateNumber } from "../values/numbers.ts";
+import { contiguousSpanOfSegment, integerSpanSegments } from "../values/segment.ts";
 import { integerTermOf, type Value } from "../values/value.ts";
 import { evaluateExpression } from "./expressions.ts";
 import { assignedNamesIn, assignedPatternsIn, conjunctsIn } from "./measure.ts";
@@ -49,7 +49,7 @@ export function countingLoopOf(
     return undefined;
 
   const limitIn = (inner: LexicalScope): Value =>
-    withoutEffects(
+    runWithoutSideEffects(
       () => evaluateExpression(first.right, inner),
       "a proof needs an end of this loop that changes nothing",
     );
@@ -57,24 +57,24 @@ export function countingLoopOf(
   const endAt = (limit: Value): Term => {
     const isUp = ["<", ">="].includes(first.operator);
     return plusConstant(
-      integerTermOf(isUp ? negateNumber(floor(negateNumber(limit))) : floor(limit)),
+      integerTermOf(isUp ? negateNumber(floorNumber(negateNumber(limit))) : floorNumber(limit)),
       first.operator.length === 2 ? step : 0,
     );
   };
   const limit = limitIn(scope);
-  if (!(floor(limit) instanceof Term)) return undefined;
+  if (!(floorNumber(limit) instanceof Term)) return undefined;
   const [start, end] = [integerTermOf(scope.find(id.name).value), endAt(limit)];
   if (Math.abs((end.literal as number) - (start.literal as number)) <= MAX_UNROLLED) return undefined;
-  noteUnwatched([first, ...conjunctionsIn(test!)].map(scope.surroundings.placeOf));
+  noteUnwatchedOperations([first, ...conjunctionsIn(test!)].map(scope.surroundings.placeOf));
 
   const at = (position: Value): LexicalScope => {
     const inner = new LexicalScope(scope);
-    inner.declare(id.name, position, new MutableCell(position, BEFORE_PROOF));
+    inner.declare(id.name, position, new MutableCell(position, ALLOCATED_BEFORE_PROOF));
     return inner;
   };
   const enter = (position: Value, code: (scope: LexicalScope) => void): void => {
     code(at(position));
-    if (execution.path === FALSE) return;
+    if (symbolicExecution.path === FALSE) return;
     const next = endAt(limitIn(at(plusConstant(position as Term, step))));
     noteHazard(
       "limit",
@@ -88,8 +88,10 @@ export function countingLoopOf(
   if (list === undefined) {
     const items =
       step > 0
-        ? new SymbolicArray(interval({ low: start, high: end }))
-        : new SymbolicArray(interval({ low: plusConstant(end, 1), high: plusConstant(start, 1) })).reversed();
+        ? new SymbolicArray(integerSpanSegments({ low: start, high: end }))
+        : new SymbolicArray(
+            integerSpanSegments({ low: plusConstant(end, 1), high: plusConstant(start, 1) }),
+          ).reversed();
     return { items, conditions, within: enter };
   }
   return {
@@ -128,7 +130,8 @@ function sparseListIn(limit: Expression, body: Statement, scope: LexicalScope): 
     isLength && limit.object.type === "Identifier" && !assignsItemOf(limit.object.name, body)
       ? scope.find(limit.object.name).value
       : undefined;
-  return list instanceof SymbolicArray && list.segments.some((segment) => denseSpan(segment) === undefined)
+  return list instanceof SymbolicArray &&
+    list.segments.some((segment) => contiguousSpanOfSegment(segment) === undefined)
     ? list
     : undefined;
 }

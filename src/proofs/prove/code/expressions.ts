@@ -13,14 +13,14 @@ import type {
   Pattern,
 } from "acorn";
 import { literal, ONE, Term } from "../logic/term.ts";
-import { callWith } from "../values/callable.ts";
+import { callSymbolicWithThis } from "../values/callable.ts";
 import { noteOperands } from "../values/concrete.ts";
 import {
   type CodeLocation,
-  execution,
-  noteCondition,
-  noteTruthValue,
+  noteBooleanValueBranches,
+  noteConditionBranches,
   refuseToProve,
+  symbolicExecution,
 } from "../values/execution.ts";
 import type { MutableCell } from "../values/journal.ts";
 import { SymbolicArray } from "../values/list.ts";
@@ -30,27 +30,27 @@ import { SymbolicRecord } from "../values/record.ts";
 import { singleItemSegment } from "../values/segment.ts";
 import { requirePrintable } from "../values/texts.ts";
 import {
-  casesOf,
+  GuardedUnion,
   integerTermOf,
   isNullish,
   isTruthy,
-  mapCases,
-  narrowToPath,
-  Opaque,
+  mapUnionCases,
+  narrowToPathCondition,
+  OpaqueValue,
   runBothBranches,
   SymbolicObject,
-  Union,
+  unionCasesOf,
   type Value,
   valueKindOf,
   withoutNullish,
 } from "../values/value.ts";
-import { construct, refuseNew } from "./globals.ts";
-import { itemsOf } from "./lists.ts";
+import { evaluateNewExpression, refuseNewExpression } from "./globals.ts";
+import { symbolicItemsOf } from "./lists.ts";
 import { readMember, writeMember } from "./members.ts";
 import { applyBinaryOperator, applyUnaryOperator } from "./operators.ts";
 import { destructure, evaluateKey } from "./patterns.ts";
 import type { LexicalScope } from "./scope.ts";
-import { noteThresholds } from "./thresholds.ts";
+import { recordNumericThresholds } from "./thresholds.ts";
 
 export function evaluateExpression(node: Expression, scope: LexicalScope): Value {
   scope.visit(node);
@@ -66,7 +66,7 @@ export function evaluateExpression(node: Expression, scope: LexicalScope): Value
       if (typeof node.value === "string" || typeof node.value === "boolean") return literal(node.value);
       return node.raw === "null" ? null : refuseToProve(`a proof cannot follow ${node.raw}`);
     case "Identifier":
-      return narrowToPath(scope.find(node.name).value);
+      return narrowToPathCondition(scope.find(node.name).value);
     case "ThisExpression":
       // The engine may call a function as a method of its own objects, and outside strict mode there is always a `this`.
       return (
@@ -101,7 +101,7 @@ export function evaluateExpression(node: Expression, scope: LexicalScope): Value
       });
     case "ConditionalExpression":
       return runBothBranches(
-        noteCondition(isTruthy(evaluateTest(node, node.test, scope))),
+        noteConditionBranches(isTruthy(evaluateTest(node, node.test, scope))),
         () => part(node.consequent),
         () => part(node.alternate),
       );
@@ -122,8 +122,8 @@ export function evaluateExpression(node: Expression, scope: LexicalScope): Value
       return evaluateChain(node, scope, (value) => value);
     case "NewExpression": {
       const name = node.callee.type === "Identifier" ? node.callee.name : "…";
-      const callee = ["Array", "Map", "Set"].includes(name) ? part(node.callee) : refuseNew(name);
-      return construct(callee, listOf(node, scope));
+      const callee = ["Array", "Map", "Set"].includes(name) ? part(node.callee) : refuseNewExpression(name);
+      return evaluateNewExpression(callee, listOf(node, scope));
     }
     default:
       return refuseToProve(`a proof cannot follow this ${syntaxTypeInWords(node.type)}`);
@@ -147,15 +147,15 @@ function printable(value: Value): Value {
 function operate(operator: string, left: Value, right: Value): Value {
   const result = applyBinaryOperator(operator, left, right);
   // The term of a remainder does not show its divisor.
-  if (operator === "%") noteThresholds(applyBinaryOperator(">=", left, right));
-  return noteThresholds(result);
+  if (operator === "%") recordNumericThresholds(applyBinaryOperator(">=", left, right));
+  return recordNumericThresholds(result);
 }
 
 /** Notes a value that is stored, passed on or computed with.  @returns the value */
 function noteAsData(value: Value, node: Expression, scope: LexicalScope): Value {
   if (value instanceof Term && value.sort === "Bool" && value.literal === undefined)
-    noteTruthValue(value, scope.surroundings.placeOf(node));
-  return noteThresholds(value);
+    noteBooleanValueBranches(value, scope.surroundings.placeOf(node));
+  return recordNumericThresholds(value);
 }
 
 const evaluateAsData = (node: Expression, scope: LexicalScope): Value =>
@@ -163,14 +163,14 @@ const evaluateAsData = (node: Expression, scope: LexicalScope): Value =>
 
 /** The contents of an object may still change. */
 const withoutObjects = (value: Value): Value =>
-  new Union(
-    casesOf(value).map(({ when, value: one }) => ({
+  new GuardedUnion(
+    unionCasesOf(value).map(({ when, value: one }) => ({
       when,
       value: one instanceof SymbolicObject ? ANY_THING : one,
     })),
   );
 
-const ANY_THING = new Opaque("an operand");
+const ANY_THING = new OpaqueValue("an operand");
 
 /** `try statement` for `TryStatement`. */
 export const syntaxTypeInWords = (type: string): string => type.replaceAll(/\B[A-Z]/g, " $&").toLowerCase();
@@ -183,12 +183,15 @@ interface Operand {
 
 function evaluateLogical(operator: string, left: Value, { place, value: right }: Operand): Value {
   if (operator === "??")
-    return runBothBranches(noteCondition(isNullish(left), "the need for a default", place), right, () =>
-      withoutNullish(left),
+    return runBothBranches(
+      noteConditionBranches(isNullish(left), "the need for a default", place),
+      right,
+      () => withoutNullish(left),
     );
   const isAnd = operator === "&&";
-  const holds = noteCondition(isTruthy(left), `the left side of ${operator}`, place);
-  const kept = (): Value => mapCases(left, (one) => (valueKindOf(one) === "Bool" ? literal(!isAnd) : one));
+  const holds = noteConditionBranches(isTruthy(left), `the left side of ${operator}`, place);
+  const kept = (): Value =>
+    mapUnionCases(left, (one) => (valueKindOf(one) === "Bool" ? literal(!isAnd) : one));
   return isAnd ? runBothBranches(holds, right, kept) : runBothBranches(holds, kept, right);
 }
 
@@ -197,7 +200,10 @@ function listOf(node: ArrayExpression | CallExpression | NewExpression, scope: L
   const parts = (node.type === "ArrayExpression" ? node.elements : node.arguments).map((part) => {
     if (part === null) return refuseToProve("a proof cannot follow an array with holes");
     if (part.type === "SpreadElement")
-      return { operand: ANY_THING, segments: itemsOf(evaluateExpression(part.argument, scope)).segments };
+      return {
+        operand: ANY_THING,
+        segments: symbolicItemsOf(evaluateExpression(part.argument, scope)).segments,
+      };
     const value = evaluateAsData(part, scope);
     return { operand: withoutObjects(value), segments: [singleItemSegment(value)] };
   });
@@ -209,11 +215,11 @@ function listOf(node: ArrayExpression | CallExpression | NewExpression, scope: L
 function objectOf({ properties }: ObjectExpression, scope: LexicalScope): Value {
   let object: Value = new SymbolicRecord([]);
   const extended = (old: Value, more: Iterable<readonly [string, Value]>): Value =>
-    mapCases(old, (one) => new SymbolicRecord([...(one as SymbolicRecord).entries(), ...more]));
+    mapUnionCases(old, (one) => new SymbolicRecord([...(one as SymbolicRecord).entries(), ...more]));
   for (const property of properties) {
     const old: Value = object;
     if (property.type === "SpreadElement") {
-      object = mapCases(evaluateExpression(property.argument, scope), (one) =>
+      object = mapUnionCases(evaluateExpression(property.argument, scope), (one) =>
         valueKindOf(one) === "Name"
           ? refuseToProve("a proof cannot spread a string")
           : extended(old, one instanceof SymbolicObject ? one.entries() : []),
@@ -242,11 +248,11 @@ function evaluateChain(
   return evaluateChain(inner, scope, (value, self) => {
     const next = (found: Value): Value =>
       node.type === "MemberExpression"
-        ? rest(noteThresholds(readMember(found, keyIn(node, scope))), found)
-        : rest(noteThresholds(evaluateCall(node, found, self, scope)));
+        ? rest(recordNumericThresholds(readMember(found, keyIn(node, scope))), found)
+        : rest(recordNumericThresholds(evaluateCall(node, found, self, scope)));
     return node.optional
       ? runBothBranches(
-          noteCondition(isNullish(value), "the absence before ?.", scope.surroundings.placeOf(node)),
+          noteConditionBranches(isNullish(value), "the absence before ?.", scope.surroundings.placeOf(node)),
           () => undefined,
           () => next(withoutNullish(value)),
         )
@@ -268,7 +274,7 @@ function evaluateCall(node: CallExpression, callee: Value, self: Value, scope: L
   if (node.callee.type === "ChainExpression") refuseToProve("a proof cannot follow (a?.b)(…): write a?.b(…)");
   const given = listOf(node, scope);
   scope.visit(node.callee.type === "MemberExpression" ? node.callee.property : node);
-  return callWith(callee, self, given);
+  return callSymbolicWithThis(callee, self, given);
 }
 
 /** A variable or a field. Its object and its key are evaluated once. */
@@ -292,7 +298,8 @@ function reference(
 }
 
 function assignVariable(cell: MutableCell, value: Value): void {
-  if (cell.value instanceof SymbolicObject && cell.value.isWholeState) execution.doubts.add("next state");
+  if (cell.value instanceof SymbolicObject && cell.value.isWholeState)
+    symbolicExecution.doubts.add("next state");
   cell.assign(value);
 }
 

@@ -3,48 +3,53 @@
 import { lessThan } from "../logic/formulas.ts";
 import { literal, ONE, type Term, ZERO } from "../logic/term.ts";
 import { type BuiltInTable, builtInFunctions, lookUpBuiltIn } from "../values/built-in.ts";
-import { call, SymbolicFunction } from "../values/callable.ts";
-import { Compound } from "../values/compound.ts";
-import { execution, noteHazard, noteTruthValue, refuseToProve } from "../values/execution.ts";
+import { callSymbolicFunction, SymbolicFunction } from "../values/callable.ts";
+import { SymbolicCompound } from "../values/compound.ts";
+import {
+  noteBooleanValueBranches,
+  noteHazard,
+  refuseToProve,
+  symbolicExecution,
+} from "../values/execution.ts";
 import { isIterableObject, SymbolicArray } from "../values/list.ts";
 import {
-  floor,
+  floorNumber,
   INFINITY,
   isAtMost,
-  isWhole,
+  isIntegerValue,
   MINUS_INFINITY,
-  maximum,
-  minimum,
+  maxOfNumbers,
+  minOfNumbers,
   negateNumber,
   numberValue,
   roundNumber,
 } from "../values/numbers.ts";
 import { stringifyValue, templateText } from "../values/printed.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { concatenate, NON_EMPTY_TEXT, requirePrintable } from "../values/texts.ts";
+import { concatenateAsString, NON_EMPTY_OPAQUE_TEXT, requirePrintable } from "../values/texts.ts";
 import {
-  expectCases,
-  fixedText,
   integerTermOf,
   isTruthy,
-  mapCases,
+  javaScriptTypeOf,
+  mapUnionCases,
   mergeValues,
-  Opaque,
+  narrowToExpectedCases,
+  OpaqueValue,
+  requireConstantString,
   SymbolicObject,
-  typeOf,
   type Value,
   valueKindOf,
 } from "../values/value.ts";
 import { flatMapArray, isArray, reduceArray } from "./array-methods.ts";
-import { indexList, SparseArray } from "./collections/holes.ts";
-import { LocalMap } from "./collections/local-map.ts";
-import { LocalSet } from "./collections/local-set.ts";
-import { concatLists, itemsOf, mapList } from "./lists.ts";
+import { SymbolicSparseArray, symbolicIndexRange } from "./collections/holes.ts";
+import { SymbolicLocalMap } from "./collections/local-map.ts";
+import { SymbolicLocalSet } from "./collections/local-set.ts";
+import { concatLists, mapList, symbolicItemsOf } from "./lists.ts";
 import { applyToConstants, readNamedMember, writeMember } from "./members.ts";
 import { applyUnaryOperator } from "./operators.ts";
 
 /** A global object, of which a proof knows some functions. */
-class Namespace extends Opaque {
+class Namespace extends OpaqueValue {
   readonly #table: BuiltInTable;
 
   constructor(name: string, table: BuiltInTable) {
@@ -89,31 +94,33 @@ class Constructor extends SymbolicFunction {
   }
 }
 
-const ceiling = (value: Value): Value => negateNumber(floor(negateNumber(value)));
+const ceiling = (value: Value): Value => negateNumber(floorNumber(negateNumber(value)));
 
 function arrayFrom(source: Value, make?: Value): Value {
-  return mapCases(source, (one) => {
+  return mapUnionCases(source, (one) => {
     if (isIterableObject(one)) {
       const items = one.items();
       return make === undefined
         ? concatLists(items)
-        : flatMapArray(items, make, (item, i) => SymbolicArray.of([call(make, item, i)]));
+        : flatMapArray(items, make, (item, i) => SymbolicArray.of([callSymbolicFunction(make, item, i)]));
     }
     if (!(one instanceof SymbolicRecord) || one.names.join() !== "length")
       refuseToProve("a proof can follow Array.from only on what a loop can go through, and on { length }");
     const length = integerTermOf(readNamedMember(one.frozen(), "length"));
     // The real function reads indices that are not there. That is a mistake with parameters, or a record of the state.
     one.read(length);
-    const all = indexList(length);
+    const all = symbolicIndexRange(length);
     if (make === undefined) return mapList(all, () => undefined);
-    return flatMapArray(all, undefined, (position) => SymbolicArray.of([call(make, undefined, position)]));
+    return flatMapArray(all, undefined, (position) =>
+      SymbolicArray.of([callSymbolicFunction(make, undefined, position)]),
+    );
   });
 }
 
 function entriesOf(object: Value, make: (name: Term, value: Value) => Value): Value {
-  execution.listings.push(execution.place);
-  return mapCases(
-    expectCases(object, "an object", (one) => one instanceof SymbolicObject),
+  symbolicExecution.listings.push(symbolicExecution.place);
+  return mapUnionCases(
+    narrowToExpectedCases(object, "an object", (one) => one instanceof SymbolicObject),
     (one) =>
       SymbolicArray.of((one as SymbolicObject).entries().map(([name, value]) => make(literal(name), value))),
   );
@@ -121,27 +128,30 @@ function entriesOf(object: Value, make: (name: Term, value: Value) => Value): Va
 
 /** `minimum` or `maximum`. Either side may be as rare as a branch. */
 const choosing =
-  (extreme: typeof minimum) =>
+  (extreme: typeof minOfNumbers) =>
   (a: Value, b: Value): Value => {
-    noteTruthValue(isAtMost(a, b), execution.place);
+    noteBooleanValueBranches(isAtMost(a, b), symbolicExecution.place);
     return extreme(a, b);
   };
 
 const MATH = builtInFunctions("Math", {
-  abs: ["number ...ignored", (value) => choosing(maximum)(value, negateNumber(value))],
+  abs: ["number ...ignored", (value) => choosing(maxOfNumbers)(value, negateNumber(value))],
   ceil: ["number ...ignored", ceiling],
-  floor: ["number ...ignored", floor],
-  max: ["...number", (given: SymbolicArray) => reduceArray(given, choosing(maximum), MINUS_INFINITY)],
-  min: ["...number", (given: SymbolicArray) => reduceArray(given, choosing(minimum), INFINITY)],
+  floor: ["number ...ignored", floorNumber],
+  max: ["...number", (given: SymbolicArray) => reduceArray(given, choosing(maxOfNumbers), MINUS_INFINITY)],
+  min: ["...number", (given: SymbolicArray) => reduceArray(given, choosing(minOfNumbers), INFINITY)],
   round: ["number ...ignored", roundNumber],
   sign: [
     "number ...ignored",
     (value) => mergeValues(isAtMost(value, ZERO), mergeValues(isAtMost(ZERO, value), ZERO, literal(-1)), ONE),
   ],
-  trunc: ["number ...ignored", (value) => mergeValues(isAtMost(ZERO, value), floor(value), ceiling(value))],
+  trunc: [
+    "number ...ignored",
+    (value) => mergeValues(isAtMost(ZERO, value), floorNumber(value), ceiling(value)),
+  ],
 });
 
-const NUMBER = builtInFunctions("Number", { isInteger: ["number ...ignored", isWhole] });
+const NUMBER = builtInFunctions("Number", { isInteger: ["number ...ignored", isIntegerValue] });
 
 const ARRAY = builtInFunctions("Array", {
   from: [
@@ -153,14 +163,14 @@ const ARRAY = builtInFunctions("Array", {
         : refuseToProve("a proof needs one function as the second argument");
     },
   ],
-  isArray: ["value ...ignored", (value) => mapCases(value, (one) => literal(isArray(one)))],
+  isArray: ["value ...ignored", (value) => mapUnionCases(value, (one) => literal(isArray(one)))],
 });
 
 const OBJECT = builtInFunctions("Object", {
   assign: [
     "object ...object",
     (target, sources: SymbolicArray) => {
-      const object = expectCases(
+      const object = narrowToExpectedCases(
         target,
         "an object",
         (one) => one instanceof SymbolicObject && one.type === "object",
@@ -177,10 +187,10 @@ const OBJECT = builtInFunctions("Object", {
   freeze: [
     "value ...ignored",
     (value) =>
-      mapCases(value, (one) => {
+      mapUnionCases(value, (one) => {
         if (one instanceof SymbolicRecord && one.onAbsence)
           refuseToProve("a body cannot freeze its parameters");
-        if (one instanceof Compound) return one.frozenByModel();
+        if (one instanceof SymbolicCompound) return one.frozenByModel();
         return one instanceof SymbolicObject && !(one instanceof SymbolicFunction)
           ? refuseToProve(`a proof cannot freeze ${one.noun}`)
           : one;
@@ -189,12 +199,16 @@ const OBJECT = builtInFunctions("Object", {
   fromEntries: [
     "pairs",
     (pairs) => {
-      const entries = itemsOf(pairs)
+      const entries = symbolicItemsOf(pairs)
         .fixedItems()
         .map((pair) =>
-          itemsOf(expectCases(pair, "an array", (one) => one instanceof SymbolicArray)).fixedItems(),
+          symbolicItemsOf(
+            narrowToExpectedCases(pair, "an array", (one) => one instanceof SymbolicArray),
+          ).fixedItems(),
         );
-      return new SymbolicRecord(entries.map(([name, value]) => [fixedText(concatenate([name])), value]));
+      return new SymbolicRecord(
+        entries.map(([name, value]) => [requireConstantString(concatenateAsString([name])), value]),
+      );
     },
   ],
   keys: ["object ...ignored", (object) => entriesOf(object, (name) => name)],
@@ -207,9 +221,9 @@ const JSON_FUNCTIONS = builtInFunctions("JSON", {
     (value, replacer, indent) => {
       if (replacer !== undefined && replacer !== null) refuseToProve("a proof cannot follow a replacer");
       for (const given of [value, indent]) requirePrintable(given);
-      return mapCases(value, (one) => {
-        if (["undefined", "function"].includes(typeOf(one))) return undefined;
-        return indent === undefined ? stringifyValue(one) : NON_EMPTY_TEXT;
+      return mapUnionCases(value, (one) => {
+        if (["undefined", "function"].includes(javaScriptTypeOf(one))) return undefined;
+        return indent === undefined ? stringifyValue(one) : NON_EMPTY_OPAQUE_TEXT;
       });
     },
   ],
@@ -228,7 +242,7 @@ const CONVERSIONS = builtInFunctions("globalThis", {
   Number: [
     "value ...ignored",
     (value) =>
-      mapCases(value, (one) =>
+      mapUnionCases(value, (one) =>
         valueKindOf(one) === "Name"
           ? applyToConstants("Number", [one], Number)
           : applyUnaryOperator("+", one),
@@ -241,22 +255,27 @@ const NEW = builtInFunctions("new", {
     "pairs?",
     (pairs) => {
       const entryOf = (pair: Value): Value => {
-        const both = itemsOf(expectCases(pair, "an array", (one) => one instanceof SymbolicArray));
-        return LocalMap.entry(both.at(ZERO), both.at(ONE));
+        const both = symbolicItemsOf(
+          narrowToExpectedCases(pair, "an array", (one) => one instanceof SymbolicArray),
+        );
+        return SymbolicLocalMap.entry(both.at(ZERO), both.at(ONE));
       };
-      return new LocalMap(pairs === undefined ? SymbolicArray.of([]) : mapList(itemsOf(pairs), entryOf));
+      return new SymbolicLocalMap(
+        pairs === undefined ? SymbolicArray.of([]) : mapList(symbolicItemsOf(pairs), entryOf),
+      );
     },
   ],
   Set: [
     "items?",
-    (items) => new LocalSet(items === undefined ? SymbolicArray.of([]) : concatLists(itemsOf(items))),
+    (items) =>
+      new SymbolicLocalSet(items === undefined ? SymbolicArray.of([]) : concatLists(symbolicItemsOf(items))),
   ],
   Array: [
     "number",
     (given) => {
       const length = integerTermOf(given);
       noteHazard("throws", lessThan(length, ZERO), "the length of an array cannot be negative");
-      return new SparseArray(length);
+      return new SymbolicSparseArray(length);
     },
   ],
 });
@@ -284,7 +303,7 @@ const GLOBALS = new Map<string, Value>([
   ["console", new Namespace("console", CONSOLE)],
 ]);
 
-export function globalNamed(name: string): Value {
+export function symbolicGlobalNamed(name: string): Value {
   if (!GLOBALS.has(name))
     refuseToProve(
       `a proof cannot follow ${name}; of the global names it knows ${[...GLOBALS.keys()].join(", ")}`,
@@ -292,13 +311,13 @@ export function globalNamed(name: string): Value {
   return GLOBALS.get(name);
 }
 
-export const refuseNew = (name: string): never =>
+export const refuseNewExpression = (name: string): never =>
   refuseToProve(
     `a proof cannot follow new ${name}: use an array with filter, some or every, or a plain object`,
   );
 
 /** `new callee(...given)` */
-export function construct(callee: Value, given: SymbolicArray): Value {
+export function evaluateNewExpression(callee: Value, given: SymbolicArray): Value {
   const name = callee instanceof Constructor ? callee.name : "on a class of the model";
-  return (NEW.get(name) ?? refuseNew(name)).call(undefined, given);
+  return (NEW.get(name) ?? refuseNewExpression(name)).call(undefined, given);
 }

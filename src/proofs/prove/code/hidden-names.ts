@@ -7,9 +7,14 @@
 import type { Debugger } from "node:inspector";
 import type { AnyNode } from "acorn";
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { parse } from "../../../base/javascript/parse.ts";
+import { parseJavaScript } from "../../../base/javascript/parse.ts";
 import { resolveNames } from "../../../base/javascript/scopes.ts";
-import { childrenOf, isFunction, namesIn, nodesIn } from "../../../base/javascript/syntax-tree.ts";
+import {
+  allSyntaxNodesIn,
+  childrenOf,
+  isFunction,
+  namesBoundByPattern,
+} from "../../../base/javascript/syntax-tree.ts";
 import { postToInspector, withRemoteObject } from "../../../search/explore/calls/own-inspector.ts";
 
 interface NamedExpression {
@@ -57,8 +62,8 @@ const OPTIONS = {
 } as const;
 
 function findNames(script: string): ScriptNames {
-  const program = parse(script, OPTIONS);
-  const nodes = nodesIn(program);
+  const program = parseJavaScript(script, OPTIONS);
+  const nodes = allSyntaxNodesIn(program);
   const expressions = nodes.flatMap((node) =>
     node.type === "FunctionExpression" && node.id
       ? [{ name: node.id.name, text: script.slice(node.start, node.end) }]
@@ -82,26 +87,26 @@ function findNames(script: string): ScriptNames {
 }
 
 const declaredBy = (node: AnyNode): string[] =>
-  node.type === "VariableDeclaration" ? node.declarations.flatMap(({ id }) => namesIn(id)) : [];
+  node.type === "VariableDeclaration" ? node.declarations.flatMap(({ id }) => namesBoundByPattern(id)) : [];
 
 /** The names that a node declares other than in a block, where a function may see them although they get no value. */
 function uninitializedNamesIn(node: AnyNode): string[] {
-  const hasFunction = (...parts: AnyNode[]): boolean => parts.flatMap(nodesIn).some(isFunction);
+  const hasFunction = (...parts: AnyNode[]): boolean => parts.flatMap(allSyntaxNodesIn).some(isFunction);
   switch (node.type) {
     case "SwitchCase":
       return node.consequent.flatMap(declaredBy);
     case "ClassDeclaration":
     case "ClassExpression":
-      return namesIn(node.id);
+      return namesBoundByPattern(node.id);
     case "ForOfStatement":
     case "ForInStatement":
       return hasFunction(node.left, node.right) ? declaredBy(node.left) : [];
     case "ForStatement":
       return node.init && hasFunction(node.init) ? declaredBy(node.init) : [];
     case "CatchClause":
-      return namesIn(node.param);
+      return namesBoundByPattern(node.param);
     default:
-      return isFunction(node) && hasFunction(...node.params) ? node.params.flatMap(namesIn) : [];
+      return isFunction(node) && hasFunction(...node.params) ? node.params.flatMap(namesBoundByPattern) : [];
   }
 }
 
@@ -111,10 +116,10 @@ function isSkippableIn(block: readonly AnyNode[], name: string, program: AnyNode
   if (at < 0) return false;
   // Nearly any statement may jump, if only by an exception.
   const earlier = block.filter(({ type }, i) => i <= at || type === "FunctionDeclaration");
-  const functions = earlier.flatMap(nodesIn).filter(isFunction);
+  const functions = earlier.flatMap(allSyntaxNodesIn).filter(isFunction);
   const { uses } = resolveNames(program);
   const declarators = childrenOf(block[at]!);
-  return functions.flatMap(nodesIn).some((node) => {
+  return functions.flatMap(allSyntaxNodesIn).some((node) => {
     const variable = uses.get(node)?.variable;
     return variable?.name === name && variable.declarations.some((one) => declarators.includes(one));
   });

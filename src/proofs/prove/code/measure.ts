@@ -5,13 +5,18 @@
 
 import type { AnyNode, DoWhileStatement, Expression, ForStatement, WhileStatement } from "acorn";
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { assignedPatternOf, isFunction, namesIn, nodesIn } from "../../../base/javascript/syntax-tree.ts";
-import { atMost, greatest, ite } from "../logic/formulas.ts";
+import {
+  allSyntaxNodesIn,
+  assignedPatternOf,
+  isFunction,
+  namesBoundByPattern,
+} from "../../../base/javascript/syntax-tree.ts";
+import { atMost, ite, maxTerm } from "../logic/formulas.ts";
 import { linearForm, minus, plus, plusConstant, times } from "../logic/sums.ts";
 import { type Term, ZERO } from "../logic/term.ts";
-import { captureNotes } from "../values/execution.ts";
-import { withoutEffects } from "../values/journal.ts";
-import { casesOf, isNullish, type Value, valueKindOf } from "../values/value.ts";
+import { captureExecutionNotes } from "../values/execution.ts";
+import { runWithoutSideEffects } from "../values/journal.ts";
+import { isNullish, unionCasesOf, type Value, valueKindOf } from "../values/value.ts";
 import { evaluateExpression } from "./expressions.ts";
 import type { LexicalScope } from "./scope.ts";
 
@@ -25,12 +30,14 @@ export const conjunctsIn = (test: Expression): Expression[] =>
 
 /** What some code assigns or updates. */
 export const assignedPatternsIn = (code: AnyNode): AnyNode[] =>
-  nodesIn(code).flatMap((node) => assignedPatternOf(node) ?? []);
+  allSyntaxNodesIn(code).flatMap((node) => assignedPatternOf(node) ?? []);
 
 /** The variables, and the names of the fields, that some code assigns. */
 export const assignedNamesIn = (code: AnyNode): string[] =>
   assignedPatternsIn(code).flatMap((target) =>
-    target.type === "ArrayPattern" || target.type === "ObjectPattern" ? namesIn(target) : summandsIn(target),
+    target.type === "ArrayPattern" || target.type === "ObjectPattern"
+      ? namesBoundByPattern(target)
+      : summandsIn(target),
   );
 
 function summandsIn(node: AnyNode): string[] {
@@ -43,7 +50,7 @@ function summandsIn(node: AnyNode): string[] {
 const candidates = new WeakMap<LoopStatement, readonly Expression[]>();
 
 /** @returns `undefined` if the test compares no whole numbers */
-export function measureOf(loop: LoopStatement, scope: LexicalScope): LoopMeasure | undefined {
+export function loopMeasureOf(loop: LoopStatement, scope: LexicalScope): LoopMeasure | undefined {
   const found = getOrCreate(candidates, loop, () => candidatesIn(loop)).find(
     (test) => gapIn(test, scope) !== undefined,
   );
@@ -54,7 +61,7 @@ export function measureOf(loop: LoopStatement, scope: LexicalScope): LoopMeasure
 function candidatesIn(loop: LoopStatement): Expression[] {
   const update = loop.type === "ForStatement" ? loop.update : undefined;
   // A function from the update would share its variables with the next iteration.
-  if (!loop.test || (update && nodesIn(update).some(isFunction))) return [];
+  if (!loop.test || (update && allSyntaxNodesIn(update).some(isFunction))) return [];
   const assigned = [update, loop.body].flatMap((code) => (code ? assignedNamesIn(code) : []));
   const rankOf = (test: Expression): number => {
     const at = assigned.findIndex((name) => sidesOf(test).flatMap(summandsIn).includes(name));
@@ -72,13 +79,13 @@ const sidesOf = (test: Expression): AnyNode[] =>
     : [test];
 
 const numberIn = (value: Value): Term | undefined =>
-  casesOf(value).find((one) => valueKindOf(one.value) === "Int")?.value as Term | undefined;
+  unionCasesOf(value).find((one) => valueKindOf(one.value) === "Int")?.value as Term | undefined;
 
 /** How far a comparison is from failing. */
 function gapIn(test: Expression, scope: LexicalScope): Term | undefined {
   const peek = (node: AnyNode): Value =>
-    captureNotes(() =>
-      withoutEffects(
+    captureExecutionNotes(() =>
+      runWithoutSideEffects(
         () => evaluateExpression(node as Expression, scope),
         "a proof needs a test of this loop that changes nothing",
       ),
@@ -91,7 +98,7 @@ function gapIn(test: Expression, scope: LexicalScope): Term | undefined {
   if (left && test.operator[0] === "!" && (sides[1] === null || sides[1] === undefined))
     return ite(isNullish(sides[0]), ZERO, plusConstant(left, 1));
   if (left === undefined || right === undefined) return undefined;
-  if (test.operator[0] === "!") return greatest(minus(left, right), minus(right, left));
+  if (test.operator[0] === "!") return maxTerm(minus(left, right), minus(right, left));
   return plusConstant(
     test.operator[0] === "<" ? minus(right, left) : minus(left, right),
     test.operator.length - 1,

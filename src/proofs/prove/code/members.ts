@@ -3,32 +3,32 @@
 import { equals } from "../logic/formulas.ts";
 import { literal, Term, TRUE } from "../logic/term.ts";
 import { type BuiltInTable, builtInMethods, lookUpBuiltIn } from "../values/built-in.ts";
-import { noteHazard, refuseToProve, runWhere } from "../values/execution.ts";
+import { noteHazard, refuseToProve, runUnderCondition } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
-import { numberValue, splitByValue } from "../values/numbers.ts";
+import { caseSplitOnTerm, numberValue } from "../values/numbers.ts";
 import {
-  expectCases,
-  mapCases,
-  NEVER,
-  nounOf,
-  type SingleValue,
+  describeValueKind,
+  mapUnionCases,
+  type NonUnionValue,
+  narrowToExpectedCases,
   type SymbolicObject,
+  UNREACHABLE_VALUE,
   type Value,
 } from "../values/value.ts";
-import { readArray, writeArray } from "./array-methods.ts";
+import { readArrayMember, writeArrayMember } from "./array-methods.ts";
 
 function atMember(
   object: Value,
   key: Value,
   use: (object: Term | SymbolicObject, key: Term) => Value,
 ): Value {
-  return mapCases(object, (one) =>
-    mapCases(
-      expectCases(key, "a number or a string", (part) => part instanceof Term),
+  return mapUnionCases(object, (one) =>
+    mapUnionCases(
+      narrowToExpectedCases(key, "a number or a string", (part) => part instanceof Term),
       (name) => {
         if (one !== null && one !== undefined) return use(one, name as Term);
         noteHazard("throws", TRUE, `${one} has no field ${(name as Term).literal ?? "at all"}`);
-        return NEVER;
+        return UNREACHABLE_VALUE;
       },
     ),
   );
@@ -37,7 +37,7 @@ function atMember(
 export function readMember(object: Value, key: Value): Value {
   return atMember(object, key, (one, name) => {
     if (one instanceof Term) return readPrimitive(one, name);
-    return one instanceof SymbolicArray ? readArray(one, name) : one.read(name);
+    return one instanceof SymbolicArray ? readArrayMember(one, name) : one.read(name);
   });
 }
 
@@ -45,8 +45,8 @@ export const readNamedMember = (object: Value, name: string): Value => readMembe
 
 export function writeMember(object: Value, key: Value, value: Value): void {
   atMember(object, key, (one, name) => {
-    if (one instanceof Term) refuseToProve(`a proof cannot assign to a field of ${nounOf(one)}`);
-    return void (one instanceof SymbolicArray ? writeArray(one, name, value) : one.write(name, value));
+    if (one instanceof Term) refuseToProve(`a proof cannot assign to a field of ${describeValueKind(one)}`);
+    return void (one instanceof SymbolicArray ? writeArrayMember(one, name, value) : one.write(name, value));
   });
 }
 
@@ -58,12 +58,12 @@ export function applyToConstants(
 ): Value {
   const open = values.findIndex((value) => !(value instanceof Term) || value.literal === undefined);
   if (open < 0) return runNatively(what, () => code(...values.map((value) => (value as Term).literal)));
-  return mapCases(values[open], (one) => {
+  return mapUnionCases(values[open], (one) => {
     const result =
       one instanceof Term
-        ? splitByValue(one, (constant) => {
+        ? caseSplitOnTerm(one, (constant) => {
             const own = (): Value => applyToConstants(what, values.with(open, constant), code);
-            return SymbolicArray.of([runWhere(equals(one, constant), own, NEVER)]);
+            return SymbolicArray.of([runUnderCondition(equals(one, constant), own, UNREACHABLE_VALUE)]);
           })
         : undefined;
     if (result === undefined)
@@ -80,12 +80,12 @@ function runNatively(what: string, code: () => unknown): Value {
     result = code();
   } catch (error) {
     noteHazard("throws", TRUE, `${what} throws ${error}`);
-    return NEVER;
+    return UNREACHABLE_VALUE;
   }
   return primitive(what, result);
 }
 
-function primitive(what: string, value: unknown): SingleValue {
+function primitive(what: string, value: unknown): NonUnionValue {
   if (typeof value === "number") return numberValue(value);
   if (typeof value === "string" || typeof value === "boolean") return literal(value);
   if (Array.isArray(value)) return SymbolicArray.of(value.map((item) => primitive(what, item)));
@@ -94,8 +94,8 @@ function primitive(what: string, value: unknown): SingleValue {
 
 /** The methods of a primitive are JavaScript's own, which run on each value that it can have. */
 function realMethods(noun: string, sample: unknown, names: string): BuiltInTable {
-  const receive = (self: SingleValue): Term | undefined =>
-    self instanceof Term && nounOf(self) === noun ? self : undefined;
+  const receive = (self: NonUnionValue): Term | undefined =>
+    self instanceof Term && describeValueKind(self) === noun ? self : undefined;
   const entries = names.split(/\s+/).map((name) => {
     const method: (...given: unknown[]) => unknown = Object(sample)[name];
     const run = (self: Term, given: SymbolicArray): Value =>
@@ -122,7 +122,7 @@ function readPrimitive(term: Term, key: Term): Value {
   const sample = Object({ Bool: true, Int: 0 }[term.sort] ?? "");
   if (key.sort === "Int" || (term.sort === "Name" && /^(length|\d+)$/.test(String(key.literal))))
     return applyToConstants(
-      `${key.literal ?? "an index"} of ${nounOf(term)}`,
+      `${key.literal ?? "an index"} of ${describeValueKind(term)}`,
       [term, key],
       (own, name) => Object(own)[name as string],
     );

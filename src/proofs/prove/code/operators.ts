@@ -1,30 +1,30 @@
 /** The unary and binary operators of JavaScript, on symbolic values. */
 
-import { and, greatest, ite, not, or } from "../logic/formulas.ts";
+import { and, ite, maxTerm, not, or } from "../logic/formulas.ts";
 import { minus, quotient } from "../logic/sums.ts";
 import { literal, ONE, subterms, type Term, ZERO } from "../logic/term.ts";
 import { strictEquals } from "../values/equality.ts";
-import { noteHazard, noteLimit, refuseToProve } from "../values/execution.ts";
+import { noteHazard, noteTranslationLimit, refuseToProve } from "../values/execution.ts";
 import {
   addNumbers,
-  divide,
+  divideNumbers,
   isAtMost,
-  multiply,
   multiplyNumbers,
+  multiplyTerms,
   negateNumber,
   remainder,
 } from "../values/numbers.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { concatenate } from "../values/texts.ts";
+import { concatenateAsString } from "../values/texts.ts";
 import {
-  fixedText,
-  holdsForCase,
+  activeCaseSatisfies,
+  describeValueKind,
   integerTermOf,
   isNullish,
   isTruthy,
-  mapCases,
-  nounOf,
-  typeOf,
+  javaScriptTypeOf,
+  mapUnionCases,
+  requireConstantString,
   type Value,
   valueKindOf,
 } from "../values/value.ts";
@@ -36,13 +36,13 @@ export function applyUnaryOperator(operator: string, value: Value): Value {
     case "-":
       return negateNumber(value);
     case "+":
-      return mapCases(value, (one) =>
+      return mapUnionCases(value, (one) =>
         valueKindOf(one) === "Bool" ? ite(one as Term, ONE, ZERO) : integerTermOf(one),
       );
     case "void":
       return undefined;
     case "typeof":
-      return mapCases(value, (one) => literal(typeOf(one)));
+      return mapUnionCases(value, (one) => literal(javaScriptTypeOf(one)));
     default:
       return refuseToProve(`a proof cannot follow the operator ${operator}`);
   }
@@ -66,9 +66,11 @@ export function applyBinaryOperator(operator: string, a: Value, b: Value): Value
     case ">":
       return not(isAtMost(a, b));
     case "+":
-      return mapCases(a, (one) =>
-        mapCases(b, (other) =>
-          [one, other].map(typeOf).includes("string") ? concatenate([one, other]) : addNumbers(one, other),
+      return mapUnionCases(a, (one) =>
+        mapUnionCases(b, (other) =>
+          [one, other].map(javaScriptTypeOf).includes("string")
+            ? concatenateAsString([one, other])
+            : addNumbers(one, other),
         ),
       );
     case "-":
@@ -76,14 +78,14 @@ export function applyBinaryOperator(operator: string, a: Value, b: Value): Value
     case "*":
       return multiplyNumbers(a, b);
     case "/":
-      return divide(a, b);
+      return divideNumbers(a, b);
     case "%":
       return remainder(integerTermOf(a), integerTermOf(b));
     case "in":
-      return mapCases(b, (one) =>
+      return mapUnionCases(b, (one) =>
         one instanceof SymbolicRecord
-          ? literal(one.has(fixedText(a)))
-          : refuseToProve(`a proof cannot use "in" on ${nounOf(one)}`),
+          ? literal(one.has(requireConstantString(a)))
+          : refuseToProve(`a proof cannot use "in" on ${describeValueKind(one)}`),
       );
     default:
       return onConstant(operator, integerTermOf(a), integerTermOf(b));
@@ -91,8 +93,8 @@ export function applyBinaryOperator(operator: string, a: Value, b: Value): Value
 }
 
 function looselyEqual(a: Value, b: Value): Term {
-  const isMixed = holdsForCase(a, (one) =>
-    holdsForCase(b, (other) => literal(typeOf(one) !== typeOf(other))),
+  const isMixed = activeCaseSatisfies(a, (one) =>
+    activeCaseSatisfies(b, (other) => literal(javaScriptTypeOf(one) !== javaScriptTypeOf(other))),
   );
   noteHazard(
     "limit",
@@ -123,14 +125,14 @@ function onConstant(operator: string, a: Term, b: Term): Term {
   if (operator === "**" && right !== undefined && right >= 0 && right <= HIGHEST_POWER)
     return Array<Term>(right)
       .fill(a)
-      .reduce((power, factor) => multiply(power, factor), ONE);
+      .reduce((power, factor) => multiplyTerms(power, factor), ONE);
   const isSmall = subterms([a]).every(({ details: { value, factors = [] } }) =>
     [value, ...factors].every((one) => typeof one !== "number" || Math.abs(one) < LARGEST_SHIFTED),
   );
   if (operator === ">>" && isSmall && right !== undefined && right >= 0 && right < 31) {
     const message =
       "the number before >> can exceed 32 bits, and then it overflows: divide, and use Math.floor";
-    noteLimit(greatest(a, minus(literal(-1), a)), 2 ** 31 - 1, message);
+    noteTranslationLimit(maxTerm(a, minus(literal(-1), a)), 2 ** 31 - 1, message);
     return quotient(a, 2 ** right);
   }
   return refuseToProve(

@@ -11,24 +11,24 @@ import type {
   Property,
 } from "acorn";
 import { literal } from "../logic/term.ts";
-import { noteCondition, noteHazard, refuseToProve } from "../values/execution.ts";
+import { noteConditionBranches, noteHazard, refuseToProve } from "../values/execution.ts";
 import type { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { concatenate } from "../values/texts.ts";
+import { concatenateAsString } from "../values/texts.ts";
 import {
-  expectCases,
-  fixedText,
-  holdsForCase,
+  activeCaseSatisfies,
   isNullish,
-  mapCases,
+  mapUnionCases,
+  narrowToExpectedCases,
+  requireConstantString,
   SymbolicObject,
   type Value,
 } from "../values/value.ts";
-import { itemsOf, sliceList } from "./lists.ts";
+import { sliceList, symbolicItemsOf } from "./lists.ts";
 import { readNamedMember } from "./members.ts";
 
 /** What a pattern needs from the code around it. */
-export interface PatternTarget {
+export interface DestructuringContext {
   evaluate(expression: Expression): Value;
   /** Evaluates the object and the key of a target.  @returns what stores a value there */
   target(node: Identifier | MemberExpression): (value: Value) => void;
@@ -36,13 +36,15 @@ export interface PatternTarget {
 
 export function evaluateKey(
   { key, computed }: Property | AssignmentProperty,
-  evaluate: PatternTarget["evaluate"],
+  evaluate: DestructuringContext["evaluate"],
 ): string {
-  return key.type === "Identifier" && !computed ? key.name : fixedText(concatenate([evaluate(key)]));
+  return key.type === "Identifier" && !computed
+    ? key.name
+    : requireConstantString(concatenateAsString([evaluate(key)]));
 }
 
 /** @param read gives the value. As in JavaScript, it runs once a target is evaluated */
-export function destructure(pattern: Pattern, read: () => Value, to: PatternTarget): void {
+export function destructure(pattern: Pattern, read: () => Value, to: DestructuringContext): void {
   switch (pattern.type) {
     case "Identifier":
     case "MemberExpression":
@@ -52,7 +54,7 @@ export function destructure(pattern: Pattern, read: () => Value, to: PatternTarg
       destructure(pattern.left, () => orDefault(read(), pattern.right, to), to);
       break;
     case "ArrayPattern":
-      destructureArray(pattern, itemsOf(read()), to);
+      destructureArray(pattern, symbolicItemsOf(read()), to);
       break;
     case "ObjectPattern":
       destructureObject(pattern, read(), to);
@@ -62,15 +64,15 @@ export function destructure(pattern: Pattern, read: () => Value, to: PatternTarg
   }
 }
 
-function orDefault(value: Value, otherwise: Expression, to: PatternTarget): Value {
-  noteCondition(
-    holdsForCase(value, (one) => literal(one === undefined)),
+function orDefault(value: Value, otherwise: Expression, to: DestructuringContext): Value {
+  noteConditionBranches(
+    activeCaseSatisfies(value, (one) => literal(one === undefined)),
     "the need for a default",
   );
-  return mapCases(value, (one) => (one === undefined ? to.evaluate(otherwise) : one));
+  return mapUnionCases(value, (one) => (one === undefined ? to.evaluate(otherwise) : one));
 }
 
-function destructureArray({ elements }: ArrayPattern, items: SymbolicArray, to: PatternTarget): void {
+function destructureArray({ elements }: ArrayPattern, items: SymbolicArray, to: DestructuringContext): void {
   const { version } = items;
   for (const [i, element] of elements.entries()) {
     const read = (): Value => {
@@ -83,12 +85,12 @@ function destructureArray({ elements }: ArrayPattern, items: SymbolicArray, to: 
   }
 }
 
-function destructureObject({ properties }: ObjectPattern, value: Value, to: PatternTarget): void {
+function destructureObject({ properties }: ObjectPattern, value: Value, to: DestructuringContext): void {
   if (properties.length === 0) noteHazard("throws", isNullish(value), "this cannot be taken apart");
   const taken: string[] = [];
   const rest = (): Value =>
-    mapCases(
-      expectCases(value, "an object", (one) => one instanceof SymbolicObject),
+    mapUnionCases(
+      narrowToExpectedCases(value, "an object", (one) => one instanceof SymbolicObject),
       (one) =>
         new SymbolicRecord((one as SymbolicObject).entries().filter(([name]) => !taken.includes(name))),
     );

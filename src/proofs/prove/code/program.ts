@@ -2,33 +2,33 @@
 
 import { types } from "node:util";
 import type { AnyNode, Function as FunctionNode, TryStatement } from "acorn";
-import { outerWriteIn } from "../../../base/javascript/outer-writes.ts";
-import { nodesIn } from "../../../base/javascript/syntax-tree.ts";
-import { type AnyType, Place, Scalar } from "../../../modelling/schema/drafts/type.ts";
+import { findOuterVariableWrite } from "../../../base/javascript/outer-writes.ts";
+import { allSyntaxNodesIn } from "../../../base/javascript/syntax-tree.ts";
+import { type AnySchemaType, MutablePartType, Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { literal, type Term, TRUE } from "../logic/term.ts";
-import { callWith, type FunctionSource, SymbolicFunction } from "../values/callable.ts";
+import { callSymbolicWithThis, type FunctionSource, SymbolicFunction } from "../values/callable.ts";
 import {
-  execution,
+  NON_STATE_MUTATION_MESSAGE,
   noteBranch,
-  OUTSIDE_CHANGE_MESSAGE,
   refuseToProve,
+  symbolicExecution,
   Unprovable,
 } from "../values/execution.ts";
-import { BEFORE_PROOF, Journal, MutableCell } from "../values/journal.ts";
+import { ALLOCATED_BEFORE_PROOF, LoopEffectJournal, MutableCell } from "../values/journal.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { Opaque, type Value } from "../values/value.ts";
-import { LocalMap } from "./collections/local-map.ts";
-import { LocalSet } from "./collections/local-set.ts";
+import { OpaqueValue, type Value } from "../values/value.ts";
+import { SymbolicLocalMap } from "./collections/local-map.ts";
+import { SymbolicLocalSet } from "./collections/local-set.ts";
 import { declarePattern, evaluateExpression } from "./expressions.ts";
-import { globalNamed } from "./globals.ts";
+import { symbolicGlobalNamed } from "./globals.ts";
 import { sliceList } from "./lists.ts";
-import { type RealFunction, reflect } from "./reflection.ts";
+import { type RealFunction, reflectFunction } from "./reflection.ts";
 import { type EnclosingFunction, LexicalScope } from "./scope.ts";
 import { runBody } from "./statements.ts";
 
-export class JavaScriptProgram {
+export class SymbolicValueLifter {
   readonly #values = new Map<unknown, Value>();
   readonly #known: (real: object) => Value;
 
@@ -42,20 +42,22 @@ export class JavaScriptProgram {
     if (typeof real === "boolean" || typeof real === "string") return literal(real);
     if (typeof real === "number" && (Number.isSafeInteger(real) || Math.abs(real) === Infinity))
       return numberValue(real);
-    if (Object(real) !== real) return new Opaque(`the ${typeof real} ${String(real)}`, typeof real);
+    if (Object(real) !== real) return new OpaqueValue(`the ${typeof real} ${String(real)}`, typeof real);
     if (!this.#values.has(real)) {
-      this.#values.set(real, new Opaque("an object that contains itself"));
+      this.#values.set(real, new OpaqueValue("an object that contains itself"));
       this.#values.set(
         real,
-        Journal.outside(() => this.#known(real as object) ?? this.#objectValue(real as object)),
+        LoopEffectJournal.outside(() => this.#known(real as object) ?? this.#objectValue(real as object)),
       );
     }
     return this.#values.get(real);
   }
 
   /** The real types that the code has named so far. */
-  get namedTypes(): AnyType[] {
-    return [...this.#values.keys()].filter((real) => real instanceof Scalar || real instanceof Place);
+  get namedTypes(): AnySchemaType[] {
+    return [...this.#values.keys()].filter(
+      (real) => real instanceof Scalar || real instanceof MutablePartType,
+    );
   }
 
   /** Whether the code has named an object without a prototype, which is read as a plain one. */
@@ -79,10 +81,10 @@ export class JavaScriptProgram {
   }
 
   #objectValue(real: object): Value {
-    if (hasProxy(real)) return new Opaque("a proxy", typeof real);
+    if (hasProxy(real)) return new OpaqueValue("a proxy", typeof real);
     if (Symbol.isConcatSpreadable in real)
       refuseToProve("a proof cannot follow an object with Symbol.isConcatSpreadable");
-    if (types.isBoxedPrimitive(real)) return new Opaque("a boxed value");
+    if (types.isBoxedPrimitive(real)) return new OpaqueValue("a boxed value");
     if (typeof real === "function") return new Closure(() => this.#readFunction(real as RealFunction));
     const fields = Object.getOwnPropertyDescriptors(real);
     const names = Reflect.ownKeys(fields).filter((name) => !(Array.isArray(real) && name === "length"));
@@ -92,17 +94,19 @@ export class JavaScriptProgram {
     const kind = builtInClassOf(real);
     if (Array.isArray(real)) {
       const isDense = names.length === real.length && names.every((name, i) => name === String(i));
-      if (!isData || !isDense || kind !== "Array") return new Opaque("an array with holes or fields");
+      if (!isData || !isDense || kind !== "Array") return new OpaqueValue("an array with holes or fields");
       return SymbolicArray.of(real.map((item) => this.valueOf(item)))
         .noted()
         .frozen();
     }
     const listOf = (items: Value[]): SymbolicArray => SymbolicArray.of(items).frozen();
     if (names.length === 0 && kind === "Set" && types.isSet(real))
-      return new LocalSet(listOf([...real].map((item) => this.valueOf(item))));
+      return new SymbolicLocalSet(listOf([...real].map((item) => this.valueOf(item))));
     if (names.length === 0 && kind === "Map" && types.isMap(real))
-      return new LocalMap(
-        listOf([...real].map(([key, value]) => LocalMap.entry(this.valueOf(key), this.valueOf(value)))),
+      return new SymbolicLocalMap(
+        listOf(
+          [...real].map(([key, value]) => SymbolicLocalMap.entry(this.valueOf(key), this.valueOf(value))),
+        ),
       );
     if (!isData || kind !== "Object") return new Instance(real, this);
     return new SymbolicRecord(
@@ -113,7 +117,7 @@ export class JavaScriptProgram {
   /** Reads the syntax and the closure of a real function.  @throws Unprovable if the interpreter cannot follow it */
   #readFunction(real: RealFunction): Definition {
     const reflection =
-      reflect(real) ??
+      reflectFunction(real) ??
       refuseToProve(
         `a proof cannot follow ${real.name || "this function"}, which has no source in JavaScript`,
       );
@@ -121,8 +125,8 @@ export class JavaScriptProgram {
       refuseToProve(`a proof cannot follow ${real.name || "a function"} within a with statement`);
     // Such a line need not run to do harm: after `sizes ??= …` has run at the first bounds, a proof and its check would both
     // take that value for the one of all sizes.
-    const write = outerWriteIn(reflection.syntax);
-    if (write !== undefined) throw new Unprovable(reflection.placeOf(write), OUTSIDE_CHANGE_MESSAGE);
+    const write = findOuterVariableWrite(reflection.syntax);
+    if (write !== undefined) throw new Unprovable(reflection.placeOf(write), NON_STATE_MUTATION_MESSAGE);
     const scopeOf = (name: string) => reflection.scopes.find((one) => Object.hasOwn(one, name));
     const surroundings: EnclosingFunction = {
       find: (name) => {
@@ -133,8 +137,12 @@ export class JavaScriptProgram {
           refuseToProve(`a proof cannot tell what ${name} means in a function that eval has made`);
         if (reflection.isHidden(name))
           refuseToProve(`a proof cannot tell whether ${name} is the function around this one: rename that`);
-        if (scope && scope[name] === undefined && reflection.mayBeUnset(name)) execution.doubts.add("unset");
-        return new MutableCell(scope ? this.valueOf(scope[name]) : globalNamed(name), BEFORE_PROOF);
+        if (scope && scope[name] === undefined && reflection.mayBeUnset(name))
+          symbolicExecution.doubts.add("unset");
+        return new MutableCell(
+          scope ? this.valueOf(scope[name]) : symbolicGlobalNamed(name),
+          ALLOCATED_BEFORE_PROOF,
+        );
       },
       placeOf: reflection.placeOf,
       close: (syntax, scope) => new Closure(() => ({ syntax, scope })),
@@ -147,12 +155,12 @@ export class JavaScriptProgram {
 }
 
 /** A module or an instance of a class. Its fields are read when they are needed. */
-class Instance extends Opaque {
+class Instance extends OpaqueValue {
   override readonly isExact = true;
   readonly #real: object;
-  readonly #program: JavaScriptProgram;
+  readonly #program: SymbolicValueLifter;
 
-  constructor(real: object, program: JavaScriptProgram) {
+  constructor(real: object, program: SymbolicValueLifter) {
     super(`an instance of ${real.constructor?.name ?? "a module"}`);
     this.#real = real;
     this.#program = program;
@@ -166,7 +174,7 @@ class Instance extends Opaque {
       return this.#program.valueOf(Reflect.get(this.#real, name));
     // The getter is interpreted, since it may count or read a clock, and one real call would then stand for all.
     const code = isModule(this.#real) ? this.#program.exportOf(getter) : this.#program.valueOf(getter);
-    return callWith(code, this, SymbolicArray.of([]));
+    return callSymbolicWithThis(code, this, SymbolicArray.of([]));
   }
 }
 
@@ -188,12 +196,12 @@ const isModule = (real: object): boolean =>
 function isPlainExport({ block, handler, finalizer }: TryStatement): boolean {
   const isSimple = ({ type }: AnyNode): boolean =>
     /^(BlockStatement|ReturnStatement|MemberExpression|Identifier|Literal)$/.test(type);
-  return !finalizer && handler?.body.body.length === 0 && nodesIn(block).every(isSimple);
+  return !finalizer && handler?.body.body.length === 0 && allSyntaxNodesIn(block).every(isSimple);
 }
 
 /** Whether a getter is built in, such as the `length` of a typed array. A bound function has no source either, but another name. */
 const isBuiltIn = (getter: RealFunction, name: string): boolean =>
-  !types.isProxy(getter) && getter.name === `get ${name}` && reflect(getter) === undefined;
+  !types.isProxy(getter) && getter.name === `get ${name}` && reflectFunction(getter) === undefined;
 
 function getterOf(real: object | null, name: string): RealFunction | undefined {
   if (real === null) return undefined;
@@ -244,20 +252,20 @@ class Closure extends SymbolicFunction {
   }
 
   call(self: Value, given: SymbolicArray): Value {
-    const { place } = execution;
+    const { place } = symbolicExecution;
     const { syntax, scope: outer, isAmbiguous } = this.#defined;
     const scope = new LexicalScope(outer);
     if (syntax.async || syntax.generator)
       refuseToProve("a proof cannot follow an async function or a generator");
     if (this.#depth >= MAX_NESTED_CALLS)
       refuseToProve("a proof cannot follow recursion of unknown depth: write a loop over an array");
-    if (execution.entered.length < MAX_NOTED_CALLS)
-      execution.entered.push(scope.surroundings.placeOf(syntax));
+    if (symbolicExecution.entered.length < MAX_NOTED_CALLS)
+      symbolicExecution.entered.push(scope.surroundings.placeOf(syntax));
     // A conditional call counts as a branch of its own. If shared code makes the call, another caller may have covered that code's branch.
-    if (execution.path !== TRUE)
+    if (symbolicExecution.path !== TRUE)
       noteBranch("this function is called", () => TRUE, scope.surroundings.placeOf(syntax), "value");
     if (syntax.type === "FunctionExpression" && syntax.id && !isAmbiguous)
-      scope.declare(syntax.id.name, this, new MutableCell(this, BEFORE_PROOF));
+      scope.declare(syntax.id.name, this, new MutableCell(this, ALLOCATED_BEFORE_PROOF));
     for (const parameter of syntax.params) scope.reserve(parameter);
     if (syntax.type !== "ArrowFunctionExpression") scope.declare("this", self);
     this.#depth++;

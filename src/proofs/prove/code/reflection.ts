@@ -4,21 +4,21 @@ import { isAbsolute } from "node:path";
 import type { AnyNode, Function as FunctionNode, Node } from "acorn";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hashText } from "../../../base/hash-text.ts";
-import { sourceOf } from "../../../base/javascript/function-source.ts";
+import { originalFunctionText } from "../../../base/javascript/function-source.ts";
 import { type ParsedFunction, parseFunction } from "../../../base/javascript/parse.ts";
-import { nodesIn } from "../../../base/javascript/syntax-tree.ts";
+import { allSyntaxNodesIn } from "../../../base/javascript/syntax-tree.ts";
 import { displayPath, isEngineFile } from "../../../modelling/model/stack.ts";
 import {
-  type FunctionFacts,
-  functionFactsOf,
+  inspectV8Function,
   scriptAt,
+  type V8FunctionInternals,
 } from "../../../search/explore/calls/own-inspector.ts";
 import type { CodeLocation } from "../values/execution.ts";
 import { mayBeWithinFunctionNamed, namesOfScript } from "./hidden-names.ts";
 
 export type RealFunction = (...given: never[]) => unknown;
 
-export interface Reflection extends Pick<FunctionFacts, "scopes" | "isInWith"> {
+export interface FunctionReflection extends Pick<V8FunctionInternals, "scopes" | "isInWith"> {
   readonly syntax: FunctionNode;
   /** The expression that was parsed: the function, or an object with it as its method. */
   readonly source: string;
@@ -32,16 +32,16 @@ export interface Reflection extends Pick<FunctionFacts, "scopes" | "isInWith"> {
 }
 
 /** The inspector copies all of the engine's variables for each of its functions. Those that they read stay as they are. */
-const engineFacts = new WeakMap<RealFunction, FunctionFacts>();
+const engineFacts = new WeakMap<RealFunction, V8FunctionInternals>();
 
 /** Each size of a model has new functions with the same texts. */
 const parsedTexts = new Map<string, ParsedFunction | null>();
 const MAX_PARSED_TEXTS = 2000;
 
 /** `undefined` for a class, and for a function without source. */
-export function reflect(code: RealFunction): Reflection | undefined {
+export function reflectFunction(code: RealFunction): FunctionReflection | undefined {
   // The code that the audit has inserted is replaced by blanks, so that columns stay the same.
-  const text = sourceOf(code, (length) => " ".repeat(length));
+  const text = originalFunctionText(code, (length) => " ".repeat(length));
   if (parsedTexts.size > MAX_PARSED_TEXTS) parsedTexts.clear();
   const parsed = getOrCreate(
     parsedTexts,
@@ -50,7 +50,7 @@ export function reflect(code: RealFunction): Reflection | undefined {
   );
   if (parsed === null) return undefined;
   const { syntax, source, offset } = parsed;
-  const facts = engineFacts.get(code) ?? functionFactsOf(code);
+  const facts = engineFacts.get(code) ?? inspectV8Function(code);
   const { start, scopes, isInWith } = facts;
   const isOfModel = !isEngineFile(scriptAt(start)?.file ?? "");
   if (!isOfModel) engineFacts.set(code, facts);
@@ -90,7 +90,7 @@ export function reflect(code: RealFunction): Reflection | undefined {
 
 /** Where an expression begins and ends. The name of a field or a method stands for the whole read or call. */
 function extentOf(node: Node, root: FunctionNode): [start: number, end: number] {
-  const all = nodesIn(root as AnyNode);
+  const all = allSyntaxNodesIn(root as AnyNode);
   const read = all.find((one) => one.type === "MemberExpression" && one.property === node && !one.computed);
   const { start, end } =
     all.find((one) => one.type === "CallExpression" && one.callee === read) ?? read ?? node;
@@ -98,7 +98,7 @@ function extentOf(node: Node, root: FunctionNode): [start: number, end: number] 
 }
 
 /** The place in the original file that comes after `text`, which begins at `start`. */
-function locate(start: FunctionFacts["start"], text: string): string | undefined {
+function locate(start: V8FunctionInternals["start"], text: string): string | undefined {
   const script = scriptAt(start);
   if (script === undefined || start === undefined || isEngineFile(script.file)) return undefined;
   const [line, column] = positionAfter(start, text);
@@ -107,7 +107,7 @@ function locate(start: FunctionFacts["start"], text: string): string | undefined
 }
 
 function positionAfter(
-  start: NonNullable<FunctionFacts["start"]>,
+  start: NonNullable<V8FunctionInternals["start"]>,
   text: string,
 ): [line: number, column: number] {
   const lines = text.split("\n");

@@ -1,16 +1,16 @@
 /** The variables that a piece of code can see. */
 
 import type { Function as FunctionNode, Node, Pattern } from "acorn";
-import { namesIn } from "../../../base/javascript/syntax-tree.ts";
+import { namesBoundByPattern } from "../../../base/javascript/syntax-tree.ts";
 import { not } from "../logic/formulas.ts";
 import type { Term } from "../logic/term.ts";
-import { tick } from "../logic/work.ts";
+import { spendOneWorkStep } from "../logic/work.ts";
 import {
   type CodeLocation,
-  currentBirth,
-  execution,
+  currentAllocationPoint,
   noteHazard,
   refuseToProve,
+  symbolicExecution,
 } from "../values/execution.ts";
 import { MutableCell } from "../values/journal.ts";
 import type { Value } from "../values/value.ts";
@@ -40,7 +40,7 @@ export class LexicalScope {
 
   /** Hides outer variables of the names in a pattern, as a declaration does from the start of its block. */
   reserve(pattern: Pattern, { isConstant = false } = {}): void {
-    for (const name of namesIn(pattern)) {
+    for (const name of namesBoundByPattern(pattern)) {
       this.#cells.set(name, undefined);
       if (isConstant) this.#constants.add(name);
     }
@@ -52,12 +52,12 @@ export class LexicalScope {
 
   #cellFor(name: string, value: Value): MutableCell {
     const guard = this.#constants.has(name) ? () => refuseToProve(`${name} is a constant`) : undefined;
-    return new MutableCell(value, currentBirth(), guard);
+    return new MutableCell(value, currentAllocationPoint(), guard);
   }
 
   /** Notes that a declaration has run only on one path. That matters to a function that outlives this block. */
   restrict(pattern: Pattern, path: Term): void {
-    for (const name of namesIn(pattern)) this.#skippable.set(name, path);
+    for (const name of namesBoundByPattern(pattern)) this.#skippable.set(name, path);
   }
 
   find(name: string): MutableCell {
@@ -90,7 +90,7 @@ export class LexicalScope {
 
   /** Notes that `node` runs now, for messages. */
   visit(node: Node): void {
-    tick();
-    execution.place = this.surroundings.placeOf(node);
+    spendOneWorkStep();
+    symbolicExecution.place = this.surroundings.placeOf(node);
   }
 }

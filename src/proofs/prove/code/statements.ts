@@ -13,30 +13,30 @@ import type {
   VariableDeclaration,
 } from "acorn";
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { childrenOf, isFunction, namesIn } from "../../../base/javascript/syntax-tree.ts";
+import { childrenOf, isFunction, namesBoundByPattern } from "../../../base/javascript/syntax-tree.ts";
 import { and, equals, not, or, simplifyGiven } from "../logic/formulas.ts";
 import { minus } from "../logic/sums.ts";
 import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
-import { iterateAsWritten } from "../loops/iterate.ts";
+import { iterateModelLoop } from "../loops/iterate.ts";
 import type { EarlyExit } from "../loops/pass.ts";
 import { strictEquals } from "../values/equality.ts";
 import {
-  execution,
   noteBranch,
-  noteCondition,
+  noteConditionBranches,
   noteHazard,
   noteLoopCounts,
   refuseToProve,
-  runWhere,
+  runUnderCondition,
+  symbolicExecution,
 } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { interval } from "../values/segment.ts";
+import { integerSpanSegments } from "../values/segment.ts";
 import { firstMatchingValue, isTruthy, type Value } from "../values/value.ts";
 import { countingLoopOf } from "./counting.ts";
 import { declarePattern, evaluateExpression, evaluateTest, syntaxTypeInWords } from "./expressions.ts";
-import { itemsOf } from "./lists.ts";
-import { isNonNegative, type LoopMeasure, type LoopStatement, measureOf } from "./measure.ts";
+import { symbolicItemsOf } from "./lists.ts";
+import { isNonNegative, type LoopMeasure, type LoopStatement, loopMeasureOf } from "./measure.ts";
 import { LexicalScope } from "./scope.ts";
 
 /** The paths on which statements have jumped. */
@@ -67,7 +67,7 @@ function hoistedIn(node: AnyNode): Pattern[] {
  */
 function requireDistinctFunctions(owner: AnyNode, statements: readonly Statement[]): Pattern[] {
   const all = hoistedIn(owner);
-  const names = all.flatMap(namesIn);
+  const names = all.flatMap(namesBoundByPattern);
   for (const one of statements)
     if (one.type === "FunctionDeclaration" && names.filter((name) => name === one.id.name).length > 1)
       refuseToProve(`a proof cannot follow two declarations of ${one.id.name} in one function: rename one`);
@@ -76,15 +76,15 @@ function requireDistinctFunctions(owner: AnyNode, statements: readonly Statement
 
 /** Runs the body of a function.  @returns its result */
 export function runBody(body: BlockStatement, scope: LexicalScope): Value {
-  const { path } = execution;
+  const { path } = symbolicExecution;
   const jumps = noJumps();
   for (const pattern of getOrCreate(hoisted, body, () => requireDistinctFunctions(body, body.body)))
     scope.reserve(pattern);
   runAll(body.body, scope, jumps);
-  const exits = [...jumps.returns, { when: execution.path, value: undefined }].filter(
+  const exits = [...jumps.returns, { when: symbolicExecution.path, value: undefined }].filter(
     ({ when }) => when !== FALSE,
   );
-  execution.path = path;
+  symbolicExecution.path = path;
   return firstMatchingValue(exits.map(({ when, value }) => ({ when: simplifyGiven(when, path), value })));
 }
 
@@ -107,24 +107,24 @@ function runAll(statements: readonly Statement[], scope: LexicalScope, jumps: Ju
   const skippable = new Map<Pattern, Term>();
   for (const one of statements) {
     if (one.type === "VariableDeclaration" && countOf(jumps) > earlier)
-      for (const { id } of one.declarations) skippable.set(id, execution.path);
+      for (const { id } of one.declarations) skippable.set(id, symbolicExecution.path);
     run(one, scope, jumps);
   }
   for (const [pattern, path] of skippable) scope.restrict(pattern, path);
 }
 
 function jump(paths: Term[]): void {
-  paths.push(execution.path);
-  execution.path = FALSE;
+  paths.push(symbolicExecution.path);
+  symbolicExecution.path = FALSE;
 }
 
 /** Goes on where any of `paths` has arrived, all of which lie within `start`. */
 function rejoin(start: Term, paths: readonly Term[]): void {
-  execution.path = and(start, or(...paths.map((path) => simplifyGiven(path, start))));
+  symbolicExecution.path = and(start, or(...paths.map((path) => simplifyGiven(path, start))));
 }
 
 function run(node: Statement, scope: LexicalScope, jumps: Jumps): void {
-  if (execution.path === FALSE) return;
+  if (symbolicExecution.path === FALSE) return;
   scope.visit(node);
   switch (node.type) {
     case "EmptyStatement":
@@ -147,7 +147,7 @@ function run(node: Statement, scope: LexicalScope, jumps: Jumps): void {
     case "ReturnStatement":
       jumps.returns.push({
         value: node.argument ? evaluateExpression(node.argument, scope) : undefined,
-        when: execution.path,
+        when: symbolicExecution.path,
       });
       jump([]);
       break;
@@ -180,14 +180,14 @@ function run(node: Statement, scope: LexicalScope, jumps: Jumps): void {
 }
 
 function runIf(node: IfStatement, scope: LexicalScope, jumps: Jumps): void {
-  const { path } = execution;
-  const test = noteCondition(isTruthy(evaluateTest(node, node.test, scope)));
+  const { path } = symbolicExecution;
+  const test = noteConditionBranches(isTruthy(evaluateTest(node, node.test, scope)));
   const sides = [[test, node.consequent] as const, [not(test), node.alternate] as const].map(
     ([condition, side]) => {
       const start = and(path, condition);
-      execution.path = start;
+      symbolicExecution.path = start;
       if (side) run(side, scope, jumps);
-      return { start, end: execution.path };
+      return { start, end: symbolicExecution.path };
     },
   );
   rejoin(path, sides.every(({ start, end }) => start === end) ? [path] : sides.map(({ end }) => end));
@@ -195,7 +195,7 @@ function runIf(node: IfStatement, scope: LexicalScope, jumps: Jumps): void {
 
 function runSwitch(node: SwitchStatement, scope: LexicalScope, jumps: Jumps): void {
   const { discriminant, cases } = node;
-  const { path } = execution;
+  const { path } = symbolicExecution;
   const value = evaluateTest(node, discriminant, scope);
   const breaks = [] as Term[];
   // What one case declares, another cannot rely on.
@@ -207,28 +207,28 @@ function runSwitch(node: SwitchStatement, scope: LexicalScope, jumps: Jumps): vo
     if (!test) return undefined;
     const matches = and(
       isUnmatched,
-      runWhere(isUnmatched, () => strictEquals(value, evaluateExpression(test, scope)), FALSE),
+      runUnderCondition(isUnmatched, () => strictEquals(value, evaluateExpression(test, scope)), FALSE),
     );
     isUnmatched = and(isUnmatched, not(matches));
     noteBranch("this case applies", () => matches, scope.surroundings.placeOf(test));
     return matches;
   });
   noteBranch("no case applies", () => isUnmatched, scope.surroundings.placeOf(discriminant));
-  execution.path = FALSE;
+  symbolicExecution.path = FALSE;
   for (const [i, { consequent }] of cases.entries()) {
-    rejoin(path, [execution.path, entries[i] ?? isUnmatched]);
+    rejoin(path, [symbolicExecution.path, entries[i] ?? isUnmatched]);
     runAll(consequent, new LexicalScope(scope), { ...jumps, breaks });
   }
-  rejoin(path, [execution.path, ...breaks, entries.includes(undefined) ? FALSE : isUnmatched]);
+  rejoin(path, [symbolicExecution.path, ...breaks, entries.includes(undefined) ? FALSE : isUnmatched]);
 }
 
 /** Runs a loop over an array. `pass` runs one iteration.  @returns whether it jumps out */
 function runOverItems(items: SymbolicArray, jumps: Jumps, pass: (item: Value, inner: Jumps) => void): Term {
-  const { when, value } = iterateAsWritten(items, (item) => {
-    const { path } = execution;
+  const { when, value } = iterateModelLoop(items, (item) => {
+    const { path } = symbolicExecution;
     const inner = noJumps();
     pass(item, inner);
-    execution.path = path;
+    symbolicExecution.path = path;
     const returns = inner.returns.map(({ when, value }) => ({ when: simplifyGiven(when, path), value }));
     const isReturn = or(...returns.map(({ when }) => when));
     const isBreak = or(...inner.breaks.map((one) => simplifyGiven(one, path)));
@@ -241,8 +241,8 @@ function runOverItems(items: SymbolicArray, jumps: Jumps, pass: (item: Value, in
   if (!(value instanceof SymbolicRecord)) return when;
   const returns = and(when, isTruthy(value.get("isReturn")));
   if (returns !== FALSE)
-    jumps.returns.push({ when: and(execution.path, returns), value: value.get("result") });
-  execution.path = and(execution.path, not(returns));
+    jumps.returns.push({ when: and(symbolicExecution.path, returns), value: value.get("result") });
+  symbolicExecution.path = and(symbolicExecution.path, not(returns));
   return when;
 }
 
@@ -259,7 +259,7 @@ function runForOf(node: ForOfStatement, scope: LexicalScope, jumps: Jumps): void
     reserve([left], own);
     return own;
   };
-  const items = itemsOf(evaluateExpression(right, withNames()));
+  const items = symbolicItemsOf(evaluateExpression(right, withNames()));
   scope.visit(node);
   runOverItems(items, jumps, (item, inner) => {
     const own = withNames();
@@ -280,22 +280,22 @@ function runFor(node: ForStatement, scope: LexicalScope, jumps: Jumps): void {
     runOverItems(loop.items, jumps, (item, inner) =>
       loop.within(item, (own) => {
         for (const condition of loop.conditions) leaveUnless(condition, own, inner.breaks);
-        const { path } = execution;
+        const { path } = symbolicExecution;
         run(node.body, own, inner);
-        rejoin(path, [execution.path, ...inner.continues]);
+        rejoin(path, [symbolicExecution.path, ...inner.continues]);
       }),
     );
 }
 
 function leaveUnless(test: Expression, scope: LexicalScope, breaks: Term[]): void {
-  if (execution.path === FALSE) return;
-  const holds = noteCondition(
+  if (symbolicExecution.path === FALSE) return;
+  const holds = noteConditionBranches(
     isTruthy(evaluateExpression(test, scope)),
     "the condition",
     scope.surroundings.placeOf(test),
   );
-  breaks.push(and(execution.path, not(holds)));
-  execution.path = and(execution.path, holds);
+  breaks.push(and(symbolicExecution.path, not(holds)));
+  symbolicExecution.path = and(symbolicExecution.path, holds);
 }
 
 /** The most iterations that run one by one: in all, and of those that may or may not happen. */
@@ -303,7 +303,7 @@ const MAX_ITERATIONS = { all: 10_000, uncertain: 24, uncertainIfFinite: 256 };
 
 /** Runs a loop one iteration after another, until no state is left on the path or its measure must take over. */
 function unroll(node: LoopStatement, first: LexicalScope, jumps: Jumps): void {
-  const { path } = execution;
+  const { path } = symbolicExecution;
   const breaks = [] as Term[];
   const returned = jumps.returns.length;
   /** The path at the start of each iteration. */
@@ -311,11 +311,11 @@ function unroll(node: LoopStatement, first: LexicalScope, jumps: Jumps): void {
   let scope = first;
   let uncertain = 0;
   let isMeasured = false;
-  for (let count = 0; execution.path !== FALSE; count++) {
-    const before = execution.path;
+  for (let count = 0; symbolicExecution.path !== FALSE; count++) {
+    const before = symbolicExecution.path;
     if (node.test && (count > 0 || node.type !== "DoWhileStatement")) {
-      const measure = measureOf(node, scope);
-      const isLong = !execution.isFinite && uncertain === MAX_ITERATIONS.uncertain;
+      const measure = loopMeasureOf(node, scope);
+      const isLong = !symbolicExecution.isFinite && uncertain === MAX_ITERATIONS.uncertain;
       const left = measure?.(scope);
       isMeasured =
         left !== undefined && (left.literal === undefined || (isLong && (left.literal as number) > 0));
@@ -325,30 +325,33 @@ function unroll(node: LoopStatement, first: LexicalScope, jumps: Jumps): void {
       }
       leaveUnless(node.test, scope, breaks);
     }
-    const start = execution.path;
+    const start = symbolicExecution.path;
     const continues = [] as Term[];
     const jumped = breaks.length + jumps.returns.length;
     starts.push(start);
     run(node.body, scope, { returns: jumps.returns, breaks, continues });
-    rejoin(start, jumped === breaks.length + jumps.returns.length ? [start] : [execution.path, ...continues]);
-    if (execution.path !== before && execution.path !== FALSE) uncertain++;
+    rejoin(
+      start,
+      jumped === breaks.length + jumps.returns.length ? [start] : [symbolicExecution.path, ...continues],
+    );
+    if (symbolicExecution.path !== before && symbolicExecution.path !== FALSE) uncertain++;
     scope = scope.copy();
-    if (node.type === "ForStatement" && node.update && execution.path !== FALSE)
+    if (node.type === "ForStatement" && node.update && symbolicExecution.path !== FALSE)
       evaluateExpression(node.update, scope);
     scope.visit(node);
     if (
       count > MAX_ITERATIONS.all ||
-      uncertain > MAX_ITERATIONS[execution.isFinite ? "uncertainIfFinite" : "uncertain"]
+      uncertain > MAX_ITERATIONS[symbolicExecution.isFinite ? "uncertainIfFinite" : "uncertain"]
     )
       refuseToProve(
         "a proof cannot tell how often this loop runs: let its test compare a number with a limit, as in i < n",
       );
   }
-  execution.path = path;
+  symbolicExecution.path = path;
   const [once = FALSE, twice = FALSE] = starts;
   if (!isMeasured)
     noteLoopCounts({ none: () => not(once), one: () => and(once, not(twice)), several: () => twice });
-  execution.path = and(
+  symbolicExecution.path = and(
     path,
     ...jumps.returns.slice(returned).map(({ when }) => not(simplifyGiven(when, path))),
   );
@@ -367,24 +370,24 @@ function runMeasured(node: LoopStatement, measure: LoopMeasure, scope: LexicalSc
   const most = measure(scope);
   scope.visit(node);
   const hasLeft = runOverItems(
-    new SymbolicArray(interval({ low: ZERO, high: most })),
+    new SymbolicArray(integerSpanSegments({ low: ZERO, high: most })),
     jumps,
     (passed, inner) => {
       const level = measure(scope);
-      execution.path = and(execution.path, equals(level, minus(most, passed as Term)));
+      symbolicExecution.path = and(symbolicExecution.path, equals(level, minus(most, passed as Term)));
       const own = scope.copy();
       leaveUnless(node.test!, own, inner.breaks);
-      const { path } = execution;
+      const { path } = symbolicExecution;
       run(node.body, own, inner);
-      rejoin(path, [execution.path, ...inner.continues]);
-      if (execution.path === FALSE) return;
+      rejoin(path, [symbolicExecution.path, ...inner.continues]);
+      if (symbolicExecution.path === FALSE) return;
       const next = own.copy();
       if (node.type === "ForStatement" && node.update) evaluateExpression(node.update, next);
       scope.follow(next);
-      const stalls = simplifyGiven(isNonNegative(minus(measure(next), level)), execution.path);
-      runWhere(stalls, () => requireEnd(next), undefined);
-      inner.breaks.push(and(execution.path, stalls));
+      const stalls = simplifyGiven(isNonNegative(minus(measure(next), level)), symbolicExecution.path);
+      runUnderCondition(stalls, () => requireEnd(next), undefined);
+      inner.breaks.push(and(symbolicExecution.path, stalls));
     },
   );
-  runWhere(not(hasLeft), () => requireEnd(scope), undefined);
+  runUnderCondition(not(hasLeft), () => requireEnd(scope), undefined);
 }

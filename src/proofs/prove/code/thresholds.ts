@@ -5,12 +5,12 @@
 
 import { and, atMost, not } from "../logic/formulas.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
-import { ifExact } from "../logic/sums.ts";
+import { tryWithSafeIntegers } from "../logic/sums.ts";
 import { FALSE, ONE, Term } from "../logic/term.ts";
-import { execution, noteBranch } from "../values/execution.ts";
+import { noteBranch, symbolicExecution } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
-import { existsFor, type Segment, variablesOf } from "../values/segment.ts";
-import { casesOf, type Value } from "../values/value.ts";
+import { type ArraySegment, binderVariablesOf, existsSatisfyingValues } from "../values/segment.ts";
+import { unionCasesOf, type Value } from "../values/value.ts";
 
 /** The usual sizes of the check get past numbers up to this one. */
 const MAX_SMALL = 16;
@@ -22,8 +22,8 @@ interface Threshold {
 }
 
 /** Notes the thresholds in the result of an expression that no earlier one has had.  @returns the value */
-export function noteThresholds(value: Value): Value {
-  const all = casesOf(value).flatMap(({ when, value: one }) => [
+export function recordNumericThresholds(value: Value): Value {
+  const all = unionCasesOf(value).flatMap(({ when, value: one }) => [
     ...thresholdsIn(when),
     ...(one instanceof Term ? thresholdsIn(one) : []),
     ...(one instanceof SymbolicArray ? one.segmentsWithoutUse.flatMap(thresholdsOfSegment) : []),
@@ -33,7 +33,12 @@ export function noteThresholds(value: Value): Value {
     const isOfBounds = term.free.length === 0 && !dependsOnState([term]);
     const name = `threshold ${isOfBounds ? term.hash : i} near ${term.magnitude}`;
     const note = (outcome: string, side: () => Term): void =>
-      noteBranch(`${name} ${outcome}`, () => ifExact(side) ?? FALSE, execution.place, "threshold");
+      noteBranch(
+        `${name} ${outcome}`,
+        () => tryWithSafeIntegers(side) ?? FALSE,
+        symbolicExecution.place,
+        "threshold",
+      );
     note("holds", test);
     note("fails", () => not(test()));
   }
@@ -41,19 +46,20 @@ export function noteThresholds(value: Value): Value {
 }
 
 function thresholdsIn(term: Term): Threshold[] {
-  if (term.magnitude <= MAX_SMALL || term.operator === "forall" || execution.scanned.has(term)) return [];
-  execution.scanned.add(term);
+  if (term.magnitude <= MAX_SMALL || term.operator === "forall" || symbolicExecution.scanned.has(term))
+    return [];
+  symbolicExecution.scanned.add(term);
   const test = testOf(term);
   return [...term.operands.flatMap(thresholdsIn), ...(test ? [{ term, test }] : [])];
 }
 
 /** A threshold on the items, as in `log.slice(2500)`, is passed where there are some. */
-function thresholdsOfSegment(segment: Segment): Threshold[] {
+function thresholdsOfSegment(segment: ArraySegment): Threshold[] {
   const { when, guard } = segment;
-  const test = (): Term => and(when, existsFor(variablesOf(segment), guard));
+  const test = (): Term => and(when, existsSatisfyingValues(binderVariablesOf(segment), guard));
   return [when, guard]
     .flatMap(thresholdsIn)
-    .map((one) => (one.term.mentions(variablesOf(segment)) ? { term: one.term, test } : one));
+    .map((one) => (one.term.mentions(binderVariablesOf(segment)) ? { term: one.term, test } : one));
 }
 
 function testOf(term: Term): Threshold["test"] | undefined {

@@ -3,46 +3,49 @@
  * an interval, by a set of the state, or by an equation. Every range here contains all solutions, so evaluation stays exact.
  */
 
-import type { Datum } from "../logic/data.ts";
+import type { ConcreteDatum } from "../logic/data.ts";
 import type { FunctionSymbol } from "../logic/term.ts";
-import { spendSteps, tick } from "../logic/work.ts";
+import { spendOneWorkStep, spendWorkSteps } from "../logic/work.ts";
 import { type TermNode, withBindings } from "./node.ts";
 import {
-  distinctRange,
   EMPTY_RANGE,
   FULL_RANGE,
   rangeIntersection,
+  rangeOfDistinctValues,
   rangeSize,
   rangeUnion,
+  rangeValueAt,
   type ValueRange,
-  valueAt,
 } from "./ranges.ts";
 
-export interface Evaluator {
+export interface TermNodeEvaluator {
   /** The node must be closed. */
-  evaluate(node: TermNode): Datum;
-  apply(symbol: FunctionSymbol, given: Datum[]): Datum;
+  evaluate(node: TermNode): ConcreteDatum;
+  apply(symbol: FunctionSymbol, given: ConcreteDatum[]): ConcreteDatum;
   /** See `Support`. */
-  supportOf(symbol: FunctionSymbol, known: readonly (Datum | undefined)[]): readonly Datum[][] | undefined;
+  supportOf(
+    symbol: FunctionSymbol,
+    known: readonly (ConcreteDatum | undefined)[],
+  ): readonly ConcreteDatum[][] | undefined;
 }
 
 /** Trying so few values is quicker than narrowing them further. */
 const FEW = 4;
 
 /** An open variable and its range. */
-export interface OpenVariable {
+export interface UnassignedVariable {
   readonly variable: TermNode;
   readonly range: ValueRange;
 }
 
 /** The open variable that has few values for which a formula can have the `wanted` value, or else the fewest. */
 export function narrowestVariable(
-  evaluator: Evaluator,
+  evaluator: TermNodeEvaluator,
   open: readonly TermNode[],
   formula: TermNode,
   wanted: boolean,
-): OpenVariable {
-  let best: OpenVariable | undefined;
+): UnassignedVariable {
+  let best: UnassignedVariable | undefined;
   for (let i = 0; i < open.length; i++) {
     const variable = open[i]!;
     const range =
@@ -61,24 +64,24 @@ interface Line {
 
 /** The value that a term has wherever the variable lies outside a finite range. */
 interface Usual {
-  readonly datum: Datum;
+  readonly datum: ConcreteDatum;
   readonly except: ValueRange;
 }
 
 /** The candidates for one variable, whatever values the other open variables get. */
 class Candidates {
-  readonly #evaluator: Evaluator;
+  readonly #evaluator: TermNodeEvaluator;
   /** The variable whose values are sought. It may also be a function of an open variable. */
   readonly #variable: TermNode;
 
-  constructor(evaluator: Evaluator, variable: TermNode) {
+  constructor(evaluator: TermNodeEvaluator, variable: TermNode) {
     this.#evaluator = evaluator;
     this.#variable = variable;
   }
 
   /** Contains every value with which a formula can be `wanted`. */
   of(node: TermNode, wanted: boolean): ValueRange {
-    tick();
+    spendOneWorkStep();
     if (node.isClosed) return this.#evaluator.evaluate(node) === wanted ? FULL_RANGE : EMPTY_RANGE;
     if (!node.free.includes(this.#variable.free[0]!)) return FULL_RANGE;
     const { 0: first, 1: second, 2: third } = node.operands as [TermNode, TermNode, TermNode];
@@ -121,15 +124,15 @@ class Candidates {
       .flatMap(({ operands }) => operands)
       .find(({ operator, operands }) => operator === "apply" && operands.every(isOwnNumber));
     if (made === undefined) return FULL_RANGE;
-    let tuples: Datum[][] = [[]];
+    let tuples: ConcreteDatum[][] = [[]];
     for (const number of made.operands) {
       const range = new Candidates(this.#evaluator, number).#ofAll(conjuncts);
       if (rangeSize(range) === Infinity) return FULL_RANGE;
-      spendSteps(tuples.length * rangeSize(range));
-      const values = Array.from({ length: rangeSize(range) }, (_, i) => valueAt(range, i));
+      spendWorkSteps(tuples.length * rangeSize(range));
+      const values = Array.from({ length: rangeSize(range) }, (_, i) => rangeValueAt(range, i));
       tuples = tuples.flatMap((tuple) => values.map((value) => [...tuple, value]));
     }
-    return distinctRange(tuples.map((tuple) => this.#evaluator.apply(made.symbol!, tuple)));
+    return rangeOfDistinctValues(tuples.map((tuple) => this.#evaluator.apply(made.symbol!, tuple)));
   }
 
   #ofAnyFalse(conjuncts: readonly TermNode[]): ValueRange {
@@ -156,7 +159,7 @@ class Candidates {
       for (let i = 0; i < rangeSize(range) && all !== FULL_RANGE; i++)
         all = rangeUnion(
           all,
-          withBindings([variable], [valueAt(range, i)], () => split(others)),
+          withBindings([variable], [rangeValueAt(range, i)], () => split(others)),
         );
       return all;
     };
@@ -170,9 +173,9 @@ class Candidates {
     const at = lines.findIndex((line) => line !== undefined && line.factor !== 0);
     const tuples = at < 0 ? undefined : this.#evaluator.supportOf(symbol!, known);
     if (tuples === undefined) return FULL_RANGE;
-    if (operands[at] === this.#variable) return distinctRange(tuples.map((tuple) => tuple[at]!));
+    if (operands[at] === this.#variable) return rangeOfDistinctValues(tuples.map((tuple) => tuple[at]!));
     const { factor, offset } = lines[at]!;
-    return distinctRange(
+    return rangeOfDistinctValues(
       tuples.map((tuple) => ((tuple[at] as number) - offset) / factor).filter(Number.isInteger),
     );
   }
@@ -244,7 +247,7 @@ class Candidates {
   }
 }
 
-const finite = (datum: Datum, except: ValueRange): Usual | undefined =>
+const finite = (datum: ConcreteDatum, except: ValueRange): Usual | undefined =>
   rangeSize(except) < Infinity ? { datum, except } : undefined;
 
 /** The solutions of `factor * x <= limit`. */

@@ -4,19 +4,19 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { blankDatum, type Datum, isSameDatum, tupleKey } from "../logic/data.ts";
-import { requireExact } from "../logic/sums.ts";
-import type { FunctionSymbol, Sort, Term, TermValues } from "../logic/term.ts";
-import { TooMuchWork, tick } from "../logic/work.ts";
-import { type Evaluator, narrowestVariable } from "./candidates.ts";
+import { type ConcreteDatum, defaultDatumOfSort, isSameDatum, tupleKey } from "../logic/data.ts";
+import { requireSafeInteger } from "../logic/sums.ts";
+import type { FunctionSymbol, Sort, Term, TermEvaluator } from "../logic/term.ts";
+import { spendOneWorkStep, TooMuchWork } from "../logic/work.ts";
+import { narrowestVariable, type TermNodeEvaluator } from "./candidates.ts";
 import { type TermNode, termNodeOf, withBindings } from "./node.ts";
-import { rangeSize, valueAt } from "./ranges.ts";
+import { rangeSize, rangeValueAt } from "./ranges.ts";
 
 /** The values of a symbol that has no meaning of its own. */
 export interface FunctionTable {
-  at(given: readonly Datum[]): Datum;
+  at(given: readonly ConcreteDatum[]): ConcreteDatum;
   /** For a set or a bag: the arguments at which it is neither false nor 0. */
-  readonly support?: readonly Datum[][] | undefined;
+  readonly support?: readonly ConcreteDatum[][] | undefined;
 }
 
 /** A symbol may be defined by recursion. This many nested terms fill about half of the call stack. */
@@ -30,11 +30,11 @@ class Epoch {
   readonly results = new Map<object, Map<string, unknown>>();
 }
 
-export class Interpretation implements TermValues, Evaluator {
+export class Interpretation implements TermEvaluator, TermNodeEvaluator {
   /** The values of each sort that defined symbols have had. */
-  readonly seen = new Map<Sort, Datum[]>();
+  readonly seen = new Map<Sort, ConcreteDatum[]>();
   readonly #tables = new Map<FunctionSymbol, FunctionTable>();
-  readonly #chosen = new Map<FunctionSymbol, Datum>();
+  readonly #chosen = new Map<FunctionSymbol, ConcreteDatum>();
   /** Many steps are tried from one state, so what depends on no choice is kept apart. */
   #ofState = new Epoch();
   #ofChoice = new Epoch();
@@ -50,12 +50,12 @@ export class Interpretation implements TermValues, Evaluator {
   }
 
   /** Gives values to some constants, such as the parameters of a step. */
-  choose(constants: readonly Term[], data: readonly Datum[]): void {
+  choose(constants: readonly Term[], data: readonly ConcreteDatum[]): void {
     for (const [i, { details }] of constants.entries()) this.#chosen.set(details.symbol!, data[i]!);
     this.#ofChoice = new Epoch();
   }
 
-  value(term: Term): Datum {
+  value(term: Term): ConcreteDatum {
     return this.evaluate(termNodeOf(term));
   }
 
@@ -63,13 +63,13 @@ export class Interpretation implements TermValues, Evaluator {
     return this.value(formula) === true;
   }
 
-  with<T>(variables: readonly Term[], data: readonly Datum[], code: () => T): T {
+  with<T>(variables: readonly Term[], data: readonly ConcreteDatum[], code: () => T): T {
     return withBindings(variables.map(termNodeOf), data, code);
   }
 
-  solutions(variables: readonly Term[], condition: Term, most = Infinity): Datum[][] {
+  solutions(variables: readonly Term[], condition: Term, most = Infinity): ConcreteDatum[][] {
     const open = variables.map(termNodeOf);
-    const found: Datum[][] = [];
+    const found: ConcreteDatum[][] = [];
     const isEnough = (): boolean => found.push(open.map(({ datum }) => datum!)) >= most;
     withBindings(open, [], () => this.#search(open, termNodeOf(condition), true, isEnough));
     return found;
@@ -79,9 +79,12 @@ export class Interpretation implements TermValues, Evaluator {
     return this.#once(owner, tupleKey(variables.map((one) => this.value(one))), compute);
   }
 
-  supportOf(symbol: FunctionSymbol, known: readonly (Datum | undefined)[]): readonly Datum[][] | undefined {
-    const fits = (tuple: readonly Datum[]): boolean => {
-      tick();
+  supportOf(
+    symbol: FunctionSymbol,
+    known: readonly (ConcreteDatum | undefined)[],
+  ): readonly ConcreteDatum[][] | undefined {
+    const fits = (tuple: readonly ConcreteDatum[]): boolean => {
+      spendOneWorkStep();
       for (let i = 0; i < known.length; i++)
         if (known[i] !== undefined && !isSameDatum(known[i]!, tuple[i]!)) return false;
       return true;
@@ -89,7 +92,7 @@ export class Interpretation implements TermValues, Evaluator {
     return (this.#tables.get(symbol)?.support ?? symbol.support?.(this, known))?.filter(fits);
   }
 
-  evaluate(node: TermNode): Datum {
+  evaluate(node: TermNode): ConcreteDatum {
     const { operator, free, context } = node;
     if (operator === "literal" || operator === "variable") {
       if (node.datum === undefined) throw new Error("a formula has a free variable");
@@ -102,7 +105,7 @@ export class Interpretation implements TermValues, Evaluator {
       if (isOfChoice) this.#uses++;
       return node.datum!;
     }
-    tick();
+    spendOneWorkStep();
     const uses = this.#uses;
     this.#depth++;
     try {
@@ -115,7 +118,7 @@ export class Interpretation implements TermValues, Evaluator {
     return node.datum;
   }
 
-  #compute(node: TermNode): Datum {
+  #compute(node: TermNode): ConcreteDatum {
     const { operator, operands } = node;
     const first = operands[0]!;
     switch (operator) {
@@ -133,8 +136,8 @@ export class Interpretation implements TermValues, Evaluator {
       case "sum": {
         let total = node.offset;
         for (let i = 0; i < operands.length; i++)
-          total = requireExact(
-            total + requireExact(node.factors[i]! * (this.evaluate(operands[i]!) as number)),
+          total = requireSafeInteger(
+            total + requireSafeInteger(node.factors[i]! * (this.evaluate(operands[i]!) as number)),
           );
         return total + 0;
       }
@@ -143,12 +146,12 @@ export class Interpretation implements TermValues, Evaluator {
         const top = this.evaluate(first) as number;
         const divisor = operands[1]!.datum as number;
         const quotient = Math.floor(top / divisor);
-        return operator === "div" ? quotient : top - requireExact(quotient * divisor);
+        return operator === "div" ? quotient : top - requireSafeInteger(quotient * divisor);
       }
       case "forall":
         return !this.#hasCounterexample(node);
       default: {
-        const given: Datum[] = [];
+        const given: ConcreteDatum[] = [];
         for (let i = 0; i < operands.length; i++) given.push(this.evaluate(operands[i]!));
         return this.apply(node.symbol!, given);
       }
@@ -159,7 +162,7 @@ export class Interpretation implements TermValues, Evaluator {
     return withBindings(bound, [], () => this.#search(bound, operands[0]!, false));
   }
 
-  apply(symbol: FunctionSymbol, given: Datum[]): Datum {
+  apply(symbol: FunctionSymbol, given: ConcreteDatum[]): ConcreteDatum {
     const { meaning, isDefined, range } = symbol;
     if (meaning === undefined) {
       const table = this.#tables.get(symbol);
@@ -204,13 +207,13 @@ export class Interpretation implements TermValues, Evaluator {
     try {
       if (count === Infinity) {
         // A variable that the formula does not depend on here may have any value.
-        variable.datum = blankDatum(variable.term.sort);
+        variable.datum = defaultDatumOfSort(variable.term.sort);
         if (this.#search(others, formula, wanted, isEnough)) return true;
         throw new TooMuchWork();
       }
       for (let i = 0; i < count; i++) {
-        tick();
-        variable.datum = valueAt(range, i);
+        spendOneWorkStep();
+        variable.datum = rangeValueAt(range, i);
         if (this.#search(others, formula, wanted, isEnough)) return true;
       }
       return false;

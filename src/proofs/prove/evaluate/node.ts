@@ -4,7 +4,7 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import type { Datum } from "../logic/data.ts";
+import type { ConcreteDatum } from "../logic/data.ts";
 import type { FunctionSymbol, Operator, Term } from "../logic/term.ts";
 
 export class TermNode {
@@ -18,10 +18,10 @@ export class TermNode {
   readonly factors: readonly number[];
   readonly offset: number;
   /** A variable without one is *open*: a search has yet to choose it. */
-  datum: Datum | undefined;
+  datum: ConcreteDatum | undefined;
   /** For which interpretation `datum` was computed, and for which values of the free variables. */
   epoch = 0;
-  readonly context: (Datum | undefined)[];
+  readonly context: (ConcreteDatum | undefined)[];
 
   constructor(term: Term) {
     const { bound = [], symbol, factors = [], value } = term.details;
@@ -49,7 +49,11 @@ const nodes = new WeakMap<Term, TermNode>();
 export const termNodeOf = (term: Term): TermNode => getOrCreate(nodes, term, () => new TermNode(term));
 
 /** Runs `code` while some variables have these values. Those that get none are open. */
-export function withBindings<T>(variables: readonly TermNode[], data: readonly Datum[], code: () => T): T {
+export function withBindings<T>(
+  variables: readonly TermNode[],
+  data: readonly ConcreteDatum[],
+  code: () => T,
+): T {
   const old = variables.map(({ datum }) => datum);
   for (let i = 0; i < variables.length; i++) variables[i]!.datum = data[i];
   try {

@@ -2,7 +2,7 @@
 
 import { FunctionSymbol, type Term } from "./term.ts";
 
-export const computedTerm = (terms: readonly Term[], compute: (numbers: number[]) => number): Term =>
+export const evaluationOnlyTerm = (terms: readonly Term[], compute: (numbers: number[]) => number): Term =>
   new FunctionSymbol(
     "count",
     terms.map(() => "Int"),
@@ -10,5 +10,5 @@ export const computedTerm = (terms: readonly Term[], compute: (numbers: number[]
     (_, ...given) => compute(given as number[]),
   ).of(...terms);
 
-export const computedProduct = (factors: readonly Term[]): Term =>
-  computedTerm(factors, (numbers) => numbers.reduce((a, b) => a * b, 1));
+export const evaluationOnlyProduct = (factors: readonly Term[]): Term =>
+  evaluationOnlyTerm(factors, (numbers) => numbers.reduce((a, b) => a * b, 1));

@@ -3,7 +3,7 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { linearForm, minus, weightedSum } from "./sums.ts";
 import { compareTerms, FALSE, internTerm, literal, type Term, TRUE } from "./term.ts";
-import { spendSteps } from "./work.ts";
+import { spendWorkSteps } from "./work.ts";
 
 export function not(term: Term): Term {
   if (term.operator === "literal") return literal(!term.literal);
@@ -43,7 +43,7 @@ function conjunction(terms: readonly Term[]): Term {
       all.add(one);
       if (one.operator === "not") denied.add(one.operands[0]!);
     }
-  spendSteps(all.size);
+  spendWorkSteps(all.size);
   if (all.has(FALSE)) return FALSE;
   const isDenied = (term: Term): boolean =>
     term.operator === "not" ? all.has(term.operands[0]!) : denied.has(term);
@@ -101,7 +101,7 @@ export function equals(a: Term, b: Term): Term {
   return internTerm("=", "Bool", [left, right].sort(compareTerms));
 }
 
-export const allEqual = (some: readonly Term[], others: readonly Term[]): Term =>
+export const tuplesEqual = (some: readonly Term[], others: readonly Term[]): Term =>
   and(...some.map((one, i) => equals(one, others[i]!)));
 
 export function atMost(a: Term, b: Term): Term {
@@ -113,11 +113,11 @@ export function atMost(a: Term, b: Term): Term {
 
 export const lessThan = (a: Term, b: Term): Term => not(atMost(b, a));
 
-export const least = (a: Term, b: Term): Term => ite(atMost(a, b), a, b);
-export const greatest = (a: Term, b: Term): Term => ite(atMost(b, a), a, b);
+export const minTerm = (a: Term, b: Term): Term => ite(atMost(a, b), a, b);
+export const maxTerm = (a: Term, b: Term): Term => ite(atMost(b, a), a, b);
 
 /** Whether one tuple of integers is lexicographically less than another. */
-export function precedes(some: readonly Term[], others: readonly Term[]): Term {
+export function lexicographicallyLess(some: readonly Term[], others: readonly Term[]): Term {
   return some.reduceRight(
     (rest, one, i) => or(lessThan(one, others[i]!), and(equals(one, others[i]!), rest)),
     FALSE,

@@ -1,18 +1,18 @@
 /** Takes goals apart for the solver. */
 
-import { blankDatum } from "./data.ts";
+import { defaultDatumOfSort } from "./data.ts";
 import { and, conjunctsOf, implies, not, or } from "./formulas.ts";
 import { instantiateForall, substitution } from "./quantifiers.ts";
-import { freshConstant, type Term, type TermValues } from "./term.ts";
+import { freshConstant, type Term, type TermEvaluator } from "./term.ts";
 
 /** The body of a `forall`, with new constants that stand for a counterexample if it has one. */
 function atWitness(quantifier: Term): Term {
-  const find = (world: TermValues) =>
+  const find = (world: TermEvaluator) =>
     world.remember(quantifier, [], () =>
       world.solutions(quantifier.details.bound!, not(quantifier.operands[0]!), 1),
     )[0];
   const witness = (sort: string, i: number): Term =>
-    freshConstant("some", sort, (world) => find(world)?.[i] ?? blankDatum(sort));
+    freshConstant("some", sort, (world) => find(world)?.[i] ?? defaultDatumOfSort(sort));
   return instantiateForall(quantifier, witness).body;
 }
 

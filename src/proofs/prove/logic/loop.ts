@@ -1,6 +1,6 @@
 /** A loop over a family of items, as terms. Running it gives their meaning to the symbols that summarize it. */
 
-import { compareNumbers, type Datum } from "./data.ts";
+import { type ConcreteDatum, compareNumberTuples } from "./data.ts";
 import type { DefinitionKey } from "./definitions.ts";
 import {
   FALSE,
@@ -9,26 +9,30 @@ import {
   literal,
   type Sort,
   type Term,
-  type TermValues,
+  type TermEvaluator,
 } from "./term.ts";
 import { TooMuchWork, UnboundedWork } from "./work.ts";
 
 /** One item for each value of the binders that satisfies the guard, in the lexicographic order of some terms. */
-export interface Family {
+export interface IterationSpace {
   readonly binders: readonly Term[];
   readonly guard: Term;
   readonly order: readonly Term[];
 }
 
 /** By sort, values that no list of a compared state has. */
-const FAR: { readonly [sort: Sort]: readonly Datum[] } = {
+const FAR: { readonly [sort: Sort]: readonly ConcreteDatum[] } = {
   Int: [1_000_000_007, -1_000_000_007],
   Name: ["\0far"],
 };
 
 /** The values of the binders, in any order.  @throws TooMuchWork, which is Unbounded if they have no end */
-export function binderValuesIn(world: TermValues, binders: readonly Term[], guard: Term): Datum[][] {
-  const reaches = (binder: Term, value: Datum): boolean => {
+export function enumerateBinderValues(
+  world: TermEvaluator,
+  binders: readonly Term[],
+  guard: Term,
+): ConcreteDatum[][] {
+  const reaches = (binder: Term, value: ConcreteDatum): boolean => {
     const others = binders.filter((one) => one !== binder);
     return world.with([binder], [value], () => world.solutions(others, guard, 1).length > 0);
   };
@@ -42,43 +46,46 @@ export function binderValuesIn(world: TermValues, binders: readonly Term[], guar
 }
 
 /** The values of the binders, in order. */
-export function orderedBinderValues(world: TermValues, { binders, guard, order }: Family): Datum[][] {
-  const rankOf = (item: Datum[]): number[] =>
+export function orderedBinderValues(
+  world: TermEvaluator,
+  { binders, guard, order }: IterationSpace,
+): ConcreteDatum[][] {
+  const rankOf = (item: ConcreteDatum[]): number[] =>
     world.with(binders, item, () => order.map((term) => world.value(term) as number));
-  return binderValuesIn(world, binders, guard)
+  return enumerateBinderValues(world, binders, guard)
     .map((item) => ({ item, rank: rankOf(item) }))
-    .sort((a, b) => compareNumbers(a.rank, b.rank))
+    .sort((a, b) => compareNumberTuples(a.rank, b.rank))
     .map(({ item }) => item);
 }
 
 /** A term that each iteration hands on to the next. */
-export interface CarriedTerm {
+export interface LoopCarriedTerm {
   /** The variable that stands for it before an iteration. */
   readonly before: Term;
   readonly after: Term;
   readonly initial: Term;
 }
 
-export interface LoopRun {
+export interface ConcreteLoopRun {
   /** For each iteration, the values of the loop's variables. The last is the one that exits, if any does. */
-  readonly iterations: readonly (readonly Datum[])[];
+  readonly iterations: readonly (readonly ConcreteDatum[])[];
   readonly hasExited: boolean;
   /** The handed terms at the end, or before the iteration that exits. */
-  readonly finals: readonly Datum[];
+  readonly finals: readonly ConcreteDatum[];
 }
 
 export class SymbolicLoop {
-  readonly family: Family;
+  readonly family: IterationSpace;
   /** Whether an iteration ends the loop. */
   readonly exit: Term;
-  readonly handed: readonly CarriedTerm[];
+  readonly handed: readonly LoopCarriedTerm[];
   /** The binders, and then the variables of the handed terms. */
   readonly variables: readonly Term[];
   /** All that a run depends on. */
   readonly #terms: readonly Term[];
   readonly #parameters: readonly Term[];
 
-  constructor(family: Family, exit = FALSE, handed: readonly CarriedTerm[] = []) {
+  constructor(family: IterationSpace, exit = FALSE, handed: readonly LoopCarriedTerm[] = []) {
     this.family = family;
     this.exit = exit;
     this.handed = handed;
@@ -100,7 +107,7 @@ export class SymbolicLoop {
   unknown(
     name: string,
     sort: Sort,
-    meaning: (run: LoopRun, world: TermValues) => Datum,
+    meaning: (run: ConcreteLoopRun, world: TermEvaluator) => ConcreteDatum,
     further: readonly Term[] = [],
   ): Term {
     const all = [...this.#parameters, ...further];
@@ -112,15 +119,15 @@ export class SymbolicLoop {
 
   /** Whether a condition on its variables holds in some iteration. The solver knows nothing of this term. */
   ever(condition: Term): Term {
-    const holdsIn = (world: TermValues) => (data: readonly Datum[]) =>
+    const holdsIn = (world: TermEvaluator) => (data: readonly ConcreteDatum[]) =>
       world.with(this.variables, data, () => world.value(condition));
     const further = condition.free.filter((one) => ![...this.variables, ...this.#parameters].includes(one));
     return this.unknown("ever", "Bool", ({ iterations }, world) => iterations.some(holdsIn(world)), further);
   }
 
-  run(world: TermValues): LoopRun {
+  run(world: TermEvaluator): ConcreteLoopRun {
     return world.remember(this, this.#parameters, () => {
-      const iterations: Datum[][] = [];
+      const iterations: ConcreteDatum[][] = [];
       let finals = this.handed.map(({ initial }) => world.value(initial));
       for (const item of orderedBinderValues(world, this.family)) {
         iterations.push([...item, ...finals]);

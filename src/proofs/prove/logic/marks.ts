@@ -7,13 +7,13 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and } from "./formulas.ts";
 import { forall } from "./quantifiers.ts";
-import { anchor, setDefinitions } from "./sizes.ts";
+import { setAnchorAssertion, setDefinitions } from "./sizes.ts";
 import { FunctionSymbol, subterms, type Term } from "./term.ts";
 
 const MARK = new FunctionSymbol("mark", ["Int"], "Bool");
 
 /** Assertions that offer the integer constants in some terms. */
-export const constantMarks = (roots: readonly Term[]): Term[] =>
+export const constantTriggerAssertions = (roots: readonly Term[]): Term[] =>
   subterms(roots).flatMap((term) =>
     term.details.symbol?.domain.length === 0 && term.sort === "Int" ? [MARK.of(term)] : [],
   );
@@ -36,7 +36,7 @@ function columnsOf(variable: Term, term: Term): FunctionSymbol[] {
 }
 
 /** Assertions that make an anchor of each set that is defined with arguments, and offer those arguments. */
-export const marksOfSets = (symbols: readonly FunctionSymbol[]): Term[] =>
+export const setTriggerAssertions = (symbols: readonly FunctionSymbol[]): Term[] =>
   symbols.flatMap((symbol) => {
     const definition = setDefinitions.get(symbol);
     if (definition === undefined || definition.parameters.length === 0) return [];
@@ -45,14 +45,14 @@ export const marksOfSets = (symbols: readonly FunctionSymbol[]): Term[] =>
       .filter(({ sort }) => sort === "Int")
       .flatMap((one) => [MARK, ...columnsOf(one, condition)].map((mark) => mark.of(one)));
     const set = symbol.of(...parameters);
-    return [forall(parameters, and(anchor(set), ...marks), [[set]])];
+    return [forall(parameters, and(setAnchorAssertion(set), ...marks), [[set]])];
   });
 
 /** What a variable without a trigger gets: the constants of the query, or the arguments of its sets. */
-export type TriggerMarks = "constants" | "sets";
+export type FallbackTriggerKind = "constants" | "sets";
 
 /** The trigger of a `forall`; `undefined` if the state has a function of each variable, so that the solver finds one itself. */
-export function markedTrigger(quantifier: Term, marks: TriggerMarks): Term[] | undefined {
+export function fallbackTrigger(quantifier: Term, marks: FallbackTriggerKind): Term[] | undefined {
   const { operands, details, free } = quantifier;
   const isKnown = (term: Term): boolean =>
     term.operator === "literal" || free.includes(term) || details.bound!.includes(term);

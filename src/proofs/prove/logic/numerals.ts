@@ -14,7 +14,7 @@ export interface NumberEncoding {
   read(text: string): number;
 }
 
-export const INTEGERS: NumberEncoding = {
+export const INTEGER_ENCODING: NumberEncoding = {
   sort: "Int",
   plus: "+",
   times: "*",
@@ -36,7 +36,7 @@ export function bitVectorEncoding(roots: readonly Term[]): NumberEncoding {
     Math.max(strings / 2, 4),
   );
   const bits = Math.floor(Math.log2(2 * largest)) + 2;
-  if (bits > MAX_BITS || all.some(({ operator }) => operator === "forall")) return INTEGERS;
+  if (bits > MAX_BITS || all.some(({ operator }) => operator === "forall")) return INTEGER_ENCODING;
   return {
     sort: `(_ BitVec ${bits})`,
     plus: "bvadd",

@@ -2,7 +2,7 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and, atMost, conjunctsOf, equals, ite, not } from "./formulas.ts";
-import { templateNumberFacts } from "./names.ts";
+import { templateInverseFacts } from "./names.ts";
 import { linearForm, minus, modulo, quotient, times, weightedSum } from "./sums.ts";
 import { FALSE, freshVariable, internTerm, type Sort, subterms, type Term, TRUE } from "./term.ts";
 
@@ -19,7 +19,7 @@ export function substitution(variables: readonly Term[], terms: readonly Term[])
   };
   const rebuild = (term: Term): Term => {
     const { bound, triggers } = term.details;
-    if (bound === undefined) return withOperands(term, term.operands.map(replace));
+    if (bound === undefined) return rebuildWithOperands(term, term.operands.map(replace));
     const fresh = bound.map(({ sort }) => freshVariable(sort));
     const inner = substitution([...variables, ...bound], [...terms, ...fresh]);
     const [body, ...rest] = term.operands.map(inner);
@@ -33,7 +33,7 @@ export function substitution(variables: readonly Term[], terms: readonly Term[])
 }
 
 /** A function that simplifies terms, outside their quantifiers, for where `premise` holds. */
-export function simplifierUnder(premise: Term): Substitution {
+export function simplifierAssuming(premise: Term): Substitution {
   const results = new Map(
     conjunctsOf(premise).flatMap((known) => [[known, TRUE] as const, [not(known), FALSE] as const]),
   );
@@ -41,13 +41,13 @@ export function simplifierUnder(premise: Term): Substitution {
     getOrCreate(results, term, () =>
       term.operands.length === 0 || term.operator === "forall"
         ? term
-        : withOperands(term, term.operands.map(simplify)),
+        : rebuildWithOperands(term, term.operands.map(simplify)),
     );
   return simplify;
 }
 
 /** A term that is no quantifier, with other operands. It simplifies. */
-export function withOperands({ operator, details }: Term, operands: readonly Term[]): Term {
+export function rebuildWithOperands({ operator, details }: Term, operands: readonly Term[]): Term {
   const [first, second, third] = operands as [Term, Term, Term];
   switch (operator) {
     case "not":
@@ -102,7 +102,7 @@ export function forall(
 export const exists = (variables: readonly Term[], body: Term): Term => not(forall(variables, not(body)));
 
 /** The variables that a condition does not determine, and the condition without the others. */
-export interface Solution {
+export interface VariableElimination {
   readonly left: readonly Term[];
   readonly condition: Term;
   /** Replaces the determined variables with their values. */
@@ -110,7 +110,7 @@ export interface Solution {
 }
 
 /** Eliminates the variables that a conjunct of `condition` equates with some term (the one-point rule). */
-export function eliminateVariables(variables: readonly Term[], condition: Term): Solution {
+export function eliminateVariables(variables: readonly Term[], condition: Term): VariableElimination {
   for (const part of conjunctsOf(condition)) {
     for (const one of part.free) {
       const value = variables.includes(one) ? valueIn(part, one) : undefined;
@@ -129,7 +129,7 @@ function valueIn(equation: Term, unknown: Term): Term | undefined {
   if (equation.operator === "not" && equation.operands[0] === unknown) return FALSE;
   if (equation.operator !== "=") return undefined;
   const [left, right] = equation.operands as [Term, Term];
-  for (const implied of [...templateNumberFacts(left, right), ...templateNumberFacts(right, left)]) {
+  for (const implied of [...templateInverseFacts(left, right), ...templateInverseFacts(right, left)]) {
     const number = valueIn(implied, unknown);
     if (number !== undefined) return number;
   }

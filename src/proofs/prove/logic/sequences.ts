@@ -1,13 +1,13 @@
 /** Finite sequences as terms, for states and messages that hold them. An item is a tuple of terms. */
 
-import { blankDatum, type Datum, isSameDatum, Sequence, tupleKey } from "./data.ts";
+import { type ConcreteDatum, ConcreteSequence, defaultDatumOfSort, isSameDatum, tupleKey } from "./data.ts";
 import { defineSymbols } from "./definitions.ts";
-import { allEqual, and, atMost, equals, greatest, implies, ite, least, not, or } from "./formulas.ts";
+import { and, atMost, equals, implies, ite, maxTerm, minTerm, not, or, tuplesEqual } from "./formulas.ts";
 import { forall } from "./quantifiers.ts";
-import { isIn } from "./sizes.ts";
+import { isInSpan } from "./sizes.ts";
 import { plusConstant } from "./sums.ts";
-import { FunctionSymbol, freshVariable, type Sort, type Term, type TermValues, ZERO } from "./term.ts";
-import { tick } from "./work.ts";
+import { FunctionSymbol, freshVariable, type Sort, type Term, type TermEvaluator, ZERO } from "./term.ts";
+import { spendOneWorkStep } from "./work.ts";
 
 const theories = new Map<Sort, SequenceTheory>();
 
@@ -20,11 +20,11 @@ export function sequenceTheoryFor(sorts: readonly Sort[]): SequenceTheory {
 }
 
 /** The theory that a term of a sequence belongs to. */
-export const theoryOf = (sequence: Term): SequenceTheory => theoryIfAny(sequence)!;
+export const sequenceTheoryOfTerm = (sequence: Term): SequenceTheory => findSequenceTheory(sequence)!;
 
-export const theoryIfAny = ({ sort }: Term): SequenceTheory | undefined => theories.get(sort);
+export const findSequenceTheory = ({ sort }: Term): SequenceTheory | undefined => theories.get(sort);
 
-const itemsIn = (sequence: Datum): Sequence["items"] => (sequence as Sequence).items;
+const itemsIn = (sequence: ConcreteDatum): ConcreteSequence["items"] => (sequence as ConcreteSequence).items;
 
 export class SequenceTheory {
   readonly sort: Sort;
@@ -38,22 +38,22 @@ export class SequenceTheory {
   readonly #isSame: FunctionSymbol;
 
   constructor(sort: Sort, sorts: readonly Sort[]) {
-    const empty = new FunctionSymbol("empty", [], sort, () => blankDatum(sort));
+    const empty = new FunctionSymbol("empty", [], sort, () => defaultDatumOfSort(sort));
     this.sort = sort;
     this.sorts = sorts;
     this.empty = empty.of();
     this.#length = new FunctionSymbol("length", [sort], "Int", (_, whole) => itemsIn(whole).length);
     this.#length.isLength = true;
     this.#parts = sorts.map((part, i) => {
-      const meaning = (_: TermValues, whole: Datum, at: Datum) =>
-        itemsIn(whole)[at as number]?.[i] ?? blankDatum(part);
+      const meaning = (_: TermEvaluator, whole: ConcreteDatum, at: ConcreteDatum) =>
+        itemsIn(whole)[at as number]?.[i] ?? defaultDatumOfSort(part);
       return new FunctionSymbol("item", [sort, "Int"], part, meaning);
     });
     this.#append = new FunctionSymbol("append", [sort, ...sorts], sort, (_, start, ...item) => {
-      return new Sequence([...itemsIn(start), item]);
+      return new ConcreteSequence([...itemsIn(start), item]);
     });
     this.#take = new FunctionSymbol("take", [sort, "Int"], sort, (_, whole, count) => {
-      return new Sequence(itemsIn(whole).slice(0, Math.max(0, count as number)));
+      return new ConcreteSequence(itemsIn(whole).slice(0, Math.max(0, count as number)));
     });
     this.#isSame = new FunctionSymbol("same", [sort, sort], "Bool", (_, a, b) => isSameDatum(a, b));
 
@@ -69,13 +69,13 @@ export class SequenceTheory {
     const appended = this.#append.of(a, ...item);
     const itemOfAppended = this.at(a, i).map((part, j) => ite(equals(i, length), item[j]!, part));
     this.#describe(appended, plusConstant(length, 1), i, itemOfAppended);
-    this.#describe(this.#take.of(a, n), least(greatest(n, ZERO), length), i, this.at(a, i));
+    this.#describe(this.#take.of(a, n), minTerm(maxTerm(n, ZERO), length), i, this.at(a, i));
     const place = new FunctionSymbol("difference", [sort, sort], "Int", (_, one, other) =>
       itemsIn(one).findIndex((own, at) => tupleKey(own) !== tupleKey(itemsIn(other)[at] ?? [])),
     ).of(a, b);
     const differs = and(
-      isIn(place, { low: ZERO, high: length }),
-      not(allEqual(this.at(a, place), this.at(b, place))),
+      isInSpan(place, { low: ZERO, high: length }),
+      not(tuplesEqual(this.at(a, place), this.at(b, place))),
     );
     const extensional = or(equals(a, b), not(equals(length, this.length(b))), differs);
     const isSame = this.#isSame.of(a, b);
@@ -117,13 +117,13 @@ export class SequenceTheory {
 
   /** The sequence that has `item` at each `position`. `length` must never be negative. */
   tabulate(length: Term, position: Term, item: readonly Term[]): Term {
-    const meaning = (world: TermValues): Sequence => {
-      const items: Datum[][] = [];
+    const meaning = (world: TermEvaluator): ConcreteSequence => {
+      const items: ConcreteDatum[][] = [];
       for (let i = 0, end = world.value(length) as number; i < end; i++) {
-        tick();
+        spendOneWorkStep();
         items.push(world.with([position], [i], () => item.map((term) => world.value(term))));
       }
-      return new Sequence(items);
+      return new ConcreteSequence(items);
     };
     const [made] = defineSymbols(
       { name: "sequence", terms: [length, ...item], own: [position] },
@@ -140,7 +140,7 @@ export class SequenceTheory {
   #describe(result: Term, length: Term, position: Term, item: readonly Term[]): void {
     const { symbol } = result.details;
     const parts = this.at(result, position);
-    const hasItem = implies(isIn(position, { low: ZERO, high: length }), allEqual(parts, item));
+    const hasItem = implies(isInSpan(position, { low: ZERO, high: length }), tuplesEqual(parts, item));
     const triggers = parts.map((part) => [part]);
     symbol!.state(forall(result.operands, equals(this.length(result), length), [[result]]));
     symbol!.state(forall([...result.operands, position], hasItem, triggers));

@@ -7,10 +7,10 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { type Datum, FiniteSet, type Literal } from "./data.ts";
+import { type ConcreteDatum, FiniteSet, type Literal } from "./data.ts";
 import { defineSymbols } from "./definitions.ts";
-import { and, atMost, conjunctsOf, equals, greatest, implies, lessThan, not, or } from "./formulas.ts";
-import { binderValuesIn } from "./loop.ts";
+import { and, atMost, conjunctsOf, equals, implies, lessThan, maxTerm, not, or } from "./formulas.ts";
+import { enumerateBinderValues } from "./loop.ts";
 import { exists, forall, instantiateForall } from "./quantifiers.ts";
 import { linearForm, minus, plus } from "./sums.ts";
 import {
@@ -20,7 +20,7 @@ import {
   ONE,
   subterms,
   type Term,
-  type TermValues,
+  type TermEvaluator,
   ZERO,
 } from "./term.ts";
 
@@ -30,17 +30,17 @@ export interface IntegerSpan {
   readonly high: Term;
 }
 
-export const isIn = (term: Term, { low, high }: IntegerSpan): Term =>
+export const isInSpan = (term: Term, { low, high }: IntegerSpan): Term =>
   and(atMost(low, term), lessThan(term, high));
 export function spanLength({ low, high }: IntegerSpan): Term {
   const length = minus(high, low);
-  return length.details.symbol?.isLength ? length : greatest(length, ZERO);
+  return length.details.symbol?.isLength ? length : maxTerm(length, ZERO);
 }
 
 /** The levels of facts: for quorums, for exact counts, for what three sets share, and for all pairs of sets. */
-export const FACT_LEVELS = { quorums: 0, counts: 1, overlaps: 2, pairs: 3 } as const;
+export const SET_FACT_LEVELS = { quorums: 0, counts: 1, overlaps: 2, pairs: 3 } as const;
 
-const elementsIn = (set: Datum): readonly Literal[] => (set as FiniteSet).elements;
+const elementsIn = (set: ConcreteDatum): readonly Literal[] => (set as FiniteSet).elements;
 
 const MEMBER = new FunctionSymbol("member", ["Int", "Set"], "Bool", (_, element, set) =>
   elementsIn(set).includes(element as Literal),
@@ -51,7 +51,7 @@ const ANCHOR = new FunctionSymbol("anchor", ["Set"], "Bool", () => true);
 
 export const isSetMember = (element: Term, set: Term): Term => MEMBER.of(element, set);
 export const setSize = (set: Term): Term => SIZE.of(set);
-export const anchor = (set: Term): Term => ANCHOR.of(set);
+export const setAnchorAssertion = (set: Term): Term => ANCHOR.of(set);
 
 const a = freshVariable("Set");
 const b = freshVariable("Set");
@@ -61,9 +61,14 @@ const TWO = literal(2);
 type Test = (element: Term) => Term;
 
 /** A function of some sets, which means `pick` of the integers that pass a test. */
-function ofPassing(name: string, sets: readonly Term[], passes: Test, pick: (all: Datum[]) => Datum): Term {
+function ofPassing(
+  name: string,
+  sets: readonly Term[],
+  passes: Test,
+  pick: (all: ConcreteDatum[]) => ConcreteDatum,
+): Term {
   const test = passes(x);
-  const meaning = (world: TermValues, ...given: Datum[]): Datum =>
+  const meaning = (world: TermEvaluator, ...given: ConcreteDatum[]): ConcreteDatum =>
     pick(world.with(sets, given, () => world.solutions([x], test).flat()));
   return new FunctionSymbol(name, Array<string>(sets.length).fill("Set"), "Int", meaning).of(...sets);
 }
@@ -93,9 +98,9 @@ function countFacts(sets: readonly Term[], count: Term, passes: Test, trigger: T
 }
 
 SIZE.state(forall([a], atMost(ZERO, setSize(a)), [[setSize(a)]]));
-SIZE.state(forall([a], anchor(a), [[setSize(a)]]), FACT_LEVELS.pairs);
-const OF_FEW = countFacts([a], setSize(a), (element) => isSetMember(element, a), [anchor(a)]);
-SIZE.state(OF_FEW, FACT_LEVELS.counts);
+SIZE.state(forall([a], setAnchorAssertion(a), [[setSize(a)]]), SET_FACT_LEVELS.pairs);
+const OF_FEW = countFacts([a], setSize(a), (element) => isSetMember(element, a), [setAnchorAssertion(a)]);
+SIZE.state(OF_FEW, SET_FACT_LEVELS.counts);
 
 /** That a set has as many members as its size says, up to two. It is an instance of a fact, for a query of a lower level. */
 export function memberExistenceFact(set: Term): Term {
@@ -112,18 +117,18 @@ for (const [first, second] of [
     lessThan(setSize(second), setSize(first)),
     isExtra(witness("extra", [a, b], isExtra)),
   );
-  SIZE.state(forall([a, b], larger, [[anchor(a), setSize(b)]]));
+  SIZE.state(forall([a, b], larger, [[setAnchorAssertion(a), setSize(b)]]));
 }
 {
   const more = ofPassing("more", [a, b], isOnlyIn(a, b), (all) => all.length);
   const fewer = ofPassing("fewer", [a, b], isOnlyIn(b, a), (all) => all.length);
-  const pair = [anchor(a), setSize(b)];
+  const pair = [setAnchorAssertion(a), setSize(b)];
   const facts = and(
     forall([a, b], equals(minus(setSize(a), setSize(b)), minus(more, fewer)), [pair]),
     countFacts([a, b], more, isOnlyIn(a, b), pair),
     countFacts([b, a], fewer, isOnlyIn(b, a), pair),
   );
-  SIZE.state(facts, FACT_LEVELS.counts);
+  SIZE.state(facts, SET_FACT_LEVELS.counts);
 }
 
 /** The span of each symbol of {@link isSubsetOfSpan}. */
@@ -132,25 +137,25 @@ const spans = new WeakMap<FunctionSymbol, IntegerSpan>();
 /** Whether a set is a subset of `span`, whose ends have no variables. */
 export function isSubsetOfSpan(set: Term, span: IntegerSpan): Term {
   const [isWithin] = defineSymbols({ name: "within", terms: [span.low, span.high], own: [] }, (declare) => {
-    const isInside = (world: TermValues, element: Datum): boolean =>
+    const isInside = (world: TermEvaluator, element: ConcreteDatum): boolean =>
       world.value(span.low) <= element && element < world.value(span.high);
     const own = declare("Bool", (world, set) => elementsIn(set).every((one) => isInside(world, one)), [
       "Set",
     ]);
     const { symbol, of } = own;
-    const shared = (_: TermValues, one: Datum, other: Datum): FiniteSet =>
+    const shared = (_: TermEvaluator, one: ConcreteDatum, other: ConcreteDatum): FiniteSet =>
       new FiniteSet(elementsIn(one).filter((element) => elementsIn(other).includes(element)));
     const common = declare("Set", shared, ["Set", "Set"]).of(a, b);
     const length = spanLength(span);
     const overlap = minus(plus(setSize(a), setSize(b)), length);
     const isCommon = (element: Term): Term => and(isSetMember(element, a), isSetMember(element, b));
     const ofPairs = (fact: Term): Term =>
-      forall([a, b], implies(and(of(a), of(b)), fact), [[anchor(a), of(b)]]);
+      forall([a, b], implies(and(of(a), of(b)), fact), [[setAnchorAssertion(a), of(b)]]);
     const ofElements = and(
-      implies(isSetMember(x, a), isIn(x, span)),
-      implies(and(isIn(x, span), atMost(length, setSize(a))), isSetMember(x, a)),
+      implies(isSetMember(x, a), isInSpan(x, span)),
+      implies(and(isInSpan(x, span), atMost(length, setSize(a))), isSetMember(x, a)),
     );
-    const isGap = (element: Term): Term => and(isIn(element, span), not(isSetMember(element, a)));
+    const isGap = (element: Term): Term => and(isInSpan(element, span), not(isSetMember(element, a)));
     const hasGap = implies(and(of(a), lessThan(setSize(a), length)), isGap(witness("gap", [a], isGap)));
     symbol.support = (world) => {
       const [low, high] = [world.value(span.low), world.value(span.high)] as [number, number];
@@ -160,14 +165,14 @@ export function isSubsetOfSpan(set: Term, span: IntegerSpan): Term {
     symbol.state(forall([a], implies(of(a), atMost(setSize(a), length)), [[of(a)]]));
     symbol.state(forall([a, x], implies(of(a), ofElements), [[of(a), isSetMember(x, a)]]));
     symbol.state(ofPairs(implies(lessThan(ZERO, overlap), isCommon(witness("shared", [a, b], isCommon)))));
-    symbol.state(forall([a], hasGap, [[anchor(a), of(a)]]), FACT_LEVELS.counts);
+    symbol.state(forall([a], hasGap, [[setAnchorAssertion(a), of(a)]]), SET_FACT_LEVELS.counts);
     symbol.state(
       forall([a, b], implies(and(of(a), of(b)), atMost(overlap, setSize(common))), [[of(a), of(b)]]),
-      FACT_LEVELS.overlaps,
+      SET_FACT_LEVELS.overlaps,
     );
     symbol.state(
       forall([a, b, x], equals(isSetMember(x, common), isCommon(x)), [[isSetMember(x, common)]]),
-      FACT_LEVELS.overlaps,
+      SET_FACT_LEVELS.overlaps,
     );
     return [own];
   });
@@ -201,13 +206,13 @@ export function setComprehension(element: Term, test: Term, span: IntegerSpan | 
   const [first, set] = test.operands;
   if (test.details.symbol === MEMBER && first === element && !set!.mentions([element])) return set!;
   // The facts must also be true where it is not used: of a set of another range, and after an error.
-  const condition = span === undefined ? test : and(isIn(element, span), test);
+  const condition = span === undefined ? test : and(isInSpan(element, span), test);
   const ends = span === undefined ? [] : [span.low, span.high];
   const [made] = defineSymbols(
     { name: "set", terms: [condition, ...ends], own: [element] },
     (declare, parameters) => {
       const own = declare("Set", (world) => {
-        return new FiniteSet(binderValuesIn(world, [element], condition).flat() as Literal[]);
+        return new FiniteSet(enumerateBinderValues(world, [element], condition).flat() as Literal[]);
       });
       setDefinitions.set(own.symbol, { condition, parameters });
       const has = isSetMember(element, own.of());
@@ -241,7 +246,7 @@ function isPattern({ operator, operands }: Term, variables: readonly Term[]): bo
  * Rewrites "some subset of this size has only elements that pass a test" as "enough elements pass it", which needs no
  * quantifier over sets.  @returns `undefined` if `condition` has another form
  */
-export function existsSubset(set: Term, condition: Term): Term | undefined {
+export function eliminateSubsetQuantifier(set: Term, condition: Term): Term | undefined {
   const element = freshVariable("Int");
   const [others, tests, leasts, mosts]: Term[][] = [[], [], [ZERO], []];
   let span: IntegerSpan | undefined;
@@ -257,7 +262,7 @@ export function existsSubset(set: Term, condition: Term): Term | undefined {
   }
   if (span === undefined || [...tests!, ...leasts!, ...mosts!].some((term) => term.mentions([set])))
     return undefined;
-  const passing = setSize(setComprehension(element, and(isIn(element, span), ...tests!), span));
+  const passing = setSize(setComprehension(element, and(isInSpan(element, span), ...tests!), span));
   return and(
     ...others!,
     ...leasts!.flatMap((least) => [passing, ...mosts!].map((most) => atMost(least, most))),

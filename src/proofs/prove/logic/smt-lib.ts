@@ -3,14 +3,19 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Literal } from "./data.ts";
 import { not } from "./formulas.ts";
-import { constantMarks, markedTrigger, marksOfSets, type TriggerMarks } from "./marks.ts";
-import { inverseAssertions } from "./names.ts";
-import { bitVectorEncoding, INTEGERS, type NumberEncoding } from "./numerals.ts";
+import {
+  constantTriggerAssertions,
+  type FallbackTriggerKind,
+  fallbackTrigger,
+  setTriggerAssertions,
+} from "./marks.ts";
+import { templateInverseAssertions } from "./names.ts";
+import { bitVectorEncoding, INTEGER_ENCODING, type NumberEncoding } from "./numerals.ts";
 import { substitution } from "./quantifiers.ts";
-import { anchor, memberExistenceFact } from "./sizes.ts";
-import { type Fact, type FunctionSymbol, type Sort, subterms, type Term } from "./term.ts";
+import { memberExistenceFact, setAnchorAssertion } from "./sizes.ts";
+import { type FunctionSymbol, type Sort, type SymbolFact, subterms, type Term } from "./term.ts";
 
-export interface Query {
+export interface SmtQuery {
   /** Declarations and assertions, without options and commands. */
   readonly text: string;
   /** The command that asks for the values of the watched terms. */
@@ -22,10 +27,10 @@ export interface Query {
 }
 
 /** The symbols of some terms, of their facts up to `level`, and so on; and those facts. */
-export function theoryFor(
+export function reachableSymbolsAndFacts(
   terms: readonly Term[],
   level: number,
-  factsOf = (symbol: FunctionSymbol): readonly Fact[] => symbol.facts,
+  factsOf = (symbol: FunctionSymbol): readonly SymbolFact[] => symbol.facts,
 ): { readonly symbols: readonly FunctionSymbol[]; readonly facts: readonly Term[] } {
   const seen = new Set<Term>();
   const symbols = new Set<FunctionSymbol>();
@@ -46,15 +51,17 @@ export function theoryFor(
 
 /** Whether some terms mention the state or a parameter, perhaps through a definition. */
 export const dependsOnState = (terms: readonly Term[]): boolean =>
-  theoryFor(terms, 0).symbols.some(({ meaning, isBound }) => meaning === undefined && !isBound);
+  reachableSymbolsAndFacts(terms, 0).symbols.some(
+    ({ meaning, isBound }) => meaning === undefined && !isBound,
+  );
 
-export interface QueryOptions {
+export interface SmtQueryOptions {
   /** The level of the facts to include; see `LEVELS`. */
   readonly level?: number;
   /** How much an instance of the model's quantifiers adds to the depth of instances. One of a definition adds 1. */
   readonly weight?: number;
   /** Gives a trigger to quantifiers without one; see `marks.ts`. With `sets`, each set is also an anchor or has members to start from. */
-  readonly marks?: TriggerMarks;
+  readonly marks?: FallbackTriggerKind;
   /** Whether the sets in the definitions of the query's own terms are anchors too, such as the quorum that a loop has met earlier. */
   readonly unfolds?: boolean;
   /** Whether each quantifier is named `q` and its hash. */
@@ -69,28 +76,28 @@ export interface QueryOptions {
 }
 
 /** The query whether `assertions` can all hold, with the facts of their symbols. */
-export function writeQuery(
+export function buildSmtQuery(
   assertions: readonly Term[],
-  options: QueryOptions,
+  options: SmtQueryOptions,
   watched: readonly Term[] = [],
-): Query {
+): SmtQuery {
   const { level = 0, mayUseBits, marks } = options;
-  const { symbols, facts } = theoryFor([...assertions, ...watched], level);
+  const { symbols, facts } = reachableSymbolsAndFacts([...assertions, ...watched], level);
   const stated = [...facts, ...assertions];
   const anchors = subterms(options.unfolds ? [...stated, ...symbolFacts(assertions)] : stated).filter(
     ({ sort, free }) => sort === "Set" && free.length === 0,
   );
   const all = [
     ...stated,
-    ...anchors.map(anchor),
-    ...inverseAssertions(stated),
-    ...(marks === "constants" ? constantMarks(stated) : []),
-    ...(marks === "sets" ? [...marksOfSets(symbols), ...anchors.map(memberExistenceFact)] : []),
+    ...anchors.map(setAnchorAssertion),
+    ...templateInverseAssertions(stated),
+    ...(marks === "constants" ? constantTriggerAssertions(stated) : []),
+    ...(marks === "sets" ? [...setTriggerAssertions(symbols), ...anchors.map(memberExistenceFact)] : []),
   ];
   if (all.some(({ free }) => free.length > 0)) throw new Error("a formula has a free variable");
   const writer = new Writer(
     [...all, ...watched],
-    mayUseBits ? bitVectorEncoding([...all, ...watched]) : INTEGERS,
+    mayUseBits ? bitVectorEncoding([...all, ...watched]) : INTEGER_ENCODING,
     options,
   );
   const lines = all.map((term) => `(assert ${writer.text(term)})`);
@@ -145,9 +152,9 @@ class Writer {
   readonly #madeUp = new Map<number, string>();
   readonly #numbers: NumberEncoding;
 
-  readonly #options: QueryOptions;
+  readonly #options: SmtQueryOptions;
 
-  constructor(roots: readonly Term[], numbers: NumberEncoding, options: QueryOptions) {
+  constructor(roots: readonly Term[], numbers: NumberEncoding, options: SmtQueryOptions) {
     this.#options = options;
     this.#numbers = numbers;
     for (const { operands } of subterms(roots))
@@ -223,7 +230,7 @@ class Writer {
 
   #hintsFor(quantifier: Term): string {
     const { weight = 1, marks } = this.#options;
-    const trigger = marks && markedTrigger(quantifier, marks)?.map((term) => this.text(term));
+    const trigger = marks && fallbackTrigger(quantifier, marks)?.map((term) => this.text(term));
     return `:weight ${weight}${trigger ? ` :pattern (${trigger.join(" ")})` : ""}`;
   }
 

@@ -1,7 +1,7 @@
 /** Linear integer arithmetic in a normal form, and the values that a term can have. */
 
 import { compareTerms, internTerm, literal, type Term } from "./term.ts";
-import { spendSteps } from "./work.ts";
+import { spendWorkSteps } from "./work.ts";
 
 /** A term as a constant plus multiples of terms that are no sums. */
 export function linearForm(term: Term): {
@@ -19,19 +19,19 @@ export function linearForm(term: Term): {
 /** A number lies beyond 2^53. */
 export class InexactNumber extends Error {
   override readonly name = "InexactNumber";
-  override readonly message = INEXACT_MESSAGE;
+  override readonly message = UNSAFE_INTEGER_MESSAGE;
 }
 
-export const INEXACT_MESSAGE = "a proof cannot follow numbers beyond 2^53, which are not exact";
+export const UNSAFE_INTEGER_MESSAGE = "a proof cannot follow numbers beyond 2^53, which are not exact";
 
 /** @throws InexactNumber if JavaScript may have rounded it */
-export function requireExact(number: number): number {
+export function requireSafeInteger(number: number): number {
   if (Math.abs(number) > Number.MAX_SAFE_INTEGER) throw new InexactNumber();
   return number;
 }
 
 /** Runs `code`.  @returns `undefined` if it meets a number beyond 2^53 */
-export function ifExact<T>(code: () => T): T | undefined {
+export function tryWithSafeIntegers<T>(code: () => T): T | undefined {
   try {
     return code();
   } catch (error) {
@@ -45,12 +45,12 @@ export function weightedSum(multiples: readonly (readonly [Term, number])[], con
   let value = constant;
   for (const [term, times] of multiples) {
     const { parts, offset } = linearForm(term);
-    value = requireExact(value + requireExact(offset * times));
+    value = requireSafeInteger(value + requireSafeInteger(offset * times));
     for (const [part, factor] of parts)
-      all.set(part, requireExact((all.get(part) ?? 0) + requireExact(factor * times)));
+      all.set(part, requireSafeInteger((all.get(part) ?? 0) + requireSafeInteger(factor * times)));
   }
   const operands = [...all.keys()].filter((part) => all.get(part) !== 0).sort(compareTerms);
-  spendSteps(operands.length);
+  spendWorkSteps(operands.length);
   const factors = operands.map((part) => all.get(part)!);
   if (operands.length === 0) return literal(value + 0);
   if (operands.length === 1 && factors[0] === 1 && value === 0) return operands[0]!;
@@ -104,13 +104,15 @@ function listValues(term: Term): readonly Term[] | undefined {
     case "div":
       return possibleValues(first!)?.map((value) => quotient(value, second!.literal as number));
     case "mod":
-      return literalsFrom(0, (second!.literal as number) - 1);
+      return integerLiteralsBetween(0, (second!.literal as number) - 1);
     case "sum": {
-      const hulls = operands.map((operand, i) => hullOf(operand)?.map((end) => end * details.factors![i]!));
+      const hulls = operands.map((operand, i) =>
+        termValueBounds(operand)?.map((end) => end * details.factors![i]!),
+      );
       if (hulls.includes(undefined)) return undefined;
       const end = (pick: typeof Math.min): number =>
         hulls.reduce((total: number, hull) => total + pick(...hull!), details.value as number);
-      return literalsFrom(end(Math.min), end(Math.max));
+      return integerLiteralsBetween(end(Math.min), end(Math.max));
     }
     default:
       return undefined;
@@ -118,13 +120,13 @@ function listValues(term: Term): readonly Term[] | undefined {
 }
 
 /** The least and the greatest of {@link possibleValues}. */
-export function hullOf(term: Term): readonly [number, number] | undefined {
+export function termValueBounds(term: Term): readonly [number, number] | undefined {
   const values = possibleValues(term)?.map(({ literal }) => literal as number);
   return values && [Math.min(...values), Math.max(...values)];
 }
 
 /** The integers from `low` to `high`, unless they are many. */
-export function literalsFrom(low: number, high: number): Term[] | undefined {
+export function integerLiteralsBetween(low: number, high: number): Term[] | undefined {
   return high - low < MAX_POSSIBLE_VALUES
     ? Array.from({ length: high - low + 1 }, (_, i) => literal(low + i))
     : undefined;

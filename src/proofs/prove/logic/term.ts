@@ -2,8 +2,8 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hashText } from "../../../base/hash-text.ts";
-import type { Datum, Literal } from "./data.ts";
-import { tick } from "./work.ts";
+import type { ConcreteDatum, Literal } from "./data.ts";
+import { spendOneWorkStep } from "./work.ts";
 
 /** `Bool`, `Int`, `Name` (a string), `Set` (a finite set of integers), or the sort of some lists. */
 export type Sort = string;
@@ -24,27 +24,27 @@ export type Operator =
   | "forall";
 
 /** Gives concrete values to terms; see `interpretation.ts`. Its methods throw `TooMuchWork` if they cannot tell. */
-export interface TermValues {
-  value(term: Term): Datum;
+export interface TermEvaluator {
+  value(term: Term): ConcreteDatum;
   /** Runs `code` while some variables have these values. */
-  with<T>(variables: readonly Term[], data: readonly Datum[], code: () => T): T;
+  with<T>(variables: readonly Term[], data: readonly ConcreteDatum[], code: () => T): T;
   /** The values of some variables that satisfy a condition, but no more than `most` tuples. */
-  solutions(variables: readonly Term[], condition: Term, most?: number): Datum[][];
+  solutions(variables: readonly Term[], condition: Term, most?: number): ConcreteDatum[][];
   /** Calls `compute` only once for each owner and each value of some variables. */
   remember<T>(owner: object, variables: readonly Term[], compute: () => T): T;
 }
 
 /** Computes what a symbol stands for. The solver never sees it; a proof tests its facts and formulas against it. */
-export type SymbolMeaning = (world: TermValues, ...given: Datum[]) => Datum;
+export type SymbolMeaning = (world: TermEvaluator, ...given: ConcreteDatum[]) => ConcreteDatum;
 
 /** The arguments at which a symbol is neither false nor 0, given those that are known; `undefined` if they are too many. */
 export type SymbolSupport = (
-  world: TermValues,
-  known: readonly (Datum | undefined)[],
-) => readonly Datum[][] | undefined;
+  world: TermEvaluator,
+  known: readonly (ConcreteDatum | undefined)[],
+) => readonly ConcreteDatum[][] | undefined;
 
 /** A statement that is true of what a symbol stands for. A query has the facts of the symbols that it mentions. */
-export interface Fact {
+export interface SymbolFact {
   readonly term: Term;
   /** Strategies that try harder admit facts of higher levels. */
   readonly level: number;
@@ -63,7 +63,7 @@ let made = 0;
 /** An uninterpreted function or constant. */
 export class FunctionSymbol {
   readonly id = made++;
-  readonly facts: Fact[] = [];
+  readonly facts: SymbolFact[] = [];
   readonly lemmas: Lemma[] = [];
   /** The values that it can have, if they are few. Facts must say so too. */
   values: readonly Term[] | undefined;
@@ -182,7 +182,7 @@ export function internTerm(
   operands: readonly Term[],
   details: Details = {},
 ): Term {
-  tick();
+  spendOneWorkStep();
   const { value, symbol, factors, bound, triggers } = details;
   const ids = (some: readonly Term[] = []): string => some.map(({ id }) => id).join();
   const key = `${operator} ${sort} ${ids(operands)} ${symbol?.id} ${factors} ${ids(bound)} ${triggers} ${value}`;

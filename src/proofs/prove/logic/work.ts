@@ -13,10 +13,10 @@ const STEPS_BETWEEN_POLLS = 4096;
 const meter = { steps: 0, limit: Infinity, nextPoll: 0, poll: (): void => {} };
 
 /** How many steps all work has taken so far. */
-export const stepsTaken = (): number => meter.steps;
+export const workStepsSpent = (): number => meter.steps;
 
 /** Counts some steps.  @throws TooMuchWork, or what the function given to {@link runWithPolling} throws */
-export function spendSteps(steps: number): void {
+export function spendWorkSteps(steps: number): void {
   meter.steps += steps;
   if (meter.steps > meter.limit) throw new TooMuchWork();
   if (meter.steps < meter.nextPoll) return;
@@ -24,10 +24,10 @@ export function spendSteps(steps: number): void {
   meter.poll();
 }
 
-export const tick = (): void => spendSteps(1);
+export const spendOneWorkStep = (): void => spendWorkSteps(1);
 
 /** Runs `code`.  @returns `undefined` if it needs more than so many steps */
-export function withinSteps<T>(steps: number, code: () => T): T | undefined {
+export function runWithinWorkBudget<T>(steps: number, code: () => T): T | undefined {
   const { limit } = meter;
   meter.limit = Math.min(limit, meter.steps + steps);
   try {

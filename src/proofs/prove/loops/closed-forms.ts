@@ -2,25 +2,33 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and, conjunctsOf, equals, ite, not, or } from "../logic/formulas.ts";
-import type { CarriedTerm } from "../logic/loop.ts";
-import { simplifierUnder, substitution } from "../logic/quantifiers.ts";
-import { theoryIfAny } from "../logic/sequences.ts";
+import type { LoopCarriedTerm } from "../logic/loop.ts";
+import { simplifierAssuming, substitution } from "../logic/quantifiers.ts";
+import { findSequenceTheory } from "../logic/sequences.ts";
 import { spanLength } from "../logic/sizes.ts";
-import { ifExact, linearForm, minus, plus, plusConstant, possibleValues, times } from "../logic/sums.ts";
+import {
+  linearForm,
+  minus,
+  plus,
+  plusConstant,
+  possibleValues,
+  times,
+  tryWithSafeIntegers,
+} from "../logic/sums.ts";
 import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { SymbolicArray } from "../values/list.ts";
-import { atLastItem, earlierItems } from "../values/portions.ts";
+import { itemsBeforeCurrent, lastItemSubstitution } from "../values/portions.ts";
 import { SymbolicRecord } from "../values/record.ts";
 import {
-  denseSpan,
+  type ArraySegment,
+  binderVariablesOf,
+  contiguousSpanOfSegment,
   dropDeterminedBinders,
-  existsFor,
-  itemCount,
+  existsSatisfyingValues,
   reverseSegment,
-  type Segment,
+  segmentItemCount,
   singleItemSegment,
   substituteInSegment,
-  variablesOf,
 } from "../values/segment.ts";
 import { commonShapeOf, SequenceShape } from "../values/shapes.ts";
 import { nestSegments } from "./effects.ts";
@@ -35,20 +43,20 @@ export interface ClosedForm {
   readonly atExit?: Term;
 }
 
-export interface LoopContext {
-  readonly segment: Segment;
+export interface ClosedFormContext {
+  readonly segment: ArraySegment;
   readonly exit: Term;
   /** The variables of the handed terms whose course is not known yet. */
   readonly open: readonly Term[];
 }
 
 /** @param over gives the value after some items of a family */
-const courseOver = (items: Segment, over: (some: Segment) => Term): ClosedForm => ({
-  during: over(earlierItems(items)),
+const courseOver = (items: ArraySegment, over: (some: ArraySegment) => Term): ClosedForm => ({
+  during: over(itemsBeforeCurrent(items)),
   atEnd: over(items),
 });
 
-const filterSegment = (segment: Segment, test: Term): Segment => ({
+const filterSegment = (segment: ArraySegment, test: Term): ArraySegment => ({
   ...segment,
   guard: and(segment.guard, test),
 });
@@ -68,23 +76,26 @@ function goingOn(term: Term, exit: Term): Term {
     if (one.operator === "not") return not(pruned(first));
     return one.operator === "and" ? needed(and(...one.operands.map(pruned))) : one;
   };
-  return exit === FALSE ? term : pruned(simplifierUnder(not(exit))(term));
+  return exit === FALSE ? term : pruned(simplifierAssuming(not(exit))(term));
 }
 
 /** A number to which some items add a constant. */
-export const counterClosedForm = (part: CarriedTerm, context: LoopContext): ClosedForm | undefined =>
+export const counterClosedForm = (
+  part: LoopCarriedTerm,
+  context: ClosedFormContext,
+): ClosedForm | undefined =>
   part.before.sort === "Int"
-    ? (ifExact(() => steady(part, context)) ?? counterCourse(part, context))
+    ? (tryWithSafeIntegers(() => steady(part, context)) ?? counterCourse(part, context))
     : undefined;
 
 /** Guesses that it goes up or down by one with each item of an interval. The guess is right if an iteration keeps it. */
 function steady(
-  { before, after, initial }: CarriedTerm,
-  { segment, exit }: LoopContext,
+  { before, after, initial }: LoopCarriedTerm,
+  { segment, exit }: ClosedFormContext,
 ): ClosedForm | undefined {
-  const rising = denseSpan(segment);
-  const own = variablesOf(segment)[0]!;
-  const span = rising ?? denseSpan(reverseSegment(segment));
+  const rising = contiguousSpanOfSegment(segment);
+  const own = binderVariablesOf(segment)[0]!;
+  const span = rising ?? contiguousSpanOfSegment(reverseSegment(segment));
   if (span === undefined) return undefined;
   const rank = rising ? minus(own, span.low) : minus(plusConstant(span.high, -1), own);
   for (const step of [1, -1]) {
@@ -98,14 +109,14 @@ function steady(
 
 /** The closed form of a counter, which ends as the size of a set. */
 function counterCourse(
-  { before, after, initial }: CarriedTerm,
-  { segment, exit, open }: LoopContext,
+  { before, after, initial }: LoopCarriedTerm,
+  { segment, exit, open }: ClosedFormContext,
 ): ClosedForm | undefined {
   const change = changeOf(goingOn(after, exit), before);
   const steps = change.mentions(open) ? undefined : possibleValues(change)?.filter((value) => value !== ZERO);
   if (steps?.length !== 1) return undefined;
   return courseOver(filterSegment(segment, equals(change, steps[0]!)), (some) =>
-    plus(initial, times(itemCount(dropDeterminedBinders(some)), steps[0]!.literal as number)),
+    plus(initial, times(segmentItemCount(dropDeterminedBinders(some)), steps[0]!.literal as number)),
   );
 }
 
@@ -122,8 +133,8 @@ function changeOf(after: Term, before: Term): Term {
 
 /** A term that iterations overwrite or append to, without looking at any open variable. */
 export function blindWriteClosedForm(
-  { before, after, initial }: CarriedTerm,
-  context: LoopContext,
+  { before, after, initial }: LoopCarriedTerm,
+  context: ClosedFormContext,
 ): ClosedForm | undefined {
   const { segment, exit, open } = context;
   const next = goingOn(after, exit);
@@ -136,7 +147,7 @@ export function blindWriteClosedForm(
     return undefined;
   const shape = new SequenceShape(commonShapeOf([added[0]!.item]), { isStored: false });
   return courseOver(segment, (some) => {
-    const other = substitution(variablesOf(segment), variablesOf(some));
+    const other = substitution(binderVariablesOf(segment), binderVariablesOf(some));
     const items = dropDeterminedBinders(
       nestSegments(
         some,
@@ -148,11 +159,19 @@ export function blindWriteClosedForm(
 }
 
 /** `value` for the last of some items of `segment`, or else `initial`. */
-function lastOf(some: Segment, value: Term, { segment, initial }: { segment: Segment; initial: Term }): Term {
-  if (!value.mentions(variablesOf(segment)))
-    return ite(existsFor(variablesOf(some), some.guard), value, initial);
-  const last = atLastItem(some);
-  return ite(last(some.guard), last(substitution(variablesOf(segment), variablesOf(some))(value)), initial);
+function lastOf(
+  some: ArraySegment,
+  value: Term,
+  { segment, initial }: { segment: ArraySegment; initial: Term },
+): Term {
+  if (!value.mentions(binderVariablesOf(segment)))
+    return ite(existsSatisfyingValues(binderVariablesOf(some), some.guard), value, initial);
+  const last = lastItemSubstitution(some);
+  return ite(
+    last(some.guard),
+    last(substitution(binderVariablesOf(segment), binderVariablesOf(some))(value)),
+    initial,
+  );
 }
 
 /** `after` as `when ? value : before`, where both are free of `before` if that is possible. */
@@ -176,15 +195,15 @@ function asConditionalWrite(after: Term, before: Term): { readonly when: Term; r
 }
 
 /** The items that `after` has beyond the sequence `before`, each as a record of its terms. */
-function appendedSegments(after: Term, before: Term): Segment[] | undefined {
+function appendedSegments(after: Term, before: Term): ArraySegment[] | undefined {
   if (after === before) return [];
   const [first, ...rest] = after.operands;
   if (after.operator === "ite") {
     const [yes, no] = rest.map((side) => appendedSegments(side, before));
-    const under = (condition: Term) => (one: Segment) =>
+    const under = (condition: Term) => (one: ArraySegment) =>
       singleItemSegment(one.item, and(condition, one.when));
     return yes && no && [...yes.map(under(first!)), ...no.map(under(not(first!)))];
   }
-  const start = theoryIfAny(after)?.isAppended(after) ? appendedSegments(first!, before) : undefined;
+  const start = findSequenceTheory(after)?.isAppended(after) ? appendedSegments(first!, before) : undefined;
   return start && [...start, singleItemSegment(new SymbolicRecord(rest.map((term, i) => [String(i), term])))];
 }

@@ -3,19 +3,19 @@
 import { and, equals, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
 import { eliminateVariables, exists, type Substitution, substitution } from "../logic/quantifiers.ts";
 import { FALSE, freshVariable, literal, type Term, TRUE, ZERO } from "../logic/term.ts";
-import { runWhere } from "../values/execution.ts";
-import type { Holdable, JournalWrite, MutableAccess, StateTable } from "../values/journal.ts";
-import { atLastItem, itemsBefore } from "../values/portions.ts";
+import { runUnderCondition } from "../values/execution.ts";
+import type { JournalWrite, KeyedStateTerms, MutableAccess, PromotableLocation } from "../values/journal.ts";
+import { itemsBefore, lastItemSubstitution } from "../values/portions.ts";
 import {
+  type ArraySegment,
+  binderVariablesOf,
   dropDeterminedBinders,
-  renamed,
-  type Segment,
   singleItemSegment,
-  variablesOf,
+  withFreshBinders,
 } from "../values/segment.ts";
-import { blankTerm } from "../values/shapes.ts";
+import { defaultTermOfSort } from "../values/shapes.ts";
 import { firstMatchingValue, substituteInValue, termsOfValue, type Value } from "../values/value.ts";
-import type { LoopPass } from "./pass.ts";
+import type { SymbolicIteration } from "./pass.ts";
 
 /** Whether a loop exits, and at which item. */
 export interface LoopExit {
@@ -27,12 +27,12 @@ export interface LoopExit {
  * Something that iterations share, so that they cannot run side by side unless a variable or a trace takes its place.
  * @param pass has no carried variables.  @param traced the tables that have a trace.
  */
-export function findSharedState(
-  segment: Segment,
-  pass: LoopPass,
-  traced: readonly StateTable[],
-): Holdable | StateTable | undefined {
-  const binders = variablesOf(segment);
+export function findLoopCarriedState(
+  segment: ArraySegment,
+  pass: SymbolicIteration,
+  traced: readonly KeyedStateTerms[],
+): PromotableLocation | KeyedStateTerms | undefined {
+  const binders = binderVariablesOf(segment);
   const { reads, writes, pushes, exit } = pass;
   const isRepeated = ({ when }: { readonly when: Term }): boolean => and(when, not(exit.when)) !== FALSE;
   for (const [{ list }, segments] of pushes)
@@ -50,13 +50,16 @@ export function findSharedState(
   });
   if (clashing.length === 0) return undefined;
   // Variables are numbered as they are made, so those of this loop and of the loops within it come last.
-  const isFixed = ({ address }: Holdable): boolean =>
+  const isFixed = ({ address }: PromotableLocation): boolean =>
     address.every(({ free }) => free.every(({ id }) => id < binders[0]!.id));
   return clashing.flatMap(({ place }) => place ?? []).find(isFixed) ?? clashing[0]!.table!;
 }
 
 /** All that an iteration writes to a table, as one write.  @returns `undefined` if it writes nothing there */
-export function joinedWrite({ writes, exit }: LoopPass, table: StateTable): JournalWrite | undefined {
+export function mergeIterationWrites(
+  { writes, exit }: SymbolicIteration,
+  table: KeyedStateTerms,
+): JournalWrite | undefined {
   const own = writes.filter((write) => write.table === table);
   const places = own.map(({ when, at }) => and(simplifyGiven(when, not(exit.when)), at));
   const latest = (i: number): Value =>
@@ -77,28 +80,28 @@ function areApart(one: MutableAccess, other: MutableAccess, binders: readonly Te
 }
 
 /** Makes the writes and pushes of all iterations that do not exit.  @param pass has no carried variables */
-export function repeatEffects(
-  segment: Segment,
-  pass: LoopPass,
+export function applyAllIterationEffects(
+  segment: ArraySegment,
+  pass: SymbolicIteration,
   ending: LoopExit,
-  traced: readonly StateTable[],
+  traced: readonly KeyedStateTerms[],
 ): void {
-  const binders = variablesOf(segment);
+  const binders = binderVariablesOf(segment);
   const goesOn = not(pass.exit.when);
   const variants = [{ when: not(ending.when), items: segment }];
   if (ending.when !== FALSE && pass.writes.length + pass.pushes.size > 0)
     variants.push({ when: ending.when, items: itemsBefore(segment, binders.map(ending.at)) });
-  const joined = traced.flatMap((table) => joinedWrite(pass, table) ?? []);
+  const joined = traced.flatMap((table) => mergeIterationWrites(pass, table) ?? []);
   for (const write of [...pass.writes.filter(({ table }) => !traced.includes(table!)), ...joined]) {
     if (and(write.when, goesOn) === FALSE) continue;
-    const redo = (items: Segment): void => {
-      const { at, values } = lastWriteOf(write, {
+    const redo = (items: ArraySegment): void => {
+      const { at, values } = lastWriteAcrossItems(write, {
         ...items,
         guard: and(items.guard, simplifyGiven(write.when, goesOn)),
       });
       write.redo(at, values);
     };
-    for (const { when, items } of variants) runWhere(when, () => redo(items), undefined);
+    for (const { when, items } of variants) runUnderCondition(when, () => redo(items), undefined);
   }
   for (const [end, all] of pass.pushes) {
     const segments = all
@@ -116,10 +119,13 @@ export function repeatEffects(
 type Writing = Pick<JournalWrite, "at" | "values">;
 
 /** What some items write together. Where several write to one place, the last counts. */
-export function lastWriteOf(write: Writing, items: Segment): Writing {
-  const { left, condition, replace } = eliminateVariables(variablesOf(items), and(items.guard, write.at));
+export function lastWriteAcrossItems(write: Writing, items: ArraySegment): Writing {
+  const { left, condition, replace } = eliminateVariables(
+    binderVariablesOf(items),
+    and(items.guard, write.at),
+  );
   const values = write.values.map((value) => substituteInValue(value, replace));
-  const writers: Segment = {
+  const writers: ArraySegment = {
     ...items,
     binders: left.map((variable) => ({ variable })),
     guard: condition,
@@ -128,12 +134,12 @@ export function lastWriteOf(write: Writing, items: Segment): Writing {
   const isOwn = values.flatMap(termsOfValue).some((term) => term.mentions(left));
   return {
     at: exists(left, condition),
-    values: isOwn ? values.map((value) => substituteInValue(value, atLastItem(writers))) : values,
+    values: isOwn ? values.map((value) => substituteInValue(value, lastItemSubstitution(writers))) : values,
   };
 }
 
 /** The family of what each item of `outer` appends. */
-export function nestSegments(outer: Segment, segments: readonly Segment[]): Segment {
+export function nestSegments(outer: ArraySegment, segments: readonly ArraySegment[]): ArraySegment {
   const inner = mergeSegments(segments);
   return {
     when: TRUE,
@@ -145,8 +151,8 @@ export function nestSegments(outer: Segment, segments: readonly Segment[]): Segm
 }
 
 /** The items of some segments as one segment. */
-export function mergeSegments(segments: readonly Segment[]): Segment {
-  if (segments.length === 1) return renamed(segments[0]!);
+export function mergeSegments(segments: readonly ArraySegment[]): ArraySegment {
+  if (segments.length === 1) return withFreshBinders(segments[0]!);
   const isOnlyOne = segments.every((one, i) =>
     segments.slice(0, i).every(({ when }) => and(when, one.when) === FALSE),
   );
@@ -156,20 +162,20 @@ export function mergeSegments(segments: readonly Segment[]): Segment {
       or(...segments.map(({ when }) => when)),
     );
   const place = freshVariable("Int");
-  const all = segments.map(renamed);
+  const all = segments.map(withFreshBinders);
   const choices = all.map((one, i) => {
-    const unused = all.flatMap((other) => (other === one ? [] : variablesOf(other)));
+    const unused = all.flatMap((other) => (other === one ? [] : binderVariablesOf(other)));
     const isChosen = and(equals(place, literal(i)), one.when);
     return {
       when: isChosen,
       value: one.item,
-      guard: and(one.guard, ...unused.map((own) => equals(own, blankTerm(own.sort)))),
+      guard: and(one.guard, ...unused.map((own) => equals(own, defaultTermOfSort(own.sort)))),
     };
   });
   const span = { low: ZERO, high: literal(segments.length) };
   return {
     when: TRUE,
-    binders: [{ variable: place, span }, ...all.flatMap(variablesOf).map((own) => ({ variable: own }))],
+    binders: [{ variable: place, span }, ...all.flatMap(binderVariablesOf).map((own) => ({ variable: own }))],
     guard: or(...choices.map(({ when, guard }) => and(when, guard))),
     item: firstMatchingValue(choices),
     order: [place, ...all.flatMap(({ order }, i) => order.map((term) => ite(choices[i]!.when, term, ZERO)))],

@@ -3,17 +3,17 @@
 import { SymbolicLoop } from "../logic/loop.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { type Term, TRUE } from "../logic/term.ts";
-import { familyOfSegment, type Segment } from "../values/segment.ts";
+import { type ArraySegment, iterationSpaceOf } from "../values/segment.ts";
 import {
   blindWriteClosedForm,
   type ClosedForm,
+  type ClosedFormContext,
   counterClosedForm,
-  type LoopContext,
 } from "./closed-forms.ts";
-import type { LoopPass } from "./pass.ts";
-import { type CarriedPart, defineRecurrence } from "./recurrence.ts";
+import type { SymbolicIteration } from "./pass.ts";
+import { type CarriedVariableTerm, defineRecurrence } from "./recurrence.ts";
 
-export interface Fold {
+export interface LoopSummary {
   readonly loop: SymbolicLoop;
   /** Replaces the carried variables with their values before the item that the binders stand for, if the loop gets there. */
   readonly during: Substitution;
@@ -26,17 +26,17 @@ export interface Fold {
 /** Some parts have their course, and the others no longer mention those. */
 interface Progress {
   readonly known: ReadonlyMap<Term, ClosedForm>;
-  readonly open: readonly CarriedPart[];
+  readonly open: readonly CarriedVariableTerm[];
   readonly exit: Term;
 }
 
-export function foldLoop(items: Segment, pass: LoopPass): Fold {
+export function summarizeLoop(items: ArraySegment, pass: SymbolicIteration): LoopSummary {
   const segment = { ...items, when: TRUE, item: undefined, whole: undefined };
   const all = pass.carried.flatMap(({ cell, shape, variables }, at) => {
     const initial = shape.flatten(cell.value);
     const normal = shape.flatten(shape.inflate(variables));
     return variables.map(
-      (before, i): CarriedPart => ({
+      (before, i): CarriedVariableTerm => ({
         before,
         normal: normal[i]!,
         after: pass.after[at]![i]!,
@@ -58,7 +58,7 @@ export function foldLoop(items: Segment, pass: LoopPass): Fold {
       courses.map(pick),
     );
   return {
-    loop: new SymbolicLoop(familyOfSegment(segment), pass.exit.when, all),
+    loop: new SymbolicLoop(iterationSpaceOf(segment), pass.exit.when, all),
     during: by(({ during }) => during),
     atEnd: by(({ atEnd }) => atEnd),
     atExit: by(({ atExit, during }) => atExit ?? during),
@@ -66,8 +66,8 @@ export function foldLoop(items: Segment, pass: LoopPass): Fold {
 }
 
 /** A variable that a recurrence reads stays a part of it: `found` and `best` absorb only together. */
-function closedForms(start: Progress, segment: Segment): Progress {
-  const anyForm = (part: CarriedPart, context: LoopContext) =>
+function closedForms(start: Progress, segment: ArraySegment): Progress {
+  const anyForm = (part: CarriedVariableTerm, context: ClosedFormContext) =>
     counterClosedForm(part, context) ?? blindWriteClosedForm(part, context);
   const most = solveParts(start, segment, anyForm);
   const tied = new Set(most.open.map(({ owner }) => owner));
@@ -85,8 +85,8 @@ function closedForms(start: Progress, segment: Segment): Progress {
 /** Gives parts their course, one after another, as long as `find` knows one. */
 function solveParts(
   progress: Progress,
-  segment: Segment,
-  find: (part: CarriedPart, context: LoopContext) => ClosedForm | undefined,
+  segment: ArraySegment,
+  find: (part: CarriedVariableTerm, context: ClosedFormContext) => ClosedForm | undefined,
 ): Progress {
   const { known, open, exit } = progress;
   for (const part of open) {

@@ -1,8 +1,8 @@
 /** A formula can decide at once what takes the real code minutes: whether all pairs of the 4,096 majorities of 13 nodes meet. */
 
-import { computedProduct } from "../logic/computed.ts";
+import { evaluationOnlyProduct } from "../logic/computed.ts";
 import type { Term } from "../logic/term.ts";
-import { noteExtent } from "../values/execution.ts";
+import { noteWorkSize } from "../values/execution.ts";
 import type { SymbolicArray } from "../values/list.ts";
 
 /** The triples of the majorities of seven nodes are a few less. */
@@ -12,7 +12,7 @@ const MAX_TUPLES = 300_000;
 let around: readonly Term[] = [];
 
 /** Runs a loop. If it and one around it go through subsets, the check of the translation leaves out the sizes with too many. */
-export function withSubsetsOf<T>({ segments }: SymbolicArray, loop: () => T): T {
+export function runWithSubsetNestingLimit<T>({ segments }: SymbolicArray, loop: () => T): T {
   const own = segments
     .map(({ binders }) => binders.flatMap(({ subsets }) => subsets ?? []))
     .find((counts) => counts.length > 0);
@@ -20,7 +20,7 @@ export function withSubsetsOf<T>({ segments }: SymbolicArray, loop: () => T): T 
   const outer = around;
   around = [...outer, ...own];
   try {
-    if (around.length > 1) noteExtent(computedProduct(around), MAX_TUPLES);
+    if (around.length > 1) noteWorkSize(evaluationOnlyProduct(around), MAX_TUPLES);
     return loop();
   } finally {
     around = outer;

@@ -3,26 +3,26 @@
 import { and, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
 import type { Substitution } from "../logic/quantifiers.ts";
 import { FALSE, freshVariable, type Term } from "../logic/term.ts";
-import type { ArrayEnd } from "../values/changing-items.ts";
+import type { ArrayAppendTarget } from "../values/changing-items.ts";
 import {
-  captureNotes,
-  execution,
-  type Hazard,
+  captureExecutionNotes,
+  type ExecutionHazard,
   refuseToProve,
-  runWhere,
-  type Watchpoint,
+  runUnderCondition,
+  symbolicExecution,
+  type TranslationWatchpoint,
 } from "../values/execution.ts";
 import {
-  type Holdable,
-  Journal,
   type JournalWrite,
+  LoopEffectJournal,
   type MutableAccess,
   type MutableCell,
+  type PromotableLocation,
   Shared,
 } from "../values/journal.ts";
-import { type Segment, substituteInSegment } from "../values/segment.ts";
-import { commonShapeOf, type Shape } from "../values/shapes.ts";
-import { NEVER, substituteInValue, type Value } from "../values/value.ts";
+import { type ArraySegment, substituteInSegment } from "../values/segment.ts";
+import { commonShapeOf, type TermTupleShape } from "../values/shapes.ts";
+import { substituteInValue, UNREACHABLE_VALUE, type Value } from "../values/value.ts";
 
 /** The condition under which a loop ends early, and the value with which it does. */
 export interface EarlyExit {
@@ -30,39 +30,42 @@ export interface EarlyExit {
   readonly value: Value;
 }
 
-export const NO_EXIT: EarlyExit = { when: FALSE, value: NEVER };
+export const NO_EXIT: EarlyExit = { when: FALSE, value: UNREACHABLE_VALUE };
 
 export type LoopBody = (item: Value) => EarlyExit;
 
 /** A variable that one iteration can leave changed for the next. */
-export interface CarriedVariable {
+export interface LoopCarriedVariable {
   readonly cell: MutableCell;
-  readonly shape: Shape;
+  readonly shape: TermTupleShape;
   /** Stand for its value before the pass. */
   readonly variables: readonly Term[];
 }
 
 /** Its conditions hold given the path at the loop and the guard of the item; those of hazards and watchpoints stand alone. */
-export interface LoopPass {
+export interface SymbolicIteration {
   readonly exit: EarlyExit;
-  readonly carried: readonly CarriedVariable[];
+  readonly carried: readonly LoopCarriedVariable[];
   /** For each of those, its terms after the pass. */
   readonly after: readonly (readonly Term[])[];
   /** The variables that were assigned, with their values after the pass. */
   readonly cells: ReadonlyMap<MutableCell, { readonly when: Term; readonly value: Value }>;
   readonly reads: readonly MutableAccess[];
   readonly writes: readonly JournalWrite[];
-  readonly pushes: ReadonlyMap<ArrayEnd, readonly Segment[]>;
-  readonly hazards: readonly Hazard[];
-  readonly watchpoints: readonly Watchpoint[];
+  readonly pushes: ReadonlyMap<ArrayAppendTarget, readonly ArraySegment[]>;
+  readonly hazards: readonly ExecutionHazard[];
+  readonly watchpoints: readonly TranslationWatchpoint[];
 }
 
 const MAX_PASSES = 8;
 
 /** Repeats the pass until it has a variable for everything that iterations hand on.  @returns the pass, or what must be held for it */
-export function generalPass(segment: Segment, body: LoopBody): LoopPass | Holdable {
+export function runArbitraryIteration(
+  segment: ArraySegment,
+  body: LoopBody,
+): SymbolicIteration | PromotableLocation {
   const samples = new Map<MutableCell, Value[]>();
-  let carried: CarriedVariable[] = [];
+  let carried: LoopCarriedVariable[] = [];
   for (let i = 0; i < MAX_PASSES; i++) {
     const pass = onePass(segment, body, carried);
     if ("hold" in pass) return pass;
@@ -84,20 +87,20 @@ export function generalPass(segment: Segment, body: LoopBody): LoopPass | Holdab
 }
 
 function onePass(
-  { guard, item }: Segment,
+  { guard, item }: ArraySegment,
   body: LoopBody,
-  carried: readonly CarriedVariable[],
-): LoopPass | Holdable {
-  const start = and(execution.path, guard);
+  carried: readonly LoopCarriedVariable[],
+): SymbolicIteration | PromotableLocation {
+  const start = and(symbolicExecution.path, guard);
   const before = carried.map(({ cell }) => cell.value);
   for (const { cell, shape, variables } of carried) cell.value = shape.inflate(variables);
-  const journal = new Journal(start);
-  const run = (): EarlyExit => runWhere(guard, () => body(item), NO_EXIT);
+  const journal = new LoopEffectJournal(start);
+  const run = (): EarlyExit => runUnderCondition(guard, () => body(item), NO_EXIT);
   const inLoop = <T extends { readonly when: Term }>(one: T): T => ({
     ...one,
     when: simplifyGiven(one.when, start),
   });
-  const termsAfter = ({ cell, shape, variables }: CarriedVariable): readonly Term[] =>
+  const termsAfter = ({ cell, shape, variables }: LoopCarriedVariable): readonly Term[] =>
     (journal.cells.get(cell)?.assignments ?? [])
       .map(inLoop)
       .reduce(
@@ -106,7 +109,7 @@ function onePass(
       );
   const whenOf = (assignments: readonly EarlyExit[]): Term => or(...assignments.map(({ when }) => when));
   try {
-    const { result: exit, hazards, watchpoints } = captureNotes(() => journal.record(run));
+    const { result: exit, hazards, watchpoints } = captureExecutionNotes(() => journal.record(run));
     return {
       exit: inLoop(exit),
       carried,
@@ -120,7 +123,10 @@ function onePass(
       reads: journal.reads,
       writes: journal.writes.map(inLoop),
       pushes: new Map(
-        [...journal.pushes].map(([end, segments]) => [end as ArrayEnd, (segments as Segment[]).map(inLoop)]),
+        [...journal.pushes].map(([end, segments]) => [
+          end as ArrayAppendTarget,
+          (segments as ArraySegment[]).map(inLoop),
+        ]),
       ),
       hazards,
       watchpoints,
@@ -136,7 +142,7 @@ function onePass(
 }
 
 /** The pass with other terms in the condition of its exit, and in its reads, writes and pushes. */
-export function substituteInPass(pass: LoopPass, replace: Substitution): LoopPass {
+export function substituteInIteration(pass: SymbolicIteration, replace: Substitution): SymbolicIteration {
   const { exit, reads, writes, pushes } = pass;
   return {
     ...pass,

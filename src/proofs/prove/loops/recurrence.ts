@@ -5,30 +5,45 @@
  * proves that, it learns that no item changes the result. Otherwise it learns how the last item makes the result.
  */
 
-import { blankDatum, type Datum, tupleKey } from "../logic/data.ts";
+import { type ConcreteDatum, defaultDatumOfSort, tupleKey } from "../logic/data.ts";
 import { type DeclareSymbol, type DefinedSymbol, defineSymbols } from "../logic/definitions.ts";
-import { allEqual, and, atMost, equals, implies, ite, not, or, precedes } from "../logic/formulas.ts";
-import { type CarriedTerm, type LoopRun, SymbolicLoop } from "../logic/loop.ts";
+import {
+  and,
+  atMost,
+  equals,
+  implies,
+  ite,
+  lexicographicallyLess,
+  not,
+  or,
+  tuplesEqual,
+} from "../logic/formulas.ts";
+import { type ConcreteLoopRun, type LoopCarriedTerm, SymbolicLoop } from "../logic/loop.ts";
 import { eliminateVariables, forall, substitution } from "../logic/quantifiers.ts";
-import { theoryIfAny } from "../logic/sequences.ts";
-import { isIn } from "../logic/sizes.ts";
+import { findSequenceTheory } from "../logic/sequences.ts";
+import { isInSpan } from "../logic/sizes.ts";
 import {
   freshVariable,
   type Lemma,
   type Sort,
   subterms,
   type Term,
-  type TermValues,
+  type TermEvaluator,
   TRUE,
   ZERO,
 } from "../logic/term.ts";
-import { noteDifficulty } from "../values/execution.ts";
-import { atLastItem, itemsBefore } from "../values/portions.ts";
-import { atFirstItem, familyOfSegment, type Segment, variablesOf } from "../values/segment.ts";
+import { noteSolverDifficulty } from "../values/execution.ts";
+import { itemsBefore, lastItemSubstitution } from "../values/portions.ts";
+import {
+  type ArraySegment,
+  binderVariablesOf,
+  firstItemSubstitution,
+  iterationSpaceOf,
+} from "../values/segment.ts";
 import type { ClosedForm } from "./closed-forms.ts";
 
 /** One term of a carried variable. */
-export interface CarriedPart extends CarriedTerm {
+export interface CarriedVariableTerm extends LoopCarriedTerm {
   /** Equals `before` wherever that is a term of a value: the terms that a value does not use are blank. */
   readonly normal: Term;
   /** Parts of one variable have the same owner. */
@@ -36,23 +51,27 @@ export interface CarriedPart extends CarriedTerm {
 }
 
 /** The course of each part. Neither they nor `exit` have other carried variables. */
-export function defineRecurrence(segment: Segment, parts: readonly CarriedPart[], exit: Term): ClosedForm[] {
-  const subject = new SymbolicLoop(familyOfSegment(segment), exit, parts).subject("fold");
+export function defineRecurrence(
+  segment: ArraySegment,
+  parts: readonly CarriedVariableTerm[],
+  exit: Term,
+): ClosedForm[] {
+  const subject = new SymbolicLoop(iterationSpaceOf(segment), exit, parts).subject("fold");
   const terms = [...subject.terms, ...parts.map(({ normal }) => normal)];
   const symbols = defineSymbols({ ...subject, terms }, (declare, parameters) =>
     new Recurrence({ segment, parts, exit }, declare, parameters).introduce(),
   );
-  noteDifficulty("loop", symbols[0]!.of());
+  noteSolverDifficulty("loop", symbols[0]!.of());
   return parts.map((_, i) => ({
     atEnd: symbols[i]!.of(),
     atExit: symbols[i]!.of(),
-    during: symbols[parts.length + i]!.of(...variablesOf(segment)),
+    during: symbols[parts.length + i]!.of(...binderVariablesOf(segment)),
   }));
 }
 
 interface Given {
-  readonly segment: Segment;
-  readonly parts: readonly CarriedPart[];
+  readonly segment: ArraySegment;
+  readonly parts: readonly CarriedVariableTerm[];
   readonly exit: Term;
 }
 
@@ -60,7 +79,7 @@ interface Given {
 interface Stage {
   /** The variables that stand for that item. */
   readonly place: readonly Term[];
-  readonly items: Segment;
+  readonly items: ArraySegment;
   readonly loop: SymbolicLoop;
   readonly symbols: readonly DefinedSymbol[];
   readonly values: readonly Term[];
@@ -68,7 +87,7 @@ interface Stage {
 
 /** What a variable may keep below or above its first value: a number, or the length of a sequence. */
 const gaugeOf = (term: Term): Term | undefined =>
-  term.sort === "Int" ? term : theoryIfAny(term)?.length(term);
+  term.sort === "Int" ? term : findSequenceTheory(term)?.length(term);
 
 class Recurrence {
   readonly #given: Given;
@@ -85,7 +104,7 @@ class Recurrence {
     this.#given = given;
     this.#declare = declare;
     this.#parameters = parameters;
-    this.#binders = variablesOf(segment);
+    this.#binders = binderVariablesOf(segment);
     this.#before = parts.map((part) => part.before);
     this.#after = parts.map((part) => part.after);
     this.#initial = parts.map((part) => part.initial);
@@ -99,8 +118,8 @@ class Recurrence {
     const inner = this.#stage(place);
     const { segment, exit } = this.#given;
     const exits = and(segment.guard, this.#with(partial, exit));
-    const first = atFirstItem({ ...segment, guard: exits });
-    const isAtExit = allEqual(
+    const first = firstItemSubstitution({ ...segment, guard: exits });
+    const isAtExit = tuplesEqual(
       whole.values,
       partial.values.map(substitution(place, this.#binders.map(first))),
     );
@@ -108,7 +127,7 @@ class Recurrence {
       symbol.state(this.#always(whole, implies(first(exits), isAtExit)));
     for (const stage of [whole, partial]) {
       const hasExited = first(and(exits, stage.items.guard));
-      const isPassed = or(not(hasExited), precedes(segment.order, segment.order.map(first)));
+      const isPassed = or(not(hasExited), lexicographicallyLess(segment.order, segment.order.map(first)));
       const facts = and(this.#always(stage, this.#ofVariables(stage)), ...this.#ofItems(stage));
       // One symbol has the lemmas, and its facts are those of the others too.
       for (const { symbol } of stage.symbols) symbol.state(facts);
@@ -118,7 +137,7 @@ class Recurrence {
           fact: this.#always(stage, this.#isSettled(stage, isPassed)),
           otherwise: and(
             this.#always(stage, or(hasExited, this.#unfolded(stage, stage === whole ? partial : inner))),
-            stage === whole ? TRUE : this.#always(stage, allEqual(partial.values, inner.values)),
+            stage === whole ? TRUE : this.#always(stage, tuplesEqual(partial.values, inner.values)),
           ),
         },
         ...this.#bounds(stage),
@@ -129,9 +148,10 @@ class Recurrence {
 
   #stage(place: readonly Term[]): Stage {
     const { segment, parts, exit } = this.#given;
-    const isEarlier = () => precedes(segment.order, segment.order.map(substitution(this.#binders, place)));
+    const isEarlier = () =>
+      lexicographicallyLess(segment.order, segment.order.map(substitution(this.#binders, place)));
     const items = place.length === 0 ? segment : { ...segment, guard: and(segment.guard, isEarlier()) };
-    const loop = new SymbolicLoop(familyOfSegment(items), exit, parts);
+    const loop = new SymbolicLoop(iterationSpaceOf(items), exit, parts);
     const symbols = this.#before.map(({ sort }, i) =>
       this.#symbol({ place, loop }, sort, (run) => run.finals[i]!),
     );
@@ -142,7 +162,7 @@ class Recurrence {
   #symbol(
     { place, loop }: Pick<Stage, "place" | "loop">,
     sort: Sort,
-    meaning: (run: LoopRun, world: TermValues) => Datum,
+    meaning: (run: ConcreteLoopRun, world: TermEvaluator) => ConcreteDatum,
   ): DefinedSymbol {
     return this.#declare(
       sort,
@@ -177,10 +197,10 @@ class Recurrence {
   /** Where each item of a sequence comes from. */
   #ofItems(stage: Stage): Term[] {
     return stage.values.flatMap((sequence, i) => {
-      const theory = theoryIfAny(sequence);
+      const theory = findSequenceTheory(sequence);
       const position = freshVariable("Int");
       if (theory === undefined || theory.sorts.length === 0) return [];
-      const isThere = (whole: Term): Term => isIn(position, { low: ZERO, high: theory.length(whole) });
+      const isThere = (whole: Term): Term => isInSpan(position, { low: ZERO, high: theory.length(whole) });
       const place = [...stage.place, position];
       const origin = this.#origin({ ...stage, place }, (terms) => [
         isThere(terms[i]!),
@@ -196,14 +216,14 @@ class Recurrence {
     const own = stage.loop.variables;
     const before = pick(this.#before);
     const after = pick(this.#after);
-    const lastChange = ({ iterations, hasExited }: LoopRun, world: TermValues) => {
+    const lastChange = ({ iterations, hasExited }: ConcreteLoopRun, world: TermEvaluator) => {
       const keyFor = (terms: readonly Term[]): string => tupleKey(terms.map((term) => world.value(term)));
       return (hasExited ? iterations.slice(0, -1) : iterations).findLast((data) =>
         world.with(own, data, () => keyFor(before) !== keyFor(after)),
       );
     };
     const witnesses = own.map(({ sort }, i) =>
-      this.#symbol(stage, sort, (run, world) => lastChange(run, world)?.[i] ?? blankDatum(sort)).of(
+      this.#symbol(stage, sort, (run, world) => lastChange(run, world)?.[i] ?? defaultDatumOfSort(sort)).of(
         ...stage.place,
       ),
     );
@@ -212,16 +232,16 @@ class Recurrence {
     const values = pick(stage.values);
     const isMade = and(
       at(and(stage.items.guard, this.#goesOn, ...isNormal)),
-      allEqual(values, after.map(at)),
-      not(allEqual(values, before.map(at))),
+      tuplesEqual(values, after.map(at)),
+      not(tuplesEqual(values, before.map(at))),
     );
-    return or(allEqual(values, pick(this.#initial)), isMade);
+    return or(tuplesEqual(values, pick(this.#initial)), isMade);
   }
 
   /** That an item neither exits nor changes anything. */
   get #isStable(): Term {
     const isSame = this.#after.map(
-      (term, i) => theoryIfAny(term)?.isSame(term, this.#before[i]!) ?? equals(term, this.#before[i]!),
+      (term, i) => findSequenceTheory(term)?.isSame(term, this.#before[i]!) ?? equals(term, this.#before[i]!),
     );
     return and(not(this.#given.exit), ...isSame);
   }
@@ -248,7 +268,7 @@ class Recurrence {
     const other = substitution(this.#binders, others);
     const next = substitution(this.#before, this.#after);
     const stays = other(this.#isStable);
-    const isPassed = and(other(guard), precedes(order.map(other), order), stays);
+    const isPassed = and(other(guard), lexicographicallyLess(order.map(other), order), stays);
     return forall(
       [...this.#parameters, ...this.#binders, ...this.#before, ...others],
       implies(this.#goesOn, and(next(this.#isStable), implies(isPassed, next(stays)))),
@@ -259,12 +279,12 @@ class Recurrence {
   #unfolded({ place, values }: Stage, earlier: Stage): Term {
     const { segment } = this.#given;
     const some = place.length === 0 ? segment : itemsBefore(segment, place);
-    const last = atLastItem(some);
+    const last = lastItemSubstitution(some);
     const made = this.#after.map((term, i) =>
       ite(last(some.guard), last(this.#with(earlier, term)), this.#initial[i]!),
     );
     const isItem = place.length === 0 ? TRUE : substitution(this.#binders, place)(segment.guard);
-    return implies(isItem, allEqual(values, made));
+    return implies(isItem, tuplesEqual(values, made));
   }
 
   /** What no iteration lowers or raises stays on that side of its first value. */

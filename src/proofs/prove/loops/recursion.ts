@@ -1,19 +1,19 @@
 /** `reduce` over a sequence, as a function that is defined by recursion: replaying a log is the usual case. */
 
-import type { Datum, Sequence } from "../logic/data.ts";
+import type { ConcreteDatum, ConcreteSequence } from "../logic/data.ts";
 import { defineSymbols } from "../logic/definitions.ts";
-import { allEqual, and, not } from "../logic/formulas.ts";
+import { and, not, tuplesEqual } from "../logic/formulas.ts";
 import { SymbolicLoop } from "../logic/loop.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
-import { theoryOf } from "../logic/sequences.ts";
-import { FALSE, freshVariable, type Term, type TermValues, TRUE } from "../logic/term.ts";
-import { execution } from "../values/execution.ts";
-import { Journal, MutableCell } from "../values/journal.ts";
+import { sequenceTheoryOfTerm } from "../logic/sequences.ts";
+import { FALSE, freshVariable, type Term, type TermEvaluator, TRUE } from "../logic/term.ts";
+import { symbolicExecution } from "../values/execution.ts";
+import { LoopEffectJournal, MutableCell } from "../values/journal.ts";
 import type { SymbolicArray } from "../values/list.ts";
-import { existsFor, renamed, variablesOf } from "../values/segment.ts";
+import { binderVariablesOf, existsSatisfyingValues, withFreshBinders } from "../values/segment.ts";
 import { substituteInValue, type Value } from "../values/value.ts";
-import { noteIterations } from "./iterate.ts";
-import { generalPass, NO_EXIT } from "./pass.ts";
+import { noteIterationBranches } from "./iterate.ts";
+import { NO_EXIT, runArbitraryIteration } from "./pass.ts";
 
 /** @returns `undefined` unless `list` is a whole sequence and `step` a function of its arguments alone */
 export function reduceSequence(
@@ -24,21 +24,21 @@ export function reduceSequence(
   const [first, ...more] = list.segments;
   if (first?.whole === undefined || first.whole.sort === "Set" || first.when !== TRUE || more.length > 0)
     return undefined;
-  const segment = renamed(first);
+  const segment = withFreshBinders(first);
   const whole = first.whole;
-  const theory = theoryOf(whole);
-  const binders = variablesOf(segment);
+  const theory = sequenceTheoryOfTerm(whole);
+  const binders = binderVariablesOf(segment);
   // The function is stated for all items, and not just for those of this sequence.
   const parts = theory.at(whole, binders[0]!);
   const items = parts.map(({ sort }) => freshVariable(sort));
   const item = substituteInValue(segment.item, (term) => generalizeOverItem(term, parts, items));
   const total = new MutableCell(initial);
-  const { place } = execution;
-  const pass = generalPass({ ...segment, guard: TRUE, item }, (one) => {
+  const { place } = symbolicExecution;
+  const pass = runArbitraryIteration({ ...segment, guard: TRUE, item }, (one) => {
     total.assign(step(total.value, one));
     return NO_EXIT;
   });
-  execution.place = place;
+  symbolicExecution.place = place;
   if ("hold" in pass) return undefined;
   const [carried, ...others] = pass.carried;
   if (
@@ -55,30 +55,35 @@ export function reduceSequence(
   const loop = new SymbolicLoop(
     {
       binders: [...binders, ...items],
-      guard: and(segment.guard, allEqual(items, parts)),
+      guard: and(segment.guard, tuplesEqual(items, parts)),
       order: segment.order,
     },
     FALSE,
     variables.map((before, i) => ({ before, after: next[i]!, initial: start[i]! })),
   );
   const forSome = (term: Term): Term =>
-    existsFor([...binders, ...variables], and(segment.guard, substitution(items, parts)(term)));
+    existsSatisfyingValues([...binders, ...variables], and(segment.guard, substitution(items, parts)(term)));
   for (const hazard of pass.hazards) {
     const when = forSome(hazard.when);
     const surely = hazard.surely.mentions(variables) ? FALSE : forSome(hazard.surely);
-    const happens = when === surely ? when : and(execution.path, loop.ever(hazard.happens));
-    execution.hazards.push({ ...hazard, happens, when, surely });
+    const happens = when === surely ? when : and(symbolicExecution.path, loop.ever(hazard.happens));
+    symbolicExecution.hazards.push({ ...hazard, happens, when, surely });
   }
-  execution.watchpoints.push({ kind: "loop", when: execution.path, loop, watchpoints: pass.watchpoints });
-  noteIterations(list, () => theory.length(whole));
-  const replay = (world: TermValues, sequence: Datum): Datum[] => {
-    const valuesOf = (terms: readonly Term[]): Datum[] => terms.map((term) => world.value(term));
+  symbolicExecution.watchpoints.push({
+    kind: "loop",
+    when: symbolicExecution.path,
+    loop,
+    watchpoints: pass.watchpoints,
+  });
+  noteIterationBranches(list, () => theory.length(whole));
+  const replay = (world: TermEvaluator, sequence: ConcreteDatum): ConcreteDatum[] => {
+    const valuesOf = (terms: readonly Term[]): ConcreteDatum[] => terms.map((term) => world.value(term));
     let data = valuesOf(start);
-    for (const own of (sequence as Sequence).items)
+    for (const own of (sequence as ConcreteSequence).items)
       data = world.with([...variables, ...items], [...data, ...own], () => valuesOf(next));
     return data;
   };
-  Journal.current?.reads.push(...pass.reads);
+  LoopEffectJournal.current?.reads.push(...pass.reads);
   const symbols = defineSymbols(
     { name: `reduce ${theory.sort}`, terms: [...start, ...next], own: [...variables, ...items] },
     (declare, parameters) => {
@@ -92,12 +97,12 @@ export function reduceSequence(
       const facts = and(
         forall(
           parameters,
-          allEqual(ofNone, start),
+          tuplesEqual(ofNone, start),
           ofNone.map((term) => [term]),
         ),
         forall(
           [...parameters, sequence, ...items],
-          allEqual(ofLonger, next.map(substitution(variables, of(sequence)))),
+          tuplesEqual(ofLonger, next.map(substitution(variables, of(sequence)))),
           ofLonger.map((term) => [term]),
         ),
       );

@@ -3,10 +3,10 @@
  * They are defined by recursion: at each key, the last earlier item that writes there decides.
  */
 
-import { type Datum, tupleKey } from "../logic/data.ts";
-import { allEqual, and, atMost, implies, ite, not, precedes } from "../logic/formulas.ts";
+import { type ConcreteDatum, tupleKey } from "../logic/data.ts";
+import { and, atMost, implies, ite, lexicographicallyLess, not, tuplesEqual } from "../logic/formulas.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
-import { FACT_LEVELS } from "../logic/sizes.ts";
+import { SET_FACT_LEVELS } from "../logic/sizes.ts";
 import {
   FunctionSymbol,
   freeVariablesIn,
@@ -15,21 +15,21 @@ import {
   type SymbolMeaning,
   subterms,
   type Term,
-  type TermValues,
+  type TermEvaluator,
 } from "../logic/term.ts";
-import { withinSteps } from "../logic/work.ts";
-import type { JournalWrite, StateTable } from "../values/journal.ts";
-import { earlierItems } from "../values/portions.ts";
-import { type Segment, variablesOf } from "../values/segment.ts";
-import { lastWriteOf } from "./effects.ts";
+import { runWithinWorkBudget } from "../logic/work.ts";
+import type { JournalWrite, KeyedStateTerms } from "../values/journal.ts";
+import { itemsBeforeCurrent } from "../values/portions.ts";
+import { type ArraySegment, binderVariablesOf } from "../values/segment.ts";
+import { lastWriteAcrossItems } from "./effects.ts";
 
 const MAX_STEPS_OF_LISTING = 100_000;
 
-export class TableTrace {
-  readonly table: StateTable;
+export class StateTableRecurrence {
+  readonly table: KeyedStateTerms;
   /** In which the keys of the table and the binders of the loop are free. */
   readonly terms: readonly Term[];
-  readonly #segment: Segment;
+  readonly #segment: ArraySegment;
   readonly #initial: readonly Term[];
   readonly #variables: readonly Term[];
   #definition: readonly Term[] = [];
@@ -37,8 +37,8 @@ export class TableTrace {
   readonly #listing = new Set<string>();
 
   /** @param parameters the variables of the loops around this one, as far as it depends on them */
-  constructor(table: StateTable, segment: Segment, parameters: readonly Term[]) {
-    const variables = [...parameters, ...table.keys, ...variablesOf(segment)];
+  constructor(table: KeyedStateTerms, segment: ArraySegment, parameters: readonly Term[]) {
+    const variables = [...parameters, ...table.keys, ...binderVariablesOf(segment)];
     this.table = table;
     this.#segment = { ...segment, item: undefined };
     this.#initial = table.terms();
@@ -66,14 +66,14 @@ export class TableTrace {
     const values = write.values as readonly Term[];
     this.#definition = this.#afterEarlier(write.at, values);
     // Writes that change nothing may as well be left out. That tells where a maximum comes from.
-    const byChanges = this.#afterEarlier(and(write.at, not(allEqual(values, this.terms))), values);
+    const byChanges = this.#afterEarlier(and(write.at, not(tuplesEqual(values, this.terms))), values);
     const triggers = this.terms.map((term) => [term]);
     const always = (terms: readonly Term[]): Term =>
-      forall(this.#variables, allEqual(this.terms, terms), triggers);
+      forall(this.#variables, tuplesEqual(this.terms, terms), triggers);
     const lemmas = this.terms.map((_, i) => this.#bounds(i, write.at, values[i]!));
     for (const [i, { details }] of this.terms.entries()) {
       details.symbol!.state(always(this.#definition));
-      details.symbol!.state(always(byChanges), FACT_LEVELS.counts);
+      details.symbol!.state(always(byChanges), SET_FACT_LEVELS.counts);
       details.symbol!.lemmas.push(...lemmas[i]!);
     }
     const used = [...this.#definition, ...byChanges, ...lemmas.flat().map(({ goal }) => goal)];
@@ -81,21 +81,25 @@ export class TableTrace {
   }
 
   /** The arguments at which a trace of a set is true, once the item is known. A loop over that set needs them. */
-  #membersOf(i: number, world: TermValues, known: readonly (Datum | undefined)[]): Datum[][] | undefined {
+  #membersOf(
+    i: number,
+    world: TermEvaluator,
+    known: readonly (ConcreteDatum | undefined)[],
+  ): ConcreteDatum[][] | undefined {
     const variables = this.#variables;
     const { keys } = this.table;
     const others = variables.filter((one) => !keys.includes(one));
     const data = others.map((one) => known[variables.indexOf(one)]);
     const item = `${i} ${data.map((one) => one !== undefined && tupleKey([one]))}`;
     if (data.includes(undefined) || this.#listing.has(item)) return undefined;
-    const list = (): Datum[][] =>
+    const list = (): ConcreteDatum[][] =>
       world
         .solutions(keys, this.#definition[i]!)
         .map((at) => variables.map((one, j) => at[keys.indexOf(one)] ?? known[j]!));
     this.#listing.add(item);
     try {
-      return world.with(others, data as Datum[], () =>
-        withinSteps(MAX_STEPS_OF_LISTING, () => world.remember(this.terms[i]!, others, list)),
+      return world.with(others, data as ConcreteDatum[], () =>
+        runWithinWorkBudget(MAX_STEPS_OF_LISTING, () => world.remember(this.terms[i]!, others, list)),
       );
     } finally {
       this.#listing.delete(item);
@@ -104,9 +108,9 @@ export class TableTrace {
 
   /** The terms of the table after the earlier items have written `values` at some keys. */
   #afterEarlier(at: Term, values: readonly Term[]): Term[] {
-    const earlier = earlierItems(this.#segment);
-    const other = substitution(variablesOf(this.#segment), variablesOf(earlier));
-    const last = lastWriteOf({ at: other(at), values: values.map(other) }, earlier);
+    const earlier = itemsBeforeCurrent(this.#segment);
+    const other = substitution(binderVariablesOf(this.#segment), binderVariablesOf(earlier));
+    const last = lastWriteAcrossItems({ at: other(at), values: values.map(other) }, earlier);
     return this.#initial.map((term, i) => ite(last.at, last.values[i] as Term, term));
   }
 
@@ -114,11 +118,11 @@ export class TableTrace {
   #bounds(i: number, at: Term, value: Term): Lemma[] {
     const own = this.terms[i]!;
     const { guard, order } = this.#segment;
-    const binders = variablesOf(this.#segment);
+    const binders = binderVariablesOf(this.#segment);
     if (own.sort !== "Int") return [];
     const others = binders.map(({ sort }) => freshVariable(sort));
     const other = substitution(binders, others);
-    const hasWritten = and(guard, other(and(guard, at)), precedes(order.map(other), order));
+    const hasWritten = and(guard, other(and(guard, at)), lexicographicallyLess(order.map(other), order));
     // The solver knows the earlier item by what the code has read of it, and not by this trace.
     const reads = subterms([other(and(guard, at)), other(value)]).filter(
       (term) =>

@@ -1,32 +1,40 @@
 /** Checks the translation of a program: its formulas must say of each sampled step what the interpreter has done. */
-import { scalarsIn, Viewpoint } from "../../../systems/language/abstraction/conjuncts.ts";
-import { stateLines, stepText } from "../../../systems/language/abstraction/describe.ts";
-import type { ConcreteMove, MoveOutcome } from "../../../systems/language/abstraction/machine.ts";
+import {
+  ConjunctEvaluationContext,
+  representativeScalars,
+} from "../../../systems/language/abstraction/conjuncts.ts";
+import { abstractStateLines, abstractStepText } from "../../../systems/language/abstraction/describe.ts";
+import type { ConcreteStep, ConcreteStepOutcome } from "../../../systems/language/abstraction/machine.ts";
 import type { AbstractState } from "../../../systems/language/abstraction/state.ts";
 import { stepKeyOf } from "../../../systems/language/abstraction/steps.ts";
 import * as tables from "../../../systems/language/abstraction/tables.ts";
-import { isKind, printValue, sameValue, type Value } from "../../../systems/language/compile/values.ts";
-import { bareFailure, type Failure } from "../../../verdicts/judge/run.ts";
+import {
+  isValueOfKind,
+  printValue,
+  sameValue,
+  type Value,
+} from "../../../systems/language/compile/values.ts";
+import { failureFromMessage, type ToolOrModelFailure } from "../../../verdicts/judge/run.ts";
 import { literal } from "../logic/term.ts";
-import { ConcreteValues } from "./concrete-values.ts";
-import { componentsOfValue, formNameOf } from "./formulas/shape.ts";
-import { mapIn } from "./formulas/symbolic.ts";
+import { ConcreteEvaluator } from "./concrete-values.ts";
+import { componentsOfValue, variantNameOf } from "./formulas/shape.ts";
+import { symbolicMapOf } from "./formulas/symbolic.ts";
 import type { SymbolicState } from "./formulas/symbolic-state.ts";
 import type { SymbolicTransition } from "./formulas/transition.ts";
 import type { ProgramTranslation } from "./formulas/translation.ts";
-import type { ConcreteSituation } from "./formulas/vocabulary.ts";
+import type { ConcreteStateAndMove } from "./formulas/vocabulary.ts";
 
 /** The formulas say something else than the interpreter. That is a defect of Muchado, and nothing is proved. */
 export class Misreading extends Error {
   override readonly name = "Misreading";
-  readonly failure: Failure;
+  readonly failure: ToolOrModelFailure;
 
-  constructor(what: string, { state, move }: ConcreteSituation) {
+  constructor(what: string, { state, move }: ConcreteStateAndMove) {
     super(`the proof has misread the program: ${what}`);
     this.failure = {
-      ...bareFailure(`${this.message}\nThis is a defect of Muchado. Please report it.`),
-      step: move ? stepText(state.program, move.step) : null,
-      fields: stateLines(state),
+      ...failureFromMessage(`${this.message}\nThis is a defect of Muchado. Please report it.`),
+      step: move ? abstractStepText(state.program, move.step) : null,
+      fields: abstractStateLines(state),
     };
   }
 }
@@ -52,7 +60,7 @@ export class InterpreterComparison {
   }
 
   /** @param outcome `undefined` if the state does not allow the move.  @throws Misreading */
-  compareStep(state: AbstractState, move: ConcreteMove, outcome: MoveOutcome | undefined): void {
+  compareStep(state: AbstractState, move: ConcreteStep, outcome: ConcreteStepOutcome | undefined): void {
     const situation = { state, move };
     const require = (isRight: boolean, what: string): void => {
       if (!isRight) throw new Misreading(what, situation);
@@ -76,18 +84,18 @@ export class InterpreterComparison {
   }
 
   /** The formula of a claim may be false where a quantifier has an error that the interpreter does not reach. */
-  #compareClaim(values: ConcreteValues, situation: ConcreteSituation): void {
+  #compareClaim(values: ConcreteEvaluator, situation: ConcreteStateAndMove): void {
     const { claim } = this.#translation.setting.program;
     const own = situation.state.program.claim;
     if (
       claim &&
       values.holds(this.#translation.hypothesis(claim)) &&
-      !Viewpoint.allOf(situation.state)[0]!.holds(own!.term)
+      !ConjunctEvaluationContext.allOf(situation.state)[0]!.holds(own!.term)
     )
       throw new Misreading("the claim is false", situation);
   }
 
-  #valuesIn(situation: ConcreteSituation, after: AbstractState): ConcreteValues {
+  #valuesIn(situation: ConcreteStateAndMove, after: AbstractState): ConcreteEvaluator {
     const { vocabulary } = this.#translation.setting;
     const states = [situation.state, after];
     const all = [
@@ -95,35 +103,41 @@ export class InterpreterComparison {
       ...(situation.move?.arguments ?? []),
     ];
     const keys = [...new Map(all.flatMap(keysWithin).map((key) => [printValue(key), key])).values()];
-    return new ConcreteValues({
+    return new ConcreteEvaluator({
       // A bystander is nobody here.
       apply: (symbol, given) => vocabulary.senseOf(symbol)?.meaning(situation, given) ?? -1,
       valuesOf: (sort) =>
-        new Set(states.flatMap((state) => [...scalarsIn(state)[sort === "Int" ? "int" : "string"]])),
-      keysOf: (shape) => keys.filter((key) => shape.has(formNameOf(key))),
+        new Set(
+          states.flatMap((state) => [...representativeScalars(state)[sort === "Int" ? "int" : "string"]]),
+        ),
+      keysOf: (shape) => keys.filter((key) => shape.has(variantNameOf(key))),
     });
   }
 }
 
 const keysWithin = (value: Value): Value[] =>
-  isKind(value, "map")
+  isValueOfKind(value, "map")
     ? value.entries.flatMap(([key, one]) => [key, ...keysWithin(one)])
     : componentsOfValue(value).flatMap(keysWithin);
 
 function compareStates(
-  values: ConcreteValues,
+  values: ConcreteEvaluator,
   symbolic: SymbolicState,
   state: AbstractState,
-  situation: ConcreteSituation,
+  situation: ConcreteStateAndMove,
 ): void {
-  const sent = Array.from({ length: (state.get(tables.SENT, 0) as number) + 2 }, (_, i) => i);
+  const sent = Array.from(
+    { length: (state.get(tables.INVOCATION_COUNT_TABLE, 0) as number) + 2 },
+    (_, i) => i,
+  );
   const gone = sent
     .filter((one) => !state.pending.includes(one))
-    .map((one) => [tables.IS_PENDING, one, false] as const);
+    .map((one) => [tables.INVOCATION_PENDING_TABLE, one, false] as const);
   for (const [table, index, value] of [...state.cells, ...gone]) {
     const own = symbolic.get(table, literal(index));
     const said = values.value(own);
-    const hasSize = !isKind(value, "map") || values.number(mapIn(own).size) === value.entries.length;
+    const hasSize =
+      !isValueOfKind(value, "map") || values.number(symbolicMapOf(own).size) === value.entries.length;
     if (!hasSize || !sameValue(said, value))
       throw new Misreading(
         `${table} at ${index} is ${printValue(value)}, not ${hasSize ? printValue(said) : "of that size"}`,

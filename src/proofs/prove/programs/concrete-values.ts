@@ -3,29 +3,29 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import {
   emptyMap,
   type MapValue,
+  mapValueWithEntry,
   unsetValue,
   type Value,
-  withEntry,
 } from "../../../systems/language/compile/values.ts";
 import type { Literal } from "../logic/data.ts";
 import type { FunctionSymbol, Sort, Term } from "../logic/term.ts";
-import { type ValueShape, withParts } from "./formulas/shape.ts";
+import { rebuildWithComponents, type ValueShape } from "./formulas/shape.ts";
 import { type SymbolicValue, symbolicConstant } from "./formulas/symbolic.ts";
 
 /** What terms mean. Finitely many values stand in for all. */
-export interface FiniteWorld {
+export interface FiniteInterpretation {
   apply(symbol: FunctionSymbol, given: readonly Literal[]): Literal;
   valuesOf(sort: Sort): Iterable<Literal>;
   /** Among these are all keys of the maps whose keys have this shape. */
   keysOf(shape: ValueShape): readonly Value[];
 }
 
-export class ConcreteValues {
-  readonly #world: FiniteWorld;
+export class ConcreteEvaluator {
+  readonly #world: FiniteInterpretation;
   readonly #closed = new Map<Term, Literal>();
   readonly #variables = new Map<Term, Literal>();
 
-  constructor(world: FiniteWorld) {
+  constructor(world: FiniteInterpretation) {
     this.#world = world;
   }
 
@@ -50,13 +50,15 @@ export class ConcreteValues {
     const { example, parts, scalar, map } = one;
     if (scalar) return this.literal(scalar);
     if (!map)
-      return withParts(
+      return rebuildWithComponents(
         example,
         parts.map((part) => this.value(part)),
       );
     return this.#world.keysOf(map.keys).reduce((whole, key) => {
       const own = symbolicConstant(key);
-      return this.holds(map.has(own)) ? withEntry(whole as MapValue, key, this.value(map.get(own))) : whole;
+      return this.holds(map.has(own))
+        ? mapValueWithEntry(whole as MapValue, key, this.value(map.get(own)))
+        : whole;
     }, emptyMap);
   }
 

@@ -2,23 +2,27 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { WaiterKind } from "../../../systems/language/abstraction/abstract-program.ts";
-import { mismatchText, moveText, stateLines } from "../../../systems/language/abstraction/describe.ts";
-import { programAt } from "../../../systems/language/abstraction/sizes.ts";
+import {
+  abstractStateLines,
+  concreteStepText,
+  specificationMismatchText,
+} from "../../../systems/language/abstraction/describe.ts";
+import { programWithConstants } from "../../../systems/language/abstraction/sizes.ts";
 import { AbstractState } from "../../../systems/language/abstraction/state.ts";
 import { abstractStepsOf, stepKeyOf } from "../../../systems/language/abstraction/steps.ts";
 import * as tables from "../../../systems/language/abstraction/tables.ts";
 import type { Value } from "../../../systems/language/compile/values.ts";
-import { blankDatum, type Literal } from "../logic/data.ts";
+import { defaultDatumOfSort, type Literal } from "../logic/data.ts";
 import { atMost } from "../logic/formulas.ts";
 import { type FunctionSymbol, literal, subterms, type Term } from "../logic/term.ts";
-import type { Queries } from "../solver/queries.ts";
-import { ConcreteValues } from "./concrete-values.ts";
+import type { SolverQueryRunner } from "../solver/queries.ts";
+import { ConcreteEvaluator } from "./concrete-values.ts";
 import { isInRange } from "./formulas/expression.ts";
-import { type ValueShape, withParts } from "./formulas/shape.ts";
+import { rebuildWithComponents, type ValueShape } from "./formulas/shape.ts";
 import type { ProgramTranslation } from "./formulas/translation.ts";
-import { GROUND_EFFORT, type ProgramObligation } from "./induction.ts";
+import { GROUND_QUERY_EFFORT, type ProgramObligation } from "./induction.ts";
 
-export interface Illustration {
+export interface CounterexampleDescription {
   /** The state before the step, as far as the solver has chosen it. */
   readonly state: readonly string[];
   readonly step: string | undefined;
@@ -40,12 +44,12 @@ const LIMITS = [
 const MAX_KEYS = 5_000;
 
 /** `undefined` if the solver finds only large counterexamples. */
-export async function illustrateFailure(
+export async function describeCounterexample(
   translation: ProgramTranslation,
   obligation: ProgramObligation,
   refutation: readonly Term[],
-  queries: Queries,
-): Promise<Illustration | undefined> {
+  queries: SolverQueryRunner,
+): Promise<CounterexampleDescription | undefined> {
   const { setting, before } = translation;
   const sizes = [...setting.open.values(), ...(obligation.stage ? [before.count] : [])];
   const numbers = subterms(refutation).filter(({ sort, details: { symbol }, operands }) => {
@@ -67,7 +71,7 @@ export async function illustrateFailure(
     const watched = [...new Set(applications.flatMap((one) => [one, ...one.operands]))];
     const { outcome, values } = await queries.ask(
       formulas,
-      { ...GROUND_EFFORT, namesStrings: true },
+      { ...GROUND_QUERY_EFFORT, namesStrings: true },
       watched,
     );
     if (outcome === "sat")
@@ -85,7 +89,7 @@ class Model {
     FunctionSymbol,
     Map<string, { given: readonly Literal[]; value: Literal }>
   >();
-  readonly #values: ConcreteValues;
+  readonly #values: ConcreteEvaluator;
 
   constructor(translation: ProgramTranslation, values: ReadonlyMap<Term, Literal>) {
     this.#translation = translation;
@@ -100,10 +104,10 @@ class Model {
     const valuesOf = (sort: string): Literal[] => [
       ...new Set([...values].flatMap(([term, value]) => (term.sort === sort ? value : []))),
     ];
-    this.#values = new ConcreteValues({
+    this.#values = new ConcreteEvaluator({
       apply: (symbol, given) =>
         this.#applications.get(symbol)?.get(JSON.stringify(given))?.value ??
-        (blankDatum(symbol.range) as Literal),
+        (defaultDatumOfSort(symbol.range) as Literal),
       valuesOf,
       keysOf: (shape) =>
         valuesWithin(
@@ -113,11 +117,11 @@ class Model {
     });
   }
 
-  illustrate({ stage, index, conjunct }: ProgramObligation): Illustration {
+  illustrate({ stage, index, conjunct }: ProgramObligation): CounterexampleDescription {
     const values = this.#values;
     const { setting } = this.#translation;
     const state = this.#state(stage === undefined);
-    const lines = [...stateLines(state), ...this.#chosenMeanings()];
+    const lines = [...abstractStateLines(state), ...this.#chosenMeanings()];
     const client = conjunct?.holder === "client" ? values.number(index!) : undefined;
     if (stage === undefined) return { state: lines, step: undefined, client, mismatch: undefined };
     const { given, answer, ending, hazards } = stage;
@@ -137,9 +141,11 @@ class Model {
     const isWrong = ended !== undefined && state.program.specification !== undefined;
     return {
       state: lines,
-      step: moveText(state, move, outcome),
+      step: concreteStepText(state, move, outcome),
       client,
-      mismatch: isWrong ? mismatchText(state.program, ended, values.value(ending!.specified)) : undefined,
+      mismatch: isWrong
+        ? specificationMismatchText(state.program, ended, values.value(ending!.specified))
+        : undefined,
     };
   }
 
@@ -149,9 +155,9 @@ class Model {
     const values = this.#values;
     const symbolic = isFirst ? first : before;
     const sizes = new Map([...setting.open].map(([name, size]) => [name, values.number(size)]));
-    const state = new AbstractState(programAt(setting.program, sizes));
+    const state = new AbstractState(programWithConstants(setting.program, sizes));
     const { program } = state;
-    const copy = (some: readonly (tables.Table | undefined)[], index: number): void =>
+    const copy = (some: readonly (tables.StateTableName | undefined)[], index: number): void =>
       state.setAll(
         some,
         index,
@@ -159,23 +165,35 @@ class Model {
       );
     const named = (role: string) => this.#argumentsWhere((one) => one === role) as number[];
     const copyCall = (holder: WaiterKind, index: number): void => {
-      copy([tables.placeTable(holder), tables.callsTable(holder)], index);
+      copy([tables.waitPointTableName(holder), tables.callCountTableName(holder)], index);
       const place = state.waiting(holder, index)?.place;
-      if (place) copy([...tables.frameTables(holder, place), tables.answerTable(holder, place)], index);
-      if (place && holder === "client") copy([tables.unheardTable(place)], index);
+      if (place)
+        copy(
+          [...tables.frameSlotTableNames(holder, place), tables.specifiedAnswerTableName(holder, place)],
+          index,
+        );
+      if (place && holder === "client") copy([tables.lostAnswerTableName(place)], index);
     };
     for (const group of program.groups) {
       const own = group.count === undefined ? [group.first] : named(`object ${group.name}`);
       for (const object of own.filter((one) => group.first <= one && one < group.first + group.size))
-        copy(tables.fieldTables(group), object);
+        copy(tables.objectFieldTableNames(group), object);
     }
-    copy([...tables.specificationTables(program), tables.ISSUED], 0);
+    copy([...tables.specificationTableNames(program), tables.FRESH_ARGUMENTS_TABLE], 0);
     for (const client of named("client").filter((one) => values.holds(setting.isClient(literal(one))))) {
-      copy([...tables.variableTables(program), tables.CRASHED], client);
+      copy([...tables.clientVariableTableNames(program), tables.CLIENT_CRASHED_TABLE], client);
       copyCall("client", client);
     }
     for (const invocation of named("sent").filter((one) => values.holds(symbolic.isPending(literal(one))))) {
-      copy([tables.IS_PENDING, tables.IS_PUSHABLE, tables.IS_LATE, tables.SENDER], invocation);
+      copy(
+        [
+          tables.INVOCATION_PENDING_TABLE,
+          tables.INVOCATION_PUSHABLE_TABLE,
+          tables.INVOCATION_LATE_TABLE,
+          tables.INVOCATION_SENDER_TABLE,
+        ],
+        invocation,
+      );
       copyCall("sent", invocation);
     }
     return state;
@@ -212,6 +230,6 @@ function valuesWithin(shape: ValueShape, scalars: readonly Literal[]): Value[] {
           .slice(0, MAX_KEYS),
       [[]],
     );
-    return combinations.map((some) => withParts(example, some));
+    return combinations.map((some) => rebuildWithComponents(example, some));
   });
 }

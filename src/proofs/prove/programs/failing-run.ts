@@ -1,41 +1,44 @@
 /** Shortens a random run that has gone wrong, and words it. */
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { moveText, stateLines } from "../../../systems/language/abstraction/describe.ts";
+import { abstractStateLines, concreteStepText } from "../../../systems/language/abstraction/describe.ts";
 import {
-  type ConcreteMove,
-  type TakenMove,
-  takeMove,
+  applyConcreteStep,
+  type ConcreteStep,
+  type ConcreteTransition,
 } from "../../../systems/language/abstraction/machine.ts";
 import {
-  type Mistake,
-  mistakeInState,
-  mistakeInStep,
+  type ProgramViolation,
+  violationInState,
+  violationInStep,
 } from "../../../systems/language/abstraction/mistakes.ts";
 import { constantsGivenBy } from "../../../systems/language/abstraction/sizes.ts";
-import { AbstractState, requestOf } from "../../../systems/language/abstraction/state.ts";
+import { AbstractState, waitingCallRequest } from "../../../systems/language/abstraction/state.ts";
 import * as tables from "../../../systems/language/abstraction/tables.ts";
 import { printValue } from "../../../systems/language/compile/values.ts";
 import { callText } from "../../../systems/language/steps/client.ts";
-import { MAX_TIMES } from "../../../systems/language/syntax/ast.ts";
+import { MAX_TIMES_BOUND } from "../../../systems/language/syntax/ast.ts";
 
 export interface FailingRun {
   readonly first: AbstractState;
-  readonly steps: readonly TakenMove[];
-  readonly mistake: Mistake;
+  readonly steps: readonly ConcreteTransition[];
+  readonly mistake: ProgramViolation;
 }
 
 /** The run up to its first mistake; `undefined` if it has none. */
-export function runUpToMistake(first: AbstractState, steps: readonly TakenMove[]): FailingRun | undefined {
-  let mistake = mistakeInState(first);
+export function runUpToMistake(
+  first: AbstractState,
+  steps: readonly ConcreteTransition[],
+): FailingRun | undefined {
+  let mistake = violationInState(first);
   let length = 0;
-  while (mistake === undefined && length < steps.length) mistake = mistakeInStep(steps[length++]!);
+  while (mistake === undefined && length < steps.length) mistake = violationInStep(steps[length++]!);
   return mistake && { first, steps: steps.slice(0, length), mistake };
 }
 
 /** Leaves out clients, calls and single steps, as long as the run still goes wrong. */
 export function shrinkFailingRun(run: FailingRun): FailingRun {
   const { steps } = run;
-  const calls = new Map<number, TakenMove[][]>();
+  const calls = new Map<number, ConcreteTransition[][]>();
   for (const step of steps) {
     const own = getOrCreate(calls, step.move.me, () => [[]]);
     if (step.move.step.kind === "begin") own.push([]);
@@ -57,21 +60,21 @@ export function shrinkFailingRun(run: FailingRun): FailingRun {
 }
 
 /** Takes those of some moves that are still allowed. Clients are numbered anew, so that those who do nothing are gone. */
-function replayed(old: AbstractState, earlier: readonly TakenMove[]): FailingRun | undefined {
+function replayed(old: AbstractState, earlier: readonly ConcreteTransition[]): FailingRun | undefined {
   const clients = [...new Set(earlier.map(({ move }) => move.me))].filter((me) => me > 0);
   const first = AbstractState.first(old.program, Math.max(1, clients.length), (_, object) =>
-    old.getAll(tables.fieldTables(old.groupOf(object)), object),
+    old.getAll(tables.objectFieldTableNames(old.groupOf(object)), object),
   );
   const invocations = new Map<unknown, number>();
-  const steps: TakenMove[] = [];
+  const steps: ConcreteTransition[] = [];
   for (const { before: formerly, move: oldMove, outcome: oldOutcome } of earlier) {
     const before = steps.at(-1)?.outcome.state ?? first;
-    const move: ConcreteMove = {
+    const move: ConcreteStep = {
       ...oldMove,
       me: clients.indexOf(oldMove.me) + 1,
       invocation: invocations.get(oldMove.invocation) ?? 0,
     };
-    const outcome = takeMove(before, move);
+    const outcome = applyConcreteStep(before, move);
     if (outcome === undefined) continue;
     steps.push({ before, move, outcome });
     if (countIn(oldOutcome.state) > countIn(formerly))
@@ -80,7 +83,7 @@ function replayed(old: AbstractState, earlier: readonly TakenMove[]): FailingRun
   return runUpToMistake(first, steps);
 }
 
-const countIn = (state: AbstractState): number => state.get(tables.SENT, 0) as number;
+const countIn = (state: AbstractState): number => state.get(tables.INVOCATION_COUNT_TABLE, 0) as number;
 
 export function failingRunText({ first, steps }: FailingRun): {
   steps: string[];
@@ -88,14 +91,14 @@ export function failingRunText({ first, steps }: FailingRun): {
   given: string;
 } {
   return {
-    steps: steps.map(({ before, move, outcome }) => moveText(before, move, outcome)),
-    state: stateLines(steps.at(-1)?.outcome.state ?? first),
+    steps: steps.map(({ before, move, outcome }) => concreteStepText(before, move, outcome)),
+    state: abstractStateLines(steps.at(-1)?.outcome.state ?? first),
     given: workloadOf(first, steps),
   };
 }
 
 /** A `given` under which a search has the calls and the faults of the run. */
-function workloadOf({ program, clients }: AbstractState, steps: readonly TakenMove[]): string {
+function workloadOf({ program, clients }: AbstractState, steps: readonly ConcreteTransition[]): string {
   const moves = steps.map(({ move }) => move);
   const calls = clients.flatMap((client) => {
     const own = moves.flatMap(({ step, me, arguments: given }) =>
@@ -122,19 +125,19 @@ function workloadOf({ program, clients }: AbstractState, steps: readonly TakenMo
   ].join(", ");
 }
 
-const isLateArrival = ({ before, move }: TakenMove): boolean =>
+const isLateArrival = ({ before, move }: ConcreteTransition): boolean =>
   move.step.kind === "commit" && before.isLate(move.invocation);
 
 /** Each step of a call on an object may take a pull, and each late request takes one. */
-function timesFor(steps: readonly TakenMove[]): number {
+function timesFor(steps: readonly ConcreteTransition[]): number {
   const objects = steps.flatMap((taken) => {
     const { before, move } = taken;
     if (isLateArrival(taken)) return before.requestOf(move.invocation).object;
-    const request = "place" in move.step ? requestOf(before.waiting("client", move.me)!) : undefined;
+    const request = "place" in move.step ? waitingCallRequest(before.waiting("client", move.me)!) : undefined;
     return request === undefined || request.kind === "fault" ? [] : request.object;
   });
   return Math.min(
-    MAX_TIMES,
+    MAX_TIMES_BOUND,
     Math.max(1, ...objects.map((object) => objects.filter((one) => one === object).length)),
   );
 }

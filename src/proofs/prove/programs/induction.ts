@@ -3,16 +3,16 @@
  * them: those that some step may break are dropped, until the rest are inductive (the Houdini algorithm of Flanagan and Leino).
  */
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import type { Conjunct } from "../../../systems/language/abstraction/abstract-program.ts";
+import type { InvariantConjunct } from "../../../systems/language/abstraction/abstract-program.ts";
 import { and, equals, implies, not } from "../logic/formulas.ts";
-import { type Substitution, simplifierUnder } from "../logic/quantifiers.ts";
+import { type Substitution, simplifierAssuming } from "../logic/quantifiers.ts";
 import { FALSE, freshConstant, subterms, type Term, TRUE } from "../logic/term.ts";
-import type { Queries, SolverEffort, SolverReply } from "../solver/queries.ts";
-import type { Pace } from "../stages/pace.ts";
+import type { SolverEffort, SolverQueryRunner, SolverReply } from "../solver/queries.ts";
+import type { InterruptibleRunner } from "../stages/pace.ts";
 import { noHazardHappens, type ProgramHazard } from "./formulas/expression.ts";
 import type { SymbolicTransition } from "./formulas/transition.ts";
 import type { ProgramTranslation } from "./formulas/translation.ts";
-import { Instantiator } from "./instances.ts";
+import { QuantifierInstantiator } from "./instances.ts";
 
 /** A step, or `undefined` for the first states. */
 export type InductionStage = SymbolicTransition | undefined;
@@ -21,7 +21,7 @@ export type InductionStage = SymbolicTransition | undefined;
 export interface ProgramObligation {
   readonly stage: InductionStage;
   readonly goal: Term;
-  readonly conjunct?: Conjunct;
+  readonly conjunct?: InvariantConjunct;
   /** The client or the invocation that the conjunct is about. */
   readonly index?: Term;
   readonly hazard?: ProgramHazard;
@@ -34,7 +34,7 @@ export interface UnprovedObligation {
   readonly refutation: readonly Term[] | undefined;
 }
 
-export const GROUND_EFFORT: SolverEffort = { steps: 10_000_000, options: { "smt.relevancy": 0 } };
+export const GROUND_QUERY_EFFORT: SolverEffort = { steps: 10_000_000, options: { "smt.relevancy": 0 } };
 
 /** For the solver's own treatment of quantifiers, which finds some instances that the roles do not suggest. */
 const QUANTIFIED: SolverEffort = { steps: 1_000_000, options: { "smt.mbqi": true } };
@@ -42,34 +42,37 @@ const QUANTIFIED: SolverEffort = { steps: 1_000_000, options: { "smt.mbqi": true
 /** The rounds of instances for guesses, and those with which an obligation is tried in turn. */
 const ROUNDS = { guesses: 2, obligations: [2, 4] };
 
-export class Induction {
+export class HoudiniInduction {
   readonly stages: readonly InductionStage[];
   /** The queries that have proved each stage, or failed to. */
   readonly replies = new Map<InductionStage, SolverReply[]>();
   readonly #translation: ProgramTranslation;
-  readonly #required: readonly Conjunct[];
-  readonly #queries: Queries;
-  readonly #pace: Pace;
-  readonly #instantiator: Instantiator;
+  readonly #required: readonly InvariantConjunct[];
+  readonly #queries: SolverQueryRunner;
+  readonly #pace: InterruptibleRunner;
+  readonly #instantiator: QuantifierInstantiator;
   readonly #simplifiers = new Map<InductionStage, Substitution>();
   /** The queries that show that each stage keeps the guesses. */
   readonly #keeping = new Map<InductionStage, SolverReply[]>();
 
   constructor(
     translation: ProgramTranslation,
-    required: readonly Conjunct[],
-    { queries, pace }: { queries: Queries; pace: Pace },
+    required: readonly InvariantConjunct[],
+    { queries, pace }: { queries: SolverQueryRunner; pace: InterruptibleRunner },
   ) {
     this.#translation = translation;
     this.#required = required;
     this.#queries = queries;
     this.#pace = pace;
-    this.#instantiator = new Instantiator(translation.setting.vocabulary);
+    this.#instantiator = new QuantifierInstantiator(translation.setting.vocabulary);
     this.stages = [undefined, ...translation.transitions];
   }
 
   /** The guesses that hold at first, and that every step keeps, given each other and the required conjuncts. */
-  async keepInductive(guesses: readonly Conjunct[], tell: (left: number) => void): Promise<Conjunct[]> {
+  async keepInductive(
+    guesses: readonly InvariantConjunct[],
+    tell: (left: number) => void,
+  ): Promise<InvariantConjunct[]> {
     let left = await this.#keptBy(undefined, guesses);
     const steps = this.stages.slice(1);
     // Two steps are tried at a time, whatever the number of threads, so that every run asks the same queries.
@@ -86,7 +89,7 @@ export class Induction {
     return left;
   }
 
-  async #keptBy(stage: InductionStage, guesses: readonly Conjunct[]): Promise<Conjunct[]> {
+  async #keptBy(stage: InductionStage, guesses: readonly InvariantConjunct[]): Promise<InvariantConjunct[]> {
     let left = [...guesses];
     for (;;) {
       const goals = await this.#pace.run(() => this.#ofConjuncts(stage, left));
@@ -101,7 +104,7 @@ export class Induction {
   /** Tries the obligations of a stage, with guesses that {@link keepInductive} has kept.  @returns the first that fails */
   async discharge(
     stage: InductionStage,
-    guesses: readonly Conjunct[],
+    guesses: readonly InvariantConjunct[],
   ): Promise<UnprovedObligation | undefined> {
     const replies = guesses.length > 0 ? [...this.#keeping.get(stage)!] : [];
     this.replies.set(stage, replies);
@@ -129,7 +132,7 @@ export class Induction {
     );
   }
 
-  #ofConjuncts(stage: InductionStage, conjuncts: readonly Conjunct[]): ProgramObligation[] {
+  #ofConjuncts(stage: InductionStage, conjuncts: readonly InvariantConjunct[]): ProgramObligation[] {
     const isSafe = noHazardHappens(stage?.hazards);
     return conjuncts.flatMap((conjunct) =>
       this.#translation
@@ -141,7 +144,7 @@ export class Induction {
   /** Some of the obligations of a stage that fail; none if all are proved. The queries that prove them are added to `replies`. */
   async #failing(
     open: readonly ProgramObligation[],
-    guesses: readonly Conjunct[],
+    guesses: readonly InvariantConjunct[],
     rounds: number,
     replies: SolverReply[],
   ): Promise<UnprovedObligation[]> {
@@ -150,7 +153,7 @@ export class Induction {
     const formulas = await this.#pace.run(() =>
       this.#ground(open, flags, this.#hypotheses(open[0]!.stage, guesses), rounds),
     );
-    const reply = await this.#queries.ask(formulas, GROUND_EFFORT, flags);
+    const reply = await this.#queries.ask(formulas, GROUND_QUERY_EFFORT, flags);
     if (reply.outcome === "unsat") {
       replies.push(reply);
       return [];
@@ -165,7 +168,7 @@ export class Induction {
     return early.length > 0 ? early : this.#failing(open.slice(half), guesses, rounds, replies);
   }
 
-  #hypotheses(stage: InductionStage, guesses: readonly Conjunct[]): Term[] {
+  #hypotheses(stage: InductionStage, guesses: readonly InvariantConjunct[]): Term[] {
     return stage === undefined
       ? []
       : [...this.#required, ...guesses].map((one) => this.#translation.hypothesis(one));
@@ -180,7 +183,7 @@ export class Induction {
   ): Term[] {
     const { stage } = open[0]!;
     const premise = this.#translation.premiseOf(stage);
-    const simplify = getOrCreate(this.#simplifiers, stage, () => simplifierUnder(premise));
+    const simplify = getOrCreate(this.#simplifiers, stage, () => simplifierAssuming(premise));
     const goals = open.map(({ goal }, i) => equals(flags[i]!, this.#instantiator.withSharedWitnesses(goal)));
     return this.#instantiator.ground(
       [premise, not(and(...flags)), ...goals, ...hypotheses],
@@ -191,7 +194,7 @@ export class Induction {
 
   async #isProvedWithQuantifiers(
     { obligation }: UnprovedObligation,
-    guesses: readonly Conjunct[],
+    guesses: readonly InvariantConjunct[],
     replies: SolverReply[],
   ): Promise<boolean> {
     const { stage, goal } = obligation;
@@ -205,8 +208,8 @@ export class Induction {
   }
 
   /** Those guesses of a finished proof that it needs, as far as the solver's cores tell. */
-  async neededOf(guesses: readonly Conjunct[]): Promise<Conjunct[]> {
-    const needed = new Set<Conjunct>();
+  async neededOf(guesses: readonly InvariantConjunct[]): Promise<InvariantConjunct[]> {
+    const needed = new Set<InvariantConjunct>();
     const addCore = async (open: readonly ProgramObligation[]): Promise<void> => {
       if (open.length === 0) return;
       const others = guesses.filter((guess) => !needed.has(guess));
@@ -223,9 +226,9 @@ export class Induction {
 
   async #coreOf(
     open: readonly ProgramObligation[],
-    given: readonly Conjunct[],
-    others: readonly Conjunct[],
-  ): Promise<Conjunct[] | undefined> {
+    given: readonly InvariantConjunct[],
+    others: readonly InvariantConjunct[],
+  ): Promise<InvariantConjunct[] | undefined> {
     const [flags, switches] = [open, others].map((some) => some.map(() => freshConstant("flag", "Bool"))) as [
       Term[],
       Term[],
@@ -235,7 +238,7 @@ export class Induction {
       const formulas = await this.#pace.run(() =>
         this.#ground(open, flags, [...this.#hypotheses(open[0]!.stage, given), ...switched], rounds),
       );
-      const core = await this.#queries.core(formulas, switches, GROUND_EFFORT);
+      const core = await this.#queries.core(formulas, switches, GROUND_QUERY_EFFORT);
       if (core !== undefined) return others.filter((_, i) => core.includes(switches[i]!));
     }
     return undefined;

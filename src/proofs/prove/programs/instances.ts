@@ -11,10 +11,10 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and, conjunctsOf, implies, not, or } from "../logic/formulas.ts";
 import {
   instantiateForall,
+  rebuildWithOperands,
   type Substitution,
   solveFor,
   substitution,
-  withOperands,
 } from "../logic/quantifiers.ts";
 import { minus, plusConstant } from "../logic/sums.ts";
 import { FALSE, freshConstant, type Sort, subterms, type Term, TRUE } from "../logic/term.ts";
@@ -31,7 +31,7 @@ interface Sources {
 }
 
 /** Keeps what several queries share. */
-export class Instantiator {
+export class QuantifierInstantiator {
   readonly vocabulary: SymbolTable;
   /** A Boolean constant stands for each quantifier. */
   readonly #quantifiers = new Map<Term, Term>();
@@ -62,7 +62,7 @@ export class Instantiator {
     if (formula.height === 0) return formula;
     return getOrCreate(this.#abstracted, formula, () => {
       if (formula.operator !== "forall")
-        return withOperands(
+        return rebuildWithOperands(
           formula,
           formula.operands.map((one) => this.abstracted(one)),
         );
@@ -187,12 +187,12 @@ class Grounding {
   /** The quantifiers that must hold where their guards do. */
   readonly universals: { readonly quantifier: Term; readonly guard: Term }[] = [];
   simplify: Substitution = (term) => term;
-  readonly #instantiator: Instantiator;
+  readonly #instantiator: QuantifierInstantiator;
   readonly #terms = new Map<string, Set<Term>>();
   /** The terms that have been met where they may have to be true, and where they may have to be false. */
   readonly #seen = { true: new Set<Term>(), false: new Set<Term>() };
 
-  constructor(instantiator: Instantiator) {
+  constructor(instantiator: QuantifierInstantiator) {
     this.#instantiator = instantiator;
   }
 

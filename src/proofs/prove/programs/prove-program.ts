@@ -13,17 +13,17 @@ import {
   type AbstractProgram,
   abstractProgram,
   type CallableProcedure,
-  type Conjunct,
-  mayBeLate,
+  type InvariantConjunct,
+  maySendLateRequest,
 } from "../../../systems/language/abstraction/abstract-program.ts";
-import { stepText } from "../../../systems/language/abstraction/describe.ts";
+import { abstractStepText } from "../../../systems/language/abstraction/describe.ts";
 import {
-  falseConjunct,
-  type Mistake,
+  conjunctViolation,
+  type ProgramViolation,
   requiredConjuncts,
 } from "../../../systems/language/abstraction/mistakes.ts";
-import { programSizesOf, provedText } from "../../../systems/language/abstraction/sizes.ts";
-import { spanOf } from "../../../systems/language/abstraction/steps.ts";
+import { programSizesOf, provedTheoremText } from "../../../systems/language/abstraction/sizes.ts";
+import { sourceSpanOfStep } from "../../../systems/language/abstraction/steps.ts";
 import type { CompiledTheorem } from "../../../systems/language/compile/compile-theorem.ts";
 import { repeatedFreshArguments } from "../../../systems/language/compile/fresh-arguments.ts";
 import { uncalledProcedures } from "../../../systems/language/steps/workload-gaps.ts";
@@ -36,27 +36,27 @@ import {
 } from "../../../systems/language/syntax/errors.ts";
 import { blankProof, type ProgramProof, type Proof, type ProofScope } from "../../../verdicts/judge/proof.ts";
 import { FALSE, TRUE } from "../logic/term.ts";
-import type { Queries } from "../solver/queries.ts";
-import type { Pace } from "../stages/pace.ts";
+import type { SolverQueryRunner } from "../solver/queries.ts";
+import type { InterruptibleRunner } from "../stages/pace.ts";
 import { Misreading } from "./comparison.ts";
-import { type Illustration, illustrateFailure } from "./counterexample.ts";
+import { type CounterexampleDescription, describeCounterexample } from "./counterexample.ts";
 import { failingRunText, shrinkFailingRun } from "./failing-run.ts";
 import { Refusal } from "./formulas/expression.ts";
-import { lacksForm } from "./formulas/symbolic.ts";
+import { lacksVariant } from "./formulas/symbolic.ts";
 import { ProgramTranslation } from "./formulas/translation.ts";
 import {
-  Induction,
+  HoudiniInduction,
   type InductionStage,
   type ProgramObligation,
   type UnprovedObligation,
 } from "./induction.ts";
 import { ProgramSampler } from "./sampling.ts";
 
-export interface ProgramTask {
+export interface ProgramProofTask {
   readonly theorem: CompiledTheorem;
   readonly scope: ProofScope;
-  readonly queries: Queries;
-  readonly pace: Pace;
+  readonly queries: SolverQueryRunner;
+  readonly pace: InterruptibleRunner;
   /** Aborted by a limit or an interrupt. */
   readonly signal: AbortSignal;
   /** Of the random runs. */
@@ -73,14 +73,14 @@ export class ProgramProver {
   /** Why the theorem says less than it seems to. */
   readonly vacuous: string[] = [];
   progress = "translating";
-  readonly #task: ProgramTask;
+  readonly #task: ProgramProofTask;
   readonly #program: AbstractProgram;
   /** Set if the theorem's own workload has runs that a proof would leave out. */
   readonly #repeatedFreshArgument: LanguageError | undefined;
-  #induction: Induction | undefined;
-  #guesses: readonly Conjunct[] = [];
+  #induction: HoudiniInduction | undefined;
+  #guesses: readonly InvariantConjunct[] = [];
 
-  constructor(task: ProgramTask) {
+  constructor(task: ProgramProofTask) {
     this.#task = task;
     this.#program = abstractProgram(task.theorem.sources(), {
       hasLateRequests: task.scope.faults.includes("late"),
@@ -91,7 +91,7 @@ export class ProgramProver {
 
   get assumptions(): string[] {
     const { hasLateRequests, places } = this.#program;
-    const omitsLateRequests = !hasLateRequests && places.some(mayBeLate);
+    const omitsLateRequests = !hasLateRequests && places.some(maySendLateRequest);
     return [
       assumptionText("exact-arithmetic"),
       ...(omitsLateRequests ? [assumptionText("no-late-requests")] : []),
@@ -107,7 +107,7 @@ export class ProgramProver {
 
   /** The theorem without its workload and its bounds. */
   get text(): string {
-    return provedText(this.#program, this.#task.scope.free);
+    return provedTheoremText(this.#program, this.#task.scope.free);
   }
 
   /** Those about the bounds of the search are left out, and so is one that the proof states as its refusal. */
@@ -180,7 +180,7 @@ export class ProgramProver {
         },
       };
     }
-    const induction = new Induction(translation, requiredConjuncts(program), this.#task);
+    const induction = new HoudiniInduction(translation, requiredConjuncts(program), this.#task);
     this.#induction = induction;
     let shortfall = await this.#firstShortfall(induction);
     if (shortfall !== undefined) {
@@ -212,7 +212,7 @@ export class ProgramProver {
     };
   }
 
-  async #firstShortfall(induction: Induction): Promise<UnprovedObligation | undefined> {
+  async #firstShortfall(induction: HoudiniInduction): Promise<UnprovedObligation | undefined> {
     const { stages } = induction;
     for (let at = 0; at < stages.length; at += 2) {
       this.progress = `${at} of ${stages.length} obligations proved`;
@@ -232,7 +232,7 @@ export class ProgramProver {
     const { stage, hazard } = obligation;
     if (hazard?.remedy !== undefined) throw new Refusal(hazard.span, hazard.message, hazard.remedy);
     const shown =
-      refutation && (await illustrateFailure(translation, obligation, refutation, this.#task.queries));
+      refutation && (await describeCounterexample(translation, obligation, refutation, this.#task.queries));
     const mistake = mistakeOf(obligation, shown);
     const why = this.#excerpt(mistake.span, mistake.message);
     const name = `${this.#aimText(mistake)} ${stage === undefined ? "at the start" : `when ${this.#stageText(stage)}`}`;
@@ -250,7 +250,7 @@ export class ProgramProver {
     return { verdict: "not inductive", program: { failure } };
   }
 
-  #aimText({ conjunct, isWrongAnswer }: Mistake): string {
+  #aimText({ conjunct, isWrongAnswer }: ProgramViolation): string {
     if (conjunct !== undefined) return `${conjunct.name} holds`;
     return isWrongAnswer
       ? `calls answer as ${this.#program.specification!.name} does`
@@ -258,7 +258,7 @@ export class ProgramProver {
   }
 
   #stageText(stage: InductionStage): string {
-    return stage === undefined ? "the first states" : stepText(this.#program, stage.step);
+    return stage === undefined ? "the first states" : abstractStepText(this.#program, stage.step);
   }
 
   #excerpt(span: Span, message: string, hint?: string): string {
@@ -266,7 +266,7 @@ export class ProgramProver {
   }
 }
 
-function adviceAfterRun({ isWrongAnswer }: Mistake): string {
+function adviceAfterRun({ isWrongAnswer }: ProgramViolation): string {
   return [
     "No further invariant can help: the program is wrong, or what you state of it.",
     ...(isWrongAnswer ? ["Or a call takes effect before it returns: then say where, with `effect;`."] : []),
@@ -277,17 +277,20 @@ function adviceAfterRun({ isWrongAnswer }: Mistake): string {
 /** The procedures that are compared with the specification, but plainly never end except with FAIL. */
 function neverSucceeding({ setting, transitions }: ProgramTranslation): CallableProcedure[] {
   const succeeding = transitions.flatMap(({ step, ending }) => {
-    if (ending === undefined || lacksForm(ending.value, "FAIL", "aborted") === FALSE) return [];
+    if (ending === undefined || lacksVariant(ending.value, "FAIL", "aborted") === FALSE) return [];
     return step.kind === "begin" ? step.procedure : "place" in step ? step.place.procedure : [];
   });
   return setting.program.procedures.filter((one) => one.method !== undefined && !succeeding.includes(one));
 }
 
-function mistakeOf({ stage, conjunct, hazard }: ProgramObligation, shown: Illustration | undefined): Mistake {
-  if (conjunct !== undefined) return falseConjunct(conjunct, shown?.client);
+function mistakeOf(
+  { stage, conjunct, hazard }: ProgramObligation,
+  shown: CounterexampleDescription | undefined,
+): ProgramViolation {
+  if (conjunct !== undefined) return conjunctViolation(conjunct, shown?.client);
   return (
     hazard ?? {
-      span: spanOf(stage!.step)!,
+      span: sourceSpanOfStep(stage!.step)!,
       message: shown?.mismatch ?? "the call may return another answer",
       isWrongAnswer: true,
     }
@@ -295,7 +298,10 @@ function mistakeOf({ stage, conjunct, hazard }: ProgramObligation, shown: Illust
 }
 
 /** Leaves out the guesses that are evident, that say the same as an earlier one, or that a proof cannot follow. */
-function usableOf(guesses: readonly Conjunct[], translation: ProgramTranslation): Conjunct[] {
+function usableOf(
+  guesses: readonly InvariantConjunct[],
+  translation: ProgramTranslation,
+): InvariantConjunct[] {
   const known = new Set([TRUE]);
   return guesses.filter((guess) => {
     try {

@@ -6,16 +6,21 @@ import type {
   CallableProcedure,
 } from "../../../systems/language/abstraction/abstract-program.ts";
 import {
-  type ConcreteMove,
-  movesIn,
-  type TakenMove,
-  takeMove,
+  applyConcreteStep,
+  type ConcreteStep,
+  type ConcreteTransition,
+  candidateStepsIn,
 } from "../../../systems/language/abstraction/machine.ts";
 import { AbstractState } from "../../../systems/language/abstraction/state.ts";
 import { type AbstractStep, abstractStepsOf } from "../../../systems/language/abstraction/steps.ts";
-import { termsOf, termsWithin } from "../../../systems/language/compile/control-flow-graph.ts";
-import { listOf, type Value } from "../../../systems/language/compile/values.ts";
-import { formNameOf, shapesOfParameters, type ValueShape, withParts } from "./formulas/shape.ts";
+import { termAndSubterms, termsOfInstruction } from "../../../systems/language/compile/control-flow-graph.ts";
+import { listValueOf, type Value } from "../../../systems/language/compile/values.ts";
+import {
+  rebuildWithComponents,
+  shapesOfParameters,
+  type ValueShape,
+  variantNameOf,
+} from "./formulas/shape.ts";
 
 /** How likely each kind of step is, in a run that has faults of that kind. Calls must get to their ends. */
 const WEIGHTS: { readonly [K in AbstractStep["kind"]]: number } = {
@@ -35,12 +40,12 @@ const WEIGHTS: { readonly [K in AbstractStep["kind"]]: number } = {
 
 export interface RandomProgramRun {
   readonly first: AbstractState;
-  readonly steps: readonly TakenMove[];
+  readonly steps: readonly ConcreteTransition[];
   /** Some moves that the states did not allow. */
-  readonly refused: readonly { readonly before: AbstractState; readonly move: ConcreteMove }[];
+  readonly refused: readonly { readonly before: AbstractState; readonly move: ConcreteStep }[];
 }
 
-export class RandomRuns {
+export class RandomRunGenerator {
   readonly #program: AbstractProgram;
   readonly #random: Random;
   readonly #steps: readonly AbstractStep[];
@@ -57,10 +62,12 @@ export class RandomRuns {
       ...program.groups.flatMap(({ type }) => [...type.methods.values()]),
     ];
     const terms = [
-      ...codes.flatMap(({ instructions }) => instructions.flatMap(termsOf)),
+      ...codes.flatMap(({ instructions }) => instructions.flatMap(termsOfInstruction)),
       ...(program.claim ? [program.claim.term] : []),
     ];
-    this.#named = terms.flatMap(termsWithin).flatMap((term) => (term.kind === "literal" ? [term.value] : []));
+    this.#named = terms
+      .flatMap(termAndSubterms)
+      .flatMap((term) => (term.kind === "literal" ? [term.value] : []));
   }
 
   /** It ends early at a run-time error. Each run has a few values of its own, so that calls meet, and its own share of faults. */
@@ -72,10 +79,10 @@ export class RandomRuns {
     };
     const faults = random.pick([0, 0.3, 1, 1]);
     const eagerness = Array.from({ length: clients + 1 }, () => random.pick([0.2, 1, 1, 3]));
-    const weightOf = ({ step, me }: ConcreteMove): number =>
+    const weightOf = ({ step, me }: ConcreteStep): number =>
       WEIGHTS[step.kind] * eagerness[me]! * (WEIGHTS[step.kind] < WEIGHTS.begin ? faults + 0.001 : 1);
     const first = AbstractState.first(this.#program, clients, (states) => random.pick(states));
-    const [steps, refused]: [TakenMove[], RandomProgramRun["refused"][number][]] = [[], []];
+    const [steps, refused]: [ConcreteTransition[], RandomProgramRun["refused"][number][]] = [[], []];
     for (let before = first; steps.length < length && !steps.at(-1)?.outcome.fault; ) {
       const fresh = {
         number: [...values.number, 10 + steps.length],
@@ -88,10 +95,10 @@ export class RandomRuns {
       ];
       // Late requests pile up, so they share the weight of one step.
       const late = before.pending.filter((one) => before.isLate(one));
-      const shareOf = (one: ConcreteMove): number =>
+      const shareOf = (one: ConcreteStep): number =>
         weightOf(one) / (late.includes(one.invocation) ? late.length : 1);
-      const move = random.order(movesIn(before, this.#steps, argumentsFor), shareOf).find((one) => {
-        const outcome = takeMove(before, one);
+      const move = random.order(candidateStepsIn(before, this.#steps, argumentsFor), shareOf).find((one) => {
+        const outcome = applyConcreteStep(before, one);
         if (outcome === undefined) refused.push({ before, move: one });
         else steps.push({ before, move: one, outcome });
         return outcome !== undefined;
@@ -103,7 +110,7 @@ export class RandomRuns {
   }
 
   #some(form: string, usual: readonly Value[]): Value[] {
-    const named = this.#named.filter((value) => formNameOf(value) === form);
+    const named = this.#named.filter((value) => variantNameOf(value) === form);
     const pick = (): Value => this.#random.pick(named.length > 0 && this.#random.oneIn(3) ? named : usual);
     return Array.from({ length: 2 + this.#random.below(3) }, pick);
   }
@@ -112,12 +119,12 @@ export class RandomRuns {
     const [form, { example, parts }] = this.#random.pick([...shape]);
     if (form in values) return this.#random.pick(values[form]!);
     if (form !== "map")
-      return withParts(
+      return rebuildWithComponents(
         example,
         parts.map((part) => this.#value(part, values)),
       );
     const entries = Array.from({ length: this.#random.below(3) }, () => this.#value(parts[1]!, values));
     // A workload can pass only lists, or an empty map.
-    return listOf(parts[0]!.has("number") ? entries : []);
+    return listValueOf(parts[0]!.has("number") ? entries : []);
   }
 }

@@ -1,15 +1,15 @@
 /** The stage of a program's proof that runs it at random: at the size of its search, and at others. */
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { Random } from "../../../base/random.ts";
-import { type ProgramSizes, programAt } from "../../../systems/language/abstraction/sizes.ts";
+import { type ProgramSizes, programWithConstants } from "../../../systems/language/abstraction/sizes.ts";
 import { stepKeyOf } from "../../../systems/language/abstraction/steps.ts";
-import { tick } from "../logic/work.ts";
-import type { Pace } from "../stages/pace.ts";
+import { spendOneWorkStep } from "../logic/work.ts";
+import type { InterruptibleRunner } from "../stages/pace.ts";
 import { InterpreterComparison } from "./comparison.ts";
 import { type FailingRun, runUpToMistake } from "./failing-run.ts";
 import type { ProgramTranslation } from "./formulas/translation.ts";
-import { Guesser } from "./guesses/guesses.ts";
-import { type RandomProgramRun, RandomRuns } from "./random-runs.ts";
+import { InvariantGuesser } from "./guesses/guesses.ts";
+import { type RandomProgramRun, RandomRunGenerator } from "./random-runs.ts";
 
 const RUNS = 120;
 
@@ -23,12 +23,12 @@ const CLIENTS = [2, 1, 3, 2, 6, 2, 4];
 const COMPARISONS = 4;
 
 export class ProgramSampler {
-  readonly guesser: Guesser;
+  readonly guesser: InvariantGuesser;
   readonly comparison: InterpreterComparison;
   readonly #translation: ProgramTranslation;
   readonly #sizes: ProgramSizes;
   readonly #random: Random;
-  readonly #runs = new Map<string, RandomRuns>();
+  readonly #runs = new Map<string, RandomRunGenerator>();
   readonly #compared = new Map<string, number>();
   /** The sizes that have been tried. */
   readonly tried = new Set<string>();
@@ -37,12 +37,12 @@ export class ProgramSampler {
     this.#translation = translation;
     this.#sizes = sizes;
     this.#random = new Random(seed);
-    this.guesser = new Guesser(translation.setting.program, this.#random);
+    this.guesser = new InvariantGuesser(translation.setting.program, this.#random);
     this.comparison = new InterpreterComparison(translation);
   }
 
-  /** @returns a run that goes wrong, if it meets one and `mayFail`.  @throws Misreading */
-  async run(pace: Pace, mayFail: boolean): Promise<FailingRun | undefined> {
+  /** @returns a run that goes wrong, if it meets one and `mayEvaluateToFail`.  @throws Misreading */
+  async run(pace: InterruptibleRunner, mayFail: boolean): Promise<FailingRun | undefined> {
     for (let i = 0; i < RUNS; i++) {
       const failing = await pace.run(() => this.#runOnce(i));
       if (failing !== undefined && mayFail) return failing;
@@ -60,7 +60,11 @@ export class ProgramSampler {
     const runs = getOrCreate(
       this.#runs,
       [...constants].join(),
-      () => new RandomRuns(constants.size === 0 ? program : programAt(program, constants), this.#random),
+      () =>
+        new RandomRunGenerator(
+          constants.size === 0 ? program : programWithConstants(program, constants),
+          this.#random,
+        ),
     );
     const run = runs.run(clients, LENGTH.client * clients + LENGTH.place * program.places.length);
     const failing = runUpToMistake(run.first, run.steps);
@@ -85,7 +89,7 @@ export class ProgramSampler {
       const key = `${size} ${stepKeyOf(move.step)} ${outcome === undefined} ${outcome?.ended === undefined}`;
       this.#compared.set(key, (this.#compared.get(key) ?? 0) + 1);
       if (this.#compared.get(key)! <= COMPARISONS) this.comparison.compareStep(before, move, outcome);
-      tick();
+      spendOneWorkStep();
     }
   }
 }

@@ -2,11 +2,11 @@
 
 import { not } from "../logic/formulas.ts";
 import { skolemize, splitGoal } from "../logic/goals.ts";
-import { theoryFor } from "../logic/smt-lib.ts";
+import { reachableSymbolsAndFacts } from "../logic/smt-lib.ts";
 import type { Lemma, Term } from "../logic/term.ts";
 import type { Hypothesis, Obligation } from "../system/obligations.ts";
-import type { Queries, SolverReply } from "./queries.ts";
-import { FIRST_STRATEGIES, PLAIN_STRATEGY, type Strategy } from "./strategies.ts";
+import type { SolverQueryRunner, SolverReply } from "./queries.ts";
+import { PLAIN_STRATEGY, type SolverStrategy, WHOLE_GOAL_STRATEGIES } from "./strategies.ts";
 
 export interface ProofAttempt {
   readonly isProved: boolean;
@@ -19,11 +19,11 @@ type Goal = Pick<Obligation, "name" | "claim" | "goal" | "premise" | "hypotheses
 /** Tries the first strategies on the whole goal, and then all on each of its parts. */
 export async function discharge(
   obligation: Goal,
-  strategies: readonly Strategy[],
-  queries: Queries,
+  strategies: readonly SolverStrategy[],
+  queries: SolverQueryRunner,
 ): Promise<ProofAttempt> {
   const goals = splitGoal(obligation.goal);
-  const whole = await tryEach(obligation, goals.length > 1 ? FIRST_STRATEGIES : strategies, queries);
+  const whole = await tryEach(obligation, goals.length > 1 ? WHOLE_GOAL_STRATEGIES : strategies, queries);
   if (whole.isProved || goals.length <= 1) return whole;
   const replies: SolverReply[] = [];
   for (const [i, goal] of goals.entries()) {
@@ -41,8 +41,8 @@ export async function discharge(
 /** Tries strategies until one proves the goal. The one that won last time comes first, which saves time and changes no verdict. */
 async function tryEach(
   obligation: Goal,
-  strategies: readonly Strategy[],
-  queries: Queries,
+  strategies: readonly SolverStrategy[],
+  queries: SolverQueryRunner,
 ): Promise<ProofAttempt> {
   const key = `strategy for ${obligation.name}`;
   const winner = strategies.filter(({ name }) => name === queries.memory.get(key));
@@ -52,7 +52,7 @@ async function tryEach(
     if (adds !== undefined && !obligation.hypotheses.some((one) => one[adds] && isOffered(one, strategy)))
       continue;
     if (strategy.isForLayers && !obligation.hypotheses.some(({ isAside }) => isAside)) continue;
-    replies = [await queries.ask(assertionsFor(obligation, strategy), strategy)];
+    replies = [await queries.ask(solverAssertionsForGoal(obligation, strategy), strategy)];
     if (replies[0]!.outcome !== "unsat") continue;
     queries.memory.set(key, strategy.name);
     return { isProved: true, replies };
@@ -60,12 +60,15 @@ async function tryEach(
   return { isProved: false, replies };
 }
 
-const isOffered = ({ isAhead, isAside }: Hypothesis, { adds }: Strategy): boolean =>
+const isOffered = ({ isAhead, isAside }: Hypothesis, { adds }: SolverStrategy): boolean =>
   (!isAhead || adds === "isAhead") && (!isAside || adds === "isAside");
 
 /** The formulas for the solver: the premise, the hypotheses that the strategy uses, and the negated goal. `unsat` proves the goal. */
-export function assertionsFor({ claim, goal, premise, hypotheses }: Goal, strategy: Strategy): Term[] {
-  const { symbols } = theoryFor([goal], 0);
+export function solverAssertionsForGoal(
+  { claim, goal, premise, hypotheses }: Goal,
+  strategy: SolverStrategy,
+): Term[] {
+  const { symbols } = reachableSymbolsAndFacts([goal], 0);
   const used = hypotheses
     .filter(({ about }) => about === undefined || symbols.includes(about))
     .filter((one) => isOffered(one, strategy) && (strategy.uses?.(one, claim) ?? !one.isMinor));
@@ -73,20 +76,20 @@ export function assertionsFor({ claim, goal, premise, hypotheses }: Goal, strate
 }
 
 /** Proves the lemmas that the symbols of some formulas rest on. */
-export class Lemmas {
+export class LemmaProver {
   /** The queries that proved them. */
   readonly replies: SolverReply[] = [];
-  readonly #queries: Queries;
+  readonly #queries: SolverQueryRunner;
   readonly #tried = new Set<Lemma>();
 
-  constructor(queries: Queries) {
+  constructor(queries: SolverQueryRunner) {
     this.#queries = queries;
   }
 
   /** Each lemma that is proved becomes a fact. */
   async establish(terms: readonly Term[]): Promise<void> {
     for (;;) {
-      const { symbols } = theoryFor(terms, Infinity);
+      const { symbols } = reachableSymbolsAndFacts(terms, Infinity);
       // A lemma may need those of older symbols.
       const [symbol] = symbols
         .filter(({ lemmas }) => lemmas.some((lemma) => !this.#tried.has(lemma)))

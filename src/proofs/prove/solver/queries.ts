@@ -3,17 +3,17 @@
 import { createHash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
 import type { Literal } from "../logic/data.ts";
-import { type QueryOptions, writeQuery } from "../logic/smt-lib.ts";
+import { buildSmtQuery, type SmtQueryOptions } from "../logic/smt-lib.ts";
 import type { Term } from "../logic/term.ts";
-import { PROFILE_LINES, type Solver } from "./solver.ts";
+import { type Solver, Z3_PROFILE_LINE_PATTERN } from "./solver.ts";
 
 /** What earlier proofs have found out. */
-export interface AnswerCache {
+export interface SolverAnswerCache {
   get(key: string): string | undefined;
   set(key: string, value: string): void;
 }
 
-export interface SolverEffort extends QueryOptions {
+export interface SolverEffort extends SmtQueryOptions {
   /** The solver's steps; a million take about a second. */
   readonly steps: number;
   /** Options of Z3. */
@@ -37,8 +37,8 @@ export interface SolverProfile {
   readonly isExhausted: boolean;
 }
 
-export class Queries {
-  readonly memory: AnswerCache;
+export class SolverQueryRunner {
+  readonly memory: SolverAnswerCache;
   readonly #solver: Solver;
   readonly #signal: AbortSignal;
   readonly #waiting: (() => void)[] = [];
@@ -49,7 +49,7 @@ export class Queries {
   /** @param threads how many queries run at once.  @param signal makes `ask` throw its reason */
   constructor(
     solver: Solver,
-    { threads, memory, signal }: { threads: number; memory: AnswerCache; signal: AbortSignal },
+    { threads, memory, signal }: { threads: number; memory: SolverAnswerCache; signal: AbortSignal },
   ) {
     this.memory = memory;
     this.#solver = solver;
@@ -74,12 +74,12 @@ export class Queries {
   /** Runs a query to count the instances of its quantifiers. No verdict rests on this.  @throws Error if the solver breaks */
   profile(assertions: readonly Term[], effort: SolverEffort): Promise<SolverProfile> {
     return this.#whenThreadIsFree(async () => {
-      const { text } = writeQuery(assertions, { ...effort, hasNames: true });
+      const { text } = buildSmtQuery(assertions, { ...effort, hasNames: true });
       const script = scriptOf(text, { ...effort, options: { ...effort.options, "smt.qi.profile": true } });
       // The solver tells its counts when it drops the quantifiers.
       const printed = await this.#solver.run(`${script}${QUESTIONS}(reset)\n`, this.#signal);
       const instances = new Map<number, number>();
-      for (const [, name, count] of printed.matchAll(PROFILE_LINES)) {
+      for (const [, name, count] of printed.matchAll(Z3_PROFILE_LINE_PATTERN)) {
         const hash = Number(name!.slice(1));
         instances.set(hash, (instances.get(hash) ?? 0) + Number(count));
       }
@@ -97,7 +97,7 @@ export class Queries {
     effort: SolverEffort,
   ): Promise<Term[] | undefined> {
     return this.#whenThreadIsFree(async () => {
-      const { text, names } = writeQuery(assertions, effort, switches);
+      const { text, names } = buildSmtQuery(assertions, effort, switches);
       const options = { ...effort.options, "produce-unsat-cores": true, "smt.core.minimize": true };
       const script = scriptOf(text, { ...effort, options }, `(check-sat-assuming (${names.join(" ")}))`);
       const [outcome, ...core] = (
@@ -128,7 +128,7 @@ export class Queries {
     effort: SolverEffort,
     watched: readonly Term[],
   ): Promise<SolverReply> {
-    const query = writeQuery(assertions, effort, watched);
+    const query = buildSmtQuery(assertions, effort, watched);
     const script = scriptOf(query.text, effort);
     const key = createHash("sha256").update(this.#solver.name).update(script).digest("base64url");
     const known = this.memory.get(key);

@@ -16,21 +16,21 @@ export interface Solver {
 }
 
 /** A solver that has not started yet. */
-export type FoundSolver = (threads: number) => Solver;
+export type SolverFactory = (threads: number) => Solver;
 
 export class NoSolver extends Error {
   override readonly name = "NoSolver";
 }
 
 /** Z3 writes these to stderr: the name of a quantifier, and how many instances it has had. */
-export const PROFILE_LINES = /^\[quantifier_instances\] +(\S+) : +(\d+).*\r?\n/gm;
+export const Z3_PROFILE_LINE_PATTERN = /^\[quantifier_instances\] +(\S+) : +(\d+).*\r?\n/gm;
 
 const linesOf = (pattern: RegExp, text: string): string => (text.match(pattern) ?? []).join("");
 
 const PACKAGE = "z3-solver";
 
 /** The program of that name; without one, the package, or else `z3` on the PATH.  @throws NoSolver */
-export function findSolver(program?: string): FoundSolver {
+export function findSolver(program?: string): SolverFactory {
   const found = program === undefined ? (findPackage() ?? findProgram("z3")) : findProgram(program);
   if (found !== undefined) return found;
   throw new NoSolver(
@@ -40,7 +40,7 @@ export function findSolver(program?: string): FoundSolver {
   );
 }
 
-function findPackage(): FoundSolver | undefined {
+function findPackage(): SolverFactory | undefined {
   for (const from of [import.meta.url, join(process.cwd(), "package.json")]) {
     try {
       const { resolve } = createRequire(from);
@@ -62,7 +62,7 @@ function inThreads(name: string, module: string, threads: number): Solver {
     name,
     async run(script, signal) {
       const { stdout, stderr } = await z3.run(script, signal);
-      return stdout + linesOf(PROFILE_LINES, stderr);
+      return stdout + linesOf(Z3_PROFILE_LINE_PATTERN, stderr);
     },
     close: () => z3.close(),
   };
@@ -72,7 +72,7 @@ function inThreads(name: string, module: string, threads: number): Solver {
 const OUT_OF_MEMORY = 101;
 const ERROR_LINES = /^\(error .*\r?\n/gm;
 
-function findProgram(program: string): FoundSolver | undefined {
+function findProgram(program: string): SolverFactory | undefined {
   const { stdout } = spawnSync(program, ["--version"], { encoding: "utf8", timeout: 10_000 });
   const [, version] = /^Z3 version (\S+)/.exec(stdout ?? "") ?? [];
   if (version === undefined) return undefined;
@@ -81,7 +81,7 @@ function findProgram(program: string): FoundSolver | undefined {
       const child = execFile(program, ["-in"], { signal, maxBuffer: Infinity }, (error, printed, stderr) => {
         // Z3 exits with 1 after any error message, as when it is asked for values and has none.
         if (error === null || error.code === 1)
-          resolve(linesOf(ERROR_LINES, stderr) + printed + linesOf(PROFILE_LINES, stderr));
+          resolve(linesOf(ERROR_LINES, stderr) + printed + linesOf(Z3_PROFILE_LINE_PATTERN, stderr));
         else if (error.code === OUT_OF_MEMORY) resolve('(error "out of memory")\n');
         else reject(error.signal ? new Error(`the solver was killed by ${error.signal}`) : error);
       });

@@ -3,12 +3,12 @@
  * is sound: it only leaves hypotheses out, or steers the search.
  */
 
-import { FACT_LEVELS } from "../logic/sizes.ts";
+import { SET_FACT_LEVELS } from "../logic/sizes.ts";
 import { subterms } from "../logic/term.ts";
 import type { Hypothesis } from "../system/obligations.ts";
 import type { SolverEffort } from "./queries.ts";
 
-export interface Strategy extends SolverEffort {
+export interface SolverStrategy extends SolverEffort {
   readonly name: string;
   /** Whether it uses a hypothesis for a claim; by default all but the minor ones. */
   uses?(hypothesis: Hypothesis, claim: string): boolean;
@@ -46,10 +46,10 @@ const withAll = (): boolean => true;
 const FEW = 300_000;
 const MANY = 1_500_000;
 
-export const PLAIN_STRATEGY: Strategy = { name: "plain", steps: FEW };
+export const PLAIN_STRATEGY: SolverStrategy = { name: "plain", steps: FEW };
 
 /** For a whole goal. The first two need few other conjuncts or none, so their answers outlast changes to the rest. */
-export const FIRST_STRATEGIES: readonly Strategy[] = [
+export const WHOLE_GOAL_STRATEGIES: readonly SolverStrategy[] = [
   { ...PLAIN_STRATEGY, isForLayers: true },
   { name: "alone", steps: 30_000, uses: ({ name }, claim) => name === claim || name === "" },
   PLAIN_STRATEGY,
@@ -57,7 +57,13 @@ export const FIRST_STRATEGIES: readonly Strategy[] = [
   { ...PLAIN_STRATEGY, name: "unfolded", unfolds: true },
   { name: "layer", steps: 2 * FEW, options: { ...OTHER_ARITHMETIC, ...depth(2, 10) }, isForLayers: true },
   { name: "layer, in order", steps: 2 * FEW, options: IN_ORDER, isForLayers: true },
-  { name: "no quorums", steps: 3 * FEW, level: FACT_LEVELS.counts, options: depth(5), uses: withoutQuorums },
+  {
+    name: "no quorums",
+    steps: 3 * FEW,
+    level: SET_FACT_LEVELS.counts,
+    options: depth(5),
+    uses: withoutQuorums,
+  },
   { name: "other arithmetic", steps: FEW, options: OTHER_ARITHMETIC },
   { name: "pulled", steps: FEW, options: { ...PULLED, ...depth(7) } },
   { name: "next state alone", steps: FEW / 3, adds: "isAhead", uses: isAboutNextState },
@@ -65,28 +71,28 @@ export const FIRST_STRATEGIES: readonly Strategy[] = [
 ];
 
 /** Most obligations need no more. */
-export const QUICK_STRATEGIES: readonly Strategy[] = [
-  ...FIRST_STRATEGIES,
+export const QUICK_STRATEGIES: readonly SolverStrategy[] = [
+  ...WHOLE_GOAL_STRATEGIES,
   { name: "marks", steps: 3 * FEW, marks: "constants", options: depth(7), uses: withoutTree },
   { name: "no tree", steps: 3 * FEW, options: depth(3), uses: withoutTree },
   { name: "no quorums, deep", steps: FEW, options: OTHER_ARITHMETIC, uses: withoutQuorums },
-  { name: "counts", steps: FEW, level: FACT_LEVELS.counts, options: depth(7) },
-  { name: "models", steps: FEW, level: FACT_LEVELS.counts, options: { "smt.mbqi": true } },
+  { name: "counts", steps: FEW, level: SET_FACT_LEVELS.counts, options: depth(7) },
+  { name: "models", steps: FEW, level: SET_FACT_LEVELS.counts, options: { "smt.mbqi": true } },
   // For quorums that only the conjuncts mention, as in "each decided value has one".
   { name: "sets", steps: FEW, marks: "sets", options: depth(10), uses: withoutTree },
 ];
 
-export const THOROUGH_STRATEGIES: readonly Strategy[] = [
+export const THOROUGH_STRATEGIES: readonly SolverStrategy[] = [
   { name: "weighted", steps: MANY, weight: 3, options: depth(9), uses: withoutTree },
   { name: "weighted, shallow", steps: MANY, weight: 5, options: depth(12) },
-  { name: "in order", steps: MANY, level: FACT_LEVELS.counts, options: IN_ORDER },
+  { name: "in order", steps: MANY, level: SET_FACT_LEVELS.counts, options: IN_ORDER },
   { name: "models, shallow", steps: MANY, options: { ...depth(5), "smt.mbqi": true }, uses: withAll },
-  { name: "overlaps", steps: MANY, level: FACT_LEVELS.overlaps, options: depth(7) },
-  { name: "pairs", steps: MANY, level: FACT_LEVELS.pairs, options: depth(7) },
+  { name: "overlaps", steps: MANY, level: SET_FACT_LEVELS.overlaps, options: depth(7) },
+  { name: "pairs", steps: MANY, level: SET_FACT_LEVELS.pairs, options: depth(7) },
   {
     name: "long",
     steps: 3 * MANY,
-    level: FACT_LEVELS.counts,
+    level: SET_FACT_LEVELS.counts,
     options: { "smt.random_seed": 1 },
     uses: withAll,
   },

@@ -2,26 +2,26 @@
 
 import { skolemize } from "../logic/goals.ts";
 import { subterms } from "../logic/term.ts";
-import { assertionsFor } from "../solver/discharge.ts";
-import type { Queries, SolverProfile } from "../solver/queries.ts";
+import { solverAssertionsForGoal } from "../solver/discharge.ts";
+import type { SolverProfile, SolverQueryRunner } from "../solver/queries.ts";
 import { PLAIN_STRATEGY } from "../solver/strategies.ts";
 import type { Hypothesis, Obligation } from "../system/obligations.ts";
 
 const STUCK =
   "the solver stops early, since it uses a conjunct only at nodes and indices that some formula mentions: go through your argument for this step, and state each case of a conjunct that it uses as a conjunct of its own";
 
-export const notImpliedMessage = (corollary: string): string =>
+export const unprovedCorollaryMessage = (corollary: string): string =>
   `cannot show that ${corollary} follows from what restsOn names, so each step must keep it: name more conjuncts with a prime, or put a corollary between them`;
 
 /** @param lacking the claims that `restsOn` hides from it, and that exclude a counterexample at a small size */
-export async function adviceFor(
+export async function unprovedObligationAdvice(
   obligation: Obligation,
   lacking: readonly string[],
-  queries: Queries,
+  queries: SolverQueryRunner,
 ): Promise<string[]> {
   const { claim, hazards, hypotheses } = obligation;
   if (lacking.length > 0) return [`it needs more than restsOn gives it: add ${lacking.join(" or ")}`];
-  const profile = await queries.profile(assertionsFor(obligation, PLAIN_STRATEGY), PLAIN_STRATEGY);
+  const profile = await queries.profile(solverAssertionsForGoal(obligation, PLAIN_STRATEGY), PLAIN_STRATEGY);
   const stuck = hypotheses.length > 0 ? [STUCK] : [];
   return [
     ...(profile.isExhausted ? [aboutBusiest(obligation, profile)] : stuck),

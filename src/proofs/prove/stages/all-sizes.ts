@@ -7,16 +7,22 @@ import type { ModelTranslation } from "../check/translation.ts";
 import { and, not, or } from "../logic/formulas.ts";
 import { FALSE, type Term, ZERO } from "../logic/term.ts";
 import { termText } from "../logic/term-text.ts";
-import { assertionsFor, discharge, Lemmas, type ProofAttempt } from "../solver/discharge.ts";
-import type { Queries } from "../solver/queries.ts";
-import { PLAIN_STRATEGY, QUICK_STRATEGIES, type Strategy } from "../solver/strategies.ts";
-import type { StatePart } from "../state/layout.ts";
-import { claimsOf, type StateClaim } from "../system/claims.ts";
-import { type Obligation, Obligations } from "../system/obligations.ts";
+import { discharge, LemmaProver, type ProofAttempt, solverAssertionsForGoal } from "../solver/discharge.ts";
+import type { SolverQueryRunner } from "../solver/queries.ts";
+import { PLAIN_STRATEGY, QUICK_STRATEGIES, type SolverStrategy } from "../solver/strategies.ts";
+import type { StateLayoutNode } from "../state/layout.ts";
+import { collectSystemClaims, type StateClaim } from "../system/claims.ts";
+import { type Obligation, ObligationGenerator } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
-import { type Hazard, messageAt, NOWHERE, noHazardGoal, Unprovable } from "../values/execution.ts";
-import type { Pace } from "./pace.ts";
-import { requireReadable } from "./refusals.ts";
+import {
+  type ExecutionHazard,
+  messageWithLocation,
+  NO_CODE_LOCATION,
+  noHazardGoal,
+  Unprovable,
+} from "../values/execution.ts";
+import type { InterruptibleRunner } from "./pace.ts";
+import { requireTranslatable } from "./refusals.ts";
 
 /** The steps that the solver gets to find the hypotheses contradictory. */
 const CONTRADICTION_STEPS = 50_000;
@@ -30,12 +36,12 @@ export interface ProofRequest {
 
 /** What the stages of a proof share. */
 export interface ProofContext extends ProofRequest {
-  readonly queries: Queries;
-  readonly pace: Pace;
+  readonly queries: SolverQueryRunner;
+  readonly pace: InterruptibleRunner;
 }
 
 /** Translates the system, its steps and its claims, so that a refusal comes before any counterexample.  @throws Unprovable */
-export function translate(
+export function translateModelForProof(
   model: Model,
   { scope, overridden }: ProofRequest,
 ): Pick<AllSizesTranslation, "system" | "obligations" | "actions"> {
@@ -43,19 +49,19 @@ export function translate(
   for (const fault of system.names("faults"))
     if (![...scope.faults, ...overridden].includes(fault) && system.budgetOf(fault) !== ZERO)
       throw new Unprovable(
-        NOWHERE,
+        NO_CODE_LOCATION,
         `the budget of ${fault} depends on a bound, and a proof has no budgets: allow it at all sizes with --faults ${fault}=1, leave it out with --faults ${fault}=0, or fix the bound with --bound`,
       );
-  const claims = claimsOf(system, scope.properties);
-  const obligations = new Obligations(system, claims, scope);
+  const claims = collectSystemClaims(system, scope.properties);
+  const obligations = new ObligationGenerator(system, claims, scope);
   const actions = [...system.names("actions"), ...scope.faults];
-  requireReadable({ system, claims, obligations, actions });
+  requireTranslatable({ system, claims, obligations, actions });
   return { system, obligations, actions };
 }
 
 export class AllSizesTranslation implements ModelTranslation {
   readonly system: SymbolicSystem;
-  readonly obligations: Obligations;
+  readonly obligations: ObligationGenerator;
   readonly scope: ProofScope;
   readonly overridden: readonly string[];
   readonly unlimited: readonly string[];
@@ -67,20 +73,20 @@ export class AllSizesTranslation implements ModelTranslation {
   readonly actions: readonly string[];
   /** Each obligation that needs the solver, with its latest attempt. */
   readonly attempts = new Map<Obligation, ProofAttempt | undefined>();
-  readonly lemmas: Lemmas;
-  readonly #queries: Queries;
-  readonly #pace: Pace;
+  readonly lemmas: LemmaProver;
+  readonly #queries: SolverQueryRunner;
+  readonly #pace: InterruptibleRunner;
 
   /** Translates the model.  @throws Unprovable, as its methods do */
   constructor(model: Model, { scope, overridden, queries, pace }: ProofContext) {
-    const { system, obligations, actions } = translate(model, { scope, overridden });
+    const { system, obligations, actions } = translateModelForProof(model, { scope, overridden });
     this.system = system;
     this.obligations = obligations;
     this.scope = scope;
     this.overridden = overridden;
     this.unlimited = unlimitedPaths(system.root);
     this.actions = actions;
-    this.lemmas = new Lemmas(queries);
+    this.lemmas = new LemmaProver(queries);
     this.#queries = queries;
     this.#pace = pace;
   }
@@ -129,7 +135,7 @@ export class AllSizesTranslation implements ModelTranslation {
   }
 
   /** @param onOpen hears of each obligation as soon as these strategies have failed on it */
-  async tryOpen(strategies: readonly Strategy[], onOpen?: (name: string) => void): Promise<void> {
+  async tryOpen(strategies: readonly SolverStrategy[], onOpen?: (name: string) => void): Promise<void> {
     await Promise.all(
       this.open.map(async (one) => {
         const attempt = await discharge(one, strategies, this.#queries);
@@ -151,13 +157,15 @@ export class AllSizesTranslation implements ModelTranslation {
       hypotheses: this.obligations.hypotheses([]),
     };
     const strategy = { ...PLAIN_STRATEGY, steps: CONTRADICTION_STEPS };
-    return (await this.#queries.ask(assertionsFor(obligation, strategy), strategy)).outcome === "unsat";
+    return (
+      (await this.#queries.ask(solverAssertionsForGoal(obligation, strategy), strategy)).outcome === "unsat"
+    );
   }
 
   /** The conditions on the bounds under which `system` throws, each with its place. */
   async leftOut(): Promise<string[]> {
     const { refusals, limits } = this.system;
-    const found: Hazard[] = [];
+    const found: ExecutionHazard[] = [];
     const isNew = async (when: Term): Promise<boolean> => {
       const condition = and(limits, when, ...found.map((one) => not(one.when)));
       return (
@@ -169,14 +177,14 @@ export class AllSizesTranslation implements ModelTranslation {
       if (!(await isNew(some))) break;
       if (await isNew(one.when)) found.push(one);
     }
-    return found.map(({ when, place }) => messageAt(place, termText(when)));
+    return found.map(({ when, place }) => messageWithLocation(place, termText(when)));
   }
 
   /** The lines at which an open obligation may fail. */
   async errorsOf(obligation: Obligation): Promise<string[]> {
-    const byMessage = new Map<string, Hazard[]>();
+    const byMessage = new Map<string, ExecutionHazard[]>();
     for (const hazard of obligation.hazards) getOrCreate(byMessage, hazard.message, () => []).push(hazard);
-    const isOpen = async (hazards: readonly Hazard[]): Promise<boolean> =>
+    const isOpen = async (hazards: readonly ExecutionHazard[]): Promise<boolean> =>
       !(
         await discharge(
           { ...obligation, name: "", goal: noHazardGoal(hazards) },
@@ -189,7 +197,7 @@ export class AllSizesTranslation implements ModelTranslation {
       if (!(await isOpen(hazards))) continue;
       for (const hazard of hazards) {
         if (hazard !== hazards.at(-1) && !(await isOpen([hazard]))) continue;
-        errors.add(messageAt(hazard.place, message));
+        errors.add(messageWithLocation(hazard.place, message));
         break;
       }
     }
@@ -197,7 +205,7 @@ export class AllSizesTranslation implements ModelTranslation {
   }
 }
 
-function unlimitedPaths({ type: { form }, path, children }: StatePart): string[] {
+function unlimitedPaths({ type: { form }, path, children }: StateLayoutNode): string[] {
   const isUnlimited =
     "scalar" in form && (form.scalar.isUnlimited || (form.kind === "set" && form.capacity !== undefined));
   return [...(isUnlimited ? [path] : []), ...[...children.values()].flatMap(unlimitedPaths)];

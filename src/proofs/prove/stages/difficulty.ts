@@ -1,10 +1,10 @@
 /** Names the expression that is likely too hard for the solver in an open obligation. It is a guess from the kind of expression. */
 
 import type { ModelTranslation } from "../check/translation.ts";
-import { theoryFor } from "../logic/smt-lib.ts";
+import { reachableSymbolsAndFacts } from "../logic/smt-lib.ts";
 import type { FunctionSymbol } from "../logic/term.ts";
 import type { Obligation } from "../system/obligations.ts";
-import { messageAt, type SolverDifficulty } from "../values/execution.ts";
+import { messageWithLocation, type SolverDifficulty } from "../values/execution.ts";
 
 const REASONS: { readonly [kind in SolverDifficulty["kind"]]: string } = {
   product: "the solver knows little about a product of two unknowns, so fix one with --bound",
@@ -22,12 +22,12 @@ const isOnlyUnfolded = ({ lemmas, facts }: FunctionSymbol): boolean =>
   lemmas.some(({ otherwise }) => facts.some(({ term }) => term === otherwise));
 
 /** At most one line. The claim comes before the step and the hypotheses, and counts come last, since most are no trouble. */
-export function difficultyAdvice(
+export function solverDifficultyAdvice(
   { system, obligations }: Pick<ModelTranslation, "system" | "obligations">,
   { action, formula, goal, premise, hypotheses }: Obligation,
 ): string[] {
   const used = hypotheses.filter(({ isAside }) => !isAside);
-  const { symbols } = theoryFor([goal, premise, ...used.map(({ term }) => term)], 0);
+  const { symbols } = reachableSymbolsAndFacts([goal, premise, ...used.map(({ term }) => term)], 0);
   const formulas = [
     formula,
     ...(action === undefined ? [] : [obligations.step(action)]),
@@ -44,5 +44,5 @@ export function difficultyAdvice(
   if (hardest === undefined) return [];
   const code = hardest.place.text?.().replaceAll(/\s+/g, " ") ?? "this";
   const quoted = code.length > 2 * QUOTED ? `${code.slice(0, QUOTED)}…${code.slice(-QUOTED)}` : code;
-  return [messageAt(hardest.place, `\`${quoted}\` is likely too hard: ${REASONS[hardest.kind]}`)];
+  return [messageWithLocation(hardest.place, `\`${quoted}\` is likely too hard: ${REASONS[hardest.kind]}`)];
 }

@@ -1,14 +1,14 @@
 /** Tells whether two copies of a model, perhaps on two threads, have the same formulas. */
 
 import type { Model } from "../../../modelling/model/model.ts";
-import { theoryFor } from "../logic/smt-lib.ts";
+import { reachableSymbolsAndFacts } from "../logic/smt-lib.ts";
 import { subterms } from "../logic/term.ts";
-import { PARTS } from "../system/symbolic-system.ts";
-import { type ProofRequest, translate } from "./all-sizes.ts";
+import { SYSTEM_SECTIONS } from "../system/symbolic-system.ts";
+import { type ProofRequest, translateModelForProof } from "./all-sizes.ts";
 
 /** Translates all the code that a proof rests on, and lists the terms of its formulas and facts.  @throws Unprovable */
 export function digestOfFormulas(model: Model, request: ProofRequest): string {
-  const { system, obligations, actions } = translate(model, request);
+  const { system, obligations, actions } = translateModelForProof(model, request);
   const { properties } = obligations;
   const all = [
     ...obligations.ofSetup(),
@@ -26,7 +26,7 @@ export function digestOfFormulas(model: Model, request: ProofRequest): string {
     ...obligations.hypotheses([]).map(({ term }) => term),
   ];
   // A lemma is among the facts only if some proof on this thread has established it.
-  const { symbols, facts } = theoryFor(terms, Infinity, ({ facts, lemmas }) =>
+  const { symbols, facts } = reachableSymbolsAndFacts(terms, Infinity, ({ facts, lemmas }) =>
     facts.filter(({ term }) => !lemmas.some(({ fact, otherwise }) => fact === term || otherwise === term)),
   );
   const parts = subterms([...terms, ...facts]);
@@ -37,6 +37,6 @@ export function digestOfFormulas(model: Model, request: ProofRequest): string {
     ({ hash, details, operands }) => `${hash} ${numbered([details.symbol, ...operands])}`,
   );
   // The request names only the properties and faults of the copy that has run.
-  const names = PARTS.map((part) => system.names(part));
+  const names = SYSTEM_SECTIONS.map((part) => system.names(part));
   return [...lines, numbered(terms), JSON.stringify(names)].join("\n");
 }

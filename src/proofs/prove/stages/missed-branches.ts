@@ -1,22 +1,22 @@
 /** Has the solver find sizes and states for the branches that random states have missed, and compares the translation there. */
 
-import { assumptionsAbout, assumptionText } from "../../../base/explanations/assumptions.ts";
+import { assumptionText, assumptionTextsAbout } from "../../../base/explanations/assumptions.ts";
 import { type Assignments, assignmentsText } from "../../../modelling/model/assignments.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { distinctByJson, isSame } from "../../../modelling/schema/plain/same.ts";
-import { type CoveredBranch, isMissedBranch, type StateCodeOrigin } from "../check/coverage.ts";
+import { distinctByJson, hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
+import { type BranchCoverageEntry, isMissedBranch, type StateCodeOrigin } from "../check/coverage.ts";
 import { isChosenFromType, tryModelCode } from "../check/plain-steps.ts";
-import { MAX_NOTABLE_LENGTH } from "../check/random-values.ts";
+import { MAX_RANDOM_LIST_LENGTH } from "../check/random-values.ts";
 import type { TranslationCheck } from "../check/translation-check.ts";
-import type { SizeTrial, StepSample } from "../check/trial.ts";
+import type { StepSample, TranslationTrialAtSize } from "../check/trial.ts";
 import { and, atMost, or } from "../logic/formulas.ts";
 import { freeVariablesToConstants, skolemize } from "../logic/goals.ts";
-import { FACT_LEVELS } from "../logic/sizes.ts";
+import { SET_FACT_LEVELS } from "../logic/sizes.ts";
 import { literal, type Term } from "../logic/term.ts";
-import { describesRealValue } from "../values/concrete.ts";
-import { messageAt } from "../values/execution.ts";
+import { matchesConcreteValue } from "../values/concrete.ts";
+import { messageWithLocation } from "../values/execution.ts";
 import type { AllSizesTranslation, ProofContext } from "./all-sizes.ts";
-import type { BranchExample, SmallSize } from "./small-size.ts";
+import type { BranchCoverageWitness, SmallInstanceInduction } from "./small-size.ts";
 
 /** The solver's steps to find a size, and a state there. */
 const STEPS = { size: 150_000, state: 1_000_000 };
@@ -27,18 +27,23 @@ const MAX = { branches: 48, thresholds: 256, sizes: 12, origins: 3 };
 const PRIORITY = { condition: 0, loop: 0, error: 1, value: 2, threshold: 3 };
 
 /** Uses a small size, unless the model is too large to be written out there. */
-export type AtSmallSize = <T>(
+export type SmallInstanceRunner = <T>(
   instance: Instance,
-  use: (size: SmallSize) => Promise<T>,
+  use: (size: SmallInstanceInduction) => Promise<T>,
 ) => Promise<T | undefined>;
 
-export class MissedBranches {
+export class MissedBranchSearch {
   readonly #check: TranslationCheck;
   readonly #all: AllSizesTranslation;
   readonly #setting: ProofContext;
-  readonly #at: AtSmallSize;
+  readonly #at: SmallInstanceRunner;
 
-  constructor(check: TranslationCheck, all: AllSizesTranslation, setting: ProofContext, at: AtSmallSize) {
+  constructor(
+    check: TranslationCheck,
+    all: AllSizesTranslation,
+    setting: ProofContext,
+    at: SmallInstanceRunner,
+  ) {
     this.#check = check;
     this.#all = all;
     this.#setting = setting;
@@ -69,7 +74,7 @@ export class MissedBranches {
     const sizes = await Promise.all(left.map((way) => this.#sizeFor([way], bounds)));
     const tried = [bounds];
     for (const [i, size] of sizes.entries()) {
-      if (!isSought(left[i]!) || tried.some((other) => isSame(other, size))) continue;
+      if (!isSought(left[i]!) || tried.some((other) => hasSameJsonText(other, size))) continue;
       if (tried.push(size) > MAX.sizes) break;
       await pace.run(() => check.sampleAt(size));
       await this.#seekAt(size, ways);
@@ -80,8 +85,8 @@ export class MissedBranches {
 
   /** @param sizes those that the solver has found for some of the ways */
   async #assumptions(
-    ways: readonly CoveredBranch[],
-    sizes: ReadonlyMap<CoveredBranch, Assignments>,
+    ways: readonly BranchCoverageEntry[],
+    sizes: ReadonlyMap<BranchCoverageEntry, Assignments>,
   ): Promise<string[]> {
     const branches: string[] = [];
     const thresholds = new Set<string>();
@@ -95,36 +100,36 @@ export class MissedBranches {
         branches.push(
           assumptionText("large-branch", {
             sizes: assignmentsText(size!),
-            place: messageAt(way.place, way.outcome),
+            place: messageWithLocation(way.place, way.outcome),
           }),
         );
     }
-    return [...branches, ...assumptionsAbout("large-number", [...thresholds])];
+    return [...branches, ...assumptionTextsAbout("large-number", [...thresholds])];
   }
 
   /**
    * Whether the check has tried sizes and lists beyond all numbers in a way's conditions. If so, large numbers are not why it is missed.
    */
-  #hasTriedAbove({ visits }: CoveredBranch): boolean {
+  #hasTriedAbove({ visits }: BranchCoverageEntry): boolean {
     const most = Math.max(...visits.map(({ when }) => when.magnitude));
     const isAbove = (size: Assignments): boolean =>
       this.#setting.scope.free.every((name) => size[name]! > most);
-    return most < MAX_NOTABLE_LENGTH && this.#check.tried.some(isAbove);
+    return most < MAX_RANDOM_LIST_LENGTH && this.#check.tried.some(isAbove);
   }
 
   /** Whether the check has not tried `size`, and the code cannot go this way at or below any size that it has tried. */
-  async #needsTooLarge(way: CoveredBranch, size: Assignments): Promise<boolean> {
+  async #needsTooLarge(way: BranchCoverageEntry, size: Assignments): Promise<boolean> {
     const check = this.#check;
     const { system } = this.#all;
     const { scope } = this.#setting;
-    if (check.tried.some((one) => isSame(one, size))) return false;
+    if (check.tried.some((one) => hasSameJsonText(one, size))) return false;
     const isUpTo = (most: Assignments): Term =>
       and(...scope.free.map((name) => atMost(system.bounds.get(name)!, literal(most[name]!))));
     return (await this.#ask([way], or(...check.tried.map(isUpTo)))).outcome === "unsat";
   }
 
   /** Asks for bounds at which the code goes one of some ways. */
-  #ask(ways: readonly CoveredBranch[], ...conditions: readonly Term[]) {
+  #ask(ways: readonly BranchCoverageEntry[], ...conditions: readonly Term[]) {
     const visits = ways.flatMap((way) => way.visits);
     const { system } = this.#all;
     const { scope, queries } = this.#setting;
@@ -134,13 +139,13 @@ export class MissedBranches {
         skolemize(or(...visits.map(({ when }) => freeVariablesToConstants(when)))),
         ...conditions,
       ],
-      { steps: STEPS.size, level: FACT_LEVELS.counts, options: { "smt.mbqi": true } },
+      { steps: STEPS.size, level: SET_FACT_LEVELS.counts, options: { "smt.mbqi": true } },
       scope.free.map((name) => system.bounds.get(name)!),
     );
   }
 
   /** Bounds at which the code may go one of some ways. If the solver cannot tell, they are somewhat larger ones. */
-  async #sizeFor(ways: readonly CoveredBranch[], bounds: Assignments): Promise<Assignments> {
+  async #sizeFor(ways: readonly BranchCoverageEntry[], bounds: Assignments): Promise<Assignments> {
     if (!ways.some(isSought)) return bounds;
     const { scope } = this.#setting;
     const { outcome, values } = await this.#ask(ways);
@@ -149,16 +154,20 @@ export class MissedBranches {
     return { ...bounds, ...Object.fromEntries(free) };
   }
 
-  async #seekAt(bounds: Assignments, ways: readonly CoveredBranch[]): Promise<void> {
+  async #seekAt(bounds: Assignments, ways: readonly BranchCoverageEntry[]): Promise<void> {
     const { pace } = this.#setting;
     const origins = distinctByJson(ways.filter(isSought).flatMap(originsOf));
     const trial = origins.length === 0 ? undefined : await pace.run(() => this.#check.trialAt(bounds));
     if (trial === undefined) return;
-    const seekIn = async (size: SmallSize, origin: StateCodeOrigin, mayFail: boolean): Promise<void> => {
-      const isOpen = (way: CoveredBranch): boolean =>
+    const seekIn = async (
+      size: SmallInstanceInduction,
+      origin: StateCodeOrigin,
+      mayFail: boolean,
+    ): Promise<void> => {
+      const isOpen = (way: BranchCoverageEntry): boolean =>
         isSought(way) &&
         (mayFail ? !way.isTakenInError : way.of !== "error") &&
-        originsOf(way).some((one) => isSame(one, origin));
+        originsOf(way).some((one) => hasSameJsonText(one, origin));
       for (let sought = ways.filter(isOpen); sought.length > 0; ) {
         const found = await size.seek(origin, {
           keys: sought.map(({ key }) => key),
@@ -176,21 +185,21 @@ export class MissedBranches {
   }
 }
 
-const isSought = (way: CoveredBranch): boolean => isMissedBranch(way) && !way.isImpossible;
+const isSought = (way: BranchCoverageEntry): boolean => isMissedBranch(way) && !way.isImpossible;
 
-const isUnpassed = (way: CoveredBranch): boolean =>
+const isUnpassed = (way: BranchCoverageEntry): boolean =>
   way.of === "threshold" && isSought(way) && !way.isTakenInError;
 
 /** The code in which a state for a branch is sought. Claims about a state also run after each action, but seeking there adds nothing. */
-function originsOf({ visits }: CoveredBranch): StateCodeOrigin[] {
+function originsOf({ visits }: BranchCoverageEntry): StateCodeOrigin[] {
   const all = distinctByJson(visits.flatMap(({ origin }) => (origin === "system" ? [] : [origin])));
   return all.includes("state") ? ["state"] : all.slice(0, MAX.origins);
 }
 
 function sampleOf(
-  { instance, comparison: { plain } }: SizeTrial,
+  { instance, comparison: { plain } }: TranslationTrialAtSize,
   origin: StateCodeOrigin,
-  found: BranchExample,
+  found: BranchCoverageWitness,
 ): StepSample {
   if (origin === "state") return { state: found.state };
   const state = origin.action === undefined ? instance.root.initial : found.state;
@@ -201,7 +210,7 @@ function sampleOf(
     const values = "value" in offered ? offered.value : [];
     return Math.max(
       0,
-      values.findIndex((real) => describesRealValue(found.parameters[i], real)),
+      values.findIndex((real) => matchesConcreteValue(found.parameters[i], real)),
     );
   });
   return { state, step: { action: origin.action, picks } };

@@ -5,7 +5,7 @@ import { runWithPolling } from "../logic/work.ts";
 
 class Stopped extends Error {}
 
-export class Pace {
+export class InterruptibleRunner {
   readonly #signal: AbortSignal;
   readonly #isEnding: () => boolean;
 

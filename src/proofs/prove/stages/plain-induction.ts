@@ -2,10 +2,15 @@
 
 import { assignmentsText } from "../../../modelling/model/assignments.ts";
 import { type Instance, propertiesNamed, type Transition } from "../../../modelling/model/instance.ts";
-import { ActionError, type PlainStep, plainDraftOf, tryChoices } from "../../../modelling/model/plain.ts";
-import { type StepProperty, viewIn } from "../../../modelling/model/property.ts";
+import {
+  ActionError,
+  attemptActionSteps,
+  type PlainStep,
+  plainDraftOf,
+} from "../../../modelling/model/plain.ts";
+import { abstractViewAsJson, type SafetyProperty } from "../../../modelling/model/property.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { violationAt } from "../../../modelling/model/violation.ts";
+import { violationReasonAt } from "../../../modelling/model/violation.ts";
 import { fieldLine, printedFields } from "../../../modelling/schema/fields.ts";
 import type { AdoView } from "../../../specifications/refine/ado-view.ts";
 import { explainViolation } from "../../../specifications/refine/explain-violation.ts";
@@ -13,14 +18,19 @@ import { adoOptionsOf } from "../../../specifications/refine/refines-ado.ts";
 import type { InductionCounterexample, ProofScope } from "../../../verdicts/judge/proof.ts";
 import { describePath } from "../../../verdicts/trace/describe-path.ts";
 import { TRIVIAL_PROPERTY } from "../../../verdicts/trace/document-trace.ts";
-import { watchedDraft } from "../../../verdicts/trace/watched-draft.ts";
-import { answersAreTrue, isSafe, isTree, isWellFormed } from "../ado/rules.ts";
-import { PlainSteps } from "../check/plain-steps.ts";
-import { tick, withinSteps } from "../logic/work.ts";
+import { readTrackingDraft } from "../../../verdicts/trace/watched-draft.ts";
+import {
+  areClientAnswersCorrect,
+  areCommitsAdopted,
+  areRoundsWellFormed,
+  isRoundTree,
+} from "../ado/rules.ts";
+import { ConcreteStepRunner } from "../check/plain-steps.ts";
+import { runWithinWorkBudget, spendOneWorkStep } from "../logic/work.ts";
 import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
 import { shrinkState } from "./shrink.ts";
 
-type Test = readonly [name: string, property: StepProperty<unknown>];
+type Test = readonly [name: string, property: SafetyProperty<unknown>];
 
 /** A test that fails after a step. There is no step if the body throws, or the state itself is at fault. */
 interface Breach {
@@ -34,14 +44,14 @@ interface Breach {
 const MAX_VALUES = 2 ** 17;
 
 /** How many plain steps may be tried to find, confirm and shrink a counterexample of a large size. */
-export const MAX_PLAIN_STEPS = 200_000;
+export const MAX_CONCRETE_CHECK_STEPS = 200_000;
 
 const isListable = ({ parameters }: Transition): boolean =>
   parameters.every(([, { within, type }]) => within !== undefined || (type?.size ?? 0) <= MAX_VALUES);
 
-export class PlainInduction {
+export class ConcreteInductionCheck {
   readonly #instance: Instance;
-  readonly #steps: PlainSteps;
+  readonly #steps: ConcreteStepRunner;
   readonly #assumesInRange: boolean;
   readonly #unlimited: readonly string[];
   /** The conjuncts, and then the properties. */
@@ -56,28 +66,35 @@ export class PlainInduction {
     this.#unlimited = unlimited;
     this.#assumesInRange = assumeInRange;
     this.#instance = instance;
-    this.#steps = new PlainSteps(instance);
+    this.#steps = new ConcreteStepRunner(instance);
     this.#tests = [conjuncts, properties].flatMap((names) => propertiesNamed(instance, names) as Test[]);
   }
 
   /** Whether a state satisfies the hypotheses, and enables an action. */
   enables(state: object, action: string): boolean {
     if (!this.#isAssumed(state)) return false;
-    for (const { after } of tryChoices(this.#instance, state, this.#transition(action), this.#isLeftOut))
+    for (const { after } of attemptActionSteps(
+      this.#instance,
+      state,
+      this.#transition(action),
+      this.#isLeftOut,
+    ))
       if (after !== undefined) return true;
     return false;
   }
 
-  /** A first state that fails a test, if one is met within {@link MAX_PLAIN_STEPS}.  @throws Error if `init` throws */
+  /** A first state that fails a test, if one is met within {@link MAX_CONCRETE_CHECK_STEPS}.  @throws Error if `init` throws */
   atStart(): InductionCounterexample | undefined {
-    return isListable(this.#instance.init) ? withinSteps(MAX_PLAIN_STEPS, () => this.#badStart()) : undefined;
+    return isListable(this.#instance.init)
+      ? runWithinWorkBudget(MAX_CONCRETE_CHECK_STEPS, () => this.#badStart())
+      : undefined;
   }
 
   #badStart(): InductionCounterexample | undefined {
     const { init, root, bounds } = this.#instance;
     try {
-      for (const { after } of tryChoices(this.#instance, root.initial, init, this.#isLeftOut)) {
-        tick();
+      for (const { after } of attemptActionSteps(this.#instance, root.initial, init, this.#isLeftOut)) {
+        spendOneWorkStep();
         const breach = after && this.#breachAt(undefined, after, this.#tests);
         if (breach !== undefined)
           return this.#described(after!, breach, `the first states satisfy ${breach.test[0]}`);
@@ -129,10 +146,13 @@ export class PlainInduction {
   #breachBy(action: string, before: object, tests: readonly Test[]): Breach | undefined {
     const transition = this.#transition(action);
     try {
-      const all = Array.from(tryChoices(this.#instance, before, transition, this.#isLeftOut), (one) => {
-        tick();
-        return one;
-      });
+      const all = Array.from(
+        attemptActionSteps(this.#instance, before, transition, this.#isLeftOut),
+        (one) => {
+          spendOneWorkStep();
+          return one;
+        },
+      );
       for (const { label, after } of all) {
         const breach = after && this.#breachAt(before, after, tests);
         if (breach !== undefined) return { ...breach, step: { label, after: after! } };
@@ -155,7 +175,8 @@ export class PlainInduction {
     for (const test of tests) {
       let why: string | undefined;
       try {
-        why = violationAt(this.#instance, test[1], { before, after }) ?? this.#beyondSearch(test[1], after);
+        why =
+          violationReasonAt(this.#instance, test[1], { before, after }) ?? this.#beyondSearch(test[1], after);
       } catch (error) {
         why = `the test threw ${thrownText(error)}`;
       }
@@ -168,10 +189,10 @@ export class PlainInduction {
   #beyondSearch(property: Test[1], state: object): string | undefined {
     const options = property.kind === "refines" ? adoOptionsOf(property.specification) : undefined;
     if (property.kind !== "refines" || options === undefined) return undefined;
-    const view: AdoView = viewIn(property, plainDraftOf(this.#instance, { state }));
-    if (![isWellFormed, isTree, isSafe].every((rule) => rule(view.rounds)))
+    const view: AdoView = abstractViewAsJson(property, plainDraftOf(this.#instance, { state }));
+    if (![areRoundsWellFormed, isRoundTree, areCommitsAdopted].every((rule) => rule(view.rounds)))
       return "the rounds are no safe tree";
-    return answersAreTrue(view, options)
+    return areClientAnswersCorrect(view, options)
       ? undefined
       : "a client is answered before its own round has committed";
   }
@@ -212,7 +233,7 @@ export class PlainInduction {
   #readBy(property: Test[1], before: object, after: object): string[] {
     const paths = new Set<string>();
     const read = (path: string): void => void paths.add(path.replaceAll(/\[[^\]]*\]/g, "[*]"));
-    const [was, now] = [before, after].map((state) => watchedDraft(this.#instance, { state }, { read }));
+    const [was, now] = [before, after].map((state) => readTrackingDraft(this.#instance, { state }, { read }));
     try {
       if (property.kind === "refines") property.view(now);
       if (property.kind === "step") property.test(was, now);

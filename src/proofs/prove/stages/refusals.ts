@@ -1,19 +1,19 @@
 /** Finds what a proof cannot read in all parts of a model, so that one run lists it. */
 
-import type { Claims } from "../system/claims.ts";
-import type { Obligations } from "../system/obligations.ts";
+import type { SystemClaims } from "../system/claims.ts";
+import type { ObligationGenerator } from "../system/obligations.ts";
 import type { SymbolicSystem } from "../system/symbolic-system.ts";
-import { NOWHERE, Unprovable } from "../values/execution.ts";
+import { NO_CODE_LOCATION, Unprovable } from "../values/execution.ts";
 
 interface Parts {
   readonly system: SymbolicSystem;
-  readonly claims: Claims;
-  readonly obligations: Obligations;
+  readonly claims: SystemClaims;
+  readonly obligations: ObligationGenerator;
   readonly actions: readonly string[];
 }
 
 /** Translates each action, conjunct and property.  @throws Unprovable with a line for each different refusal */
-export function requireReadable({ system: { arbitrary }, claims, obligations, actions }: Parts): void {
+export function requireTranslatable({ system: { arbitrary }, claims, obligations, actions }: Parts): void {
   const refusals = new Set<string>();
   const read = <T>(code: () => T): T | undefined => {
     try {
@@ -31,5 +31,5 @@ export function requireReadable({ system: { arbitrary }, claims, obligations, ac
     for (const claim of claims.steps)
       read(() => claim.of(action === undefined ? undefined : arbitrary, after));
   }
-  if (refusals.size > 0) throw new Unprovable(NOWHERE, [...refusals].join("\n"));
+  if (refusals.size > 0) throw new Unprovable(NO_CODE_LOCATION, [...refusals].join("\n"));
 }

@@ -2,13 +2,17 @@
 
 import { inspect } from "node:util";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
-import { isCompanion } from "../../../modelling/model/companions.ts";
-import { type Instance, instantiatePlainly, propertiesNamed } from "../../../modelling/model/instance.ts";
-import type { ModelledTheorem } from "../../../systems/language/theorem/theorem-of.ts";
+import { isCompanionProperty } from "../../../modelling/model/companions.ts";
+import { type Instance, instantiateBoundless, propertiesNamed } from "../../../modelling/model/instance.ts";
+import type { InstantiatedTheorem } from "../../../systems/language/theorem/theorem-of.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
 
 /** @param given the bounds that the user has set */
-export function scopeOf(instance: Instance, properties: readonly string[], given: Assignments): ProofScope {
+export function proofScopeOfModel(
+  instance: Instance,
+  properties: readonly string[],
+  given: Assignments,
+): ProofScope {
   const { model, bounds, budgets, conjuncts } = instance;
   const free = Object.keys(bounds).filter(
     (name) => !Object.hasOwn(given, name) && isFreeBound(instance, name),
@@ -19,7 +23,7 @@ export function scopeOf(instance: Instance, properties: readonly string[], given
   });
   const asked = propertiesNamed(instance, properties).filter(([name]) => !conjuncts.includes(name));
   const covered = asked.filter(
-    ([, one]) => ["always", "step", "refines"].includes(one.kind) && !isCompanion(one),
+    ([, one]) => ["always", "step", "refines"].includes(one.kind) && !isCompanionProperty(one),
   );
   return {
     free,
@@ -42,7 +46,11 @@ const ONLY_SEARCHED = ["calls", "times", "methods"];
  * The clients of a program fail, crash and lose answers at will, whatever budgets its search has. Requests arrive late only if its search
  * allows that, since many a program that is right without them is wrong with them.
  */
-export function scopeOfProgram(theorem: ModelledTheorem, instance: Instance, given: Assignments): ProofScope {
+export function proofScopeOfProgram(
+  theorem: InstantiatedTheorem,
+  instance: Instance,
+  given: Assignments,
+): ProofScope {
   const free = theorem.sizes().filter((name) => !Object.hasOwn(given, name));
   const fixed = Object.entries(instance.bounds).filter(
     ([name]) => ![...free, ...ONLY_SEARCHED].includes(name),
@@ -73,7 +81,7 @@ function isSize({ model, bounds }: Instance, name: string): boolean {
   const top = Math.min(max, bounds[name]! + REACH);
   const builtAt = (value: number): Instance | undefined => {
     try {
-      return instantiatePlainly(model, { ...bounds, [name]: value });
+      return instantiateBoundless(model, { ...bounds, [name]: value });
     } catch {
       return undefined;
     }

@@ -1,11 +1,11 @@
 /** Shrinks a plain state towards the initial one. */
 
-import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { CellsPlace } from "../../../modelling/schema/types/array.ts";
+import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
+import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
-import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
-import { asState } from "./plain-state.ts";
+import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
+import { tryConvertToState } from "./plain-state.ts";
 
 /** A state that passes `test`, as `state` does, and in which no single part can be simpler. */
 export function shrinkState(
@@ -19,7 +19,7 @@ export function shrinkState(
   for (let hasShrunk = true; hasShrunk; passed = 0) {
     hasShrunk = false;
     for (let all = [...simpler(root, best)]; passed < all.length; ) {
-      const next = asState(root, all[passed]);
+      const next = tryConvertToState(root, all[passed]);
       if (next === undefined || !test(next)) passed++;
       else [best, all, hasShrunk] = [next, [...simpler(root, next)], true];
     }
@@ -28,16 +28,16 @@ export function shrinkState(
 }
 
 /** Values that are one change nearer to the initial one, large changes first. Some may lie outside the type. */
-function* simpler(type: AnyType, value: unknown): Generator<unknown> {
-  if (isSame(value, type.initial)) return;
+function* simpler(type: AnySchemaType, value: unknown): Generator<unknown> {
+  if (hasSameJsonText(value, type.initial)) return;
   yield type.initial;
   if (type instanceof RecordPlace) {
     const record = value as { readonly [name: string]: unknown };
     for (const [name, field] of type.fields)
       for (const one of simpler(field, record[name])) yield { ...record, [name]: one };
-  } else if (type instanceof RowsPlace || type instanceof CellsPlace) {
+  } else if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) {
     const items = value as unknown[];
-    const element = type instanceof RowsPlace ? type.row : type.item;
+    const element = type instanceof NestedArrayPlace ? type.row : type.item;
     for (const [i, item] of items.entries())
       for (const one of simpler(element, item)) yield items.with(i, one);
   } else yield* smaller(value);

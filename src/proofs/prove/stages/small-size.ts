@@ -4,29 +4,29 @@ import { setImmediate } from "node:timers/promises";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { type Instance, instantiateUnpacked } from "../../../modelling/model/instance.ts";
-import { distinctByJson, isSame } from "../../../modelling/schema/plain/same.ts";
+import { distinctByJson, hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import type { InductionCounterexample } from "../../../verdicts/judge/proof.ts";
 import { branchKey, type StateCodeOrigin } from "../check/coverage.ts";
 import { and, not, or } from "../logic/formulas.ts";
 import { freeVariablesToConstants } from "../logic/goals.ts";
 import { FALSE, subterms, type Term, TRUE } from "../logic/term.ts";
-import { withinSteps } from "../logic/work.ts";
-import { assertionsFor } from "../solver/discharge.ts";
-import { claimsOf } from "../system/claims.ts";
-import { type Obligation, Obligations } from "../system/obligations.ts";
+import { runWithinWorkBudget } from "../logic/work.ts";
+import { solverAssertionsForGoal } from "../solver/discharge.ts";
+import { collectSystemClaims } from "../system/claims.ts";
+import { type Obligation, ObligationGenerator } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
 import {
   type BranchWatchpoint,
-  execute,
-  type Hazard,
+  type ExecutionHazard,
+  executeSymbolically,
   noHazardGoal,
+  type TranslationWatchpoint,
   Unprovable,
-  type Watchpoint,
 } from "../values/execution.ts";
 import type { Value } from "../values/value.ts";
 import type { ProofContext } from "./all-sizes.ts";
-import { PlainInduction } from "./plain-induction.ts";
-import { asState, readerOf } from "./plain-state.ts";
+import { ConcreteInductionCheck } from "./plain-induction.ts";
+import { solverValueReaderFor, tryConvertToState } from "./plain-state.ts";
 
 /** A set with a large domain has at least so many slots for elements, and more than any bound. */
 const MIN_SLOTS = 4;
@@ -38,7 +38,7 @@ const MAX_VISITS = 200;
 
 const EFFORT = { mayUseBits: true, options: { auto_config: true } };
 
-export interface SmallSizeContext extends ProofContext {
+export interface SmallInstanceContext extends ProofContext {
   /** The parts of the state whose lack of room is only a limit of this size, and no error. */
   readonly unlimited: readonly string[];
   /** The most steps for writing out the claims, or those about one action. */
@@ -46,13 +46,13 @@ export interface SmallSizeContext extends ProofContext {
 }
 
 /** A state and parameters with which the code takes the branches that have these keys. */
-export interface BranchExample {
+export interface BranchCoverageWitness {
   readonly state: object;
   readonly parameters: readonly unknown[];
   readonly keys: readonly string[];
 }
 
-/** Branches to take: those with these keys, and without an error unless the code `mayFail`. */
+/** Branches to take: those with these keys, and without an error unless the code `mayEvaluateToFail`. */
 interface Sought {
   readonly keys: readonly string[];
   readonly mayFail: boolean;
@@ -64,17 +64,17 @@ export class TooLarge extends Error {
   override readonly name = "TooLarge";
 }
 
-export class SmallSize {
-  readonly #plain: PlainInduction;
+export class SmallInstanceInduction {
+  readonly #plain: ConcreteInductionCheck;
   readonly #root: Instance["root"];
-  readonly #setting: SmallSizeContext;
+  readonly #setting: SmallInstanceContext;
   readonly #system: SymbolicSystem;
-  readonly #obligations: Obligations;
+  readonly #obligations: ObligationGenerator;
   readonly #contents: Value;
   readonly #steps = new Map<string | undefined, readonly Obligation[]>();
 
   /** @throws TooLarge, as its methods do */
-  constructor(instance: Instance, setting: SmallSizeContext) {
+  constructor(instance: Instance, setting: SmallInstanceContext) {
     const { model, bounds } = instance;
     const { scope } = setting;
     const slots = Math.max(MIN_SLOTS, ...scope.free.map((name) => Math.min(bounds[name]!, 9) + 1));
@@ -82,20 +82,20 @@ export class SmallSize {
     const system = this.#writeOut(
       () => new SymbolicSystem(model, { fixed: { ...scope.fixed, ...bounds }, slots }),
     );
-    this.#plain = new PlainInduction(instance, scope, setting.unlimited);
+    this.#plain = new ConcreteInductionCheck(instance, scope, setting.unlimited);
     this.#root = instance.root;
     this.#system = system;
     this.#obligations = this.#writeOut(
-      () => new Obligations(system, claimsOf(system, scope.properties), scope),
+      () => new ObligationGenerator(system, collectSystemClaims(system, scope.properties), scope),
     );
     this.#contents = this.#writeOut(
-      () => execute(true, () => system.draft(system.arbitrary).contents()).result,
+      () => executeSymbolically(true, () => system.draft(system.arbitrary).contents()).result,
     );
   }
 
   #writeOut<T>(code: () => T): T {
     try {
-      const result = withinSteps(this.#setting.maxSteps, code);
+      const result = runWithinWorkBudget(this.#setting.maxSteps, code);
       if (result !== undefined) return result;
     } catch (error) {
       if (!(error instanceof Unprovable)) throw error;
@@ -143,7 +143,7 @@ export class SmallSize {
       ({ name, claim, hazards, isEvident }) =>
         !isEvident && (names?.includes(name) ?? (claim === "" || hazards.length === 0)),
     );
-    const isLimit = ({ kind }: Hazard): boolean =>
+    const isLimit = ({ kind }: ExecutionHazard): boolean =>
       kind === "limit" || (kind === "room" && this.#setting.unlimited.length > 0);
     const limits = [
       ...this.#obligations.step(action).hazards,
@@ -161,7 +161,7 @@ export class SmallSize {
     const { queries, pace } = this.#setting;
     const own = (await pace.run(() => this.#ofStep(action))).find((one) => one.name === name);
     if (own === undefined) return [];
-    const assertions = assertionsFor(own, { name, steps, uses: () => true });
+    const assertions = solverAssertionsForGoal(own, { name, steps, uses: () => true });
     const fails = async (...more: readonly Term[]): Promise<boolean> =>
       (await queries.ask([...assertions, ...more], { ...EFFORT, steps })).outcome === "sat";
     if (!(await fails())) return [];
@@ -191,13 +191,13 @@ export class SmallSize {
   ): Promise<T | undefined> {
     const { queries, pace } = this.#setting;
     const [all, reader] = this.#writeOut(
-      () => [this.#obligations.hypotheses([]), readerOf([this.#contents])] as const,
+      () => [this.#obligations.hypotheses([]), solverValueReaderFor([this.#contents])] as const,
     );
     for (const hypotheses of condition === FALSE ? [] : [all.filter(({ isMinor }) => !isMinor), all]) {
       const assertions = [this.#system.setup.term, ...hypotheses.map(({ term }) => term), condition];
       const { outcome, values } = await queries.ask(assertions, { ...EFFORT, steps }, reader.watched);
       if (outcome !== "sat") break;
-      const state = asState(this.#root, reader.read(values)[0]);
+      const state = tryConvertToState(this.#root, reader.read(values)[0]);
       const found = state && (await pace.run(() => confirm(state)));
       if (found !== undefined) return found;
     }
@@ -205,12 +205,12 @@ export class SmallSize {
   }
 
   /** Finds any state of the model's types in which the code takes one of some branches. */
-  async seek(origin: StateCodeOrigin, sought: Sought): Promise<BranchExample | undefined> {
+  async seek(origin: StateCodeOrigin, sought: Sought): Promise<BranchCoverageWitness | undefined> {
     const { queries, pace } = this.#setting;
     const taken = await pace.run(() => this.#writeOut(() => this.#branchConditions(origin, sought)));
     const parameters = origin === "state" ? [] : this.#obligations.step(origin.action).parameters;
     const reader = this.#writeOut(() =>
-      readerOf([this.#contents, ...parameters.map(({ value }) => value), ...taken]),
+      solverValueReaderFor([this.#contents, ...parameters.map(({ value }) => value), ...taken]),
     );
     const assertions = [this.#system.setup.term, or(...taken)];
     if (or(...taken) === FALSE) return undefined;
@@ -222,7 +222,7 @@ export class SmallSize {
       reader.watched,
     );
     const [data, ...rest] = outcome === "sat" ? reader.read(values) : [];
-    const state = data && asState(this.#root, data);
+    const state = data && tryConvertToState(this.#root, data);
     const keys = sought.keys.filter((_, i) => rest[parameters.length + i]);
     return state && keys.length > 0
       ? { state, parameters: rest.slice(0, parameters.length), keys }
@@ -232,7 +232,11 @@ export class SmallSize {
   /** For each key, the condition that the code takes that branch. */
   #branchConditions(origin: StateCodeOrigin, { keys, mayFail }: Sought): Term[] {
     const visits = new Map(keys.map((key) => [key, [] as Term[]]));
-    const look = (premise: Term, watchpoints: readonly Watchpoint[], hazards: readonly Hazard[]): void => {
+    const look = (
+      premise: Term,
+      watchpoints: readonly TranslationWatchpoint[],
+      hazards: readonly ExecutionHazard[],
+    ): void => {
       for (const branch of branchesIn(watchpoints)) {
         const own = visits.get(branchKey(branch));
         const when =
@@ -277,7 +281,7 @@ async function firstFound<I, T>(
   return undefined;
 }
 
-const branchesIn = (watchpoints: readonly Watchpoint[]): BranchWatchpoint[] =>
+const branchesIn = (watchpoints: readonly TranslationWatchpoint[]): BranchWatchpoint[] =>
   watchpoints.flatMap((watchpoint) =>
     watchpoint.kind === "loop"
       ? branchesIn(watchpoint.watchpoints)
@@ -287,7 +291,7 @@ const branchesIn = (watchpoints: readonly Watchpoint[]): BranchWatchpoint[] =>
   );
 
 /** Sizes at which to look for a state, small ones first: that of `instance` with those next to it, or else larger ones. */
-export function* smallSizes(
+export function* smallInstancesToTry(
   instance: Instance,
   free: readonly string[],
   reach: "near" | "far",
@@ -301,15 +305,15 @@ export function* smallSizes(
   const all =
     reach === "near"
       ? [bounds, ...each(1), ...each(-1), ...each(-Infinity)]
-      : [...(free.length > 1 ? [moved(free, 1)] : []), ...FAR_SIZE_OFFSETS.flatMap(each)];
+      : [...(free.length > 1 ? [moved(free, 1)] : []), ...LARGER_INSTANCE_OFFSETS.flatMap(each)];
   for (const other of distinctByJson(all)) {
     try {
-      yield isSame(other, bounds) ? instance : instantiateUnpacked(model, other, budgets);
+      yield hasSameJsonText(other, bounds) ? instance : instantiateUnpacked(model, other, budgets);
     } catch {
       // A model throws for bounds that make no sense together.
     }
   }
 }
 
-/** By how much each bound is raised for the far sizes of {@link smallSizes}. */
-export const FAR_SIZE_OFFSETS = [2, 3, 4, 5, 6];
+/** By how much each bound is raised for the far sizes of {@link smallInstancesToTry}. */
+export const LARGER_INSTANCE_OFFSETS = [2, 3, 4, 5, 6];

@@ -3,11 +3,11 @@
 import type { Model } from "../../../modelling/model/model.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
 import { readNamedMember } from "../code/members.ts";
-import { withinSteps } from "../logic/work.ts";
+import { runWithinWorkBudget } from "../logic/work.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
-import { call } from "../values/callable.ts";
-import { execute, OUTSIDE_CHANGE_MESSAGE, Unprovable } from "../values/execution.ts";
-import { fixedText } from "../values/value.ts";
+import { callSymbolicFunction } from "../values/callable.ts";
+import { executeSymbolically, NON_STATE_MUTATION_MESSAGE, Unprovable } from "../values/execution.ts";
+import { requireConstantString } from "../values/value.ts";
 
 const MAX_STEPS = 300_000;
 
@@ -15,7 +15,7 @@ const MAX_STEPS = 300_000;
  * The properties outside the proof whose code cannot be followed to its end.
  * @throws Unprovable if one changes something outside the state
  */
-export function unreadProperties(model: Model, { fixed, uncovered }: ProofScope): string[] {
+export function untranslatableProperties(model: Model, { fixed, uncovered }: ProofScope): string[] {
   if (uncovered.length === 0) return [];
   const system = new SymbolicSystem(model, { fixed });
   return uncovered.filter((name) => !["from", "test"].every((test) => isRead(system, name, test)));
@@ -25,16 +25,16 @@ function isRead(system: SymbolicSystem, name: string, test: string): boolean {
   const run = (): void => {
     const property = system.find(name, "properties", "extraProperties");
     // At another size it must not be of a kind with other functions.
-    fixedText(readNamedMember(property, "kind"));
+    requireConstantString(readNamedMember(property, "kind"));
     const code = readNamedMember(property, test);
-    if (code !== undefined) call(code, system.draftOfModel(system.arbitrary.copy()));
+    if (code !== undefined) callSymbolicFunction(code, system.draftOfModel(system.arbitrary.copy()));
   };
   try {
-    const hazards = withinSteps(MAX_STEPS, () => execute(false, run))?.hazards;
+    const hazards = runWithinWorkBudget(MAX_STEPS, () => executeSymbolically(false, run))?.hazards;
     // Beyond a limit of the translation, the real code may go a way that was not followed.
     return hazards?.every(({ kind }) => kind !== "limit") ?? false;
   } catch (error) {
-    if (error instanceof Unprovable && !error.message.endsWith(OUTSIDE_CHANGE_MESSAGE)) return false;
+    if (error instanceof Unprovable && !error.message.endsWith(NON_STATE_MUTATION_MESSAGE)) return false;
     throw error;
   }
 }

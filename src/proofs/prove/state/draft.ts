@@ -1,25 +1,25 @@
 /** What the drafts of a symbolic state have in common. A draft is a position in the state, so it sees later writes. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { allEqual, ite, not } from "../logic/formulas.ts";
+import { ite, not, tuplesEqual } from "../logic/formulas.ts";
 import type { Substitution } from "../logic/quantifiers.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { noteHazard, refuseToProve } from "../values/execution.ts";
 import { SymbolicObject, type Value } from "../values/value.ts";
-import type { StatePart } from "./layout.ts";
+import type { StateLayoutNode } from "./layout.ts";
 import type { TermTuple } from "./scalars.ts";
-import type { Store } from "./store.ts";
+import type { SymbolicStore } from "./store.ts";
 
 export interface StateLocation {
-  readonly part: StatePart;
-  readonly store: Store;
+  readonly part: StateLayoutNode;
+  readonly store: SymbolicStore;
   /** The indices of the arrays around the part. */
   readonly keys: TermTuple;
   /** The parts on the way here, with the generations that they had. */
-  readonly owners: readonly { readonly part: StatePart; readonly generation: Term }[];
+  readonly owners: readonly { readonly part: StateLayoutNode; readonly generation: Term }[];
 }
 
-const kinds = new WeakMap<Store, Map<StatePart, object>>();
+const kinds = new WeakMap<SymbolicStore, Map<StateLayoutNode, object>>();
 
 export abstract class SymbolicDraft extends SymbolicObject {
   readonly noun: string;
@@ -42,7 +42,7 @@ export abstract class SymbolicDraft extends SymbolicObject {
   override get kind(): object {
     const { store, part } = this.position;
     return getOrCreate(
-      getOrCreate(kinds, store, () => new Map<StatePart, object>()),
+      getOrCreate(kinds, store, () => new Map<StateLayoutNode, object>()),
       part,
       () => ({}),
     );
@@ -73,7 +73,7 @@ export abstract class SymbolicDraft extends SymbolicObject {
     noteHazard(
       "limit",
       not(
-        allEqual(
+        tuplesEqual(
           now,
           owners.map(({ generation }) => generation),
         ),
@@ -97,7 +97,7 @@ export abstract class SymbolicDraft extends SymbolicObject {
   /** Resets the volatile fields in it. */
   forget(): void {
     const { part, store, keys } = this.current;
-    const reset = (inner: StatePart, isLost: boolean): boolean => {
+    const reset = (inner: StateLayoutNode, isLost: boolean): boolean => {
       const { form } = inner.type;
       if (!isLost && "scalar" in form && form.scalar.isVolatile)
         refuseToProve(`a proof cannot forget a field within a value of ${inner.path}: assign the value`);

@@ -1,39 +1,39 @@
 /** The parts of a symbolic state as bodies and properties see them: records, arrays and lists. `set-draft.ts` has the sets. */
 
-import { arrayMethod } from "../code/array-methods.ts";
-import { itemsOf, mapList, sliceList, withItem } from "../code/lists.ts";
-import { noteThresholds } from "../code/thresholds.ts";
-import { equals, greatest, ite, lessThan, not } from "../logic/formulas.ts";
-import { isIn } from "../logic/sizes.ts";
+import { symbolicArrayMethod } from "../code/array-methods.ts";
+import { listWithItemAt, mapList, sliceList, symbolicItemsOf } from "../code/lists.ts";
+import { recordNumericThresholds } from "../code/thresholds.ts";
+import { equals, ite, lessThan, maxTerm, not } from "../logic/formulas.ts";
+import { isInSpan } from "../logic/sizes.ts";
 import { minus, plus, plusConstant } from "../logic/sums.ts";
 import { literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
-import { iterate } from "../loops/iterate.ts";
+import { iterateSymbolicArray } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
-import { builtInMethods, lookUpBuiltIn, receiverOfClass } from "../values/built-in.ts";
-import { Collection } from "../values/collection.ts";
-import { execution, noteHazard, refuseToProve } from "../values/execution.ts";
+import { builtInMethods, instanceReceiverGuard, lookUpBuiltIn } from "../values/built-in.ts";
+import { SymbolicCollection } from "../values/collection.ts";
+import { noteHazard, refuseToProve, symbolicExecution } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { interval, type Segment, singleItemSegment } from "../values/segment.ts";
-import { refuseAsRecord } from "../values/shapes.ts";
+import { type ArraySegment, integerSpanSegments, singleItemSegment } from "../values/segment.ts";
+import { refuseOpaqueObjectAsRecord } from "../values/shapes.ts";
 import {
   integerTermOf,
-  isExactly,
-  mapCases,
-  NEVER,
+  mapUnionCases,
   runBothBranches,
+  snapshotDrafts,
+  UNREACHABLE_VALUE,
   type Value,
-  withDraftContents,
+  valueEqualsTerm,
 } from "../values/value.ts";
 import { type StateLocation, SymbolicDraft } from "./draft.ts";
-import type { StatePart } from "./layout.ts";
-import { checkedTerms, type SymbolicScalar } from "./scalars.ts";
+import type { StateLayoutNode } from "./layout.ts";
+import { type SymbolicScalarType, typeCheckedTermsOf } from "./scalars.ts";
 import { SymbolicSetDraft } from "./set-draft.ts";
-import type { Store } from "./store.ts";
+import type { SymbolicStore } from "./store.ts";
 import type { TypeStructure } from "./types.ts";
 
 /** What a body gets for the whole state. */
-export const symbolicDraftOf = (root: StatePart, store: Store): SymbolicDraft =>
+export const symbolicDraftOf = (root: StateLayoutNode, store: SymbolicStore): SymbolicDraft =>
   new RecordDraft({ part: root, store, keys: [], owners: [] });
 
 /** A draft, or the value of an immutable part. */
@@ -52,17 +52,18 @@ function partAt(position: StateLocation): Value {
 function fill(position: StateLocation, contents: Value): void {
   const { part, store, keys } = position;
   const { form } = part.type;
-  if (form.kind === "value") store.write(part.leaf, keys, checkedTerms(form.scalar, contents, part.path));
+  if (form.kind === "value")
+    store.write(part.leaf, keys, typeCheckedTermsOf(form.scalar, contents, part.path));
   else (partAt(position) as SymbolicDraft).fill(contents);
 }
 
 function replace(position: StateLocation, value: Value): void {
   const { part, store, keys } = position;
-  const contents = withDraftContents(value);
+  const contents = snapshotDrafts(value);
   fill(position, contents);
   if (part.type.form.kind === "value") return;
   const [generation] = store.read(part.generation, keys);
-  execution.doubts.add("replacement");
+  symbolicExecution.doubts.add("replacement");
   store.write(part.generation, keys, [plusConstant(generation!, 1)]);
 }
 
@@ -98,13 +99,13 @@ class RecordDraft extends SymbolicDraft {
     const choose = ([name, ...others]: readonly string[]): Value => {
       if (name !== undefined)
         return runBothBranches(
-          isExactly(key, literal(name)),
+          valueEqualsTerm(key, literal(name)),
           () => use(this.child(name)),
           () => choose(others),
         );
       // A search throws here, and the plain implementation reads `undefined`.
       noteHazard("limit", TRUE, `this is not a field of ${path || "the state"}`, { isOfValues: true });
-      return NEVER;
+      return UNREACHABLE_VALUE;
     };
     return choose(key.literal === undefined ? [...children.keys()] : [String(key.literal)]);
   }
@@ -116,13 +117,13 @@ class RecordDraft extends SymbolicDraft {
   }
 
   override contents(): SymbolicRecord {
-    return new SymbolicRecord(this.entries().map(([name, value]) => [name, withDraftContents(value)]));
+    return new SymbolicRecord(this.entries().map(([name, value]) => [name, snapshotDrafts(value)]));
   }
 
   fill(contents: Value): void {
     const { children, path } = this.position.part;
-    mapCases(contents, (one) => {
-      refuseAsRecord(one);
+    mapUnionCases(contents, (one) => {
+      refuseOpaqueObjectAsRecord(one);
       if (
         !(one instanceof SymbolicRecord) ||
         one.names.some((name) => name !== "type" && !children.has(name))
@@ -152,7 +153,7 @@ class ArrayDraft extends SymbolicDraft {
     const index = integerTermOf(given);
     noteHazard(
       "throws",
-      not(isIn(index, this.#form.index.span)),
+      not(isInSpan(index, this.#form.index.span)),
       `the index is outside ${this.position.part.path}`,
     );
     return this.child("*", index);
@@ -163,9 +164,10 @@ class ArrayDraft extends SymbolicDraft {
     const own = element.form.kind === "value" ? OF_CELLS.get(key.literal as string) : undefined;
     if (own !== undefined) return own;
     if (!this.isArray) refuseToProve("write get(index) or values() on an array with negative indices");
-    if (key.sort !== "Int") return key.literal === "length" ? index.span.high : arrayMethod(key.literal);
+    if (key.sort !== "Int")
+      return key.literal === "length" ? index.span.high : symbolicArrayMethod(key.literal);
     return runBothBranches(
-      isIn(key, index.span),
+      isInSpan(key, index.span),
       () => partAt(this.child("*", key)),
       () => undefined,
     );
@@ -177,7 +179,7 @@ class ArrayDraft extends SymbolicDraft {
 
   #indices(): SymbolicArray {
     const { span, isNode } = this.#form.index;
-    return new SymbolicArray(interval(span, isNode));
+    return new SymbolicArray(integerSpanSegments(span, isNode));
   }
 
   elements(): SymbolicArray {
@@ -202,38 +204,41 @@ class ArrayDraft extends SymbolicDraft {
   override contents(): Value {
     const { low } = this.#form.index.span;
     const elements = this.elements().contents();
-    if (!this.isArray) return new Collection("list", elements);
+    if (!this.isArray) return new SymbolicCollection("list", elements);
     if (low.literal === undefined)
       refuseToProve(`a proof cannot use ${this.noun} whole, since its first index is not constant`);
-    const before = interval({ low: ZERO, high: low }).map((segment) => ({ ...segment, item: undefined }));
+    const before = integerSpanSegments({ low: ZERO, high: low }).map((segment) => ({
+      ...segment,
+      item: undefined,
+    }));
     return before.length === 0 ? elements : new SymbolicArray([...before, ...elements.segments]);
   }
 
   fill(contents: Value): void {
-    const items = itemsOf(contents);
+    const items = symbolicItemsOf(contents);
     const { low, high } = this.#form.index.span;
     const size = minus(high, low);
-    const skipped = ite(equals(items.length, size), ZERO, greatest(low, ZERO));
+    const skipped = ite(equals(items.length, size), ZERO, maxTerm(low, ZERO));
     noteHazard(
       "throws",
       not(equals(items.length, plus(size, skipped))),
       `${this.noun} needs one element for each index`,
     );
-    iterate(this.#indices(), (index) => {
+    iterateSymbolicArray(this.#indices(), (index) => {
       fill(this.child("*", index as Term), items.at(plus(minus(index as Term, low), skipped)));
       return NO_EXIT;
     });
   }
 }
 
-const OF_CELLS = builtInMethods("an array of values", receiverOfClass(ArrayDraft), {
+const OF_CELLS = builtInMethods("an array of values", instanceReceiverGuard(ArrayDraft), {
   get: ["number", (cells, at) => partAt(cells.element(at))],
   set: ["number element", (cells, at, value) => replace(cells.element(at), value)],
   values: ["", (cells) => cells.elements()],
 });
 
 class ListDraft extends SymbolicDraft {
-  get #scalar(): SymbolicScalar {
+  get #scalar(): SymbolicScalarType {
     return (this.position.part.type.form as TypeStructure & { kind: "list" }).scalar;
   }
 
@@ -241,8 +246,8 @@ class ListDraft extends SymbolicDraft {
     return new SymbolicArray((this.#scalar.shape.inflate(this.leafTerms()) as SymbolicArray).segments);
   }
 
-  override contents(): Collection {
-    return new Collection("list", this.values());
+  override contents(): SymbolicCollection {
+    return new SymbolicCollection("list", this.values());
   }
 
   items(): SymbolicArray {
@@ -253,14 +258,14 @@ class ListDraft extends SymbolicDraft {
 
   fill(contents: Value): void {
     const { part, store, keys } = this.current;
-    store.write(part.leaf, keys, checkedTerms(this.#scalar, itemsOf(contents), part.path));
+    store.write(part.leaf, keys, typeCheckedTermsOf(this.#scalar, symbolicItemsOf(contents), part.path));
   }
 
   /** It is a hazard if the list has no such position. */
   inside(position: Term): Term {
     noteHazard(
       "throws",
-      not(isIn(position, { low: ZERO, high: this.values().length })),
+      not(isInSpan(position, { low: ZERO, high: this.values().length })),
       `the position is outside ${this.position.part.path}`,
     );
     return position;
@@ -268,12 +273,12 @@ class ListDraft extends SymbolicDraft {
 
   at(position: Term): Value {
     const items = this.values();
-    return mapCases(items.at(this.inside(items.fromEnd(position))), (item) =>
-      item === undefined ? NEVER : item,
+    return mapUnionCases(items.at(this.inside(items.fromEnd(position))), (item) =>
+      item === undefined ? UNREACHABLE_VALUE : item,
     );
   }
 
-  append(segments: readonly Segment[]): void {
+  append(segments: readonly ArraySegment[]): void {
     this.fill(new SymbolicArray([...this.values().segments, ...segments]));
   }
 
@@ -282,13 +287,13 @@ class ListDraft extends SymbolicDraft {
   }
 }
 
-const OF_LISTS = builtInMethods("a list", receiverOfClass(ListDraft), {
+const OF_LISTS = builtInMethods("a list", instanceReceiverGuard(ListDraft), {
   values: ["", (list) => list.values()],
   at: ["number", (list, position) => list.at(integerTermOf(position))],
   set: [
     "number element",
     (list, position, value) =>
-      list.fill(withItem(list.values(), list.inside(integerTermOf(position)), value)),
+      list.fill(listWithItemAt(list.values(), list.inside(integerTermOf(position)), value)),
   ],
   push: [
     "...element",
@@ -311,7 +316,7 @@ const OF_LISTS = builtInMethods("a list", receiverOfClass(ListDraft), {
     (list, given) => {
       const length = integerTermOf(given);
       noteHazard("throws", lessThan(length, ZERO), "a length cannot be negative");
-      noteThresholds(lessThan(length, list.values().length));
+      recordNumericThresholds(lessThan(length, list.values().length));
       list.fill(list.values().within({ low: ZERO, high: length }));
     },
   ],

@@ -1,17 +1,17 @@
 /** Lays out the type of a state as leaves, and gives them the symbols of an arbitrary state of that type. */
 
-import { allEqual, and, atMost, implies, ite, or, precedes } from "../logic/formulas.ts";
+import { and, atMost, implies, ite, lexicographicallyLess, or, tuplesEqual } from "../logic/formulas.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, FunctionSymbol, freshVariable, ONE, Term, TRUE, ZERO } from "../logic/term.ts";
-import { execution } from "../values/execution.ts";
-import { interval } from "../values/segment.ts";
-import { symbolsFor, type TermTuple } from "./scalars.ts";
+import { symbolicExecution } from "../values/execution.ts";
+import { integerSpanSegments } from "../values/segment.ts";
+import { declareSymbolsForType, type TermTuple } from "./scalars.ts";
 import type { StateLeaf } from "./store.ts";
 import type { IndexRange, SymbolicType, TypeStructure } from "./types.ts";
 
 /** A field or an element of the state. */
-export interface StatePart {
+export interface StateLayoutNode {
   readonly type: SymbolicType;
   /** `nodes[*].promised` */
   readonly path: string;
@@ -19,7 +19,7 @@ export interface StatePart {
   readonly indices: readonly IndexRange[];
   readonly keys: TermTuple;
   /** Its fields, or its element as `*`. */
-  readonly children: ReadonlyMap<string, StatePart>;
+  readonly children: ReadonlyMap<string, StateLayoutNode>;
   /** Fields that can be read, but are not among the keys of its draft. */
   readonly unlisted?: readonly string[];
   /** Its contents, unless it has children. */
@@ -35,7 +35,7 @@ export interface StatePart {
 /** The terms of each leaf in an arbitrary state. */
 const arbitrary = new WeakMap<StateLeaf, TermTuple>();
 
-export const arbitraryTerms = (leaf: StateLeaf): TermTuple => arbitrary.get(leaf) ?? leaf.initial();
+export const arbitraryStateTerms = (leaf: StateLeaf): TermTuple => arbitrary.get(leaf) ?? leaf.initial();
 
 /** How sets are written out at a small size; see `Size`. */
 interface SetRoom {
@@ -48,10 +48,10 @@ export function layOutState(
   room: SetRoom,
   path = "",
   indices: readonly IndexRange[] = [],
-): StatePart {
+): StateLayoutNode {
   const { form } = type;
   const keys = indices.map(() => freshVariable("Int"));
-  const children = new Map<string, StatePart>();
+  const children = new Map<string, StateLayoutNode>();
   if (form.kind === "record")
     for (const [name, field] of form.fields)
       children.set(name, layOutState(field, room, path ? `${path}.${name}` : name, indices));
@@ -69,13 +69,13 @@ export function layOutState(
   if (form.kind === "set") return { ...part, ...layOutSet(part, form, room) };
   if (!("scalar" in form)) return { ...part, leaf: { keys, initial: () => [] } };
   const leaf = { keys, initial: form.scalar.initial };
-  const terms = applySymbols(symbolsFor(form.scalar, nameOf(path), keys.length), keys);
+  const terms = applySymbols(declareSymbolsForType(form.scalar, nameOf(path), keys.length), keys);
   stateEverywhere(part, terms, form.scalar.allows(terms));
   arbitrary.set(leaf, terms);
   return { ...part, leaf };
 }
 
-type Site = Pick<StatePart, "path" | "indices" | "keys">;
+type Site = Pick<StateLayoutNode, "path" | "indices" | "keys">;
 
 const nameOf = (path: string): string => path.replaceAll("[*]", "");
 const applySymbols = (symbols: readonly FunctionSymbol[], keys: TermTuple): TermTuple =>
@@ -84,9 +84,14 @@ const applySymbols = (symbols: readonly FunctionSymbol[], keys: TermTuple): Term
 /** States a fact about `terms` at all indices. Outside the indices, the symbols may as well have the initial values. */
 function stateEverywhere({ indices, keys }: Site, terms: TermTuple, fact: Term, more: TermTuple = []): void {
   let all = fact;
-  if (execution.isFinite && indices.every(({ span }) => interval(span)[0]?.binders.length === 0)) {
+  if (
+    symbolicExecution.isFinite &&
+    indices.every(({ span }) => integerSpanSegments(span)[0]?.binders.length === 0)
+  ) {
     for (const [i, { span }] of indices.entries())
-      all = and(...interval(span).map(({ item }) => substitution([keys[i]!], [item as Term])(all)));
+      all = and(
+        ...integerSpanSegments(span).map(({ item }) => substitution([keys[i]!], [item as Term])(all)),
+      );
     all = forall(more, all);
   } else
     all = forall(
@@ -105,7 +110,7 @@ function listedElements(
   { scalar: { few }, isBag, capacity }: TypeStructure & { kind: "set" },
   { hasFlags }: SetRoom,
 ): readonly TermTuple[] | undefined {
-  const most = MAX_LISTED[execution.isFinite ? "finite" : "otherwise"];
+  const most = MAX_LISTED[symbolicExecution.isFinite ? "finite" : "otherwise"];
   const areFew = capacity === undefined && few !== undefined && few.length <= most;
   return !isBag && (areFew || hasFlags) ? few : undefined;
 }
@@ -114,15 +119,15 @@ function layOutSet(
   site: Site,
   form: TypeStructure & { kind: "set" },
   room: SetRoom,
-): Pick<StatePart, "leaf" | "slots" | "listed"> {
+): Pick<StateLayoutNode, "leaf" | "slots" | "listed"> {
   const { scalar, isBag, capacity } = form;
   const element = scalar.shape.sorts.map(freshVariable);
   const leaf = { keys: [...site.keys, ...element], isSet: true, initial: () => [isBag ? ZERO : FALSE] };
   const listed = listedElements(form, room);
-  if (execution.isFinite && listed === undefined) {
+  if (symbolicExecution.isFinite && listed === undefined) {
     const count = Math.min(room.slots, capacity instanceof Term ? (capacity.literal as number) : Infinity);
     const slots = slotsFor(site, form, count);
-    const matches = slots.map(([isUsed, ...terms]) => and(isUsed!, allEqual(terms, element)));
+    const matches = slots.map(([isUsed, ...terms]) => and(isUsed!, tuplesEqual(terms, element)));
     arbitrary.set(leaf, [isBag ? plus(...matches.map((one) => ite(one, ONE, ZERO))) : or(...matches)]);
     return { leaf, slots: slots.map(([, ...terms]) => terms) };
   }
@@ -134,7 +139,7 @@ function layOutSet(
   const fact = isBag
     ? and(atMost(ZERO, has), implies(atMost(ONE, has), scalar.allows(element)))
     : implies(has, scalar.allows(element));
-  if (!execution.isFinite) stateEverywhere(site, [has], fact, element);
+  if (!symbolicExecution.isFinite) stateEverywhere(site, [has], fact, element);
   arbitrary.set(leaf, [has]);
   return { leaf, slots: undefined, listed };
 }
@@ -152,14 +157,14 @@ function slotsFor(
       site.keys.map(() => "Int"),
       "Bool",
     );
-    return applySymbols([isUsed, ...symbolsFor(scalar, name, site.keys.length)], site.keys);
+    return applySymbols([isUsed, ...declareSymbolsForType(scalar, name, site.keys.length)], site.keys);
   });
   const facts = slots.map(([isUsed, ...terms], i) => {
     const [wasUsed = TRUE, ...earlier] = slots[i - 1] ?? [];
-    const isInOrder = i === 0 ? TRUE : precedes(scalar.keys(earlier), scalar.keys(terms));
+    const isInOrder = i === 0 ? TRUE : lexicographicallyLess(scalar.keys(earlier), scalar.keys(terms));
     return and(
       scalar.allows(terms),
-      implies(isUsed!, and(wasUsed, or(isInOrder, isBag && i > 0 ? allEqual(earlier, terms) : FALSE))),
+      implies(isUsed!, and(wasUsed, or(isInOrder, isBag && i > 0 ? tuplesEqual(earlier, terms) : FALSE))),
     );
   });
   stateEverywhere(site, slots.flat(), and(...facts));

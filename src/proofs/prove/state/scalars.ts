@@ -1,12 +1,12 @@
 /** The immutable types of a model, with sizes that may be symbolic. Each says which tuples of terms are its values. */
 
 import { listIncludes } from "../code/lists.ts";
-import { computedProduct, computedTerm } from "../logic/computed.ts";
-import { blankDatum, type Datum, Sequence } from "../logic/data.ts";
-import { allEqual, and, atMost, equals, implies, ite, not, or } from "../logic/formulas.ts";
+import { evaluationOnlyProduct, evaluationOnlyTerm } from "../logic/computed.ts";
+import { type ConcreteDatum, ConcreteSequence, defaultDatumOfSort } from "../logic/data.ts";
+import { and, atMost, equals, implies, ite, not, or, tuplesEqual } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
-import { type IntegerSpan, isIn, spanLength } from "../logic/sizes.ts";
-import { literalsFrom, plus } from "../logic/sums.ts";
+import { type IntegerSpan, isInSpan, spanLength } from "../logic/sizes.ts";
+import { integerLiteralsBetween, plus } from "../logic/sums.ts";
 import {
   FALSE,
   FunctionSymbol,
@@ -18,40 +18,44 @@ import {
   TRUE,
   ZERO,
 } from "../logic/term.ts";
-import { plainDataOf } from "../values/concrete.ts";
-import { execution, noteHazard, refuseToProve } from "../values/execution.ts";
+import { concretizeValue } from "../values/concrete.ts";
+import { noteHazard, refuseToProve, symbolicExecution } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
-import { positionFunction, STRAY_RANK, strayRank } from "../values/positions.ts";
 import {
-  interval,
-  type Segment,
+  OUT_OF_TYPE_RANK_SYMBOL,
+  rankOfOutOfTypeName,
+  uninterpretedRankFunction,
+} from "../values/positions.ts";
+import {
+  type ArraySegment,
+  binderVariablesOf,
+  integerSpanSegments,
   type SegmentBinder,
   singleItemSegment,
-  variablesOf,
 } from "../values/segment.ts";
 import {
-  blankTerm,
-  ChoiceShape,
-  KindShape,
+  defaultTermOfSort,
   RecordShape,
+  SameKindShape,
   SequenceShape,
-  type Shape,
   ShortArrayShape,
-  splitByShapes,
-  TermShape,
+  SingleTermShape,
+  splitTermsByShapes,
+  type TermTupleShape,
+  UnionShape,
 } from "../values/shapes.ts";
-import { firstMatchingValue, integerTermOf, type Value, withDraftContents } from "../values/value.ts";
+import { firstMatchingValue, integerTermOf, snapshotDrafts, type Value } from "../values/value.ts";
 
 export type TermTuple = readonly Term[];
 
 /** What is known of one term of every value. */
-export interface Column extends Omit<SegmentBinder, "variable"> {
+export interface ScalarTermDomain extends Omit<SegmentBinder, "variable"> {
   readonly values?: readonly Term[] | undefined;
 }
 
-export interface SymbolicScalar {
-  readonly shape: Shape;
-  readonly columns: readonly Column[];
+export interface SymbolicScalarType {
+  readonly shape: TermTupleShape;
+  readonly columns: readonly ScalarTermDomain[];
   initial(): TermTuple;
   /** Whether a tuple is a value, and in the one form that `shape` gives it. */
   allows(terms: TermTuple): Term;
@@ -66,9 +70,9 @@ export interface SymbolicScalar {
   /** Values come in the lexicographic order of these keys, which differ for any two, also outside the type. */
   keys(terms: TermTuple): TermTuple;
   /** What the terms of a real value are. `undefined` for a message of another type. */
-  encode(value: unknown): readonly Datum[] | undefined;
+  encode(value: unknown): readonly ConcreteDatum[] | undefined;
   /** Its values, if it has a better way than to bind all terms. */
-  items?(): Segment[];
+  items?(): ArraySegment[];
   /** Whether it has no value, if its constructor has no hazard for that. */
   isEmpty?(): Term;
   /** Whether a crash changes a part of its values. */
@@ -76,27 +80,31 @@ export interface SymbolicScalar {
 }
 
 const MAX_FEW = 128;
-const SIMPLE = { isFull: () => FALSE, isUnlimited: false, encode: (value: unknown) => [value as Datum] };
+const SIMPLE = {
+  isFull: () => FALSE,
+  isUnlimited: false,
+  encode: (value: unknown) => [value as ConcreteDatum],
+};
 
-export function rangeScalar(span: IntegerSpan, isNode: boolean): SymbolicScalar {
+export function rangeScalarType(span: IntegerSpan, isNode: boolean): SymbolicScalarType {
   const [low, high] = [span.low.literal, span.high.literal] as (number | undefined)[];
-  const values = low === undefined || high === undefined ? undefined : literalsFrom(low, high - 1);
+  const values = low === undefined || high === undefined ? undefined : integerLiteralsBetween(low, high - 1);
   return {
     ...SIMPLE,
-    shape: new TermShape("Int", { isDeclared: true }),
+    shape: new SingleTermShape("Int", { isDeclared: true }),
     count: () => spanLength(span),
     columns: [{ span, isNode, values }],
     initial: () => [span.low],
-    allows: ([term]) => isIn(term!, span),
+    allows: ([term]) => isInSpan(term!, span),
     few: values?.map((value) => [value]),
     keys: (terms) => terms,
-    items: () => interval(span, isNode),
+    items: () => integerSpanSegments(span, isNode),
   };
 }
 
-export const flagScalar: SymbolicScalar = {
+export const booleanScalarType: SymbolicScalarType = {
   ...SIMPLE,
-  shape: new TermShape("Bool"),
+  shape: new SingleTermShape("Bool"),
   count: () => literal(2),
   columns: [{ values: [FALSE, TRUE] }],
   initial: () => [FALSE],
@@ -105,10 +113,10 @@ export const flagScalar: SymbolicScalar = {
   keys: ([term]) => [ite(term!, ONE, ZERO)],
 };
 
-export function namesScalar(given: SymbolicArray): SymbolicScalar {
+export function enumScalarType(given: SymbolicArray): SymbolicScalarType {
   const { segments } = given;
   const names = new SymbolicArray(segments);
-  const shape = new TermShape("Name", { isDeclared: true });
+  const shape = new SingleTermShape("Name", { isDeclared: true });
   if (segments.some(({ item }) => shape.fits(item) !== TRUE))
     refuseToProve("a proof needs strings as the names of oneOf");
   const isFixed = segments.every(
@@ -116,11 +124,11 @@ export function namesScalar(given: SymbolicArray): SymbolicScalar {
       when === TRUE && binders.length === 0 && (item as Term).literal !== undefined,
   );
   const values = isFixed ? segments.map(({ item }) => item as Term) : undefined;
-  const own = segments.flatMap(variablesOf);
+  const own = segments.flatMap(binderVariablesOf);
   const isOfLoop = freeVariablesIn(names.terms()).some((one) => !own.includes(one));
-  const positionOf = positionFunction("Name", (world, name) => {
-    const at = (plainDataOf(world, names) as Datum[]).indexOf(name);
-    return [at < 0 ? strayRank(name) : at];
+  const positionOf = uninterpretedRankFunction("Name", (world, name) => {
+    const at = (concretizeValue(world, names) as ConcreteDatum[]).indexOf(name);
+    return [at < 0 ? rankOfOutOfTypeName(name) : at];
   });
   return {
     ...SIMPLE,
@@ -142,28 +150,28 @@ export function namesScalar(given: SymbolicArray): SymbolicScalar {
 function rankAmong(names: readonly Term[], name: Term): Term {
   const ranks = names.map((one, i) => ({ when: equals(name, one), value: literal(i) }));
   // A small size has no facts that rest on the order.
-  const stray = execution.isFinite ? [] : [{ when: TRUE, value: STRAY_RANK.of(name) }];
+  const stray = symbolicExecution.isFinite ? [] : [{ when: TRUE, value: OUT_OF_TYPE_RANK_SYMBOL.of(name) }];
   return integerTermOf(firstMatchingValue([...ranks, ...stray]));
 }
 
 /** The columns of a part that a value may lack. */
-const optional = ({ shape, columns }: SymbolicScalar): Column[] =>
-  columns.map(({ values }, i) => ({ values: values && [...values, blankTerm(shape.sorts[i]!)] }));
+const optional = ({ shape, columns }: SymbolicScalarType): ScalarTermDomain[] =>
+  columns.map(({ values }, i) => ({ values: values && [...values, defaultTermOfSort(shape.sorts[i]!)] }));
 
-const allowsOrLacks = (part: SymbolicScalar, { when, terms }: { when: Term; terms: TermTuple }): Term =>
-  ite(when, part.allows(terms), allEqual(terms, part.shape.sorts.map(blankTerm)));
+const allowsOrLacks = (part: SymbolicScalarType, { when, terms }: { when: Term; terms: TermTuple }): Term =>
+  ite(when, part.allows(terms), tuplesEqual(terms, part.shape.sorts.map(defaultTermOfSort)));
 
 /** A value of any one of some types. */
-export function choiceScalar(options: readonly SymbolicScalar[]): SymbolicScalar {
-  const shape = new ChoiceShape(options.map((one) => one.shape));
+export function unionScalarType(options: readonly SymbolicScalarType[]): SymbolicScalarType {
+  const shape = new UnionShape(options.map((one) => one.shape));
   const chosen = (i: number, terms: TermTuple): TermTuple => [
     ...options.slice(1).map((_, j) => literal(i === j + 1)),
-    ...options.flatMap((one, j) => (i === j ? terms : one.shape.sorts.map(blankTerm))),
+    ...options.flatMap((one, j) => (i === j ? terms : one.shape.sorts.map(defaultTermOfSort))),
   ];
   return {
     shape,
     count: () => plus(...options.map((one) => one.count())),
-    columns: [...options.slice(1).flatMap(() => flagScalar.columns), ...options.flatMap(optional)],
+    columns: [...options.slice(1).flatMap(() => booleanScalarType.columns), ...options.flatMap(optional)],
     initial: () => chosen(0, options[0]!.initial()),
     allows: (terms) =>
       and(
@@ -188,7 +196,7 @@ export function choiceScalar(options: readonly SymbolicScalar[]): SymbolicScalar
     encode(value) {
       const at = options.findIndex((one) => one.encode(value) !== undefined);
       const parts = options.flatMap((one, i) =>
-        i === at ? one.encode(value)! : one.shape.sorts.map(blankDatum),
+        i === at ? one.encode(value)! : one.shape.sorts.map(defaultDatumOfSort),
       );
       return [...options.slice(1).map((_, i) => at === i + 1), ...parts];
     },
@@ -196,9 +204,9 @@ export function choiceScalar(options: readonly SymbolicScalar[]): SymbolicScalar
   };
 }
 
-export const nullScalar: SymbolicScalar = {
+export const nullScalarType: SymbolicScalarType = {
   ...SIMPLE,
-  shape: new KindShape(null),
+  shape: new SameKindShape(null),
   count: () => ONE,
   columns: [],
   initial: () => [],
@@ -208,15 +216,15 @@ export const nullScalar: SymbolicScalar = {
   encode: (value) => (value === null ? [] : undefined),
 };
 
-export function recordScalar(
-  fields: ReadonlyMap<string, SymbolicScalar>,
+export function recordScalarType(
+  fields: ReadonlyMap<string, SymbolicScalarType>,
   { tag, isVolatile }: { tag?: string | undefined; isVolatile: boolean },
-): SymbolicScalar {
+): SymbolicScalarType {
   // Printing any part of the state that holds such a value would throw.
   if (fields.has("toString")) refuseToProve("a proof cannot take toString as the name of a field: rename it");
   const all = [...fields.values()];
-  const each = <T>(terms: TermTuple, code: (field: SymbolicScalar, own: TermTuple) => T): T[] =>
-    splitByShapes(
+  const each = <T>(terms: TermTuple, code: (field: SymbolicScalarType, own: TermTuple) => T): T[] =>
+    splitTermsByShapes(
       terms,
       all.map(({ shape }) => shape),
     ).map((own, i) => code(all[i]!, own));
@@ -227,7 +235,7 @@ export function recordScalar(
       isDeclared: true,
       tag,
     }),
-    count: () => computedProduct(all.map((field) => field.count())),
+    count: () => evaluationOnlyProduct(all.map((field) => field.count())),
     columns: all.flatMap(({ columns }) => columns),
     initial: () => all.flatMap((field) => field.initial()),
     isEmpty: () => or(...all.flatMap((field) => field.isEmpty?.() ?? [])),
@@ -254,26 +262,29 @@ export function recordScalar(
 /** At a small size, no sequence is longer than this. */
 const MAX_ITEMS = 8;
 
-export function sequenceScalar(item: SymbolicScalar, most: Value): SymbolicScalar {
+export function sequenceScalarType(item: SymbolicScalarType, most: Value): SymbolicScalarType {
   const room = most instanceof Term ? (most.literal as number | undefined) : undefined;
   const common = {
     few: undefined,
-    count: () => computedTerm([item.count()], ([count]) => (count! + 1) ** (room ?? Infinity)),
+    count: () => evaluationOnlyTerm([item.count()], ([count]) => (count! + 1) ** (room ?? Infinity)),
     isUnlimited: room === undefined || item.isUnlimited,
     isVolatile: item.isVolatile === true,
-    encode: (value: unknown) => [new Sequence((value as unknown[]).map((one) => item.encode(one)!))],
+    encode: (value: unknown) => [new ConcreteSequence((value as unknown[]).map((one) => item.encode(one)!))],
   };
-  if (execution.isFinite) {
+  if (symbolicExecution.isFinite) {
     const length = Math.min(room ?? Infinity, MAX_ITEMS);
     const shape = new ShortArrayShape(item.shape, length);
     return {
       ...common,
       shape,
-      columns: [{ values: literalsFrom(0, length) }, ...Array.from({ length }, () => optional(item)).flat()],
-      initial: () => shape.sorts.map(blankTerm),
+      columns: [
+        { values: integerLiteralsBetween(0, length) },
+        ...Array.from({ length }, () => optional(item)).flat(),
+      ],
+      initial: () => shape.sorts.map(defaultTermOfSort),
       allows: (terms) =>
         and(
-          isIn(terms[0]!, { low: ZERO, high: literal(length + 1) }),
+          isInSpan(terms[0]!, { low: ZERO, high: literal(length + 1) }),
           ...shape.parts(terms).map((part) => allowsOrLacks(item, part)),
         ),
       isFull: (terms) =>
@@ -292,14 +303,14 @@ export function sequenceScalar(item: SymbolicScalar, most: Value): SymbolicScala
     const i = freshVariable("Int");
     return forall(
       [i],
-      implies(isIn(i, { low: ZERO, high: theory.length(sequence) }), test(theory.at(sequence, i))),
+      implies(isInSpan(i, { low: ZERO, high: theory.length(sequence) }), test(theory.at(sequence, i))),
     );
   };
   const parts = item.shape.sorts.map(freshVariable);
   const itemKeys = item.keys(parts);
-  const positionOf = positionFunction(theory.sort, (world, sequence) => {
-    const { items } = sequence as Sequence;
-    const keysOf = (data: readonly Datum[]) =>
+  const positionOf = uninterpretedRankFunction(theory.sort, (world, sequence) => {
+    const { items } = sequence as ConcreteSequence;
+    const keysOf = (data: readonly ConcreteDatum[]) =>
       world.with(parts, data, () => itemKeys.map((key) => world.value(key)));
     return [items.length, ...(items.flatMap(keysOf) as number[])];
   });
@@ -321,13 +332,13 @@ export function sequenceScalar(item: SymbolicScalar, most: Value): SymbolicScala
 }
 
 /** The terms of a value that goes into the state, or is only sought there. It is a hazard if the type does not have it. */
-export function checkedTerms(
-  scalar: SymbolicScalar,
+export function typeCheckedTermsOf(
+  scalar: SymbolicScalarType,
   given: Value,
   path: string,
   { isSought = false } = {},
 ): TermTuple {
-  const value = withDraftContents(given);
+  const value = snapshotDrafts(given);
   const terms = scalar.shape.flatten(value);
   const isFull = scalar.isFull(terms);
   noteHazard("room", isFull, `${path} has no room for another item`);
@@ -340,7 +351,10 @@ export function checkedTerms(
 }
 
 /** The family of the values of a type whose terms pass a test. The test must allow only values of the type. */
-export function familyOf(scalar: SymbolicScalar, test: (terms: TermTuple) => Term): Segment {
+export function segmentOfMatchingValues(
+  scalar: SymbolicScalarType,
+  test: (terms: TermTuple) => Term,
+): ArraySegment {
   const terms = scalar.shape.sorts.map(freshVariable);
   return {
     when: TRUE,
@@ -356,7 +370,7 @@ export function familyOf(scalar: SymbolicScalar, test: (terms: TermTuple) => Ter
 }
 
 /** `type.values()` */
-export function allValues(scalar: SymbolicScalar): SymbolicArray {
+export function allValuesOfType(scalar: SymbolicScalarType): SymbolicArray {
   if (scalar.isUnlimited)
     refuseToProve("a proof cannot list all sequences of a type: go through those in the state");
   return new SymbolicArray(
@@ -366,8 +380,8 @@ export function allValues(scalar: SymbolicScalar): SymbolicArray {
 }
 
 /** If the values have subsets in them, the first such binder carries their number. */
-function wholeFamily(scalar: SymbolicScalar): Segment {
-  const all = familyOf(scalar, scalar.allows);
+function wholeFamily(scalar: SymbolicScalarType): ArraySegment {
+  const all = segmentOfMatchingValues(scalar, scalar.allows);
   const at = scalar.shape.sorts.indexOf("Set");
   const subsets = at < 0 ? undefined : scalar.count();
   if (subsets === undefined || subsets.free.length > 0) return all;
@@ -375,7 +389,11 @@ function wholeFamily(scalar: SymbolicScalar): Segment {
 }
 
 /** Symbols for the terms of any value of a type, each a function of `domain` many integers. */
-export function symbolsFor(scalar: SymbolicScalar, name: string, domain: number): FunctionSymbol[] {
+export function declareSymbolsForType(
+  scalar: SymbolicScalarType,
+  name: string,
+  domain: number,
+): FunctionSymbol[] {
   return scalar.shape.sorts.map((sort, i) => {
     const symbol = new FunctionSymbol(name, Array<string>(domain).fill("Int"), sort);
     symbol.values = scalar.columns[i]!.values;

@@ -1,25 +1,37 @@
 /** Sets, sets of messages and bags in a symbolic state. A set is a relation, and a bag a function that counts copies. */
 
 import { everyInArray, filterArray, findInArray, someInArray } from "../code/array-methods.ts";
-import { itemsOf } from "../code/lists.ts";
-import { allEqual, and, atMost, equals, ite, lessThan, not } from "../logic/formulas.ts";
+import { symbolicItemsOf } from "../code/lists.ts";
+import { and, atMost, equals, ite, lessThan, not, tuplesEqual } from "../logic/formulas.ts";
 import { substitution } from "../logic/quantifiers.ts";
-import { isIn } from "../logic/sizes.ts";
+import { isInSpan } from "../logic/sizes.ts";
 import { plus, plusConstant } from "../logic/sums.ts";
 import { FALSE, freshVariable, literal, ONE, Term, TRUE, ZERO } from "../logic/term.ts";
-import { iterate } from "../loops/iterate.ts";
+import { iterateSymbolicArray } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
-import { type BuiltInEntries, builtInMethods, lookUpBuiltIn, receiverOfClass } from "../values/built-in.ts";
-import { call, mayHaveSource, nativeFunction } from "../values/callable.ts";
-import { Collection } from "../values/collection.ts";
+import {
+  type BuiltInEntries,
+  builtInMethods,
+  instanceReceiverGuard,
+  lookUpBuiltIn,
+} from "../values/built-in.ts";
+import { callSymbolicFunction, mayBeFunctionMatching, nativeFunction } from "../values/callable.ts";
+import { SymbolicCollection } from "../values/collection.ts";
 import { noteHazard, refuseToProve } from "../values/execution.ts";
-import { Journal } from "../values/journal.ts";
+import { LoopEffectJournal } from "../values/journal.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { dropDeterminedBinders, type Segment, singleItemSegment } from "../values/segment.ts";
-import { casesOf, isExactly, mapCases, mergeValues, type Value, withDraftContents } from "../values/value.ts";
+import { type ArraySegment, dropDeterminedBinders, singleItemSegment } from "../values/segment.ts";
+import {
+  mapUnionCases,
+  mergeValues,
+  snapshotDrafts,
+  unionCasesOf,
+  type Value,
+  valueEqualsTerm,
+} from "../values/value.ts";
 import { SymbolicDraft } from "./draft.ts";
-import { checkedTerms, familyOf, type TermTuple } from "./scalars.ts";
+import { segmentOfMatchingValues, type TermTuple, typeCheckedTermsOf } from "./scalars.ts";
 import type { TypeStructure } from "./types.ts";
 
 export class SymbolicSetDraft extends SymbolicDraft {
@@ -37,7 +49,7 @@ export class SymbolicSetDraft extends SymbolicDraft {
   }
 
   #sought(value: Value): TermTuple {
-    return checkedTerms(this.#form.scalar, value, this.noun, { isSought: true });
+    return typeCheckedTermsOf(this.#form.scalar, value, this.noun, { isSought: true });
   }
 
   /** The elements whose terms pass a test. */
@@ -47,11 +59,11 @@ export class SymbolicSetDraft extends SymbolicDraft {
     const slots = part.slots?.map((slot) => slot.map(substitution(part.keys, keys)));
     const candidates = slots ? [...slots, ...(store.added.get(part.leaf) ?? [])] : part.listed;
     if (candidates === undefined) {
-      const all = familyOf(scalar, (element) => and(this.#has(element), test(element)));
+      const all = segmentOfMatchingValues(scalar, (element) => and(this.#has(element), test(element)));
       return new SymbolicArray([dropDeterminedBinders(isBag ? this.#withCopies(all) : all)]);
     }
     const segments = candidates.map((element, i) => {
-      const repeats = slots ? candidates.slice(0, i).map((other) => allEqual(other, element)) : [];
+      const repeats = slots ? candidates.slice(0, i).map((other) => tuplesEqual(other, element)) : [];
       const isThere = isBag
         ? lessThan(plus(...repeats.map((one) => ite(one, ONE, ZERO))), this.leafTerms(element)[0]!)
         : and(this.#has(element), ...repeats.map(not));
@@ -60,11 +72,11 @@ export class SymbolicSetDraft extends SymbolicDraft {
     return new SymbolicArray(segments);
   }
 
-  #withCopies(all: Segment): Segment {
+  #withCopies(all: ArraySegment): ArraySegment {
     const copy = freshVariable("Int");
     const [copies] = this.leafTerms(all.binders.map((binder) => binder.variable));
     const span = { low: ZERO, high: copies! };
-    const guard = and(all.guard, isIn(copy, span));
+    const guard = and(all.guard, isInSpan(copy, span));
     return {
       ...all,
       binders: [...all.binders, { variable: copy, span }],
@@ -73,8 +85,8 @@ export class SymbolicSetDraft extends SymbolicDraft {
     };
   }
 
-  override contents(): Collection {
-    return new Collection(this.#form.isBag ? "bag" : "set", this.elements());
+  override contents(): SymbolicCollection {
+    return new SymbolicCollection(this.#form.isBag ? "bag" : "set", this.elements());
   }
 
   items(): SymbolicArray {
@@ -85,7 +97,7 @@ export class SymbolicSetDraft extends SymbolicDraft {
 
   fill(contents: Value): void {
     this.clear();
-    iterate(itemsOf(contents), (item) => {
+    iterateSymbolicArray(symbolicItemsOf(contents), (item) => {
       this.add(item);
       return NO_EXIT;
     });
@@ -103,10 +115,10 @@ export class SymbolicSetDraft extends SymbolicDraft {
   add(value: Value): this {
     const { scalar, isBag, capacity } = this.#form;
     const { part, store } = this.position;
-    const element = checkedTerms(scalar, value, this.noun);
+    const element = typeCheckedTermsOf(scalar, value, this.noun);
     this.#write(element, isBag ? plusConstant(this.leafTerms(element)[0]!, 1) : TRUE);
     if (part.slots === undefined) return this;
-    if (Journal.current !== undefined)
+    if (LoopEffectJournal.current !== undefined)
       refuseToProve("this loop is too long to be written out at a small size");
     store.added.set(part.leaf, [...(store.added.get(part.leaf) ?? []), element]);
     if (capacity instanceof Term)
@@ -143,7 +155,7 @@ export class SymbolicSetDraft extends SymbolicDraft {
     );
     const sought = [...fields].flatMap(([name, field]): readonly (Term | undefined)[] =>
       pattern.names.includes(name)
-        ? checkedTerms(field, pattern.get(name), `${this.noun}.${name}`, { isSought: true })
+        ? typeCheckedTermsOf(field, pattern.get(name), `${this.noun}.${name}`, { isSought: true })
         : field.columns.map(() => undefined),
     );
     if (pattern.names.includes("type") && !fields.has("type")) {
@@ -152,14 +164,14 @@ export class SymbolicSetDraft extends SymbolicDraft {
       if (tag instanceof Term)
         noteHazard(
           "throws",
-          not(isExactly(pattern.get("type"), tag)),
+          not(valueEqualsTerm(pattern.get("type"), tag)),
           `${this.noun} has no messages of this type`,
         );
     }
     const fitting = this.elements((element) =>
       and(...sought.flatMap((term, i) => (term ? [equals(element[i]!, term)] : []))),
     );
-    const first = iterate(fitting, (item) => ({ when: TRUE, value: item }));
+    const first = iterateSymbolicArray(fitting, (item) => ({ when: TRUE, value: item }));
     return mergeValues(first.when, first.value, undefined);
   }
 
@@ -173,13 +185,13 @@ export class SymbolicSetDraft extends SymbolicDraft {
 const asking =
   (query: (list: SymbolicArray, test: Value) => Value) =>
   (set: SymbolicSetDraft, test: Value): Value => {
-    if (mayHaveSource(test, ({ length }) => length > 1))
+    if (mayBeFunctionMatching(test, ({ length }) => length > 1))
       refuseToProve(
         `the test for ${set.noun} gets only the element: for an index, query ${set.noun}.values()`,
       );
     return query(
       set.items(),
-      nativeFunction((element) => call(test, element)),
+      nativeFunction((element) => callSymbolicFunction(test, element)),
     );
   };
 
@@ -190,25 +202,25 @@ const COMMON: BuiltInEntries<[SymbolicSetDraft]> = {
   every: ["callback", asking(everyInArray)],
   find: ["callback", asking(findInArray)],
   count: ["callback", asking((list, test) => filterArray(list, test).length)],
-  match: ["object", (set, pattern) => mapCases(patternOf(pattern), (one) => set.match(one))],
+  match: ["object", (set, pattern) => mapUnionCases(patternOf(pattern), (one) => set.match(one))],
   clear: ["", (set) => set.clear()],
   send: ["element", (set, value) => void set.add(value)],
 };
 
-const OF_SETS = builtInMethods("a set", receiverOfClass(SymbolicSetDraft), {
+const OF_SETS = builtInMethods("a set", instanceReceiverGuard(SymbolicSetDraft), {
   ...COMMON,
   add: ["element", (set, value) => set.add(value)],
   delete: ["element", (set, value) => set.delete(value)],
 });
 
-const OF_BAGS = builtInMethods("a bag", receiverOfClass(SymbolicSetDraft), {
+const OF_BAGS = builtInMethods("a bag", instanceReceiverGuard(SymbolicSetDraft), {
   ...COMMON,
   take: ["element", (bag, value) => bag.take(value)],
 });
 
 /** The real `match` also reads the fields that a state does not list, such as `spent`. */
 function patternOf(given: Value): Value {
-  if (casesOf(given).some(({ value }) => value instanceof SymbolicDraft && value.isWholeState))
+  if (unionCasesOf(given).some(({ value }) => value instanceof SymbolicDraft && value.isWholeState))
     refuseToProve("a proof cannot take the whole state as a pattern: write match({ ...s })");
-  return withDraftContents(given);
+  return snapshotDrafts(given);
 }

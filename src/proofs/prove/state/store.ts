@@ -1,11 +1,22 @@
 /** A symbolic state. Each *leaf* of the state's type is a function from indices to terms, and a write changes it at some of them. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { allEqual, and, ite, or, simplifyGiven } from "../logic/formulas.ts";
+import { and, ite, or, simplifyGiven, tuplesEqual } from "../logic/formulas.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
-import { along, type CodeLocation, execution, refuseToProve, runWhere } from "../values/execution.ts";
-import { type Holdable, Journal, MutableCell, type StateTable } from "../values/journal.ts";
+import {
+  type CodeLocation,
+  refuseToProve,
+  runUnderCondition,
+  runWithPathCondition,
+  symbolicExecution,
+} from "../values/execution.ts";
+import {
+  type KeyedStateTerms,
+  LoopEffectJournal,
+  MutableCell,
+  type PromotableLocation,
+} from "../values/journal.ts";
 import type { TermTuple } from "./scalars.ts";
 
 export interface StateLeaf {
@@ -26,12 +37,12 @@ interface Held {
   readonly cells: readonly MutableCell[];
 }
 
-export class Store {
+export class SymbolicStore {
   isWritable = false;
   readonly #start: (leaf: StateLeaf) => TermTuple;
   readonly #changed: Map<StateLeaf, TermTuple>;
   readonly #used = new Set<StateLeaf>();
-  readonly #tables = new Map<StateLeaf, StateTable>();
+  readonly #tables = new Map<StateLeaf, KeyedStateTerms>();
   #held: readonly Held[] = [];
   /** What was added to each set, anywhere. */
   readonly added: Map<StateLeaf, readonly TermTuple[]>;
@@ -39,14 +50,14 @@ export class Store {
   readonly written = new Map<StateLeaf, { readonly when: Term; readonly place: CodeLocation }>();
 
   /** @param start gives the terms of a leaf that was not written */
-  constructor(start: (leaf: StateLeaf) => TermTuple, from?: Store) {
+  constructor(start: (leaf: StateLeaf) => TermTuple, from?: SymbolicStore) {
     this.#start = start;
     this.#changed = new Map(from ? from.#changed : []);
     this.added = new Map(from?.added);
   }
 
-  copy(): Store {
-    return new Store(this.#start, this);
+  copy(): SymbolicStore {
+    return new SymbolicStore(this.#start, this);
   }
 
   /** The terms of a leaf, in which its keys are free. The array stays the same until the leaf is written. */
@@ -56,13 +67,13 @@ export class Store {
     if (!this.#changed.has(leaf))
       this.#changed.set(
         leaf,
-        along(TRUE, () => this.#start(leaf)),
+        runWithPathCondition(TRUE, () => this.#start(leaf)),
       );
     return this.#changed.get(leaf)!;
   }
 
   /** Whether `other` has the same terms in all leaves that were used of this state. */
-  agreesWith(other: Store): boolean {
+  agreesWith(other: SymbolicStore): boolean {
     return [...this.#used].every((leaf) =>
       this.terms(leaf).every((term, i) => term === other.terms(leaf)[i]),
     );
@@ -75,12 +86,20 @@ export class Store {
 
   read(leaf: StateLeaf, keys: TermTuple): TermTuple {
     const held = this.#held.filter((one) => one.leaf === leaf);
-    if (!held.some((one) => allEqual(one.keys, keys) === TRUE))
-      Journal.current?.reads.push({ target: leaf, keys: leaf.keys, at: allEqual(keys, leaf.keys) });
+    if (!held.some((one) => tuplesEqual(one.keys, keys) === TRUE))
+      LoopEffectJournal.current?.reads.push({
+        target: leaf,
+        keys: leaf.keys,
+        at: tuplesEqual(keys, leaf.keys),
+      });
     return held.reduce(
       (terms, one) =>
         terms.map((term, i) =>
-          ite(simplifyGiven(allEqual(one.keys, keys), execution.path), one.cells[i]!.value as Term, term),
+          ite(
+            simplifyGiven(tuplesEqual(one.keys, keys), symbolicExecution.path),
+            one.cells[i]!.value as Term,
+            term,
+          ),
         ),
       this.terms(leaf).map(substitution(leaf.keys, keys)),
     );
@@ -90,18 +109,18 @@ export class Store {
   write(leaf: StateLeaf, keys: TermTuple, values: TermTuple): void {
     const held = this.#held.filter((one) => one.leaf === leaf);
     for (const one of held)
-      runWhere(
-        allEqual(keys, one.keys),
+      runUnderCondition(
+        tuplesEqual(keys, one.keys),
         () => one.cells.forEach((cell, i) => void cell.assign(values[i])),
         undefined,
       );
     const isOne = keys.length === leaf.keys.length;
     // A loop over the leaf must notice the change.
-    if (isOne && held.some((one) => allEqual(one.keys, keys) === TRUE))
+    if (isOne && held.some((one) => tuplesEqual(one.keys, keys) === TRUE))
       this.#changed.set(leaf, [...this.terms(leaf)]);
     else {
-      const place: Holdable = { address: keys, hold: (code) => this.#hold(leaf, keys, code) };
-      this.#writeAt(leaf, allEqual(keys, leaf.keys), values, isOne ? place : undefined);
+      const place: PromotableLocation = { address: keys, hold: (code) => this.#hold(leaf, keys, code) };
+      this.#writeAt(leaf, tuplesEqual(keys, leaf.keys), values, isOne ? place : undefined);
     }
   }
 
@@ -123,7 +142,7 @@ export class Store {
     return result;
   }
 
-  #tableOf(leaf: StateLeaf): StateTable {
+  #tableOf(leaf: StateLeaf): KeyedStateTerms {
     return getOrCreate(this.#tables, leaf, () => ({
       keys: leaf.keys,
       terms: () => this.terms(leaf),
@@ -139,17 +158,17 @@ export class Store {
     }));
   }
 
-  #writeAt(leaf: StateLeaf, at: Term, values: TermTuple, holdable: Holdable | undefined): void {
+  #writeAt(leaf: StateLeaf, at: Term, values: TermTuple, holdable: PromotableLocation | undefined): void {
     if (!this.isWritable) refuseToProve("only the body of an action may change the state");
     const old = this.terms(leaf);
     const earlier = this.written.get(leaf);
-    const { path: when, place } = execution;
+    const { path: when, place } = symbolicExecution;
     this.written.set(leaf, { when: or(earlier?.when ?? FALSE, when), place });
     this.#changed.set(
       leaf,
       old.map((term, i) => ite(and(when, at), values[i]!, term)),
     );
-    Journal.current?.writes.push({
+    LoopEffectJournal.current?.writes.push({
       target: leaf,
       keys: leaf.keys,
       at,

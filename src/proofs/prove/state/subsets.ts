@@ -1,9 +1,9 @@
 /** `subset` and `majority`: a flag for each element if those are few, and otherwise a set whose size is known. */
 
 import { sliceList } from "../code/lists.ts";
-import { computedTerm } from "../logic/computed.ts";
+import { evaluationOnlyTerm } from "../logic/computed.ts";
 import { FiniteSet, type Literal, tupleKey } from "../logic/data.ts";
-import { allEqual, and, atMost, greatest, ite, not } from "../logic/formulas.ts";
+import { and, atMost, ite, maxTerm, not, tuplesEqual } from "../logic/formulas.ts";
 import {
   type IntegerSpan,
   isSetMember,
@@ -28,18 +28,18 @@ import {
 import { refuseToProve } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { isAtMost } from "../values/numbers.ts";
-import { positionFunction } from "../values/positions.ts";
-import { familyOverSpan, singleItemSegment } from "../values/segment.ts";
-import { allItems, Shape } from "../values/shapes.ts";
-import type { SingleValue, Value } from "../values/value.ts";
-import { allValues, flagScalar, type SymbolicScalar, type TermTuple } from "./scalars.ts";
+import { uninterpretedRankFunction } from "../values/positions.ts";
+import { segmentOverSpan, singleItemSegment } from "../values/segment.ts";
+import { allItemsSatisfy, TermTupleShape } from "../values/shapes.ts";
+import type { NonUnionValue, Value } from "../values/value.ts";
+import { allValuesOfType, booleanScalarType, type SymbolicScalarType, type TermTuple } from "./scalars.ts";
 
 /** With more elements, the subsets are not listed. */
 const MAX_LISTED = 7;
 /** With more elements, subsets come in the order of their sizes first. */
 const MAX_FLAGS = 16;
 
-export function subsetScalar(of: SymbolicScalar, least: Term, most: Value): SymbolicScalar {
+export function subsetScalarType(of: SymbolicScalarType, least: Term, most: Value): SymbolicScalarType {
   const span = of.shape.key === "Int" ? of.columns[0]!.span : undefined;
   const flags =
     of.few !== undefined && (of.few.length <= MAX_FLAGS || span === undefined) ? of.few : undefined;
@@ -62,16 +62,16 @@ export function subsetScalar(of: SymbolicScalar, least: Term, most: Value): Symb
           flags.map((_, i) => literal((mask >> i) % 2 === 1)),
         )
       : undefined;
-  const positionOf = positionFunction("Set", (world, set) => {
+  const positionOf = uninterpretedRankFunction("Set", (world, set) => {
     const elements = (set as FiniteSet).elements.toReversed() as number[];
     return (world.value(spanLength(span!)) as number) > MAX_FLAGS ? [elements.length, ...elements] : elements;
   });
   return {
     shape,
     count: () =>
-      computedTerm([of.count(), ifOfBounds(least) ?? ZERO, ifOfBounds(most) ?? of.count()], subsetsOf),
-    columns: flags?.flatMap(() => flagScalar.columns) ?? [{}],
-    initial: () => shape.flatten(sliceList(allValues(of), ZERO, greatest(least, ZERO))),
+      evaluationOnlyTerm([of.count(), ifOfBounds(least) ?? ZERO, ifOfBounds(most) ?? of.count()], subsetsOf),
+    columns: flags?.flatMap(() => booleanScalarType.columns) ?? [{}],
+    initial: () => shape.flatten(sliceList(allValuesOfType(of), ZERO, maxTerm(least, ZERO))),
     allows,
     isFull: () => FALSE,
     isUnlimited: false,
@@ -80,7 +80,7 @@ export function subsetScalar(of: SymbolicScalar, least: Term, most: Value): Symb
       : undefined,
     keys(terms) {
       if (flags === undefined) return [positionOf(terms[0]!)];
-      const mask = terms.toReversed().flatMap((flag) => flagScalar.keys([flag]));
+      const mask = terms.toReversed().flatMap((flag) => booleanScalarType.keys([flag]));
       return flags.length > MAX_FLAGS ? [count(terms), ...mask] : mask;
     },
     encode(value) {
@@ -107,27 +107,29 @@ function subsetsOf([elements, least, most]: number[]): number {
   return all;
 }
 
-abstract class SubsetShape extends Shape {
+abstract class SubsetShape extends TermTupleShape {
   readonly key: string;
-  protected readonly of: SymbolicScalar;
+  protected readonly of: SymbolicScalarType;
 
   /** @param domain terms that say which elements there are */
-  constructor(of: SymbolicScalar, domain: TermTuple) {
+  constructor(of: SymbolicScalarType, domain: TermTuple) {
     super();
     this.key = `${this.constructor.name} ${of.shape.key} ${domain.map(({ id }) => id)}`;
     this.of = of;
   }
 
-  protected fitsSingle(value: SingleValue): Term {
+  protected fitsSingle(value: NonUnionValue): Term {
     const { shape, allows } = this.of;
     if (!(value instanceof SymbolicArray)) return FALSE;
-    return allItems(value, (item) => and(shape.fits(item), allows(shape.flatten(item))));
+    return allItemsSatisfy(value, (item) => and(shape.fits(item), allows(shape.flatten(item))));
   }
 
   /** Compares terms, since a type takes a value in several forms: a subset in any order, a message for a record. */
-  protected has(items: SingleValue, element: TermTuple): Term {
+  protected has(items: NonUnionValue, element: TermTuple): Term {
     return not(
-      allItems(items as SymbolicArray, (item) => not(allEqual(this.of.shape.flatten(item), element))),
+      allItemsSatisfy(items as SymbolicArray, (item) =>
+        not(tuplesEqual(this.of.shape.flatten(item), element)),
+      ),
     );
   }
 }
@@ -137,7 +139,7 @@ class FlagsShape extends SubsetShape {
   readonly #elements: readonly TermTuple[];
   readonly #values: readonly Value[];
 
-  constructor(of: SymbolicScalar, elements: readonly TermTuple[]) {
+  constructor(of: SymbolicScalarType, elements: readonly TermTuple[]) {
     super(of, elements.flat());
     this.sorts = elements.map(() => "Bool");
     this.#elements = elements;
@@ -151,7 +153,7 @@ class FlagsShape extends SubsetShape {
     );
   }
 
-  protected flattenSingle(value: SingleValue): Term[] {
+  protected flattenSingle(value: NonUnionValue): Term[] {
     return this.#elements.map((element) => this.has(value, element));
   }
 }
@@ -160,17 +162,17 @@ class SetShape extends SubsetShape {
   readonly sorts = ["Set"];
   readonly #span: IntegerSpan;
 
-  constructor(of: SymbolicScalar, span: IntegerSpan) {
+  constructor(of: SymbolicScalarType, span: IntegerSpan) {
     super(of, [span.low, span.high]);
     this.#span = span;
   }
 
   inflate([whole]: TermTuple): SymbolicArray {
-    const all = familyOverSpan(this.#span, (element) => element, this.of.columns[0]!.isNode);
+    const all = segmentOverSpan(this.#span, (element) => element, this.of.columns[0]!.isNode);
     return new SymbolicArray([{ ...all, guard: isSetMember(all.item as Term, whole!), whole }], true);
   }
 
-  protected flattenSingle(value: SingleValue): Term[] {
+  protected flattenSingle(value: NonUnionValue): Term[] {
     const element = freshVariable("Int");
     const isThere = this.has(value, [element]);
     const [first] = (value as SymbolicArray).segments;

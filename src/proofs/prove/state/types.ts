@@ -2,13 +2,13 @@ import { lessThan, not } from "../logic/formulas.ts";
 import type { IntegerSpan } from "../logic/sizes.ts";
 import { minus, plusConstant } from "../logic/sums.ts";
 import type { Term } from "../logic/term.ts";
-import { builtInMethods, lookUpBuiltIn, receiverOfClass } from "../values/built-in.ts";
-import { execution, noteExtent, noteHazard, refuseToProve } from "../values/execution.ts";
-import { UniqueObject } from "../values/journal.ts";
+import { builtInMethods, instanceReceiverGuard, lookUpBuiltIn } from "../values/built-in.ts";
+import { noteHazard, noteWorkSize, refuseToProve, symbolicExecution } from "../values/execution.ts";
+import { UncopyableObject } from "../values/journal.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { SOME_TEXT } from "../values/texts.ts";
-import { requireFixed, type Value, withDraftContents } from "../values/value.ts";
-import { allValues, rangeScalar, recordScalar, type SymbolicScalar } from "./scalars.ts";
+import { ANY_OPAQUE_TEXT } from "../values/texts.ts";
+import { requireConstantValue, snapshotDrafts, type Value } from "../values/value.ts";
+import { allValuesOfType, rangeScalarType, recordScalarType, type SymbolicScalarType } from "./scalars.ts";
 
 /** The indices of an array. */
 export interface IndexRange {
@@ -17,7 +17,7 @@ export interface IndexRange {
 }
 
 export type TypeStructure =
-  | { readonly kind: "value"; readonly scalar: SymbolicScalar; readonly index?: IndexRange }
+  | { readonly kind: "value"; readonly scalar: SymbolicScalarType; readonly index?: IndexRange }
   | {
       readonly kind: "record";
       readonly fields: ReadonlyMap<string, SymbolicType>;
@@ -26,21 +26,21 @@ export type TypeStructure =
   | { readonly kind: "array"; readonly index: IndexRange; readonly element: SymbolicType }
   | {
       readonly kind: "set";
-      readonly scalar: SymbolicScalar;
+      readonly scalar: SymbolicScalarType;
       readonly isBag: boolean;
       readonly capacity: Value;
-      readonly fields?: ReadonlyMap<string, SymbolicScalar> | undefined;
+      readonly fields?: ReadonlyMap<string, SymbolicScalarType> | undefined;
     }
   /** Its scalar is a sequence. */
-  | { readonly kind: "list"; readonly scalar: SymbolicScalar }
+  | { readonly kind: "list"; readonly scalar: SymbolicScalarType }
   | { readonly kind: "volatile"; readonly type: SymbolicType };
 
-export class SymbolicType extends UniqueObject {
+export class SymbolicType extends UncopyableObject {
   readonly noun = "a type";
   readonly form: TypeStructure;
   /** The fields that `withHistory` has added, if this is the type of a whole state. */
   readonly history: readonly string[];
-  #scalar: SymbolicScalar | undefined;
+  #scalar: SymbolicScalarType | undefined;
 
   constructor(form: TypeStructure, history: readonly string[] = []) {
     super();
@@ -49,18 +49,18 @@ export class SymbolicType extends UniqueObject {
   }
 
   /** The type as that of an immutable value. */
-  get scalar(): SymbolicScalar {
+  get scalar(): SymbolicScalarType {
     const { form } = this;
     if (form.kind === "value") return form.scalar;
     if (form.kind !== "record")
       return refuseToProve(
         `${form.kind === "array" ? "an array" : `a ${form.kind}`} cannot be a value inside another type`,
       );
-    this.#scalar ??= recordScalar(this.fieldScalars!, { isVolatile: form.volatile.size > 0 });
+    this.#scalar ??= recordScalarType(this.fieldScalars!, { isVolatile: form.volatile.size > 0 });
     return this.#scalar;
   }
 
-  get fieldScalars(): ReadonlyMap<string, SymbolicScalar> | undefined {
+  get fieldScalars(): ReadonlyMap<string, SymbolicScalarType> | undefined {
     return this.form.kind === "record"
       ? new Map([...this.form.fields].map(([name, { scalar }]) => [name, scalar]))
       : undefined;
@@ -73,7 +73,7 @@ export class SymbolicType extends UniqueObject {
     const span = this.form.index?.span;
     switch (key.literal) {
       case "size":
-        return span ? minus(span.high, span.low) : allValues(this.scalar).length;
+        return span ? minus(span.high, span.low) : allValuesOfType(this.scalar).length;
       case "low":
         return span?.low ?? super.read(key);
       case "high":
@@ -90,51 +90,47 @@ const frozenCopy = (value: Value): Value =>
     ? new SymbolicRecord(value.entries().map(([name, field]) => [name, frozenCopy(field)])).frozen()
     : value;
 
-const METHODS = builtInMethods("a type", receiverOfClass(SymbolicType), {
+const METHODS = builtInMethods("a type", instanceReceiverGuard(SymbolicType), {
   values: [
     "",
     ({ scalar }) => {
-      noteExtent(scalar.count());
-      return allValues(scalar);
+      noteWorkSize(scalar.count());
+      return allValuesOfType(scalar);
     },
   ],
   print: [
     "value ...ignored",
     ({ scalar }, value) => {
-      noteHazard(
-        "limit",
-        not(scalar.shape.fits(withDraftContents(value))),
-        "this type cannot print that value",
-      );
-      execution.doubts.add("print");
-      return SOME_TEXT;
+      noteHazard("limit", not(scalar.shape.fits(snapshotDrafts(value))), "this type cannot print that value");
+      symbolicExecution.doubts.add("print");
+      return ANY_OPAQUE_TEXT;
     },
   ],
 });
 
-export const MISPLACED_HISTORY =
+export const MISPLACED_HISTORY_MESSAGE =
   "a proof cannot follow history within another state, or in a system that was built before: apply withHistory last, and prove the model that it returns";
 
-export const asStateType = (value: Value): SymbolicType =>
-  requireFixed(value, "a type", (one) => one instanceof SymbolicType);
+export const requireSymbolicType = (value: Value): SymbolicType =>
+  requireConstantValue(value, "a type", (one) => one instanceof SymbolicType);
 
-export function asType(value: Value): SymbolicType {
-  const type = asStateType(value);
-  return type.history.length > 0 ? refuseToProve(MISPLACED_HISTORY) : type;
+export function requireHistoryFreeType(value: Value): SymbolicType {
+  const type = requireSymbolicType(value);
+  return type.history.length > 0 ? refuseToProve(MISPLACED_HISTORY_MESSAGE) : type;
 }
 
-export const valueType = (scalar: SymbolicScalar): SymbolicType =>
+export const symbolicTypeOfScalar = (scalar: SymbolicScalarType): SymbolicType =>
   new SymbolicType({ kind: "value", scalar });
 
 /** The integers from `low` to `high`, both included. */
 export function rangeType(low: Term, high: Term, isNode = false): SymbolicType {
   noteHazard("throws", lessThan(high, low), "a range needs two integers, the lower first");
   const index = { span: { low, high: plusConstant(high, 1) }, isNode };
-  return new SymbolicType({ kind: "value", scalar: rangeScalar(index.span, isNode), index });
+  return new SymbolicType({ kind: "value", scalar: rangeScalarType(index.span, isNode), index });
 }
 
 export function recordType(entries: readonly (readonly [string, Value])[]): SymbolicType {
-  const marked = entries.map(([name, value]) => [name, asType(value)] as const);
+  const marked = entries.map(([name, value]) => [name, requireHistoryFreeType(value)] as const);
   return new SymbolicType({
     kind: "record",
     fields: new Map(

@@ -2,44 +2,50 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import {
-  answersAreTrue,
-  isOrdered,
-  isSafe,
-  isTree,
-  isWellFormed,
-  keepsHistory,
+  areClientAnswersCorrect,
+  areCommitsAdopted,
+  areParentRoundsEarlier,
+  areRoundsWellFormed,
+  isRoundTree,
+  preservesRoundHistory,
   pullsAreAllowed,
   pushesAreAllowed,
 } from "../ado/rules.ts";
-import { itemsOf, someItemPasses } from "../code/lists.ts";
+import { someItemPasses, symbolicItemsOf } from "../code/lists.ts";
 import { readNamedMember } from "../code/members.ts";
-import { and, atMost, not, or, precedes } from "../logic/formulas.ts";
+import { and, atMost, lexicographicallyLess, not, or } from "../logic/formulas.ts";
 import { exists } from "../logic/quantifiers.ts";
 import { FALSE, type FunctionSymbol, literal, type Term, TRUE, ZERO } from "../logic/term.ts";
-import type { Store } from "../state/store.ts";
-import { call, callWith } from "../values/callable.ts";
-import { dataOf } from "../values/data.ts";
-import { sameViews } from "../values/equality.ts";
-import { type ExecutionNotes, execute, noteHazard, refuseToProve, runWhere } from "../values/execution.ts";
+import type { SymbolicStore } from "../state/store.ts";
+import { callSymbolicFunction, callSymbolicWithThis } from "../values/callable.ts";
+import { symbolicJsonCopy } from "../values/data.ts";
+import { jsonCopiesEqual } from "../values/equality.ts";
+import {
+  type ExecutionNotes,
+  executeSymbolically,
+  noteHazard,
+  refuseToProve,
+  runUnderCondition,
+} from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { interval, renamed, variablesOf } from "../values/segment.ts";
+import { binderVariablesOf, integerSpanSegments, withFreshBinders } from "../values/segment.ts";
 import { requirePrintable } from "../values/texts.ts";
 import {
-  fixedText,
-  holdsForCase,
+  activeCaseSatisfies,
   integerTermOf,
-  isExactly,
   isNullish,
   isTruthy,
-  Opaque,
-  typeOf,
+  javaScriptTypeOf,
+  OpaqueValue,
+  requireConstantString,
   type Value,
+  valueEqualsTerm,
 } from "../values/value.ts";
-import type { CodeFormula, SymbolicSystem } from "./symbolic-system.ts";
+import type { FormulaWithExecutionNotes, SymbolicSystem } from "./symbolic-system.ts";
 import { AdoSpecification } from "./vocabulary.ts";
 
-export interface Claim {
+export interface ProofClaim {
   /** The conjunct or property that it belongs to. */
   readonly owner: string;
   /** Its name in reports. */
@@ -47,40 +53,43 @@ export interface Claim {
 }
 
 /** A claim about every reachable state. */
-export interface StateClaim extends Claim {
+export interface StateClaim extends ProofClaim {
   /** A `conjunct` must be inductive. A `property` may instead follow from those. A `theorem` follows from the claims about steps. */
   readonly kind: "conjunct" | "property" | "theorem";
   /** Whether each instance of it leads the solver to further ones. */
   readonly isCostly?: boolean;
-  of(state: Store): CodeFormula;
+  of(state: SymbolicStore): FormulaWithExecutionNotes;
 }
 
 /** A claim about every step, or about every first state if there is none `before`. */
-export interface StepClaim extends Claim {
+export interface StepClaim extends ProofClaim {
   /** If it only speaks of the state after a step, and the next step relies on that: its formula for any state. */
-  readonly ofState?: (state: Store) => CodeFormula;
-  of(before: Store | undefined, after: Store): CodeFormula | undefined;
+  readonly ofState?: (state: SymbolicStore) => FormulaWithExecutionNotes;
+  of(before: SymbolicStore | undefined, after: SymbolicStore): FormulaWithExecutionNotes | undefined;
 }
 
-export interface Claims {
+export interface SystemClaims {
   readonly states: readonly StateClaim[];
   readonly steps: readonly StepClaim[];
   /** What follows for a step from the claims about it. Each matters only to a query that mentions its symbol. */
   readonly consequences: readonly ((
-    before: Store,
-    after: Store,
+    before: SymbolicStore,
+    after: SymbolicStore,
   ) => { readonly term: Term; readonly about: FunctionSymbol } | undefined)[];
 }
 
 /** @param properties the names of properties of the kinds `always`, `step` and `refines` */
-export function claimsOf(system: SymbolicSystem, properties: readonly string[]): Claims {
+export function collectSystemClaims(system: SymbolicSystem, properties: readonly string[]): SystemClaims {
   const conjuncts = system.names("invariant").map((name): StateClaim => {
     const test = system.find(name, "invariant");
     return {
       owner: name,
       name,
       kind: "conjunct",
-      of: (state) => system.formula(() => isExactly(call(test, system.draftWithHistory(state)), TRUE)),
+      of: (state) =>
+        system.formula(() =>
+          valueEqualsTerm(callSymbolicFunction(test, system.draftWithHistory(state)), TRUE),
+        ),
     };
   });
   const all = properties.map((name) => claimsOfProperty(system, name));
@@ -92,18 +101,21 @@ export function claimsOf(system: SymbolicSystem, properties: readonly string[]):
   return { states, steps, consequences: all.flatMap(({ consequences = [] }) => consequences) };
 }
 
-function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims> {
+function claimsOfProperty(system: SymbolicSystem, name: string): Partial<SystemClaims> {
   const property = system.find(name, "properties", "extraProperties");
   const passes = (...given: readonly Value[]): Term =>
-    isExactly(callWith(readNamedMember(property, "test"), property, SymbolicArray.of(given)), TRUE);
+    valueEqualsTerm(
+      callSymbolicWithThis(readNamedMember(property, "test"), property, SymbolicArray.of(given)),
+      TRUE,
+    );
   const own = { owner: name, name };
-  switch (fixedText(readNamedMember(property, "kind"))) {
+  switch (requireConstantString(readNamedMember(property, "kind"))) {
     case "always": {
-      const holds = (state: Store): Term =>
+      const holds = (state: SymbolicStore): Term =>
         not(
           someItemPasses(
             new SymbolicArray(
-              interval({ low: ZERO, high: integerTermOf(readNamedMember(property, "parts")) }),
+              integerSpanSegments({ low: ZERO, high: integerTermOf(readNamedMember(property, "parts")) }),
             ),
             (part) => not(passes(system.draftOfModel(state), part)),
           ),
@@ -122,13 +134,16 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
       };
     default: {
       const specification = readNamedMember(property, "specification");
-      const views = new Map<Store, { readonly result: Value } & ExecutionNotes>();
-      const view = (state: Store) =>
+      const views = new Map<SymbolicStore, { readonly result: Value } & ExecutionNotes>();
+      const view = (state: SymbolicStore) =>
         getOrCreate(views, state, () =>
-          execute(system.isFinite, () =>
-            dataOf(call(readNamedMember(property, "view"), system.draftOfModel(state)), {
-              keepsStored: specification instanceof AdoSpecification,
-            }),
+          executeSymbolically(system.isFinite, () =>
+            symbolicJsonCopy(
+              callSymbolicFunction(readNamedMember(property, "view"), system.draftOfModel(state)),
+              {
+                keepsStored: specification instanceof AdoSpecification,
+              },
+            ),
           ),
         );
       const refinement: Refinement = {
@@ -147,7 +162,7 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
         specification instanceof AdoSpecification
           ? adoClaims(refinement, specification.options)
           : specifiedClaims(refinement, specification);
-      const ofState = (state: Store): CodeFormula => ({ ...view(state), term: TRUE });
+      const ofState = (state: SymbolicStore): FormulaWithExecutionNotes => ({ ...view(state), term: TRUE });
       const hasView: StepClaim = {
         owner: name,
         name: `${name}/view`,
@@ -162,13 +177,13 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
 interface Refinement {
   readonly system: SymbolicSystem;
   readonly name: string;
-  view(state: Store): Value;
+  view(state: SymbolicStore): Value;
   /** A formula that reads the views of these states. */
-  formula(states: readonly (Store | undefined)[], code: () => Term): CodeFormula;
+  formula(states: readonly (SymbolicStore | undefined)[], code: () => Term): FormulaWithExecutionNotes;
 }
 
-function adoClaims({ system, name: owner, view, formula }: Refinement, options: Value): Claims {
-  const rounds = (state: Store): Value => readNamedMember(view(state), "rounds");
+function adoClaims({ system, name: owner, view, formula }: Refinement, options: Value): SystemClaims {
+  const rounds = (state: SymbolicStore): Value => readNamedMember(view(state), "rounds");
   const theorem = (name: string, rule: unknown): StateClaim => ({
     owner,
     name: `${owner}/${name}`,
@@ -182,21 +197,25 @@ function adoClaims({ system, name: owner, view, formula }: Refinement, options: 
       before &&
       formula([before, after], () => isTruthy(system.run(test, rounds(before), rounds(after), options))),
   });
-  const isValid = (before: Store | undefined, after: Store): Term =>
+  const isValid = (before: SymbolicStore | undefined, after: SymbolicStore): Term =>
     before === undefined
-      ? not(someItemPasses(itemsOf(rounds(after)), () => TRUE))
-      : and(isAscending(itemsOf(rounds(after))), isTruthy(system.run(isWellFormed, rounds(after))));
+      ? not(someItemPasses(symbolicItemsOf(rounds(after)), () => TRUE))
+      : and(
+          isAscending(symbolicItemsOf(rounds(after))),
+          isTruthy(system.run(areRoundsWellFormed, rounds(after))),
+        );
   return {
     states: [
-      theorem("form", isWellFormed),
-      theorem("order", isOrdered),
-      { ...theorem("tree", isTree), isCostly: true },
-      { ...theorem("safety", isSafe), isCostly: true },
+      theorem("form", areRoundsWellFormed),
+      theorem("order", areParentRoundsEarlier),
+      { ...theorem("tree", isRoundTree), isCostly: true },
+      { ...theorem("safety", areCommitsAdopted), isCostly: true },
       {
         owner,
         name: `${owner}/answers`,
         kind: "property",
-        of: (state) => formula([state], () => isTruthy(system.run(answersAreTrue, view(state), options))),
+        of: (state) =>
+          formula([state], () => isTruthy(system.run(areClientAnswersCorrect, view(state), options))),
       },
     ],
     steps: [
@@ -205,13 +224,16 @@ function adoClaims({ system, name: owner, view, formula }: Refinement, options: 
         name: `${owner}/rounds`,
         of: (before, after) => formula([after], () => isValid(before, after)),
       },
-      rule("history", keepsHistory),
+      rule("history", preservesRoundHistory),
       rule("pull", pullsAreAllowed),
       rule("push", pushesAreAllowed),
     ],
     consequences: system.isFinite
       ? []
-      : [(before, after) => execute(false, () => system.branches.stay(rounds(before), rounds(after))).result],
+      : [
+          (before, after) =>
+            executeSymbolically(false, () => system.branches.stay(rounds(before), rounds(after))).result,
+        ],
   };
 }
 
@@ -219,45 +241,51 @@ function isAscending(rounds: SymbolicArray): Term {
   const { segments } = rounds.changed((item) => integerTermOf(readNamedMember(item, "round")));
   const inversions = segments.flatMap((first, i) =>
     segments.slice(i).map((second, distance) => {
-      const [a, b] = [renamed(first), renamed(second)];
+      const [a, b] = [withFreshBinders(first), withFreshBinders(second)];
       const isInverted = and(
         a.guard,
         b.guard,
-        distance > 0 ? TRUE : precedes(a.order, b.order),
+        distance > 0 ? TRUE : lexicographicallyLess(a.order, b.order),
         atMost(b.item as Term, a.item as Term),
       );
-      return and(a.when, b.when, exists([...variablesOf(a), ...variablesOf(b)], isInverted));
+      return and(a.when, b.when, exists([...binderVariablesOf(a), ...binderVariablesOf(b)], isInverted));
     }),
   );
   return not(or(...inversions));
 }
 
 /** The claims of a specification of the user's own. */
-function specifiedClaims({ name: owner, view, formula }: Refinement, specification: Value): Claims {
-  const ask = (method: string, ...states: readonly Store[]): Value =>
-    callWith(readNamedMember(specification, method), specification, SymbolicArray.of(states.map(view)));
-  const accepts = (answer: Value): Term => or(isNullish(answer), isExactly(answer, TRUE));
-  const explains = (before: Store, after: Store): Term => {
-    const isStutter = sameViews(view(before), view(after));
+function specifiedClaims({ name: owner, view, formula }: Refinement, specification: Value): SystemClaims {
+  const ask = (method: string, ...states: readonly SymbolicStore[]): Value =>
+    callSymbolicWithThis(
+      readNamedMember(specification, method),
+      specification,
+      SymbolicArray.of(states.map(view)),
+    );
+  const accepts = (answer: Value): Term => or(isNullish(answer), valueEqualsTerm(answer, TRUE));
+  const explains = (before: SymbolicStore, after: SymbolicStore): Term => {
+    const isStutter = jsonCopiesEqual(view(before), view(after));
     const isExplained = (explanation: Value): Term => {
       const [events, why] = [readNamedMember(explanation, "events"), readNamedMember(explanation, "why")];
-      const isText = (value: Value): Term => holdsForCase(value, (one) => literal(typeOf(one) === "string"));
+      const isText = (value: Value): Term =>
+        activeCaseSatisfies(value, (one) => literal(javaScriptTypeOf(one) === "string"));
       requirePrintable(events);
-      const hasEvents = holdsForCase(events, (one) => literal(one instanceof SymbolicArray));
-      const hasStrayText = holdsForCase(explanation, (one) => {
-        if (one instanceof Opaque) refuseToProve(`explain answers ${one.noun}: a proof needs a plain object`);
+      const hasEvents = activeCaseSatisfies(events, (one) => literal(one instanceof SymbolicArray));
+      const hasStrayText = activeCaseSatisfies(explanation, (one) => {
+        if (one instanceof OpaqueValue)
+          refuseToProve(`explain answers ${one.noun}: a proof needs a plain object`);
         const entries = one instanceof SymbolicRecord ? one.entries() : [];
         return or(...entries.flatMap(([name, part]) => (name === "why" ? [] : isText(part))));
       });
       noteHazard("limit", hasStrayText, "explain answers a text under another name than why");
       return and(
         hasEvents,
-        holdsForCase(why, (one) => (typeOf(one) === "string" ? not(isTruthy(one)) : TRUE)),
+        activeCaseSatisfies(why, (one) => (javaScriptTypeOf(one) === "string" ? not(isTruthy(one)) : TRUE)),
       );
     };
     return or(
       isStutter,
-      runWhere(not(isStutter), () => isExplained(ask("explain", before, after)), FALSE),
+      runUnderCondition(not(isStutter), () => isExplained(ask("explain", before, after)), FALSE),
     );
   };
   const hasInvariant = readNamedMember(specification, "invariant") !== undefined;

@@ -7,18 +7,19 @@
 import { equals, not } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
 import { FunctionSymbol, type Term } from "../logic/term.ts";
-import { arbitraryTerms } from "../state/layout.ts";
-import { type StateLeaf, Store } from "../state/store.ts";
-import type { Hazard } from "../values/execution.ts";
-import { blankTerm } from "../values/shapes.ts";
+import { arbitraryStateTerms } from "../state/layout.ts";
+import { type StateLeaf, SymbolicStore } from "../state/store.ts";
+import type { ExecutionHazard } from "../values/execution.ts";
+import { defaultTermOfSort } from "../values/shapes.ts";
 
 /** Whether another translation of the same code may lack it. */
-export const isTranslationLimit = ({ kind, isOfValues }: Hazard): boolean => kind === "limit" && !isOfValues;
+export const isTranslationLimit = ({ kind, isOfValues }: ExecutionHazard): boolean =>
+  kind === "limit" && !isOfValues;
 
 /** The same state with a symbol for each term, so that code is translated for it as for an arbitrary one. */
-export const disguiseState = (state: Store): Store =>
-  new Store((leaf) =>
-    arbitraryTerms(leaf).map((arbitrary, i) => {
+export const abstractStateWithSymbols = (state: SymbolicStore): SymbolicStore =>
+  new SymbolicStore((leaf) =>
+    arbitraryStateTerms(leaf).map((arbitrary, i) => {
       const term = state.terms(leaf)[i]!;
       const { symbol } = arbitrary.details;
       // A generation has no symbol, and matters only to code that writes.
@@ -37,6 +38,6 @@ function symbolForTerm(
   const own = symbol.of(...keys);
   symbol.values = values;
   symbol.state(forall(keys, equals(own, term), [[own]]));
-  if (isSet) symbol.support = (world) => world.solutions(keys, not(equals(term, blankTerm(range))));
+  if (isSet) symbol.support = (world) => world.solutions(keys, not(equals(term, defaultTermOfSort(range))));
   return own;
 }

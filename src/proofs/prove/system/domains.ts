@@ -1,39 +1,39 @@
 /** The parameters of actions. Each gets new constants, which stand for any value that it can have. */
 
 import { isArray } from "../code/array-methods.ts";
-import { itemsOf } from "../code/lists.ts";
+import { symbolicItemsOf } from "../code/lists.ts";
 import { readMember, readNamedMember } from "../code/members.ts";
-import { blankDatum, type Datum } from "../logic/data.ts";
+import { type ConcreteDatum, defaultDatumOfSort } from "../logic/data.ts";
 import { and, equals, lessThan, not, or } from "../logic/formulas.ts";
 import { orderedBinderValues } from "../logic/loop.ts";
 import { substitution } from "../logic/quantifiers.ts";
-import { freshConstant, literal, type Term, type TermValues, TRUE, ZERO } from "../logic/term.ts";
+import { freshConstant, literal, type Term, type TermEvaluator, TRUE, ZERO } from "../logic/term.ts";
 import type { SymbolicDraft } from "../state/draft.ts";
-import type { StatePart } from "../state/layout.ts";
-import { rangeScalar, type SymbolicScalar, symbolsFor } from "../state/scalars.ts";
-import { asType, type SymbolicType } from "../state/types.ts";
-import { call } from "../values/callable.ts";
+import type { StateLayoutNode } from "../state/layout.ts";
+import { declareSymbolsForType, rangeScalarType, type SymbolicScalarType } from "../state/scalars.ts";
+import { requireHistoryFreeType, type SymbolicType } from "../state/types.ts";
+import { callSymbolicFunction } from "../values/callable.ts";
 import {
-  execution,
-  noteCondition,
+  freezeEarlierAllocations,
+  noteConditionBranches,
   noteHazard,
   refuseToProve,
-  seal,
-  runWhere as within,
+  symbolicExecution,
+  runUnderCondition as within,
 } from "../values/execution.ts";
-import { UniqueObject } from "../values/journal.ts";
+import { UncopyableObject } from "../values/journal.ts";
 import type { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { familyOfSegment, familyOverSpan, variablesOf } from "../values/segment.ts";
+import { binderVariablesOf, iterationSpaceOf, segmentOverSpan } from "../values/segment.ts";
 import {
-  casesOf,
+  activeCaseSatisfies,
   firstMatchingValue,
-  holdsForCase,
   isTruthy,
-  mapCases,
-  NEVER,
+  mapUnionCases,
   SymbolicObject,
   substituteInValue,
+  UNREACHABLE_VALUE,
+  unionCasesOf,
   type Value,
   valueKindOf,
 } from "../values/value.ts";
@@ -45,10 +45,10 @@ export interface GuardedValue {
   /** What the two are made of, besides the state. */
   readonly constants: readonly Term[];
   /** Its type, or else values for the constants: in the order of the real choices, and among them all that satisfy `when`. */
-  readonly source: SymbolicScalar | ((world: TermValues) => Datum[][]);
+  readonly source: SymbolicScalarType | ((world: TermEvaluator) => ConcreteDatum[][]);
 }
 
-class Domain extends UniqueObject {
+class Domain extends UncopyableObject {
   readonly noun = "the domain of a parameter";
   readonly choose: (name: string, state: SymbolicDraft) => GuardedValue;
 
@@ -58,19 +58,21 @@ class Domain extends UniqueObject {
   }
 }
 
-export function chooseParameter(domain: Value, name: string, state: SymbolicDraft): GuardedValue {
-  return domain instanceof Domain ? domain.choose(name, state) : anyValue(asType(domain).scalar, name);
+export function chooseSymbolicParameter(domain: Value, name: string, state: SymbolicDraft): GuardedValue {
+  return domain instanceof Domain
+    ? domain.choose(name, state)
+    : anyValue(requireHistoryFreeType(domain).scalar, name);
 }
 
-function anyValue(scalar: SymbolicScalar, name: string): GuardedValue {
-  const terms = symbolsFor(scalar, name, 0).map((symbol) => symbol.of());
+function anyValue(scalar: SymbolicScalarType, name: string): GuardedValue {
+  const terms = declareSymbolsForType(scalar, name, 0).map((symbol) => symbol.of());
   return { when: scalar.allows(terms), value: scalar.shape.inflate(terms), constants: terms, source: scalar };
 }
 
 function anyItem({ segments }: SymbolicArray, name: string): GuardedValue {
   const which = freshConstant(name, "Int");
   const choices = segments.map((segment, i) => {
-    const binders = variablesOf(segment);
+    const binders = binderVariablesOf(segment);
     const constants = binders.map(({ sort }) => freshConstant(name, sort));
     const replace = substitution(binders, constants);
     return {
@@ -80,7 +82,7 @@ function anyItem({ segments }: SymbolicArray, name: string): GuardedValue {
       constants,
     };
   });
-  const blanks = choices.map(({ constants }) => constants.map(({ sort }) => blankDatum(sort)));
+  const blanks = choices.map(({ constants }) => constants.map(({ sort }) => defaultDatumOfSort(sort)));
   return {
     when: or(...choices.map(({ when, isThere }) => and(when, isThere))),
     value: firstMatchingValue(choices),
@@ -88,7 +90,7 @@ function anyItem({ segments }: SymbolicArray, name: string): GuardedValue {
     source: (world) =>
       segments.flatMap((segment, i) =>
         world.value(segment.when)
-          ? orderedBinderValues(world, familyOfSegment(segment)).map((own) => [
+          ? orderedBinderValues(world, iterationSpaceOf(segment)).map((own) => [
               i,
               ...blanks.with(i, own).flat(),
             ])
@@ -99,40 +101,40 @@ function anyItem({ segments }: SymbolicArray, name: string): GuardedValue {
 
 export const filterDomain = (domain: Value, test: Value): Value =>
   new Domain((name, state) => {
-    const choice = chooseParameter(domain, name, state);
+    const choice = chooseSymbolicParameter(domain, name, state);
     // The real test runs for each choice in turn, so it must not change what they share.
-    seal();
+    freezeEarlierAllocations();
     const ask = (): Value => {
-      const answer = call(test, state, choice.value);
-      const isBoolean = holdsForCase(answer, (one) => literal(valueKindOf(one) === "Bool"));
+      const answer = callSymbolicFunction(test, state, choice.value);
+      const isBoolean = activeCaseSatisfies(answer, (one) => literal(valueKindOf(one) === "Bool"));
       noteHazard("throws", not(isBoolean), "the test of where answers neither true nor false");
-      return noteCondition(isTruthy(answer), "the test of where");
+      return noteConditionBranches(isTruthy(answer), "the test of where");
     };
-    return { ...choice, when: and(choice.when, isTruthy(within(choice.when, ask, NEVER))) };
+    return { ...choice, when: and(choice.when, isTruthy(within(choice.when, ask, UNREACHABLE_VALUE))) };
   });
 
-export const chosenDomain = (compute: Value): Value =>
+export const computedParameterDomain = (compute: Value): Value =>
   new Domain((name, state) => {
-    const values = call(compute, state);
-    const isList = holdsForCase(values, (one) => literal(isArray(one)));
+    const values = callSymbolicFunction(compute, state);
+    const isList = activeCaseSatisfies(values, (one) => literal(isArray(one)));
     noteHazard("throws", not(isList), "the function given to chosen must return an array");
-    const choice = anyItem(itemsOf(values), name);
-    if (casesOf(choice.value).some(({ value }) => value instanceof SymbolicObject))
-      execution.doubts.add("chosen object");
+    const choice = anyItem(symbolicItemsOf(values), name);
+    if (unionCasesOf(choice.value).some(({ value }) => value instanceof SymbolicObject))
+      symbolicExecution.doubts.add("chosen object");
     return choice;
   });
 
 /** The elements of a set, or the first messages of channels. */
-export const elementDomain = (type: SymbolicType): Value =>
+export const elementParameterDomain = (type: SymbolicType): Value =>
   new Domain((name, state) => {
     const path =
       pathTo(state.position.part, type) ??
       refuseToProve(`parameter ${name} is drawn from something that is no field of the state`);
     const draft = path.reduce<Value>(readNamedMember, state);
-    return type.form.kind === "array" ? anyHead(draft, type, name) : anyItem(itemsOf(draft), name);
+    return type.form.kind === "array" ? anyHead(draft, type, name) : anyItem(symbolicItemsOf(draft), name);
   });
 
-function pathTo(part: StatePart, type: SymbolicType): string[] | undefined {
+function pathTo(part: StateLayoutNode, type: SymbolicType): string[] | undefined {
   if (part.type === type) return [];
   for (const [name, child] of part.type.form.kind === "record" ? part.children : []) {
     const rest = pathTo(child, type);
@@ -145,18 +147,18 @@ function anyHead(links: Value, { form }: SymbolicType, name: string): GuardedVal
   if (form.kind !== "array" || form.element.form.kind !== "array")
     return refuseToProve("received takes a network, or channels");
   const indices = [form.index, form.element.form.index];
-  const [from, to] = indices.map(({ span, isNode }) => anyValue(rangeScalar(span, isNode), name)) as [
+  const [from, to] = indices.map(({ span, isNode }) => anyValue(rangeScalarType(span, isNode), name)) as [
     GuardedValue,
     GuardedValue,
   ];
   const exists = and(from.when, to.when);
   const messages = within(
     exists,
-    () => itemsOf(readMember(readMember(links, from.value), to.value)),
+    () => symbolicItemsOf(readMember(readMember(links, from.value), to.value)),
     undefined,
   )!;
-  const message = mapCases(messages.at(ZERO), (one) => (one === undefined ? NEVER : one));
-  const [senders, receivers] = indices.map(({ span }) => familyOfSegment(familyOverSpan(span, (i) => i)));
+  const message = mapUnionCases(messages.at(ZERO), (one) => (one === undefined ? UNREACHABLE_VALUE : one));
+  const [senders, receivers] = indices.map(({ span }) => iterationSpaceOf(segmentOverSpan(span, (i) => i)));
   return {
     when: and(exists, lessThan(ZERO, messages.length)),
     value: SymbolicRecord.of({ from: from.value, to: to.value, message }).frozen(),

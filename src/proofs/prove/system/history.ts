@@ -6,17 +6,17 @@
 import { readNamedMember } from "../code/members.ts";
 import { or } from "../logic/formulas.ts";
 import { FALSE, type Term } from "../logic/term.ts";
-import { entriesIn } from "../state/constructors.ts";
-import type { StatePart } from "../state/layout.ts";
-import type { StateLeaf, Store } from "../state/store.ts";
-import { asType, recordType, SymbolicType, type TypeStructure } from "../state/types.ts";
-import { call, nativeFunction, SymbolicFunction } from "../values/callable.ts";
+import { symbolicRecordEntries } from "../state/constructors.ts";
+import type { StateLayoutNode } from "../state/layout.ts";
+import type { StateLeaf, SymbolicStore } from "../state/store.ts";
+import { recordType, requireHistoryFreeType, SymbolicType, type TypeStructure } from "../state/types.ts";
+import { callSymbolicFunction, nativeFunction, SymbolicFunction } from "../values/callable.ts";
 import {
-  captureNotes,
-  execution,
+  captureExecutionNotes,
   noteHazard,
   refuseToProve,
-  runSealed,
+  runWithEarlierObjectsFrozen,
+  symbolicExecution,
   Unprovable,
 } from "../values/execution.ts";
 import { SymbolicRecord } from "../values/record.ts";
@@ -45,30 +45,33 @@ class Followed extends SymbolicFunction {
 }
 
 /** The model's own body of an action, and its update of the history, if it has one. */
-export function codeOfAction(action: Value): { readonly body: Value; readonly update?: Value } {
+export function actionBodyAndHistoryUpdate(action: Value): { readonly body: Value; readonly update?: Value } {
   const body = readNamedMember(action, "body");
   return body instanceof Followed ? body : { body };
 }
 
-/** `systemWithHistory` */
-export function addHistory(system: Value, history: Value): Value {
-  const parts = runSealed(() => call(history));
-  const updates = new Map(entriesIn(readNamedMember(parts, "after")));
+/** `withHistoryVariables` */
+export function addHistoryVariables(system: Value, history: Value): Value {
+  const parts = runWithEarlierObjectsFrozen(() => callSymbolicFunction(history));
+  const updates = new Map(symbolicRecordEntries(readNamedMember(parts, "after")));
   const updating = (name: string, action: Value): Value =>
     updates.has(name)
       ? new SymbolicRecord([
-          ...entriesIn(action),
+          ...symbolicRecordEntries(action),
           ["body", new Followed(readNamedMember(action, "body"), updates.get(name))],
         ])
       : action;
   const allUpdating = (part: string): Value =>
     new SymbolicRecord(
-      entriesIn(readNamedMember(system, part)).map(([name, action]) => [name, updating(name, action)]),
+      symbolicRecordEntries(readNamedMember(system, part)).map(([name, action]) => [
+        name,
+        updating(name, action),
+      ]),
     );
   const joined = (part: string): Value =>
-    new SymbolicRecord([system, parts].flatMap((one) => entriesIn(readNamedMember(one, part))));
-  const own = asType(readNamedMember(system, "state"));
-  const added = recordType(entriesIn(readNamedMember(parts, "fields")));
+    new SymbolicRecord([system, parts].flatMap((one) => symbolicRecordEntries(readNamedMember(one, part))));
+  const own = requireHistoryFreeType(readNamedMember(system, "state"));
+  const added = recordType(symbolicRecordEntries(readNamedMember(parts, "fields")));
   if (hasVolatile(added))
     refuseToProve("history cannot be volatile, since forget would change it: reset it under after");
   // The model has runs at such a size, and a proof would find no state there.
@@ -77,7 +80,7 @@ export function addHistory(system: Value, history: Value): Value {
     readNamedMember(system, "init") ??
     SymbolicRecord.of({ parameters: SymbolicRecord.of({}), body: nativeFunction(() => undefined) });
   return SymbolicRecord.of({
-    ...Object.fromEntries(entriesIn(system)),
+    ...Object.fromEntries(symbolicRecordEntries(system)),
     state: joinedState(own.form as RecordForm, added.form as RecordForm),
     init: updating("init", init),
     actions: allUpdating("actions"),
@@ -101,20 +104,20 @@ function hasVolatile({ form }: SymbolicType): boolean {
 }
 
 /** A state as the model's own code sees it. */
-export const withoutHistory = (root: StatePart): StatePart => ({
+export const layoutWithoutHistory = (root: StateLayoutNode): StateLayoutNode => ({
   ...root,
   children: new Map([...root.children].filter(([name]) => !root.type.history.includes(name))),
 });
 
 /** Runs the update of the history.  @param own the state without it.  @throws Unprovable if it may write there */
-export function runHistoryUpdate(own: StatePart, store: Store, update: () => void): void {
+export function runHistoryUpdate(own: StateLayoutNode, store: SymbolicStore, update: () => void): void {
   const earlier = new Map(store.written);
-  const { hazards, watchpoints } = captureNotes(update);
+  const { hazards, watchpoints } = captureExecutionNotes(update);
   // To assume that history never overflows would leave out runs of the model.
-  execution.hazards.push(...hazards.map((one) => ({ ...one, overflows: undefined })));
-  execution.watchpoints.push(...watchpoints);
+  symbolicExecution.hazards.push(...hazards.map((one) => ({ ...one, overflows: undefined })));
+  symbolicExecution.watchpoints.push(...watchpoints);
   const wroteTo = (leaf: StateLeaf): boolean => store.written.get(leaf) !== earlier.get(leaf);
-  const requireKept = ({ leaf, generation, path, children }: StatePart): void => {
+  const requireKept = ({ leaf, generation, path, children }: StateLayoutNode): void => {
     const stray = [leaf, generation].find(wroteTo);
     if (stray !== undefined)
       throw new Unprovable(

@@ -6,21 +6,21 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
-import { symbolicPosition } from "../ado/branches.ts";
-import { THEOREMS } from "../ado/theorems.ts";
+import { symbolicAdoPosition } from "../ado/branches.ts";
+import { ADO_THEOREMS } from "../ado/theorems.ts";
 import { and } from "../logic/formulas.ts";
 import { FALSE, FunctionSymbol, freshConstant, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
-import type { Store } from "../state/store.ts";
-import { type Hazard, noHazardGoal, noHazardHypothesis } from "../values/execution.ts";
+import type { SymbolicStore } from "../state/store.ts";
+import { type ExecutionHazard, noHazardGoal, noHazardHypothesis } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { familyOverSpan } from "../values/segment.ts";
+import { segmentOverSpan } from "../values/segment.ts";
 import { isTruthy } from "../values/value.ts";
-import type { Claim, Claims, StateClaim, StepClaim } from "./claims.ts";
-import { disguiseState, isTranslationLimit } from "./disguise.ts";
-import { ClaimLayers, nameAfterStep, obligationName } from "./layers.ts";
-import { withoutOverflows } from "./overflows.ts";
-import type { CodeFormula, SymbolicStep, SymbolicSystem } from "./symbolic-system.ts";
+import type { ProofClaim, StateClaim, StepClaim, SystemClaims } from "./claims.ts";
+import { abstractStateWithSymbols, isTranslationLimit } from "./disguise.ts";
+import { ClaimDependencies, obligationName, primedClaimName } from "./layers.ts";
+import { assumeNoOverflow } from "./overflows.ts";
+import type { FormulaWithExecutionNotes, SymbolicStep, SymbolicSystem } from "./symbolic-system.ts";
 
 export interface Hypothesis {
   readonly name: string;
@@ -54,9 +54,9 @@ export interface Obligation {
   /** What the proof may assume besides the premise. A strategy may leave out any of these. */
   readonly hypotheses: readonly Hypothesis[];
   /** The hazards that it excludes, if that is its goal. */
-  readonly hazards: readonly Hazard[];
+  readonly hazards: readonly ExecutionHazard[];
   /** The formula that it is about. Each formula has two obligations: that it is defined, and that it is true. */
-  readonly formula: CodeFormula;
+  readonly formula: FormulaWithExecutionNotes;
   /** Whether the solver is not needed, since the goal is true by itself or a hypothesis. */
   readonly isEvident: boolean;
 }
@@ -64,7 +64,12 @@ export interface Obligation {
 type Setting = Pick<Obligation, "action" | "premise" | "hypotheses">;
 
 /** The obligations for a formula to be defined and true. */
-function obligationsFor(name: string, claim: string, formula: CodeFormula, setting: Setting): Obligation[] {
+function obligationsFor(
+  name: string,
+  claim: string,
+  formula: FormulaWithExecutionNotes,
+  setting: Setting,
+): Obligation[] {
   const { term, hazards } = formula;
   const defined = noHazardGoal(hazards);
   const hypotheses = [...setting.hypotheses, { name: claim, term: defined, isMinor: true }];
@@ -77,7 +82,11 @@ function obligationsFor(name: string, claim: string, formula: CodeFormula, setti
   });
 }
 
-const hypothesesOf = (claim: StateClaim, { term, hazards }: CodeFormula, name = claim.name): Hypothesis[] => [
+const hypothesesOf = (
+  claim: StateClaim,
+  { term, hazards }: FormulaWithExecutionNotes,
+  name = claim.name,
+): Hypothesis[] => [
   { name, claim, term, isCostly: claim.isCostly === true },
   { name, claim, term: noHazardHypothesis(hazards), isMinor: true },
 ];
@@ -86,32 +95,35 @@ const isNamed = ({ claim }: Hypothesis, names: readonly string[] = []): boolean 
   names.some((name) => name === claim?.name || name === claim?.owner);
 
 /** Translates a claim about a state. A theorem's hazards are only presumed: they come from its view, which has its own obligation. */
-function formulaOf(claim: StateClaim, state: Store): CodeFormula {
+function formulaOf(claim: StateClaim, state: SymbolicStore): FormulaWithExecutionNotes {
   const formula = claim.of(state);
   if (claim.kind !== "theorem") return formula;
   return { ...formula, hazards: [], presumed: [...(formula.presumed ?? []), ...formula.hazards] };
 }
 
 /** The formula of each claim about the state before a step, with the copy of that state that the claim has read. */
-type Before = ReadonlyMap<StateClaim, { readonly state: Store; readonly formula: CodeFormula }>;
+type Before = ReadonlyMap<
+  StateClaim,
+  { readonly state: SymbolicStore; readonly formula: FormulaWithExecutionNotes }
+>;
 
-export class Obligations {
+export class ObligationGenerator {
   readonly #system: SymbolicSystem;
-  readonly #claims: Claims;
-  readonly #layers: ClaimLayers;
+  readonly #claims: SystemClaims;
+  readonly #layers: ClaimDependencies;
   readonly #assumesInRange: boolean;
   #formulas: Before | undefined;
   readonly #steps = new Map<string | undefined, SymbolicStep>();
 
   constructor(
     system: SymbolicSystem,
-    claims: Claims,
+    claims: SystemClaims,
     { assumeInRange = false }: Pick<ProofScope, "assumeInRange"> = {},
   ) {
     this.#assumesInRange = assumeInRange;
     this.#system = system;
     this.#claims = claims;
-    this.#layers = new ClaimLayers(system.restsOn, [...claims.states, ...claims.steps]);
+    this.#layers = new ClaimDependencies(system.restsOn, [...claims.states, ...claims.steps]);
   }
 
   get #before(): Before {
@@ -143,12 +155,12 @@ export class Obligations {
   }
 
   /** The formula of each claim about the state before a step. */
-  get before(): [StateClaim, CodeFormula][] {
+  get before(): [StateClaim, FormulaWithExecutionNotes][] {
     return [...this.#before].map(([claim, { formula }]) => [claim, formula]);
   }
 
   /** By the names of their claims, the formulas that are taken to have no hazard in the state before a step. */
-  get assumed(): (readonly [string, CodeFormula])[] {
+  get assumed(): (readonly [string, FormulaWithExecutionNotes])[] {
     const views = this.#claims.steps.flatMap(({ name, ofState }) =>
       ofState ? [[name, ofState(this.#system.arbitrary)] as const] : [],
     );
@@ -200,7 +212,7 @@ export class Obligations {
     const step = this.step(action);
     const { term: isEnabled, after } = step;
     const { assumed, hazards } = this.#assumesInRange
-      ? withoutOverflows(step.hazards)
+      ? assumeNoOverflow(step.hazards)
       : { ...step, assumed: TRUE };
     const before = action === undefined ? undefined : arbitrary;
     const hypotheses = before ? this.hypotheses(implied) : [];
@@ -212,7 +224,7 @@ export class Obligations {
     const spare = before
       ? this.hypotheses([]).filter(({ claim }) => claim?.kind === "property" && implied.includes(claim))
       : [];
-    const demand = (claim: Claim, formula: CodeFormula): void => {
+    const demand = (claim: ProofClaim, formula: FormulaWithExecutionNotes): void => {
       const named = spare.filter((one) => isNamed(one, this.#layers.of(claim, action)));
       const name =
         action === undefined ? `the first states satisfy ${claim.name}` : obligationName(action, claim.name);
@@ -225,9 +237,13 @@ export class Obligations {
       const isUntouched = before !== undefined && this.before.some(([, old]) => old === formula);
       all.push(...own.map((one) => (isUntouched ? { ...one, isEvident: true } : one)));
     };
-    const assume = (claim: StateClaim, formula: CodeFormula, more: Partial<Hypothesis> = {}): void =>
+    const assume = (
+      claim: StateClaim,
+      formula: FormulaWithExecutionNotes,
+      more: Partial<Hypothesis> = {},
+    ): void =>
       void hypotheses.push(
-        ...hypothesesOf(claim, formula, nameAfterStep(claim.name)).map((one) => ({ ...one, ...more })),
+        ...hypothesesOf(claim, formula, primedClaimName(claim.name)).map((one) => ({ ...one, ...more })),
       );
     const demandOfStep = (claim: StepClaim): void => {
       const { ofState } = claim;
@@ -247,7 +263,11 @@ export class Obligations {
       // The proof of the implication has excluded the limits of the translation only for an arbitrary state. So a claim with such limits is
       // assumed in the form that it has there; see `disguise.ts`.
       const isOwnReading = follows && formula.hazards.some(isTranslationLimit);
-      assume(claim, isOwnReading ? claim.of(disguiseState(after)) : formula, follows ? { premises } : {});
+      assume(
+        claim,
+        isOwnReading ? claim.of(abstractStateWithSymbols(after)) : formula,
+        follows ? { premises } : {},
+      );
     };
 
     const [theorems, conjuncts] = [this.#ofKind("theorem"), this.#ofKind("conjunct")];
@@ -269,7 +289,7 @@ export class Obligations {
   }
 
   /** Marks the hypotheses that only some strategies give to the solver. */
-  #offeredTo(goal: Claim, hypotheses: readonly Hypothesis[], action?: string): Hypothesis[] {
+  #offeredTo(goal: ProofClaim, hypotheses: readonly Hypothesis[], action?: string): Hypothesis[] {
     const named = this.#layers.of(goal, action);
     const isProperty = this.properties.some((one) => one === goal);
     return hypotheses.map((one) => {
@@ -285,7 +305,7 @@ export class Obligations {
   }
 
   /** The formula of a claim after a step. If the step has changed nothing that the claim reads, it is the same object as before. */
-  #formulaAfter(claim: StateClaim, after: Store): CodeFormula {
+  #formulaAfter(claim: StateClaim, after: SymbolicStore): FormulaWithExecutionNotes {
     const { state, formula } = this.#before.get(claim)!;
     return state.agreesWith(after)
       ? formula
@@ -297,13 +317,13 @@ export class Obligations {
    * which may have other limits. So the result must exclude those limits too; see `disguise.ts`.
    */
   #translateAfterStep(
-    translate: (state: Store) => CodeFormula,
-    assumed: CodeFormula,
-    after: Store,
-  ): CodeFormula {
+    translate: (state: SymbolicStore) => FormulaWithExecutionNotes,
+    assumed: FormulaWithExecutionNotes,
+    after: SymbolicStore,
+  ): FormulaWithExecutionNotes {
     const formula = translate(after);
     if (this.#system.isFinite || !assumed.hazards.some(isTranslationLimit)) return formula;
-    const limits = translate(disguiseState(after)).hazards.filter(isTranslationLimit);
+    const limits = translate(abstractStateWithSymbols(after)).hazards.filter(isTranslationLimit);
     return { ...formula, hazards: [...formula.hazards, ...limits] };
   }
 
@@ -311,14 +331,14 @@ export class Obligations {
   ofAdo(): Obligation[] {
     if (this.#ofKind("theorem").length === 0) return [];
     const position = (name: string): SymbolicRecord =>
-      symbolicPosition([freshConstant(name, "Int"), freshConstant(name, "Int")]);
+      symbolicAdoPosition([freshConstant(name, "Int"), freshConstant(name, "Int")]);
     const any = SymbolicRecord.of({
       before: anyRounds(),
       after: anyRounds(),
       at: position("at"),
       commit: position("commit"),
     });
-    return Object.entries(THEOREMS).flatMap(([name, theorem]) => {
+    return Object.entries(ADO_THEOREMS).flatMap(([name, theorem]) => {
       const formula = this.#system.formula(() => isTruthy(this.#system.run(theorem, any)));
       return obligationsFor(`in the ADO, ${name}`, "", formula, {
         action: undefined,
@@ -336,13 +356,13 @@ function anyRounds(): SymbolicArray {
       keys.map(() => "Int"),
       sort,
     ).of(...keys);
-  const rounds = familyOverSpan({ low: ONE, high: freshConstant("rounds", "Int") }, (round) =>
+  const rounds = segmentOverSpan({ low: ONE, high: freshConstant("rounds", "Int") }, (round) =>
     SymbolicRecord.of({
       round,
       owner: of("owner", "Int", round),
-      parent: symbolicPosition([of("parent.round", "Int", round), of("parent.index", "Int", round)]),
+      parent: symbolicAdoPosition([of("parent.round", "Int", round), of("parent.index", "Int", round)]),
       methods: new SymbolicArray([
-        familyOverSpan({ low: ZERO, high: of("invoked", "Int", round) }, (i) =>
+        segmentOverSpan({ low: ZERO, high: of("invoked", "Int", round) }, (i) =>
           of("method", "Name", round, i),
         ),
       ]),

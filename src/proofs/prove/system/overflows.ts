@@ -1,18 +1,21 @@
 /** The assumption that no step overflows: gives a part of the state a value of the right kind that lies outside its type. */
 
 import { CapacityExceeded, OutOfRange } from "../../../modelling/schema/drafts/errors.ts";
-import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import { CellsPlace } from "../../../modelling/schema/types/array.ts";
+import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
+import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
-import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
 import { and } from "../logic/formulas.ts";
 import { type Term, TRUE } from "../logic/term.ts";
-import { type Hazard, mapHazard, noHazardHypothesis } from "../values/execution.ts";
+import { type ExecutionHazard, mapHazard, noHazardHypothesis } from "../values/execution.ts";
 
 /** That a step does not overflow, and its other hazards. Each of those still counts unless an overflow comes before it. */
-export function withoutOverflows(all: readonly Hazard[]): { assumed: Term; hazards: Hazard[] } {
+export function assumeNoOverflow(all: readonly ExecutionHazard[]): {
+  assumed: Term;
+  hazards: ExecutionHazard[];
+} {
   let assumed = TRUE;
-  const hazards: Hazard[] = [];
+  const hazards: ExecutionHazard[] = [];
   for (const one of all) {
     if (one.overflows !== undefined) assumed = and(assumed, noHazardHypothesis([one]));
     else hazards.push(mapHazard(one, (when) => and(assumed, when)));
@@ -26,11 +29,11 @@ export function isOverflow(root: RecordPlace<object, unknown>, error: unknown): 
     return false;
   const parts = error.path.match(/\[[^\]]*\]|\w+/g) ?? [""];
   if (error.value === null || error.value === undefined || !root.keys.includes(parts[0])) return false;
-  let type: AnyType | undefined = root;
+  let type: AnySchemaType | undefined = root;
   for (const part of parts) {
     if (type instanceof RecordPlace) type = type.fields.find(([name]) => name === part)?.[1];
-    else if (type instanceof RowsPlace || type instanceof CellsPlace)
-      type = part.startsWith("[") ? (type instanceof RowsPlace ? type.row : type.item) : undefined;
+    else if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace)
+      type = part.startsWith("[") ? (type instanceof NestedArrayPlace ? type.row : type.item) : undefined;
   }
   return type !== undefined;
 }

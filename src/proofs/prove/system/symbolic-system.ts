@@ -2,50 +2,50 @@
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import type { Model } from "../../../modelling/model/model.ts";
-import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
-import type { SymbolicBranches } from "../ado/branches.ts";
-import { itemsOf } from "../code/lists.ts";
+import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
+import type { SymbolicAdoBranches } from "../ado/branches.ts";
+import { symbolicItemsOf } from "../code/lists.ts";
 import { readNamedMember } from "../code/members.ts";
-import type { JavaScriptProgram } from "../code/program.ts";
-import { allEqual, and, atMost, not } from "../logic/formulas.ts";
-import { exists, simplifierUnder } from "../logic/quantifiers.ts";
+import type { SymbolicValueLifter } from "../code/program.ts";
+import { and, atMost, not, tuplesEqual } from "../logic/formulas.ts";
+import { exists, simplifierAssuming } from "../logic/quantifiers.ts";
 import { FALSE, freshConstant, literal, subterms, type Term, TRUE } from "../logic/term.ts";
-import { entriesIn } from "../state/constructors.ts";
+import { symbolicRecordEntries } from "../state/constructors.ts";
 import type { SymbolicDraft } from "../state/draft.ts";
 import { symbolicDraftOf } from "../state/drafts.ts";
-import { arbitraryTerms, layOutState, type StatePart } from "../state/layout.ts";
-import { Store } from "../state/store.ts";
-import { asStateType } from "../state/types.ts";
-import { call, callWith, SymbolicFunction } from "../values/callable.ts";
+import { arbitraryStateTerms, layOutState, type StateLayoutNode } from "../state/layout.ts";
+import { SymbolicStore } from "../state/store.ts";
+import { requireSymbolicType } from "../state/types.ts";
+import { callSymbolicFunction, callSymbolicWithThis, SymbolicFunction } from "../values/callable.ts";
 import {
-  captureNotes,
+  captureExecutionNotes,
+  type ExecutionHazard,
   type ExecutionNotes,
-  execute,
-  executeSafely,
-  execution,
-  type Hazard,
+  executeHazardFree,
+  executeSymbolically,
+  freezeEarlierAllocations,
   mapHazard,
   noteHazard,
   refuseToProve,
-  runWhere,
-  seal,
+  runUnderCondition,
+  symbolicExecution,
 } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
 import {
-  casesOf,
-  fixedText,
-  holdsForCase,
-  isExactly,
-  NEVER,
-  Opaque,
+  activeCaseSatisfies,
+  OpaqueValue,
+  requireConstantString,
+  snapshotDrafts,
   substituteInValue,
+  UNREACHABLE_VALUE,
+  unionCasesOf,
   type Value,
-  withDraftContents,
+  valueEqualsTerm,
 } from "../values/value.ts";
-import { chooseParameter, type GuardedValue } from "./domains.ts";
-import { codeOfAction, runHistoryUpdate, withoutHistory } from "./history.ts";
-import { openProgram } from "./vocabulary.ts";
+import { chooseSymbolicParameter, type GuardedValue } from "./domains.ts";
+import { actionBodyAndHistoryUpdate, layoutWithoutHistory, runHistoryUpdate } from "./history.ts";
+import { createSymbolicProgram } from "./vocabulary.ts";
 
 export interface SystemSize {
   /** The bounds that have one value. Any other stands for all numbers from its least. */
@@ -57,10 +57,10 @@ export interface SystemSize {
 }
 
 /** A formula, and what its code may do while it runs. */
-export interface CodeFormula extends ExecutionNotes {
+export interface FormulaWithExecutionNotes extends ExecutionNotes {
   readonly term: Term;
   /** Further hazards after which it means nothing, and that another obligation excludes. */
-  readonly presumed?: readonly Hazard[];
+  readonly presumed?: readonly ExecutionHazard[];
 }
 
 /** A parameter of a step. Its hazards and watchpoints come from choosing it, and in its value each draft is replaced by its contents. */
@@ -69,15 +69,15 @@ export interface SymbolicParameter extends GuardedValue, Pick<ExecutionNotes, "h
 }
 
 /** An arbitrary step of an action. Its term says that the action is enabled, and `after` is right only where that term holds. */
-export interface SymbolicStep extends CodeFormula {
-  readonly after: Store;
+export interface SymbolicStep extends FormulaWithExecutionNotes {
+  readonly after: SymbolicStore;
   /** The parameters that some state gets as far as choosing: nothing is chosen after a parameter without a value. */
   readonly parameters: readonly SymbolicParameter[];
 }
 
 /** The parts of a system that have named members. */
-export const PARTS = ["actions", "faults", "properties", "extraProperties", "invariant"] as const;
-export type PartName = (typeof PARTS)[number];
+export const SYSTEM_SECTIONS = ["actions", "faults", "properties", "extraProperties", "invariant"] as const;
+export type SystemSectionName = (typeof SYSTEM_SECTIONS)[number];
 
 const HOOKS = ["cost", "dead", "objects", "account"];
 
@@ -87,18 +87,18 @@ export class SymbolicSystem {
   /** The condition that each bound is at least its `min`. */
   readonly limits: Term;
   /** Its term says that the model is defined at these bounds. Its hazards must not happen within the {@link limits}. */
-  readonly setup: CodeFormula;
+  readonly setup: FormulaWithExecutionNotes;
   /** The conditions on the bounds under which `system` throws. A model says nothing about such bounds. */
-  readonly refusals: Hazard[] = [];
-  readonly root: StatePart;
+  readonly refusals: ExecutionHazard[] = [];
+  readonly root: StateLayoutNode;
   /** Any state of the model's types. */
-  readonly arbitrary = new Store(arbitraryTerms);
+  readonly arbitrary = new SymbolicStore(arbitraryStateTerms);
   /** The state before `init`. */
-  readonly fresh = new Store((leaf) => leaf.initial());
-  readonly branches: SymbolicBranches;
-  readonly #program: JavaScriptProgram;
+  readonly fresh = new SymbolicStore((leaf) => leaf.initial());
+  readonly branches: SymbolicAdoBranches;
+  readonly #program: SymbolicValueLifter;
   readonly #parts: SymbolicRecord;
-  readonly #rootOfModel: StatePart;
+  readonly #rootOfModel: StateLayoutNode;
 
   /** @throws Unprovable, as all its methods do */
   constructor(model: Model, { fixed, slots, hasFlags = false }: SystemSize) {
@@ -117,21 +117,24 @@ export class SymbolicSystem {
       declared.map(([name]) => [name, Object.hasOwn(fixed, name) ? literal(fixed[name]!) : anyBound(name)]),
     );
     this.limits = and(...declared.map(([name, { min }]) => atMost(literal(min), this.bounds.get(name)!)));
-    ({ program: this.#program, branches: this.branches } = openProgram());
-    const { result, ...notes } = execute(this.isFinite, () => {
+    ({ program: this.#program, branches: this.branches } = createSymbolicProgram());
+    const { result, ...notes } = executeSymbolically(this.isFinite, () => {
       const given = SymbolicArray.of([
         new SymbolicRecord(this.bounds),
-        new Opaque("the budgets of faults, which it does not limit"),
+        new OpaqueValue("the budgets of faults, which it does not limit"),
       ]);
-      const parts = callWith(this.valueOf(model.system), this.valueOf(model), given);
+      const parts = callSymbolicWithThis(this.valueOf(model.system), this.valueOf(model), given);
       if (!(parts instanceof SymbolicRecord)) refuseToProve(dependsOnBound("parts"));
-      for (const name of [...PARTS, "init"]) requirePlain(name, parts.get(name));
-      return { parts, root: layOutState(asStateType(parts.get("state")), { slots: slots ?? 0, hasFlags }) };
+      for (const name of [...SYSTEM_SECTIONS, "init"]) requirePlain(name, parts.get(name));
+      return {
+        parts,
+        root: layOutState(requireSymbolicType(parts.get("state")), { slots: slots ?? 0, hasFlags }),
+      };
     });
     [this.#parts, this.root] = [result.parts, result.root];
-    this.#rootOfModel = withoutHistory(this.root);
+    this.#rootOfModel = layoutWithoutHistory(this.root);
     let isBuilt = TRUE;
-    const hazards = [] as Hazard[];
+    const hazards = [] as ExecutionHazard[];
     for (const one of notes.hazards) {
       if (isRefusal(one)) {
         this.refusals.push(one);
@@ -141,7 +144,7 @@ export class SymbolicSystem {
     this.setup = { ...notes, term: and(this.limits, isBuilt), hazards };
   }
 
-  get namedTypes(): AnyType[] {
+  get namedTypes(): AnySchemaType[] {
     return this.#program.namedTypes;
   }
 
@@ -155,13 +158,13 @@ export class SymbolicSystem {
 
   /** Calls a real function on symbolic values. */
   run(code: unknown, ...given: readonly Value[]): Value {
-    return call(this.valueOf(code), ...given);
+    return callSymbolicFunction(this.valueOf(code), ...given);
   }
 
   /** The action, property or conjunct of that name, within these parts of the system. */
-  find(name: string, ...parts: readonly PartName[]): Value {
+  find(name: string, ...parts: readonly SystemSectionName[]): Value {
     const found = parts
-      .flatMap((part) => entriesIn(this.#parts.get(part)))
+      .flatMap((part) => symbolicRecordEntries(this.#parts.get(part)))
       .findLast(([other]) => other === name);
     return found === undefined
       ? refuseToProve(`the model has ${name} only at some bounds: fix them with --bound`)
@@ -169,22 +172,22 @@ export class SymbolicSystem {
   }
 
   /** The names in these parts of the system. */
-  names(...parts: readonly PartName[]): string[] {
-    return parts.flatMap((part) => entriesIn(this.#parts.get(part)).map(([name]) => name));
+  names(...parts: readonly SystemSectionName[]): string[] {
+    return parts.flatMap((part) => symbolicRecordEntries(this.#parts.get(part)).map(([name]) => name));
   }
 
   /** The budget that a fault declares. */
   budgetOf(fault: string): Value {
-    return executeSafely(this.isFinite, () => readNamedMember(this.find(fault, "faults"), "budget"));
+    return executeHazardFree(this.isFinite, () => readNamedMember(this.find(fault, "faults"), "budget"));
   }
 
   /** The functions that only searches and reports call, as far as the model has them at some size. */
   get hooks(): string[] {
-    return executeSafely(this.isFinite, () => {
+    return executeHazardFree(this.isFinite, () => {
       const steps = this.names("actions", "faults").map((name) => this.find(name, "actions", "faults"));
       // An action that is an instance of a class may inherit `tells`, so each action that is no plain object counts as having it.
       const tells = [this.#parts.get("init"), ...steps]
-        .flatMap(casesOf)
+        .flatMap(unionCasesOf)
         .some(({ value }) => (value instanceof SymbolicRecord ? value.get("tells") : value));
       return [...(tells ? ["tells"] : []), ...HOOKS.filter((name) => this.#parts.get(name))];
     });
@@ -192,30 +195,33 @@ export class SymbolicSystem {
 
   /** What each claim rests on, if it says so. */
   get restsOn(): Map<string, string[]> {
-    const namesIn = (list: Value): string[] => itemsOf(list).fixedItems().map(fixedText);
-    return executeSafely(
+    const namesIn = (list: Value): string[] => symbolicItemsOf(list).fixedItems().map(requireConstantString);
+    return executeHazardFree(
       this.isFinite,
-      () => new Map(entriesIn(this.#parts.get("restsOn")).map(([claim, list]) => [claim, namesIn(list)])),
+      () =>
+        new Map(
+          symbolicRecordEntries(this.#parts.get("restsOn")).map(([claim, list]) => [claim, namesIn(list)]),
+        ),
     );
   }
 
   /** The whole state. */
-  draft(store: Store): SymbolicDraft {
+  draft(store: SymbolicStore): SymbolicDraft {
     return symbolicDraftOf(this.root, store);
   }
 
   /** The state as conjuncts and the updates of history get it. */
-  draftWithHistory(store: Store): SymbolicDraft {
+  draftWithHistory(store: SymbolicStore): SymbolicDraft {
     return symbolicDraftOf({ ...this.root, unlisted: this.root.type.history }, store);
   }
 
   /** The state without its history, as actions and properties get it. */
-  draftOfModel(store: Store): SymbolicDraft {
+  draftOfModel(store: SymbolicStore): SymbolicDraft {
     return symbolicDraftOf(this.#rootOfModel, store);
   }
 
-  formula(code: () => Term): CodeFormula {
-    const { result, ...notes } = execute(this.isFinite, code);
+  formula(code: () => Term): FormulaWithExecutionNotes {
+    const { result, ...notes } = executeSymbolically(this.isFinite, code);
     return { term: result, ...notes };
   }
 
@@ -228,44 +234,50 @@ export class SymbolicSystem {
     const formula = this.formula(() => {
       if (action === undefined) return TRUE;
       const values: [string, Value][] = [];
-      const domains = entriesIn(readNamedMember(action, "parameters"));
-      const { body, update } = codeOfAction(action);
+      const domains = symbolicRecordEntries(readNamedMember(action, "parameters"));
+      const { body, update } = actionBodyAndHistoryUpdate(action);
       // A search reads an action's parameters and code only once. What a getter has made for them outlives the step, so it must not change.
-      seal();
+      freezeEarlierAllocations();
       for (const [parameter, domain] of domains) {
-        if (execution.path === FALSE) return FALSE;
+        if (symbolicExecution.path === FALSE) return FALSE;
         const {
           result: choice,
           hazards,
           watchpoints,
-        } = captureNotes(() => chooseParameter(domain, parameter, this.draftOfModel(after)));
-        execution.hazards.push(...hazards);
-        execution.path = and(execution.path, choice.when);
-        const value = captureNotes(() => runWhere(TRUE, () => withDraftContents(choice.value), NEVER)).result;
+        } = captureExecutionNotes(() => chooseSymbolicParameter(domain, parameter, this.draftOfModel(after)));
+        symbolicExecution.hazards.push(...hazards);
+        symbolicExecution.path = and(symbolicExecution.path, choice.when);
+        const value = captureExecutionNotes(() =>
+          runUnderCondition(TRUE, () => snapshotDrafts(choice.value), UNREACHABLE_VALUE),
+        ).result;
         parameters.push({ ...choice, name: parameter, value, hazards, watchpoints });
         // The next choice may share what `chosen` has made, so the body gets a copy that it cannot change.
         values.push([parameter, substituteInValue(choice.value, (term) => term)]);
-        if (hasFunction(choice.value)) execution.doubts.add("chosen function");
+        if (hasFunction(choice.value)) symbolicExecution.doubts.add("chosen function");
         // A function cannot be copied, so nobody may change what it closes over.
-        seal();
+        freezeEarlierAllocations();
       }
       // A search passes the same object of parameters for all choices, so the body must not change it.
       const given = chosenValues(values, (other) => this.#isParameterOf(body, other)).frozen();
       after.isWritable = true;
-      const answer = runWhere(TRUE, () => call(body, this.draftOfModel(after), given), NEVER);
+      const answer = runUnderCondition(
+        TRUE,
+        () => callSymbolicFunction(body, this.draftOfModel(after), given),
+        UNREACHABLE_VALUE,
+      );
       requireContract(answer, before, after);
       if (update !== undefined)
         runHistoryUpdate(this.#rootOfModel, after, () =>
-          runWhere(
-            not(isExactly(answer, FALSE)),
-            () => call(update, this.draftWithHistory(after), given),
-            NEVER,
+          runUnderCondition(
+            not(valueEqualsTerm(answer, FALSE)),
+            () => callSymbolicFunction(update, this.draftWithHistory(after), given),
+            UNREACHABLE_VALUE,
           ),
         );
       after.isWritable = false;
-      return and(execution.path, not(isExactly(answer, FALSE)));
+      return and(symbolicExecution.path, not(valueEqualsTerm(answer, FALSE)));
     });
-    after.simplify(simplifierUnder(formula.term));
+    after.simplify(simplifierAssuming(formula.term));
     return { ...formula, after, parameters };
   }
 
@@ -276,8 +288,8 @@ export class SymbolicSystem {
       .map((other) => this.find(other, "actions", "faults"))
       .some(
         (other) =>
-          keyOf(codeOfAction(other).body) === keyOf(body) &&
-          entriesIn(readNamedMember(other, "parameters")).some(([own]) => own === name),
+          keyOf(actionBodyAndHistoryUpdate(other).body) === keyOf(body) &&
+          symbolicRecordEntries(readNamedMember(other, "parameters")).some(([own]) => own === name),
       );
   }
 }
@@ -292,13 +304,13 @@ const dependsOnBound = (what: string): string =>
   `which ${what === "invariant" ? "conjuncts" : what} this model has depends on a bound: fix it with --bound`;
 
 function requirePlain(name: string, part: Value): void {
-  if (part instanceof Opaque)
+  if (part instanceof OpaqueValue)
     refuseToProve(`${name} is ${part.noun}: a proof needs a plain object that names each member`);
   if (part !== undefined && !(part instanceof SymbolicRecord)) refuseToProve(dependsOnBound(name));
 }
 
 /** Whether a hazard of `system` is the model's way to reject some bounds. Only an exact condition on the bounds may exclude any. */
-const isRefusal = ({ kind, when, surely }: Hazard): boolean =>
+const isRefusal = ({ kind, when, surely }: ExecutionHazard): boolean =>
   kind === "throws" &&
   when === surely &&
   subterms([when]).every(
@@ -319,7 +331,7 @@ function chosenValues(
 }
 
 const hasFunction = (value: Value): boolean =>
-  casesOf(value).some(({ value: one }) => {
+  unionCasesOf(value).some(({ value: one }) => {
     if (one instanceof SymbolicArray) return one.segments.some(({ item }) => hasFunction(item));
     return one instanceof SymbolicRecord
       ? one.names.some((name) => hasFunction(one.get(name)))
@@ -328,22 +340,22 @@ const hasFunction = (value: Value): boolean =>
 
 /** Whether a value is or lists an object of the model's own. */
 const hasOwnRecord = (value: Value): boolean =>
-  casesOf(value).some(({ value: one }) =>
+  unionCasesOf(value).some(({ value: one }) =>
     one instanceof SymbolicArray
       ? one.segments.some(({ item }) => hasOwnRecord(item))
-      : one instanceof Opaque || (one instanceof SymbolicRecord && !one.isStored),
+      : one instanceof OpaqueValue || (one instanceof SymbolicRecord && !one.isStored),
   );
 
 /** Notes the hazards of a body that a search would fail on: it changes the state and then returns `false`, or returns a function. */
-function requireContract(answer: Value, before: Store, after: Store): void {
-  const isFunction = holdsForCase(answer, (one) => literal(one instanceof SymbolicFunction));
+function requireContract(answer: Value, before: SymbolicStore, after: SymbolicStore): void {
+  const isFunction = activeCaseSatisfies(answer, (one) => literal(one instanceof SymbolicFunction));
   noteHazard("limit", isFunction, "the body returns a function, which nobody calls");
-  if (hasOwnRecord(answer)) execution.doubts.add("next state");
-  const isDisabled = isExactly(answer, FALSE);
+  if (hasOwnRecord(answer)) symbolicExecution.doubts.add("next state");
+  const isDisabled = valueEqualsTerm(answer, FALSE);
   for (const [leaf, { when, place }] of after.written) {
     if (leaf.isGeneration || and(when, isDisabled) === FALSE) continue;
-    const differs = exists(leaf.keys, not(allEqual(before.terms(leaf), after.terms(leaf))));
-    execution.place = place;
+    const differs = exists(leaf.keys, not(tuplesEqual(before.terms(leaf), after.terms(leaf))));
+    symbolicExecution.place = place;
     noteHazard(
       "throws",
       and(when, isDisabled, differs),

@@ -1,6 +1,6 @@
 /** The engine's own functions, for symbolic values: `system` with its words, and what bodies and properties import. */
 
-import { system, vocabulary } from "../../../modelling/model/vocabulary.ts";
+import { modelBuilderFunctions, system } from "../../../modelling/model/vocabulary.ts";
 import type { Domain } from "../../../modelling/schema/domain.ts";
 import { isBoundless } from "../../../modelling/schema/drafts/boundless.ts";
 import { equal as equalValues } from "../../../modelling/schema/equal.ts";
@@ -10,32 +10,37 @@ import * as schema from "../../../modelling/schema/schema.ts";
 import { forget } from "../../../modelling/schema/types/record.ts";
 import { branch } from "../../../specifications/ado/ado-r.ts";
 import { adoOptionsOf, adoSpecification, matchesBranch } from "../../../specifications/refine/refines-ado.ts";
-import { systemWithHistory } from "../../../specifications/refine/with-history.ts";
-import { SymbolicBranches } from "../ado/branches.ts";
-import { JavaScriptProgram } from "../code/program.ts";
+import { withHistoryVariables } from "../../../specifications/refine/with-history.ts";
+import { SymbolicAdoBranches } from "../ado/branches.ts";
+import { SymbolicValueLifter } from "../code/program.ts";
 import { FALSE, literal, ONE, Term } from "../logic/term.ts";
-import { CONSTRUCTORS, declaredType, entriesIn, optionIn } from "../state/constructors.ts";
+import {
+  readOptionOrDefault,
+  SYMBOLIC_TYPE_CONSTRUCTORS,
+  symbolicRecordEntries,
+  toSymbolicType,
+} from "../state/constructors.ts";
 import { SymbolicDraft } from "../state/draft.ts";
-import { asType, recordType } from "../state/types.ts";
+import { recordType, requireHistoryFreeType } from "../state/types.ts";
 import { builtInDeclarations, builtInFunctions } from "../values/built-in.ts";
-import { call, nativeFunction } from "../values/callable.ts";
-import { sameData, structurallyEqual } from "../values/equality.ts";
+import { callSymbolicFunction, nativeFunction } from "../values/callable.ts";
+import { equalAsJson, structurallyEqual } from "../values/equality.ts";
 import { refuseToProve } from "../values/execution.ts";
-import { UniqueObject } from "../values/journal.ts";
+import { UncopyableObject } from "../values/journal.ts";
 import { isIterableObject } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
 import {
   runBothBranches as either,
-  expectCases,
-  fixedText,
   isTruthy,
-  mapCases,
+  mapUnionCases,
+  narrowToExpectedCases,
+  requireConstantString,
   type Value,
 } from "../values/value.ts";
-import { chosenDomain, elementDomain, filterDomain } from "./domains.ts";
-import { addHistory } from "./history.ts";
+import { computedParameterDomain, elementParameterDomain, filterDomain } from "./domains.ts";
+import { addHistoryVariables } from "./history.ts";
 
-export class AdoSpecification extends UniqueObject {
+export class AdoSpecification extends UncopyableObject {
   readonly noun = "the specification of the ADO";
   readonly options: Value;
 
@@ -47,8 +52,9 @@ export class AdoSpecification extends UniqueObject {
 
 /** An object with a field for an option, if that is set. */
 function withOption(object: Value, options: Value, name: string): Value {
-  const value = optionIn(options, name);
-  const extended = () => mapCases(object, (one) => new SymbolicRecord([...entriesIn(one), [name, value]]));
+  const value = readOptionOrDefault(options, name);
+  const extended = () =>
+    mapUnionCases(object, (one) => new SymbolicRecord([...symbolicRecordEntries(one), [name, value]]));
   return either(isTruthy(value), extended, () => object);
 }
 
@@ -56,7 +62,7 @@ const property = (kind: string, fields: { readonly [name: string]: Value }): Sym
   SymbolicRecord.of({ kind: literal(kind), ...fields });
 
 const always = (parts: Value, test: Value, options?: Value): SymbolicRecord =>
-  property("always", { parts, isStable: optionIn(options, "isStable", FALSE), test });
+  property("always", { parts, isStable: readOptionOrDefault(options, "isStable", FALSE), test });
 
 /** Symbolic versions of the functions that declare a system. They make what the real ones do, as far as a proof reads it. */
 const WORDS = builtInDeclarations("system", {
@@ -68,14 +74,14 @@ const WORDS = builtInDeclarations("system", {
   fault: [
     "parameters callback options?",
     (parameters, body, options) =>
-      SymbolicRecord.of({ parameters, body, budget: optionIn(options, "budget", ONE) }),
+      SymbolicRecord.of({ parameters, body, budget: readOptionOrDefault(options, "budget", ONE) }),
   ],
   always: [
     "callback options?",
     (test, options) =>
       always(
         ONE,
-        nativeFunction((state) => call(test, state)),
+        nativeFunction((state) => callSymbolicFunction(test, state)),
         options,
       ),
   ],
@@ -83,7 +89,7 @@ const WORDS = builtInDeclarations("system", {
   refines: ["specification callback", (specification, view) => property("refines", { specification, view })],
   leadsTo: ["callback callback", (from, test) => property("leadsTo", { from, test })],
   where: ["type callback", filterDomain],
-  chosen: ["callback ...ignored", chosenDomain],
+  chosen: ["callback ...ignored", computedParameterDomain],
   ...Object.fromEntries(
     ["step", "atEnd", "sometimes", "eventually", "infinitelyOften", "stable"].map((kind) => [
       kind,
@@ -93,11 +99,12 @@ const WORDS = builtInDeclarations("system", {
 });
 
 function messageDomain(network: Value, type?: Value): Value {
-  const { form } = asType(network);
-  if (type === undefined || form.kind !== "record") return elementDomain(asType(network));
-  return elementDomain(
-    form.fields.get(fixedText(type)) ??
-      refuseToProve(`the network has no messages of type ${fixedText(type)}`),
+  const { form } = requireHistoryFreeType(network);
+  if (type === undefined || form.kind !== "record")
+    return elementParameterDomain(requireHistoryFreeType(network));
+  return elementParameterDomain(
+    form.fields.get(requireConstantString(type)) ??
+      refuseToProve(`the network has no messages of type ${requireConstantString(type)}`),
   );
 }
 
@@ -105,16 +112,21 @@ const DECLARING = builtInDeclarations("muchado", {
   system: [
     "types callback",
     (fields, parts) => {
-      const made = call(
+      const made = callSymbolicFunction(
         parts,
-        new SymbolicRecord(Object.keys(vocabulary).map((name) => [name, WORDS.get(name)!])).frozen(),
+        new SymbolicRecord(
+          Object.keys(modelBuilderFunctions).map((name) => [name, WORDS.get(name)!]),
+        ).frozen(),
       );
-      const state = recordType(entriesIn(fields));
-      return mapCases(made, (one) => new SymbolicRecord([["state", state], ...entriesIn(one)]));
+      const state = recordType(symbolicRecordEntries(fields));
+      return mapUnionCases(
+        made,
+        (one) => new SymbolicRecord([["state", state], ...symbolicRecordEntries(one)]),
+      );
     },
   ],
   received: ["type text?", messageDomain],
-  elementOf: ["type", (set) => elementDomain(asType(set))],
+  elementOf: ["type", (set) => elementParameterDomain(requireHistoryFreeType(set))],
   adoSpecification: ["options?", (options) => new AdoSpecification(options)],
 });
 
@@ -124,11 +136,15 @@ const EXPORTS = builtInFunctions("muchado", {
     (part, ...more) => {
       const [index, items] = more;
       const isIndex = index === part || (index instanceof Term && index.sort === "Int");
-      // `forEach` passes three arguments.
+      // `forEachInArray` passes three arguments.
       if (more.length > 0 && !(isIndex && isIterableObject(items)))
         refuseToProve("forget takes one record: call it once for each");
-      const drafts = expectCases(part, "a record of the state", (one) => one instanceof SymbolicDraft);
-      return mapCases(drafts, (one) => void (one as SymbolicDraft).forget());
+      const drafts = narrowToExpectedCases(
+        part,
+        "a record of the state",
+        (one) => one instanceof SymbolicDraft,
+      );
+      return mapUnionCases(drafts, (one) => void (one as SymbolicDraft).forget());
     },
   ],
   equal: ["value value", structurallyEqual],
@@ -147,20 +163,26 @@ const REAL: { readonly [name: string]: unknown } = {
 };
 
 /** A program in which the engine's functions have their symbolic forms. */
-export function openProgram(): { readonly program: JavaScriptProgram; readonly branches: SymbolicBranches } {
+export function createSymbolicProgram(): {
+  readonly program: SymbolicValueLifter;
+  readonly branches: SymbolicAdoBranches;
+} {
   const known = (real: object): Value => {
     const options = adoOptionsOf(real);
     if (options !== undefined) return new AdoSpecification(program.valueOf(options));
     const { within, isComputed } = ("loopSource" in real ? real : {}) as Partial<Domain<unknown>>;
-    if (within !== undefined && !isComputed) return elementDomain(asType(program.valueOf(within)));
-    return byReal.get(real) ?? declaredType(real, (inner) => program.valueOf(inner));
+    if (within !== undefined && !isComputed)
+      return elementParameterDomain(requireHistoryFreeType(program.valueOf(within)));
+    return byReal.get(real) ?? toSymbolicType(real, (inner) => program.valueOf(inner));
   };
-  const program = new JavaScriptProgram(known);
-  const branches = new SymbolicBranches(program);
+  const program = new SymbolicValueLifter(known);
+  const branches = new SymbolicAdoBranches(program);
   const byReal = new Map<unknown, Value>([
-    ...[...CONSTRUCTORS, ...DECLARING, ...EXPORTS].map(([name, value]) => [REAL[name], value] as const),
-    [systemWithHistory, nativeFunction(addHistory)],
-    [isSameData, nativeFunction(sameData)],
+    ...[...SYMBOLIC_TYPE_CONSTRUCTORS, ...DECLARING, ...EXPORTS].map(
+      ([name, value]) => [REAL[name], value] as const,
+    ),
+    [withHistoryVariables, nativeFunction(addHistoryVariables)],
+    [isSameData, nativeFunction(equalAsJson)],
     [branch, nativeFunction((rounds, at) => branches.at(rounds, at))],
     [matchesBranch, nativeFunction((rounds, held, replay) => branches.matches(rounds, held, replay))],
   ]);

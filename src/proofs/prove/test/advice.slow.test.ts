@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { prove } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { proofLines } from "../../../reports/runs/proof-text.ts";
-import { painter } from "../../../reports/text/paint.ts";
+import { proofReportLines } from "../../../reports/runs/proof-text.ts";
+import { createTerminalStyler } from "../../../reports/text/paint.ts";
 import { isLong } from "../../../test/fixtures/tiers.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { PLAIN_STRATEGY } from "../solver/strategies.ts";
-import { adviceFor } from "../stages/advice.ts";
-import { translate } from "../stages/all-sizes.ts";
-import { SmallSize } from "../stages/small-size.ts";
+import { unprovedObligationAdvice } from "../stages/advice.ts";
+import { translateModelForProof } from "../stages/all-sizes.ts";
+import { SmallInstanceInduction } from "../stages/small-size.ts";
 import type { Obligation } from "../system/obligations.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
@@ -18,7 +18,9 @@ import { OPTIONS, withQueries } from "./fixtures/solver.ts";
 /** The last obligation of the action `act`. */
 function lastOf(state: string, parts: string) {
   const instance = instantiate(modelFrom(sourceOf({ state, parts })));
-  const obligation = translate(instance.model, settingOf(instance)).obligations.ofStep("act", []).at(-1)!;
+  const obligation = translateModelForProof(instance.model, settingOf(instance))
+    .obligations.ofStep("act", [])
+    .at(-1)!;
   return { instance, obligation };
 }
 
@@ -35,7 +37,7 @@ describe("an open obligation", () => {
         grows: (s) => id.values().every((n) => !s.isUp.get(n) || id.values().some((m) => m > n && s.isUp.get(m)) && id.values().some((m) => m < n && s.isUp.get(m))),
       }`,
     );
-    const advice = await withQueries((queries) => adviceFor(obligation, [], queries));
+    const advice = await withQueries((queries) => unprovedObligationAdvice(obligation, [], queries));
     expect(advice).toEqual([
       expect.stringMatching(/^the solver instantiates grows most, \d+ times: .*restsOn/),
     ]);
@@ -44,7 +46,7 @@ describe("an open obligation", () => {
   test("gets no advice about conjuncts if it has no hypotheses", async () => {
     const { obligation } = lastOf(POINTERS, LOOK);
     const adviceWith = (hypotheses: typeof obligation.hypotheses) =>
-      withQueries((queries) => adviceFor({ ...obligation, hypotheses }, [], queries));
+      withQueries((queries) => unprovedObligationAdvice({ ...obligation, hypotheses }, [], queries));
     expect(await adviceWith(obligation.hypotheses)).toEqual([
       expect.stringMatching(/^the solver stops early/),
     ]);
@@ -74,7 +76,10 @@ describe("an open obligation", () => {
     );
     const lacking = await withQueries((queries) => {
       const setting = { ...settingOf(instance, queries), unlimited: [], maxSteps: Infinity };
-      return new SmallSize(instance, setting).missingHypotheses(obligation, PLAIN_STRATEGY.steps);
+      return new SmallInstanceInduction(instance, setting).missingHypotheses(
+        obligation,
+        PLAIN_STRATEGY.steps,
+      );
     });
     expect(lacking).toEqual(["b"]);
   });
@@ -93,9 +98,9 @@ test("a failed proof suggests a real defect, and bounds to check, if quorums bre
       invariant: { backed: (s) => s.leads.every((at) => isBacked(s, at)) }`,
   });
   const proof = await prove(modelFrom(source), OPTIONS);
-  const lines = proofLines({ bounds: { nodes: 2 } } as unknown as Run, proof, {
+  const lines = proofReportLines({ bounds: { nodes: 2 } } as unknown as Run, proof, {
     width: undefined,
-    paint: painter(false),
+    paint: createTerminalStyler(false),
   });
   expect(proof.verdict).toBe("not inductive");
   expect(lines).toContainEqual(expect.stringMatching(/it may be a real defect.*--bound nodes=(9|11) /));
@@ -118,6 +123,10 @@ test("the search for a bad first state ends where init has billions of choices",
       }),
     ),
   );
-  const size = new SmallSize(instance, { ...settingOf(instance), unlimited: [], maxSteps: Infinity });
+  const size = new SmallInstanceInduction(instance, {
+    ...settingOf(instance),
+    unlimited: [],
+    maxSteps: Infinity,
+  });
   expect(await size.refuteObligations([{ name: "init" } as Obligation], 0)).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { folder } from "../../../app/cli/test/fixtures/command.ts";
 import { freshConstant } from "../logic/term.ts";
-import { Queries } from "../solver/queries.ts";
+import { SolverQueryRunner } from "../solver/queries.ts";
 import { findSolver, type Solver } from "../solver/solver.ts";
 
 const STEPS = 1000;
@@ -16,7 +16,7 @@ const printed = (outcome: string, reason = "", steps = 3): string =>
 const printing = (text: string): Solver => ({ name: "z3 0", run: async () => text, close: async () => {} });
 
 async function ask(solver: Solver, memory = new Map<string, string>()) {
-  const queries = new Queries(solver, { threads: 1, memory, signal: new AbortController().signal });
+  const queries = new SolverQueryRunner(solver, { threads: 1, memory, signal: new AbortController().signal });
   const unknown = freshConstant("unknown", "Bool");
   const { outcome, values } = await queries.ask([unknown], { steps: STEPS }, [unknown]);
   return { outcome, values, remembered: [...memory.values()], hasLackedMemory: queries.hasLackedMemory };

@@ -7,10 +7,10 @@ import { loadCells, stateCellsOf } from "../check/cells.ts";
 import { RandomValues } from "../check/random-values.ts";
 import { interpretationAt } from "../check/translation.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
-import { type Datum, FiniteSet, Sequence, tupleKey } from "../logic/data.ts";
+import { type ConcreteDatum, ConcreteSequence, FiniteSet, tupleKey } from "../logic/data.ts";
 import { conjunctsOf } from "../logic/formulas.ts";
-import { theoryOf } from "../logic/sequences.ts";
-import { theoryFor } from "../logic/smt-lib.ts";
+import { sequenceTheoryOfTerm } from "../logic/sequences.ts";
+import { reachableSymbolsAndFacts } from "../logic/smt-lib.ts";
 import { freshVariable, type Sort, type Term } from "../logic/term.ts";
 import { AllSizesTranslation } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
@@ -63,16 +63,16 @@ function tuples<T>(domains: readonly (readonly T[])[]): T[][] {
   );
 }
 
-function universe(sort: Sort): Datum[] {
+function universe(sort: Sort): ConcreteDatum[] {
   if (sort === "Int") return NUMBERS;
   if (sort === "Bool") return [false, true];
   const masks = Array.from({ length: 16 }, (_, mask) => mask);
   if (sort === "Set")
     return masks.map((mask) => new FiniteSet([0, 1, 2, 3].filter((i) => (mask >> i) % 2 === 1)));
-  const items = tuples(theoryOf(freshVariable(sort)).sorts.map(universe));
+  const items = tuples(sequenceTheoryOfTerm(freshVariable(sort)).sorts.map(universe));
   return [0, 1, 2, 3]
-    .flatMap((length) => tuples(Array(length).fill(items) as Datum[][][]))
-    .map((one) => new Sequence(one));
+    .flatMap((length) => tuples(Array(length).fill(items) as ConcreteDatum[][][]))
+    .map((one) => new ConcreteSequence(one));
 }
 
 /** The values of its variables for which a fact is false. */
@@ -95,7 +95,9 @@ test("every kind of axiom is true on small universes, whichever range is longer"
       goal,
       ...hypotheses.map(({ term }) => term),
     ]);
-    const symbols = theoryFor(formulas, Infinity).symbols.filter(({ facts }) => facts.length > 0);
+    const symbols = reachableSymbolsAndFacts(formulas, Infinity).symbols.filter(
+      ({ facts }) => facts.length > 0,
+    );
     const kinds = symbols.flatMap(({ name, meaning }) => (meaning ? [name.split(" ")[0]] : []));
     expect([...new Set(kinds)].sort().join(" ")).toBe(KINDS);
     const facts = new Map(

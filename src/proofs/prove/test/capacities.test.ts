@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { AllSizesTranslation } from "../stages/all-sizes.ts";
-import { PlainInduction } from "../stages/plain-induction.ts";
+import { ConcreteInductionCheck } from "../stages/plain-induction.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -25,7 +25,7 @@ function brokenWith(capacity: string): string | undefined {
       [[], []],
     ],
   };
-  return new PlainInduction(instance, scope, unlimited).from(state, "ping")?.obligation;
+  return new ConcreteInductionCheck(instance, scope, unlimited).from(state, "ping")?.obligation;
 }
 
 test("a full channel is a counterexample only if the proof keeps its capacity", () => {

@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { literal, type Term } from "../logic/term.ts";
-import { execute, Unprovable } from "../values/execution.ts";
-import { floor, multiplyNumbers, negateNumber, numberValue, roundNumber } from "../values/numbers.ts";
+import { executeSymbolically, Unprovable } from "../values/execution.ts";
+import { floorNumber, multiplyNumbers, negateNumber, numberValue, roundNumber } from "../values/numbers.ts";
 import { checked } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
 
 /** `n * factor`, rounded down, up and to the nearest. */
 function rounded(n: number, factor: number): unknown[] {
-  const { result } = execute(false, () => {
+  const { result } = executeSymbolically(false, () => {
     const product = multiplyNumbers(literal(n), numberValue(factor));
-    return [floor(product), negateNumber(floor(negateNumber(product))), roundNumber(product)];
+    return [floorNumber(product), negateNumber(floorNumber(negateNumber(product))), roundNumber(product)];
   });
   return result.map((one) => (one as Term).literal);
 }

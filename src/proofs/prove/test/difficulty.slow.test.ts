@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { prove } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { AllSizesTranslation } from "../stages/all-sizes.ts";
-import { difficultyAdvice } from "../stages/difficulty.ts";
+import { solverDifficultyAdvice } from "../stages/difficulty.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -23,7 +23,7 @@ const blamed = (test: string, guard?: string) =>
     const instance = instantiate(modelWith(test, guard));
     const all = new AllSizesTranslation(instance.model, settingOf(instance, queries));
     await all.stateObligations();
-    const [line] = difficultyAdvice(all, all.open.find(({ name }) => name === "act keeps fine")!);
+    const [line] = solverDifficultyAdvice(all, all.open.find(({ name }) => name === "act keeps fine")!);
     return line?.split("`")[1];
   });
 

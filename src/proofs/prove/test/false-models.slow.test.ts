@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { folder } from "../../../app/cli/test/fixtures/command.ts";
-import { planModel } from "../../../app/runner/plan/plan-model.ts";
+import { planModelRun } from "../../../app/runner/plan/plan-model.ts";
 import { check, prove } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { AllSizesTranslation, translate } from "../stages/all-sizes.ts";
+import { AllSizesTranslation, translateModelForProof } from "../stages/all-sizes.ts";
 import { digestOfFormulas } from "../stages/digest.ts";
 import { checked, settingOf } from "./fixtures/checked.ts";
 import { FALSE_MODELS, sourceOf } from "./fixtures/false-models.ts";
@@ -223,8 +223,8 @@ test("a mutant's proof omits a fault whose budget the catalog sets to 0", () => 
   );
   const subject = { name: "mutant", model, pinned: { faults: { crash: 0 } } };
   const options = { bounds: {}, faults: {}, properties: [], reductions: [], proving: {} };
-  const { proof } = planModel(subject, options, (_, code) => code());
-  expect(translate(model, proof!).actions).toEqual(["stay"]);
+  const { proof } = planModelRun(subject, options, (_, code) => code());
+  expect(translateModelForProof(model, proof!).actions).toEqual(["stay"]);
 });
 
 test("a type with a replaced method is refused", () => {

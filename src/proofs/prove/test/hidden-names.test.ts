@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { reflect } from "../code/reflection.ts";
+import { reflectFunction } from "../code/reflection.ts";
 
 test.for([
   ["read = () => late; if (read) return read; let late;", true],
@@ -8,5 +8,5 @@ test.for([
   ["const other = (late) => late.late; let late; read = () => late; return read;", false],
 ] as const)("in `%s`, a function may read `late` before its declaration: %s", ([body, mayBeUnset]) => {
   const read = new Function(`let read; ${body}`)();
-  expect(reflect(read)!.mayBeUnset("late")).toBe(mayBeUnset);
+  expect(reflectFunction(read)!.mayBeUnset("late")).toBe(mayBeUnset);
 });

@@ -3,7 +3,7 @@ import { withInvariant } from "../../../../models/proofs/with-invariant.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { Model, System } from "../../../modelling/model/model.ts";
 import { findCircularReasoning } from "../check/circles.ts";
-import { translate } from "../stages/all-sizes.ts";
+import { translateModelForProof } from "../stages/all-sizes.ts";
 import type { Obligation } from "../system/obligations.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
@@ -25,7 +25,7 @@ function chainOf(
   implied: readonly string[] = [],
 ): Obligation[] {
   const layered: Model = { ...model, system: (bounds) => ({ ...model.system(bounds), restsOn }) };
-  const { obligations } = translate(layered, settingOf(instantiate(layered)));
+  const { obligations } = translateModelForProof(layered, settingOf(instantiate(layered)));
   return obligations.ofStep(
     action,
     obligations.derivable.filter(({ name }) => implied.includes(name)),

@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Literal } from "../logic/data.ts";
 import { and, atMost, equals, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
-import { exists, forall, simplifierUnder, substitution } from "../logic/quantifiers.ts";
-import { isIn } from "../logic/sizes.ts";
-import { writeQuery } from "../logic/smt-lib.ts";
+import { exists, forall, simplifierAssuming, substitution } from "../logic/quantifiers.ts";
+import { isInSpan } from "../logic/sizes.ts";
+import { buildSmtQuery } from "../logic/smt-lib.ts";
 import { modulo, plus, quotient, times } from "../logic/sums.ts";
 import { freshConstant, freshVariable, literal, type Term } from "../logic/term.ts";
 
@@ -23,7 +23,8 @@ const { formula } = fc.letrec<{ number: Pair<number>; formula: Pair<boolean> }>(
   const n = tie("number");
   const f = tie("formula");
   const which = fc.nat(2);
-  const inRange = (i: number): Term => isIn(VARIABLES[i]!, { low: literal(0), high: literal(RANGE.length) });
+  const inRange = (i: number): Term =>
+    isInSpan(VARIABLES[i]!, { low: literal(0), high: literal(RANGE.length) });
   return {
     number: fc.oneof(
       { maxDepth: 3, depthIdentifier: "term" },
@@ -117,7 +118,7 @@ test("simplifying by a premise keeps the meaning of a formula wherever the premi
     fc.property(formula, formula, values, (premise, one, numbers) => {
       fc.pre(premise.value(numbers));
       const both = ite(premise.term, one.term, not(one.term));
-      for (const term of [simplifyGiven(one.term, premise.term), simplifierUnder(premise.term)(both)])
+      for (const term of [simplifyGiven(one.term, premise.term), simplifierAssuming(premise.term)(both)])
         expect(at(term, numbers)).toBe(one.value(numbers));
     }),
     { numRuns: 1000 },
@@ -129,7 +130,7 @@ test.for([
   [true, "((a #b11101)\n (x true) (y #x0))"],
 ] as const)("a solver's values are read, with bit vectors or without: %s", ([mayUseBits, answer]) => {
   const watched = [freshConstant("a", "Int"), freshConstant("x", "Bool"), freshConstant("y", "Name")];
-  const query = writeQuery([equals(watched[2]!, literal("a) name"))], { mayUseBits }, watched);
+  const query = buildSmtQuery([equals(watched[2]!, literal("a) name"))], { mayUseBits }, watched);
   expect(query.read(answer)).toEqual([-3, true, "a) name"]);
   expect(query.text).not.toContain("a) name");
 });
@@ -137,7 +138,7 @@ test.for([
 test("a quantifier does not capture a field that is named like its variable", () => {
   const name = freshVariable("Name");
   const field = freshConstant("x0_0_Name", "Name");
-  const { text } = writeQuery([forall([name], equals(name, field))], {});
+  const { text } = buildSmtQuery([forall([name], equals(name, field))], {});
   expect(text).toContain("(forall ((x0_0_Name$1 ");
   expect(text).not.toContain("(declare-fun x0_0_Name$1 ");
 });

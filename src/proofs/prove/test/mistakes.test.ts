@@ -5,7 +5,7 @@ import { type Instance, instantiate } from "../../../modelling/model/instance.ts
 import { assumptionsAboutCode } from "../check/mistakes.ts";
 import { interpretationAt } from "../check/translation.ts";
 import { AllSizesTranslation } from "../stages/all-sizes.ts";
-import { unreadProperties } from "../stages/uncovered.ts";
+import { untranslatableProperties } from "../stages/uncovered.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
 import { Unprovable } from "../values/execution.ts";
 import { checked, settingOf } from "./fixtures/checked.ts";
@@ -246,6 +246,6 @@ test.for([
   ([condition, unread]) => {
     const instance = instanceWith(`actions: {}, properties: { seen: sometimes(() => ${condition}) }`);
     const scope = { ...settingOf(instance).scope, uncovered: ["seen"] };
-    expect(unreadProperties(instance.model, scope)).toEqual(unread);
+    expect(untranslatableProperties(instance.model, scope)).toEqual(unread);
   },
 );

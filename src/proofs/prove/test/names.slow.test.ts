@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { allEqual, and, equals, not } from "../logic/formulas.ts";
+import { and, equals, not, tuplesEqual } from "../logic/formulas.ts";
 import { exists } from "../logic/quantifiers.ts";
 import { freshConstant, freshVariable, literal, type Term } from "../logic/term.ts";
 import { PLAIN_STRATEGY } from "../solver/strategies.ts";
-import { execute } from "../values/execution.ts";
-import { concatenate } from "../values/texts.ts";
+import { executeSymbolically } from "../values/execution.ts";
+import { concatenateAsString } from "../values/texts.ts";
 import { withQueries } from "./fixtures/solver.ts";
 
 const [ours, theirs] = ["a", "b"].map((name) => [freshConstant(name, "Int"), freshConstant(name, "Int")]) as [
@@ -13,7 +13,8 @@ const [ours, theirs] = ["a", "b"].map((name) => [freshConstant(name, "Int"), fre
 ];
 
 const nameOf = ([first, second]: readonly Term[], between: string): Term =>
-  execute(false, () => concatenate([literal("u("), first, literal(between), second])).result as Term;
+  executeSymbolically(false, () => concatenateAsString([literal("u("), first, literal(between), second]))
+    .result as Term;
 
 const isImpossible = (condition: Term): Promise<boolean> =>
   withQueries(async (queries) => (await queries.ask([condition], PLAIN_STRATEGY)).outcome === "unsat");
@@ -26,14 +27,14 @@ test.for([
 ] as const)(
   "two numbers with %j between them are known to make different names: %s",
   async ([between, isKnown]) => {
-    const clash = and(equals(nameOf(ours, between), nameOf(theirs, between)), not(allEqual(ours, theirs)));
+    const clash = and(equals(nameOf(ours, between), nameOf(theirs, between)), not(tuplesEqual(ours, theirs)));
     expect(await isImpossible(clash)).toBe(isKnown);
   },
 );
 
 test("the numbers in a constant name are known", async () => {
   const isNamed = equals(nameOf(ours, "."), literal("u(12.-3"));
-  const isSame = allEqual(ours, [12, -3].map(literal));
+  const isSame = tuplesEqual(ours, [12, -3].map(literal));
   expect(await isImpossible(and(isNamed, not(isSame)))).toBe(true);
   expect(await isImpossible(and(isNamed, isSame))).toBe(false);
 });

@@ -3,8 +3,8 @@ import { atMost, lessThan } from "../logic/formulas.ts";
 import { plus } from "../logic/sums.ts";
 import { freshConstant, type Term, ZERO } from "../logic/term.ts";
 import { PLAIN_STRATEGY } from "../solver/strategies.ts";
-import { execute } from "../values/execution.ts";
-import { multiply } from "../values/numbers.ts";
+import { executeSymbolically } from "../values/execution.ts";
+import { multiplyTerms } from "../values/numbers.ts";
 import { withQueries } from "./fixtures/solver.ts";
 
 test("the solver knows that a product grows with either factor, unless the other is negative", () =>
@@ -14,8 +14,10 @@ test("the solver knows that a product grows with either factor, unless the other
       Term,
       Term,
     ];
-    for (const of of [(one: Term) => multiply(one, factor), (one: Term) => multiply(factor, one)]) {
-      const { result: fallsShort } = execute(false, () => lessThan(of(more), plus(of(less), factor)));
+    for (const of of [(one: Term) => multiplyTerms(one, factor), (one: Term) => multiplyTerms(factor, one)]) {
+      const { result: fallsShort } = executeSymbolically(false, () =>
+        lessThan(of(more), plus(of(less), factor)),
+      );
       const outcomeWith = async (sign: Term) =>
         (await queries.ask([lessThan(less, more), sign, fallsShort], PLAIN_STRATEGY)).outcome;
       expect(await outcomeWith(atMost(ZERO, factor))).toBe("unsat");

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { discharge } from "../solver/discharge.ts";
 import { QUICK_STRATEGIES } from "../solver/strategies.ts";
-import { translate } from "../stages/all-sizes.ts";
+import { translateModelForProof } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -13,7 +13,7 @@ async function isAgreed(state: string, conjuncts: string): Promise<boolean> {
   const parts = `actions: { stay: action({}, () => {}) }, invariant: { ${conjuncts} },
     properties: { agreed: always((s) => s.decided.size <= 1) }`;
   const instance = instantiate(modelFrom(sourceOf({ state: `decided: set(id), ${state}`, parts })));
-  const { obligations } = translate(instance.model, settingOf(instance));
+  const { obligations } = translateModelForProof(instance.model, settingOf(instance));
   const implication = obligations.ofImplication(obligations.properties[0]!).at(-1)!;
   return withQueries(async (queries) => (await discharge(implication, QUICK_STRATEGIES, queries)).isProved);
 }

@@ -10,20 +10,20 @@ import {
 } from "../../../specifications/ado/ado-r.ts";
 import { adoSpecification } from "../../../specifications/refine/refines-ado.ts";
 import {
-  answersAreTrue,
-  isSafe,
-  isTree,
-  isWellFormed,
-  keepsHistory,
+  areClientAnswersCorrect,
+  areCommitsAdopted,
+  areRoundsWellFormed,
+  isRoundTree,
+  preservesRoundHistory,
   pullsAreAllowed,
   pushesAreAllowed,
 } from "../ado/rules.ts";
-import { THEOREMS } from "../ado/theorems.ts";
+import { ADO_THEOREMS } from "../ado/theorems.ts";
 import { literal } from "../logic/term.ts";
-import { openProgram } from "../system/vocabulary.ts";
-import { call } from "../values/callable.ts";
+import { createSymbolicProgram } from "../system/vocabulary.ts";
+import { callSymbolicFunction } from "../values/callable.ts";
 import { structurallyEqual } from "../values/equality.ts";
-import { execute } from "../values/execution.ts";
+import { executeSymbolically } from "../values/execution.ts";
 import { isTruthy } from "../values/value.ts";
 
 const small = (min: number, max: number) => fc.integer({ min, max });
@@ -66,8 +66,8 @@ const options = fc.constantFrom({ leastPush: 0 as const }, { leastPush: 1 as con
 
 function isAllowed(before: AdoR, after: AdoR, given: { leastPush: 0 | 1 }): boolean {
   return (
-    isWellFormed(after) &&
-    keepsHistory(before, after) &&
+    areRoundsWellFormed(after) &&
+    preservesRoundHistory(before, after) &&
     pullsAreAllowed(before, after) &&
     pushesAreAllowed(before, after, given)
   );
@@ -96,7 +96,7 @@ test("a search accepts every answer that a proof accepts", () => {
     fc.property(reachable, position, small(0, 1), (rounds, at, error) => {
       const result = (positionExists(rounds, at) ? branch(rounds, at).length : 0) + error;
       const view = { rounds, answers: [{ at, result }] };
-      if (!answersAreTrue(view, given)) return;
+      if (!areClientAnswersCorrect(view, given)) return;
       accepted++;
       expect(adoSpecification(given).invariant!(view)).toBeUndefined();
     }),
@@ -108,8 +108,8 @@ test("a search accepts every answer that a proof accepts", () => {
 test("the ADO's theorems hold of rounds as plain data", () => {
   fc.assert(
     fc.property(step, position, position, ({ before, after }, at, commit) => {
-      expect(isTree(before) && isSafe(before)).toBe(true);
-      for (const [name, theorem] of Object.entries(THEOREMS))
+      expect(isRoundTree(before) && areCommitsAdopted(before)).toBe(true);
+      for (const [name, theorem] of Object.entries(ADO_THEOREMS))
         expect(theorem({ before, after, at, commit }), name).toBe(true);
     }),
     { numRuns: 1000 },
@@ -117,12 +117,12 @@ test("the ADO's theorems hold of rounds as plain data", () => {
 });
 
 test("the interpreter evaluates the ADO's isAllowed and branch exactly as JavaScript does", () => {
-  const { program } = openProgram();
+  const { program } = createSymbolicProgram();
   const interpreted = (code: unknown, ...given: unknown[]) =>
-    call(program.valueOf(code), ...given.map((one) => program.valueOf(one)));
+    callSymbolicFunction(program.valueOf(code), ...given.map((one) => program.valueOf(one)));
   fc.assert(
     fc.property(step, options, position, ({ before, after }, given, at) => {
-      const { hazards } = execute(true, () => {
+      const { hazards } = executeSymbolically(true, () => {
         expect(isTruthy(interpreted(isAllowed, before, after, given))).toBe(
           literal(isAllowed(before, after, given)),
         );

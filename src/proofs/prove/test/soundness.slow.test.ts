@@ -6,7 +6,7 @@ import { withInvariant } from "../../../../models/proofs/with-invariant.ts";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
 import { isLong, randomSeeds } from "../../../test/fixtures/tiers.ts";
 import { discharge } from "../solver/discharge.ts";
-import type { Queries } from "../solver/queries.ts";
+import type { SolverQueryRunner } from "../solver/queries.ts";
 import { QUICK_STRATEGIES } from "../solver/strategies.ts";
 import { AllSizesTranslation } from "../stages/all-sizes.ts";
 import { Unprovable } from "../values/execution.ts";
@@ -54,7 +54,7 @@ test("no random program is misread, and no false one is proved", { timeout: 0 },
   }),
 );
 
-async function isProved(instance: Instance, queries: Queries): Promise<boolean> {
+async function isProved(instance: Instance, queries: SolverQueryRunner): Promise<boolean> {
   try {
     const all = new AllSizesTranslation(instance.model, settingOf(instance, queries));
     await all.stateObligations();

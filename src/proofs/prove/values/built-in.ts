@@ -5,9 +5,16 @@
 
 import { TRUE } from "../logic/term.ts";
 import { SymbolicFunction } from "./callable.ts";
-import { execution, noteHazard, refuseToProve } from "./execution.ts";
+import { noteHazard, refuseToProve, symbolicExecution } from "./execution.ts";
 import { SymbolicArray } from "./list.ts";
-import { mapCases, NEVER, type SingleValue, SymbolicObject, Union, type Value } from "./value.ts";
+import {
+  GuardedUnion,
+  mapUnionCases,
+  type NonUnionValue,
+  SymbolicObject,
+  UNREACHABLE_VALUE,
+  type Value,
+} from "./value.ts";
 
 /**
  * Its parameters by their kinds, as in `"number value?"`. One with `?` is optional. A last one with `...` takes the further
@@ -70,19 +77,19 @@ export class BuiltInFunction extends SymbolicFunction {
       (kind, i) => kind.endsWith("?") && kind !== "value?" && isSometimesUndefined(given[i]),
     );
     if (at < 0) return this.#code(self, given);
-    return mapCases(given[at], (one) => this.#run(self, given.with(at, one)));
+    return mapUnionCases(given[at], (one) => this.#run(self, given.with(at, one)));
   }
 }
 
 const isSometimesUndefined = (value: Value): boolean =>
-  value instanceof Union && value.cases.some((one) => one.value === undefined);
+  value instanceof GuardedUnion && value.cases.some((one) => one.value === undefined);
 
 /** A callback that is no function is an error, even if there is no item to call it for. */
 function requireFunction(name: string, callback: Value): void {
-  mapCases(callback, (one) => {
+  mapUnionCases(callback, (one) => {
     if (!(one instanceof SymbolicObject && one.type === "function"))
       noteHazard("throws", TRUE, `${name} needs a function`);
-    return NEVER;
+    return UNREACHABLE_VALUE;
   });
 }
 
@@ -114,7 +121,7 @@ export function builtInDeclarations(
   class Declaration extends BuiltInFunction {
     override call(self: Value, given: SymbolicArray): Value {
       if (!exact.includes(this.name) || given.segments.length > this.arity)
-        execution.doubts.add("declaration");
+        symbolicExecution.doubts.add("declaration");
       return super.call(self, given);
     }
   }
@@ -124,18 +131,18 @@ export function builtInDeclarations(
 /** @param receive gives what the methods take as their first argument, or `undefined` for a value that does not have them */
 export function builtInMethods<Self>(
   owner: string,
-  receive: (self: SingleValue) => Self | undefined,
+  receive: (self: NonUnionValue) => Self | undefined,
   entries: BuiltInEntries<[Self]>,
 ): BuiltInTable {
   const made = Object.entries(entries).map(([name, [signature, code]]) => {
     const message = `a proof can only follow ${name} where it is called on ${owner}: write (x) => it.${name}(x)`;
     return new BuiltInFunction({ owner, name, signature }, (self, given) =>
-      mapCases(self, (one) => {
+      mapUnionCases(self, (one) => {
         const receiver = receive(one);
         if (receiver !== undefined) return code(receiver, ...given) as Value;
         if (one === self) refuseToProve(message);
         noteHazard("limit", TRUE, message, { isOfValues: true });
-        return NEVER;
+        return UNREACHABLE_VALUE;
       }),
     );
   });
@@ -143,9 +150,9 @@ export function builtInMethods<Self>(
 }
 
 /** For {@link builtInMethods} of a class. */
-export const receiverOfClass =
+export const instanceReceiverGuard =
   <Self>(kind: abstract new (...given: never[]) => Self) =>
-  (self: SingleValue): Self | undefined =>
+  (self: NonUnionValue): Self | undefined =>
     self instanceof kind ? self : undefined;
 
 /** The function of that name.  @throws Unprovable naming those that there are */

@@ -1,10 +1,18 @@
 /** Functions as symbolic values. */
 
 import { TRUE } from "../logic/term.ts";
-import { execution, noteBranch, noteHazard, refuseToProve } from "./execution.ts";
-import { UniqueObject } from "./journal.ts";
+import { noteBranch, noteHazard, refuseToProve, symbolicExecution } from "./execution.ts";
+import { UncopyableObject } from "./journal.ts";
 import { SymbolicArray } from "./list.ts";
-import { casesOf, mapCases, NEVER, nounOf, SymbolicObject, Union, type Value } from "./value.ts";
+import {
+  describeValueKind,
+  GuardedUnion,
+  mapUnionCases,
+  SymbolicObject,
+  UNREACHABLE_VALUE,
+  unionCasesOf,
+  type Value,
+} from "./value.ts";
 
 /** What is known of a function that the model has written. */
 export interface FunctionSource {
@@ -15,7 +23,7 @@ export interface FunctionSource {
   readonly length: number;
 }
 
-export abstract class SymbolicFunction extends UniqueObject {
+export abstract class SymbolicFunction extends UncopyableObject {
   readonly noun = "a function";
   override readonly type = "function";
   /** How many arguments it looks at. */
@@ -48,37 +56,37 @@ class Native extends SymbolicFunction {
 
 export const nativeFunction = (code: (...given: Value[]) => Value): SymbolicFunction => new Native(code);
 
-export function callWith(callee: Value, self: Value, given: SymbolicArray): Value {
-  const { place } = execution;
-  if (callee instanceof Union) noteChoiceOf(callee);
-  return mapCases(callee, (one) => {
-    execution.place = place;
+export function callSymbolicWithThis(callee: Value, self: Value, given: SymbolicArray): Value {
+  const { place } = symbolicExecution;
+  if (callee instanceof GuardedUnion) noteChoiceOf(callee);
+  return mapUnionCases(callee, (one) => {
+    symbolicExecution.place = place;
     if (one instanceof SymbolicObject && !(one instanceof SymbolicFunction) && one.type === "function")
       refuseToProve(`a proof cannot call ${one.noun}`);
     if (!(one instanceof SymbolicFunction)) {
-      noteHazard("throws", TRUE, `${nounOf(one)} is not a function`);
-      return NEVER;
+      noteHazard("throws", TRUE, `${describeValueKind(one)} is not a function`);
+      return UNREACHABLE_VALUE;
     }
     const result = one.call(self, given);
-    execution.place = place;
+    symbolicExecution.place = place;
     return result;
   });
 }
 
 /** An index can choose a function as a condition chooses a branch. */
-function noteChoiceOf(callee: Union): void {
-  const functions = casesOf(callee).filter(({ value }) => value instanceof SymbolicFunction);
+function noteChoiceOf(callee: GuardedUnion): void {
+  const functions = unionCasesOf(callee).filter(({ value }) => value instanceof SymbolicFunction);
   if (functions.length < 2) return;
   for (const [i, { when }] of functions.entries())
     noteBranch(`function ${i + 1} of ${functions.length} is called`, () => when);
 }
 
-export const call = (callee: Value, ...given: readonly Value[]): Value =>
-  callWith(callee, undefined, SymbolicArray.of(given));
+export const callSymbolicFunction = (callee: Value, ...given: readonly Value[]): Value =>
+  callSymbolicWithThis(callee, undefined, SymbolicArray.of(given));
 
 /** Whether a value may be a function of the model whose source passes a test. */
-export const mayHaveSource = (value: Value, test: (source: FunctionSource) => boolean): boolean =>
-  casesOf(value).some(
+export const mayBeFunctionMatching = (value: Value, test: (source: FunctionSource) => boolean): boolean =>
+  unionCasesOf(value).some(
     (one) =>
       one.value instanceof SymbolicFunction && one.value.source !== undefined && test(one.value.source),
   );

@@ -2,32 +2,38 @@
 
 import { and, not, simplifyGiven } from "../logic/formulas.ts";
 import { FALSE, freshVariable, type Term, TRUE } from "../logic/term.ts";
-import { Compound } from "./compound.ts";
-import { along, currentBirth, execution, pathSince } from "./execution.ts";
-import { type Holdable, Journal, MutableCell, Shared } from "./journal.ts";
-import { renamed, reverseSegment, type Segment, variablesOf } from "./segment.ts";
+import { SymbolicCompound } from "./compound.ts";
+import {
+  currentAllocationPoint,
+  pathConditionSince,
+  runWithPathCondition,
+  symbolicExecution,
+} from "./execution.ts";
+import { LoopEffectJournal, MutableCell, type PromotableLocation, Shared } from "./journal.ts";
+import { type ArraySegment, binderVariablesOf, reverseSegment, withFreshBinders } from "./segment.ts";
 import type { Value } from "./value.ts";
 
 /** Stands for a position in the reads and writes of an array. */
-export const POSITION = freshVariable("Int");
+export const ARRAY_INDEX_VARIABLE = freshVariable("Int");
 
 /** What a loop has collected binds the loop's own variables, which must not capture those of the condition. */
-export const guardSegments = (segments: readonly Segment[], condition: Term): Segment[] =>
+export const addConditionToSegments = (segments: readonly ArraySegment[], condition: Term): ArraySegment[] =>
   segments.map((segment) => ({
-    ...(condition.mentions(variablesOf(segment)) ? renamed(segment) : segment),
+    ...(condition.mentions(binderVariablesOf(segment)) ? withFreshBinders(segment) : segment),
     when: and(condition, segment.when),
   }));
 
 /** The start or the end of an array, where a loop can collect items without reading it. */
-export interface ArrayEnd {
-  readonly list: Holdable;
+export interface ArrayAppendTarget {
+  readonly list: PromotableLocation;
   /** Adds the items one after another, so at the start the last comes first. */
-  append(segments: readonly Segment[]): void;
+  append(segments: readonly ArraySegment[]): void;
 }
 
-const backwards = (segments: readonly Segment[]): Segment[] => segments.toReversed().map(reverseSegment);
+const backwards = (segments: readonly ArraySegment[]): ArraySegment[] =>
+  segments.toReversed().map(reverseSegment);
 
-export abstract class ChangingItems extends Compound implements Holdable {
+export abstract class MutableArrayItems extends SymbolicCompound implements PromotableLocation {
   readonly address = [];
   /** The target of those who read or change its length. */
   readonly extent = {};
@@ -35,51 +41,51 @@ export abstract class ChangingItems extends Compound implements Holdable {
   source: (() => readonly unknown[]) | undefined;
   /** The items at some positions, until it changes. */
   protected readonly known = new Map<Term, Value>();
-  #own: readonly Segment[];
+  #own: readonly ArraySegment[];
   /** The variable that has its items during a loop. */
   #holder: MutableCell | undefined;
-  #ends: { readonly first: ArrayEnd; readonly last: ArrayEnd } | undefined;
+  #ends: { readonly first: ArrayAppendTarget; readonly last: ArrayAppendTarget } | undefined;
 
-  constructor(segments: readonly Segment[], isStored = false) {
+  constructor(segments: readonly ArraySegment[], isStored = false) {
     super(isStored);
     this.#own = segments.filter(({ when }) => when !== FALSE);
   }
 
-  protected abstract copyWith(segments: readonly Segment[]): ChangingItems;
+  protected abstract copyWith(segments: readonly ArraySegment[]): MutableArrayItems;
 
   /** Also those that the path excludes. No loop hears of this read. */
-  protected get all(): readonly Segment[] {
+  protected get all(): readonly ArraySegment[] {
     this.noteUse();
-    return this.#holder === undefined ? this.#own : (this.#holder.value as ChangingItems).#own;
+    return this.#holder === undefined ? this.#own : (this.#holder.value as MutableArrayItems).#own;
   }
 
   /** The segments for watchpoints, whose reading must not count as a use. An array that a loop holds shows none. */
-  get segmentsWithoutUse(): readonly Segment[] {
+  get segmentsWithoutUse(): readonly ArraySegment[] {
     return this.#holder === undefined ? this.#own : [];
   }
 
   /** The journal of the loop around the current line, if the array is older than that loop and no variable holds it. */
-  get journal(): Journal | undefined {
-    return this.#holder === undefined ? Journal.around(this.birth) : undefined;
+  get journal(): LoopEffectJournal | undefined {
+    return this.#holder === undefined ? LoopEffectJournal.around(this.birth) : undefined;
   }
 
   /** The segments that the current path allows. */
-  get segments(): readonly Segment[] {
+  get segments(): readonly ArraySegment[] {
     return this.readAt(TRUE);
   }
 
-  /** {@link segments}, for code that only uses the items at each {@link POSITION} that passes a test. */
-  protected readAt(test: Term): readonly Segment[] {
+  /** {@link segments}, for code that only uses the items at each {@link ARRAY_INDEX_VARIABLE} that passes a test. */
+  protected readAt(test: Term): readonly ArraySegment[] {
     this.journal?.noteRead(this, test);
     return this.all
-      .map((segment) => ({ ...segment, when: simplifyGiven(segment.when, execution.path) }))
+      .map((segment) => ({ ...segment, when: simplifyGiven(segment.when, symbolicExecution.path) }))
       .filter(({ when }) => when !== FALSE);
   }
 
   /** One of these values changes whenever its items do. */
   get version(): readonly unknown[] {
     const pushed = [this.#ends?.first, this.#ends?.last].map(
-      (end) => end && Journal.current?.pushes.get(end),
+      (end) => end && LoopEffectJournal.current?.pushes.get(end),
     );
     return this.source?.() ?? [this.all, ...pushed];
   }
@@ -88,25 +94,25 @@ export abstract class ChangingItems extends Compound implements Holdable {
     return this.version.some((one, i) => one !== version[i]);
   }
 
-  append(segments: readonly Segment[]): void {
+  append(segments: readonly ArraySegment[]): void {
     this.#add("last", segments);
   }
 
-  prepend(segments: readonly Segment[]): void {
+  prepend(segments: readonly ArraySegment[]): void {
     this.#add("first", backwards(segments));
   }
 
-  #add(side: "first" | "last", segments: readonly Segment[]): void {
+  #add(side: "first" | "last", segments: readonly ArraySegment[]): void {
     if (!this.mayChange()) return;
     const { journal } = this;
-    const path = pathSince(this.birth);
-    const extended = (added: readonly Segment[]): Segment[] =>
+    const path = pathConditionSince(this.birth);
+    const extended = (added: readonly ArraySegment[]): ArraySegment[] =>
       side === "last" ? [...this.all, ...added] : [...backwards(added), ...this.all];
     this.known.clear();
     if (this.#holder !== undefined) this.#holder.assign(this.copyWith(extended(segments)));
-    else if (journal === undefined) this.#own = extended(guardSegments(segments, path));
+    else if (journal === undefined) this.#own = extended(addConditionToSegments(segments, path));
     else {
-      const endAt = (one: typeof side): ArrayEnd => ({
+      const endAt = (one: typeof side): ArrayAppendTarget => ({
         list: this,
         append: (added) => this.#add(one, added),
       });
@@ -114,37 +120,41 @@ export abstract class ChangingItems extends Compound implements Holdable {
       const end = this.#ends[side];
       journal.pushes.set(end, [
         ...(journal.pushes.get(end) ?? []),
-        ...guardSegments(segments, execution.path),
+        ...addConditionToSegments(segments, symbolicExecution.path),
       ]);
     }
   }
 
   /** Replaces all items. */
-  overwrite(other: ChangingItems): void {
+  overwrite(other: MutableArrayItems): void {
     if (this.mayChange()) this.#become(other);
   }
 
-  #become({ segments }: ChangingItems): void {
+  #become({ segments }: MutableArrayItems): void {
     const { journal } = this;
-    const path = pathSince(this.birth);
+    const path = pathConditionSince(this.birth);
     if (journal !== undefined) throw new Shared(journal, this);
     this.known.clear();
     if (this.#holder !== undefined) this.#holder.assign(this.copyWith(segments));
-    else this.#own = [...guardSegments(segments, path), ...guardSegments(this.#own, not(path))];
+    else
+      this.#own = [
+        ...addConditionToSegments(segments, path),
+        ...addConditionToSegments(this.#own, not(path)),
+      ];
   }
 
   /**
    * Changes some items in place. The caller tells the {@link journal}.
    * @param change gets the items, and the condition under which they are to change.  @returns a function that undoes it
    */
-  patch(change: (segments: readonly Segment[], when: Term) => readonly Segment[]): () => void {
+  patch(change: (segments: readonly ArraySegment[], when: Term) => readonly ArraySegment[]): () => void {
     const old = this.#own;
-    const changed = (when: Term): readonly Segment[] => change(this.readAt(FALSE), when);
+    const changed = (when: Term): readonly ArraySegment[] => change(this.readAt(FALSE), when);
     if (this.mayChange()) {
-      const path = pathSince(this.birth);
+      const path = pathConditionSince(this.birth);
       this.known.clear();
       if (this.#holder !== undefined) this.#holder.assign(this.copyWith(changed(TRUE)));
-      else this.#own = along(this.birth.path, () => changed(path));
+      else this.#own = runWithPathCondition(this.birth.path, () => changed(path));
     }
     return () => {
       this.#own = old;
@@ -152,7 +162,11 @@ export abstract class ChangingItems extends Compound implements Holdable {
   }
 
   hold<T>(code: () => T): T {
-    const holder = new MutableCell(this.copyWith(this.segments), currentBirth(), () => void this.mayChange());
+    const holder = new MutableCell(
+      this.copyWith(this.segments),
+      currentAllocationPoint(),
+      () => void this.mayChange(),
+    );
     this.#holder = holder;
     let result: T;
     try {
@@ -160,7 +174,7 @@ export abstract class ChangingItems extends Compound implements Holdable {
     } finally {
       this.#holder = undefined;
     }
-    this.#become(holder.value as ChangingItems);
+    this.#become(holder.value as MutableArrayItems);
     return result;
   }
 }

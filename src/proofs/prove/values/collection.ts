@@ -5,12 +5,12 @@ import type { Term } from "../logic/term.ts";
 import type { IterableObject, SymbolicArray } from "./list.ts";
 import { SymbolicObject } from "./value.ts";
 
-export class Collection extends SymbolicObject implements IterableObject {
+export class SymbolicCollection extends SymbolicObject implements IterableObject {
   readonly noun: string;
   readonly form: "set" | "bag" | "list";
   readonly #items: SymbolicArray;
 
-  constructor(form: Collection["form"], items: SymbolicArray) {
+  constructor(form: SymbolicCollection["form"], items: SymbolicArray) {
     super();
     this.noun = `a ${form}`;
     this.form = form;
@@ -25,11 +25,11 @@ export class Collection extends SymbolicObject implements IterableObject {
     return this.#items;
   }
 
-  override merged(condition: Term, other: this): Collection {
-    return new Collection(this.form, this.#items.merged(condition, other.#items));
+  override merged(condition: Term, other: this): SymbolicCollection {
+    return new SymbolicCollection(this.form, this.#items.merged(condition, other.#items));
   }
 
-  override replaced(replace: Substitution): Collection {
-    return new Collection(this.form, this.#items.replaced(replace));
+  override replaced(replace: Substitution): SymbolicCollection {
+    return new SymbolicCollection(this.form, this.#items.replaced(replace));
   }
 }

@@ -1,17 +1,23 @@
 /** What objects and arrays have in common: a merge copies them, although the real one is the same object under another name. */
 
 import { TRUE } from "../logic/term.ts";
-import { type Birth, currentBirth, execution, noteHazard, refuseToProve } from "./execution.ts";
-import { Journal } from "./journal.ts";
+import {
+  type AllocationPoint,
+  currentAllocationPoint,
+  noteHazard,
+  refuseToProve,
+  symbolicExecution,
+} from "./execution.ts";
+import { LoopEffectJournal } from "./journal.ts";
 import { SymbolicObject } from "./value.ts";
 
 /** Of those that may be the same real object, one may change, and from then on the others cannot be used. */
-export abstract class Compound extends SymbolicObject {
+export abstract class SymbolicCompound extends SymbolicObject {
   /** Whether it comes from the state, where equal values are one object. */
   readonly isStored: boolean;
-  protected readonly birth: Birth = currentBirth();
+  protected readonly birth: AllocationPoint = currentAllocationPoint();
   /** The values that may be the same object as this one, which is among them. They all share this array. */
-  #aliases: Compound[] | undefined;
+  #aliases: SymbolicCompound[] | undefined;
   #isFrozen = false;
   #isStale = false;
   #isCopied = false;
@@ -24,7 +30,7 @@ export abstract class Compound extends SymbolicObject {
   }
 
   /** Forbids changes to it and to `others`. */
-  frozen(...others: readonly Compound[]): this {
+  frozen(...others: readonly SymbolicCompound[]): this {
     for (const one of [this, ...others]) {
       for (const alias of one.#aliases ?? [one]) {
         alias.#isFrozen = true;
@@ -37,16 +43,17 @@ export abstract class Compound extends SymbolicObject {
   /** `Object.freeze`.  @throws Unprovable if some change would not notice it */
   frozenByModel(): this {
     this.noteUse();
-    const isOlderThanLoop = (one: Compound): boolean => Journal.around(one.birth) !== undefined;
+    const isOlderThanLoop = (one: SymbolicCompound): boolean =>
+      LoopEffectJournal.around(one.birth) !== undefined;
     if (!this.#isFrozen && !this.isStored && (this.#aliases ?? [this]).some(isOlderThanLoop))
       refuseToProve(`a proof cannot freeze ${this.noun} within a loop unless that has made it`);
     return this.frozen();
   }
 
   /** Notes that it stands for one of two others. */
-  protected chosenFrom(one: Compound, other: Compound): this {
-    const isFixed = (some: Compound): boolean =>
-      some.#isFrozen || some.isStored || some.birth.time < execution.start;
+  protected chosenFrom(one: SymbolicCompound, other: SymbolicCompound): this {
+    const isFixed = (some: SymbolicCompound): boolean =>
+      some.#isFrozen || some.isStored || some.birth.time < symbolicExecution.start;
     if (isFixed(one) || isFixed(other)) return this.frozen(one, other);
     const [fewer, more] = [one, other]
       .map((some) => some.#aliases ?? [some])
@@ -62,7 +69,7 @@ export abstract class Compound extends SymbolicObject {
   /** @throws Unprovable if it may lack a change */
   protected noteUse(): void {
     if (this.#isStale) this.#refuseChange();
-    this.#isReadInLoop ||= Journal.around(this.birth) !== undefined;
+    this.#isReadInLoop ||= LoopEffectJournal.around(this.birth) !== undefined;
   }
 
   /** Notes that its contents were taken, as the state does to store it. */
@@ -77,9 +84,11 @@ export abstract class Compound extends SymbolicObject {
       return false;
     }
     if (this.#isFrozen || this.#isStale) this.#refuseChange();
-    if ((this.#aliases ?? [this]).some((alias) => alias.#isCopied)) execution.doubts.add("lost change");
+    if ((this.#aliases ?? [this]).some((alias) => alias.#isCopied))
+      symbolicExecution.doubts.add("lost change");
     for (const alias of this.#aliases ?? []) {
-      if (alias !== this && alias.#isReadInLoop && Journal.current !== undefined) this.#refuseChange();
+      if (alias !== this && alias.#isReadInLoop && LoopEffectJournal.current !== undefined)
+        this.#refuseChange();
       alias.#isStale = alias !== this;
       alias.#aliases = undefined;
     }

@@ -1,35 +1,35 @@
 /** Equality of symbolic values: by identity, as `===` has it, and by contents. */
 
-import { allEqual, and, equals, implies, not, or } from "../logic/formulas.ts";
+import { and, equals, implies, not, or, tuplesEqual } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
-import { isIn, isSetMember } from "../logic/sizes.ts";
+import { isInSpan, isSetMember } from "../logic/sizes.ts";
 import { FALSE, freshVariable, literal, Term, TRUE, ZERO } from "../logic/term.ts";
 import { SymbolicFunction } from "./callable.ts";
-import { Collection } from "./collection.ts";
-import { Compound } from "./compound.ts";
+import { SymbolicCollection } from "./collection.ts";
+import { SymbolicCompound } from "./compound.ts";
 import { noteOperands } from "./concrete.ts";
-import { dataOf } from "./data.ts";
-import { execution, refuseToProve } from "./execution.ts";
+import { symbolicJsonCopy } from "./data.ts";
+import { refuseToProve, symbolicExecution } from "./execution.ts";
 import { SymbolicArray } from "./list.ts";
-import { PrintedData } from "./printed.ts";
+import { SymbolicStringifiedValue } from "./printed.ts";
 import { SymbolicRecord } from "./record.ts";
-import { allItems, commonShapeOf, type SequenceShape } from "./shapes.ts";
+import { allItemsSatisfy, commonShapeOf, type SequenceShape } from "./shapes.ts";
 import {
-  casesOf,
-  holdsForCase,
-  nounOf,
-  Opaque,
-  type SingleValue,
+  activeCaseSatisfies,
+  describeValueKind,
+  javaScriptTypeOf,
+  type NonUnionValue,
+  OpaqueValue,
   SymbolicObject,
+  snapshotDrafts,
   termsOfValue,
-  typeOf,
+  unionCasesOf,
   type Value,
   valueKindOf,
-  withDraftContents,
 } from "./value.ts";
 
-const pairwise = (a: Value, b: Value, test: (a: SingleValue, b: SingleValue) => Term): Term =>
-  holdsForCase(a, (one) => holdsForCase(b, (other) => test(one, other)));
+const pairwise = (a: Value, b: Value, test: (a: NonUnionValue, b: NonUnionValue) => Term): Term =>
+  activeCaseSatisfies(a, (one) => activeCaseSatisfies(b, (other) => test(one, other)));
 
 /** `a === b` */
 export function strictEquals(a: Value, b: Value): Term {
@@ -42,10 +42,10 @@ export function strictEquals(a: Value, b: Value): Term {
       refuseToProve(
         "a proof cannot tell whether two states are the same object: compare them with equal(a, b)",
       );
-    if (mayMeanContents(one, other)) execution.doubts.add("identity");
+    if (mayMeanContents(one, other)) symbolicExecution.doubts.add("identity");
     if (isObject(one) && isObject(other) && one.isRow && one.kind === other.kind)
-      execution.doubts.add("same row");
-    if (!(one instanceof Compound && other instanceof Compound) || one === other)
+      symbolicExecution.doubts.add("same row");
+    if (!(one instanceof SymbolicCompound && other instanceof SymbolicCompound) || one === other)
       return sameSimple(one, other);
     if (one instanceof SymbolicArray !== other instanceof SymbolicArray) return FALSE;
     if (one.isStored && other.isStored) return sameContents(one, other, AS_OBJECTS);
@@ -56,10 +56,12 @@ export function strictEquals(a: Value, b: Value): Term {
 }
 
 /** Of the parts of a state, only the records of one array are surely compared for which they are, as in `peer !== me`. */
-function mayMeanContents(a: SingleValue, b: SingleValue): boolean {
+function mayMeanContents(a: NonUnionValue, b: NonUnionValue): boolean {
   if (!isObject(a) || !isObject(b)) return false;
   if (a.isDraft || b.isDraft) return !(a.isRow && !a.isInInnerArray && a.kind === b.kind);
-  return [a, b].some((one) => one instanceof Opaque) && [a, b].some((one) => one instanceof Compound);
+  return (
+    [a, b].some((one) => one instanceof OpaqueValue) && [a, b].some((one) => one instanceof SymbolicCompound)
+  );
 }
 
 /** Compares contents. It `isLenient` if a field that is `undefined` counts as absent. */
@@ -74,55 +76,61 @@ const AS_OBJECTS: Comparing = { isLenient: false, isOfObjects: true };
 
 /** `equal(a, b)` */
 export function structurallyEqual(a: Value, b: Value): Term {
-  const [ours, theirs] = [withDraftContents(a), withDraftContents(b)];
+  const [ours, theirs] = [snapshotDrafts(a), snapshotDrafts(b)];
   noteOperands([ours, theirs], { isWhole: true });
   return same(ours, theirs, STRICTLY);
 }
 
 /** `isSameData(a, b)` */
-export function sameData(a: Value, b: Value): Term {
-  const data = (value: Value): Value => dataOf(value, { keepsStored: true });
-  return sameViews(data(a), data(b));
+export function equalAsJson(a: Value, b: Value): Term {
+  const data = (value: Value): Value => symbolicJsonCopy(value, { keepsStored: true });
+  return jsonCopiesEqual(data(a), data(b));
 }
 
-/** {@link sameData} for results of `dataOf`. */
-export const sameViews = (a: Value, b: Value): Term => same(a, b, { isLenient: true });
+/** {@link equalAsJson} for results of `symbolicJsonCopy`. */
+export const jsonCopiesEqual = (a: Value, b: Value): Term => same(a, b, { isLenient: true });
 
 const same = (a: Value, b: Value, how: Comparing): Term =>
   pairwise(a, b, (one, other) => sameContents(one, other, how));
 
 /** Whether different values stand for it, or it for different ones. */
-const isVague = (one: SingleValue): boolean =>
+const isVague = (one: NonUnionValue): boolean =>
   one instanceof SymbolicObject &&
   !one.isExact &&
-  (one instanceof Opaque ||
+  (one instanceof OpaqueValue ||
     (one instanceof SymbolicFunction && one.source === undefined) ||
     ["string", "number"].includes(one.type));
 
-function sameSimple(a: SingleValue, b: SingleValue): Term {
-  if (a instanceof PrintedData && b instanceof PrintedData && a.separator === b.separator)
+function sameSimple(a: NonUnionValue, b: NonUnionValue): Term {
+  if (
+    a instanceof SymbolicStringifiedValue &&
+    b instanceof SymbolicStringifiedValue &&
+    a.separator === b.separator
+  )
     return sameTexts(a, b);
-  const isAlike = a !== null && b !== null && typeOf(a) === typeOf(b);
+  const isAlike = a !== null && b !== null && javaScriptTypeOf(a) === javaScriptTypeOf(b);
   if (isAlike && (isVague(a) || isVague(b)))
-    refuseToProve(`a proof cannot compare ${nounOf(isVague(a) ? a : b)} for equality`);
+    refuseToProve(`a proof cannot compare ${describeValueKind(isVague(a) ? a : b)} for equality`);
   if (a === b) return TRUE;
   if (valueKindOf(a) !== valueKindOf(b)) return FALSE;
-  return a instanceof Term ? equals(a, b as Term) : allEqual(termsOfValue(a), termsOfValue(b));
+  return a instanceof Term ? equals(a, b as Term) : tuplesEqual(termsOfValue(a), termsOfValue(b));
 }
 
-function sameTexts(a: PrintedData, b: PrintedData): Term {
-  if (a.separator === undefined) execution.listings.push(execution.place);
+function sameTexts(a: SymbolicStringifiedValue, b: SymbolicStringifiedValue): Term {
+  if (a.separator === undefined) symbolicExecution.listings.push(symbolicExecution.place);
   const areSame = same(a.data, b.data, AS_OBJECTS);
   // A small size only suggests states, so it may miss those with ambiguous texts.
-  return (a.isFaithful && b.isFaithful) || execution.isFinite ? areSame : or(areSame, equals(a.term, b.term));
+  return (a.isFaithful && b.isFaithful) || symbolicExecution.isFinite
+    ? areSame
+    : or(areSame, equals(a.term, b.term));
 }
 
-const isIterable = (one: SingleValue): one is SymbolicArray | Collection =>
-  one instanceof SymbolicArray || one instanceof Collection;
-const isObject = (one: SingleValue): one is SymbolicObject =>
+const isIterable = (one: NonUnionValue): one is SymbolicArray | SymbolicCollection =>
+  one instanceof SymbolicArray || one instanceof SymbolicCollection;
+const isObject = (one: NonUnionValue): one is SymbolicObject =>
   one instanceof SymbolicObject && one.type === "object";
 
-function sameContents(a: SingleValue, b: SingleValue, how: Comparing): Term {
+function sameContents(a: NonUnionValue, b: NonUnionValue, how: Comparing): Term {
   if (!isObject(a) || !isObject(b)) return sameSimple(a, b);
   const stray = [a, b].find((one) => !(one instanceof SymbolicRecord || isIterable(one)));
   if (stray !== undefined) refuseToProve(`a proof cannot compare the contents of ${stray.noun}`);
@@ -133,22 +141,26 @@ function sameContents(a: SingleValue, b: SingleValue, how: Comparing): Term {
   if (how.isOfObjects) {
     if (a.kind !== b.kind)
       refuseToProve("these records have their fields in different orders: compare them with equal(a, b)");
-    execution.listings.push(execution.place);
+    symbolicExecution.listings.push(symbolicExecution.place);
   }
   return and(...names.map((name) => same(a.get(name), b.get(name), how)));
 }
 
 /** Whether a set or a bag is somewhere within a value. */
 const hasUnordered = (value: Value): boolean =>
-  casesOf(value).some(({ value: one }) => {
-    if (one instanceof Collection) return one.form !== "list" || hasUnordered(one.items());
+  unionCasesOf(value).some(({ value: one }) => {
+    if (one instanceof SymbolicCollection) return one.form !== "list" || hasUnordered(one.items());
     if (one instanceof SymbolicArray) return one.segments.some(({ item }) => hasUnordered(item));
     return one instanceof SymbolicRecord && one.entries().some(([, field]) => hasUnordered(field));
   });
 
 /** Order matters unless one side is a set or a bag. */
-function sameElements(a: SymbolicArray | Collection, b: SymbolicArray | Collection, how: Comparing): Term {
-  const forms = [a, b].map((one) => (one instanceof Collection ? one.form : "list"));
+function sameElements(
+  a: SymbolicArray | SymbolicCollection,
+  b: SymbolicArray | SymbolicCollection,
+  how: Comparing,
+): Term {
+  const forms = [a, b].map((one) => (one instanceof SymbolicCollection ? one.form : "list"));
   const [ours, theirs] = [a.items(), b.items()];
   if (forms.every((form) => form === "list")) return sameItems(ours, theirs, how);
   if ([ours, theirs].some(hasUnordered))
@@ -156,7 +168,7 @@ function sameElements(a: SymbolicArray | Collection, b: SymbolicArray | Collecti
       "a proof cannot match the elements of a set with sets, which equal arrays in any order: use values() of those",
     );
   const isWithin = (some: SymbolicArray, all: SymbolicArray): Term =>
-    allItems(some, (one) => not(allItems(all, (other) => not(same(one, other, how)))));
+    allItemsSatisfy(some, (one) => not(allItemsSatisfy(all, (other) => not(same(one, other, how)))));
   if (forms.every((form) => form === "set")) return and(isWithin(ours, theirs), isWithin(theirs, ours));
   const isAsLong = equals(ours.length, theirs.length);
   if (forms.includes("set"))
@@ -165,7 +177,7 @@ function sameElements(a: SymbolicArray | Collection, b: SymbolicArray | Collecti
     list.only((other) => same(item, other, how)).length;
   return and(
     isAsLong,
-    allItems(ours, (item) => equals(copies(ours, item), copies(theirs, item))),
+    allItemsSatisfy(ours, (item) => equals(copies(ours, item), copies(theirs, item))),
   );
 }
 
@@ -184,12 +196,12 @@ function sameItems(a: SymbolicArray, b: SymbolicArray, how: Comparing): Term {
   if (one?.sort === "Set" && other?.sort === "Set")
     return forall([position], equals(isSetMember(position, one), isSetMember(position, other)));
   const shape = commonShapeOf([a, b]) as SequenceShape;
-  if (how.isOfObjects && shape.key.includes("{")) execution.listings.push(execution.place);
+  if (how.isOfObjects && shape.key.includes("{")) symbolicExecution.listings.push(symbolicExecution.place);
   // Terms of sequences are equal by congruence, where items would need an induction.
   if (shape.isCanonical && [...ours, ...theirs].some(({ whole }) => whole?.sort === shape.theory.sort))
     return shape.theory.isSame(shape.flatten(a)[0]!, shape.flatten(b)[0]!);
   return and(
     equals(a.length, b.length),
-    forall([position], implies(isIn(position, { low: ZERO, high: a.length }), sameAt(position))),
+    forall([position], implies(isInSpan(position, { low: ZERO, high: a.length }), sameAt(position))),
   );
 }

@@ -5,8 +5,8 @@
 
 import { and, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
 import type { SymbolicLoop } from "../logic/loop.ts";
-import { INEXACT_MESSAGE, InexactNumber } from "../logic/sums.ts";
-import { FALSE, type FunctionSymbol, type Term, type TermValues, TRUE, ZERO } from "../logic/term.ts";
+import { InexactNumber, UNSAFE_INTEGER_MESSAGE } from "../logic/sums.ts";
+import { FALSE, type FunctionSymbol, type Term, type TermEvaluator, TRUE, ZERO } from "../logic/term.ts";
 
 /** A piece of code. */
 export interface CodeLocation {
@@ -22,7 +22,7 @@ export interface CodeLocation {
   text?(): string;
 }
 
-export const NOWHERE: CodeLocation = {
+export const NO_CODE_LOCATION: CodeLocation = {
   key: "",
   range: () => "",
   isOfModel: () => false,
@@ -30,7 +30,7 @@ export const NOWHERE: CodeLocation = {
 };
 
 /** A message that begins with its place. */
-export const messageAt = (place: CodeLocation, message: string): string =>
+export const messageWithLocation = (place: CodeLocation, message: string): string =>
   [place.locate(), message].filter(Boolean).join(": ");
 
 /** Code outside the subset that can be proved. The message begins with its place. */
@@ -39,7 +39,7 @@ export class Unprovable extends Error {
   readonly hasPlace: boolean;
 
   constructor(place: CodeLocation, message: string) {
-    super(messageAt(place, message));
+    super(messageWithLocation(place, message));
     this.hasPlace = this.message !== message;
   }
 }
@@ -48,7 +48,7 @@ export class Unprovable extends Error {
  * Something that must never happen: the code `throws`, a list has no `room`, or the code passes a `limit` of this translation.
  * Values mean nothing after a hazard, so a proof must exclude each of them.
  */
-export interface Hazard {
+export interface ExecutionHazard {
   readonly kind: "throws" | "room" | "limit";
   /** The exact condition under which it happens. After a loop, the solver knows nothing of this term. */
   readonly happens: Term;
@@ -67,7 +67,7 @@ export interface Hazard {
 }
 
 /** The same hazard, with `change` of each of its conditions. */
-export const mapHazard = (one: Hazard, change: (condition: Term) => Term): Hazard => ({
+export const mapHazard = (one: ExecutionHazard, change: (condition: Term) => Term): ExecutionHazard => ({
   ...one,
   happens: change(one.happens),
   when: change(one.when),
@@ -75,22 +75,23 @@ export const mapHazard = (one: Hazard, change: (condition: Term) => Term): Hazar
 });
 
 /** That no hazard happens, as a goal. */
-export const noHazardGoal = (hazards: readonly Hazard[]): Term => not(or(...hazards.map(({ when }) => when)));
+export const noHazardGoal = (hazards: readonly ExecutionHazard[]): Term =>
+  not(or(...hazards.map(({ when }) => when)));
 
 /** What follows if no hazard happens, as a hypothesis. */
-export const noHazardHypothesis = (hazards: readonly Hazard[]): Term =>
+export const noHazardHypothesis = (hazards: readonly ExecutionHazard[]): Term =>
   not(or(...hazards.map(({ surely }) => surely)));
 
 /**
  * A note that tells the check of the translation which way the code goes in a state, and with which values. No obligation depends on a
  * watchpoint.
  */
-export type Watchpoint =
+export type TranslationWatchpoint =
   | BranchWatchpoint
   | OperandsWatchpoint
   | UnwatchedOperations
   | LoopWatchpoints
-  | WorkExtent;
+  | WorkSizeWatchpoint;
 
 /** One side of a condition, a threshold or a truth value that is used as data, one number of iterations, or an error. */
 export interface BranchWatchpoint {
@@ -110,7 +111,7 @@ export interface OperandsWatchpoint {
   /** Whether they are the contents that `equal` compares. */
   readonly isWhole: boolean;
   /** The operands in one concrete state, as plain data. */
-  valuesIn(world: TermValues): unknown[];
+  valuesIn(world: TermEvaluator): unknown[];
 }
 
 /** Operations that the formulas follow without telling their operands. */
@@ -124,11 +125,11 @@ export interface LoopWatchpoints {
   readonly kind: "loop";
   readonly when: Term;
   readonly loop: SymbolicLoop;
-  readonly watchpoints: readonly Watchpoint[];
+  readonly watchpoints: readonly TranslationWatchpoint[];
 }
 
 /** A number that measures how long the real code takes for a type or an array. The check leaves out states in which it exceeds `most`. */
-export interface WorkExtent {
+export interface WorkSizeWatchpoint {
   readonly kind: "extent";
   readonly amount: Term;
   readonly most: number;
@@ -139,7 +140,7 @@ export interface WorkExtent {
 let clock = 0;
 
 /** When and where something mutable was made. */
-export interface Birth {
+export interface AllocationPoint {
   readonly time: number;
   readonly path: Term;
 }
@@ -177,8 +178,8 @@ export interface SolverDifficulty {
 
 /** What an execution leaves besides its result. */
 export interface ExecutionNotes {
-  readonly hazards: readonly Hazard[];
-  readonly watchpoints: readonly Watchpoint[];
+  readonly hazards: readonly ExecutionHazard[];
+  readonly watchpoints: readonly TranslationWatchpoint[];
   /** The numbers that the code has mentioned, and its arrays of several. */
   readonly constants: ReadonlySet<number | readonly number[]>;
   /** The first few functions that it has entered. */
@@ -191,8 +192,8 @@ export interface ExecutionNotes {
 }
 
 const noNotes = () => ({
-  hazards: [] as Hazard[],
-  watchpoints: [] as Watchpoint[],
+  hazards: [] as ExecutionHazard[],
+  watchpoints: [] as TranslationWatchpoint[],
   constants: new Set<number | readonly number[]>(),
   entered: [] as CodeLocation[],
   listings: [] as CodeLocation[],
@@ -203,9 +204,9 @@ const noNotes = () => ({
   scanned: new Set<Term>(),
 });
 
-export const execution = {
+export const symbolicExecution = {
   path: TRUE,
-  place: NOWHERE,
+  place: NO_CODE_LOCATION,
   /** What was made before this time lies outside the state, and cannot change. */
   start: 0,
   /** Whether all bounds are fixed and small, so that formulas need no quantifiers. */
@@ -213,82 +214,89 @@ export const execution = {
   ...noNotes(),
 };
 
-export const currentBirth = (): Birth => ({ time: ++clock, path: execution.path });
+export const currentAllocationPoint = (): AllocationPoint => ({
+  time: ++clock,
+  path: symbolicExecution.path,
+});
 
 /** Runs a body, a property or another entry into the code of a model. */
-export function execute<T>(isSmall: boolean, code: () => T): { readonly result: T } & ExecutionNotes {
-  const before = { ...execution };
-  Object.assign(execution, { path: TRUE, start: ++clock, isFinite: isSmall }, noNotes());
+export function executeSymbolically<T>(
+  isSmall: boolean,
+  code: () => T,
+): { readonly result: T } & ExecutionNotes {
+  const before = { ...symbolicExecution };
+  Object.assign(symbolicExecution, { path: TRUE, start: ++clock, isFinite: isSmall }, noNotes());
   try {
     const result = code();
-    const { hazards, watchpoints, constants, entered, listings, doubts, absences, difficulties } = execution;
+    const { hazards, watchpoints, constants, entered, listings, doubts, absences, difficulties } =
+      symbolicExecution;
     return { result, hazards, watchpoints, constants, entered, listings, doubts, absences, difficulties };
   } catch (error) {
-    if (error instanceof InexactNumber) refuseToProve(INEXACT_MESSAGE);
+    if (error instanceof InexactNumber) refuseToProve(UNSAFE_INTEGER_MESSAGE);
     if (error instanceof RangeError && error.message.includes("call stack"))
       refuseToProve("a proof cannot follow an object that contains itself, or code that nests this deeply");
     throw error;
   } finally {
-    Object.assign(execution, before);
+    Object.assign(symbolicExecution, before);
   }
 }
 
 /** Runs code that belongs to no obligation, such as the getter of a budget.  @throws Unprovable if it may fail */
-export function executeSafely<T>(isSmall: boolean, code: () => T): T {
-  const { result, hazards } = execute(isSmall, code);
+export function executeHazardFree<T>(isSmall: boolean, code: () => T): T {
+  const { result, hazards } = executeSymbolically(isSmall, code);
   if (hazards.length > 0) throw new Unprovable(hazards[0]!.place, hazards[0]!.message);
   return result;
 }
 
 /** From here on, all that the code has made so far counts as outside the state. */
-export function seal(): void {
-  execution.start = ++clock;
+export function freezeEarlierAllocations(): void {
+  symbolicExecution.start = ++clock;
 }
 
 /** Runs `code`, which may change nothing that was made before it. */
-export function runSealed<T>(code: () => T): T {
-  const { start } = execution;
-  seal();
+export function runWithEarlierObjectsFrozen<T>(code: () => T): T {
+  const { start } = symbolicExecution;
+  freezeEarlierAllocations();
   try {
     return code();
   } finally {
-    execution.start = start;
+    symbolicExecution.start = start;
   }
 }
 
 /** Runs `code`, and returns its hazards and watchpoints instead of noting them. */
-export function captureNotes<T>(
+export function captureExecutionNotes<T>(
   code: () => T,
 ): { readonly result: T } & Pick<ExecutionNotes, "hazards" | "watchpoints"> {
   const outer = {
-    hazards: execution.hazards,
-    watchpoints: execution.watchpoints,
-    scanned: execution.scanned,
+    hazards: symbolicExecution.hazards,
+    watchpoints: symbolicExecution.watchpoints,
+    scanned: symbolicExecution.scanned,
   };
-  Object.assign(execution, { hazards: [], watchpoints: [], scanned: new Set(outer.scanned) });
+  Object.assign(symbolicExecution, { hazards: [], watchpoints: [], scanned: new Set(outer.scanned) });
   try {
-    return { result: code(), hazards: execution.hazards, watchpoints: execution.watchpoints };
+    return { result: code(), hazards: symbolicExecution.hazards, watchpoints: symbolicExecution.watchpoints };
   } finally {
-    Object.assign(execution, outer);
+    Object.assign(symbolicExecution, outer);
   }
 }
 
 export function refuseToProve(message: string): never {
-  throw new Unprovable(execution.place, message);
+  throw new Unprovable(symbolicExecution.place, message);
 }
 
 export function noteHazard(
-  kind: Hazard["kind"],
+  kind: ExecutionHazard["kind"],
   condition: Term,
   message: string,
-  more: Pick<Hazard, "mayBeEndless" | "isOfValues" | "overflows"> = {},
+  more: Pick<ExecutionHazard, "mayBeEndless" | "isOfValues" | "overflows"> = {},
 ): void {
-  const when = and(execution.path, condition);
+  const when = and(symbolicExecution.path, condition);
   if (when === FALSE) return;
   // Outside an execution, no obligation would exclude it.
-  if (execution.start === 0) refuseToProve(message);
-  const { place } = execution;
-  execution.hazards.push({ kind, happens: when, when, surely: when, message, place, ...more });
+  if (symbolicExecution.start === 0) refuseToProve(message);
+  const { place } = symbolicExecution;
+  symbolicExecution.hazards.push({ kind, happens: when, when, surely: when, message, place, ...more });
   if (kind === "throws") noteBranch(message, () => condition, place, "error");
 }
 
@@ -296,18 +304,24 @@ export function noteHazard(
 export function noteBranch(
   outcome: string,
   condition: () => Term,
-  place = execution.place,
+  place = symbolicExecution.place,
   of: BranchWatchpoint["of"] = "condition",
 ): void {
-  const { path } = execution;
-  execution.watchpoints.push({ kind: "branch", place, outcome, of, when: () => and(path, condition()) });
+  const { path } = symbolicExecution;
+  symbolicExecution.watchpoints.push({
+    kind: "branch",
+    place,
+    outcome,
+    of,
+    when: () => and(path, condition()),
+  });
 }
 
 /** Notes under which conditions a loop has no iteration, one, and several. */
 export function noteLoopCounts(
   conditions: { readonly [count in "none" | "one" | "several"]: () => Term },
 ): void {
-  const { place } = execution;
+  const { place } = symbolicExecution;
   noteBranch("the loop does not run", conditions.none, place, "loop");
   noteBranch("the loop runs once", conditions.one, place, "loop");
   noteBranch("the loop runs several times", conditions.several, place, "loop");
@@ -316,64 +330,68 @@ export function noteLoopCounts(
 /** The check of the translation leaves out sizes and states with longer arrays. */
 const MAX_ITEMS_TRIED = 30_000;
 
-export function noteExtent(amount: Term, most = MAX_ITEMS_TRIED): void {
+export function noteWorkSize(amount: Term, most = MAX_ITEMS_TRIED): void {
   // A constant amount on every path is the same at all sizes, and the search has already coped with it.
-  if (amount.literal !== undefined && execution.path === TRUE) return;
-  execution.watchpoints.push({ kind: "extent", amount, most });
+  if (amount.literal !== undefined && symbolicExecution.path === TRUE) return;
+  symbolicExecution.watchpoints.push({ kind: "extent", amount, most });
 }
 
 /** Has the check of the translation refuse the model if it meets a state in which `amount` is above `most`. */
-export function noteLimit(amount: Term, most: number, message: string): void {
-  const { path, place } = execution;
+export function noteTranslationLimit(amount: Term, most: number, message: string): void {
+  const { path, place } = symbolicExecution;
   const refusal = () => new Unprovable(place, message);
-  execution.watchpoints.push({ kind: "extent", amount: ite(path, amount, ZERO), most, refusal });
+  symbolicExecution.watchpoints.push({ kind: "extent", amount: ite(path, amount, ZERO), most, refusal });
 }
 
 /** @param term stands for the current expression */
-export function noteDifficulty(kind: SolverDifficulty["kind"], term?: Term): void {
-  const { start, isFinite: isSmall, place, difficulties } = execution;
+export function noteSolverDifficulty(kind: SolverDifficulty["kind"], term?: Term): void {
+  const { start, isFinite: isSmall, place, difficulties } = symbolicExecution;
   if (start > 0 && !isSmall && place.isOfModel())
     difficulties.push({ kind, symbol: term?.details.symbol, place });
 }
 
 /** Notes both sides of a condition.  @returns the condition */
-export function noteCondition(condition: Term, what = "the condition", place = execution.place): Term {
+export function noteConditionBranches(
+  condition: Term,
+  what = "the condition",
+  place = symbolicExecution.place,
+): Term {
   noteBranch(`${what} is true`, () => condition, place);
   noteBranch(`${what} is false`, () => not(condition), place);
   return condition;
 }
 
 /** Notes both sides of a truth value on which the code does not branch, as in `Number(a === b)`. Either may be as rare as a branch. */
-export function noteTruthValue(value: Term, place: CodeLocation): void {
+export function noteBooleanValueBranches(value: Term, place: CodeLocation): void {
   noteBranch("the value is true", () => value, place, "value");
   noteBranch("the value is false", () => not(value), place, "value");
 }
 
 /** Runs `code` where `condition` holds too.  @returns `otherwise` if that is nowhere */
-export function runWhere<T>(condition: Term, code: () => T, otherwise: T): T {
-  const path = and(execution.path, condition);
-  return path === FALSE ? otherwise : along(path, code);
+export function runUnderCondition<T>(condition: Term, code: () => T, otherwise: T): T {
+  const path = and(symbolicExecution.path, condition);
+  return path === FALSE ? otherwise : runWithPathCondition(path, code);
 }
 
 /** Runs `code` on another path. */
-export function along<T>(path: Term, code: () => T): T {
-  const outer = execution.path;
-  execution.path = path;
+export function runWithPathCondition<T>(path: Term, code: () => T): T {
+  const outer = symbolicExecution.path;
+  symbolicExecution.path = path;
   try {
     return code();
   } finally {
-    execution.path = outer;
+    symbolicExecution.path = outer;
   }
 }
 
-export const OUTSIDE_CHANGE_MESSAGE =
+export const NON_STATE_MUTATION_MESSAGE =
   "this changes a variable or an object outside the state: keep what changes in the state";
 
 /**
  * The condition under which the current line runs, given the path on which some object was made.
  * @throws Unprovable if the object lies outside the state, and so must not change
  */
-export function pathSince({ time, path }: Birth): Term {
-  if (time < execution.start) refuseToProve(OUTSIDE_CHANGE_MESSAGE);
-  return simplifyGiven(execution.path, path);
+export function pathConditionSince({ time, path }: AllocationPoint): Term {
+  if (time < symbolicExecution.start) refuseToProve(NON_STATE_MUTATION_MESSAGE);
+  return simplifyGiven(symbolicExecution.path, path);
 }

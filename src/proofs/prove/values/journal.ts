@@ -2,7 +2,14 @@
 
 import { and } from "../logic/formulas.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
-import { along, type Birth, currentBirth, execution, pathSince, refuseToProve } from "./execution.ts";
+import {
+  type AllocationPoint,
+  currentAllocationPoint,
+  pathConditionSince,
+  refuseToProve,
+  runWithPathCondition,
+  symbolicExecution,
+} from "./execution.ts";
 import { mergeValues, SymbolicObject, type Value } from "./value.ts";
 
 /** A read or a write of something mutable other than a variable. */
@@ -15,7 +22,7 @@ export interface MutableAccess {
 }
 
 /** An array or a part of the state for which a variable can stand in, since loops know how to hand on variables. */
-export interface Holdable {
+export interface PromotableLocation {
   /** The terms that say which it is. */
   readonly address: readonly Term[];
   /** Runs `code`, in which it is read from and written to variables, and then gives it their values. */
@@ -23,7 +30,7 @@ export interface Holdable {
 }
 
 /** A part of the state, as terms of the keys of the arrays and sets around it. */
-export interface StateTable {
+export interface KeyedStateTerms {
   readonly keys: readonly Term[];
   terms(): readonly Term[];
   /** Runs `code` while it has other terms. */
@@ -32,10 +39,10 @@ export interface StateTable {
 
 /** Abandons the pass of a journal, which cannot go on unless something is held. */
 export class Shared extends Error {
-  readonly journal: Journal;
-  readonly thing: Holdable;
+  readonly journal: LoopEffectJournal;
+  readonly thing: PromotableLocation;
 
-  constructor(journal: Journal, thing: Holdable) {
+  constructor(journal: LoopEffectJournal, thing: PromotableLocation) {
     super();
     this.journal = journal;
     this.thing = thing;
@@ -48,9 +55,9 @@ export interface JournalWrite extends MutableAccess {
   readonly when: Term;
   readonly values: readonly Value[];
   /** What it writes, if that can be held. */
-  readonly place: Holdable | undefined;
+  readonly place: PromotableLocation | undefined;
   /** Its target, if symbols can stand for that. */
-  readonly table?: StateTable | undefined;
+  readonly table?: KeyedStateTerms | undefined;
   undo(): void;
   /** Writes to the same target. */
   redo(at: Term, values: readonly Value[]): void;
@@ -64,11 +71,11 @@ interface Assignment {
   readonly value: Value;
 }
 
-export class Journal {
+export class LoopEffectJournal {
   /** The journal of the innermost loop that is being summarized. */
-  static current: Journal | undefined;
+  static current: LoopEffectJournal | undefined;
   /** Its path is that at the start of the pass. */
-  readonly birth: Birth;
+  readonly birth: AllocationPoint;
   /** The variables from outside the loop that were assigned: their former values, and the assignments. */
   readonly cells = new Map<
     MutableCell,
@@ -77,54 +84,56 @@ export class Journal {
   readonly reads: MutableAccess[] = [];
   readonly writes: JournalWrite[] = [];
   /** What is to be added at the ends of arrays from outside the loop. The arrays have not changed yet. */
-  readonly pushes = new Map<{ readonly list: Holdable }, readonly { readonly when: Term }[]>();
-  #outer: Journal | undefined;
+  readonly pushes = new Map<{ readonly list: PromotableLocation }, readonly { readonly when: Term }[]>();
+  #outer: LoopEffectJournal | undefined;
 
   constructor(path: Term) {
-    this.birth = { ...currentBirth(), path };
+    this.birth = { ...currentAllocationPoint(), path };
   }
 
   /** The current journal, if something was made before its loop. */
-  static around({ time }: Birth): Journal | undefined {
-    return Journal.current !== undefined && time < Journal.current.birth.time ? Journal.current : undefined;
+  static around({ time }: AllocationPoint): LoopEffectJournal | undefined {
+    return LoopEffectJournal.current !== undefined && time < LoopEffectJournal.current.birth.time
+      ? LoopEffectJournal.current
+      : undefined;
   }
 
   /** Notes that an array from outside the loop is read at some positions.  @throws Shared if it is not ready for that */
-  noteRead(list: Holdable, at: Term): void {
+  noteRead(list: PromotableLocation, at: Term): void {
     this.reads.push({ target: list, keys: [], at });
-    for (let journal: Journal | undefined = this; journal !== undefined; journal = journal.#outer) {
+    for (let journal: LoopEffectJournal | undefined = this; journal !== undefined; journal = journal.#outer) {
       const pushed = [...journal.pushes].flatMap(([end, segments]) => (end.list === list ? segments : []));
       const written = at === TRUE ? journal.writes.filter(({ target }) => target === list) : [];
-      if ([...pushed, ...written].some(({ when }) => and(when, execution.path) !== FALSE))
+      if ([...pushed, ...written].some(({ when }) => and(when, symbolicExecution.path) !== FALSE))
         throw new Shared(journal, list);
     }
   }
 
   /** Runs code that belongs to no iteration, even if one is the first to need it. */
   static outside<T>(code: () => T): T {
-    const { current } = Journal;
-    Journal.current = undefined;
+    const { current } = LoopEffectJournal;
+    LoopEffectJournal.current = undefined;
     try {
       return code();
     } finally {
-      Journal.current = current;
+      LoopEffectJournal.current = current;
     }
   }
 
   record<T>(code: () => T): T {
-    this.#outer = Journal.current;
-    Journal.current = this;
+    this.#outer = LoopEffectJournal.current;
+    LoopEffectJournal.current = this;
     try {
       return code();
     } finally {
-      Journal.current = this.#outer;
+      LoopEffectJournal.current = this.#outer;
     }
   }
 }
 
 /** A thing that cannot be copied. If a summarized loop makes it, it stands for one of each iteration, so it must stay in there. */
-export abstract class UniqueObject extends SymbolicObject {
-  readonly #isOfIteration = Journal.current !== undefined;
+export abstract class UncopyableObject extends SymbolicObject {
+  readonly #isOfIteration = LoopEffectJournal.current !== undefined;
 
   override replaced(): this {
     return this.#isOfIteration
@@ -134,12 +143,12 @@ export abstract class UniqueObject extends SymbolicObject {
 }
 
 /** Runs `code`.  @throws Unprovable with `refusal` if it changes anything that was there before */
-export function withoutEffects<T>(code: () => T, refusal: string): T {
-  const journal = new Journal(execution.path);
+export function runWithoutSideEffects<T>(code: () => T, refusal: string): T {
+  const journal = new LoopEffectJournal(symbolicExecution.path);
   try {
     const result = journal.record(code);
     if (journal.cells.size + journal.writes.length + journal.pushes.size > 0) refuseToProve(refusal);
-    Journal.current?.reads.push(...journal.reads);
+    LoopEffectJournal.current?.reads.push(...journal.reads);
     return result;
   } catch (error) {
     if (error instanceof Shared && error.journal === journal) refuseToProve(refusal);
@@ -150,11 +159,11 @@ export function withoutEffects<T>(code: () => T, refusal: string): T {
 /** A variable, or a field of an object of the model's own. */
 export class MutableCell {
   value: Value;
-  readonly #birth: Birth;
+  readonly #birth: AllocationPoint;
   readonly #guard: (() => void) | undefined;
 
   /** @param guard runs before each assignment, and may refuse it */
-  constructor(value: Value, made = currentBirth(), guard?: () => void) {
+  constructor(value: Value, made = currentAllocationPoint(), guard?: () => void) {
     this.value = value;
     this.#birth = made;
     this.#guard = guard;
@@ -162,16 +171,16 @@ export class MutableCell {
 
   assign(value: Value): void {
     this.#guard?.();
-    const journal = Journal.around(this.#birth);
+    const journal = LoopEffectJournal.around(this.#birth);
     const { old, assignments } = journal?.cells.get(this) ?? { old: this.value, assignments: [] };
-    journal?.cells.set(this, { old, assignments: [...assignments, { when: execution.path, value }] });
+    journal?.cells.set(this, { old, assignments: [...assignments, { when: symbolicExecution.path, value }] });
     // Within a pass, the value need only be right for that iteration.
     const since = journal === undefined ? this.#birth : { ...this.#birth, path: journal.birth.path };
-    const isAssigned = pathSince(since);
+    const isAssigned = pathConditionSince(since);
     // The old value must stay right outside the current path.
-    this.value = along(since.path, () => mergeValues(isAssigned, value, this.value));
+    this.value = runWithPathCondition(since.path, () => mergeValues(isAssigned, value, this.value));
   }
 }
 
 /** The birth of what the program had before the proof began. */
-export const BEFORE_PROOF: Birth = { time: -1, path: FALSE };
+export const ALLOCATED_BEFORE_PROOF: AllocationPoint = { time: -1, path: FALSE };

@@ -4,47 +4,53 @@ import {
   and,
   atMost,
   equals,
-  greatest,
   ite,
-  least,
   lessThan,
+  maxTerm,
+  minTerm,
   not,
   simplifyGiven,
 } from "../logic/formulas.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
-import { theoryOf } from "../logic/sequences.ts";
-import { type IntegerSpan, isIn } from "../logic/sizes.ts";
+import { sequenceTheoryOfTerm } from "../logic/sequences.ts";
+import { type IntegerSpan, isInSpan } from "../logic/sizes.ts";
 import { minus, plus } from "../logic/sums.ts";
 import { FALSE, literal, Term, TRUE, ZERO } from "../logic/term.ts";
-import { ChangingItems, guardSegments, POSITION } from "./changing-items.ts";
-import { captureNotes, execution, mapHazard, refuseToProve, runWhere } from "./execution.ts";
+import { ARRAY_INDEX_VARIABLE, addConditionToSegments, MutableArrayItems } from "./changing-items.ts";
 import {
-  atFirstItem,
-  denseSpan,
+  captureExecutionNotes,
+  mapHazard,
+  refuseToProve,
+  runUnderCondition,
+  symbolicExecution,
+} from "./execution.ts";
+import {
+  type ArraySegment,
+  binderVariablesOf,
+  contiguousSpanOfSegment,
   dropDeterminedBinders,
-  existsFor,
-  itemCount,
-  rankIn,
-  renamed,
+  existsSatisfyingValues,
+  firstItemSubstitution,
+  itemIndexInSegment,
   reverseSegment,
-  type Segment,
+  segmentItemCount,
   singleItemSegment,
   substituteInSegment,
-  variablesOf,
+  withFreshBinders,
 } from "./segment.ts";
 import {
+  activeCaseSatisfies,
   firstMatchingValue,
-  holdsForCase,
   mergeValues,
-  NEVER,
-  Opaque,
-  type SingleValue,
+  type NonUnionValue,
+  OpaqueValue,
+  removeUnionCase,
   SymbolicObject,
+  snapshotDrafts,
   substituteInValue,
   termsOfValue,
+  UNREACHABLE_VALUE,
   type Value,
-  withDraftContents,
-  withoutCase,
 } from "./value.ts";
 
 /** A thing that `for … of` and spreading can go through. */
@@ -54,19 +60,19 @@ export interface IterableObject {
   items(): SymbolicArray;
 }
 
-export const isIterableObject = (value: SingleValue): value is SymbolicObject & IterableObject =>
+export const isIterableObject = (value: NonUnionValue): value is SymbolicObject & IterableObject =>
   value instanceof SymbolicObject && "items" in value;
 
 /** An item that a loop has not assigned yet. */
-export const HOLE = new Opaque("a hole in an array");
+export const ARRAY_HOLE = new OpaqueValue("a hole in an array");
 
 /** The item with `undefined` for a hole. */
 export function holeToUndefined(item: Value): Value {
-  const isHole = holdsForCase(item, (one) => literal(one === HOLE));
-  return isHole === FALSE ? item : mergeValues(isHole, undefined, withoutCase(item, HOLE));
+  const isHole = activeCaseSatisfies(item, (one) => literal(one === ARRAY_HOLE));
+  return isHole === FALSE ? item : mergeValues(isHole, undefined, removeUnionCase(item, ARRAY_HOLE));
 }
 
-export class SymbolicArray extends ChangingItems implements IterableObject {
+export class SymbolicArray extends MutableArrayItems implements IterableObject {
   readonly noun = "an array";
   readonly isArray = true;
   /** If it shows an array of the state: the draft of that. */
@@ -82,7 +88,7 @@ export class SymbolicArray extends ChangingItems implements IterableObject {
   noted(): this {
     const numbers = this.all.map(({ item }) => (item instanceof Term ? item.literal : undefined));
     if (numbers.length > 1 && numbers.every((one) => typeof one === "number"))
-      execution.constants.add(numbers);
+      symbolicExecution.constants.add(numbers);
     return this;
   }
 
@@ -90,7 +96,7 @@ export class SymbolicArray extends ChangingItems implements IterableObject {
     return "array";
   }
 
-  protected copyWith(segments: readonly Segment[]): SymbolicArray {
+  protected copyWith(segments: readonly ArraySegment[]): SymbolicArray {
     return new SymbolicArray(segments);
   }
 
@@ -115,8 +121,8 @@ export class SymbolicArray extends ChangingItems implements IterableObject {
     const isStored = this.isStored && other.isStored;
     const [ours, theirs] = [this.segments, other.segments];
     const segments = (isStored && zipSegments(condition, ours, theirs)) || [
-      ...guardSegments(ours, condition),
-      ...guardSegments(theirs, not(condition)),
+      ...addConditionToSegments(ours, condition),
+      ...addConditionToSegments(theirs, not(condition)),
     ];
     return new SymbolicArray(segments, isStored).chosenFrom(this, other);
   }
@@ -124,7 +130,7 @@ export class SymbolicArray extends ChangingItems implements IterableObject {
   override replaced(replace: Substitution): SymbolicArray {
     this.journal?.noteRead(this, TRUE);
     // What a loop has collected binds the loop's own variables, which `replace` must not reach.
-    const segments = this.all.map((segment) => substituteInSegment(renamed(segment), replace));
+    const segments = this.all.map((segment) => substituteInSegment(withFreshBinders(segment), replace));
     return new SymbolicArray(segments, this.isStored).frozen(this);
   }
 
@@ -140,19 +146,21 @@ export class SymbolicArray extends ChangingItems implements IterableObject {
 
   override contents(): SymbolicArray {
     this.noteCopy();
-    return this.isStored ? this : this.changed(withDraftContents);
+    return this.isStored ? this : this.changed(snapshotDrafts);
   }
 
   /** A copy with `change(item)` for each item, which must stand for the same data. */
   changed(change: (item: Value) => Value): SymbolicArray {
     // Two arrays that one loop has filled have the same binders, and one may be an item of the other.
-    const segments = this.segments.map(renamed).map((segment) => {
-      const { result, hazards } = captureNotes(() =>
-        runWhere(and(segment.when, segment.guard), () => change(segment.item), NEVER),
+    const segments = this.segments.map(withFreshBinders).map((segment) => {
+      const { result, hazards } = captureExecutionNotes(() =>
+        runUnderCondition(and(segment.when, segment.guard), () => change(segment.item), UNREACHABLE_VALUE),
       );
-      const forSome = (term: Term): Term => existsFor(variablesOf(segment), term);
-      execution.hazards.push(...hazards.map((one) => mapHazard(one, forSome)));
-      return result === NEVER ? singleItemSegment(NEVER, FALSE) : { ...segment, item: result };
+      const forSome = (term: Term): Term => existsSatisfyingValues(binderVariablesOf(segment), term);
+      symbolicExecution.hazards.push(...hazards.map((one) => mapHazard(one, forSome)));
+      return result === UNREACHABLE_VALUE
+        ? singleItemSegment(UNREACHABLE_VALUE, FALSE)
+        : { ...segment, item: result };
     });
     return new SymbolicArray(segments);
   }
@@ -160,7 +168,7 @@ export class SymbolicArray extends ChangingItems implements IterableObject {
   /** The items that pass a test, which only builds a formula. */
   only(test: (item: Value) => Term): SymbolicArray {
     const segments = this.segments
-      .map(renamed)
+      .map(withFreshBinders)
       .map(({ when, binders, guard, item, order }) =>
         binders.length === 0
           ? singleItemSegment(item, and(when, test(item)))
@@ -177,20 +185,20 @@ export class SymbolicArray extends ChangingItems implements IterableObject {
 
   get length(): Term {
     this.journal?.reads.push({ target: this.extent, keys: [], at: TRUE });
-    return plus(...this.readAt(FALSE).map(itemCount));
+    return plus(...this.readAt(FALSE).map(segmentItemCount));
   }
 
   /** Each segment with fresh binders, and the position of its item. */
   #placed(
     segments = this.segments,
-  ): { readonly segment: Segment; readonly start: Term; readonly end: Term }[] {
+  ): { readonly segment: ArraySegment; readonly start: Term; readonly end: Term }[] {
     let end = ZERO;
     return segments.map((segment) => {
       const start = end;
-      end = plus(start, itemCount(segment));
+      end = plus(start, segmentItemCount(segment));
       return {
-        segment: renamed(segment),
-        start: execution.isFinite ? start : sumWhere(start, segment.when),
+        segment: withFreshBinders(segment),
+        start: symbolicExecution.isFinite ? start : sumWhere(start, segment.when),
         end,
       };
     });
@@ -201,7 +209,7 @@ export class SymbolicArray extends ChangingItems implements IterableObject {
     return new SymbolicArray(
       this.#placed().map(({ segment, start }) => ({
         ...segment,
-        item: make(segment.item, plus(start, rankIn(segment))),
+        item: make(segment.item, plus(start, itemIndexInSegment(segment))),
         whole: undefined,
       })),
     );
@@ -224,44 +232,50 @@ export class SymbolicArray extends ChangingItems implements IterableObject {
 
   itemOrHoleAt(position: Term): Value {
     if (this.known.has(position)) return this.known.get(position);
-    const choices = this.#placed(this.readAt(equals(POSITION, position))).map(({ segment, start, end }) => {
-      const { when, item, guard, binders } = segment;
-      const offset = minus(position, start);
-      const span = denseSpan(segment);
-      if (binders.length === 0) return { when: and(when, equals(offset, ZERO)), value: item };
-      if (span !== undefined) {
-        const own = plus(span.low, offset);
+    const choices = this.#placed(this.readAt(equals(ARRAY_INDEX_VARIABLE, position))).map(
+      ({ segment, start, end }) => {
+        const { when, item, guard, binders } = segment;
+        const offset = minus(position, start);
+        const span = contiguousSpanOfSegment(segment);
+        if (binders.length === 0) return { when: and(when, equals(offset, ZERO)), value: item };
+        if (span !== undefined) {
+          const own = plus(span.low, offset);
+          return {
+            when: and(when, isInSpan(own, span)),
+            value: substituteInValue(item, substitution(binderVariablesOf(segment), [own])),
+          };
+        }
+        const sought =
+          offset === ZERO
+            ? segment
+            : { ...segment, guard: and(guard, equals(itemIndexInSegment(segment), offset)) };
+        const first = firstItemSubstitution(sought);
         return {
-          when: and(when, isIn(own, span)),
-          value: substituteInValue(item, substitution(variablesOf(segment), [own])),
+          when: and(when, offset === ZERO ? first(guard) : isInSpan(position, { low: start, high: end })),
+          value: substituteInValue(item, first),
         };
-      }
-      const sought =
-        offset === ZERO ? segment : { ...segment, guard: and(guard, equals(rankIn(segment), offset)) };
-      const first = atFirstItem(sought);
-      return {
-        when: and(when, offset === ZERO ? first(guard) : isIn(position, { low: start, high: end })),
-        value: substituteInValue(item, first),
-      };
-    });
+      },
+    );
     return firstMatchingValue([...choices, { when: TRUE, value: undefined }]);
   }
 
   /** The items at the positions of a span, which begins at 0 or later. */
   within({ low, high }: IntegerSpan): SymbolicArray {
-    const segments = this.#placed().map(({ segment, start }): Segment => {
+    const segments = this.#placed().map(({ segment, start }): ArraySegment => {
       const [binder] = segment.binders;
-      const dense = denseSpan(segment);
-      const isKept = (): Term => isIn(plus(start, rankIn(segment)), { low, high });
+      const dense = contiguousSpanOfSegment(segment);
+      const isKept = (): Term => isInSpan(plus(start, itemIndexInSegment(segment)), { low, high });
       if (binder === undefined) return { ...segment, when: and(segment.when, isKept()) };
       if (dense === undefined)
         return dropDeterminedBinders({ ...segment, guard: and(segment.guard, isKept()), whole: undefined });
-      const skipped = greatest(minus(low, start), ZERO);
+      const skipped = maxTerm(minus(low, start), ZERO);
       const kept = minus(high, start);
-      const span = { low: plus(dense.low, skipped), high: least(dense.high, plus(dense.low, kept)) };
+      const span = { low: plus(dense.low, skipped), high: minTerm(dense.high, plus(dense.low, kept)) };
       const whole =
-        segment.whole && skipped === ZERO ? theoryOf(segment.whole).take(segment.whole, kept) : undefined;
-      return { ...segment, binders: [{ ...binder, span }], guard: isIn(binder.variable, span), whole };
+        segment.whole && skipped === ZERO
+          ? sequenceTheoryOfTerm(segment.whole).take(segment.whole, kept)
+          : undefined;
+      return { ...segment, binders: [{ ...binder, span }], guard: isInSpan(binder.variable, span), whole };
     });
     return new SymbolicArray(segments);
   }
@@ -294,9 +308,9 @@ function sumWhere(total: Term, condition: Term): Term {
 /** A choice between two arrays of the state that is no longer than either; `undefined` if they differ in form. */
 function zipSegments(
   condition: Term,
-  ours: readonly Segment[],
-  theirs: readonly Segment[],
-): Segment[] | undefined {
+  ours: readonly ArraySegment[],
+  theirs: readonly ArraySegment[],
+): ArraySegment[] | undefined {
   const [one, other] = [ours, theirs].map(([first, ...more]) =>
     more.length === 0 && first?.when === TRUE && first.whole ? first : undefined,
   );
@@ -305,7 +319,9 @@ function zipSegments(
     return [one.shape.itemsOf(ite(condition, one.whole!, other.whole!))];
   if ([...ours, ...theirs].some(({ binders }) => binders.length > 0)) return undefined;
   return Array.from({ length: Math.max(ours.length, theirs.length) }, (_, i) => {
-    const [yes, no] = [ours, theirs].map((segments) => segments[i] ?? singleItemSegment(NEVER, FALSE));
+    const [yes, no] = [ours, theirs].map(
+      (segments) => segments[i] ?? singleItemSegment(UNREACHABLE_VALUE, FALSE),
+    );
     return singleItemSegment(
       mergeValues(condition, yes!.item, no!.item),
       ite(condition, yes!.when, no!.when),

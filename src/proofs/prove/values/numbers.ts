@@ -3,33 +3,39 @@
 import { defineSymbols } from "../logic/definitions.ts";
 import { and, atMost, equals, implies, ite, lessThan, not } from "../logic/formulas.ts";
 import { forall, type Substitution } from "../logic/quantifiers.ts";
-import { FACT_LEVELS } from "../logic/sizes.ts";
+import { SET_FACT_LEVELS } from "../logic/sizes.ts";
 import {
-  INEXACT_MESSAGE,
+  integerLiteralsBetween,
   linearForm,
-  literalsFrom,
   minus,
   modulo,
   plus,
   plusConstant,
   possibleValues,
   quotient,
-  requireExact,
+  requireSafeInteger,
   times,
+  UNSAFE_INTEGER_MESSAGE,
 } from "../logic/sums.ts";
 import { freshVariable, literal, ONE, Term, ZERO } from "../logic/term.ts";
 import { operandText } from "../logic/term-text.ts";
-import { execution, noteDifficulty, noteHazard, noteLimit, refuseToProve } from "./execution.ts";
 import {
-  casesOf,
-  expectCases,
+  noteHazard,
+  noteSolverDifficulty,
+  noteTranslationLimit,
+  refuseToProve,
+  symbolicExecution,
+} from "./execution.ts";
+import {
   firstMatchingValue,
   integerTermOf,
-  mapCases,
+  javaScriptTypeOf,
+  mapUnionCases,
   mergeValues,
-  type SingleValue,
+  type NonUnionValue,
+  narrowToExpectedCases,
   SymbolicObject,
-  typeOf,
+  unionCasesOf,
   type Value,
   valueKindOf,
 } from "./value.ts";
@@ -69,7 +75,7 @@ class Infinite extends SymbolicObject {
 
 export const [INFINITY, MINUS_INFINITY] = [new Infinite(), new Infinite()];
 
-export function numberValue(number: number): SingleValue {
+export function numberValue(number: number): NonUnionValue {
   if (Math.abs(number) === Infinity) return number > 0 ? INFINITY : MINUS_INFINITY;
   if (!Number.isSafeInteger(number))
     return (
@@ -78,7 +84,7 @@ export function numberValue(number: number): SingleValue {
         `a proof computes with whole numbers and simple fractions, and ${number} is neither: multiply both sides`,
       )
     );
-  execution.constants.add(number);
+  symbolicExecution.constants.add(number);
   return literal(number + 0);
 }
 
@@ -90,23 +96,23 @@ function simpleFraction(number: number): Fraction | undefined {
   for (let bottom = 2; bottom <= SIMPLE.bottom && Math.abs(number) < SIMPLE.magnitude; bottom++) {
     const top = Math.round(number * bottom);
     if (top / bottom !== number) continue;
-    execution.constants.add(Math.trunc(number) + 0);
+    symbolicExecution.constants.add(Math.trunc(number) + 0);
     return new Fraction(literal(top), bottom);
   }
   return undefined;
 }
 
 const numeric = (value: Value): Value =>
-  expectCases(
+  narrowToExpectedCases(
     value,
     "a number",
     (one) => valueKindOf(one) === "Int" || one instanceof Fraction || one instanceof Infinite,
   );
 
-const both = (a: Value, b: Value, code: (a: SingleValue, b: SingleValue) => Value): Value =>
-  mapCases(numeric(a), (one) => mapCases(numeric(b), (other) => code(one, other)));
+const both = (a: Value, b: Value, code: (a: NonUnionValue, b: NonUnionValue) => Value): Value =>
+  mapUnionCases(numeric(a), (one) => mapUnionCases(numeric(b), (other) => code(one, other)));
 
-const fractionOf = (value: SingleValue): Fraction =>
+const fractionOf = (value: NonUnionValue): Fraction =>
   value instanceof Fraction ? value : new Fraction(integerTermOf(value), 1);
 
 /** With a larger one, JavaScript rounds a fraction away beside numbers that models have, such as milliseconds since 1970. */
@@ -119,7 +125,8 @@ function requireApart(a: Fraction, b: Fraction): void {
   const [coarse, fine] = a.bottom < b.bottom ? [a, b] : [b, a];
   const factor = fine.bottom % coarse.bottom === 0 ? 1 : coarse.bottom;
   if (a.isBlurred || b.isBlurred || factor > MAX_BOTTOM) refuseToProve(ROUNDED_TOGETHER);
-  for (const top of [fine.top, times(fine.top, -1)]) noteLimit(top, 2 ** 52 / factor, ROUNDED_TOGETHER);
+  for (const top of [fine.top, times(fine.top, -1)])
+    noteTranslationLimit(top, 2 ** 52 / factor, ROUNDED_TOGETHER);
 }
 
 /** `a <= b` */
@@ -134,11 +141,13 @@ export function isAtMost(a: Value, b: Value): Term {
   return result instanceof Term ? result : literal(false);
 }
 
-export const minimum = (a: Value, b: Value): Value => mergeValues(isAtMost(a, b), numeric(a), numeric(b));
-export const maximum = (a: Value, b: Value): Value => mergeValues(isAtMost(b, a), numeric(a), numeric(b));
+export const minOfNumbers = (a: Value, b: Value): Value =>
+  mergeValues(isAtMost(a, b), numeric(a), numeric(b));
+export const maxOfNumbers = (a: Value, b: Value): Value =>
+  mergeValues(isAtMost(b, a), numeric(a), numeric(b));
 
 export function negateNumber(value: Value): Value {
-  return mapCases(numeric(value), (one) => {
+  return mapUnionCases(numeric(value), (one) => {
     if (one instanceof Infinite) return one === INFINITY ? MINUS_INFINITY : INFINITY;
     return one instanceof Fraction
       ? new Fraction(times(one.top, -1), one.bottom, one.isBlurred)
@@ -163,7 +172,7 @@ export function addNumbers(a: Value, b: Value): Value {
     if (one instanceof Fraction) {
       if (one.bottom > MAX_BOTTOM) refuseToProve(ROUNDED_AWAY);
       const top = plus(one.top, times(integerTermOf(other), one.bottom));
-      for (const amount of [top, times(top, -1)]) noteLimit(amount, 2 ** 52, ROUNDED_AWAY);
+      for (const amount of [top, times(top, -1)]) noteTranslationLimit(amount, 2 ** 52, ROUNDED_AWAY);
       return new Fraction(top, one.bottom, !isPowerOfTwo(one.bottom));
     }
     return other instanceof Fraction
@@ -172,23 +181,23 @@ export function addNumbers(a: Value, b: Value): Value {
   });
 }
 
-export const floor = (value: Value): Value =>
-  mapCases(numeric(value), (one) => (one instanceof Fraction ? quotient(one.top, one.bottom) : one));
+export const floorNumber = (value: Value): Value =>
+  mapUnionCases(numeric(value), (one) => (one instanceof Fraction ? quotient(one.top, one.bottom) : one));
 
 /** Halves go up. */
 export const roundNumber = (value: Value): Value =>
-  mapCases(numeric(value), (one) =>
+  mapUnionCases(numeric(value), (one) =>
     one instanceof Fraction ? quotient(plusConstant(times(one.top, 2), one.bottom), 2 * one.bottom) : one,
   );
 
 /** `Number.isInteger(value)` */
-export const isWhole = (value: Value): Value =>
-  mapCases(value, (one) => {
+export const isIntegerValue = (value: Value): Value =>
+  mapUnionCases(value, (one) => {
     if (one instanceof Fraction) return equals(modulo(one.top, one.bottom), ZERO);
-    return literal(typeOf(one) === "number" && !(numeric(one) instanceof Infinite));
+    return literal(javaScriptTypeOf(one) === "number" && !(numeric(one) instanceof Infinite));
   });
 
-export function divide(a: Value, b: Value): Value {
+export function divideNumbers(a: Value, b: Value): Value {
   const divisor = integerTermOf(b).literal as number | undefined;
   if (divisor === undefined || divisor <= 0)
     refuseToProve("a proof can only divide by a positive constant: multiply the other side instead");
@@ -197,7 +206,7 @@ export function divide(a: Value, b: Value): Value {
 }
 
 /** `make(value)` for the value that a term has; `undefined` unless it has few. */
-export function splitByValue(term: Term, make: (value: Term) => Value): Value | undefined {
+export function caseSplitOnTerm(term: Term, make: (value: Term) => Value): Value | undefined {
   const values = possibleValues(term);
   return (
     values && firstMatchingValue(values.map((value) => ({ when: equals(term, value), value: make(value) })))
@@ -222,7 +231,7 @@ function partlyKnown(
 
 const product = partlyKnown(
   { name: "product", sign: "*" },
-  (a, b) => requireExact(a * b),
+  (a, b) => requireSafeInteger(a * b),
   (a, b, result) =>
     and(
       implies(and(atMost(ONE, a), atMost(ONE, b)), atMost(plusConstant(plus(a, b), -1), result)),
@@ -249,26 +258,27 @@ const product = partlyKnown(
   }
 }
 
-export function multiply(a: Term, b: Term): Term {
+export function multiplyTerms(a: Term, b: Term): Term {
   const scaled = (one: Term, other: Term) =>
-    splitByValue(one, (factor) => times(other, factor.literal as number));
+    caseSplitOnTerm(one, (factor) => times(other, factor.literal as number));
   const known = b.literal === undefined ? (scaled(a, b) ?? scaled(b, a)) : scaled(b, a);
   const result = (known as Term | undefined) ?? product(a, b);
-  if (known === undefined) noteDifficulty("product", result);
+  if (known === undefined) noteSolverDifficulty("product", result);
   // The formulas may lose it, as in `x * 1e9 + 1 > x * 1e9`.
-  noteLimit(result, Number.MAX_SAFE_INTEGER, INEXACT_MESSAGE);
+  noteTranslationLimit(result, Number.MAX_SAFE_INTEGER, UNSAFE_INTEGER_MESSAGE);
   return result;
 }
 
 /** `a * b`, of which one may be a fraction. */
 export function multiplyNumbers(a: Value, b: Value): Value {
-  const hasFraction = (value: Value): boolean => casesOf(value).some((one) => one.value instanceof Fraction);
-  if (!hasFraction(a) && !hasFraction(b)) return multiply(integerTermOf(a), integerTermOf(b));
+  const hasFraction = (value: Value): boolean =>
+    unionCasesOf(value).some((one) => one.value instanceof Fraction);
+  if (!hasFraction(a) && !hasFraction(b)) return multiplyTerms(integerTermOf(a), integerTermOf(b));
   const [fraction, whole] = hasFraction(a) ? [a, b] : [b, a];
-  return mapCases(fraction, (one) =>
+  return mapUnionCases(fraction, (one) =>
     one instanceof Fraction
       ? multipleOf(one, integerTermOf(whole))
-      : multiply(integerTermOf(one), integerTermOf(whole)),
+      : multiplyTerms(integerTermOf(one), integerTermOf(whole)),
   );
 }
 
@@ -280,8 +290,8 @@ function multipleOf(fraction: Fraction, factor: Term): Value {
       `a proof cannot multiply by this fraction, since JavaScript may round a whole result off, as in 90 * 0.7 < 63: divide last, as in ${example} / ${bottom}`,
     );
   }
-  const top = multiply(fraction.top, factor);
-  for (const amount of [top, times(top, -1)]) noteLimit(amount, 2 ** 50, INEXACT_MESSAGE);
+  const top = multiplyTerms(fraction.top, factor);
+  for (const amount of [top, times(top, -1)]) noteTranslationLimit(amount, 2 ** 50, UNSAFE_INTEGER_MESSAGE);
   return modulo(top, bottom) === ZERO
     ? quotient(top, bottom)
     : new Fraction(top, bottom, !isPowerOfTwo(bottom));
@@ -323,21 +333,23 @@ function namedRemainder(a: Term, divisor: number): Term {
   const [named] = defineSymbols(
     { name: "remainder", terms: [literal(divisor), literal(offset)], own: [] },
     (declare) => {
-      const own = declare("Int", (_, given) => requireExact((given as number) + offset) % divisor || 0, [
+      const own = declare(
         "Int",
-      ]);
+        (_, given) => requireSafeInteger((given as number) + offset) % divisor || 0,
+        ["Int"],
+      );
       const base = freshVariable("Int");
       const whole = plusConstant(base, offset);
       const result = own.of(base);
       const isSmall = and(lessThan(literal(-divisor), result), lessThan(result, literal(divisor)));
       own.symbol.print = ([given]) => `(${operandText(plusConstant(given!, offset))} % ${divisor})`;
-      own.symbol.values = literalsFrom(1 - divisor, divisor - 1);
+      own.symbol.values = integerLiteralsBetween(1 - divisor, divisor - 1);
       own.symbol.state(
         forall([base], and(isSmall, remainderFacts(whole, literal(divisor), result)), [[result]]),
       );
       own.symbol.state(
         forall([base], equals(result, exactRemainder(whole, divisor)), [[result]]),
-        FACT_LEVELS.counts,
+        SET_FACT_LEVELS.counts,
       );
       return [own];
     },
@@ -348,10 +360,10 @@ function namedRemainder(a: Term, divisor: number): Term {
 /** `a % b`, which has the sign of `a`. */
 export function remainder(a: Term, b: Term): Term {
   noteHazard("limit", atMost(b, ZERO), "a proof needs a positive number after %", { isOfValues: true });
-  const byConstant = execution.isFinite || a.literal !== undefined ? exactRemainder : namedRemainder;
-  const known = splitByValue(b, (divisor) => byConstant(a, Math.max(1, divisor.literal as number)));
+  const byConstant = symbolicExecution.isFinite || a.literal !== undefined ? exactRemainder : namedRemainder;
+  const known = caseSplitOnTerm(b, (divisor) => byConstant(a, Math.max(1, divisor.literal as number)));
   if (known !== undefined) return known as Term;
   const result = unknownRemainder(a, b);
-  noteDifficulty("remainder", result);
+  noteSolverDifficulty("remainder", result);
   return result;
 }

@@ -3,23 +3,29 @@
 import { defineSymbols } from "../logic/definitions.ts";
 import type { Substitution } from "../logic/quantifiers.ts";
 import { freshVariable, literal, type SymbolMeaning, Term, TRUE } from "../logic/term.ts";
-import { plainDataOf } from "./concrete.ts";
+import { concretizeValue } from "./concrete.ts";
 import { SymbolicArray } from "./list.ts";
 import { SymbolicRecord } from "./record.ts";
 import { commonShapeOf } from "./shapes.ts";
-import { concatenate, NON_EMPTY_TEXT, OpaqueText, requirePrintable, SOME_TEXT } from "./texts.ts";
 import {
-  casesOf,
+  ANY_OPAQUE_TEXT,
+  concatenateAsString,
+  NON_EMPTY_OPAQUE_TEXT,
+  OpaqueText,
+  requirePrintable,
+} from "./texts.ts";
+import {
   mergeValues,
   SymbolicObject,
+  snapshotDrafts,
   substituteInValue,
   termsOfValue,
+  unionCasesOf,
   type Value,
   valueKindOf,
-  withDraftContents,
 } from "./value.ts";
 
-export class PrintedData extends OpaqueText {
+export class SymbolicStringifiedValue extends OpaqueText {
   /** Nobody changes it. */
   readonly data: Value;
   /** The separator of `join`; `undefined` for JSON. */
@@ -36,17 +42,17 @@ export class PrintedData extends OpaqueText {
   }
 
   override get sample(): SymbolicObject {
-    return this.isFilled ? NON_EMPTY_TEXT : SOME_TEXT;
+    return this.isFilled ? NON_EMPTY_OPAQUE_TEXT : ANY_OPAQUE_TEXT;
   }
 
   override merged(condition: Term, other: SymbolicObject): SymbolicObject {
-    return other instanceof PrintedData && other.separator === this.separator
-      ? new PrintedData(mergeValues(condition, this.data, other.data), this.separator)
+    return other instanceof SymbolicStringifiedValue && other.separator === this.separator
+      ? new SymbolicStringifiedValue(mergeValues(condition, this.data, other.data), this.separator)
       : this.sample;
   }
 
-  override replaced(replace: Substitution): PrintedData {
-    return new PrintedData(substituteInValue(this.data, replace), this.separator);
+  override replaced(replace: Substitution): SymbolicStringifiedValue {
+    return new SymbolicStringifiedValue(substituteInValue(this.data, replace), this.separator);
   }
 
   override terms(): Term[] {
@@ -70,7 +76,7 @@ export class PrintedData extends OpaqueText {
       const sequences = shape.sorts.map(freshVariable);
       const items = shape.inflate(sequences);
       const meaning: SymbolMeaning = (world, ...given) =>
-        world.with(sequences, given, () => (plainDataOf(world, items) as unknown[]).join(this.separator));
+        world.with(sequences, given, () => (concretizeValue(world, items) as unknown[]).join(this.separator));
       return [declare("Name", meaning, shape.sorts)];
     });
     return text!.of(...shape.flatten(this.data));
@@ -78,30 +84,32 @@ export class PrintedData extends OpaqueText {
 }
 
 const itemsIn = ({ segments }: SymbolicArray) =>
-  segments.flatMap(({ item }) => casesOf(item).map(({ value }) => value));
+  segments.flatMap(({ item }) => unionCasesOf(item).map(({ value }) => value));
 
 /** `list.join(separator)` */
 export function joinToText(list: SymbolicArray, separator: Value = literal(",")): Value {
   requirePrintable(SymbolicArray.of([list, separator]));
-  if (!(separator instanceof Term)) return SOME_TEXT;
+  if (!(separator instanceof Term)) return ANY_OPAQUE_TEXT;
   const { segments } = list;
   if (
     segments.every(({ when, binders, item }) => when === TRUE && binders.length === 0 && item instanceof Term)
   )
-    return concatenate(list.fixedItems().flatMap((item, i) => (i === 0 ? [item] : [separator, item])));
+    return concatenateAsString(
+      list.fixedItems().flatMap((item, i) => (i === 0 ? [item] : [separator, item])),
+    );
   return itemsIn(list).some((one) => one instanceof SymbolicObject) || typeof separator.literal !== "string"
-    ? SOME_TEXT
-    : new PrintedData(new SymbolicArray(segments), separator.literal);
+    ? ANY_OPAQUE_TEXT
+    : new SymbolicStringifiedValue(new SymbolicArray(segments), separator.literal);
 }
 
 /** The text of a template. An array by itself is joined. */
 export function templateText(parts: readonly Value[]): Value {
   const [only, ...more] = parts;
-  return only instanceof SymbolicArray && more.length === 0 ? joinToText(only) : concatenate(parts);
+  return only instanceof SymbolicArray && more.length === 0 ? joinToText(only) : concatenateAsString(parts);
 }
 
 const isJson = (value: Value): boolean =>
-  casesOf(value).every(({ value: one }) => {
+  unionCasesOf(value).every(({ value: one }) => {
     if (one instanceof SymbolicArray) return one.segments.every(({ item }) => isJson(item));
     if (one instanceof SymbolicRecord) return one.entries().every(([, field]) => isJson(field));
     return one === null || one instanceof Term;
@@ -109,4 +117,4 @@ const isJson = (value: Value): boolean =>
 
 /** `JSON.stringify(value)`, for a value that gives a text. */
 export const stringifyValue = (value: Value): SymbolicObject =>
-  isJson(value) ? new PrintedData(withDraftContents(value)) : NON_EMPTY_TEXT;
+  isJson(value) ? new SymbolicStringifiedValue(snapshotDrafts(value)) : NON_EMPTY_OPAQUE_TEXT;

@@ -1,19 +1,25 @@
 /** Objects with named fields: those of a model's own, and the immutable records of the state. */
 
 import { and, equals, not, or } from "../logic/formulas.ts";
-import { type Substitution, simplifierUnder } from "../logic/quantifiers.ts";
+import { type Substitution, simplifierAssuming } from "../logic/quantifiers.ts";
 import { possibleValues } from "../logic/sums.ts";
 import { literal, Term, TRUE } from "../logic/term.ts";
-import { Compound } from "./compound.ts";
-import { execution, noteHazard, pathSince, refuseToProve, runWhere } from "./execution.ts";
-import { Journal, MutableCell } from "./journal.ts";
+import { SymbolicCompound } from "./compound.ts";
+import {
+  noteHazard,
+  pathConditionSince,
+  refuseToProve,
+  runUnderCondition,
+  symbolicExecution,
+} from "./execution.ts";
+import { LoopEffectJournal, MutableCell } from "./journal.ts";
 import {
   firstMatchingValue,
   mergeValues,
+  snapshotDrafts,
   substituteInValue,
   termsOfValue,
   type Value,
-  withDraftContents,
 } from "./value.ts";
 
 /** The names that every object has from its prototype. */
@@ -24,15 +30,19 @@ const INHERITED_REFUSAL = "a proof cannot follow what an object inherits, such a
 const NO_TABLE = "a proof cannot add a field to an object here: declare all its fields at once, or use a Map";
 
 /** Runs where a body reads a parameter that it lacks.  @param name `undefined` if it is computed */
-export type OnAbsence = (name?: string) => void;
+export type MissingFieldCallback = (name?: string) => void;
 
-export class SymbolicRecord extends Compound {
+export class SymbolicRecord extends SymbolicCompound {
   readonly noun = "an object";
   #own: Map<string, MutableCell>;
   /** Set if it may be the object with the parameters of a body. */
-  readonly onAbsence: OnAbsence | undefined;
+  readonly onAbsence: MissingFieldCallback | undefined;
 
-  constructor(entries: Iterable<readonly [string, Value]>, isStored = false, onAbsence?: OnAbsence) {
+  constructor(
+    entries: Iterable<readonly [string, Value]>,
+    isStored = false,
+    onAbsence?: MissingFieldCallback,
+  ) {
     super(isStored);
     this.onAbsence = onAbsence;
     this.#own = inOrder([...entries].map(([name, value]) => [name, this.#cellFor(value)]));
@@ -91,7 +101,7 @@ export class SymbolicRecord extends Compound {
 
   override contents(): SymbolicRecord {
     this.noteCopy();
-    return this.isStored ? this : this.#mapped(withDraftContents);
+    return this.isStored ? this : this.#mapped(snapshotDrafts);
   }
 
   #mapped(change: (value: Value) => Value): SymbolicRecord {
@@ -116,7 +126,7 @@ export class SymbolicRecord extends Compound {
     const isField = (name: Term): boolean => this.#cells.has(String(name.literal));
     const choices = this.#named(key).map(({ when, cell }) => ({ when, value: cell.value }));
     if (!possibleValues(key)?.every(isField))
-      runWhere(not(or(...choices.map(({ when }) => when))), () => this.#noteAbsence(), undefined);
+      runUnderCondition(not(or(...choices.map(({ when }) => when))), () => this.#noteAbsence(), undefined);
     return firstMatchingValue([...choices, { when: TRUE, value: undefined }]);
   }
 
@@ -125,7 +135,7 @@ export class SymbolicRecord extends Compound {
     this.onAbsence?.(name);
     if (isStored && name !== undefined && ![name, ...fields].includes("type"))
       noteHazard("limit", TRUE, `${name} is not a field of the record; it has ${fields.join(", ")}`);
-    else execution.absences.push({ name, isStored, fields, place: execution.place });
+    else symbolicExecution.absences.push({ name, isStored, fields, place: symbolicExecution.place });
   }
 
   /** The fields that a computed key may name. */
@@ -144,9 +154,9 @@ export class SymbolicRecord extends Compound {
     for (const { when, cell } of choices) {
       // In `tally[key]++`, each field then depends only on itself.
       const isOnly = and(...choices.map((other) => (other.cell === cell ? when : not(other.when))));
-      runWhere(
+      runUnderCondition(
         when,
-        () => cell.assign(value instanceof Term ? simplifierUnder(isOnly)(value) : value),
+        () => cell.assign(value instanceof Term ? simplifierAssuming(isOnly)(value) : value),
         undefined,
       );
     }
@@ -160,7 +170,7 @@ export class SymbolicRecord extends Compound {
     }
     const name = String(key.literal);
     const isCertain = (): boolean =>
-      pathSince(this.birth) === TRUE && Journal.around(this.birth) === undefined;
+      pathConditionSince(this.birth) === TRUE && LoopEffectJournal.around(this.birth) === undefined;
     if (!this.has(name) && !isCertain()) refuseToProve(NO_TABLE);
     if (!this.has(name)) this.#own = inOrder([...this.#cells, [name, this.#cellFor(undefined)]]);
     this.#cells.get(name)!.assign(value);

@@ -1,9 +1,8 @@
 /** The pieces of a symbolic array: single items that may be absent, and families of any number of items. */
 
-import { blankDatum, type Datum, tupleKey } from "../logic/data.ts";
+import { type ConcreteDatum, defaultDatumOfSort, tupleKey } from "../logic/data.ts";
 import { defineSymbols } from "../logic/definitions.ts";
 import {
-  allEqual,
   and,
   atMost,
   conjunctsOf,
@@ -11,22 +10,23 @@ import {
   implies,
   ite,
   lessThan,
+  lexicographicallyLess,
   not,
   or,
-  precedes,
+  tuplesEqual,
 } from "../logic/formulas.ts";
-import { binderValuesIn, type Family, orderedBinderValues } from "../logic/loop.ts";
+import { enumerateBinderValues, type IterationSpace, orderedBinderValues } from "../logic/loop.ts";
 import { eliminateVariables, exists, forall, type Substitution, substitution } from "../logic/quantifiers.ts";
 import {
-  existsSubset,
+  eliminateSubsetQuantifier,
   type IntegerSpan,
-  isIn,
+  isInSpan,
   isSetMember,
   setComprehension,
   setSize,
   spanLength,
 } from "../logic/sizes.ts";
-import { hullOf, minus, plusConstant, times } from "../logic/sums.ts";
+import { minus, plusConstant, termValueBounds, times } from "../logic/sums.ts";
 import {
   FALSE,
   freeVariablesIn,
@@ -34,11 +34,11 @@ import {
   literal,
   ONE,
   Term,
-  type TermValues,
+  type TermEvaluator,
   TRUE,
   ZERO,
 } from "../logic/term.ts";
-import { execution, noteDifficulty } from "./execution.ts";
+import { noteSolverDifficulty, symbolicExecution } from "./execution.ts";
 import { substituteInValue, type Value } from "./value.ts";
 
 export interface SegmentBinder {
@@ -51,7 +51,7 @@ export interface SegmentBinder {
 }
 
 /** Where `when` holds, one item for each of the finitely many values of the binders that satisfy the guard. */
-export interface Segment {
+export interface ArraySegment {
   readonly when: Term;
   /** A single item has none, and its guard is true. */
   readonly binders: readonly SegmentBinder[];
@@ -62,10 +62,10 @@ export interface Segment {
   /** The sequence or set whose items these are, if there is one. */
   readonly whole?: Term | undefined;
   /** With a sequence as its whole: the shape that has made it. */
-  readonly shape?: { readonly key: string; itemsOf(whole: Term): Segment } | undefined;
+  readonly shape?: { readonly key: string; itemsOf(whole: Term): ArraySegment } | undefined;
 }
 
-export const singleItemSegment = (item: Value, when = TRUE): Segment => ({
+export const singleItemSegment = (item: Value, when = TRUE): ArraySegment => ({
   when,
   binders: [],
   guard: TRUE,
@@ -73,25 +73,26 @@ export const singleItemSegment = (item: Value, when = TRUE): Segment => ({
   order: [],
 });
 
-export const variablesOf = ({ binders }: Segment): Term[] => binders.map(({ variable }) => variable);
+export const binderVariablesOf = ({ binders }: ArraySegment): Term[] =>
+  binders.map(({ variable }) => variable);
 
-export const familyOfSegment = (segment: Segment): Family => ({
-  binders: variablesOf(segment),
+export const iterationSpaceOf = (segment: ArraySegment): IterationSpace => ({
+  binders: binderVariablesOf(segment),
   guard: segment.guard,
   order: segment.order,
 });
 
 /** The family of `itemAt(i)` for each i in a span. */
-export function familyOverSpan(
+export function segmentOverSpan(
   span: IntegerSpan,
   itemAt: (position: Term) => Value,
   isNode = false,
-): Segment {
+): ArraySegment {
   const own = freshVariable("Int");
   return {
     when: TRUE,
     binders: [{ variable: own, span, isNode }],
-    guard: isIn(own, span),
+    guard: isInSpan(own, span),
     item: itemAt(own),
     order: [own],
   };
@@ -101,16 +102,19 @@ export function familyOverSpan(
 const MAX_WRITTEN_OUT = { finite: 64, otherwise: 12 };
 
 /** The integers of a span, in ascending order. */
-export function interval(span: IntegerSpan, isNode = false): Segment[] {
-  const [low, high] = [hullOf(span.low)?.[0] ?? -Infinity, hullOf(span.high)?.[1] ?? Infinity];
-  if (high - low > MAX_WRITTEN_OUT[execution.isFinite ? "finite" : "otherwise"])
-    return [familyOverSpan(span, (i) => i, isNode)];
+export function integerSpanSegments(span: IntegerSpan, isNode = false): ArraySegment[] {
+  const [low, high] = [
+    termValueBounds(span.low)?.[0] ?? -Infinity,
+    termValueBounds(span.high)?.[1] ?? Infinity,
+  ];
+  if (high - low > MAX_WRITTEN_OUT[symbolicExecution.isFinite ? "finite" : "otherwise"])
+    return [segmentOverSpan(span, (i) => i, isNode)];
   return Array.from({ length: high - low }, (_, i) =>
-    singleItemSegment(literal(low + i), isIn(literal(low + i), span)),
+    singleItemSegment(literal(low + i), isInSpan(literal(low + i), span)),
   );
 }
 
-export function substituteInSegment(segment: Segment, replace: Substitution): Segment {
+export function substituteInSegment(segment: ArraySegment, replace: Substitution): ArraySegment {
   const { when, binders, guard, item, order, whole, shape } = segment;
   return {
     shape,
@@ -127,24 +131,24 @@ export function substituteInSegment(segment: Segment, replace: Substitution): Se
 }
 
 /** The same family with fresh binders, which no enclosing loop over it has. */
-export function renamed(segment: Segment): Segment {
+export function withFreshBinders(segment: ArraySegment): ArraySegment {
   if (segment.binders.length === 0) return segment;
   const fresh = segment.binders.map((binder) => freshVariable(binder.variable.sort));
-  const copy = substituteInSegment(segment, substitution(variablesOf(segment), fresh));
+  const copy = substituteInSegment(segment, substitution(binderVariablesOf(segment), fresh));
   return { ...copy, binders: copy.binders.map((binder, i) => ({ ...binder, variable: fresh[i]! })) };
 }
 
 /** The same items, from the last to the first. */
-export const reverseSegment = (segment: Segment): Segment => ({
+export const reverseSegment = (segment: ArraySegment): ArraySegment => ({
   ...segment,
   order: segment.order.map((term) => times(term, -1)),
   whole: undefined,
 });
 
 /** The same items, without the binders that the guard determines. */
-export function dropDeterminedBinders(given: Segment): Segment {
+export function dropDeterminedBinders(given: ArraySegment): ArraySegment {
   const segment = alignBinderWithItem(hoistGuard(given));
-  const { left, replace } = eliminateVariables(variablesOf(segment), segment.guard);
+  const { left, replace } = eliminateVariables(binderVariablesOf(segment), segment.guard);
   if (left.length > 0 && left.length === segment.binders.length && segment.guard !== FALSE) return segment;
   const { when, binders, guard, item, order } = substituteInSegment(segment, replace);
   if (left.length === 0 || guard === FALSE) return singleItemSegment(item, and(when, guard));
@@ -160,9 +164,9 @@ export function dropDeterminedBinders(given: Segment): Segment {
 }
 
 /** The same items, with a guard that only says what depends on the binders. An interval under a condition stays an interval. */
-function hoistGuard(segment: Segment): Segment {
+function hoistGuard(segment: ArraySegment): ArraySegment {
   const parts = conjunctsOf(segment.guard);
-  const own = variablesOf(segment);
+  const own = binderVariablesOf(segment);
   const outer = parts.filter((part) => !part.mentions(own));
   if (outer.length === 0 || outer.length === parts.length) return segment;
   const guard = and(...parts.filter((part) => !outer.includes(part)));
@@ -170,7 +174,7 @@ function hoistGuard(segment: Segment): Segment {
 }
 
 /** The same items. If each is the binder plus a constant, the binder becomes the item: solvers cannot match sums. */
-function alignBinderWithItem(segment: Segment): Segment {
+function alignBinderWithItem(segment: ArraySegment): ArraySegment {
   const {
     binders: [binder, ...more],
     item,
@@ -195,34 +199,43 @@ function alignBinderWithItem(segment: Segment): Segment {
 }
 
 /** Whether some values of `variables` satisfy a condition. */
-export function existsFor(variables: readonly Term[], condition: Term): Term {
+export function existsSatisfyingValues(variables: readonly Term[], condition: Term): Term {
   const [only, ...more] = variables;
   return (
-    (only?.sort === "Set" && more.length === 0 && existsSubset(only, condition)) ||
+    (only?.sort === "Set" && more.length === 0 && eliminateSubsetQuantifier(only, condition)) ||
     exists(variables, condition)
   );
 }
 
 /** The span of a family that has one item for each integer in it, in ascending order. */
-export function denseSpan({ binders: [binder, ...more], guard, order }: Segment): IntegerSpan | undefined {
+export function contiguousSpanOfSegment({
+  binders: [binder, ...more],
+  guard,
+  order,
+}: ArraySegment): IntegerSpan | undefined {
   const isDense = binder?.span !== undefined && more.length === 0 && order[0] === binder.variable;
-  return isDense && guard === isIn(binder.variable, binder.span!) ? binder.span : undefined;
+  return isDense && guard === isInSpan(binder.variable, binder.span!) ? binder.span : undefined;
 }
 
 /** Replaces the binders with the values of the first item. If there is no item, those values fail the guard. */
-export function atFirstItem(segment: Segment): Substitution {
+export function firstItemSubstitution(segment: ArraySegment): Substitution {
   const { guard, order } = segment;
-  const own = variablesOf(segment);
+  const own = binderVariablesOf(segment);
   if (own.length === 0) return (term) => term;
   const symbols = defineSymbols({ name: "first", terms: [guard, ...order], own }, (declare, parameters) => {
-    const items = (world: TermValues): Datum[][] =>
-      world.remember(segment, parameters, () => orderedBinderValues(world, familyOfSegment(segment)));
-    const made = own.map(({ sort }, i) => declare(sort, (world) => items(world)[0]?.[i] ?? blankDatum(sort)));
+    const items = (world: TermEvaluator): ConcreteDatum[][] =>
+      world.remember(segment, parameters, () => orderedBinderValues(world, iterationSpaceOf(segment)));
+    const made = own.map(({ sort }, i) =>
+      declare(sort, (world) => items(world)[0]?.[i] ?? defaultDatumOfSort(sort)),
+    );
     const first = substitution(
       own,
       made.map((one) => one.of()),
     );
-    const fact = forall(own, implies(guard, and(first(guard), not(precedes(order, order.map(first))))));
+    const fact = forall(
+      own,
+      implies(guard, and(first(guard), not(lexicographicallyLess(order, order.map(first))))),
+    );
     // The solver would not think of the item just before the first.
     const step =
       parameters.length === 0 && own.length === 1 && own[0]!.sort === "Int"
@@ -242,11 +255,11 @@ export function atFirstItem(segment: Segment): Substitution {
 }
 
 /** The number of its items. */
-export function itemCount(segment: Segment): Term {
+export function segmentItemCount(segment: ArraySegment): Term {
   const { when, binders, guard } = segment;
-  const span = denseSpan({ ...segment, order: variablesOf(segment) });
+  const span = contiguousSpanOfSegment({ ...segment, order: binderVariablesOf(segment) });
   if (span !== undefined || binders.length === 0) return ite(when, span ? spanLength(span) : ONE, ZERO);
-  const own = variablesOf(segment);
+  const own = binderVariablesOf(segment);
   // Quorums are sets of nodes, so nodes are what is counted.
   const main = binders.find(({ isNode }) => isNode) ?? binders.find(({ span }) => span !== undefined);
   const element = main?.variable ?? freshVariable("Int");
@@ -257,12 +270,12 @@ export function itemCount(segment: Segment): Term {
   const within = isOwn ? undefined : main?.span;
   const hasItem = main === undefined ? and(equals(element, ZERO), exists(rest, guard)) : exists(rest, guard);
   const set = setComprehension(element, hasItem, within);
-  noteDifficulty("count", set);
+  noteSolverDifficulty("count", set);
   const distinct = setSize(set);
   if (rest.length === 0) return ite(when, distinct, ZERO);
   // A set that was there before is counted whole, also beyond the span.
   const isWhole = within === undefined || hasItem === isSetMember(element, set);
-  const counted = isWhole ? guard : and(isIn(element, within), guard);
+  const counted = isWhole ? guard : and(isInSpan(element, within), guard);
   return ite(when, withRepeats(distinct, counted, own, rest), ZERO);
 }
 
@@ -271,18 +284,22 @@ function withRepeats(distinct: Term, guard: Term, own: readonly Term[], rest: re
   const [count] = defineSymbols(
     { name: "count", terms: [guard, distinct, ...rest], own },
     (declare, parameters) => {
-      const all = (world: TermValues): Datum[][] =>
-        world.remember(made, parameters, () => binderValuesIn(world, own, guard));
+      const all = (world: TermEvaluator): ConcreteDatum[][] =>
+        world.remember(made, parameters, () => enumerateBinderValues(world, own, guard));
       const made = declare("Int", (world) => all(world).length);
       const witness = (side: number, i: number): Term => {
         const { sort } = own[i]!;
-        const keys = (item: Datum[]): string => tupleKey(item.filter((_, j) => !rest.includes(own[j]!)));
-        return declare(sort, (world) => twoAlike(all(world), keys)?.[side]?.[i] ?? blankDatum(sort)).of();
+        const keys = (item: ConcreteDatum[]): string =>
+          tupleKey(item.filter((_, j) => !rest.includes(own[j]!)));
+        return declare(
+          sort,
+          (world) => twoAlike(all(world), keys)?.[side]?.[i] ?? defaultDatumOfSort(sort),
+        ).of();
       };
       const one = own.map((_, i) => witness(0, i));
       const other = own.map((binder, i) => (rest.includes(binder) ? witness(1, i) : one[i]!));
       const [first, second] = [one, other].map((values) => substitution(own, values)(guard));
-      const hasRepeat = and(first!, second!, not(allEqual(one, other)), lessThan(ZERO, distinct));
+      const hasRepeat = and(first!, second!, not(tuplesEqual(one, other)), lessThan(ZERO, distinct));
       const fact = and(atMost(distinct, made.of()), or(equals(distinct, made.of()), hasRepeat));
       made.symbol.state(forall(parameters, fact, [[made.of()]]));
       return [made];
@@ -303,10 +320,14 @@ function twoAlike<T>(items: readonly T[], keyFor: (item: T) => string): [T, T] |
 }
 
 /** How many items of a family come before the one that its binders stand for. */
-export function rankIn(segment: Segment): Term {
-  const own = variablesOf(segment);
-  const span = denseSpan(segment);
+export function itemIndexInSegment(segment: ArraySegment): Term {
+  const own = binderVariablesOf(segment);
+  const span = contiguousSpanOfSegment(segment);
   if (span !== undefined || own.length === 0) return span ? minus(own[0]!, span.low) : ZERO;
-  const other = renamed(segment);
-  return itemCount({ ...other, when: TRUE, guard: and(other.guard, precedes(other.order, segment.order)) });
+  const other = withFreshBinders(segment);
+  return segmentItemCount({
+    ...other,
+    when: TRUE,
+    guard: and(other.guard, lexicographicallyLess(other.order, segment.order)),
+  });
 }

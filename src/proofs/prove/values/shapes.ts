@@ -1,35 +1,35 @@
 /** Shapes, which write a value as a tuple of terms and read it back. The state and the variables of loops are such tuples. */
 
 import { and, ite, lessThan, not, or, simplifyGiven } from "../logic/formulas.ts";
-import { type SequenceTheory, sequenceTheoryFor, theoryOf } from "../logic/sequences.ts";
+import { type SequenceTheory, sequenceTheoryFor, sequenceTheoryOfTerm } from "../logic/sequences.ts";
 import { setComprehension } from "../logic/sizes.ts";
 import { FALSE, freshVariable, literal, type Sort, Term, TRUE, ZERO } from "../logic/term.ts";
 import { refuseToProve } from "./execution.ts";
 import { SymbolicArray } from "./list.ts";
-import { type OnAbsence, SymbolicRecord } from "./record.ts";
+import { type MissingFieldCallback, SymbolicRecord } from "./record.ts";
 import {
-  existsFor,
-  familyOverSpan,
-  renamed,
-  type Segment,
+  type ArraySegment,
+  binderVariablesOf,
+  existsSatisfyingValues,
+  segmentOverSpan,
   singleItemSegment,
-  variablesOf,
+  withFreshBinders,
 } from "./segment.ts";
 import {
-  casesOf,
+  activeCaseSatisfies,
   firstMatchingValue,
-  holdsForCase,
-  isExactly,
-  Opaque,
-  type SingleValue,
+  javaScriptTypeOf,
+  type NonUnionValue,
+  OpaqueValue,
   SymbolicObject,
   termsOfValue,
-  typeOf,
+  unionCasesOf,
   type Value,
+  valueEqualsTerm,
   valueKindOf,
 } from "./value.ts";
 
-export abstract class Shape {
+export abstract class TermTupleShape {
   abstract readonly sorts: readonly Sort[];
   /** Equal for shapes that hold the same values. */
   abstract readonly key: string;
@@ -38,38 +38,40 @@ export abstract class Shape {
 
   /** Whether a value has this shape. */
   fits(value: Value): Term {
-    return holdsForCase(value, (one) => this.fitsSingle(one));
+    return activeCaseSatisfies(value, (one) => this.fitsSingle(one));
   }
 
   /** The terms of a value that fits. */
   flatten(value: Value): readonly Term[] {
-    const fitting = casesOf(value).filter((one) => this.fitsSingle(one.value) !== FALSE);
+    const fitting = unionCasesOf(value).filter((one) => this.fitsSingle(one.value) !== FALSE);
     const tuples = fitting.map((one) => this.flattenSingle(one.value));
     return this.sorts.map((sort, i) =>
       tuples.length === 0
-        ? blankTerm(sort)
+        ? defaultTermOfSort(sort)
         : (firstMatchingValue(fitting.map(({ when }, j) => ({ when, value: tuples[j]![i] }))) as Term),
     );
   }
 
   abstract inflate(terms: readonly Term[]): Value;
-  protected abstract fitsSingle(value: SingleValue): Term;
-  protected abstract flattenSingle(value: SingleValue): readonly Term[];
+  protected abstract fitsSingle(value: NonUnionValue): Term;
+  protected abstract flattenSingle(value: NonUnionValue): readonly Term[];
 }
 
 /** What stands in the terms that a value does not use, so that equal values have equal terms. */
-export function blankTerm(sort: Sort): Term {
+export function defaultTermOfSort(sort: Sort): Term {
   if (sort === "Set") return setComprehension(freshVariable("Int"), FALSE, undefined);
-  return { Bool: FALSE, Int: ZERO, Name: literal("") }[sort] ?? theoryOf(freshVariable(sort)).empty;
+  return (
+    { Bool: FALSE, Int: ZERO, Name: literal("") }[sort] ?? sequenceTheoryOfTerm(freshVariable(sort)).empty
+  );
 }
 
 /** Cuts a tuple into one for each shape. */
-export function splitByShapes(terms: readonly Term[], shapes: readonly Shape[]): Term[][] {
+export function splitTermsByShapes(terms: readonly Term[], shapes: readonly TermTupleShape[]): Term[][] {
   const rest = [...terms];
   return shapes.map(({ sorts }) => rest.splice(0, sorts.length));
 }
 
-export class TermShape extends Shape {
+export class SingleTermShape extends TermTupleShape {
   readonly sorts: readonly Sort[];
   readonly key: string;
   readonly #isDeclared: boolean;
@@ -83,14 +85,14 @@ export class TermShape extends Shape {
   }
 
   inflate = ([term]: readonly Term[]): Value => term;
-  protected flattenSingle = (value: SingleValue): Term[] => [value as Term];
+  protected flattenSingle = (value: NonUnionValue): Term[] => [value as Term];
 
-  protected fitsSingle(value: SingleValue): Term {
+  protected fitsSingle(value: NonUnionValue): Term {
     if (
       this.#isDeclared &&
       value instanceof SymbolicObject &&
       !value.isExact &&
-      typeOf(value) === typeOf(blankTerm(this.key))
+      javaScriptTypeOf(value) === javaScriptTypeOf(defaultTermOfSort(this.key))
     )
       refuseToProve(`a proof cannot tell whether ${value.noun} is a value of this type`);
     return literal(valueKindOf(value) === this.key);
@@ -98,13 +100,13 @@ export class TermShape extends Shape {
 }
 
 /** Values of the same kind as `sample` that differ only in their terms: `null`, a function, or a part of the state. */
-export class KindShape extends Shape {
+export class SameKindShape extends TermTupleShape {
   readonly sorts: readonly Sort[];
   readonly key: string;
   override readonly isCanonical: boolean;
-  readonly #sample: SingleValue;
+  readonly #sample: NonUnionValue;
 
-  constructor(sample: SingleValue) {
+  constructor(sample: NonUnionValue) {
     super();
     this.isCanonical = sample === null;
     this.sorts = termsOfValue(sample).map(({ sort }) => sort);
@@ -117,7 +119,7 @@ export class KindShape extends Shape {
     return this.#sample instanceof SymbolicObject ? this.#sample.replaced(() => rest.shift()!) : this.#sample;
   }
 
-  protected fitsSingle = (value: SingleValue): Term =>
+  protected fitsSingle = (value: NonUnionValue): Term =>
     literal(valueKindOf(value) === valueKindOf(this.#sample));
   protected flattenSingle = termsOfValue;
 }
@@ -132,25 +134,25 @@ interface RecordOrigin extends ValueOrigin {
   readonly isDeclared?: boolean;
   /** The name of a message, which its values have as their `type`. */
   readonly tag?: string | undefined;
-  readonly onAbsence?: OnAbsence | undefined;
+  readonly onAbsence?: MissingFieldCallback | undefined;
 }
 
 /** A search takes any object with the right fields for a record.  @throws Unprovable if the proof does not know the fields */
-export function refuseAsRecord(value: SingleValue): void {
-  if (value instanceof Opaque && value.type === "object")
+export function refuseOpaqueObjectAsRecord(value: NonUnionValue): void {
+  if (value instanceof OpaqueValue && value.type === "object")
     refuseToProve(`a proof cannot store ${value.noun} as a record: copy its fields into a plain object`);
 }
 
-export class RecordShape extends Shape {
+export class RecordShape extends TermTupleShape {
   readonly sorts: readonly Sort[];
   readonly key: string;
   override readonly isCanonical: boolean;
   /** In alphabetical order. */
   readonly names: string;
-  readonly #fields: ReadonlyMap<string, Shape>;
+  readonly #fields: ReadonlyMap<string, TermTupleShape>;
   readonly #origin: RecordOrigin;
 
-  constructor(fields: ReadonlyMap<string, Shape>, origin: RecordOrigin) {
+  constructor(fields: ReadonlyMap<string, TermTupleShape>, origin: RecordOrigin) {
     super();
     this.sorts = [...fields.values()].flatMap(({ sorts }) => sorts);
     this.key = `${origin.isStored}${origin.onAbsence ? "!" : ""}${origin.tag ?? ""}{${[...fields].map(([name, { key }]) => `${name}:${key}`)}}`;
@@ -166,7 +168,7 @@ export class RecordShape extends Shape {
 
   inflate(terms: readonly Term[]): SymbolicRecord {
     const { tag, isStored, onAbsence } = this.#origin;
-    const parts = splitByShapes(terms, [...this.#fields.values()]);
+    const parts = splitTermsByShapes(terms, [...this.#fields.values()]);
     const entries = [...this.#fields].map(([name, shape], i) => [name, shape.inflate(parts[i]!)] as const);
     return new SymbolicRecord(
       tag === undefined ? entries : [["type", literal(tag)], ...entries],
@@ -175,32 +177,34 @@ export class RecordShape extends Shape {
     ).frozen();
   }
 
-  protected fitsSingle(value: SingleValue): Term {
+  protected fitsSingle(value: NonUnionValue): Term {
     const { tag, isDeclared } = this.#origin;
-    if (isDeclared) refuseAsRecord(value);
+    if (isDeclared) refuseOpaqueObjectAsRecord(value);
     if (!(value instanceof SymbolicRecord)) return FALSE;
     // A shape that is not declared keeps the order of the fields.
     if (!isDeclared && value.kind !== JSON.stringify([...this.#fields.keys()])) return FALSE;
     const names = value.names.filter((name) => !(isDeclared && name === "type" && !this.#fields.has(name)));
     if (names.length !== this.#fields.size || names.some((name) => !this.#fields.has(name))) return FALSE;
     const hasTag =
-      tag === undefined || !value.names.includes("type") ? TRUE : isExactly(value.get("type"), literal(tag));
+      tag === undefined || !value.names.includes("type")
+        ? TRUE
+        : valueEqualsTerm(value.get("type"), literal(tag));
     return and(hasTag, ...[...this.#fields].map(([name, shape]) => shape.fits(value.get(name))));
   }
 
-  protected flattenSingle(value: SingleValue): Term[] {
+  protected flattenSingle(value: NonUnionValue): Term[] {
     return [...this.#fields].flatMap(([name, shape]) => shape.flatten((value as SymbolicRecord).get(name)));
   }
 }
 
 /** One of several shapes: a flag for each but the first, and then the terms of all. */
-export class ChoiceShape extends Shape {
+export class UnionShape extends TermTupleShape {
   readonly sorts: readonly Sort[];
   readonly key: string;
   override readonly isCanonical: boolean;
-  readonly #shapes: readonly Shape[];
+  readonly #shapes: readonly TermTupleShape[];
 
-  constructor(shapes: readonly Shape[]) {
+  constructor(shapes: readonly TermTupleShape[]) {
     super();
     this.sorts = [...shapes.slice(1).map(() => "Bool"), ...shapes.flatMap(({ sorts }) => sorts)];
     this.key = `(${shapes.map(({ key }) => key).join("|")})`;
@@ -213,7 +217,7 @@ export class ChoiceShape extends Shape {
   /** For each shape, whether it is the one, and its terms. Where several flags are set, the last counts. */
   parts(terms: readonly Term[]): { readonly when: Term; readonly flag: Term; readonly terms: Term[] }[] {
     const flags = [TRUE, ...terms.slice(0, Math.max(0, this.#shapes.length - 1))];
-    return splitByShapes(terms.slice(flags.length - 1), this.#shapes).map((terms, i) => ({
+    return splitTermsByShapes(terms.slice(flags.length - 1), this.#shapes).map((terms, i) => ({
       when: and(flags[i]!, ...flags.slice(i + 1).map(not)),
       flag: flags[i]!,
       terms,
@@ -232,44 +236,49 @@ export class ChoiceShape extends Shape {
     const fitting = this.#shapes.map((shape) => shape.fits(value));
     const flags = fitting.map((fits, i) => and(fits, ...fitting.slice(i + 1).map(not)));
     const parts = this.#shapes.flatMap((shape, i) =>
-      shape.flatten(value).map((term) => ite(flags[i]!, term, blankTerm(term.sort))),
+      shape.flatten(value).map((term) => ite(flags[i]!, term, defaultTermOfSort(term.sort))),
     );
     return [...flags.slice(1), ...parts];
   }
 
-  protected fitsSingle(value: SingleValue): Term {
+  protected fitsSingle(value: NonUnionValue): Term {
     const isOfMessages = this.#shapes.some((shape) => shape instanceof RecordShape && shape.isMessage);
     if (isOfMessages && value instanceof SymbolicRecord && !value.has("type"))
       refuseToProve("a message in a channel needs its type: write send({ type: …, … })");
     return or(...this.#shapes.map((shape) => shape.fits(value)));
   }
 
-  protected flattenSingle = (value: SingleValue): Term[] => this.flatten(value);
+  protected flattenSingle = (value: NonUnionValue): Term[] => this.flatten(value);
 }
 
 /** Whether all items of an array pass a test that only builds a formula. */
-export function allItems(list: SymbolicArray, test: (item: Value) => Term): Term {
+export function allItemsSatisfy(list: SymbolicArray, test: (item: Value) => Term): Term {
   return and(
     ...list.segments
-      .map(renamed)
+      .map(withFreshBinders)
       .map((segment) =>
-        not(and(segment.when, existsFor(variablesOf(segment), and(segment.guard, not(test(segment.item)))))),
+        not(
+          and(
+            segment.when,
+            existsSatisfyingValues(binderVariablesOf(segment), and(segment.guard, not(test(segment.item)))),
+          ),
+        ),
       ),
   );
 }
 
-abstract class ArrayShape extends Shape {
+abstract class ArrayShape extends TermTupleShape {
   override readonly isCanonical: boolean;
-  protected readonly item: Shape;
+  protected readonly item: TermTupleShape;
 
-  constructor(item: Shape) {
+  constructor(item: TermTupleShape) {
     super();
     this.isCanonical = item.isCanonical;
     this.item = item;
   }
 
-  protected fitsSingle(value: SingleValue): Term {
-    return value instanceof SymbolicArray ? allItems(value, (item) => this.item.fits(item)) : FALSE;
+  protected fitsSingle(value: NonUnionValue): Term {
+    return value instanceof SymbolicArray ? allItemsSatisfy(value, (item) => this.item.fits(item)) : FALSE;
   }
 }
 
@@ -280,7 +289,7 @@ export class SequenceShape extends ArrayShape {
   readonly theory: SequenceTheory;
   readonly #isStored: boolean;
 
-  constructor(item: Shape, { isStored }: ValueOrigin) {
+  constructor(item: TermTupleShape, { isStored }: ValueOrigin) {
     super(item);
     this.theory = sequenceTheoryFor(item.sorts);
     this.sorts = [this.theory.sort];
@@ -292,15 +301,15 @@ export class SequenceShape extends ArrayShape {
     return new SymbolicArray([this.itemsOf(whole!)], this.#isStored).frozen();
   }
 
-  itemsOf(whole: Term): Segment {
+  itemsOf(whole: Term): ArraySegment {
     const { theory } = this;
-    const all = familyOverSpan({ low: ZERO, high: theory.length(whole) }, (i) =>
+    const all = segmentOverSpan({ low: ZERO, high: theory.length(whole) }, (i) =>
       this.item.inflate(theory.at(whole, i)),
     );
     return { ...all, whole, shape: this };
   }
 
-  protected flattenSingle(value: SingleValue): Term[] {
+  protected flattenSingle(value: NonUnionValue): Term[] {
     const [list, { theory }] = [value as SymbolicArray, this];
     let [sequence, hasItems] = [theory.empty, FALSE];
     for (const segment of list.segments) {
@@ -322,7 +331,7 @@ export class SequenceShape extends ArrayShape {
   }
 
   /** Whether a segment still has the items of its sequence, in the terms of this shape. */
-  #isWhole({ binders, item, whole, shape }: Segment): boolean {
+  #isWhole({ binders, item, whole, shape }: ArraySegment): boolean {
     const { theory } = this;
     if (whole?.sort !== theory.sort) return false;
     if (this.isCanonical && shape?.key === this.key) return true;
@@ -338,9 +347,9 @@ export class SequenceShape extends ArrayShape {
 export class ShortArrayShape extends ArrayShape {
   readonly sorts: readonly Sort[];
   readonly key: string;
-  readonly #items: readonly Shape[];
+  readonly #items: readonly TermTupleShape[];
 
-  constructor(item: Shape, most: number) {
+  constructor(item: TermTupleShape, most: number) {
     super(item);
     this.#items = Array.from({ length: most }, () => item);
     this.sorts = ["Int", ...this.#items.flatMap(({ sorts }) => sorts)];
@@ -349,7 +358,7 @@ export class ShortArrayShape extends ArrayShape {
 
   /** For each position, whether it has an item, and the item's terms. */
   parts([length, ...terms]: readonly Term[]): { readonly when: Term; readonly terms: Term[] }[] {
-    return splitByShapes(terms, this.#items).map((terms, i) => ({
+    return splitTermsByShapes(terms, this.#items).map((terms, i) => ({
       when: lessThan(literal(i), length!),
       terms,
     }));
@@ -362,38 +371,38 @@ export class ShortArrayShape extends ArrayShape {
     );
   }
 
-  protected flattenSingle(value: SingleValue): Term[] {
+  protected flattenSingle(value: NonUnionValue): Term[] {
     const list = value as SymbolicArray;
     const { length } = list;
     const items = this.#items.flatMap((shape, i) =>
       shape
         .flatten(list.at(literal(i)))
-        .map((term) => ite(lessThan(literal(i), length), term, blankTerm(term.sort))),
+        .map((term) => ite(lessThan(literal(i), length), term, defaultTermOfSort(term.sort))),
     );
     return [length, ...items];
   }
 }
 
 /** The least shape that all of `values` fit. */
-export function commonShapeOf(values: readonly Value[]): Shape {
-  const kinds = new Map<unknown, SingleValue[]>();
-  for (const { value } of values.flatMap(casesOf))
+export function commonShapeOf(values: readonly Value[]): TermTupleShape {
+  const kinds = new Map<unknown, NonUnionValue[]>();
+  for (const { value } of values.flatMap(unionCasesOf))
     kinds.set(valueKindOf(value), [...(kinds.get(valueKindOf(value)) ?? []), value]);
-  const shapes = [...kinds.values()].map((alike): Shape => {
+  const shapes = [...kinds.values()].map((alike): TermTupleShape => {
     const [first] = alike;
-    if (first instanceof Term) return new TermShape(first.sort);
+    if (first instanceof Term) return new SingleTermShape(first.sort);
     const isStored = alike.every((one) => (one as SymbolicRecord | SymbolicArray | undefined)?.isStored);
     if (first instanceof SymbolicArray)
       return new SequenceShape(
         commonShapeOf((alike as SymbolicArray[]).flatMap(({ segments }) => segments.map(({ item }) => item))),
         { isStored },
       );
-    if (!(first instanceof SymbolicRecord)) return new KindShape(first?.sample ?? first);
+    if (!(first instanceof SymbolicRecord)) return new SameKindShape(first?.sample ?? first);
     const fields = first.names.map(
       (name) => [name, commonShapeOf((alike as SymbolicRecord[]).map((one) => one.get(name)))] as const,
     );
     const { onAbsence } = (alike as SymbolicRecord[]).find((one) => one.onAbsence) ?? first;
     return new RecordShape(new Map(fields), { isStored, onAbsence });
   });
-  return shapes.length === 1 ? shapes[0]! : new ChoiceShape(shapes);
+  return shapes.length === 1 ? shapes[0]! : new UnionShape(shapes);
 }

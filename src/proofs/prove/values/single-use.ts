@@ -1,12 +1,17 @@
 /** Objects that change when they are used, in a way that the formulas do not follow. */
 
-import { type Birth, currentBirth, pathSince, refuseToProve } from "./execution.ts";
-import { Journal } from "./journal.ts";
+import {
+  type AllocationPoint,
+  currentAllocationPoint,
+  pathConditionSince,
+  refuseToProve,
+} from "./execution.ts";
+import { LoopEffectJournal } from "./journal.ts";
 
 /** Allows one use. A loop's body and an entry into the model are translated once and run often, so there the object must be new. */
-export class SingleUse {
+export class SingleUseGuard {
   readonly #refusal: string;
-  readonly #birth: Birth = currentBirth();
+  readonly #birth: AllocationPoint = currentAllocationPoint();
   #isUsed = false;
 
   constructor(refusal: string) {
@@ -15,8 +20,8 @@ export class SingleUse {
 
   /** @throws Unprovable if this may not be the first use */
   take(): void {
-    if (this.#isUsed || Journal.around(this.#birth)) this.refuse();
-    pathSince(this.#birth);
+    if (this.#isUsed || LoopEffectJournal.around(this.#birth)) this.refuse();
+    pathConditionSince(this.#birth);
     this.#isUsed = true;
   }
 

@@ -2,16 +2,16 @@
 
 import { defineSymbols } from "../logic/definitions.ts";
 import { equals, not } from "../logic/formulas.ts";
-import { declareInverses } from "../logic/names.ts";
+import { declareTemplateInverses } from "../logic/names.ts";
 import { forall } from "../logic/quantifiers.ts";
 import { MAX_POSSIBLE_VALUES, possibleValues } from "../logic/sums.ts";
 import { freshVariable, literal, type SymbolMeaning, Term, TRUE } from "../logic/term.ts";
 import { SymbolicFunction } from "./callable.ts";
 import { refuseToProve } from "./execution.ts";
 import { isIterableObject } from "./list.ts";
-import { splitByValue } from "./numbers.ts";
+import { caseSplitOnTerm } from "./numbers.ts";
 import { SymbolicRecord } from "./record.ts";
-import { casesOf, Opaque, SymbolicObject, type Value } from "./value.ts";
+import { OpaqueValue, SymbolicObject, unionCasesOf, type Value } from "./value.ts";
 
 /** A string of which nothing is known, except perhaps that it is not empty. That suffices for a message. */
 export class OpaqueText extends SymbolicObject {
@@ -29,15 +29,15 @@ export class OpaqueText extends SymbolicObject {
   }
 }
 
-export const NON_EMPTY_TEXT = new OpaqueText(true);
-export const SOME_TEXT = new OpaqueText(false);
+export const NON_EMPTY_OPAQUE_TEXT = new OpaqueText(true);
+export const ANY_OPAQUE_TEXT = new OpaqueText(false);
 
 /** @throws Unprovable if turning a value into a string may run code of its own, or throw */
 export function requirePrintable(value: Value): void {
-  for (const { value: one } of casesOf(value)) {
+  for (const { value: one } of unionCasesOf(value)) {
     const isOwn =
       one instanceof SymbolicRecord && one.names.some((name) => /^(toString|toJSON|valueOf)$/.test(name));
-    if (isOwn || one instanceof SymbolicFunction || (one instanceof Opaque && one.type !== "number"))
+    if (isOwn || one instanceof SymbolicFunction || (one instanceof OpaqueValue && one.type !== "number"))
       refuseToProve(
         `a proof cannot turn ${isOwn ? "an object with toString or toJSON" : one.noun} into a string`,
       );
@@ -48,20 +48,20 @@ export function requirePrintable(value: Value): void {
 }
 
 /** The parts as one string. */
-export function concatenate(parts: readonly Value[]): Value {
+export function concatenateAsString(parts: readonly Value[]): Value {
   for (const part of parts) requirePrintable(part);
   const isFilled = parts.some(
     (part) =>
       (part instanceof OpaqueText && part.isFilled) || (part instanceof Term && (part.literal ?? "") !== ""),
   );
-  if (!parts.every((part) => part instanceof Term)) return isFilled ? NON_EMPTY_TEXT : SOME_TEXT;
+  if (!parts.every((part) => part instanceof Term)) return isFilled ? NON_EMPTY_OPAQUE_TEXT : ANY_OPAQUE_TEXT;
   const open = parts.filter((part) => part.literal === undefined);
   if (open.length === 0) return literal(parts.map((part) => part.literal).join(""));
   if (
     open.reduce((count, part) => count * (possibleValues(part)?.length ?? Infinity), 1) <= MAX_POSSIBLE_VALUES
   )
-    return splitByValue(open[0]!, (value) =>
-      concatenate(parts.map((part) => (part === open[0] ? value : part))),
+    return caseSplitOnTerm(open[0]!, (value) =>
+      concatenateAsString(parts.map((part) => (part === open[0] ? value : part))),
     );
   const pattern = literal(JSON.stringify(parts.map((part) => part.literal ?? [part.sort])));
   const [text] = defineSymbols({ name: "text", terms: [pattern], own: [] }, (declare) => {
@@ -72,7 +72,9 @@ export function concatenate(parts: readonly Value[]): Value {
     const variables = sorts.map(freshVariable);
     const made = own.of(...variables);
     if (isFilled) own.symbol.state(forall(variables, not(equals(made, literal(""))), [[made]]));
-    const inverses = sorts.every((sort) => sort === "Int") ? declareInverses(own.symbol, textsIn(parts)) : [];
+    const inverses = sorts.every((sort) => sort === "Int")
+      ? declareTemplateInverses(own.symbol, textsIn(parts))
+      : [];
     for (const [i, inverse] of inverses.entries())
       own.symbol.state(forall(variables, equals(inverse.of(made), variables[i]!), [[made]]));
     return [own];

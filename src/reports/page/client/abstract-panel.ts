@@ -1,9 +1,9 @@
 /** The panel for the abstract level: the tree of caches, the committed log, and the abstract state as text. */
 
-import type { CacheTree, DrawnCache, DrawnObject } from "../../../modelling/model/property.ts";
+import type { AdoCacheDrawing, AdoCacheTree, AdoObjectDrawing } from "../../../modelling/model/property.ts";
 import { committedPositions } from "../shown-nodes.ts";
-import { type PlacedCache, treeLayout } from "../tree-layout.ts";
-import { classes, h, svg } from "./dom.ts";
+import { type PositionedCacheNode, treeLayout } from "../tree-layout.ts";
+import { h, joinClassNames, svg } from "./dom.ts";
 import type { DisplayedPath } from "./story.ts";
 
 const COLUMN_GAP = 26;
@@ -18,7 +18,7 @@ const MARGIN = 8;
 type Claimed = ReadonlySet<string>;
 const NONE: Claimed = new Set();
 
-export class AbstractPanel {
+export class AbstractStatePanel {
   readonly element: HTMLElement;
   readonly #title = h("h2", { id: "abstract-title" });
   readonly #content = h("div", {});
@@ -56,7 +56,7 @@ export class AbstractPanel {
         "ul",
         { class: "view", "aria-label": "Abstract state" },
         ...view.map((line) =>
-          h("li", { class: classes(before?.view?.includes(line) === false && "changed") }, line),
+          h("li", { class: joinClassNames(before?.view?.includes(line) === false && "changed") }, line),
         ),
       ),
     );
@@ -64,7 +64,11 @@ export class AbstractPanel {
 }
 
 /** Draws one object of a program: its owner, its committed state, and its uncommitted caches. */
-function objectPart({ name, owner, tree }: DrawnObject, before: DrawnObject, claimed: Claimed): HTMLElement {
+function objectPart(
+  { name, owner, tree }: AdoObjectDrawing,
+  before: AdoObjectDrawing,
+  claimed: Claimed,
+): HTMLElement {
   const owned = owner === null ? "nobody owns it" : `owned by ${owner}`;
   return h(
     "section",
@@ -76,7 +80,7 @@ function objectPart({ name, owner, tree }: DrawnObject, before: DrawnObject, cla
       " ",
       h(
         "span",
-        { class: classes("tag", owner !== null && "node", owner !== before.owner && "changed") },
+        { class: joinClassNames("tag", owner !== null && "node", owner !== before.owner && "changed") },
         owned,
       ),
     ),
@@ -86,22 +90,22 @@ function objectPart({ name, owner, tree }: DrawnObject, before: DrawnObject, cla
   );
 }
 
-function log({ log }: CacheTree, before: CacheTree, caption = "committed log"): HTMLElement {
+function log({ log }: AdoCacheTree, before: AdoCacheTree, caption = "committed log"): HTMLElement {
   return h(
     "p",
     { class: "log" },
     h("span", { class: "caption" }, caption),
     ...(log.length === 0 ? [h("span", { class: "nothing" }, "empty")] : []),
     ...log.map((method, i) =>
-      h("span", { class: classes("method", before.log[i] !== method && "changed") }, method),
+      h("span", { class: joinClassNames("method", before.log[i] !== method && "changed") }, method),
     ),
   );
 }
 
-const isRefused = ({ id, isCommitted }: DrawnCache, claimed: Claimed): boolean =>
+const isRefused = ({ id, isCommitted }: AdoCacheDrawing, claimed: Claimed): boolean =>
   !isCommitted && claimed.has(id);
 
-function refusedCommits({ caches }: CacheTree, claimed: Claimed): HTMLElement | null {
+function refusedCommits({ caches }: AdoCacheTree, claimed: Claimed): HTMLElement | null {
   const refused = caches.filter((cache) => isRefused(cache, claimed));
   if (refused.length === 0) return null;
   return h(
@@ -113,8 +117,8 @@ function refusedCommits({ caches }: CacheTree, claimed: Claimed): HTMLElement | 
 }
 
 function drawCacheTree(
-  tree: CacheTree,
-  before: CacheTree,
+  tree: AdoCacheTree,
+  before: AdoCacheTree,
   view: readonly string[],
   claimed: Claimed,
 ): HTMLElement {
@@ -139,7 +143,7 @@ function drawCacheTree(
     from === null
       ? null
       : svg("path", {
-          class: classes("branch", cache.isCommitted && "committed"),
+          class: joinClassNames("branch", cache.isCommitted && "committed"),
           d: branch({ x: middle(from.column), y: y(from.row) }, { x: middle(column), y: y(row) }),
         }),
   );
@@ -180,7 +184,7 @@ const widthOf = (label: string): number =>
   label === "" ? 2 * ELECTION_RADIUS : Math.max(34, label.length * LETTER + 16);
 
 function draw(
-  { cache, from }: PlacedCache,
+  { cache, from }: PositionedCacheNode,
   {
     x,
     y,
@@ -195,7 +199,7 @@ function draw(
   const group = svg(
     "g",
     {
-      class: classes(
+      class: joinClassNames(
         "cache",
         kind,
         isCommitted && "committed",

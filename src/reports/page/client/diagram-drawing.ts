@@ -3,7 +3,7 @@
 import type { Arrow, DiagramPoint, SpaceTimeRow } from "../../../verdicts/trace/space-time.ts";
 import { truncate } from "../../text/wrap.ts";
 import { type DiagramLayout, MIN_LABELLED_LANE_WIDTH } from "./diagram-layout.ts";
-import { classes, svg } from "./dom.ts";
+import { joinClassNames, svg } from "./dom.ts";
 import type { DisplayedPath } from "./story.ts";
 
 export interface DiagramView {
@@ -28,7 +28,7 @@ const FROM_END = 60;
 const NAME = 13;
 const LETTER = 6.6;
 
-export function drawRows(view: DiagramView): SVGElement[] {
+export function drawDiagramRows(view: DiagramView): SVGElement[] {
   const { layout, rows, at } = view;
   const inView = layout.arrows.filter(
     ({ sentAt, endsAt }) => sentAt <= rows.last && endsAt + 1 >= rows.first,
@@ -54,7 +54,13 @@ function drawLanes({ layout, rows }: DiagramView): SVGElement[] {
   const top = layout.rows[Math.max(0, rows.first - 1)]!.y;
   const bottom = layout.rows[Math.min(layout.rows.length - 1, rows.last + 1)]!.y;
   return layout.lanes.map(({ node, x }) =>
-    svg("line", { class: classes("lane", node === null && "nobody"), x1: x, x2: x, y1: top, y2: bottom }),
+    svg("line", {
+      class: joinClassNames("lane", node === null && "nobody"),
+      x1: x,
+      x2: x,
+      y1: top,
+      y2: bottom,
+    }),
   );
 }
 
@@ -67,13 +73,13 @@ function drawSteps({ story, layout, rows, at }: DiagramView): SVGElement[] {
       ? layout.lanes.flatMap(({ node, x }) => (node === null ? [] : [{ x, y }]))
       : row.points;
     const isBad = story.markAt(step)?.tone === "bad";
-    const mark = classes("event", step === at && "current", isFirst && "first", isBad && "bad");
+    const mark = joinClassNames("event", step === at && "current", isFirst && "first", isBad && "bad");
     return [
       ...(isFirst ? [] : together(row)),
       ...points.map((point, i) => {
         const radius = (i === 0 || isFirst ? DOT : DOT - 1.5) + (step === at ? 1.5 : 0);
         return row.isFault
-          ? svg("path", { class: classes(mark, "fault"), d: cross(point, radius) })
+          ? svg("path", { class: joinClassNames(mark, "fault"), d: cross(point, radius) })
           : svg("circle", { class: mark, cx: point.x, cy: point.y, r: radius });
       }),
     ];
@@ -100,7 +106,13 @@ function drawMessage(arrow: Arrow, { layout, at }: DiagramView): SVGElement {
   return svg(
     "g",
     {
-      class: classes("message", kind, isCopy && "copied", isCurrent && "current", sentAt > at && "ahead"),
+      class: joinClassNames(
+        "message",
+        kind,
+        isCopy && "copied",
+        isCurrent && "current",
+        sentAt > at && "ahead",
+      ),
       "data-message": message,
       "data-ends": endsAt,
     },
@@ -118,7 +130,7 @@ export function drawLegendArrow(arrow: Pick<Arrow, "kind" | "isCopy" | "from" | 
   const { kind, isCopy, from, to } = arrow;
   return svg(
     "g",
-    { class: classes("sample", kind, isCopy && "copied") },
+    { class: joinClassNames("sample", kind, isCopy && "copied") },
     svg("path", { class: "line", d: `M${from.x},${from.y} L${to.x},${to.y}` }),
     ...(isCopy ? copyMark(from) : []),
     endMark({ kind, to: kind === "received" ? { ...to, x: to.x + DOT + 2 } : to }, from),

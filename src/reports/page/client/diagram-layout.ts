@@ -17,7 +17,7 @@ const LETTER = 7;
 const AROUND_NUMBER = 20;
 
 /** The name of the lane for steps that belong to no node. */
-export const MODEL_LANE = "model";
+export const NODELESS_LANE_NAME = "model";
 
 /** The widths of the step numbers, of one lane, and of all lanes. */
 export interface ColumnWidths {
@@ -80,7 +80,7 @@ export function diagramLayout(
 }
 
 /** The step whose row contains `y`, or the nearest one. */
-export function stepAt({ tops, rows }: DiagramLayout, y: number): number {
+export function stepAtYCoordinate({ tops, rows }: DiagramLayout, y: number): number {
   return Math.max(
     0,
     Math.min(

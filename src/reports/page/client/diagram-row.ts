@@ -1,7 +1,7 @@
 /** The text of one row of the space-time diagram: a step, or the steps of a program's call. */
 
 import type { SourceLine } from "../../../modelling/model/step-summary.ts";
-import { classes, h } from "./dom.ts";
+import { h, joinClassNames } from "./dom.ts";
 import type { DisplayedPath } from "./story.ts";
 
 interface Words {
@@ -47,12 +47,12 @@ export function diagramRow(story: DisplayedPath, number: number, selected: numbe
     "div",
     {
       role: "option",
-      id: rowId(number),
+      id: stepRowElementId(number),
       "aria-selected": isCurrent ? "true" : "false",
       "aria-posinset": number + 1,
       "aria-setsize": story.length + 1,
       title: step?.label,
-      class: classes(
+      class: joinClassNames(
         "row",
         isCurrent && "current",
         number > selected && "ahead",
@@ -91,7 +91,9 @@ export function diagramRow(story: DisplayedPath, number: number, selected: numbe
             { class: "parameters source-line" },
             `${words.source.line} | ${words.source.text.trim()}`,
           ),
-      ...(step?.notes ?? []).filter(isLostWork).map((note) => h("span", { class: "parameters loss" }, note)),
+      ...(step?.notes ?? [])
+        .filter(isLostWriteOrJobNote)
+        .map((note) => h("span", { class: "parameters loss" }, note)),
       ...story.milestonesAt(number).map((text) => h("span", { class: "milestone" }, text)),
     ),
   );
@@ -101,6 +103,6 @@ export function diagramRow(story: DisplayedPath, number: number, selected: numbe
 const signs = { good: "✓", bad: "violated", plain: "·", loop: "↻ here" } as const;
 
 /** Lost messages and answers seldom explain anything, so only the panel of the step lists them. */
-export const isLostWork = (note: string): boolean => /^lost (write|job)/.test(note);
+export const isLostWriteOrJobNote = (note: string): boolean => /^lost (write|job)/.test(note);
 
-export const rowId = (step: number): string => `step-${step}`;
+export const stepRowElementId = (step: number): string => `step-${step}`;

@@ -1,16 +1,16 @@
 /** The space-time diagram, with the text of each step beside it. It is a virtual list: only visible rows are rendered. */
 
-import { drawRows } from "./diagram-drawing.ts";
+import { drawDiagramRows } from "./diagram-drawing.ts";
 import {
   columnWidthsOf,
   type DiagramLayout,
   diagramLayout,
-  MODEL_LANE,
+  NODELESS_LANE_NAME,
   ROW_HEIGHT,
-  stepAt,
+  stepAtYCoordinate,
 } from "./diagram-layout.ts";
-import { diagramRow, isLostWork, rowId } from "./diagram-row.ts";
-import { classes, h, svg } from "./dom.ts";
+import { diagramRow, isLostWriteOrJobNote, stepRowElementId } from "./diagram-row.ts";
+import { h, joinClassNames, svg } from "./dom.ts";
 import { legendItems } from "./legend.ts";
 import type { DisplayedPath } from "./story.ts";
 
@@ -22,7 +22,7 @@ const MEASURED_ROWS = 200;
 const PAPER_WIDTH = 680;
 const BETWEEN_NAMES = 4;
 
-export class Diagram {
+export class SpaceTimeDiagram {
   readonly element: HTMLElement;
   readonly #scroller: HTMLElement;
   readonly #content: HTMLElement;
@@ -116,7 +116,7 @@ export class Diagram {
       ...story.steps.map(({ label, events, notes = [], source }, i) => {
         const told = [
           ...story.milestonesAt(i + 1),
-          ...notes.filter(isLostWork),
+          ...notes.filter(isLostWriteOrJobNote),
           story.suspicionAt(i + 1)?.tag,
           source?.text,
           ...(story.callAt(i + 1)?.effects ?? []),
@@ -154,12 +154,12 @@ export class Diagram {
     const { scrollTop, clientHeight } = this.#isPrinted
       ? { scrollTop: 0, clientHeight: layout.height }
       : this.#scroller;
-    const first = Math.max(0, stepAt(layout, scrollTop) - MARGIN_ROWS);
-    const last = Math.min(story.length, stepAt(layout, scrollTop + clientHeight) + MARGIN_ROWS);
+    const first = Math.max(0, stepAtYCoordinate(layout, scrollTop) - MARGIN_ROWS);
+    const last = Math.min(story.length, stepAtYCoordinate(layout, scrollTop + clientHeight) + MARGIN_ROWS);
     const drawing = (first: number, last: number): SVGElement => {
       const [width, height] = [layout.width, tops[last + 1]! - tops[first]!];
       const viewBox = `0 ${tops[first]} ${width} ${height}`;
-      const parts = drawRows({ story, layout, rows: { first, last }, at: this.#at });
+      const parts = drawDiagramRows({ story, layout, rows: { first, last }, at: this.#at });
       return svg("svg", { "aria-hidden": "true", class: "drawing", width, height, viewBox }, ...parts);
     };
     const place = (element: HTMLElement | SVGElement, step: number): void => {
@@ -178,7 +178,7 @@ export class Diagram {
     if (!this.#isPrinted) place(drawing(first, last), first);
     this.#drawHeads(story, layout);
     const isMade = this.#at >= first && this.#at <= last;
-    if (isMade) this.#scroller.setAttribute("aria-activedescendant", rowId(this.#at));
+    if (isMade) this.#scroller.setAttribute("aria-activedescendant", stepRowElementId(this.#at));
     else this.#scroller.removeAttribute("aria-activedescendant");
   }
 
@@ -188,8 +188,8 @@ export class Diagram {
       const owned = node !== null && latest?.owner === node ? latest.round : undefined;
       const head = h(
         "span",
-        { class: classes("head", owned !== undefined && "owner", node === null && "nobody") },
-        h("span", { class: "lane-name" }, node ?? MODEL_LANE),
+        { class: joinClassNames("head", owned !== undefined && "owner", node === null && "nobody") },
+        h("span", { class: "lane-name" }, node ?? NODELESS_LANE_NAME),
       );
       if (node !== null) head.title = node;
       if (owned !== undefined) {
@@ -213,6 +213,8 @@ export class Diagram {
 
   #choose(event: MouseEvent): void {
     if (this.#layout === undefined) return;
-    this.#onSelect(stepAt(this.#layout, event.clientY - this.#content.getBoundingClientRect().top));
+    this.#onSelect(
+      stepAtYCoordinate(this.#layout, event.clientY - this.#content.getBoundingClientRect().top),
+    );
   }
 }

@@ -5,7 +5,7 @@ import type { PrintedField } from "../../../modelling/schema/fields.ts";
 import type { DisplayedPath } from "./story.ts";
 
 export type StateDifference =
-  | ({ readonly kind: "value"; readonly path: string } & ChangedPart)
+  | ({ readonly kind: "value"; readonly path: string } & TextDifference)
   | {
       readonly kind: "elements";
       readonly path: string;
@@ -14,7 +14,7 @@ export type StateDifference =
     };
 
 /** The changes of the step that leads to state `at`; none for the first state. */
-export function differences(story: DisplayedPath, at: number): StateDifference[] {
+export function stateDifferencesAtStep(story: DisplayedPath, at: number): StateDifference[] {
   const step = story.stepAt(at);
   if (step === undefined) return [];
   const before = story.fieldsAt(at - 1);
@@ -27,14 +27,14 @@ export function differences(story: DisplayedPath, at: number): StateDifference[]
 function difference(before: PrintedField, after: PrintedField): StateDifference {
   const { path } = after;
   if ("text" in before && "text" in after) {
-    return { kind: "value", path, ...changedPart(before.text, after.text) };
+    return { kind: "value", path, ...textDifference(before.text, after.text) };
   }
   const [was, is] = [elementsOf(before), elementsOf(after)];
   return { kind: "elements", path, gone: multisetDifference(was, is), come: multisetDifference(is, was) };
 }
 
 /** The part in which two texts differ, with their common prefix and suffix. */
-export interface ChangedPart {
+export interface TextDifference {
   readonly start: string;
   readonly before: string;
   readonly after: string;
@@ -45,7 +45,7 @@ const wordsOf = (text: string): readonly string[] =>
   text.match(/[\p{L}\p{N}_.]+|\s+|[^\p{L}\p{N}_.\s]/gu) ?? [];
 
 /** Finds the changed part by words, not letters, so that `idle → holding` stays readable. */
-export function changedPart(before: string, after: string): ChangedPart {
+export function textDifference(before: string, after: string): TextDifference {
   const [was, is] = [wordsOf(before), wordsOf(after)];
   const shorter = Math.min(was.length, is.length);
   let start = 0;

@@ -3,14 +3,19 @@
  * shared.
  */
 
-import { type ChoicePath, DATA_ID, DEFAULT_PROPERTIES, type ExplorerPage } from "../page-data.ts";
+import {
+  type ChoicePath,
+  DEFAULT_PROPERTIES_WILDCARD,
+  type ExplorerPage,
+  PAGE_DATA_ELEMENT_ID,
+} from "../page-data.ts";
 import { h } from "./dom.ts";
-import { MovesPanel } from "./moves-panel.ts";
-import { fetchMoves, fetchStory, fetchTracePath, Refused } from "./questions.ts";
+import { EnabledStepsPanel } from "./moves-panel.ts";
+import { fetchEnabledSteps, fetchPathDescription, fetchTracePath, Refused } from "./questions.ts";
 import { debounce } from "./settled.ts";
 import { DisplayedPath } from "./story.ts";
 import { themeButton } from "./theme.ts";
-import { Viewer } from "./viewer.ts";
+import { TraceViewer } from "./viewer.ts";
 
 /** The page's state: the path, the selected step, and the watched property. */
 interface Position {
@@ -22,7 +27,7 @@ interface Position {
 /** How long the selection must rest on a state before the page requests its enabled steps. */
 const PAUSE_MILLISECONDS = 60;
 
-const model = JSON.parse(document.getElementById(DATA_ID)!.textContent!) as ExplorerPage;
+const model = JSON.parse(document.getElementById(PAGE_DATA_ELEMENT_ID)!.textContent!) as ExplorerPage;
 
 let position: Position = readAddress();
 /** The path to the state whose enabled steps are shown. */
@@ -31,14 +36,14 @@ let enabledAt: ChoicePath = position.way;
 let lastQuestion = 0;
 
 const notice = h("p", { class: "notice", role: "alert", hidden: true });
-const moves = new MovesPanel((move) => take(move));
-const viewer = new Viewer({ beside: moves.element, onSelect: (at) => lookAt(at) });
+const moves = new EnabledStepsPanel((move) => take(move));
+const viewer = new TraceViewer({ beside: moves.element, onSelect: (at) => lookAt(at) });
 
 const watched = h(
   "select",
   { id: "watched", change: () => void go({ ...position, watched: watched.value }) },
   h("option", { value: "" }, "nothing"),
-  h("option", { value: DEFAULT_PROPERTIES }, "the default properties"),
+  h("option", { value: DEFAULT_PROPERTIES_WILDCARD }, "the default properties"),
   ...model.properties.map((name) => h("option", { value: name }, name)),
 );
 const firsts = h("select", {
@@ -131,7 +136,7 @@ async function arrive(next: Position): Promise<void> {
   lastQuestion++;
   const question = lastQuestion;
   try {
-    const story = await fetchStory(next.way, next.watched);
+    const story = await fetchPathDescription(next.way, next.watched);
     if (question !== lastQuestion) return;
     position = next;
     say(undefined);
@@ -169,7 +174,7 @@ function askWhatIsEnabled({ way, at, watched }: Position): void {
   lastQuestion++;
   const question = lastQuestion;
   const here = way.slice(0, at + 1);
-  fetchMoves(here, watched).then((enabled) => {
+  fetchEnabledSteps(here, watched).then((enabled) => {
     if (question !== lastQuestion) return;
     enabledAt = here;
     moves.show(enabled.moves, way[at + 1]);

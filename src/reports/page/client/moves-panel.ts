@@ -1,14 +1,14 @@
 /** The list of enabled steps. A click takes one. */
 
 import type { EnabledStep } from "../page-data.ts";
-import { classes, h } from "./dom.ts";
+import { h, joinClassNames } from "./dom.ts";
 
 /** With this many steps or more, the panel shows a search field. */
 const MANY = 10;
 /** How many changes are shown for each step. */
 const MAX_CHANGES = 3;
 
-export class MovesPanel {
+export class EnabledStepsPanel {
   readonly element: HTMLElement;
   readonly #title = h("h2", { id: "moves-title" });
   readonly #search: HTMLInputElement;
@@ -65,7 +65,7 @@ export class MovesPanel {
       "button",
       {
         type: "button",
-        class: classes("move", isTaken && "taken", mark?.tone === "bad" && "bad"),
+        class: joinClassNames("move", isTaken && "taken", mark?.tone === "bad" && "bad"),
         "aria-current": isTaken ? "step" : undefined,
         click: () => {
           if (!this.#list.hasAttribute("aria-busy")) this.#onTake(number);

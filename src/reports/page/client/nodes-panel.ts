@@ -7,15 +7,15 @@ import type { LocalState } from "../../../systems/nodes/calls/values.ts";
 import type { Json } from "../../../systems/nodes/hosts/host.ts";
 import {
   type ClusterState,
-  entryText,
-  hasFailed,
-  isContested,
-  isUp,
+  conflictsWithCommittedEntry,
+  hasNodeFailed,
+  isNodeUp,
   type LogCell,
   logCellsOf,
+  logEntryText,
   membersText,
 } from "../shown-nodes.ts";
-import { type Child, classes, h } from "./dom.ts";
+import { type DomChild, h, joinClassNames } from "./dom.ts";
 import type { DisplayedPath } from "./story.ts";
 
 export class NodesPanel {
@@ -73,7 +73,8 @@ function logsTable(state: ClusterState, before: ClusterState): HTMLElement {
         const cell = logs[node]![i];
         if (cell === undefined) return h("td", {});
         const isChanged =
-          entryText(was[i]?.entry) !== entryText(cell.entry) || was[i]?.isCommitted !== cell.isCommitted;
+          logEntryText(was[i]?.entry) !== logEntryText(cell.entry) ||
+          was[i]?.isCommitted !== cell.isCommitted;
         return h("td", {}, cellBox(cell, { isChanged, isWrong: isDisputed(cell, i) }));
       }),
     );
@@ -96,7 +97,10 @@ type Dispute = (cell: LogCell, index: number) => boolean;
 
 function disputeAmong(state: ClusterState, logs: readonly (readonly LogCell[])[]): Dispute {
   return ({ isCommitted }, index) =>
-    isCommitted && logs.some((cells) => cells[index]?.isCommitted && isContested(state, cells[index], index));
+    isCommitted &&
+    logs.some(
+      (cells) => cells[index]?.isCommitted && conflictsWithCommittedEntry(state, cells[index], index),
+    );
 }
 
 function cellBox(
@@ -107,7 +111,7 @@ function cellBox(
   return h(
     "span",
     {
-      class: classes(
+      class: joinClassNames(
         "entry",
         isCommitted && "committed",
         isCompacted && "compacted",
@@ -117,14 +121,14 @@ function cellBox(
     },
     (entry?.term ?? 1) < 1 ? null : h("small", {}, `term ${entry?.term ?? "?"}`),
     " ",
-    h("b", {}, entry === undefined || entry.term < 0 ? entryText(entry) : printJson(methodOfEntry(entry))),
+    h("b", {}, entry === undefined || entry.term < 0 ? logEntryText(entry) : printJson(methodOfEntry(entry))),
     " ",
     standing === undefined ? null : h("small", {}, standing),
   );
 }
 
-function statusTags(local: LocalState): Child[] {
-  if (!isUp(local)) return [h("span", { class: "tag bad" }, hasFailed(local) ? "failed" : "down")];
+function statusTags(local: LocalState): DomChild[] {
+  if (!isNodeUp(local)) return [h("span", { class: "tag bad" }, hasNodeFailed(local) ? "failed" : "down")];
   return [
     local.term === undefined ? null : h("span", { class: "term" }, `term ${local.term} `),
     local.leads ? h("span", { class: "tag node" }, "leads") : null,
@@ -148,7 +152,9 @@ function facts(local: LocalState, cells: number): string {
 function earlierCommits(state: ClusterState, logs: readonly (readonly LogCell[])[]): HTMLElement | null {
   const { committed } = state.ado;
   const shows = (cells: readonly LogCell[]): boolean =>
-    committed.every((entry, i) => cells[i]?.isCommitted && entryText(cells[i].entry) === entryText(entry));
+    committed.every(
+      (entry, i) => cells[i]?.isCommitted && logEntryText(cells[i].entry) === logEntryText(entry),
+    );
   if (logs.some(shows)) return null;
   const isDisputed = disputeAmong(state, logs);
   const cells = committed.map((entry, i) => {

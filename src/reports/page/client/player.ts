@@ -6,7 +6,7 @@ import type { DisplayedPath } from "./story.ts";
 /** How many steps Page Up and Page Down move. */
 const PAGE = 10;
 
-export class Player {
+export class TracePlaybackControls {
   readonly element: HTMLElement;
   readonly #slider: HTMLInputElement;
   readonly #count = h("output", { class: "count" });

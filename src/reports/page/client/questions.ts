@@ -1,19 +1,19 @@
 /** The requests that the explorer's page sends to its server. */
 
-import type { ChoicePath, EnabledMoves, PathStory, TracePath } from "../page-data.ts";
+import type { ChoicePath, EnabledStepList, PathDescription, ReplayedTracePath } from "../page-data.ts";
 
 /** A request failed. The message is the server's, if it answered. */
 export class Refused extends Error {
   override readonly name = "Refused";
 }
 
-export const fetchStory = (way: ChoicePath, watched: string): Promise<PathStory> =>
+export const fetchPathDescription = (way: ChoicePath, watched: string): Promise<PathDescription> =>
   ask(`story?${query(way, watched)}`);
 
-export const fetchMoves = (way: ChoicePath, watched: string): Promise<EnabledMoves> =>
+export const fetchEnabledSteps = (way: ChoicePath, watched: string): Promise<EnabledStepList> =>
   ask(`moves?${query(way, watched)}`);
 
-export const fetchTracePath = (file: Blob): Promise<TracePath> =>
+export const fetchTracePath = (file: Blob): Promise<ReplayedTracePath> =>
   ask("trace", { method: "POST", body: file });
 
 function query(way: ChoicePath, watched: string): string {

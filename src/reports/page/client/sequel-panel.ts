@@ -1,10 +1,10 @@
 /** The panel below the last step, for a reason that goes on to tell what happens from there. */
 
 import { h } from "./dom.ts";
-import { textLines } from "./step-panel.ts";
+import { indentedLinesElement } from "./step-panel.ts";
 import type { DisplayedPath } from "./story.ts";
 
-export class SequelPanel {
+export class ViolationAftermathPanel {
   readonly element = h("section", { class: "sequel", tabindex: 0, "aria-labelledby": "sequel-title" });
 
   show(story: DisplayedPath): void {
@@ -12,7 +12,7 @@ export class SequelPanel {
     this.element.hidden = sequel.length === 0;
     this.element.replaceChildren(
       h("h2", { id: "sequel-title" }, `After step ${story.length}`),
-      textLines(sequel),
+      indentedLinesElement(sequel),
     );
   }
 }

@@ -1,10 +1,10 @@
 /** Shows the whole concrete state as tables, and highlights what the step changed. */
 
 import type { PrintedField } from "../../../modelling/schema/fields.ts";
-import { arrangeFields, type FieldTable } from "../field-tables.ts";
-import { differences, type StateDifference } from "./differences.ts";
-import { type Child, classes, h } from "./dom.ts";
-import { valueChange } from "./step-panel.ts";
+import { arrangeFieldsInTables, type FieldTable } from "../field-tables.ts";
+import { type StateDifference, stateDifferencesAtStep } from "./differences.ts";
+import { type DomChild, h, joinClassNames } from "./dom.ts";
+import { valueChangeElements } from "./step-panel.ts";
 import type { DisplayedPath } from "./story.ts";
 
 export class StatePanel {
@@ -32,8 +32,8 @@ export class StatePanel {
     this.#redraw = () => {
       if (!this.#whole.open) return;
       const fields = story.fieldsAt(at);
-      const changes = new Map(differences(story, at).map((change) => [change.path, change]));
-      const { arrays, single } = arrangeFields([...fields.keys()]);
+      const changes = new Map(stateDifferencesAtStep(story, at).map((change) => [change.path, change]));
+      const { arrays, single } = arrangeFieldsInTables([...fields.keys()]);
       this.#content.replaceChildren(
         ...arrays.map((table) => arrayTable(table, fields, changes)),
         ...(single.length > 0 ? [singleTable(single, fields, changes)] : []),
@@ -94,13 +94,13 @@ function wide(table: HTMLElement, name: string): HTMLElement {
 }
 
 function cell(field: PrintedField, change: StateDifference | undefined): HTMLElement {
-  return h("td", { class: classes(change && "changed") }, ...content(field, change));
+  return h("td", { class: joinClassNames(change && "changed") }, ...content(field, change));
 }
 
-function content(field: PrintedField, change: StateDifference | undefined): Child[] {
+function content(field: PrintedField, change: StateDifference | undefined): DomChild[] {
   if ("text" in field) {
     if (change?.kind !== "value") return [field.text];
-    return valueChange(change);
+    return valueChangeElements(change);
   }
   const { gone, come } = change?.kind === "elements" ? change : { gone: [], come: [] };
   if (field.elements.length + gone.length === 0) return [h("span", { class: "nothing" }, "∅")];

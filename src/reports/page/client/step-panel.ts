@@ -1,10 +1,10 @@
 /** The panel for the selected step: its nodes and action, its abstract events, its violation, and its changes. */
 
-import { guardInWords } from "../../../specifications/ado/guards.ts";
-import type { Objections, Observed } from "../../../specifications/refine/observed.ts";
+import { explainAdoGuard } from "../../../specifications/ado/guards.ts";
+import type { Observed, ViolationsByProperty } from "../../../specifications/refine/observed.ts";
 import type { TraceStep } from "../../../verdicts/trace/trace.ts";
-import { type ChangedPart, differences, type StateDifference } from "./differences.ts";
-import { type Child, classes, h } from "./dom.ts";
+import { type StateDifference, stateDifferencesAtStep, type TextDifference } from "./differences.ts";
+import { type DomChild, h, joinClassNames } from "./dom.ts";
 import { debounce } from "./settled.ts";
 import type { DisplayedPath } from "./story.ts";
 
@@ -103,18 +103,18 @@ export function violationElement(why: string, explanation?: readonly string[]): 
     return h("div", { class: "complaint" }, ...lines);
   }
   const [sentence = "", ...details] = why.split("\n");
-  const rule = guardInWords(sentence);
+  const rule = explainAdoGuard(sentence);
   return h(
     "div",
     { class: "complaint" },
     h("p", { class: "why" }, sentence),
-    details.length === 0 ? null : textLines(details),
+    details.length === 0 ? null : indentedLinesElement(details),
     rule === undefined ? null : h("p", { class: "rule" }, h("strong", {}, "The rule: "), rule),
   );
 }
 
 /** Shows lines of text with their indents, which their continuations keep. */
-export function textLines(lines: readonly string[]): HTMLElement {
+export function indentedLinesElement(lines: readonly string[]): HTMLElement {
   const paragraphs = lines.map((text) => {
     const paragraph = h("p", {}, text.trimStart());
     paragraph.style.paddingLeft = `${text.length - text.trimStart().length + 2}ch`;
@@ -124,16 +124,16 @@ export function textLines(lines: readonly string[]): HTMLElement {
 }
 
 /** What the observer objects to in a state; `undefined` if the model has no observer. */
-const objectionsAt = (story: DisplayedPath, at: number): Objections | undefined =>
+const objectionsAt = (story: DisplayedPath, at: number): ViolationsByProperty | undefined =>
   (story.stateAt(at).state as { readonly ado?: Partial<Observed> }).ado?.wrong;
 
 /** Lists the changes of a step, without the observer's tree. For black-box nodes it lists what is sent, written and lost, and no inbox. */
-function changeLines(story: DisplayedPath, at: number): Child[][] {
+function changeLines(story: DisplayedPath, at: number): DomChild[][] {
   const isObserved = objectionsAt(story, at) !== undefined;
-  const all = differences(story, at).filter(({ path }) => !isObserved || path !== "ado");
+  const all = stateDifferencesAtStep(story, at).filter(({ path }) => !isObserved || path !== "ado");
   const step = story.stepAt(at);
   if (step === undefined || story.clusterAt(at) === undefined) return all.map(changeText);
-  const line = (what: string, text: string): Child[] => [
+  const line = (what: string, text: string): DomChild[] => [
     h("span", { class: what.startsWith("lost ") ? "loss" : "path" }, what),
     ` ${text}`,
   ];
@@ -145,7 +145,7 @@ function changeLines(story: DisplayedPath, at: number): Child[][] {
 }
 
 /** Shows a value, with its changed part before and after the step. */
-export function valueChange({ start, before, after, end }: ChangedPart): Child[] {
+export function valueChangeElements({ start, before, after, end }: TextDifference): DomChild[] {
   return [
     start,
     before === "" ? null : h("del", {}, before),
@@ -155,16 +155,22 @@ export function valueChange({ start, before, after, end }: ChangedPart): Child[]
   ];
 }
 
-function changeText(change: StateDifference): Child[] {
+function changeText(change: StateDifference): DomChild[] {
   const path = h("span", { class: "path" }, change.path);
   switch (change.kind) {
     case "value":
-      return [path, " ", ...valueChange(change)];
+      return [path, " ", ...valueChangeElements(change)];
     case "elements":
       return [
         path,
-        ...change.gone.flatMap((element) => [" ", h("del", { class: classes("element") }, `− ${element}`)]),
-        ...change.come.flatMap((element) => [" ", h("ins", { class: classes("element") }, `+ ${element}`)]),
+        ...change.gone.flatMap((element) => [
+          " ",
+          h("del", { class: joinClassNames("element") }, `− ${element}`),
+        ]),
+        ...change.come.flatMap((element) => [
+          " ",
+          h("ins", { class: joinClassNames("element") }, `+ ${element}`),
+        ]),
       ];
   }
 }

@@ -1,17 +1,17 @@
 /** The data that a page shows: a path through the state space, and a mark for each of its states. */
 
 import type { PrintedField } from "../../../modelling/schema/fields.ts";
-import { type CallRow, callRows } from "../../../verdicts/trace/call-rows.ts";
+import { type GroupedTraceRow, groupStepsIntoRows } from "../../../verdicts/trace/call-rows.ts";
 import { loopMarkerLines } from "../../../verdicts/trace/describe-loop.ts";
 import {
   type DocumentedState,
   type DocumentedStep,
   type FirstState,
-  firstLabel,
+  firstStateLabel,
 } from "../../../verdicts/trace/trace.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
-import { type PropertyMark, violationMark } from "../page-data.ts";
-import { type ClusterState, contradictedStep, milestones } from "../shown-nodes.ts";
+import { type StepPropertyStatus, violatedPropertyStatus } from "../page-data.ts";
+import { type ClusterState, clusterMilestonesByStep, earlierConflictingStep } from "../shown-nodes.ts";
 
 /** A step before the last that a reader should look at: a short tag for its row, and a sentence. */
 interface Suspicion {
@@ -27,19 +27,19 @@ export class DisplayedPath {
   readonly steps: readonly DocumentedStep[];
   /** The names of the nodes. */
   readonly nodes: readonly string[];
-  readonly #marks: readonly (PropertyMark | null)[];
+  readonly #marks: readonly (StepPropertyStatus | null)[];
   readonly #clusters: readonly ClusterState[];
   readonly #milestones: readonly string[][];
   readonly #suspicions = new Map<number, Suspicion>();
   /** By the number of a step, the call of a program that it is a part of. */
-  readonly #calls = new Map<number, CallRow>();
+  readonly #calls = new Map<number, GroupedTraceRow>();
   #fields: { at: number; byPath: Map<string, PrintedField> };
 
   /** @param marks indexed by the number of steps taken; a state need not have one */
   constructor(
     { first, steps }: { first: DocumentedState; steps: readonly DocumentedStep[] },
     nodes: readonly string[],
-    marks: readonly (PropertyMark | null)[],
+    marks: readonly (StepPropertyStatus | null)[],
   ) {
     this.first = first;
     this.steps = steps;
@@ -48,7 +48,7 @@ export class DisplayedPath {
     this.#fields = { at: 0, byPath: fieldsOf(first) };
     this.#clusters =
       first.inputs === undefined ? [] : [first, ...steps].map(({ state }) => state as ClusterState);
-    this.#milestones = milestones(this.#clusters);
+    this.#milestones = clusterMilestonesByStep(this.#clusters);
     this.#findSuspects();
     if (steps.some(({ source }) => source !== undefined)) this.#findCalls();
   }
@@ -56,7 +56,7 @@ export class DisplayedPath {
   #findCalls(): void {
     const summarized = this.steps.flatMap(({ summary, ...step }) => (summary ? { ...step, summary } : []));
     if (summarized.length < this.length) return;
-    for (const call of callRows(summarized, { endsRow: (step) => this.markAt(step) !== null }))
+    for (const call of groupStepsIntoRows(summarized, { endsRow: (step) => this.markAt(step) !== null }))
       for (let step = call.first; step <= call.last; step++) this.#calls.set(step, call);
   }
 
@@ -67,7 +67,7 @@ export class DisplayedPath {
     const at = earlier || this.length;
     const { wrong = {} } = this.clusterAt(at)?.ado ?? {};
     if (at === 0 || !CONTRADICTIONS.some((property) => property in wrong)) return;
-    const other = contradictedStep(this.#clusters, at);
+    const other = earlierConflictingStep(this.#clusters, at);
     if (other === undefined) return;
     const text = `Step ${at} contradicts this one: ${this.milestonesAt(at).join(", ")}`;
     this.#suspicions.set(other, { tag: `conflicts with step ${at}`, text });
@@ -75,13 +75,13 @@ export class DisplayedPath {
 
   /** The story of a trace. It marks the last state with the violation or witness, and the start of a loop. */
   static of({ trace, nodes, property }: TraceDocument): DisplayedPath {
-    const last: PropertyMark = {
+    const last: StepPropertyStatus = {
       ...(property.verdict === "holds"
         ? { tone: "good", text: property.why ?? `${property.name} is witnessed` }
-        : violationMark(property.name, property.why ?? "", property.explanation)),
+        : violatedPropertyStatus(property.name, property.why ?? "", property.explanation)),
       ...(trace.first.isAssumed && { verdict: "not inductive" }),
     };
-    const marks = trace.steps.map((_, number): PropertyMark | null => {
+    const marks = trace.steps.map((_, number): StepPropertyStatus | null => {
       const [text] = loopMarkerLines(trace, number);
       return text === undefined ? null : { tone: "loop", text };
     });
@@ -94,14 +94,14 @@ export class DisplayedPath {
   }
 
   get firstLabel(): string {
-    return firstLabel(this.first);
+    return firstStateLabel(this.first);
   }
 
   stepAt(at: number): DocumentedStep | undefined {
     return this.steps[at - 1];
   }
 
-  callAt(at: number): CallRow | undefined {
+  callAt(at: number): GroupedTraceRow | undefined {
     return this.#calls.get(at);
   }
 
@@ -115,7 +115,7 @@ export class DisplayedPath {
     return this.stepAt(at) ?? this.first;
   }
 
-  markAt(at: number): PropertyMark | null {
+  markAt(at: number): StepPropertyStatus | null {
     return this.#marks[at] ?? null;
   }
 

@@ -3,19 +3,21 @@
 import { ASSUMED_STATE_NOTE, unprovedStepText } from "../../../verdicts/trace/assumed-state.ts";
 import { fairnessLines } from "../../../verdicts/trace/describe-loop.ts";
 import { fromStoredTrace, type StoredTrace } from "../../../verdicts/trace/stored-trace.ts";
-import { DATA_ID, type TracePage } from "../page-data.ts";
+import { PAGE_DATA_ELEMENT_ID, type TracePage } from "../page-data.ts";
 import { h } from "./dom.ts";
 import { debounce } from "./settled.ts";
 import { violationElement } from "./step-panel.ts";
 import { DisplayedPath } from "./story.ts";
 import { themeButton } from "./theme.ts";
-import { Viewer } from "./viewer.ts";
+import { TraceViewer } from "./viewer.ts";
 
 /** Browsers limit how often a page may change its URL. */
 const ADDRESS_MILLISECONDS = 300;
 
-const { traces, answer, undecided } = JSON.parse(document.getElementById(DATA_ID)!.textContent!) as TracePage;
-const viewer = new Viewer({
+const { traces, answer, undecided } = JSON.parse(
+  document.getElementById(PAGE_DATA_ELEMENT_ID)!.textContent!,
+) as TracePage;
+const viewer = new TraceViewer({
   onSelect: debounce(ADDRESS_MILLISECONDS, (step: number) => history.replaceState(null, "", `#${step}`)),
 });
 const heading = h("header", { class: "top" });

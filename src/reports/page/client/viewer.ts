@@ -1,42 +1,42 @@
 /** Combines the diagram, the panels and the controls of one story, and keeps them at the same step. */
 
-import { AbstractPanel } from "./abstract-panel.ts";
-import { Diagram } from "./diagram.ts";
+import { AbstractStatePanel } from "./abstract-panel.ts";
+import { SpaceTimeDiagram } from "./diagram.ts";
 import { h } from "./dom.ts";
 import { NodesPanel } from "./nodes-panel.ts";
-import { Player } from "./player.ts";
-import { SequelPanel } from "./sequel-panel.ts";
+import { TracePlaybackControls } from "./player.ts";
+import { ViolationAftermathPanel } from "./sequel-panel.ts";
 import { StatePanel } from "./state-panel.ts";
 import { StepPanel } from "./step-panel.ts";
 import type { DisplayedPath } from "./story.ts";
 
-export interface ViewerOptions {
+export interface TraceViewerOptions {
   /** Shown below the current step. */
   readonly beside?: HTMLElement;
   /** Called whenever a step is selected. */
   onSelect?(step: number): void;
 }
 
-export class Viewer {
+export class TraceViewer {
   /** The main element, with the diagram and the panels. */
   readonly main: HTMLElement;
   /** The slider and its buttons. */
   readonly player: HTMLElement;
-  readonly #diagram: Diagram;
+  readonly #diagram: SpaceTimeDiagram;
   readonly #step = new StepPanel();
-  readonly #sequel = new SequelPanel();
+  readonly #sequel = new ViolationAftermathPanel();
   readonly #nodes = new NodesPanel();
-  readonly #abstract = new AbstractPanel();
+  readonly #abstract = new AbstractStatePanel();
   readonly #state = new StatePanel();
-  readonly #player: Player;
-  readonly #options: ViewerOptions;
+  readonly #player: TracePlaybackControls;
+  readonly #options: TraceViewerOptions;
   #story: DisplayedPath | undefined;
 
-  constructor(options: ViewerOptions = {}) {
+  constructor(options: TraceViewerOptions = {}) {
     this.#options = options;
     const select = (step: number): void => this.select(step);
-    this.#diagram = new Diagram(select);
-    this.#player = new Player(select);
+    this.#diagram = new SpaceTimeDiagram(select);
+    this.#player = new TracePlaybackControls(select);
     this.player = this.#player.element;
     this.main = h(
       "main",

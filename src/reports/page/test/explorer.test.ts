@@ -3,11 +3,11 @@ import { instantiate } from "../../../modelling/model/instance.ts";
 import { plainHost } from "../../../systems/nodes/test/fixtures/plain-host.ts";
 import { modelOf } from "../../../systems/nodes/test/fixtures/two-nodes.ts";
 import { documentsOf, pinging } from "../../../verdicts/trace/test/fixtures/documents.ts";
-import { Explorer, NoSuchPath } from "../explorer.ts";
+import { ExplorerBackend, NoSuchPath } from "../explorer.ts";
 import { ring } from "./fixtures/ring.ts";
 
 const origin = { tool: { name: "muchado", version: "0" }, target: "pinging", repeat: "" };
-const explorer = new Explorer(instantiate(pinging), origin);
+const explorer = new ExplorerBackend(instantiate(pinging), origin);
 const labels = (moves: readonly { readonly label: string }[]): string[] => moves.map(({ label }) => label);
 
 describe("the explorer", () => {
@@ -38,7 +38,7 @@ describe("the explorer", () => {
       step: (node) => void Object.assign(node, { leads: true }),
       observe: ({ leads }) => ({ term: 1, leads, log: [] }),
     });
-    const library = new Explorer(instantiate(modelOf(host, { timers: { elect: 2 } })), origin);
+    const library = new ExplorerBackend(instantiate(modelOf(host, { timers: { elect: 2 } })), origin);
     const watched = library.watchedByDefault;
     const second = library.moves([0, 0], watched).moves.findIndex(({ mark }) => mark?.tone === "bad");
     const { marks } = library.story([0, 0, second], watched);
@@ -56,7 +56,7 @@ describe("the explorer", () => {
       { kind: "always", parts: 1, isStable: false, test: () => JSON.parse("oh") },
     ]) as unknown as typeof instance.properties;
     const [name] = properties[0]!;
-    const [move] = new Explorer({ ...instance, properties }, origin).moves([0], name).moves;
+    const [move] = new ExplorerBackend({ ...instance, properties }, origin).moves([0], name).moves;
     expect(move?.mark?.text).toMatch(new RegExp(`^${name} threw SyntaxError: `));
   });
 
@@ -64,7 +64,7 @@ describe("the explorer", () => {
     const instance = instantiate(pinging);
     const [first, ...others] = instance.transitions;
     const throwing = { ...first!, name: "burst", parameters: [], body: () => JSON.parse("oh") };
-    const broken = new Explorer({ ...instance, transitions: [throwing, first!, ...others] }, origin);
+    const broken = new ExplorerBackend({ ...instance, transitions: [throwing, first!, ...others] }, origin);
     const { moves, fault } = broken.moves([0], "");
     expect(labels(moves)).toEqual(["ping(from: n1)"]);
     expect(fault).toMatch(/^burst\(\) threw SyntaxError: /);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { arrangeFields } from "../field-tables.ts";
+import { arrangeFieldsInTables } from "../field-tables.ts";
 
 describe("fields in tables", () => {
   test("get one column for each index of their array, and one row for each field of an element", () => {
@@ -10,7 +10,7 @@ describe("fields in tables", () => {
       "nodes[n2].log",
       "sent.prepare",
     ];
-    expect(arrangeFields(paths)).toEqual({
+    expect(arrangeFieldsInTables(paths)).toEqual({
       arrays: [
         {
           columns: ["n1", "n2"],
@@ -25,7 +25,7 @@ describe("fields in tables", () => {
   });
 
   test("share a table where their arrays have the same indices", () => {
-    const { arrays } = arrangeFields(["votes[n1]", "votes[n2]", "up[n1]", "up[n2]", "rounds[1]"]);
+    const { arrays } = arrangeFieldsInTables(["votes[n1]", "votes[n2]", "up[n1]", "up[n2]", "rounds[1]"]);
     expect(arrays.map(({ columns, rows }) => [columns, rows.map(({ group }) => group)])).toEqual([
       [
         ["n1", "n2"],
@@ -36,7 +36,12 @@ describe("fields in tables", () => {
   });
 
   test("of nested arrays get a column for each outer index and a row for each inner index", () => {
-    const { arrays } = arrangeFields(["links[1][n1]", "links[1][n2]", "links[2][n1]", "links[2][n2]"]);
+    const { arrays } = arrangeFieldsInTables([
+      "links[1][n1]",
+      "links[1][n2]",
+      "links[2][n1]",
+      "links[2][n2]",
+    ]);
     expect(arrays).toEqual([
       {
         columns: ["1", "2"],

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import type { Entry, Observation } from "../../../specifications/refine/observation.ts";
-import { NOTHING_OBSERVED } from "../../../specifications/refine/observed.ts";
+import { INITIAL_OBSERVER_STATE } from "../../../specifications/refine/observed.ts";
 import type { LocalState } from "../../../systems/nodes/calls/values.ts";
 import {
   type ClusterState,
+  clusterMilestonesByStep,
   committedPositions,
-  contradictedStep,
+  earlierConflictingStep,
   logCellsOf,
-  milestones,
 } from "../shown-nodes.ts";
 
 const [a, b] = [
@@ -20,7 +20,7 @@ function cluster(committed: Entry[], ...seen: (Observation | undefined)[]): Clus
   const nodes = seen.map(
     (one, node): LocalState => ({ ...one, _host: { node, stored: {}, ...(one && { identity: "" }) } }),
   );
-  return { nodes, requests: [], ado: { ...NOTHING_OBSERVED, committed } };
+  return { nodes, requests: [], ado: { ...INITIAL_OBSERVER_STATE, committed } };
 }
 
 test("a node's log is drawn with its compacted entries first, and is not drawn if there are 2^40 of them", () => {
@@ -42,7 +42,7 @@ test("a node that restarts is compared with what it was before its crash", () =>
     undefined,
     { term: 1, log: [] },
   ];
-  expect(milestones(seen.map((one) => cluster([], one)))).toEqual([
+  expect(clusterMilestonesByStep(seen.map((one) => cluster([], one)))).toEqual([
     [],
     ["n1 leads term 1; appends 1:a; commits 1:a"],
     [],
@@ -55,7 +55,7 @@ test("a change of members is told with the names of the nodes", () => {
     term: 1,
     members,
   }));
-  expect(milestones(seen.map((one) => cluster([], one)))[1]).toEqual([
+  expect(clusterMilestonesByStep(seen.map((one) => cluster([], one)))[1]).toEqual([
     "n1 now has voters {n1, n2} joint with {n1}",
   ]);
 });
@@ -87,5 +87,5 @@ test.for<[string, ClusterState[], number | undefined]>([
     undefined,
   ],
 ])("%s is traced to the step that it contradicts, if any", ([, states, step]) => {
-  expect(contradictedStep([cluster([], {}, {}), ...states], states.length)).toBe(step);
+  expect(earlierConflictingStep([cluster([], {}, {}), ...states], states.length)).toBe(step);
 });

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { DrawnCache } from "../../../modelling/model/property.ts";
+import type { AdoCacheDrawing } from "../../../modelling/model/property.ts";
 import { treeLayout } from "../tree-layout.ts";
 
-const cache = (id: string, parent: string | null): DrawnCache => ({
+const cache = (id: string, parent: string | null): AdoCacheDrawing => ({
   id,
   parent,
   kind: "method",
@@ -13,7 +13,7 @@ const cache = (id: string, parent: string | null): DrawnCache => ({
   isCommitted: false,
 });
 
-const placesOf = (caches: readonly DrawnCache[]): { [id: string]: [column: number, row: number] } =>
+const placesOf = (caches: readonly AdoCacheDrawing[]): { [id: string]: [column: number, row: number] } =>
   Object.fromEntries(
     treeLayout({ caches, log: [], answers: [] }).placed.map(({ cache: { id }, column, row }) => [
       id,

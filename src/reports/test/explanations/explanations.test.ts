@@ -1,34 +1,35 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageFolder } from "../../../modelling/model/stack.ts";
-import { explainText, topicsText, unknownTopicText } from "../../explanations/explain-text.ts";
-import { TOPICS, topicNamed } from "../../explanations/topics.ts";
-import { painter } from "../../text/paint.ts";
+import { topicExplanationsText, topicIndexText, unknownTopicText } from "../../explanations/explain-text.ts";
+import { findHelpTopic, HELP_TOPICS } from "../../explanations/topics.ts";
+import { createTerminalStyler } from "../../text/paint.ts";
 import { explanationsPage } from "../fixtures/explanations-page.ts";
 
-const layout = { width: 100, paint: painter(false) };
+const layout = { width: 100, paint: createTerminalStyler(false) };
 
 test("docs/reference/explanations.md is current; `vitest -u` writes it again", async () => {
   await expect(explanationsPage()).toMatchFileSnapshot(join(packageFolder, "docs/reference/explanations.md"));
 });
 
 test("each topic of explain is found by its id in upper or lower case, and has all its parts", () => {
-  for (const topic of TOPICS) {
-    expect(topicNamed(topic.id.toUpperCase())).toBe(topic);
+  for (const topic of HELP_TOPICS) {
+    expect(findHelpTopic(topic.id.toUpperCase())).toBe(topic);
     expect(topic.parts.filter(({ text }) => text).length + topic.members.length).toBeGreaterThan(2);
   }
 });
 
 test("a contract lists its assumptions", () => {
-  expect(explainText([topicNamed("rust")!], layout)).toMatch(
+  expect(topicExplanationsText([findHelpTopic("rust")!], layout)).toMatch(
     /^rust: .*\n {2}whole-dump +the dump shows .*\n {2}rust-state /,
   );
 });
 
 test("every explanation fits the terminal, and their list fits two screens", () => {
-  const text = explainText(TOPICS, { ...layout, width: 70 }) + topicsText({ ...layout, width: 70 });
+  const text =
+    topicExplanationsText(HELP_TOPICS, { ...layout, width: 70 }) + topicIndexText({ ...layout, width: 70 });
   expect(text.split("\n").filter((line) => line.length > 70)).toEqual([]);
-  expect(topicsText(layout).split("\n").length).toBeLessThan(60);
+  expect(topicIndexText(layout).split("\n").length).toBeLessThan(60);
 });
 
 test.for([

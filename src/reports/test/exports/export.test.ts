@@ -1,7 +1,7 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Shape } from "../../../modelling/schema/shape.ts";
+import type { StateShape } from "../../../modelling/schema/shape.ts";
 import { scaled } from "../../../test/fixtures/tiers.ts";
 import { documentsOf, motley, pinging, unreliable } from "../../../verdicts/trace/test/fixtures/documents.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
@@ -86,9 +86,9 @@ describe("a trace in the Informal Trace Format", () => {
   });
 
   test("tells sets, maps, bags, nodes, messages and what is missing apart", () => {
-    const node: Shape = { kind: "node", prefix: "n" };
-    const ping: Shape = { kind: "record", tag: "ping", fields: { to: node } };
-    const some = (shape: Shape, value: unknown) => itfExpression(shape, value);
+    const node: StateShape = { kind: "node", prefix: "n" };
+    const ping: StateShape = { kind: "record", tag: "ping", fields: { to: node } };
+    const some = (shape: StateShape, value: unknown) => itfExpression(shape, value);
     expect(some({ kind: "set", of: node }, [0, 1])).toEqual({ "#set": ["n1", "n2"] });
     expect(some({ kind: "sequence", of: { kind: "integer" } }, [-1])).toEqual([{ "#bigint": "-1" }]);
     expect(some({ kind: "array", indices: ["n1", "n2"], of: { kind: "flag" } }, [true, false])).toEqual({

@@ -6,16 +6,16 @@ import {
 import type { LinearizeLimits } from "../../../specifications/history/linearizability/search.ts";
 import { builtInSpecifications } from "../../../specifications/history/objects/specifications.ts";
 import { judgeHistory } from "../../../verdicts/judge/judge-history.ts";
-import { documentText } from "../../histories/histories.ts";
-import { type HistoryAnswer, historyDocument } from "../../histories/history-document.ts";
-import { historyText } from "../../histories/history-text.ts";
-import { painter } from "../../text/paint.ts";
+import { historyDocumentJson } from "../../histories/histories.ts";
+import { type HistoryCheckResult, historyDocument } from "../../histories/history-document.ts";
+import { historyReportText } from "../../histories/history-text.ts";
+import { createTerminalStyler } from "../../text/paint.ts";
 import { schemaErrors } from "../fixtures/schemas.ts";
 
 const specification = builtInSpecifications.find(({ name }) => name === "register")!;
 
 /** The answer about a register whose events are written `process type f value`. */
-function answerTo(events: readonly string[], limits: Partial<LinearizeLimits> = {}): HistoryAnswer {
+function answerTo(events: readonly string[], limits: Partial<LinearizeLimits> = {}): HistoryCheckResult {
   const lines = events.map((event) => {
     const [process, type, f, value = "null"] = event.split(" ");
     return `{"process": ${JSON.stringify(process)}, "type": "${type}", "f": "${f}", "value": ${value}}`;
@@ -34,8 +34,8 @@ function answerTo(events: readonly string[], limits: Partial<LinearizeLimits> = 
   };
 }
 
-const textOf = (answer: HistoryAnswer, width?: number): string =>
-  historyText(answer, { width, paint: painter(false) });
+const textOf = (answer: HistoryCheckResult, width?: number): string =>
+  historyReportText(answer, { width, paint: createTerminalStyler(false) });
 
 const lost = ["a invoke write 1", "a info write", "b invoke read", "b ok read 1"];
 const stale = [
@@ -133,14 +133,14 @@ describe("the JSON document of a history's verdict", () => {
     ["unknown", hard, { maxConfigurations: 100 }, "configurations"],
     ["unknown", hard, { maxBytes: 1 }, "memory"],
   ])("keeps to its schema where the verdict is %s", (verdict, events, limits, limit) => {
-    const document = JSON.parse(documentText(historyDocument(answerTo(events, limits))));
+    const document = JSON.parse(historyDocumentJson(historyDocument(answerTo(events, limits))));
     expect(schemaErrors("linearize", document)).toBeNull();
     expect(document).toMatchObject({ verdict, limit, history: "h.jsonl" });
   });
 
   test("refers to operations by their position, and keeps large integers exact", () => {
     const document = JSON.parse(
-      documentText(historyDocument(answerTo([...stale, "3 invoke write 9007199254740993"]))),
+      historyDocumentJson(historyDocument(answerTo([...stale, "3 invoke write 9007199254740993"]))),
     );
     expect(document.operations[4]).toEqual({
       client: "3",

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { annotations } from "../../pipeline/annotations.ts";
-import { outcomeDocument } from "../../pipeline/ci-json.ts";
+import { githubAnnotationsText } from "../../pipeline/annotations.ts";
+import { suiteOutcomeDocument } from "../../pipeline/ci-json.ts";
 import { junitXml } from "../../pipeline/junit.ts";
 import { markdownSummary } from "../../pipeline/markdown.ts";
 import { sarifLog } from "../../pipeline/sarif.ts";
@@ -31,7 +31,7 @@ describe("the published format of a report", () => {
   });
 
   test.for(reports)("is kept by JSON, where %s", ([, report]) => {
-    expect(schemaErrors("ci", JSON.parse(JSON.stringify(outcomeDocument(report.outcome))))).toBeNull();
+    expect(schemaErrors("ci", JSON.parse(JSON.stringify(suiteOutcomeDocument(report.outcome))))).toBeNull();
   });
 });
 
@@ -154,7 +154,7 @@ describe("SARIF", () => {
 
 describe("annotations", () => {
   test("are one line each, whatever a model says", () => {
-    const lines = annotations(illReport).split("\n").slice(0, -1);
+    const lines = githubAnnotationsText(illReport).split("\n").slice(0, -1);
     expect(
       lines.map(
         (line) => /^::(error|warning) (?:file=([^,]*),line=7,col=3,)?title=[^,\n]*::/.exec(line)?.[1],
@@ -169,7 +169,7 @@ describe("annotations", () => {
   test("are no more than GitHub shows, and say how many are not shown", () => {
     const { outcome } = fairReport;
     const failures = Array.from({ length: 25 }, () => ({ gate: "counts", run: 0, message: "no" }) as const);
-    const lines = annotations({ ...fairReport, outcome: { ...outcome, failures } })
+    const lines = githubAnnotationsText({ ...fairReport, outcome: { ...outcome, failures } })
       .split("\n")
       .slice(0, -1);
     expect(lines).toHaveLength(10);

@@ -1,16 +1,16 @@
 import { describe, expect, test } from "vitest";
 import {
   type AssumptionId,
-  assumptionsAbout,
   assumptionText,
+  assumptionTextsAbout,
 } from "../../../base/explanations/assumptions.ts";
-import { remarkOn } from "../../../base/explanations/remarks.ts";
+import { verdictRemarkText } from "../../../base/explanations/remarks.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { bareRun } from "../../../verdicts/judge/test/fixtures/run.ts";
 import { caveatsOf } from "../../caveats/caveats.ts";
-import { runText } from "../../runs/run-text.ts";
-import { painter } from "../../text/paint.ts";
-import type { TextOptions } from "../../text/text-options.ts";
+import { runReportText } from "../../runs/run-text.ts";
+import { createTerminalStyler } from "../../text/paint.ts";
+import type { TextReportOptions } from "../../text/text-options.ts";
 
 const all = (...ids: AssumptionId[]): string[] => ids.map((id) => assumptionText(id));
 const library: Run = {
@@ -25,25 +25,28 @@ const library: Run = {
   depth: 5,
   seconds: 1,
   assumptions: all("js-state", "js-time", "observing", "applied-log", "early-answers"),
-  remarks: [remarkOn("bounds-off", { names: "reads, snapshot, transfer, preVote" })],
+  remarks: [verdictRemarkText("bounds-off", { names: "reads, snapshot, transfer, preVote" })],
   repeat: "muchado check kv.ts",
 };
 const HEAD = "holds kv.ts (nodes=3; faults: crash=0): 46 states, 69 steps, depth 5, 1.00 s";
 
-const text = (run: Partial<Run>, options: Partial<TextOptions> = {}): string =>
-  runText(
+const text = (run: Partial<Run>, options: Partial<TextReportOptions> = {}): string =>
+  runReportText(
     { ...library, ...run },
-    { width: undefined, paint: painter(false), hasCoverage: false, ...options },
+    { width: undefined, paint: createTerminalStyler(false), hasCoverage: false, ...options },
   );
 
 const crowded: Partial<Run> = {
   assumptions: [
     ...library.assumptions!,
-    ...assumptionsAbout("lost-in-json", ["a", "b", "c", "d", "e"]),
-    ...assumptionsAbout("entry-fields", ["type"]),
+    ...assumptionTextsAbout("lost-in-json", ["a", "b", "c", "d", "e"]),
+    ...assumptionTextsAbout("entry-fields", ["type"]),
     "disks never lie",
   ],
-  remarks: [remarkOn("inputs", { most: 3 }), remarkOn("prepared", { script: "election at n1" })],
+  remarks: [
+    verdictRemarkText("inputs", { most: 3 }),
+    verdictRemarkText("prepared", { script: "election at n1" }),
+  ],
 };
 
 describe("the report of a run that passes", () => {
@@ -86,7 +89,7 @@ describe("the report of a run that passes", () => {
 });
 
 test("the caveats of a row have a few words each", () => {
-  const ranOut = remarkOn("ran-out", { one: "time", steps: 7, bound: "times", flag: "" });
+  const ranOut = verdictRemarkText("ran-out", { one: "time", steps: 7, bound: "times", flag: "" });
   expect(caveatsOf({ ...library, ...crowded, remarks: [...crowded.remarks!, ranOut, "odd"] })).toEqual([
     "only runs with inputs limited to 3, and a prepared start",
     "times ran out",

@@ -3,7 +3,12 @@ import { model, range, system } from "../../../index.ts";
 import type { CatalogEntry } from "../../../modelling/model/catalog.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { theoremIn } from "../../../systems/language/test/fixtures/client-symmetry.ts";
-import { catalogText, overviewText, targetsDocument, targetText } from "../../runs/listing.ts";
+import {
+  catalogOverviewText,
+  catalogText,
+  targetListDocument,
+  targetOptionsText,
+} from "../../runs/listing.ts";
 
 const lamp = model({
   name: "lamp",
@@ -32,13 +37,13 @@ const catalog = [
 ];
 
 test("the overview names the targets by kind, and counts the mutants", () => {
-  const text = overviewText(catalog, 100);
+  const text = catalogOverviewText(catalog, 100);
   expect(text).toMatch(
     /^Protocols and libraries\n {2}lamp, torch\nTheorems about applications\n {2}shines\n/,
   );
   expect(text).toContain("one mutant, and one variant of libraries");
   expect(
-    overviewText(catalog, 30)
+    catalogOverviewText(catalog, 30)
       .split("\n")
       .filter((line) => line.length > 30),
   ).toEqual([]);
@@ -52,7 +57,7 @@ test("the listing of the whole catalog has a paragraph for each entry", () => {
 
 test("the listing of a target shows all that a user can choose", () => {
   const target = { name: "lamp.ts", instance: instantiate(lamp), entry: undefined, variants: [] };
-  expect(targetText(target, 100)).toBe(`lamp.ts: burns for a while
+  expect(targetOptionsText(target, 100)).toBe(`lamp.ts: burns for a while
 Bounds (--bound NAME=N)
   uses=3 (1..7): how often it is lit
 Faults (--faults NAME=N)
@@ -62,7 +67,7 @@ Properties
 Properties that only --property NAME checks
   is-new
 `);
-  expect(targetsDocument([target]).targets).toMatchObject([
+  expect(targetListDocument([target]).targets).toMatchObject([
     { kind: "file", faults: { blow: 0 }, properties: ["lasts", "is-new"], defaultProperties: ["lasts"] },
   ]);
 });
@@ -72,5 +77,5 @@ test("a program that sends requests shows the fault `late`, although its theorem
     ADO Register { shared v : int := 0; method set(n) { this.v := n; } }
     theorem t: always Register v < 2 given clients = 1, each set(1);`);
   const target = { name: "t.ado", instance: instantiate(theorem), entry: undefined, variants: [] };
-  expect(targetText(target, 100)).toContain("crash=0, lost=0, late=0\n");
+  expect(targetOptionsText(target, 100)).toContain("crash=0, lost=0, late=0\n");
 });

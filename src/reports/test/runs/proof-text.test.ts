@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { blankProof, type Proof } from "../../../verdicts/judge/proof.ts";
-import type { Limit, Run } from "../../../verdicts/judge/run.ts";
-import { proofLines } from "../../runs/proof-text.ts";
-import { painter } from "../../text/paint.ts";
+import type { Run, SearchLimitKind } from "../../../verdicts/judge/run.ts";
+import { proofReportLines } from "../../runs/proof-text.ts";
+import { createTerminalStyler } from "../../text/paint.ts";
 
 const BLANK = blankProof({
   free: ["nodes"],
@@ -14,8 +14,12 @@ const BLANK = blankProof({
 });
 const open = [{ name: "vote keeps single", errors: [], advice: [] }];
 
-const lastLine = (limit: Limit | null, proof: Partial<Proof>) =>
-  proofLines({ limit } as Run, { ...BLANK, ...proof }, { width: undefined, paint: painter(false) }).at(-1);
+const lastLine = (limit: SearchLimitKind | null, proof: Partial<Proof>) =>
+  proofReportLines(
+    { limit } as Run,
+    { ...BLANK, ...proof },
+    { width: undefined, paint: createTerminalStyler(false) },
+  ).at(-1);
 
 describe("the verdict unknown ends with a next step", () => {
   test.for([

@@ -5,12 +5,12 @@ import { adoSpecification } from "../../../specifications/refine/refines-ado.ts"
 import { theoremsOf } from "../../../systems/language/load.ts";
 import { bareRun } from "../../../verdicts/judge/test/fixtures/run.ts";
 import type { Trace } from "../../../verdicts/trace/trace.ts";
-import { painter } from "../../text/paint.ts";
-import { stepLines } from "../../traces/step-lines.ts";
+import { createTerminalStyler } from "../../text/paint.ts";
+import { stepSummaryLines } from "../../traces/step-lines.ts";
 import { traceLines } from "../../traces/trace-text.ts";
 import { violationLines } from "../../traces/violation-text.ts";
 
-const plain = { width: undefined, paint: painter(false), hasCoverage: false };
+const plain = { width: undefined, paint: createTerminalStyler(false), hasCoverage: false };
 
 async function counterexampleOf(checked: Model): Promise<Trace> {
   const { properties } = await check(checked);
@@ -128,7 +128,7 @@ theorem t: Twice implements Counter given clients = 1, each add(), times = 2;`;
 
   test("joins no steps across the end of an excerpt, or the start of a loop", () => {
     const numbers = (lines: string[]) => lines.flatMap((line) => /^ *([\d–]+) /.exec(line)?.[1] ?? []);
-    expect(numbers(stepLines(trace, { from: 1, to: 5 }, plain))).toEqual(["1–3", "4–5"]);
+    expect(numbers(stepSummaryLines(trace, { from: 1, to: 5 }, plain))).toEqual(["1–3", "4–5"]);
     const looped = traceLines({ ...trace, loop: { from: 1, fair: [] } }, plain);
     expect(numbers(looped)).toEqual(["1", "2–3", "4–6"]);
     expect(looped[1]).toContain("↻ step 6 leads back here");

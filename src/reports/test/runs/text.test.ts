@@ -2,11 +2,17 @@ import { describe, expect, test } from "vitest";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { bareRun } from "../../../verdicts/judge/test/fixtures/run.ts";
 import type { Trace } from "../../../verdicts/trace/trace.ts";
-import { runText } from "../../runs/run-text.ts";
-import { bytesText, count, durationText, roughDurationText, roundedFigure } from "../../text/figures.ts";
-import { painter } from "../../text/paint.ts";
-import { printable } from "../../text/printable.ts";
-import { wrap } from "../../text/wrap.ts";
+import { runReportText } from "../../runs/run-text.ts";
+import {
+  bytesText,
+  compactNumberText,
+  durationText,
+  formatCount,
+  roughDurationText,
+} from "../../text/figures.ts";
+import { createTerminalStyler } from "../../text/paint.ts";
+import { escapeUnprintable } from "../../text/printable.ts";
+import { wrapText } from "../../text/wrap.ts";
 import { traceLines } from "../../traces/trace-text.ts";
 
 const trace: Trace = {
@@ -59,12 +65,12 @@ const run: Run = {
   repeat: "muchado check lamp",
 };
 
-const options = { width: undefined, paint: painter(false), hasCoverage: false };
-const plain = (text: Partial<Run>): string => runText({ ...run, ...text }, options);
+const options = { width: undefined, paint: createTerminalStyler(false), hasCoverage: false };
+const plain = (text: Partial<Run>): string => runReportText({ ...run, ...text }, options);
 
 describe("the text of a run", () => {
   test("tells verdict, figures, theorem, witnesses and the command that repeats it", () => {
-    expect(runText(run, { ...options, isVerbose: true })).toBe(
+    expect(runReportText(run, { ...options, isVerbose: true })).toBe(
       `holds lamp (uses=3; faults: crash=1): 1,234,567 states, 7,654,321 steps, depth 12, 1.50 s with 2 workers, 823 k states/s, 5.00 MiB
   within these bounds: the lamp burns
   witnessed: late (after 3 steps)
@@ -131,17 +137,19 @@ describe("the text of a run", () => {
   });
 
   test("lists coverage when asked to", () => {
-    const text = runText(run, { ...options, hasCoverage: true });
+    const text = runReportText(run, { ...options, hasCoverage: true });
     expect(text).toContain("\n  steps by action:\n    1,200  flip\n        7  drop\n");
   });
 
   test("is coloured by meaning", () => {
-    expect(runText(run, { ...options, paint: painter(true) })).toContain("\x1b[32mholds\x1b[39m ");
+    expect(runReportText(run, { ...options, paint: createTerminalStyler(true) })).toContain(
+      "\x1b[32mholds\x1b[39m ",
+    );
   });
 
   test("lets no model move the cursor", () => {
     expect(plain({ theorem: "a\x1b[2Jb\u202ec\nd" })).toContain("a\\u{1b}[2Jb\\u{202e}c\\nd");
-    expect(printable("na\u00efve → {x}")).toBe("na\u00efve → {x}");
+    expect(escapeUnprintable("na\u00efve → {x}")).toBe("na\u00efve → {x}");
   });
 
   test.each([
@@ -154,7 +162,7 @@ describe("the text of a run", () => {
     ["n1::error::no", "n1::error::no"],
     ["## Title", "## Title"],
   ])("escapes what a CI pipeline would take for a command: %s", (text, shown) => {
-    expect(printable(text)).toBe(shown);
+    expect(escapeUnprintable(text)).toBe(shown);
   });
 });
 
@@ -198,14 +206,14 @@ describe("the text of a trace", () => {
 });
 
 test("text is wrapped at spaces, and words that are too long are cut", () => {
-  expect(wrap("one two three", 8)).toEqual(["one two", "three"]);
-  expect(wrap("abcdefghij", 4)).toEqual(["abcd", "efgh", "ij"]);
-  expect(wrap("one two three four", 9, 2)).toEqual(["one two", "  three", "  four"]);
+  expect(wrapText("one two three", 8)).toEqual(["one two", "three"]);
+  expect(wrapText("abcdefghij", 4)).toEqual(["abcd", "efgh", "ij"]);
+  expect(wrapText("one two three four", 9, 2)).toEqual(["one two", "  three", "  four"]);
 });
 
 test("figures are short and keep their units", () => {
-  expect([0, 999, 1000, 1234567].map(count)).toEqual(["0", "999", "1,000", "1,234,567"]);
-  expect([7, 999, 1000, 12_345, 999_600, 3_210_000_000, 1e15].map(roundedFigure)).toEqual([
+  expect([0, 999, 1000, 1234567].map(formatCount)).toEqual(["0", "999", "1,000", "1,234,567"]);
+  expect([7, 999, 1000, 12_345, 999_600, 3_210_000_000, 1e15].map(compactNumberText)).toEqual([
     ...["7", "999", "1.00 k", "12.3 k", "1.00 M", "3.21 G", "1000 T"],
   ]);
   expect([512, 2 ** 20, 1.5 * 2 ** 30, 2 ** 50].map(bytesText)).toEqual([

@@ -6,8 +6,8 @@ import { range } from "../../../modelling/schema/schema.ts";
 import { type ExploreHereOptions, explore } from "../../../search/explore/explore.ts";
 import { judge } from "../../../verdicts/judge/judge.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { runText } from "../../runs/run-text.ts";
-import { painter } from "../../text/paint.ts";
+import { runReportText } from "../../runs/run-text.ts";
+import { createTerminalStyler } from "../../text/paint.ts";
 
 /** A number that is counted up; with `ticks` it begins again, so that nothing ends. */
 const counter = (ticks: boolean): Model =>
@@ -44,7 +44,12 @@ function run(checked: Model, options: ExploreHereOptions = {}): Run {
 const verdicts = ({ properties }: Run): string[] =>
   properties.map(({ name, verdict }) => `${name} ${verdict}`);
 const text = (told: Run, isVerbose = false): string =>
-  runText(told, { width: undefined, paint: painter(false), hasCoverage: false, isVerbose });
+  runReportText(told, {
+    width: undefined,
+    paint: createTerminalStyler(false),
+    hasCoverage: false,
+    isVerbose,
+  });
 
 describe("a run that ends with a violation", () => {
   test("says what is undecided, and how to decide it", () => {

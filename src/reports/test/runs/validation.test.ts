@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { flag, model, system } from "../../../index.ts";
 import { logOf } from "../../../verdicts/validate/test/fixtures/cluster.ts";
 import { validate } from "../../../verdicts/validate/validate.ts";
-import { refusalText } from "../../runs/validation.ts";
+import { logRejectionText } from "../../runs/validation.ts";
 
 const stuck = model({
   name: "stuck",
@@ -14,6 +14,6 @@ const stuck = model({
 
 test("the report on a log that is not explained says which ways were tried", () => {
   const validation = validate(stuck, logOf(["go"]), { event: (action) => ({ action }) });
-  expect(refusalText(validation)).toContain("or other ways through the last event.");
-  expect(refusalText({ ...validation, isExhaustive: false })).toContain("only some were tried");
+  expect(logRejectionText(validation)).toContain("or other ways through the last event.");
+  expect(logRejectionText({ ...validation, isExhaustive: false })).toContain("only some were tried");
 });

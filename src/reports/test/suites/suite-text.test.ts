@@ -1,17 +1,17 @@
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../../verdicts/judge/run.ts";
-import { outcomeText } from "../../pipeline/ci-text.ts";
+import { suiteOutcomeText } from "../../pipeline/ci-text.ts";
 import { needsOnlyTableRow } from "../../suites/suite-table.ts";
-import { type EndedSuite, suiteText } from "../../suites/suite-text.ts";
-import { painter } from "../../text/paint.ts";
+import { type FinishedSuiteResults, suiteText } from "../../suites/suite-text.ts";
+import { createTerminalStyler } from "../../text/paint.ts";
 import { fairReport, ILL, run } from "../fixtures/pipeline-reports.ts";
 
-const options = { width: undefined, paint: painter(false), hasCoverage: false };
+const options = { width: undefined, paint: createTerminalStyler(false), hasCoverage: false };
 const checking = (name: string, verdict: Run["verdict"] = "holds"): Partial<Run> => ({
   verdict,
   properties: [{ name, kind: "always", verdict, why: null, trace: null }],
 });
-const textOf = (runs: readonly Run[], more: Partial<EndedSuite> = {}, style = {}): string =>
+const textOf = (runs: readonly Run[], more: Partial<FinishedSuiteResults> = {}, style = {}): string =>
   suiteText({ runs, exitCode: 0, seconds: 9, ...more }, { ...options, ...style });
 
 describe("the text of a suite", () => {
@@ -114,7 +114,7 @@ describe("a run's row in the table of a suite", () => {
 
 test("a failed gate marks its run, and ends the report with its cause and remedy", () => {
   const failures = [{ gate: "counts", run: 0, message: "states: 10, expected 11" }] as const;
-  expect(outcomeText({ ...fairReport.outcome, failures, exitCode: 3 }, 2, options)).toBe(
+  expect(suiteOutcomeText({ ...fairReport.outcome, failures, exitCode: 3 }, 2, options)).toBe(
     `  ✗ lamp  uses=3 crash=1  10 states, fails a gate
 0 of 1 passed in 2.00 s; one gate failed (exit code 3)
 gate counts: states: 10, expected 11 (in lamp uses=3 crash=1)
@@ -125,7 +125,7 @@ gate counts: states: 10, expected 11 (in lamp uses=3 crash=1)
 
 test("a report of ci that fails by a violation does not say that no gate failed", () => {
   const runs = [run(checking("lit", "violated"))];
-  expect(outcomeText({ ...fairReport.outcome, runs, failures: [], exitCode: 1 }, 2, options)).toContain(
+  expect(suiteOutcomeText({ ...fairReport.outcome, runs, failures: [], exitCode: 1 }, 2, options)).toContain(
     "\n0 of 1 passed in 2.00 s: 1 violated (exit code 1)\n",
   );
 });

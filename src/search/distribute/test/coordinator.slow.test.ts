@@ -6,7 +6,7 @@ import { loadModel, type ModelReference } from "../../../modelling/model/load.ts
 import { isLong, sampleOf } from "../../../test/fixtures/tiers.ts";
 import { judge } from "../../../verdicts/judge/judge.ts";
 import { type Exploration, explore } from "../../explore/explore.ts";
-import { allGroups } from "../../explore/reduce/symmetry.ts";
+import { fullSymmetryGroups } from "../../explore/reduce/symmetry.ts";
 import { commit, crowd, moduleOf } from "../../explore/test/fixtures/parallel.ts";
 import { modelPlans, PADDINGS } from "../../explore/test/fixtures/plans.ts";
 import { STATES } from "../../explore/test/fixtures/scatter.ts";
@@ -47,7 +47,7 @@ describe("a search on several machines gives the counts, verdicts and traces of 
   });
 
   test.runIf(isLong)("with symmetry", async () => {
-    const groups = allGroups(instantiate(await loadModel(commit), { participants: 9 }));
+    const groups = fullSymmetryGroups(instantiate(await loadModel(commit), { participants: 9 }));
     expect(await agreed(commit, { participants: 9 }, { groups })).toMatchObject({ states: 2232 });
   });
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { PartitionReport } from "../messages.ts";
-import { PartitionReports } from "../partition-reports.ts";
+import { PartitionReportCollector } from "../partition-reports.ts";
 
 test("the coordinator reports a partition that stops sending progress, and only once", async () => {
   const progress: PartitionReport = {
@@ -14,7 +14,7 @@ test("the coordinator reports a partition that stops sending progress, and only 
   ];
   const link = { async order() {}, receive: async () => messages.shift()! };
   const silent: number[] = [];
-  const reports = new PartitionReports(link, 3, {
+  const reports = new PartitionReportCollector(link, 3, {
     onProgress() {},
     onSilence: (index) => silent.push(index),
   });

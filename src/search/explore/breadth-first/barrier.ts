@@ -1,21 +1,21 @@
 /** The barrier at which the workers of a search meet and decide how to continue. */
 
-import { growShare } from "../kernel/grow-table.ts";
+import { growVisitedTableShare } from "../kernel/grow-table.ts";
 import type { PartitionRouter } from "../kernel/partition-router.ts";
 import {
+  advanceVisitedTableSize,
   bytesUsed,
-  ControlIndex,
-  canGrow,
-  isCrowded,
+  canGrowVisitedTable,
+  isAnyHashTableCrowded,
   isTableCrowded,
   MAX_DEPTH,
+  SearchControlIndex,
   type SearchMemory,
   StopReason,
-  setNextSize,
   stopSearch,
 } from "../kernel/search-memory.ts";
-import { Spill } from "../kernel/spill.ts";
-import { areTuplesCrowded, growTupleSlots } from "../kernel/tuple-dictionary.ts";
+import { DiskSpiller } from "../kernel/spill.ts";
+import { growTupleSlots, isTupleDictionaryCrowded } from "../kernel/tuple-dictionary.ts";
 import { CACHE_LINE_WORDS } from "../steps/words.ts";
 import type { WorkerActivity } from "../steps/worker-activity.ts";
 import type { Limits } from "./limits.ts";
@@ -39,25 +39,25 @@ const PATIENCE_MILLISECONDS = 1000;
 
 /** Makes the workers of a search sleep after their current batch, or lets them go on. */
 export function setWorkersPaused({ control }: SearchMemory, isHeld: boolean): void {
-  Atomics.store(control, ControlIndex.held, Number(isHeld));
-  if (!isHeld) Atomics.notify(control, ControlIndex.held);
+  Atomics.store(control, SearchControlIndex.held, Number(isHeld));
+  if (!isHeld) Atomics.notify(control, SearchControlIndex.held);
 }
 
 /** One worker's side of the barrier. */
 export class Barrier {
   readonly #options: BarrierOptions;
-  readonly #spill: Spill | undefined;
+  readonly #spill: DiskSpiller | undefined;
 
   constructor(options: BarrierOptions) {
     this.#options = options;
     const { memory } = options;
-    this.#spill = memory.disk && new Spill(memory, memory.disk);
+    this.#spill = memory.disk && new DiskSpiller(memory, memory.disk);
   }
 
   /** Whether the workers have to meet before this one looks up another batch. */
   get isDue(): boolean {
     const { memory, limits } = this.#options;
-    return isCrowded(memory) || this.#spill?.isDue(limits.maxStates) === true;
+    return isAnyHashTableCrowded(memory) || this.#spill?.isDue(limits.maxStates) === true;
   }
 
   /**
@@ -70,25 +70,25 @@ export class Barrier {
   wait(isBusy: boolean): boolean {
     const { memory } = this.#options;
     const { control } = memory;
-    if (control[ControlIndex.finished] === 1) return false;
-    if (isBusy) Atomics.store(control, ControlIndex.busy, 1);
+    if (control[SearchControlIndex.finished] === 1) return false;
+    if (isBusy) Atomics.store(control, SearchControlIndex.busy, 1);
     this.#meet(() => this.#decide());
     if (this.#spill?.isUnderWay) {
       this.#takePartIn(this.#spill);
       return false;
     }
-    if (control[ControlIndex.growing] === 0) return control[ControlIndex.settled] === 1;
-    for (const share of this.#sharesServed()) growShare(memory, share);
+    if (control[SearchControlIndex.growing] === 0) return control[SearchControlIndex.settled] === 1;
+    for (const share of this.#sharesServed()) growVisitedTableShare(memory, share);
     this.#meet(() => {
-      setNextSize(memory);
-      control[ControlIndex.growing] = 0;
+      advanceVisitedTableSize(memory);
+      control[SearchControlIndex.growing] = 0;
     });
     return false;
   }
 
-  #takePartIn(spill: Spill): void {
+  #takePartIn(spill: DiskSpiller): void {
     const { memory, worker, dropsFrom, activity } = this.#options;
-    const isGivenUp = (): boolean => Atomics.load(memory.control, ControlIndex.stop) >= dropsFrom;
+    const isGivenUp = (): boolean => Atomics.load(memory.control, SearchControlIndex.stop) >= dropsFrom;
     // A long pass over the file must not look like a step that never ends.
     activity.suspend();
     spill.markDuplicates(worker, isGivenUp);
@@ -106,45 +106,46 @@ export class Barrier {
   makeRoom(): boolean {
     const { memory, dropsFrom } = this.#options;
     this.wait(true);
-    return Atomics.load(memory.control, ControlIndex.stop) < dropsFrom;
+    return Atomics.load(memory.control, SearchControlIndex.stop) < dropsFrom;
   }
 
   /** Waits until this worker is admitted to the search. */
   join(): void {
     const { memory, worker } = this.#options;
     const { control } = memory;
-    while (worker >= Atomics.load(control, ControlIndex.awake))
-      Atomics.wait(control, ControlIndex.awake, 1, PATIENCE_MILLISECONDS);
+    while (worker >= Atomics.load(control, SearchControlIndex.awake))
+      Atomics.wait(control, SearchControlIndex.awake, 1, PATIENCE_MILLISECONDS);
   }
 
   /** Admits the other workers, once they have all loaded the model. */
   admitOthers(): void {
     const { control, workers } = this.#options.memory;
-    if (control[ControlIndex.awake] === workers || control[ControlIndex.loaded]! < workers) return;
+    if (control[SearchControlIndex.awake] === workers || control[SearchControlIndex.loaded]! < workers)
+      return;
     // They would look up a batch before they notice that there is no room for it.
     if (this.isDue) return;
-    Atomics.store(control, ControlIndex.awake, workers);
-    Atomics.notify(control, ControlIndex.awake);
+    Atomics.store(control, SearchControlIndex.awake, workers);
+    Atomics.notify(control, SearchControlIndex.awake);
   }
 
   /** The shares of the table that this worker serves: its own, and those of workers that are not admitted yet. */
   #sharesServed(): number[] {
     const { memory, worker } = this.#options;
     const all = Array.from({ length: memory.workers }, (_, share) => share);
-    return all.filter((share) => share === worker || share >= memory.control[ControlIndex.awake]!);
+    return all.filter((share) => share === worker || share >= memory.control[SearchControlIndex.awake]!);
   }
 
   /** Sleeps while the search is held. */
   waitWhileHeld(): void {
     const { memory, activity } = this.#options;
     const { control } = memory;
-    if (control[ControlIndex.held] === 0) return;
+    if (control[SearchControlIndex.held] === 0) return;
     activity.suspend();
     while (
-      Atomics.load(control, ControlIndex.held) === 1 &&
-      Atomics.load(control, ControlIndex.stop) === StopReason.none
+      Atomics.load(control, SearchControlIndex.held) === 1 &&
+      Atomics.load(control, SearchControlIndex.stop) === StopReason.none
     )
-      Atomics.wait(control, ControlIndex.held, 1, PATIENCE_MILLISECONDS);
+      Atomics.wait(control, SearchControlIndex.held, 1, PATIENCE_MILLISECONDS);
     activity.resume();
   }
 
@@ -153,12 +154,12 @@ export class Barrier {
     const { memory, activity } = this.#options;
     this.waitWhileHeld();
     // A worker at the barrier processes no parcels until all have arrived.
-    if (Atomics.load(memory.control, ControlIndex.arrived) > 0) {
+    if (Atomics.load(memory.control, SearchControlIndex.arrived) > 0) {
       this.wait(true);
       return;
     }
     activity.suspend();
-    Atomics.wait(memory.control, ControlIndex.arrived, 0, ROOM_MILLISECONDS);
+    Atomics.wait(memory.control, SearchControlIndex.arrived, 0, ROOM_MILLISECONDS);
     activity.resume();
   }
 
@@ -166,9 +167,9 @@ export class Barrier {
   pause(): void {
     const { control } = this.#options.memory;
     this.#meet(() => {
-      while (Atomics.load(control, ControlIndex.pause) === 1)
-        Atomics.wait(control, ControlIndex.pause, 1, PATIENCE_MILLISECONDS);
-      control[ControlIndex.paused] = 0;
+      while (Atomics.load(control, SearchControlIndex.pause) === 1)
+        Atomics.wait(control, SearchControlIndex.pause, 1, PATIENCE_MILLISECONDS);
+      control[SearchControlIndex.paused] = 0;
     });
   }
 
@@ -176,17 +177,17 @@ export class Barrier {
   #meet(alone: () => void): void {
     const { memory, activity } = this.#options;
     const { control } = memory;
-    const generation = Atomics.load(control, ControlIndex.generation);
+    const generation = Atomics.load(control, SearchControlIndex.generation);
     activity.suspend();
-    if (Atomics.add(control, ControlIndex.arrived, 1) + 1 < control[ControlIndex.awake]!) {
-      while (Atomics.load(control, ControlIndex.generation) === generation) {
-        Atomics.wait(control, ControlIndex.generation, generation, PATIENCE_MILLISECONDS);
+    if (Atomics.add(control, SearchControlIndex.arrived, 1) + 1 < control[SearchControlIndex.awake]!) {
+      while (Atomics.load(control, SearchControlIndex.generation) === generation) {
+        Atomics.wait(control, SearchControlIndex.generation, generation, PATIENCE_MILLISECONDS);
       }
     } else {
       alone();
-      Atomics.store(control, ControlIndex.arrived, 0);
-      Atomics.add(control, ControlIndex.generation, 1);
-      Atomics.notify(control, ControlIndex.generation);
+      Atomics.store(control, SearchControlIndex.arrived, 0);
+      Atomics.add(control, SearchControlIndex.generation, 1);
+      Atomics.notify(control, SearchControlIndex.generation);
     }
     activity.resume();
   }
@@ -195,10 +196,10 @@ export class Barrier {
   #decide(): void {
     const { memory, dropsFrom, limits } = this.#options;
     const { control } = memory;
-    const isBusy = Atomics.exchange(control, ControlIndex.busy, 0) === 1;
-    control[ControlIndex.settled] = 0;
-    if (control[ControlIndex.stop]! < dropsFrom) this.#growDictionaries();
-    const drops = control[ControlIndex.stop]! >= dropsFrom;
+    const isBusy = Atomics.exchange(control, SearchControlIndex.busy, 0) === 1;
+    control[SearchControlIndex.settled] = 0;
+    if (control[SearchControlIndex.stop]! < dropsFrom) this.#growDictionaries();
+    const drops = control[SearchControlIndex.stop]! >= dropsFrom;
     const isQuiet = !isBusy && !this.#isMailLeft();
     const spill = this.#spill;
     if (spill) {
@@ -207,8 +208,8 @@ export class Barrier {
       if (spill.isUnderWay) return;
     }
     if (!drops && isTableCrowded(memory)) {
-      if (canGrow(memory, limits.maxBytes)) {
-        control[ControlIndex.growing] = 1;
+      if (canGrowVisitedTable(memory, limits.maxBytes)) {
+        control[SearchControlIndex.growing] = 1;
         return;
       }
       stopSearch(memory, StopReason.memory);
@@ -216,13 +217,14 @@ export class Barrier {
       if (!isQuiet) return;
       this.#settle();
     }
-    if (control[ControlIndex.stop] !== StopReason.none) Atomics.store(control, ControlIndex.finished, 1);
+    if (control[SearchControlIndex.stop] !== StopReason.none)
+      Atomics.store(control, SearchControlIndex.finished, 1);
   }
 
   #growDictionaries(): void {
     const { memory, limits } = this.#options;
     for (const store of memory.tuples)
-      if (areTuplesCrowded(store) && !growTupleSlots(store, limits.maxBytes - bytesUsed(memory)))
+      if (isTupleDictionaryCrowded(store) && !growTupleSlots(store, limits.maxBytes - bytesUsed(memory)))
         stopSearch(memory, StopReason.memory);
   }
 
@@ -230,9 +232,9 @@ export class Barrier {
   #settle(): void {
     const { memory, router } = this.#options;
     const { control } = memory;
-    control[ControlIndex.settled] = 1;
-    if (control[ControlIndex.stop] !== StopReason.none) return;
-    if (control[ControlIndex.pause] === 1) control[ControlIndex.paused] = 1;
+    control[SearchControlIndex.settled] = 1;
+    if (control[SearchControlIndex.stop] !== StopReason.none) return;
+    if (control[SearchControlIndex.pause] === 1) control[SearchControlIndex.paused] = 1;
     else if (router?.mayAdvance() ?? true) this.#nextLevel();
   }
 
@@ -245,20 +247,20 @@ export class Barrier {
   #nextLevel(): void {
     const { memory, limits, router } = this.#options;
     const { control, levels } = memory;
-    const start = control[ControlIndex.levelEnd]!;
-    const end = control[ControlIndex.blocks]!;
-    control[ControlIndex.taken] = 0;
-    if (control[ControlIndex.refuted] === 1) {
+    const start = control[SearchControlIndex.levelEnd]!;
+    const end = control[SearchControlIndex.blocks]!;
+    control[SearchControlIndex.taken] = 0;
+    if (control[SearchControlIndex.refuted] === 1) {
       stopSearch(memory, StopReason.restart);
       return;
     }
-    const isDecided = control[ControlIndex.violated] === 1 && !limits.pastViolations;
+    const isDecided = control[SearchControlIndex.violated] === 1 && !limits.pastViolations;
     if (router === undefined && (isDecided || end === start)) {
       stopSearch(memory, isDecided ? StopReason.violation : StopReason.complete);
       return;
     }
-    const depth = ++control[ControlIndex.depth]!;
-    levels[depth + 1] = control[ControlIndex.levelEnd] = end;
+    const depth = ++control[SearchControlIndex.depth]!;
+    levels[depth + 1] = control[SearchControlIndex.levelEnd] = end;
     if (depth >= Math.min(limits.maxDepth, MAX_DEPTH)) stopSearch(memory, StopReason.depth);
   }
 }

@@ -4,12 +4,12 @@
  */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { gaugeOf, type MeasuredPart } from "../../../modelling/schema/sizes.ts";
+import { type SizeMeasuredField, sizeGaugeOf } from "../../../modelling/schema/sizes.ts";
 import { readState } from "../kernel/read-state.ts";
-import { BLOCK_STATES, ControlIndex, type SearchMemory } from "../kernel/search-memory.ts";
+import { SearchControlIndex, type SearchMemory, STATES_PER_BLOCK } from "../kernel/search-memory.ts";
 
 /** A part of the state whose size kept rising, or a number that kept falling, up to the newest level. */
-export interface GrowingField extends MeasuredPart {
+export interface GrowingField extends SizeMeasuredField {
   /** For some depths, in ascending order, the size that is farthest from those of the initial states. */
   readonly levels: readonly { readonly depth: number; readonly size: number }[];
 }
@@ -43,7 +43,7 @@ export function growingFields(
   memory: SearchMemory,
   samples = SAMPLES_A_LEVEL,
 ): GrowingField[] {
-  const newest = memory.control[ControlIndex.depth]!;
+  const newest = memory.control[SearchControlIndex.depth]!;
   if (newest < MIN_DEPTH) return [];
   const depths = Array.from({ length: LEVELS + 1 }, (_, i) => Math.round((newest * i) / LEVELS));
   if (widthOf(memory, newest) < widthOf(memory, depths.at(-2)!)) return [];
@@ -63,7 +63,7 @@ const widthOf = ({ levels, fill }: SearchMemory, depth: number): number =>
 
 /** Describes the growth of a measure, or its decline if `way` is −1. The result is empty unless the trend is steady. */
 function growthOf(
-  measure: MeasuredPart,
+  measure: SizeMeasuredField,
   depths: readonly number[],
   extents: readonly (Extent | undefined)[],
   way: 1 | -1,
@@ -95,23 +95,23 @@ function extentsIn(
   memory: SearchMemory,
   depths: readonly number[],
   samples: number,
-): Map<MeasuredPart, (Extent | undefined)[]> {
+): Map<SizeMeasuredField, (Extent | undefined)[]> {
   const { fill, levels } = memory;
-  const extents = new Map<MeasuredPart, (Extent | undefined)[]>();
+  const extents = new Map<SizeMeasuredField, (Extent | undefined)[]>();
   const state = new Int32Array(memory.words);
-  const gauge = gaugeOf(root, MIN_ROOM);
+  const gauge = sizeGaugeOf(root, MIN_ROOM);
   if (gauge === undefined) return extents;
   for (const [i, depth] of depths.entries()) {
-    const note = (measure: MeasuredPart, size: number): void => {
+    const note = (measure: SizeMeasuredField, size: number): void => {
       const all = extents.get(measure) ?? depths.map(() => undefined);
       const { least = size, most = size } = all[i] ?? {};
       all[i] = { least: Math.min(least, size), most: Math.max(most, size) };
       extents.set(measure, all);
     };
-    const [start, end] = [levels[depth]! * BLOCK_STATES, levels[depth + 1]! * BLOCK_STATES];
+    const [start, end] = [levels[depth]! * STATES_PER_BLOCK, levels[depth + 1]! * STATES_PER_BLOCK];
     const stride = Math.max(1, Math.floor((end - start) / samples));
     for (let index = start; index < end; index += stride) {
-      if (index % BLOCK_STATES >= fill[Math.floor(index / BLOCK_STATES)]!) continue;
+      if (index % STATES_PER_BLOCK >= fill[Math.floor(index / STATES_PER_BLOCK)]!) continue;
       gauge(readState(memory, index, state), address, note);
     }
   }
@@ -124,7 +124,7 @@ function isWithin(field: string, other: string): boolean {
 }
 
 /** Looks for growing fields now and then during a search. */
-export class GrowthWatch {
+export class FieldGrowthWatch {
   readonly #instance: Instance;
   readonly #memory: SearchMemory;
   readonly #looksBetween: number;
@@ -141,7 +141,7 @@ export class GrowthWatch {
 
   /** The growing field with the most room, as of the latest sample. */
   look(): string | undefined {
-    const depth = this.#memory.control[ControlIndex.depth]!;
+    const depth = this.#memory.control[SearchControlIndex.depth]!;
     if (++this.#looks % this.#looksBetween === 0 && depth !== this.#depth) {
       this.#depth = depth;
       this.#found = growingFields(this.#instance, this.#memory, WATCHED_SAMPLES)[0]?.field;

@@ -2,11 +2,11 @@
 
 import { type Instance, internedTypes } from "../../../modelling/model/instance.ts";
 import {
-  BLOCK_STATES,
   bytesUsed,
-  ControlIndex,
-  currentLevel,
+  currentLevelBlockRange,
+  SearchControlIndex,
   type SearchMemory,
+  STATES_PER_BLOCK,
 } from "../kernel/search-memory.ts";
 import type { SearchReport } from "./report.ts";
 
@@ -32,12 +32,12 @@ export function progressOf(
   growing: string | undefined,
 ): Progress {
   const { control, transitions } = memory;
-  const [start, end] = currentLevel(memory);
+  const [start, end] = currentLevelBlockRange(memory);
   return {
-    states: control[ControlIndex.states]!,
+    states: control[SearchControlIndex.states]!,
     transitions: [...transitions, ...(earlier?.fired ?? [])].reduce((sum, count) => sum + count, 0),
-    depth: Math.max(0, control[ControlIndex.depth]!),
-    frontier: Math.max(0, end - start - control[ControlIndex.taken]!) * BLOCK_STATES,
+    depth: Math.max(0, control[SearchControlIndex.depth]!),
+    frontier: Math.max(0, end - start - control[SearchControlIndex.taken]!) * STATES_PER_BLOCK,
     bytes: bytesUsed(memory, internedTypes(instance)),
     ...(growing !== undefined && { growing }),
   };

@@ -9,7 +9,7 @@ import { StopReason } from "../kernel/search-memory.ts";
  * The {@link StopReason} that an exception asks for; `undefined` if it is an error of the model. If a body has used its draft in a way
  * that the kernel was not compiled for, this notes that way in `instance`, for the next attempt.
  */
-export function reasonToStop(error: unknown, instance: Instance): number | undefined {
+export function stopReasonOfError(error: unknown, instance: Instance): number | undefined {
   if (error instanceof DictionaryFull) return StopReason.memory;
   if (!(error instanceof Unforeseen)) return undefined;
   instance.accessPatterns[error.pattern] = true;

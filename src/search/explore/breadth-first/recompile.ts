@@ -1,7 +1,7 @@
 /** Decides whether a search begins again with a kernel that is compiled for how bodies use their drafts. */
 
-import { endRowWatch } from "../../../modelling/model/audit/row-watch.ts";
-import { packedStepsOf } from "../../../modelling/model/generated-parts.ts";
+import { endElementWriteWatchIfDue } from "../../../modelling/model/audit/row-watch.ts";
+import { packedStepsFactoryOf } from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
 
@@ -35,7 +35,7 @@ export function isKernelOutdated(
   provided: AccessPatterns,
   { states, tracksReads }: { readonly states: number; readonly tracksReads: boolean },
 ): boolean {
-  const runsBodies = packedStepsOf(instance) === undefined;
-  if (runsBodies && endRowWatch(instance, states)) return true;
+  const runsBodies = packedStepsFactoryOf(instance) === undefined;
+  if (runsBodies && endElementWriteWatchIfDue(instance, states)) return true;
   return shouldRecompile({ seen: instance.accessPatterns, provided }, states, tracksReads);
 }

@@ -1,9 +1,9 @@
 /** The result of one worker, and the merging of several such results. */
 
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { eventName } from "../../../modelling/model/property.ts";
+import { qualifiedEventName } from "../../../modelling/model/property.ts";
 import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
-import type { Refutation } from "../dead/rules.ts";
+import type { DeadValueRuleRefutation } from "../dead/rules.ts";
 import {
   detailCountKey,
   type Findings,
@@ -11,7 +11,7 @@ import {
   terminalCountKey,
   VIEW_COMPARED_KEY,
 } from "../properties/finding.ts";
-import { type Independence, uniteIndependence } from "../reduce/stubborn.ts";
+import { type IndependenceObservations, mergeIndependenceObservations } from "../reduce/stubborn.ts";
 import type { ModelError } from "../steps/model-error.ts";
 
 type Events = Findings["events"];
@@ -23,9 +23,9 @@ export interface SearchReport {
   readonly findings: Findings;
   readonly fault: ModelError | undefined;
   /** Under partial-order reduction, the dependence observed so far. */
-  readonly order: Independence | undefined;
+  readonly order: IndependenceObservations | undefined;
   /** Under dead-value reduction, where rules have failed. */
-  readonly refutations?: readonly Refutation[] | undefined;
+  readonly refutations?: readonly DeadValueRuleRefutation[] | undefined;
   /** The access patterns that bodies and properties have shown. */
   readonly accessPatterns: AccessPatterns;
   /** The counts from which a resumed search starts. */
@@ -46,25 +46,25 @@ export function mergeReports(instance: Instance, reports: readonly SearchReport[
       reports.flatMap(({ findings }) => findings[kind]),
     );
   return {
-    fired: addCounts(
+    fired: sumTransitionCounts(
       instance,
       reports.map(({ fired }) => fired),
     ),
     findings: {
       violations: all("violations"),
       witnesses: all("witnesses"),
-      events: addEvents(reports.map(({ findings }) => findings.events)),
+      events: sumEventCounts(reports.map(({ findings }) => findings.events)),
     },
     fault: faults.sort((a, b) => a.depth - b.depth)[0],
-    order: uniteIndependence(reports.flatMap(({ order }) => order ?? [])),
+    order: mergeIndependenceObservations(reports.flatMap(({ order }) => order ?? [])),
     refutations: reports.flatMap(({ refutations = [] }) => refutations),
     accessPatterns: mergeAccessPatterns(reports),
     settled: {
-      fired: addCounts(
+      fired: sumTransitionCounts(
         instance,
         reports.map(({ settled }) => settled.fired),
       ),
-      events: addEvents(reports.map(({ settled }) => settled.events)),
+      events: sumEventCounts(reports.map(({ settled }) => settled.events)),
       unsettled: reports.flatMap(({ settled }) => settled.unsettled),
     },
   };
@@ -84,7 +84,10 @@ export function mergeAccessPatterns(
 }
 
 /** Counts by transition, added up. */
-export function addCounts({ transitions }: Instance, counts: readonly (readonly number[])[]): number[] {
+export function sumTransitionCounts(
+  { transitions }: Instance,
+  counts: readonly (readonly number[])[],
+): number[] {
   return transitions.map((_, i) => counts.reduce((sum, each) => sum + each[i]!, 0));
 }
 
@@ -101,7 +104,7 @@ export function splitEventCounts(
     if (property.kind !== "refines") return [];
     return Object.entries(property.specification.outcomes ?? {}).map(([action, event]) => {
       const index = instance.transitions.findIndex((transition) => transition.name === action);
-      return { [eventName(name, event)]: fired[index] ?? 0 };
+      return { [qualifiedEventName(name, event)]: fired[index] ?? 0 };
     });
   });
   const ends = propertiesNamed(instance, asked).flatMap(([name, { kind }]) =>
@@ -116,7 +119,7 @@ export function splitEventCounts(
   const counted = Object.entries(events).filter((entry) => !isTold(entry) && !otherKeys.has(entry[0]));
   const told = Object.entries(events).filter(isTold);
   return {
-    events: addEvents([Object.fromEntries(counted), ...outcomes]),
+    events: sumEventCounts([Object.fromEntries(counted), ...outcomes]),
     ends: Object.fromEntries(ends),
     told: Object.fromEntries(told.map(([event, count]) => [event.slice(detailCountKey("").length), count])),
     hasCompared: (events[VIEW_COMPARED_KEY] ?? 0) > 0,
@@ -124,7 +127,7 @@ export function splitEventCounts(
 }
 
 /** Counts of events, added up. */
-export function addEvents(counts: readonly Events[]): Events {
+export function sumEventCounts(counts: readonly Events[]): Events {
   const sum: { [event: string]: number } = {};
   for (const [event, count] of counts.flatMap((each) => Object.entries(each)))
     sum[event] = (sum[event] ?? 0) + count;

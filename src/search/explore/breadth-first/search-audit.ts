@@ -1,20 +1,20 @@
-/** Audits one worker's part of a search: passes its states to `Audit`, and compares packed steps with plain ones. */
+/** Audits one worker's part of a search: passes its states to `ModelCodeAudit`, and compares packed steps with plain ones. */
 
 import {
-  AUDIT_WORK,
-  Audit,
-  type RequestedState,
+  AUDIT_WORK_BUDGET,
+  type AuditRequestedState,
+  ModelCodeAudit,
   type StateAtDepth,
 } from "../../../modelling/model/audit/audit.ts";
 import { actionBreach, BREACH_MESSAGES, type Breach } from "../../../modelling/model/audit/breach.ts";
 import {
   DeterminismCheck,
-  findAnswerDivergence,
+  findInvariantDivergence,
   findStepDivergence,
 } from "../../../modelling/model/audit/nondeterminism.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
-import { ControlIndex, countStates, type SearchMemory, StopReason } from "../kernel/search-memory.ts";
+import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { countStates, SearchControlIndex, type SearchMemory, StopReason } from "../kernel/search-memory.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { successorsUnlessThrown } from "../steps/sample.ts";
 import { isOutOfTime } from "./out-of-time.ts";
@@ -32,7 +32,7 @@ interface Options {
   readonly auditWork?: number | undefined;
 }
 
-export class SearchAudit extends Audit {
+export class SearchAudit extends ModelCodeAudit {
   /** Set if the search takes all steps of a state. */
   readonly determinism: DeterminismCheck | undefined;
   readonly #instance: Instance;
@@ -61,9 +61,9 @@ export class SearchAudit extends Audit {
 
   /** Call this when the search has ended, with the time that it took.  @throws for a mistake */
   finish(milliseconds: number): void {
-    const { memory, worker, auditWork = AUDIT_WORK } = this.#options;
-    const isComplete = memory.control[ControlIndex.stop] === StopReason.complete;
-    const isViolated = memory.control[ControlIndex.violated] === 1;
+    const { memory, worker, auditWork = AUDIT_WORK_BUDGET } = this.#options;
+    const isComplete = memory.control[SearchControlIndex.stop] === StopReason.complete;
+    const isViolated = memory.control[SearchControlIndex.violated] === 1;
     const change = isComplete ? this.determinism?.findChange(isViolated) : undefined;
     if (change !== undefined) {
       this.#onState({ state: change.words, depth: change.depth });
@@ -87,15 +87,15 @@ export class SearchAudit extends Audit {
    * @param holds whether the state is known to violate no invariant
    * @throws Breach
    */
-  #requireSameAgain(wanted: RequestedState, holds: boolean): void {
+  #requireSameAgain(wanted: AuditRequestedState, holds: boolean): void {
     const properties = holds ? this.#options.properties : [];
-    const change = runMuted(
-      () => this.#changeOfSteps(wanted) ?? findAnswerDivergence(this.#instance, wanted.state, properties),
+    const change = runWithSignalsMuted(
+      () => this.#changeOfSteps(wanted) ?? findInvariantDivergence(this.#instance, wanted.state, properties),
     );
     if (change !== undefined) throw change;
   }
 
-  #changeOfSteps({ state, hasSteps, fired }: RequestedState): Breach | undefined {
+  #changeOfSteps({ state, hasSteps, fired }: AuditRequestedState): Breach | undefined {
     if (!hasSteps) return undefined;
     this.#steps ??= new EnabledSteps(this.#instance);
     const taken = successorsUnlessThrown(this.#steps, state);

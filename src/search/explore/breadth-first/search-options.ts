@@ -1,13 +1,13 @@
 /** What one worker's search is given. */
 
-import type { MergeOptions } from "../kernel/merge-options.ts";
+import type { StateReductionOptions } from "../kernel/merge-options.ts";
 import type { PartitionRouter } from "../kernel/partition-router.ts";
 import type { SearchMemory } from "../kernel/search-memory.ts";
-import type { Independence } from "../reduce/stubborn.ts";
+import type { IndependenceObservations } from "../reduce/stubborn.ts";
 import type { Limits } from "./limits.ts";
 import type { SearchReport } from "./report.ts";
 
-export interface SearchOptions extends MergeOptions {
+export interface SearchOptions extends StateReductionOptions {
   readonly memory: SearchMemory;
   readonly limits: Limits;
   /** Names of the properties to check. */
@@ -23,7 +23,7 @@ export interface SearchOptions extends MergeOptions {
   /** Called when the search pauses for a snapshot. Without it, the search cannot pause. */
   readonly onPause?: (report: SearchReport) => void;
   /** The observed dependence between steps, for partial-order reduction. */
-  readonly order: Independence | undefined;
+  readonly order: IndependenceObservations | undefined;
   /** All states are audited if that takes at most this much work; see `modelling/model/audit/audit.ts`. */
   readonly auditWork?: number | undefined;
   /** Leaves out the tests of symmetry, and takes no step twice. */
@@ -33,4 +33,7 @@ export interface SearchOptions extends MergeOptions {
 }
 
 /** What all workers of a run have in common. */
-export type Setting = Pick<SearchOptions, "limits" | "properties" | "memory" | "groups" | "dead" | "order">;
+export type SharedSearchOptions = Pick<
+  SearchOptions,
+  "limits" | "properties" | "memory" | "groups" | "dead" | "order"
+>;

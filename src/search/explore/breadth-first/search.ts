@@ -1,43 +1,47 @@
 /** One worker's loop of the breadth-first search, level by level. All workers share a {@link SearchMemory}. */
 
 import { Abandoned } from "../../../modelling/model/abandoned.ts";
-import { guarded, now, watching } from "../../../modelling/model/audit/audit.ts";
+import {
+  runWithPatchedBuiltIns,
+  runWithPurityGuards,
+  unguardedNowMilliseconds,
+} from "../../../modelling/model/audit/audit.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { enabledSteps, initialStates } from "../../../modelling/model/plain.ts";
 import {
   type AccessPatterns,
   supportsAccessPatterns,
 } from "../../../modelling/schema/drafts/replaced-parts.ts";
-import { evictIfFull } from "../../../modelling/schema/plain/hash-consing.ts";
+import { evictHashConsedIfFull } from "../../../modelling/schema/plain/hash-consing.ts";
 import type { InternedType } from "../../../modelling/schema/types/interned.ts";
 import { DeadValueProof } from "../dead/proof.ts";
 import { BlockQueue } from "../kernel/block-queue.ts";
-import { compileKernel, edgesFor, type Kernel, type KernelListener } from "../kernel/kernel.ts";
+import { compileKernel, edgesToReportFor, type Kernel, type KernelListener } from "../kernel/kernel.ts";
 import type { PartitionRouter } from "../kernel/partition-router.ts";
 import {
-  BLOCK_STATES,
+  allocateStateBlock,
   bytesUsed,
-  ControlIndex,
   countStates,
   isLevelWide,
+  SearchControlIndex,
   type SearchMemory,
+  STATES_PER_BLOCK,
   StopReason,
   stopSearch,
-  takeBlock,
   transitionCountIndex,
 } from "../kernel/search-memory.ts";
 import { type Interruptible, runToCompletion } from "../paths/interruptible.ts";
 import { PropertyChecks } from "../properties/property-checks.ts";
 import { StubbornSteps } from "../reduce/stubborn.ts";
 import { SymmetryWatch } from "../reduce/symmetry-watch.ts";
-import { breach } from "../steps/contract.ts";
+import { throwContractBreach } from "../steps/contract.ts";
 import { type ModelError, modelErrorOf } from "../steps/model-error.ts";
 import { WorkerActivity } from "../steps/worker-activity.ts";
 import { Barrier } from "./barrier.ts";
 import { HeapWatch } from "./heap.ts";
 import type { Limits } from "./limits.ts";
-import { abandonmentTest, overdueTest } from "./out-of-time.ts";
-import { reasonToStop } from "./reason-to-stop.ts";
+import { makeDeadlineTest, makePropertyAbortTest } from "./out-of-time.ts";
+import { stopReasonOfError } from "./reason-to-stop.ts";
 import { isKernelOutdated } from "./recompile.ts";
 import type { SearchReport } from "./report.ts";
 import { ResumePoint } from "./resume-point.ts";
@@ -95,7 +99,7 @@ export class Search implements KernelListener {
     this.#accessPatterns = { ...instance.accessPatterns };
     this.#memory = memory;
     this.#limits = limits;
-    this.#isOverdue = overdueTest(options);
+    this.#isOverdue = makeDeadlineTest(options);
     this.#statesToAudit = options.isTrusting ? 0 : AUDITED_STATES / memory.workers;
     this.#worker = worker;
     this.#router = router;
@@ -106,7 +110,7 @@ export class Search implements KernelListener {
     this.#kernel = compileKernel(instance, {
       memory,
       listener: this,
-      edges: edgesFor(propertiesNamed(instance, properties)),
+      edges: edgesToReportFor(propertiesNamed(instance, properties)),
       router,
       worker,
       dropsFrom,
@@ -130,7 +134,7 @@ export class Search implements KernelListener {
       properties,
       { ...this.#kernel, visible: this.#visible, onRead: proof && ((view) => proof.afterProperty(view)) },
       this.#activity,
-      abandonmentTest(options),
+      makePropertyAbortTest(options),
     );
     this.#interned = internedTypes(instance);
     this.#heap = new HeapWatch(() => {
@@ -152,7 +156,7 @@ export class Search implements KernelListener {
 
   /** Takes part in the search until it ends for all workers. */
   run(): SearchReport {
-    return guarded(() => runToCompletion(this.#run()));
+    return runWithPatchedBuiltIns(() => runToCompletion(this.#run()));
   }
 
   /** @throws TimedOut if expanding a few states takes more than `patience` milliseconds */
@@ -164,10 +168,10 @@ export class Search implements KernelListener {
   *#run(): Interruptible<SearchReport> {
     const { control } = this.#memory;
     const { root, address } = this.#instance;
-    const begun = now();
+    const begun = unguardedNowMilliseconds();
     const onPlain = (): unknown => [...enabledSteps(this.#instance, root.load(this.#kernel.before, address))];
     this.#barrier.join();
-    if (this.#worker === 0 && control[ControlIndex.depth]! < 0) {
+    if (this.#worker === 0 && control[SearchControlIndex.depth]! < 0) {
       this.#activity.makeFirstStates();
       this.#guard(
         () => this.#kernel.start(),
@@ -182,9 +186,9 @@ export class Search implements KernelListener {
         this.#guard(() => this.#continueLevel(), onPlain);
       }
       this.#shareStateMask();
-      if (this.#proof?.isRefuted) control[ControlIndex.refuted] = 1;
+      if (this.#proof?.isRefuted) control[SearchControlIndex.refuted] = 1;
       if (this.#barrier.wait(false)) this.#resumePoint.settle();
-      if (control[ControlIndex.paused] === 1) {
+      if (control[SearchControlIndex.paused] === 1) {
         this.#guard(() => this.#kernel.audit(), onPlain);
         // The audit of the states so far cannot wait, since a search that resumes from the snapshot does not visit them again.
         const depth = this.#newDepth;
@@ -193,23 +197,23 @@ export class Search implements KernelListener {
         this.#onPause!(this.#report());
         this.#barrier.pause();
       }
-    } while (Atomics.load(control, ControlIndex.finished) === 0);
+    } while (Atomics.load(control, SearchControlIndex.finished) === 0);
     // The final audit may take long, so it must not be broken off as an endless loop.
     this.#slices.patience = Infinity;
     yield;
     this.#guard(() => this.#kernel.audit(), onPlain);
     if (
       !supportsAccessPatterns(this.#instance.accessPatterns, this.#accessPatterns) ||
-      control[ControlIndex.refuted] === 1
+      control[SearchControlIndex.refuted] === 1
     ) {
-      Atomics.store(control, ControlIndex.stop, StopReason.restart);
+      Atomics.store(control, SearchControlIndex.stop, StopReason.restart);
     } else if (
-      control[ControlIndex.stop] !== StopReason.fault &&
-      control[ControlIndex.stop] !== StopReason.restart
+      control[SearchControlIndex.stop] !== StopReason.fault &&
+      control[SearchControlIndex.stop] !== StopReason.restart
     ) {
-      this.#guard(() => this.#audit.finish(now() - begun), onPlain);
+      this.#guard(() => this.#audit.finish(unguardedNowMilliseconds() - begun), onPlain);
       // The workers have left the loop, so it is safe to overwrite the reason for which the search stopped.
-      if (this.#fault !== undefined) Atomics.store(control, ControlIndex.stop, StopReason.fault);
+      if (this.#fault !== undefined) Atomics.store(control, SearchControlIndex.stop, StopReason.fault);
     }
     return this.#report();
   }
@@ -242,11 +246,11 @@ export class Search implements KernelListener {
   }
 
   #noteViolation(): void {
-    if (this.#checks.hasViolation) this.#memory.control[ControlIndex.violated] = 1;
+    if (this.#checks.hasViolation) this.#memory.control[SearchControlIndex.violated] = 1;
   }
 
   nextBlock(): number {
-    const block = takeBlock(this.#memory, this.#limits.maxBytes, this.#interned);
+    const block = allocateStateBlock(this.#memory, this.#limits.maxBytes, this.#interned);
     if (block < 0) this.#stop(StopReason.memory);
     return block;
   }
@@ -257,7 +261,7 @@ export class Search implements KernelListener {
     for (const count of this.#kernel.fired) steps += count;
     transitions[transitionCountIndex(this.#worker)] = steps;
     const tracksReads = (this.#stubborn ?? this.#proof) !== undefined;
-    const states = this.#memory.control[ControlIndex.states]!;
+    const states = this.#memory.control[SearchControlIndex.states]!;
     if (countStates(this.#memory) > this.#limits.maxStates) this.#stop(StopReason.states);
     else if (isKernelOutdated(this.#instance, this.#accessPatterns, { states, tracksReads }))
       this.#stop(StopReason.restart);
@@ -287,12 +291,12 @@ export class Search implements KernelListener {
   }
 
   breach(action: number, what: string, than?: Int32Array): void {
-    breach(this.#instance, action, what, than, this.#kernel.after);
+    throwContractBreach(this.#instance, action, what, than, this.#kernel.after);
   }
 
   /** Works on the current level until this worker has nothing left to do for now. */
   #beginLevel(): void {
-    const depth = this.#memory.control[ControlIndex.depth]! + 1;
+    const depth = this.#memory.control[SearchControlIndex.depth]! + 1;
     if (depth > this.#newDepth) this.#kernel.endLevel(isLevelWide(this.#memory));
     this.#newDepth = depth;
     this.#shareStateMask();
@@ -310,7 +314,7 @@ export class Search implements KernelListener {
 
   #takeBlocks(): void {
     const { control } = this.#memory;
-    while (control[ControlIndex.stop] === StopReason.none && control[ControlIndex.pause] === 0) {
+    while (control[SearchControlIndex.stop] === StopReason.none && control[SearchControlIndex.pause] === 0) {
       if (this.#router?.takeIn(this.#kernel.accept) === false) {
         // The network is behind, and other workers may need this one meanwhile.
         this.#activity.idle();
@@ -323,7 +327,7 @@ export class Search implements KernelListener {
       if (block < 0) return;
       this.#resumePoint.begin(block);
       // Shared values may be evicted only here, between blocks, where no code holds a value of a state.
-      evictIfFull();
+      evictHashConsedIfFull();
       if (!this.#heap.hasRoom(this.#activity.propertyCalls)) this.#stop(StopReason.memory);
       if (!this.#expandBlock(block)) return;
       this.#restartIfOutdated();
@@ -335,8 +339,8 @@ export class Search implements KernelListener {
   #expandBlock(block: number): boolean {
     const { control, fill } = this.#memory;
     const asks = this.#checks.asksAboutSteps;
-    for (let index = block * BLOCK_STATES, end = index + fill[block]!; index < end; index++) {
-      if (control[ControlIndex.stop] !== StopReason.none) return false;
+    for (let index = block * STATES_PER_BLOCK, end = index + fill[block]!; index < end; index++) {
+      if (control[SearchControlIndex.stop] !== StopReason.none) return false;
       this.#activity.takeSteps(index);
       this.#kernel.load(index);
       if (asks) this.#checks.source(this.#kernel.before);
@@ -378,10 +382,10 @@ export class Search implements KernelListener {
    */
   #guard(code: () => void, onPlain: () => unknown, isFirst = false): void {
     try {
-      watching(code);
+      runWithPurityGuards(code);
     } catch (error) {
       if (error instanceof Abandoned) return;
-      const reason = reasonToStop(error, this.#instance);
+      const reason = stopReasonOfError(error, this.#instance);
       if (reason !== undefined) {
         this.#stop(reason);
         return;

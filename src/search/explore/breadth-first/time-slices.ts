@@ -1,10 +1,10 @@
 /** Cuts a search that is alone on its thread into slices of time. Slicing changes no result. */
 
-import { guarded } from "../../../modelling/model/audit/audit.ts";
+import { runWithPatchedBuiltIns } from "../../../modelling/model/audit/audit.ts";
 import type { Interruptible } from "../paths/interruptible.ts";
 import { withinTime } from "../steps/within-time.ts";
 
-export const SLICE_MILLISECONDS = 100;
+export const SEARCH_SLICE_MILLISECONDS = 100;
 
 // Taken before the guards replace it.
 const { uptime } = process;
@@ -31,8 +31,8 @@ export class TimeSlices {
    */
   *run<T>(work: Interruptible<T>): Interruptible<T> {
     for (;;) {
-      [this.isOver, this.#end] = [false, realNow() + SLICE_MILLISECONDS];
-      const { done, value } = guarded(() => withinTime(this.patience, () => work.next()));
+      [this.isOver, this.#end] = [false, realNow() + SEARCH_SLICE_MILLISECONDS];
+      const { done, value } = runWithPatchedBuiltIns(() => withinTime(this.patience, () => work.next()));
       if (done) return value;
       yield;
     }

@@ -15,7 +15,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 
 /** The inspector of one thread. */
-export interface Inspector {
+export interface ThreadInspector {
   /** Resolves to `undefined` if the thread refuses the request. A thread that runs no JavaScript may never answer. */
   post(method: string, params?: object): Promise<unknown>;
   /** Replaces the listener for notifications. */
@@ -34,7 +34,7 @@ export interface EndlessCall {
   readonly column: number;
 }
 
-export interface FollowOptions {
+export interface CallTimeoutOptions {
   /** How long a call may take. The answer may shrink meanwhile. */
   readonly seconds: () => number;
   readonly signal: AbortSignal;
@@ -50,9 +50,9 @@ const MAX_GROWTH_BYTES = 2 ** 29;
  * Follows the call of model code that a thread is in. Resolves to `undefined` if there is none, if it returns, or on
  * abort.
  */
-export async function followCall(
-  inspector: Inspector,
-  options: FollowOptions,
+export async function detectEndlessCall(
+  inspector: ThreadInspector,
+  options: CallTimeoutOptions,
 ): Promise<EndlessCall | undefined> {
   const { signal } = options;
   if (signal.aborted) return undefined;
@@ -70,15 +70,17 @@ export async function followCall(
 }
 
 async function follow(
-  inspector: Inspector,
-  { seconds, signal }: FollowOptions,
+  inspector: ThreadInspector,
+  { seconds, signal }: CallTimeoutOptions,
 ): Promise<EndlessCall | undefined> {
   const thread = new Thread(inspector, signal);
   await thread.post("Debugger.enable");
   const first = await thread.pause();
   const called = first.frames.findIndex(({ url }) => isModelCode(url));
   if (called < 1) return undefined;
-  await postSafely(thread, "Debugger.setBreakpoint", { location: first.frames[called - 1]!.location });
+  await postPausingRequest(thread, "Debugger.setBreakpoint", {
+    location: first.frames[called - 1]!.location,
+  });
   const heapBytes = await thread.heapBytes();
   /** How many frames, from the outermost, were at the same place in every pause. */
   let unmoved = first.frames.length;
@@ -126,12 +128,12 @@ interface Pause {
 
 /** A thread under the debugger. After the abort of `signal` it sends nothing more, so nobody leaves the thread paused. */
 class Thread {
-  readonly #inspector: Inspector;
+  readonly #inspector: ThreadInspector;
   readonly #signal: AbortSignal;
   #onPause: (pause: Pause) => void = () => {};
   #paused = this.#nextPause();
 
-  constructor(inspector: Inspector, signal: AbortSignal) {
+  constructor(inspector: ThreadInspector, signal: AbortSignal) {
     this.#inspector = inspector;
     this.#signal = signal;
     const urls = new Map<string, string>();
@@ -155,7 +157,7 @@ class Thread {
   }
 
   async pause(): Promise<Pause> {
-    await postSafely(this, "Debugger.pause");
+    await postPausingRequest(this, "Debugger.pause");
     return this.#paused;
   }
 
@@ -186,8 +188,8 @@ class Thread {
  * Evaluates an expression in a thread. No debugger may pause it there: the caller would wait for the answer, and V8 would wait
  * for the caller to resume the thread.
  */
-export async function evaluateIn(
-  inspector: Pick<Inspector, "post">,
+export async function evaluateInThread(
+  inspector: Pick<ThreadInspector, "post">,
   expression: string,
 ): Promise<Runtime.RemoteObject | undefined> {
   const answer = await inspector.post("Runtime.evaluate", { expression, disableBreaks: true });
@@ -198,12 +200,12 @@ export async function evaluateIn(
  * Posts a request that pauses a thread or sets a breakpoint. V8 aborts the process if either affects a function that a background
  * job is inlining. It waits for all such jobs after each new breakpoint, so a function that nobody calls gets one just before.
  */
-export async function postSafely(
-  inspector: Pick<Inspector, "post">,
+export async function postPausingRequest(
+  inspector: Pick<ThreadInspector, "post">,
   method: string,
   params?: object,
 ): Promise<void> {
-  const objectId = (await evaluateIn(inspector, "(function () {})"))?.objectId;
+  const objectId = (await evaluateInThread(inspector, "(function () {})"))?.objectId;
   // A running thread would start new jobs while the first answer is on its way.
   await Promise.all([
     inspector.post("Debugger.setBreakpointOnFunctionCall", { objectId }),
@@ -212,17 +214,17 @@ export async function postSafely(
 }
 
 /** How long a thread may show no progress before a debugger inspects it, if a call may take `seconds`. */
-export function quietSeconds(seconds: number): number {
+export function secondsBeforeInspection(seconds: number): number {
   return Math.min(seconds / 4, 3);
 }
 
 const SUSPICIOUS_BYTES = 2 ** 27;
 
 /** Returns a test for whether the process has grown so much since this call that a debugger must inspect it at once. */
-export function watchMemory(): () => boolean {
+export function makeMemoryGrowthTest(): () => boolean {
   const bytes = process.memoryUsage.rss();
   return () => process.memoryUsage.rss() - bytes > SUSPICIOUS_BYTES;
 }
 
 /** How long a call may go on after an interrupt. */
-export const INTERRUPTED_SECONDS = 3;
+export const INTERRUPT_GRACE_SECONDS = 3;

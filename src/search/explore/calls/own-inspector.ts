@@ -6,12 +6,12 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import { MappedScript } from "./source-position.ts";
 
 /** The remote objects of this group are released after each question. */
-export const objectGroup = "muchado";
+export const inspectorObjectGroup = "muchado";
 /** Values pass to and from the inspector through it. */
 const slot: { value?: unknown } = {};
 let connection: { readonly session: Session; readonly slotId: string } | undefined;
 
-/** Calls `use` with the inspector's name for `value`. Only `use` may call {@link postToInspector} and {@link remoteValuesOf}. */
+/** Calls `use` with the inspector's name for `value`. Only `use` may call {@link postToInspector} and {@link resolveRemoteObjects}. */
 export function withRemoteObject<T>(value: object, use: (objectId: string) => T): T {
   connection ??= connect();
   slot.value = value;
@@ -19,7 +19,7 @@ export function withRemoteObject<T>(value: object, use: (objectId: string) => T)
     return use(callOnSlot("function () { return this.value; }", []).objectId!);
   } finally {
     slot.value = undefined;
-    postToInspector("Runtime.releaseObjectGroup", { objectGroup });
+    postToInspector("Runtime.releaseObjectGroup", { objectGroup: inspectorObjectGroup });
   }
 }
 
@@ -39,7 +39,7 @@ function connect(): NonNullable<typeof connection> {
 }
 
 /** The values that remote objects stand for. */
-export function remoteValuesOf(remote: readonly Runtime.RemoteObject[]): unknown[] {
+export function resolveRemoteObjects(remote: readonly Runtime.RemoteObject[]): unknown[] {
   const given = remote.map(({ objectId, value, unserializableValue }) => ({
     objectId,
     value,
@@ -50,7 +50,12 @@ export function remoteValuesOf(remote: readonly Runtime.RemoteObject[]): unknown
 }
 
 function callOnSlot(functionDeclaration: string, given: readonly object[]): Runtime.RemoteObject {
-  const call = { objectId: connection!.slotId, functionDeclaration, arguments: given, objectGroup };
+  const call = {
+    objectId: connection!.slotId,
+    functionDeclaration,
+    arguments: given,
+    objectGroup: inspectorObjectGroup,
+  };
   return postToInspector<Runtime.CallFunctionOnReturnType>("Runtime.callFunctionOn", call).result;
 }
 
@@ -69,7 +74,7 @@ export function postToInspector<Answer>(
 }
 
 /** What V8 knows of a function. */
-export interface FunctionFacts {
+export interface V8FunctionInternals {
   /** Where an arrow function starts, or the parameters of any other function. */
   readonly start: (Debugger.Location & { readonly columnNumber: number }) | undefined;
   /** The enclosing scopes, innermost first, without the global one. */
@@ -78,8 +83,8 @@ export interface FunctionFacts {
   readonly isInWith: boolean;
 }
 
-export function functionFactsOf(code: object): FunctionFacts {
-  type Scope = { readonly description: string; readonly object: FunctionFacts["scopes"][number] };
+export function inspectV8Function(code: object): V8FunctionInternals {
+  type Scope = { readonly description: string; readonly object: V8FunctionInternals["scopes"][number] };
   return withRemoteObject(code, (objectId) => {
     const asked = { objectId, ownProperties: true };
     const { internalProperties = [] } = postToInspector<Runtime.GetPropertiesReturnType>(
@@ -89,7 +94,7 @@ export function functionFactsOf(code: object): FunctionFacts {
     const [list, location] = ["[[Scopes]]", "[[FunctionLocation]]"].map(
       (name) => internalProperties.find((one) => one.name === name)?.value,
     );
-    const scopes = list ? Array.from(remoteValuesOf([list])[0] as ArrayLike<Scope>) : [];
+    const scopes = list ? Array.from(resolveRemoteObjects([list])[0] as ArrayLike<Scope>) : [];
     return {
       start: location?.value,
       scopes: scopes.filter(({ description }) => description !== "Global").map(({ object }) => object),
@@ -101,7 +106,7 @@ export function functionFactsOf(code: object): FunctionFacts {
 const scripts = new Map<string, MappedScript | null>();
 
 /** The script in which a function starts, unless it has no name. The debugger only tells of all at once, so they are kept. */
-export function scriptAt(start: FunctionFacts["start"]): MappedScript | undefined {
+export function scriptAt(start: V8FunctionInternals["start"]): MappedScript | undefined {
   if (start === undefined) return undefined;
   if (!scripts.has(start.scriptId)) {
     const { session } = connection!;

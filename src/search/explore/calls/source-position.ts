@@ -48,7 +48,7 @@ export class MappedScript {
 const scripts = new Map<string, MappedScript>();
 
 /** {@link MappedScript.sourceOf} for a position in a script on disk. */
-export function sourcePosition({ file, line, column }: FilePosition): FilePosition | undefined {
+export function originalSourcePosition({ file, line, column }: FilePosition): FilePosition | undefined {
   return getOrCreate(scripts, file, () => new MappedScript(pathToFileURL(file))).sourceOf(line, column);
 }
 

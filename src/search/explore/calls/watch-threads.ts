@@ -4,13 +4,13 @@ import type { Session } from "node:inspector";
 import { setTimeout as wait } from "node:timers/promises";
 import { isMainThread } from "node:worker_threads";
 import {
+  type CallTimeoutOptions,
+  detectEndlessCall,
   type EndlessCall,
-  evaluateIn,
-  type FollowOptions,
-  followCall,
-  type Inspector,
-  quietSeconds,
-  watchMemory,
+  evaluateInThread,
+  makeMemoryGrowthTest,
+  secondsBeforeInspection,
+  type ThreadInspector,
 } from "./follow-call.ts";
 
 /** Under `--inspect`, a long pause may be the user's own breakpoint. */
@@ -20,13 +20,16 @@ export const canInspect =
 const REST_MILLISECONDS = 100;
 const LABEL = "muchado:thread";
 
-/** Names the work of this thread for {@link watchThreads}. */
+/** Names the work of this thread for {@link findEndlessCallInThreads}. */
 export function labelThread(label: string): void {
   Object.assign(globalThis, { [Symbol.for(LABEL)]: label });
 }
 
 /** Resolves to the first endless call in a thread that has `label`, or to `undefined` on abort. */
-export async function watchThreads(label: string, options: FollowOptions): Promise<EndlessCall | undefined> {
+export async function findEndlessCallInThreads(
+  label: string,
+  options: CallTimeoutOptions,
+): Promise<EndlessCall | undefined> {
   if (!canInspect) return undefined;
   const session = new (await import("node:inspector")).Session();
   const over = new AbortController();
@@ -49,19 +52,19 @@ export async function watchThreads(label: string, options: FollowOptions): Promi
 }
 
 async function watchThread(
-  inspector: Inspector,
+  inspector: ThreadInspector,
   label: string,
-  options: FollowOptions,
+  options: CallTimeoutOptions,
 ): Promise<EndlessCall> {
   for (;;) {
-    const call = (await hasLabel(inspector, label)) ? await followCall(inspector, options) : undefined;
+    const call = (await hasLabel(inspector, label)) ? await detectEndlessCall(inspector, options) : undefined;
     if (call !== undefined) return call;
     await waitForNextInspection(options);
   }
 }
 
-async function hasLabel(inspector: Inspector, label: string): Promise<boolean> {
-  return (await evaluateIn(inspector, `globalThis[Symbol.for("${LABEL}")]`))?.value === label;
+async function hasLabel(inspector: ThreadInspector, label: string): Promise<boolean> {
+  return (await evaluateInThread(inspector, `globalThis[Symbol.for("${LABEL}")]`))?.value === label;
 }
 
 /** Makes the thread that has `label` evaluate `expression`, even in the middle of other code. */
@@ -70,7 +73,7 @@ export async function interruptThread(label: string, expression: string): Promis
   return new Promise((resolve) => {
     const detach = attachToWorkers(session, async (inspector) => {
       if (!(await hasLabel(inspector, label))) return;
-      await evaluateIn(inspector, expression);
+      await evaluateInThread(inspector, expression);
       detach();
       resolve();
     });
@@ -78,9 +81,13 @@ export async function interruptThread(label: string, expression: string): Promis
 }
 
 /** Waits until the next inspection is due.  @throws on abort */
-export async function waitForNextInspection({ seconds, signal }: FollowOptions): Promise<void> {
-  const hasGrown = watchMemory();
-  for (let waited = 0; waited < 1000 * quietSeconds(seconds()) && !hasGrown(); waited += REST_MILLISECONDS)
+export async function waitForNextInspection({ seconds, signal }: CallTimeoutOptions): Promise<void> {
+  const hasGrown = makeMemoryGrowthTest();
+  for (
+    let waited = 0;
+    waited < 1000 * secondsBeforeInspection(seconds()) && !hasGrown();
+    waited += REST_MILLISECONDS
+  )
     await wait(REST_MILLISECONDS, undefined, { signal });
 }
 
@@ -96,7 +103,7 @@ interface Message {
  * Calls `onWorker` for every worker thread, including those that start later.
  * @returns a function that detaches from them all
  */
-function attachToWorkers(session: Session, onWorker: (inspector: Inspector) => void): () => void {
+function attachToWorkers(session: Session, onWorker: (inspector: ThreadInspector) => void): () => void {
   // Only the inspector of the main thread knows the workers.
   if (isMainThread) session.connect();
   else session.connectToMainThread();
@@ -106,14 +113,14 @@ function attachToWorkers(session: Session, onWorker: (inspector: Inspector) => v
   );
   session.on("NodeWorker.attachedToWorker", ({ params: { sessionId } }) => {
     const awaited = new Map<number, (result: unknown) => void>();
-    let listener: Parameters<Inspector["listen"]>[0] = () => {};
+    let listener: Parameters<ThreadInspector["listen"]>[0] = () => {};
     let requests = 0;
     receivers.set(sessionId, ({ id, result, method, params }) => {
       if (id === undefined) return listener(method, params);
       awaited.get(id)?.(result);
       awaited.delete(id);
     });
-    const inspector: Inspector = {
+    const inspector: ThreadInspector = {
       post: (method, params) =>
         new Promise((resolve) => {
           const id = ++requests;

@@ -7,21 +7,21 @@ import { type Instance, internedTypes } from "../../../modelling/model/instance.
 import { type AccessPatterns, noAccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { internedTypesIn, typesIn } from "../../../modelling/schema/parts.ts";
-import type { Dictionary } from "../../../modelling/schema/types/interned.ts";
+import type { SharedInternTable } from "../../../modelling/schema/types/interned.ts";
 import type { SearchReport } from "../breadth-first/report.ts";
 import type { DeadValues } from "../dead/rules.ts";
-import { indexStates } from "../kernel/index-states.ts";
-import { Representatives } from "../kernel/representatives.ts";
+import { rebuildVisitedTable } from "../kernel/index-states.ts";
+import { SnapshotCanonicalizer } from "../kernel/representatives.ts";
 import {
-  BLOCK_STATES,
   bytesUsed,
-  ControlIndex,
-  currentLevel,
+  currentLevelBlockRange,
+  SearchControlIndex,
   type SearchMemory,
+  STATES_PER_BLOCK,
 } from "../kernel/search-memory.ts";
-import { DiskControl } from "../kernel/spill-file.ts";
-import { WordsInFile } from "../kernel/state-file.ts";
-import { countTuples, growTupleSlots, refillTuples, wordsOfTuples } from "../kernel/tuple-dictionary.ts";
+import { SpillControlIndex } from "../kernel/spill-file.ts";
+import { FileBackedWordArray } from "../kernel/state-file.ts";
+import { countTuples, growTupleSlots, reindexTuples, wordsOfTuples } from "../kernel/tuple-dictionary.ts";
 import { detailCountKey, type Finding, terminalCountKey, VIEW_COMPARED_KEY } from "../properties/finding.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 
@@ -60,7 +60,7 @@ interface SavedFinding {
   readonly step: { readonly action: number; readonly after: readonly number[] } | null;
 }
 
-type Part = Int32Array | Uint16Array | WordsInFile;
+type Part = Int32Array | Uint16Array | FileBackedWordArray;
 
 export interface Snapshot {
   readonly header: SnapshotHeader;
@@ -97,14 +97,14 @@ export function takeSnapshot(
 ): Snapshot {
   const { control, fill, words } = memory;
   const { findings, settled } = report;
-  const blocks = control[ControlIndex.blocks]!;
+  const blocks = control[SearchControlIndex.blocks]!;
   const dictionaries = dictionariesOf(instance);
   const header: SnapshotHeader = {
     words,
     blocks,
     states: fill.subarray(0, blocks).reduce((sum, states) => sum + states, 0),
-    depth: control[ControlIndex.depth]!,
-    levelEnd: control[ControlIndex.levelEnd]!,
+    depth: control[SearchControlIndex.depth]!,
+    levelEnd: control[SearchControlIndex.levelEnd]!,
     unsettled: settled.unsettled,
     fired: settled.fired,
     // The states that unsettled blocks have added are not checked again, so their comparisons count now.
@@ -121,27 +121,31 @@ export function takeSnapshot(
 }
 
 /** Where a part belongs: an array, or something that takes its elements piece by piece as one would. */
-export type PartToFill = Pick<Part, "BYTES_PER_ELEMENT" | "byteLength" | "set">;
+export type SnapshotArraySink = Pick<Part, "BYTES_PER_ELEMENT" | "byteLength" | "set">;
 
 /** Stands between a file that stores its states in another layout, and the part for the states. */
-export type ConvertStates = (memory: SearchMemory, states: Part, makeRoom: () => boolean) => PartToFill;
+export type StateLayoutConverter = (
+  memory: SearchMemory,
+  states: Part,
+  makeRoom: () => boolean,
+) => SnapshotArraySink;
 
 /**
  * The arrays of an empty memory that receive the parts of a snapshot. Fill them, then call {@link restoreSnapshot}.
  * @throws NoRoom
  */
-export function partsToFill(
+export function snapshotArraySinks(
   header: SnapshotHeader,
   instance: Instance,
   memory: SearchMemory,
   maxBytes: number,
-  convertStates: ConvertStates = (_, states) => states,
-): PartToFill[] {
+  convertStates: StateLayoutConverter = (_, states) => states,
+): SnapshotArraySink[] {
   const { control, fill, arena, tuples, disk } = memory;
   const { blocks } = header;
-  const words = blocks * BLOCK_STATES * memory.kept;
+  const words = blocks * STATES_PER_BLOCK * memory.kept;
   if (disk && 4 * words > disk.maxBytes) throw new SnapshotTooLarge(4 * words, "disk");
-  control[ControlIndex.blocks] = blocks;
+  control[SearchControlIndex.blocks] = blocks;
   const hasTuples = tuples.every(
     ({ entries, width }, i) => ((header.tuples?.[i] ?? 0) + 1) * width <= entries.length,
   );
@@ -180,25 +184,25 @@ export function restoreSnapshot(
     if (type instanceof Scalar && internedTypesIn(type).length > 0) type.forget();
   // Discovering an access pattern again would restart the search. In the first release, bodies could replace records.
   Object.assign(instance.accessPatterns, header.habits ?? { replacesRecords: true });
-  control[ControlIndex.states] = header.states;
-  control[ControlIndex.depth] = header.depth;
-  control[ControlIndex.levelEnd] = header.levelEnd;
-  const level = memory.origin.subarray(...currentLevel(memory));
-  control[ControlIndex.taken] = level.filter((origin) => origin === 0).length;
-  control[ControlIndex.violated] = header.violations.length > 0 ? 1 : 0;
+  control[SearchControlIndex.states] = header.states;
+  control[SearchControlIndex.depth] = header.depth;
+  control[SearchControlIndex.levelEnd] = header.levelEnd;
+  const level = memory.origin.subarray(...currentLevelBlockRange(memory));
+  control[SearchControlIndex.taken] = level.filter((origin) => origin === 0).length;
+  control[SearchControlIndex.violated] = header.violations.length > 0 ? 1 : 0;
   const hasTuples = memory.tuples.every((store, i) =>
-    refillTuples(store, header.tuples?.[i] ?? countTuples(store), maxBytes - bytesUsed(memory)),
+    reindexTuples(store, header.tuples?.[i] ?? countTuples(store), maxBytes - bytesUsed(memory)),
   );
   if (disk) {
-    disk.control[DiskControl.stored] = header.states;
-    disk.control[DiskControl.forgotten] = header.blocks;
+    disk.control[SpillControlIndex.stored] = header.states;
+    disk.control[SpillControlIndex.forgotten] = header.blocks;
   }
   if (!hasTuples) throw new SnapshotTooLarge(bytesUsed(memory));
   // No earlier version has reset dead values.
   const representatives =
-    groups.length > 0 && header.dead === undefined ? new Representatives(instance, groups) : undefined;
+    groups.length > 0 && header.dead === undefined ? new SnapshotCanonicalizer(instance, groups) : undefined;
   representatives?.replaceStates(memory, statesOf(memory, header.blocks), roomMaker(memory, maxBytes));
-  if (!(disk || indexStates(memory, maxBytes))) throw new SnapshotTooLarge(bytesUsed(memory));
+  if (!(disk || rebuildVisitedTable(memory, maxBytes))) throw new SnapshotTooLarge(bytesUsed(memory));
   const { fired, unsettled } = header;
   // Older snapshots count no terminal states, told details or comparisons, so assume that there were some.
   const ends = instance.properties.flatMap(([name, { kind }]) =>
@@ -230,7 +234,7 @@ export function restoreSnapshot(
 function partsOf(
   { blocks, depth, tuples: counts = [], dictionaries: written }: SnapshotHeader,
   memory: SearchMemory,
-  dictionaries: readonly Dictionary[],
+  dictionaries: readonly SharedInternTable[],
 ): [small: Int32Array[], large: Part[]] {
   const { fill, origin, levels, stateMask } = memory;
   return [
@@ -243,12 +247,12 @@ function partsOf(
   ];
 }
 
-function statesOf({ arena, kept, disk }: SearchMemory, blocks: number): Int32Array | WordsInFile {
-  const words = blocks * BLOCK_STATES * kept;
-  return disk ? new WordsInFile(disk, words) : arena.subarray(0, words);
+function statesOf({ arena, kept, disk }: SearchMemory, blocks: number): Int32Array | FileBackedWordArray {
+  const words = blocks * STATES_PER_BLOCK * kept;
+  return disk ? new FileBackedWordArray(disk, words) : arena.subarray(0, words);
 }
 
-function dictionariesOf(instance: Instance): Dictionary[] {
+function dictionariesOf(instance: Instance): SharedInternTable[] {
   return internedTypes(instance).map(({ dictionary }) => dictionary);
 }
 

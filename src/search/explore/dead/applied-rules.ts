@@ -4,17 +4,26 @@
  */
 
 import type { WordMasks } from "../../../modelling/schema/drafts/bits.ts";
-import { type MovedIds, type Permutation, renamedCode } from "../../../modelling/schema/moved-ids.ts";
+import {
+  type IdPermutationEffect,
+  type Permutation,
+  permutedValueCode,
+} from "../../../modelling/schema/moved-ids.ts";
 import { transposition } from "../../../modelling/schema/renaming.ts";
 import { type IdGroup, movedIdsOf } from "../reduce/symmetry.ts";
-import { type Cell, codesOf, countValuations, valuationOf } from "./cells.ts";
-import { type DeadValueRule, type FieldValues, type ResetPart, reviveValuations } from "./rules.ts";
-import type { StateMap } from "./state-map.ts";
+import { countValuations, decodeGuardValuation, encodeGuardValuation, type GuardCell } from "./cells.ts";
+import {
+  type DeadValueRule,
+  type FieldValues,
+  markValuationsLive,
+  type ResettableStatePart,
+} from "./rules.ts";
+import type { StateBitLayout } from "./state-map.ts";
 
-export interface AppliedRule {
-  readonly part: ResetPart;
+export interface CompiledDeadValueRule {
+  readonly part: ResettableStatePart;
   readonly bits: WordMasks;
-  readonly guards: readonly Cell[];
+  readonly guards: readonly GuardCell[];
   /** 1 for each valuation in which the part is dead. */
   readonly table: Uint8Array;
   /** The number of the rule that this is an image of, and that rule's valuation for each of its own. */
@@ -23,15 +32,15 @@ export interface AppliedRule {
   readonly isDeclared: boolean;
 }
 
-type Placed = Pick<AppliedRule, "part" | "guards" | "origins">;
+type Placed = Pick<CompiledDeadValueRule, "part" | "guards" | "origins">;
 
-export function appliedRules(
-  map: StateMap,
+export function compileDeadValueRules(
+  map: StateBitLayout,
   rules: readonly DeadValueRule[],
   groups: readonly IdGroup[],
-): AppliedRule[] {
+): CompiledDeadValueRule[] {
   const imagesOf = imageLister(map, groups);
-  const distinct = new Map<string, AppliedRule>();
+  const distinct = new Map<string, CompiledDeadValueRule>();
   for (const [rule, one] of rules.entries())
     for (const image of imagesOf(one)) {
       const table = tableOf(one, image);
@@ -45,7 +54,7 @@ export function appliedRules(
 
 /** Merges the rules that are images of each other. The part is dead only where all of them say so. */
 export function mergeSymmetricRules(
-  map: StateMap,
+  map: StateBitLayout,
   rules: readonly DeadValueRule[],
   groups: readonly IdGroup[],
 ): DeadValueRule[] {
@@ -62,7 +71,7 @@ export function mergeSymmetricRules(
       const isDead = new Set(rule.dead);
       const sameRuleImages = images.filter((image) => placeOf(map, image) === placeOf(map, own));
       kept.push(
-        reviveValuations(
+        markValuationsLive(
           rule,
           own.origins.filter((_, i) => sameRuleImages.some(({ origins }) => !isDead.has(origins[i]!))),
         ),
@@ -74,7 +83,7 @@ export function mergeSymmetricRules(
     const edges = [...first.edges, ...rule.edges.map(([from, to]) => [there(from), there(to)] as const)];
     const dead = new Set(rule.dead.map(there));
     const both = new Set(first.dead.filter((valuation) => dead.has(valuation)));
-    kept[other.at] = reviveValuations(
+    kept[other.at] = markValuationsLive(
       { ...first, edges },
       other.origins.filter((valuation) => !both.has(valuation)),
     );
@@ -83,7 +92,7 @@ export function mergeSymmetricRules(
 }
 
 /** Returns a function that lists a rule's images, the rule itself first. Their guards are in the order of the cells. */
-function imageLister(map: StateMap, groups: readonly IdGroup[]): (rule: DeadValueRule) => Placed[] {
+function imageLister(map: StateBitLayout, groups: readonly IdGroup[]): (rule: DeadValueRule) => Placed[] {
   const exchanges = groups.flatMap((group) => {
     const ids = movedIdsOf(map.instance, group);
     return Array.from({ length: group.size - 1 }, (_, i) => ({
@@ -106,33 +115,35 @@ function imageLister(map: StateMap, groups: readonly IdGroup[]): (rule: DeadValu
   };
 }
 
-function imageOf(map: StateMap, placed: Placed, ids: MovedIds, image: Permutation): Placed {
+function imageOf(map: StateBitLayout, placed: Placed, ids: IdPermutationEffect, image: Permutation): Placed {
   const guards = placed.guards.map(({ leaf, element }) => {
     const target = ids.targetOf(leaf, image);
     const values = ids.valuesOf(leaf);
-    const moved = values && element !== undefined ? renamedCode(values, element, image) : element;
+    const moved = values && element !== undefined ? permutedValueCode(values, element, image) : element;
     return map.cells.find((cell) => cell.leaf === target && cell.element === moved)!;
   });
-  const renamed = ({ leaf, element }: Cell, code: number): number => {
+  const renamed = ({ leaf, element }: GuardCell, code: number): number => {
     const values = ids.valuesOf(leaf);
-    return values && element === undefined ? renamedCode(values, code, image) : code;
+    return values && element === undefined ? permutedValueCode(values, code, image) : code;
   };
   return { ...withGuards(map, placed, guards, renamed), part: partImage(map, placed.part, ids, image) };
 }
 
 /** Puts `guards` in place of a rule's own, one for one, and sorts them. `renamed` maps the codes of each old guard. */
 function withGuards(
-  map: StateMap,
+  map: StateBitLayout,
   placed: Placed,
-  guards: readonly Cell[],
-  renamed: (old: Cell, code: number) => number,
+  guards: readonly GuardCell[],
+  renamed: (old: GuardCell, code: number) => number,
 ): Placed {
   const sorted = guards.toSorted((a, b) => map.cells.indexOf(a) - map.cells.indexOf(b));
   const origins = new Array<number>(placed.origins.length);
   for (const [valuation, origin] of placed.origins.entries()) {
-    const codes = codesOf(valuation, placed.guards).map((code, i) => renamed(placed.guards[i]!, code));
+    const codes = decodeGuardValuation(valuation, placed.guards).map((code, i) =>
+      renamed(placed.guards[i]!, code),
+    );
     origins[
-      valuationOf(
+      encodeGuardValuation(
         sorted.map((cell) => codes[guards.indexOf(cell)]!),
         sorted,
       )
@@ -141,7 +152,12 @@ function withGuards(
   return { part: placed.part, guards: sorted, origins };
 }
 
-function partImage(map: StateMap, part: ResetPart, ids: MovedIds, image: Permutation): ResetPart {
+function partImage(
+  map: StateBitLayout,
+  part: ResettableStatePart,
+  ids: IdPermutationEffect,
+  image: Permutation,
+): ResettableStatePart {
   const from = map.leaves[part.leaf]!;
   const leaf = map.leaves.indexOf(ids.targetOf(from, image));
   const values = ids.valuesOf(from);
@@ -162,5 +178,5 @@ function tableOf({ dead }: DeadValueRule, { origins }: Placed): Uint8Array {
   return Uint8Array.from(origins, (origin) => (isDead.has(origin) ? 1 : 0));
 }
 
-const placeOf = (map: StateMap, { part, guards }: Placed): string =>
+const placeOf = (map: StateBitLayout, { part, guards }: Placed): string =>
   `${JSON.stringify(part)} ${guards.map((cell) => map.cells.indexOf(cell))}`;

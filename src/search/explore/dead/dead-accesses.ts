@@ -2,40 +2,40 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { AccessWatcher, SetWatcher } from "../../../modelling/schema/drafts/access-watcher.ts";
-import { rethrowSwallowed, runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runRethrowingSwallowed, runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import {
   addBits,
   areBitsWithin,
   bitsIntersect,
-  bitsOf,
   differInBits,
+  sparseWordMasks,
   type WordMasks,
 } from "../../../modelling/schema/drafts/bits.ts";
 import type { Scalar } from "../../../modelling/schema/drafts/type.ts";
-import { codeMap } from "../../../modelling/schema/exchange.ts";
+import { tabulateCodeMap } from "../../../modelling/schema/exchange.ts";
 import { leafValueType } from "../../../modelling/schema/leaves.ts";
-import { offHeap } from "../steps/words.ts";
+import { allocateOffHeapWords } from "../steps/words.ts";
 import type { WorkerActivity } from "../steps/worker-activity.ts";
-import type { AppliedRule } from "./applied-rules.ts";
-import { type CodeField, codeIn } from "./cells.ts";
+import type { CompiledDeadValueRule } from "./applied-rules.ts";
+import { type PackedBitField, readPackedBitField } from "./cells.ts";
 import type { FieldValues } from "./rules.ts";
-import { canMatchBoth, type StateMap } from "./state-map.ts";
+import { areFieldValuesCompatible, type StateBitLayout } from "./state-map.ts";
 import { isSideEffectFree, MAX_BODY_READS, MAX_ENUMERATED_MESSAGES } from "./watched-call.ts";
 
 /** A dead field that a call has read, and whose other values the proof will try. */
 export interface DeadFieldRead {
-  readonly rule: AppliedRule;
-  readonly codes: CodeField;
+  readonly rule: CompiledDeadValueRule;
+  readonly codes: PackedBitField;
   /** Its code in the state, and the latest that was tried in its place. */
   readonly stored: number;
   tried: number;
 }
 
-export class DeadAccesses implements AccessWatcher {
+export class DeadValueAccessWatcher implements AccessWatcher {
   readonly reads: Int32Array;
   readonly writes: Int32Array;
   /** The rules whose parts are dead in the state. */
-  readonly dead: AppliedRule[] = [];
+  readonly dead: CompiledDeadValueRule[] = [];
   /** Whether the call has touched anything dead. */
   isTouched = false;
   /** The dead bits that it has overwritten. */
@@ -44,23 +44,23 @@ export class DeadAccesses implements AccessWatcher {
   readonly guesses: DeadFieldRead[] = [];
   readonly guessed: Int32Array;
   /** A rule whose part it has read in a way that trying values cannot excuse. */
-  broken: AppliedRule | undefined;
+  broken: CompiledDeadValueRule | undefined;
   /** The dead message that the call receives, and all bits that such calls have touched. */
   ghost: FieldValues | undefined;
   readonly touched: Int32Array;
   /** The counts of the faults that may take a dead message, and how often they were read since the proof last asked. */
   readonly counts: Int32Array;
   countReads = 0;
-  readonly #map: StateMap;
+  readonly #map: StateBitLayout;
   readonly #activity: Pick<WorkerActivity, "suspect">;
   readonly #before: Int32Array;
   readonly #after: Int32Array;
   /** The bits of the dead fields. */
   readonly #unknown: Int32Array;
-  readonly #codes: readonly (CodeField | undefined)[];
+  readonly #codes: readonly (PackedBitField | undefined)[];
   readonly #sets = new Map<string, SetWatcher>();
-  readonly #messages = new Map<AppliedRule, readonly FieldValues[]>();
-  readonly #rules: readonly AppliedRule[];
+  readonly #messages = new Map<CompiledDeadValueRule, readonly FieldValues[]>();
+  readonly #rules: readonly CompiledDeadValueRule[];
   /** The words that hold parts of rules. Outside them, the masks of a call are empty. */
   readonly #places: readonly number[];
   /** A filter for {@link dead}: the bit of each rule in it. Rules may share a bit. */
@@ -70,13 +70,13 @@ export class DeadAccesses implements AccessWatcher {
   #looks = 0;
 
   constructor(
-    map: StateMap,
-    rules: readonly AppliedRule[],
+    map: StateBitLayout,
+    rules: readonly CompiledDeadValueRule[],
     [before, after]: readonly [Int32Array, Int32Array],
     activity: Pick<WorkerActivity, "suspect">,
   ) {
     this.#activity = activity;
-    const masks = (): Int32Array => offHeap(before.length);
+    const masks = (): Int32Array => allocateOffHeapWords(before.length);
     [this.reads, this.writes, this.overwritten] = [masks(), masks(), masks()];
     [this.guessed, this.touched, this.#unknown] = [masks(), masks(), masks()];
     this.#map = map;
@@ -86,7 +86,7 @@ export class DeadAccesses implements AccessWatcher {
     this.#codes = map.leaves.map((_, leaf) => map.fewCodesOf(leaf));
     this.counts = masks();
     for (const { part } of rules) for (const bits of map.countsOfFaultsOn(part)) addBits(this.counts, bits);
-    const places = [...rules.flatMap(({ part }) => map.bits[part.leaf]!), ...bitsOf(this.counts)];
+    const places = [...rules.flatMap(({ part }) => map.bits[part.leaf]!), ...sparseWordMasks(this.counts)];
     this.#places = [...new Set(places.map(({ word }) => word))];
   }
 
@@ -133,12 +133,12 @@ export class DeadAccesses implements AccessWatcher {
   }
 
   /** Names the rule that is to blame if the call never ends. */
-  suspect(rule: AppliedRule | undefined): void {
+  suspect(rule: CompiledDeadValueRule | undefined): void {
     this.#activity.suspect = rule?.rule;
   }
 
   /** A guess is refuted at once, since the call may not survive the reset value. A declaration waits for the name of the step. */
-  #break(rule: AppliedRule): void {
+  #break(rule: CompiledDeadValueRule): void {
     this.broken ??= rule;
     this.suspect(this.broken);
     if (!this.broken.isDeclared) throw new RangeError("a body has read a dead value");
@@ -183,7 +183,7 @@ export class DeadAccesses implements AccessWatcher {
       this.guessed[word]! |= codes.mask;
       // The content of an option begins at code 1.
       const tried = rule.part.kind === "content" ? 0 : -1;
-      this.guesses.push({ rule, codes, stored: codeIn(this.#before, codes), tried });
+      this.guesses.push({ rule, codes, stored: readPackedBitField(this.#before, codes), tried });
     }
   }
 
@@ -216,16 +216,19 @@ export class DeadAccesses implements AccessWatcher {
     const bitsFor = (fields: FieldValues): number =>
       this.#rules.reduce(
         (bits, { part }, i) =>
-          part.leaf === leaf && part.kind === "messages" && canMatchBoth(part.fields, fields)
+          part.leaf === leaf && part.kind === "messages" && areFieldValuesCompatible(part.fields, fields)
             ? bits | bitOf(i)
             : bits,
         0,
       );
     const all = bitsFor({});
-    const owners = codeMap(item, (code) => bitsFor(item.decode(code)));
+    const owners = tabulateCodeMap(item, (code) => bitsFor(item.decode(code)));
     const match = (fields: object): void => {
       if ((all & this.#summary) !== 0)
-        this.#ask(leaf, (_, own) => Object(fields) !== fields || canMatchBoth(own, fields as FieldValues));
+        this.#ask(
+          leaf,
+          (_, own) => Object(fields) !== fields || areFieldValuesCompatible(own, fields as FieldValues),
+        );
     };
     return {
       match,
@@ -244,7 +247,7 @@ export class DeadAccesses implements AccessWatcher {
   }
 
   /** Notes a query of a set.  @param concerns whether it is about some of the messages of a rule, which have these fields */
-  #ask(leaf: number, concerns: (rule: AppliedRule, fields: FieldValues) => boolean): void {
+  #ask(leaf: number, concerns: (rule: CompiledDeadValueRule, fields: FieldValues) => boolean): void {
     for (const rule of this.dead) {
       const { part } = rule;
       if (part.leaf !== leaf || part.kind !== "messages" || !concerns(rule, part.fields)) continue;
@@ -255,7 +258,7 @@ export class DeadAccesses implements AccessWatcher {
     }
   }
 
-  #mayPass(rule: AppliedRule, test: (element: never) => unknown, sought: boolean): boolean {
+  #mayPass(rule: CompiledDeadValueRule, test: (element: never) => unknown, sought: boolean): boolean {
     const { part } = rule;
     if (
       part.kind !== "messages" ||
@@ -264,9 +267,11 @@ export class DeadAccesses implements AccessWatcher {
     )
       return true;
     const messages = getOrCreate(this.#messages, rule, () => this.#map.messagesIn(part));
-    return runMuted(() => {
+    return runWithSignalsMuted(() => {
       try {
-        return rethrowSwallowed(() => messages.some((message) => Boolean(test(message as never)) === sought));
+        return runRethrowingSwallowed(() =>
+          messages.some((message) => Boolean(test(message as never)) === sought),
+        );
       } catch {
         return true;
       }
@@ -274,12 +279,12 @@ export class DeadAccesses implements AccessWatcher {
   }
 
   /** Whether the call has given a rule's part a value that does not depend on the old one. */
-  isOverwritten({ bits }: AppliedRule): boolean {
+  isOverwritten({ bits }: CompiledDeadValueRule): boolean {
     return areBitsWithin(bits, this.overwritten);
   }
 
   /** Whether the call has written to a rule's part. */
-  isWritten({ bits }: AppliedRule): boolean {
+  isWritten({ bits }: CompiledDeadValueRule): boolean {
     return bitsIntersect(bits, this.overwritten) || differInBits(bits, this.#before, this.#after);
   }
 }

@@ -2,15 +2,15 @@
 
 import { didYouMean } from "../../../base/suggestion.ts";
 import { packState } from "../../../modelling/model/instance.ts";
-import type { IsDead } from "../../../modelling/model/model.ts";
+import type { DeadValuePredicate } from "../../../modelling/model/model.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import { bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
 import { PackedView } from "../steps/packed-view.ts";
-import { type Cell, codesOf, countValuations, setCode } from "./cells.ts";
-import { resetsGuard } from "./guess-rules.ts";
-import type { DeadValueRule, FieldValues, ResetPart } from "./rules.ts";
-import type { StateMap } from "./state-map.ts";
+import { countValuations, decodeGuardValuation, type GuardCell, writePackedBitField } from "./cells.ts";
+import { doesRuleResetGuard } from "./guess-rules.ts";
+import type { DeadValueRule, FieldValues, ResettableStatePart } from "./rules.ts";
+import type { StateBitLayout } from "./state-map.ts";
 
 /** A declaration cannot be made a rule: the message says why. */
 export class WrongDeclaration extends Error {}
@@ -19,7 +19,7 @@ export class WrongDeclaration extends Error {}
 const MAX_VALUATIONS = 2 ** 14;
 
 /** @throws WrongDeclaration */
-export function declaredRules(map: StateMap): DeadValueRule[] {
+export function declaredDeadValueRules(map: StateBitLayout): DeadValueRule[] {
   const view = new PackedView(map.instance);
   const rules = Object.entries(map.instance.dead ?? {}).flatMap(([path, isDead]) => {
     if (typeof isDead !== "function") refuse(path, "it must be a function of the state: write (s) => …");
@@ -28,7 +28,7 @@ export function declaredRules(map: StateMap): DeadValueRule[] {
     );
   });
   for (const rule of rules) {
-    const other = rules.find((one) => resetsGuard(map, one, rule));
+    const other = rules.find((one) => doesRuleResetGuard(map, one, rule));
     if (other !== undefined)
       refuse(
         map.nameOf(rule.part),
@@ -39,7 +39,7 @@ export function declaredRules(map: StateMap): DeadValueRule[] {
 }
 
 /** A path names a leaf, or a record or array with all its leaves. */
-function leavesNamed(map: StateMap, path: string): number[] {
+function leavesNamed(map: StateBitLayout, path: string): number[] {
   const isBelow = (pattern: string): boolean =>
     pattern === path || [".", "["].some((next) => pattern.startsWith(path + next));
   const found = [...map.leaves.keys()].filter((leaf) => isBelow(map.leaves[leaf]!.pattern));
@@ -61,20 +61,20 @@ function refuse(path: string, why: string): never {
 }
 
 class Declaration {
-  readonly #map: StateMap;
+  readonly #map: StateBitLayout;
   readonly #view: PackedView;
   readonly #path: string;
   readonly #leaf: number;
-  readonly #isDead: IsDead<unknown>;
+  readonly #isDead: DeadValuePredicate<unknown>;
   /** The fields of a message that the declaration has asked for. */
   readonly #asked = new Set<string>();
   #error: unknown;
   #hasAnswered = false;
 
   constructor(
-    map: StateMap,
+    map: StateBitLayout,
     view: PackedView,
-    { path, leaf, isDead }: { path: string; leaf: number; isDead: IsDead<unknown> },
+    { path, leaf, isDead }: { path: string; leaf: number; isDead: DeadValuePredicate<unknown> },
   ) {
     this.#map = map;
     this.#view = view;
@@ -113,7 +113,7 @@ class Declaration {
   }
 
   /** Begins without guards, and begins again whenever the declaration reads another cell. */
-  #ruleFor(part: ResetPart, guards: readonly Cell[] = []): DeadValueRule[] {
+  #ruleFor(part: ResettableStatePart, guards: readonly GuardCell[] = []): DeadValueRule[] {
     const { instance, cells, leaves, bits } = this.#map;
     const count = countValuations(guards);
     if (count > MAX_VALUATIONS)
@@ -124,7 +124,8 @@ class Declaration {
     const state = packState(instance, instance.root.initial);
     const dead: number[] = [];
     for (let valuation = 0; valuation < count; valuation++) {
-      for (const [i, code] of codesOf(valuation, guards).entries()) setCode(state, guards[i]!, code);
+      for (const [i, code] of decodeGuardValuation(valuation, guards).entries())
+        writePackedBitField(state, guards[i]!, code);
       if (this.#answer(state, part)) dead.push(valuation);
       const unknown = this.#view.touched;
       for (const { word, mask } of guards) unknown[word]! &= ~mask;
@@ -144,7 +145,7 @@ class Declaration {
   }
 
   /** Where the declaration throws, the message or the values of its guards may be impossible, so the part counts as live. */
-  #answer(state: Int32Array, part: ResetPart): boolean {
+  #answer(state: Int32Array, part: ResettableStatePart): boolean {
     const { indices } = this.#map.leaves[this.#leaf]!;
     const place: unknown[] = indices
       .slice(0, this.#path.split("[*]").length - 1)
@@ -153,7 +154,7 @@ class Declaration {
     this.#view.show(state);
     let answer: unknown;
     try {
-      answer = runMuted(() => this.#isDead(this.#view.draft, ...place));
+      answer = runWithSignalsMuted(() => this.#isDead(this.#view.draft, ...place));
     } catch (error) {
       this.#error ??= error;
       return false;

@@ -4,19 +4,19 @@
  */
 
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
-import { isProgram } from "../../../modelling/model/generated-parts.ts";
+import { isAdoProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { isLivenessProperty } from "../../../modelling/model/property.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import { TimedOut } from "../steps/within-time.ts";
 import { mergeSymmetricRules } from "./applied-rules.ts";
-import { declaredRules, WrongDeclaration } from "./declared-rules.ts";
-import { guessRules } from "./guess-rules.ts";
-import { type DeadValueObstacle, obstaclesIn } from "./obstacles.ts";
+import { declaredDeadValueRules, WrongDeclaration } from "./declared-rules.ts";
+import { guessDeadValueRules } from "./guess-rules.ts";
+import { type DeadValueObstacle, findDeadValueObstacles } from "./obstacles.ts";
 import type { DeadValues } from "./rules.ts";
-import { stateMapOf } from "./state-map.ts";
-import { gatherEvidence } from "./walks.ts";
-import { PATIENCE_MILLISECONDS } from "./watched-call.ts";
+import { stateBitLayoutOf } from "./state-map.ts";
+import { sampleAccessEvidence } from "./walks.ts";
+import { SPECULATIVE_RUN_MILLISECONDS } from "./watched-call.ts";
 
 /** The analysis takes time in proportion to the words of a state, and more. */
 const MAX_WORDS = 1024;
@@ -56,20 +56,23 @@ export function analyseDeadValues(
   const { name } = instance.model;
   const obstacle = whyNoDeadValues(instance, properties);
   if (obstacle !== undefined) throw new NoDeadValues(`${name}: --reduce dead is not possible${obstacle}`);
-  const map = stateMapOf(instance);
-  for (let patience = PATIENCE_MILLISECONDS; ; ) {
+  const map = stateBitLayoutOf(instance);
+  for (let patience = SPECULATIVE_RUN_MILLISECONDS; ; ) {
     try {
-      const declared = declaredRules(map);
-      const evidence = gatherEvidence(map, properties, sampledStates, patience);
-      const guessed = guessRules(map, evidence, declared).slice(declared.length);
+      const declared = declaredDeadValueRules(map);
+      const evidence = sampleAccessEvidence(map, properties, sampledStates, patience);
+      const guessed = guessDeadValueRules(map, evidence, declared).slice(declared.length);
       const receivers = map.draws.flatMap(({ action }) => (evidence.hasFired[action] ? action : []));
       const rules = [...declared, ...mergeSymmetricRules(map, guessed, groups)];
-      return { dead: { rules, receivers, restarts: 0 }, obstacles: obstaclesIn(map, evidence, rules) };
+      return {
+        dead: { rules, receivers, restarts: 0 },
+        obstacles: findDeadValueObstacles(map, evidence, rules),
+      };
     } catch (error) {
       if (!(error instanceof TimedOut))
         throw error instanceof WrongDeclaration ? new NoDeadValues(`${name}: ${error.message}`, true) : error;
       // Right code may loop for ever on a value that it never gets. Real states alone give coarser guesses.
-      patience = error.busyMilliseconds > PATIENCE_MILLISECONDS / 3 ? 0 : 3 * patience;
+      patience = error.busyMilliseconds > SPECULATIVE_RUN_MILLISECONDS / 3 ? 0 : 3 * patience;
     }
   }
 }
@@ -80,6 +83,6 @@ export function whyNoDeadValues(instance: Instance, properties: readonly string[
   if (ofRuns !== undefined)
     return ` with ${ofRuns[0]}, a liveness property; choose other properties with --property`;
   if (hasBlackBoxes(instance)) return ": black-box nodes drop their ignored messages in every search";
-  if (isProgram(instance)) return ": a program forgets its dead variables in every search";
+  if (isAdoProgram(instance)) return ": a program forgets its dead variables in every search";
   return instance.words > MAX_WORDS ? `: a state has more than ${MAX_WORDS} words` : undefined;
 }

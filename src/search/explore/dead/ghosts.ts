@@ -5,63 +5,63 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { ParameterValues } from "../../../modelling/model/choice.ts";
-import { partAt } from "../../../modelling/schema/received.ts";
+import { draftPartAtPath } from "../../../modelling/schema/received.ts";
 import type { SetPlace } from "../../../modelling/schema/types/set.ts";
-import type { Sent } from "../../../modelling/schema/types/set-drafts.ts";
-import { bodyCallSource, type PlainReruns } from "../steps/body-call.ts";
+import type { SentMessageSet } from "../../../modelling/schema/types/set-drafts.ts";
+import { bodyCallSource, type PlainDataFallback } from "../steps/body-call.ts";
 import { choiceLoopsSource } from "../steps/choice-loops.ts";
-import type { AppliedRule } from "./applied-rules.ts";
-import type { DeadAccesses } from "./dead-accesses.ts";
-import { ProvedStates } from "./proved-states.ts";
+import type { CompiledDeadValueRule } from "./applied-rules.ts";
+import type { DeadValueAccessWatcher } from "./dead-accesses.ts";
+import { ProvedStateCache } from "./proved-states.ts";
 import type { FieldValues } from "./rules.ts";
-import type { StateMap } from "./state-map.ts";
+import type { StateBitLayout } from "./state-map.ts";
 
 /** The ghosts of a rule, and the states in which they do nothing. */
 interface Known {
   readonly ghosts: readonly FieldValues[];
-  readonly states: ProvedStates;
+  readonly states: ProvedStateCache;
 }
 
-export interface GhostOptions {
-  readonly map: StateMap;
-  readonly accesses: DeadAccesses;
+export interface DeadMessageCheckOptions {
+  readonly map: StateBitLayout;
+  readonly accesses: DeadValueAccessWatcher;
   readonly before: Int32Array;
   readonly after: Int32Array;
   /** The bits of all guards. */
   readonly guards: Int32Array;
   /** Judges a call of a body that has received a ghost of this rule. `state` lacks the ghost. */
   judge(
-    rule: AppliedRule,
+    rule: CompiledDeadValueRule,
     step: { action: number; choice: ParameterValues; answer: unknown },
     state: Int32Array,
   ): void;
 }
 
-export class Ghosts {
+export class DeadMessageCheck {
   /** The rule whose ghost is in the state. */
-  rule: AppliedRule | undefined;
-  readonly #options: GhostOptions;
-  readonly #known = new Map<AppliedRule, Known>();
+  rule: CompiledDeadValueRule | undefined;
+  readonly #options: DeadMessageCheckOptions;
+  readonly #known = new Map<CompiledDeadValueRule, Known>();
   readonly #isReceived: readonly boolean[];
   /** The states in which no ghost of any rule does anything, and the bits that have mattered for some rule. */
-  readonly #proved: ProvedStates;
+  readonly #proved: ProvedStateCache;
   readonly #touched: Int32Array;
   readonly #state: Int32Array;
   #draft: unknown;
   /** For each of the map's draws, a function that lets its action receive the ghost. */
   #receivers: readonly (() => void)[] = [];
 
-  constructor(options: GhostOptions) {
+  constructor(options: DeadMessageCheckOptions) {
     const { map, before, guards } = options;
     this.#options = options;
     this.#isReceived = map.leaves.map((_, leaf) => map.draws.some((draw) => draw.leaf === leaf));
-    this.#proved = new ProvedStates(guards);
+    this.#proved = new ProvedStateCache(guards);
     this.#touched = guards.slice();
     this.#state = before.slice();
   }
 
   /** Generates a statement that hands the receivers over. `before` names the words of the state; a `draft` is in scope. */
-  source(runs: PlainReruns, before: string): string {
+  source(runs: PlainDataFallback, before: string): string {
     const { unit, instance } = runs;
     const self = unit.bind(this, "ghosts");
     const accesses = unit.bind(this.#options.accesses, "accesses");
@@ -100,17 +100,17 @@ export class Ghosts {
   }
 
   /** @returns whether the result stands for the states that agree in the touched bits */
-  #try(rule: AppliedRule): boolean {
+  #try(rule: CompiledDeadValueRule): boolean {
     const { map, before, guards } = this.#options;
     const { part } = rule;
     if (part.kind !== "messages" || !this.#isReceived[part.leaf]) return true;
     const { ghosts, states } = getOrCreate(this.#known, rule, () => ({
       ghosts: map.messagesIn(part),
-      states: new ProvedStates(guards),
+      states: new ProvedStateCache(guards),
     }));
     if (states.has(before)) return true;
     const { type, address } = map.leaves[part.leaf]!;
-    const set = type as SetPlace<FieldValues, Sent<FieldValues>>;
+    const set = type as SetPlace<FieldValues, SentMessageSet<FieldValues>>;
     // No counterpart has more messages than a full set.
     if (set.load(before, address).length === set.capacity) return false;
     const touched = this.#tryEach(rule, ghosts);
@@ -120,7 +120,7 @@ export class Ghosts {
   }
 
   /** @returns the bits on which the outcome depends */
-  #tryEach(rule: AppliedRule, ghosts: readonly FieldValues[]): Int32Array {
+  #tryEach(rule: CompiledDeadValueRule, ghosts: readonly FieldValues[]): Int32Array {
     const { map, before, after, accesses } = this.#options;
     const { leaf } = rule.part;
     const touched = new Int32Array(before.length);
@@ -131,7 +131,9 @@ export class Ghosts {
     try {
       for (const ghost of ghosts) {
         after.set(this.#state);
-        (partAt(this.#draft, map.leaves[leaf]!.keys as string[]) as Sent<FieldValues>).send(ghost);
+        (
+          draftPartAtPath(this.#draft, map.leaves[leaf]!.keys as string[]) as SentMessageSet<FieldValues>
+        ).send(ghost);
         before.set(after);
         accesses.ghost = ghost;
         accesses.touched.fill(0);

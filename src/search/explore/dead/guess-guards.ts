@@ -7,17 +7,23 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import {
   addBits,
   areBitsWithin,
-  bitsOf,
   differInBits,
+  sparseWordMasks,
   type WordMasks,
 } from "../../../modelling/schema/drafts/bits.ts";
-import { type Cell, codesOf, countValuations, setCode, valuationIn } from "./cells.ts";
-import { type Needs, needsOf, needsOverlap } from "./needs.ts";
-import { type DeadValueRule, type ResetPart, reviveValuations } from "./rules.ts";
-import type { StateMap } from "./state-map.ts";
-import type { WalkEvidence } from "./walks.ts";
+import {
+  countValuations,
+  decodeGuardValuation,
+  type GuardCell,
+  readGuardValuation,
+  writePackedBitField,
+} from "./cells.ts";
+import { doStatePartsOverlap, type ReadDependencySummary, summarizeReadDependencies } from "./needs.ts";
+import { type DeadValueRule, markValuationsLive, type ResettableStatePart } from "./rules.ts";
+import type { StateBitLayout } from "./state-map.ts";
+import type { SampledAccessEvidence } from "./walks.ts";
 
-export interface GuessedRule {
+export interface GuessedDeadValueRule {
   readonly rule: DeadValueRule;
   /** How many values it resets in the sample. */
   readonly gain: number;
@@ -37,7 +43,7 @@ const TRIALS_OF_EACH = 4;
 
 interface GuessOptions {
   /** The guards, if they are known. Tests then correct the rule, and do not reject it. */
-  readonly given?: readonly Cell[];
+  readonly given?: readonly GuardCell[];
   /** The patterns of fields that could be dead themselves, which they cannot be as guards. */
   readonly mortal?: ReadonlySet<string>;
 }
@@ -52,8 +58,8 @@ interface Projection {
   readonly held: readonly { readonly at: number; readonly values: number }[];
 }
 
-interface Candidate extends GuessedRule {
-  readonly guards: readonly Cell[];
+interface Candidate extends GuessedDeadValueRule {
+  readonly guards: readonly GuardCell[];
   /** The dead valuations in which the sample has values to reset. */
   readonly gainful: ReadonlySet<number>;
 }
@@ -61,14 +67,14 @@ interface Candidate extends GuessedRule {
 /**
  * @param held how many values of the part each sampled state has, other than the one that it would be reset to
  */
-export function guessRule(
-  map: StateMap,
-  evidence: WalkEvidence,
-  part: ResetPart,
+export function guessDeadValueRule(
+  map: StateBitLayout,
+  evidence: SampledAccessEvidence,
+  part: ResettableStatePart,
   held: readonly number[],
   { given, mortal }: GuessOptions = {},
-): GuessedRule | undefined {
-  const needs = needsOf(map, evidence, part);
+): GuessedDeadValueRule | undefined {
+  const needs = summarizeReadDependencies(map, evidence, part);
   const needed = needs.needed;
   const cells = given ?? needs.cells;
   if (held.every((count, state) => count === 0 || needed.has(state))) return undefined;
@@ -91,7 +97,7 @@ export function guessRule(
       (rest, { leaf }) => rest / (mortal?.has(leaf.pattern) ? FAR_BETTER : FINER_RULE_MIN_GAIN),
       gain,
     );
-  const best = (): GuessedRule | undefined => {
+  const best = (): GuessedDeadValueRule | undefined => {
     for (const candidate of candidates.sort((a, b) => worth(b) - worth(a))) {
       const rule = testCandidate(
         map,
@@ -112,10 +118,10 @@ export function guessRule(
  * sample lacks.
  */
 function testCandidate(
-  map: StateMap,
-  { states, neededIn }: WalkEvidence,
+  map: StateBitLayout,
+  { states, neededIn }: SampledAccessEvidence,
   { rule, guards, gainful }: Candidate,
-  { inSteps }: Needs,
+  { inSteps }: ReadDependencySummary,
 ): DeadValueRule | undefined {
   const repeated = gainful.size > 0 ? [...gainful] : rule.dead;
   const times = gainful.size > 0 ? Math.ceil(TRIALS / gainful.size) : TRIALS_OF_EACH;
@@ -131,19 +137,20 @@ function testCandidate(
     if (live.includes(valuation)) continue;
     const state = states[inSteps[(trial * 7919) % inSteps.length]!]!.slice();
     // The same fields of other nodes may be guards too, which their first values show best.
-    if (trial % 3 === 0) for (const cell of relatives) setCode(state, cell, 0);
-    for (const [i, code] of codesOf(valuation, guards).entries()) setCode(state, guards[i]!, code);
-    if (!neededIn(state, rule.part.leaf).some((part) => needsOverlap(part, rule.part))) continue;
+    if (trial % 3 === 0) for (const cell of relatives) writePackedBitField(state, cell, 0);
+    for (const [i, code] of decodeGuardValuation(valuation, guards).entries())
+      writePackedBitField(state, guards[i]!, code);
+    if (!neededIn(state, rule.part.leaf).some((part) => doStatePartsOverlap(part, rule.part))) continue;
     if (gainful.has(valuation)) return undefined;
     live.push(valuation);
   }
-  const corrected = reviveValuations(rule, live);
+  const corrected = markValuationsLive(rule, live);
   return [...gainful].every((valuation) => corrected.dead.includes(valuation)) ? corrected : undefined;
 }
 
 function project(
-  { states, steps }: WalkEvidence,
-  cells: readonly Cell[],
+  { states, steps }: SampledAccessEvidence,
+  cells: readonly GuardCell[],
   part: { readonly needed: ReadonlySet<number>; readonly held: readonly number[]; readonly bits: WordMasks },
 ): Projection {
   const live = new Set<number>();
@@ -151,10 +158,10 @@ function project(
   const next = new Map<number, Set<number>>();
   const numbers = new Map<number, number>();
   const numberOf = (state: Int32Array): number =>
-    getOrCreate(numbers, valuationIn(state, cells), () => numbers.size);
+    getOrCreate(numbers, readGuardValuation(state, cells), () => numbers.size);
   const masks = new Int32Array(states[0]!.length);
   addBits(masks, cells);
-  const bits = bitsOf(masks);
+  const bits = sparseWordMasks(masks);
   for (let i = 0; i < states.length; i++) {
     const state = states[i]!;
     const from = numberOf(state);
@@ -167,7 +174,7 @@ function project(
   }
   // What is live here is live under fewer cells too, so neither its steps nor its values matter.
   return {
-    codes: [...numbers.keys()].map((valuation) => codesOf(valuation, cells)),
+    codes: [...numbers.keys()].map((valuation) => decodeGuardValuation(valuation, cells)),
     live: [...live],
     edges: [...next].flatMap(([from, all]) => (live.has(from) ? [] : [...all].map((to) => ({ from, to })))),
     held: [...held].flatMap(([at, values]) => (live.has(at) ? [] : { at, values })),
@@ -194,7 +201,7 @@ function deadUnder(
     dead: [...isNeeded.keys()],
     edges: [...pairs].map((pair) => [Math.floor(pair / count), pair % count] as const),
   };
-  const rule = reviveValuations(
+  const rule = markValuationsLive(
     all,
     all.dead.filter((valuation) => isNeeded[valuation]),
   );

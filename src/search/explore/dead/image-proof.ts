@@ -3,11 +3,14 @@
  * a dead value, or by failing to overwrite one, would pass that test: a reset value looks the same in every image.
  */
 
-import type { ImageProof } from "../reduce/subjects.ts";
+import type { PermutedDeadValueProof } from "../reduce/subjects.ts";
 import type { DeadValueProof } from "./proof.ts";
 
 /** @param trials for each action, a function that runs it in the proof's state */
-export function imageProofOf(proof: DeadValueProof, trials: readonly (() => void)[]): ImageProof {
+export function permutedDeadValueProofOf(
+  proof: DeadValueProof,
+  trials: readonly (() => void)[],
+): PermutedDeadValueProof {
   const { before, after, guards } = proof;
   const loaded = before.slice();
   return {

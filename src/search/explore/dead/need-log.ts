@@ -2,12 +2,12 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hasField } from "../../../modelling/schema/types/record-values.ts";
-import type { FieldValues, ResetPart } from "./rules.ts";
-import type { StateMap } from "./state-map.ts";
+import type { FieldValues, ResettableStatePart } from "./rules.ts";
+import type { StateBitLayout } from "./state-map.ts";
 
 /** The evidence that a part is live. */
-export interface Need {
-  readonly part: ResetPart;
+export interface ReadDependency {
+  readonly part: ResettableStatePart;
   /** The numbers of the states in which a step depends on it. */
   readonly states: number[];
   /** For messages, those of the states in which a step asks for them in particular, and not for all of their set. */
@@ -16,20 +16,23 @@ export interface Need {
   readonly beside: Map<number, number>;
 }
 
-export class NeedLog {
+export class ReadDependencyLog {
   /** The number of the state whose steps are taken. */
   state = 0;
   /** While the state is made up, nothing is recorded, and this receives the needed parts. */
-  unrecorded: ResetPart[] | undefined;
+  unrecorded: ResettableStatePart[] | undefined;
   /** For each leaf, the need for its value, and for which value it holds if it is an option. */
-  readonly ofLeaves: readonly { readonly value: Need; readonly content: Need | undefined }[];
-  readonly #map: StateMap;
-  readonly #needs = new Map<string, Need>();
+  readonly ofLeaves: readonly {
+    readonly value: ReadDependency;
+    readonly content: ReadDependency | undefined;
+  }[];
+  readonly #map: StateBitLayout;
+  readonly #needs = new Map<string, ReadDependency>();
   readonly #keys = new Map<number, readonly string[]>();
   /** The needs of the current call. */
-  #asked: Need[] = [];
+  #asked: ReadDependency[] = [];
 
-  constructor(map: StateMap) {
+  constructor(map: StateBitLayout) {
     this.#map = map;
     this.ofLeaves = map.leaves.map((_, leaf) => ({
       value: this.#needOf(`${leaf}`, () => ({ kind: "value", leaf })),
@@ -37,11 +40,11 @@ export class NeedLog {
     }));
   }
 
-  get needs(): Need[] {
+  get needs(): ReadDependency[] {
     return [...this.#needs.values()];
   }
 
-  #needOf(key: string, part: () => ResetPart): Need {
+  #needOf(key: string, part: () => ResettableStatePart): ReadDependency {
     return getOrCreate(this.#needs, key, () => ({
       part: part(),
       states: [],
@@ -50,7 +53,7 @@ export class NeedLog {
     }));
   }
 
-  ask(need: Need): void {
+  ask(need: ReadDependency): void {
     this.#asked.push(need);
   }
 
@@ -76,7 +79,7 @@ export class NeedLog {
   }
 
   /** Whether no step of the current state has shown this need yet. */
-  isOpen(need: Need): boolean {
+  isOpen(need: ReadDependency): boolean {
     return need.states.at(-1) !== this.state && !this.#asked.includes(need);
   }
 

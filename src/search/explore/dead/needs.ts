@@ -1,18 +1,18 @@
 /** Collects the evidence about one part: where it is needed, and which cells may be its guards. */
 
 import { bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
-import type { Cell } from "./cells.ts";
-import type { ResetPart } from "./rules.ts";
-import { canMatchBoth, type StateMap } from "./state-map.ts";
-import type { WalkEvidence } from "./walks.ts";
+import type { GuardCell } from "./cells.ts";
+import type { ResettableStatePart } from "./rules.ts";
+import { areFieldValuesCompatible, type StateBitLayout } from "./state-map.ts";
+import type { SampledAccessEvidence } from "./walks.ts";
 
-export interface Needs {
+export interface ReadDependencySummary {
   /** The numbers of the sampled states in which a step or a property needs the part. */
   readonly needed: ReadonlySet<number>;
   /** Those in which a step does. */
   readonly inSteps: readonly number[];
   /** The cells that were most often read with it. */
-  readonly cells: readonly Cell[];
+  readonly cells: readonly GuardCell[];
 }
 
 /** How many cells can be guards. Their valuations must be exact numbers. */
@@ -21,12 +21,16 @@ const MAX_CELLS = 7;
 const MAX_CODES = 128;
 const MAX_LOOKS_WEIGHED = 64;
 
-export function needsOf(map: StateMap, { needs, looks }: WalkEvidence, part: ResetPart): Needs {
+export function summarizeReadDependencies(
+  map: StateBitLayout,
+  { needs, looks }: SampledAccessEvidence,
+  part: ResettableStatePart,
+): ReadDependencySummary {
   const needed = new Set<number>();
   const weights = new Map<number, number>();
   const weigh = (cell: number, weight: number): void =>
     void weights.set(cell, (weights.get(cell) ?? 0) + weight);
-  for (const { states, beside } of needs.filter((need) => needsOverlap(need.part, part))) {
+  for (const { states, beside } of needs.filter((need) => doStatePartsOverlap(need.part, part))) {
     for (const state of states) needed.add(state);
     for (const [cell, times] of beside) weigh(cell, times);
   }
@@ -50,7 +54,9 @@ export function needsOf(map: StateMap, { needs, looks }: WalkEvidence, part: Res
 }
 
 /** Whether a need for one part is a need for some of the other. */
-export function needsOverlap(one: ResetPart, other: ResetPart): boolean {
+export function doStatePartsOverlap(one: ResettableStatePart, other: ResettableStatePart): boolean {
   if (one.leaf !== other.leaf || one.kind !== other.kind) return false;
-  return one.kind !== "messages" || other.kind !== "messages" || canMatchBoth(one.fields, other.fields);
+  return (
+    one.kind !== "messages" || other.kind !== "messages" || areFieldValuesCompatible(one.fields, other.fields)
+  );
 }

@@ -2,16 +2,21 @@
 
 import { userCodeLocation } from "../../../modelling/model/stack.ts";
 import { bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
-import { gainOf, guessMessageRules } from "./guess-rules.ts";
+import { countValuesResetByRules, guessDeadMessageRules } from "./guess-rules.ts";
 import type { DeadValueRule } from "./rules.ts";
-import type { StateMap } from "./state-map.ts";
-import type { WalkEvidence } from "./walks.ts";
-import type { WholeReadCause } from "./whole-reads.ts";
+import type { StateBitLayout } from "./state-map.ts";
+import type { SampledAccessEvidence } from "./walks.ts";
+import type { WholeSetReadCause } from "./whole-reads.ts";
 
 /** Code that reads more than it may need. Its `place` is `file:line:column` in the user's own code. */
 export type DeadValueObstacle =
   /** A query that reads every message of a set. */
-  | { readonly kind: "query"; readonly place: string; readonly set: string; readonly cause: WholeReadCause }
+  | {
+      readonly kind: "query";
+      readonly place: string;
+      readonly set: string;
+      readonly cause: WholeSetReadCause;
+    }
   /** An action whose body runs again on plain data, where it may read anything. The place is that of its declaration. */
   | { readonly kind: "rerun"; readonly place: string; readonly action: string };
 
@@ -19,9 +24,9 @@ export type DeadValueObstacle =
 const MIN_GAIN = 1.25;
 
 /** The obstacles without which there might be more than these `rules`. It runs no code of the model. */
-export function obstaclesIn(
-  map: StateMap,
-  evidence: WalkEvidence,
+export function findDeadValueObstacles(
+  map: StateBitLayout,
+  evidence: SampledAccessEvidence,
   rules: readonly DeadValueRule[],
 ): DeadValueObstacle[] {
   const patternOf = (leaf: number): string => map.leaves[leaf]!.pattern;
@@ -51,14 +56,18 @@ export function obstaclesIn(
 }
 
 /** Whether a leaf has a value other than its first in some sampled state in which no property reads it. */
-function escapesProperties(map: StateMap, { states, looks }: WalkEvidence, leaf: number): boolean {
+function escapesProperties(
+  map: StateBitLayout,
+  { states, looks }: SampledAccessEvidence,
+  leaf: number,
+): boolean {
   const bits = map.bits[leaf]!;
   const read = new Set(looks.flatMap((look) => (bitsIntersect(bits, look.touched) ? look.states : [])));
   return states.some((state, number) => !read.has(number) && bitsIntersect(bits, state));
 }
 
 /** How many messages of a set the best rules would drop from the sampled states. Their guards are not tested. */
-function countDeadMessages(map: StateMap, evidence: WalkEvidence, leaf: number): number {
-  const untested: WalkEvidence = { ...evidence, neededIn: () => [], inTime: (work) => work() };
-  return gainOf(guessMessageRules(map, untested, leaf, new Set()));
+function countDeadMessages(map: StateBitLayout, evidence: SampledAccessEvidence, leaf: number): number {
+  const untested: SampledAccessEvidence = { ...evidence, neededIn: () => [], inTime: (work) => work() };
+  return countValuesResetByRules(guessDeadMessageRules(map, untested, leaf, new Set()));
 }

@@ -13,29 +13,29 @@
 import { Abandoned } from "../../../modelling/model/abandoned.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { stepLabelOf } from "../../../modelling/model/plain.ts";
-import { takeError } from "../../../modelling/schema/drafts/alarm.ts";
+import { takePendingError } from "../../../modelling/schema/drafts/alarm.ts";
 import {
   addBits,
   areBitsWithin,
   bitsIntersect,
-  bitsOf,
   differInBits,
+  sparseWordMasks,
   type WordMasks,
 } from "../../../modelling/schema/drafts/bits.ts";
 import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import { RefutedDeclaration } from "../steps/model-error.ts";
 import type { PackedView } from "../steps/packed-view.ts";
-import { copyWords, offHeap } from "../steps/words.ts";
+import { allocateOffHeapWords, copyWords } from "../steps/words.ts";
 import type { WorkerActivity } from "../steps/worker-activity.ts";
-import { type AppliedRule, appliedRules } from "./applied-rules.ts";
-import { setCode, valuationIn } from "./cells.ts";
-import { DeadAccesses, type DeadFieldRead } from "./dead-accesses.ts";
-import { type GhostOptions, Ghosts } from "./ghosts.ts";
-import { compileReset, type DeadValueReset } from "./reset.ts";
-import type { DeadValues, Refutation } from "./rules.ts";
-import { type StateMap, stateMapOf } from "./state-map.ts";
-import type { BodyCall, CallWatcher } from "./watched-call.ts";
+import { type CompiledDeadValueRule, compileDeadValueRules } from "./applied-rules.ts";
+import { readGuardValuation, writePackedBitField } from "./cells.ts";
+import { type DeadFieldRead, DeadValueAccessWatcher } from "./dead-accesses.ts";
+import { DeadMessageCheck, type DeadMessageCheckOptions } from "./ghosts.ts";
+import { compileDeadValueReset, type DeadValueReset } from "./reset.ts";
+import type { DeadValueRuleRefutation, DeadValues } from "./rules.ts";
+import { type StateBitLayout, stateBitLayoutOf } from "./state-map.ts";
+import type { ActionCallWatcher, BodyCall } from "./watched-call.ts";
 
 type ActionChoice = Pick<BodyCall, "action" | "choice">;
 
@@ -45,19 +45,19 @@ const MAX_TRIALS = 256;
 /** Ends the expansion of a state in which the proof has failed. */
 const REFUTED = new Error("a value is not dead");
 
-export class DeadValueProof implements CallWatcher {
+export class DeadValueProof implements ActionCallWatcher {
   /** The words of the state whose steps are taken, and of the state that bodies change. */
   readonly before: Int32Array;
   readonly after: Int32Array;
-  readonly accesses: DeadAccesses;
-  readonly ghosts: Ghosts;
+  readonly accesses: DeadValueAccessWatcher;
+  readonly ghosts: DeadMessageCheck;
   /** The bits of all guards. */
   readonly guards: Int32Array;
-  readonly #map: StateMap;
+  readonly #map: StateBitLayout;
   readonly #dead: DeadValues;
-  readonly #rules: readonly AppliedRule[];
+  readonly #rules: readonly CompiledDeadValueRule[];
   readonly #reset: DeadValueReset;
-  readonly #refutations = new Map<string, Refutation>();
+  readonly #refutations = new Map<string, DeadValueRuleRefutation>();
   readonly #guards: WordMasks;
   /** For each rule, whether its part is dead before the step, and in some other state. */
   readonly #wasDead: Int32Array;
@@ -81,8 +81,8 @@ export class DeadValueProof implements CallWatcher {
     }: { dead: DeadValues; groups: readonly IdGroup[]; properties: readonly string[] },
     activity: WorkerActivity,
   ) {
-    const masks = (): Int32Array => offHeap(instance.words);
-    const map = stateMapOf(instance);
+    const masks = (): Int32Array => allocateOffHeapWords(instance.words);
+    const map = stateBitLayoutOf(instance);
     const before = masks();
     const after = masks();
     const guards = masks();
@@ -91,23 +91,26 @@ export class DeadValueProof implements CallWatcher {
     this.#scratch = [masks(), masks()];
     this.#map = map;
     this.#dead = dead;
-    this.#rules = appliedRules(map, dead.rules, groups);
+    this.#rules = compileDeadValueRules(map, dead.rules, groups);
     for (const rule of this.#rules) addBits(guards, rule.guards);
     this.guards = guards;
-    this.#guards = bitsOf(guards);
-    this.#reset = compileReset(map, this.#rules, after);
-    [this.#wasDead, this.#isDead] = [offHeap(this.#rules.length), offHeap(this.#rules.length)];
+    this.#guards = sparseWordMasks(guards);
+    this.#reset = compileDeadValueReset(map, this.#rules, after);
+    [this.#wasDead, this.#isDead] = [
+      allocateOffHeapWords(this.#rules.length),
+      allocateOffHeapWords(this.#rules.length),
+    ];
     this.#seesEnds = kinds.includes("atEnd");
     this.#seesStutters = this.#seesEnds || kinds.includes("step");
-    const accesses = new DeadAccesses(map, this.#rules, [before, after], activity);
+    const accesses = new DeadValueAccessWatcher(map, this.#rules, [before, after], activity);
     this.accesses = accesses;
     this.#isCounted = instance.transitions.map((_, action) =>
       bitsIntersect(map.countOf(action), accesses.counts),
     );
-    this.ghosts = new Ghosts({ map, accesses, before, after, guards, judge: this.#judgeGhost });
+    this.ghosts = new DeadMessageCheck({ map, accesses, before, after, guards, judge: this.#judgeGhost });
   }
 
-  get refutations(): Refutation[] {
+  get refutations(): DeadValueRuleRefutation[] {
     return [...this.#refutations.values()];
   }
 
@@ -142,14 +145,14 @@ export class DeadValueProof implements CallWatcher {
   #excuse(error: unknown): void {
     const { accesses, ghosts } = this;
     const suspect = accesses.broken ?? accesses.guesses.at(-1)?.rule ?? ghosts.rule;
-    for (const { codes, stored } of accesses.guesses) setCode(this.before, codes, stored);
+    for (const { codes, stored } of accesses.guesses) writePackedBitField(this.before, codes, stored);
     ghosts.rule = undefined;
     accesses.countReads = 0;
     accesses.endCall();
     if (error instanceof Abandoned) throw error;
     if (error instanceof Unforeseen || error instanceof RefutedDeclaration || (error !== REFUTED && !suspect))
       throw error;
-    takeError();
+    takePendingError();
     if (error !== REFUTED) this.#note(suspect!, this.before, `a step depends on ${this.#nameOf(suspect!)}`);
   }
 
@@ -254,7 +257,7 @@ export class DeadValueProof implements CallWatcher {
     for (let guess = guesses.at(-1); guess !== undefined; guess = guesses.at(-1)) {
       const { codes, stored } = guess;
       guess.tried += guess.tried + 1 === stored ? 2 : 1;
-      setCode(this.before, codes, guess.tried < codes.size ? guess.tried : stored);
+      writePackedBitField(this.before, codes, guess.tried < codes.size ? guess.tried : stored);
       if (guess.tried < codes.size) return guess;
       guessed[codes.word]! &= ~codes.mask;
       guesses.pop();
@@ -263,7 +266,7 @@ export class DeadValueProof implements CallWatcher {
   }
 
   /** A ghost may be taken off the network, even by a fault: a state that has spent fewer faults can do no less. */
-  readonly #judgeGhost: GhostOptions["judge"] = (rule, step, state) => {
+  readonly #judgeGhost: DeadMessageCheckOptions["judge"] = (rule, step, state) => {
     const { accesses } = this;
     const named = step.action < 0 ? undefined : step;
     if (accesses.broken !== undefined) this.#refute(accesses.broken, named, "reads %");
@@ -289,13 +292,13 @@ export class DeadValueProof implements CallWatcher {
     if (touched.some((bits, i) => (bits & this.accesses.counts[i]!) !== 0)) this.#noteReadOfCounts("");
     for (const rule of this.#rules.filter(({ bits }) => bitsIntersect(bits, touched))) {
       addBits(touched, rule.guards);
-      if (rule.table[valuationIn(words, rule.guards)] === 1)
+      if (rule.table[readGuardValuation(words, rule.guards)] === 1)
         this.#note(rule, words, `reads ${this.#nameOf(rule)}`);
     }
   }
 
   /** @param deed what the step does, with `%` for the part */
-  #refute(rule: AppliedRule, step: ActionChoice | undefined, deed: string): never {
+  #refute(rule: CompiledDeadValueRule, step: ActionChoice | undefined, deed: string): never {
     this.#note(rule, this.before, `${this.#subjectOf(step)} ${deed.replace("%", () => this.#nameOf(rule))}`);
     throw REFUTED;
   }
@@ -305,12 +308,12 @@ export class DeadValueProof implements CallWatcher {
     return stepLabelOf(this.#map.instance.transitions[step.action]!, step.choice).text;
   }
 
-  #note(applied: AppliedRule, state: Int32Array, what: string): void {
-    this.#noteIn(applied, applied.origins[valuationIn(state, applied.guards)]!, what);
+  #note(applied: CompiledDeadValueRule, state: Int32Array, what: string): void {
+    this.#noteIn(applied, applied.origins[readGuardValuation(state, applied.guards)]!, what);
   }
 
   /** @param valuation as the original rule counts them */
-  #noteIn({ rule, part, isDeclared }: AppliedRule, valuation: number, what: string): void {
+  #noteIn({ rule, part, isDeclared }: CompiledDeadValueRule, valuation: number, what: string): void {
     if (isDeclared) {
       const { pattern } = this.#map.leaves[part.leaf]!;
       throw new RefutedDeclaration(`${what}, so it is not dead here: correct the declaration for ${pattern}`);
@@ -319,7 +322,7 @@ export class DeadValueProof implements CallWatcher {
     this.#refutations.set(refutation.join(), refutation);
   }
 
-  #nameOf({ part }: AppliedRule): string {
+  #nameOf({ part }: CompiledDeadValueRule): string {
     const { path } = this.#map.leaves[part.leaf]!;
     if (part.kind !== "messages") return path;
     const { fields } = this.#map.recordsIn(part.leaf)!;

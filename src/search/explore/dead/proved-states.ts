@@ -1,11 +1,11 @@
 /** The states in which something is proved, by the bits that have ever mattered for that. */
 
-import { bitsOf, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
+import { sparseWordMasks, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
 import { Interner } from "../steps/interner.ts";
 
 const MAX_BYTES = 2 ** 24;
 
-export class ProvedStates {
+export class ProvedStateCache {
   readonly #mask: Int32Array;
   readonly #key: Int32Array;
   #bits!: WordMasks;
@@ -46,7 +46,7 @@ export class ProvedStates {
   }
 
   #clear(): void {
-    this.#bits = bitsOf(this.#mask);
+    this.#bits = sparseWordMasks(this.#mask);
     this.#states = new Interner(this.#bits.length);
     this.#isProved = [];
   }

@@ -2,12 +2,12 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
-import { codeMap, mapSource } from "../../../modelling/schema/exchange.ts";
+import { applyCodeMapSource, tabulateCodeMap } from "../../../modelling/schema/exchange.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import type { Elements } from "../../../modelling/schema/types/set-drafts.ts";
-import type { AppliedRule } from "./applied-rules.ts";
+import type { CompiledDeadValueRule } from "./applied-rules.ts";
 import type { FieldValues } from "./rules.ts";
-import { canMatchBoth, type StateMap } from "./state-map.ts";
+import { areFieldValuesCompatible, type StateBitLayout } from "./state-map.ts";
 
 export interface DeadValueReset {
   /** Sets each rule's entry of `isDead` to 1 if its part is dead in `state`, and else to 0. */
@@ -19,13 +19,13 @@ export interface DeadValueReset {
 /** The rules of one set are the bits of a number, so many at a time. */
 const TOGETHER = 30;
 
-export function compileReset(
-  map: StateMap,
-  rules: readonly AppliedRule[],
+export function compileDeadValueReset(
+  map: StateBitLayout,
+  rules: readonly CompiledDeadValueRule[],
   words: Int32Array,
 ): DeadValueReset {
   const unit = new CodeUnit(words);
-  const testIn = (state: string, { guards, table }: AppliedRule): string => {
+  const testIn = (state: string, { guards, table }: CompiledDeadValueRule): string => {
     const valuation = guards.reduce(
       (sum, { word, shift, mask, size }) =>
         `(${sum}) * ${size} + ((${state}[${word}] & ${mask}) >>> ${shift})`,
@@ -33,7 +33,7 @@ export function compileReset(
     );
     return `${unit.bind(table, "table")}[${valuation}]`;
   };
-  const bySet = new Map<number, AppliedRule[]>();
+  const bySet = new Map<number, CompiledDeadValueRule[]>();
   const resets = rules.flatMap((rule) => {
     const { part, bits } = rule;
     if (part.kind === "messages" && !hasOwnBits(map, part.leaf)) {
@@ -56,7 +56,7 @@ export function compileReset(
   }`);
 }
 
-function hasOwnBits(map: StateMap, leaf: number): boolean {
+function hasOwnBits(map: StateBitLayout, leaf: number): boolean {
   const { type } = map.leaves[leaf]!;
   return (
     type instanceof SetPlace && type.sparse === undefined && map.messagesOf(leaf, Infinity) !== undefined
@@ -64,18 +64,26 @@ function hasOwnBits(map: StateMap, leaf: number): boolean {
 }
 
 /** Generates code that drops from a set the messages of those `rules` whose bits are set in `dead`. */
-function dropSource(unit: CodeUnit, map: StateMap, leaf: number, rules: readonly AppliedRule[]): string {
+function dropSource(
+  unit: CodeUnit,
+  map: StateBitLayout,
+  leaf: number,
+  rules: readonly CompiledDeadValueRule[],
+): string {
   const { type, address } = map.leaves[leaf]!;
   const set = type as SetPlace<FieldValues, Elements<FieldValues>>;
   const rulesOf = (message: FieldValues): number =>
     rules.reduce(
       (bits, { part }, i) =>
-        part.kind === "messages" && canMatchBoth(part.fields, message) ? bits | (1 << i) : bits,
+        part.kind === "messages" && areFieldValuesCompatible(part.fields, message) ? bits | (1 << i) : bits,
       0,
     );
   if (set.sparse !== undefined) {
-    const owners = codeMap(set.item, (code) => rulesOf(set.item.decode(code)));
-    return set.sparse.filterSource(address, (code) => `(${mapSource(unit, owners, code)} & dead) === 0`);
+    const owners = tabulateCodeMap(set.item, (code) => rulesOf(set.item.decode(code)));
+    return set.sparse.filterSource(
+      address,
+      (code) => `(${applyCodeMapSource(unit, owners, code)} & dead) === 0`,
+    );
   }
   const drop = (words: Int32Array, dead: number): void =>
     set.store(

@@ -7,7 +7,7 @@ import { addAncestors } from "../../../base/ancestors.ts";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 
 /** What a rule resets, in the leaf with this number. */
-export type ResetPart =
+export type ResettableStatePart =
   /** The whole value. */
   | { readonly kind: "value"; readonly leaf: number }
   /** Which value an option holds. Whether it holds one stays. */
@@ -18,7 +18,7 @@ export type ResetPart =
 export type FieldValues = { readonly [name: string]: unknown };
 
 export interface DeadValueRule {
-  readonly part: ResetPart;
+  readonly part: ResettableStatePart;
   /** The numbers of cells. Their codes are the digits of a *valuation*, the first one leading. */
   readonly guards: readonly number[];
   /** The valuations in which the part is dead. */
@@ -40,7 +40,7 @@ export interface DeadValues {
 }
 
 /** A valuation in which a rule has failed. */
-export type Refutation = readonly [rule: number, valuation: number];
+export type DeadValueRuleRefutation = readonly [rule: number, valuation: number];
 
 /** A failure after more states counts twice. */
 const CHEAP_STATES = 20_000;
@@ -53,9 +53,9 @@ const DROPPED = 4;
  * The rules for the next search, after one with so many `states` has failed. The more a family of related rules has cost,
  * the less is kept of it.
  */
-export function reviseRules(
+export function reviseDeadValueRules(
   { rules, receivers, restarts, failures: earlier }: DeadValues,
-  refutations: readonly Refutation[],
+  refutations: readonly DeadValueRuleRefutation[],
   states: number,
   familyOf: (rule: DeadValueRule) => string,
 ): DeadValues {
@@ -68,14 +68,14 @@ export function reviseRules(
     const live = refutations.flatMap(([failed, valuation]) => (failed === i ? valuation : []));
     if (count > DROPPED || (live.length > 0 && (count > CORRECTED || rule.part.kind === "content")))
       return [];
-    const corrected = reviveValuations(rule, live);
+    const corrected = markValuationsLive(rule, live);
     return corrected.dead.length > 0 ? corrected : [];
   });
   return { rules: kept, receivers, restarts: restarts + 1, failures };
 }
 
 /** A rule whose part is live in these valuations too, and in all that lead there. */
-export function reviveValuations<R extends Pick<DeadValueRule, "dead" | "edges">>(
+export function markValuationsLive<R extends Pick<DeadValueRule, "dead" | "edges">>(
   rule: R,
   valuations: Iterable<number>,
 ): R {

@@ -1,19 +1,19 @@
 /** A map of an instance's states for dead-value reduction: its leaves and cells, their bits, and who draws from them. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { type Instance, SPENT } from "../../../modelling/model/instance.ts";
-import { bitsOf, maskOf, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
+import { FAULT_COUNTS_FIELD, type Instance } from "../../../modelling/model/instance.ts";
+import { sparseWordMasks, statePartBitMask, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
 import { Scalar } from "../../../modelling/schema/drafts/type.ts";
-import type { Leaf } from "../../../modelling/schema/leaves.ts";
+import type { SchemaLeaf } from "../../../modelling/schema/leaves.ts";
 import { internedTypesIn, typesIn } from "../../../modelling/schema/parts.ts";
 import { hasField, RecordValueType } from "../../../modelling/schema/types/record-values.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { OptionType } from "../../../modelling/schema/types/values.ts";
 import { unwrapWide } from "../../../modelling/schema/types/wide.ts";
-import { leavesIn } from "../reduce/symmetry.ts";
-import { type Cell, type CodeField, cellsOf, codeFieldAt } from "./cells.ts";
-import type { DeadValueRule, FieldValues, ResetPart } from "./rules.ts";
+import { instanceStateLeaves } from "../reduce/symmetry.ts";
+import { type GuardCell, guardCellsOf, type PackedBitField, packedBitFieldAt } from "./cells.ts";
+import type { DeadValueRule, FieldValues, ResettableStatePart } from "./rules.ts";
 
 /** A parameter of an action that is drawn from a set of messages. */
 export interface MessageParameter {
@@ -27,15 +27,15 @@ const MAX_VALUES = 16;
 /** The proof lets an action receive each message of a type that has at most so many. */
 const MAX_RECEIVED = 2 ** 14;
 
-const maps = new WeakMap<Instance, StateMap>();
+const maps = new WeakMap<Instance, StateBitLayout>();
 
-export const stateMapOf = (instance: Instance): StateMap =>
-  getOrCreate(maps, instance, () => new StateMap(instance));
+export const stateBitLayoutOf = (instance: Instance): StateBitLayout =>
+  getOrCreate(maps, instance, () => new StateBitLayout(instance));
 
-export class StateMap {
+export class StateBitLayout {
   readonly instance: Instance;
-  readonly leaves: readonly Leaf[];
-  readonly cells: readonly Cell[];
+  readonly leaves: readonly SchemaLeaf[];
+  readonly cells: readonly GuardCell[];
   /** The bits of each leaf. */
   readonly bits: readonly WordMasks[];
   readonly draws: readonly MessageParameter[];
@@ -50,9 +50,9 @@ export class StateMap {
   constructor(instance: Instance) {
     const { words } = instance;
     this.instance = instance;
-    this.leaves = leavesIn(instance);
-    this.cells = this.leaves.flatMap(cellsOf);
-    this.bits = this.leaves.map((leaf) => bitsOf(maskOf(leaf, words)));
+    this.leaves = instanceStateLeaves(instance);
+    this.cells = this.leaves.flatMap(guardCellsOf);
+    this.bits = this.leaves.map((leaf) => sparseWordMasks(statePartBitMask(leaf, words)));
     this.leafAt = ownersOf(this.bits, words);
     this.cellAt = ownersOf(
       this.cells.map((cell) => [cell]),
@@ -60,8 +60,8 @@ export class StateMap {
     );
     this.spent = new Int32Array(words);
     for (const [i, { keys, type, address }] of this.leaves.entries()) {
-      if (keys[0] === SPENT) type.mark(this.spent, address);
-      if (keys[0] === SPENT || this.bits[i]!.length === 0) this.#kept.add(i);
+      if (keys[0] === FAULT_COUNTS_FIELD) type.mark(this.spent, address);
+      if (keys[0] === FAULT_COUNTS_FIELD || this.bits[i]!.length === 0) this.#kept.add(i);
     }
     this.draws = instance.transitions.flatMap((_, action) => this.#drawsOf(action));
   }
@@ -81,7 +81,7 @@ export class StateMap {
   }
 
   /** The bits that count each of the faults which receive the messages of a part. */
-  countsOfFaultsOn({ kind, leaf }: ResetPart): WordMasks[] {
+  countsOfFaultsOn({ kind, leaf }: ResettableStatePart): WordMasks[] {
     const draws = this.draws.filter((draw) => kind === "messages" && draw.leaf === leaf);
     return draws.map(({ action }) => this.countOf(action)).filter((bits) => bits.length > 0);
   }
@@ -89,7 +89,9 @@ export class StateMap {
   /** The bits that count the steps of a fault; none for another action. */
   countOf(action: number): WordMasks {
     const { name } = this.instance.transitions[action]!;
-    return this.bits[this.leaves.findIndex(({ keys }) => keys[0] === SPENT && keys[1] === name)] ?? [];
+    return (
+      this.bits[this.leaves.findIndex(({ keys }) => keys[0] === FAULT_COUNTS_FIELD && keys[1] === name)] ?? []
+    );
   }
 
   canBeDead(leaf: number): boolean {
@@ -119,12 +121,12 @@ export class StateMap {
   }
 
   /** Where a leaf has its code, if it has so few values that each can be tried. */
-  fewCodesOf(leaf: number): CodeField | undefined {
+  fewCodesOf(leaf: number): PackedBitField | undefined {
     const { type, address } = this.leaves[leaf]!;
     const isDense = type instanceof SetPlace && type.sparse === undefined && !this.recordsIn(leaf);
     const size = type instanceof Scalar ? type.size : isDense ? 2 ** type.item.size : Infinity;
     return size <= MAX_VALUES && internedTypesIn(type).length === 0
-      ? codeFieldAt(address as BitPosition, size)
+      ? packedBitFieldAt(address as BitPosition, size)
       : undefined;
   }
 
@@ -135,7 +137,7 @@ export class StateMap {
   }
 
   /** The bits that hold a part. In a sorted set, a message can be in any. */
-  bitsOf(part: ResetPart): WordMasks {
+  bitsOf(part: ResettableStatePart): WordMasks {
     const { type, address } = this.leaves[part.leaf]!;
     if (
       part.kind !== "messages" ||
@@ -146,14 +148,14 @@ export class StateMap {
       return this.bits[part.leaf]!;
     const mask = new Int32Array(this.instance.words);
     type.store(mask, address, this.messagesIn(part), "");
-    return bitsOf(mask);
+    return sparseWordMasks(mask);
   }
 
   /** All messages that a part stands for. Their type must be one that {@link messagesOf} accepts. */
   messagesIn({ leaf, fields }: { readonly leaf: number; readonly fields: FieldValues }): FieldValues[] {
     return this.messagesOf(leaf, Infinity)!
       .values()
-      .filter((message) => canMatchBoth(fields, message));
+      .filter((message) => areFieldValuesCompatible(fields, message));
   }
 
   /** A key that related rules share: those for the same field of other nodes, or for other messages of a set. */
@@ -165,14 +167,14 @@ export class StateMap {
   }
 
   /** The name that a report gives to a part and its relatives. */
-  nameOf({ kind, leaf }: ResetPart): string {
+  nameOf({ kind, leaf }: ResettableStatePart): string {
     const { pattern } = this.leaves[leaf]!;
     return kind === "content" ? `${pattern} (unless null)` : pattern;
   }
 }
 
 /** Whether a message can have both these fields and those. */
-export function canMatchBoth(these: FieldValues, those: FieldValues): boolean {
+export function areFieldValuesCompatible(these: FieldValues, those: FieldValues): boolean {
   for (const name in these) if (hasField(those, name) && these[name] !== those[name]) return false;
   return true;
 }

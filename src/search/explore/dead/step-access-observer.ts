@@ -2,32 +2,32 @@
 
 import {
   type AccessWatcher,
-  ALL_ELEMENTS,
+  MATCH_ALL_PATTERN,
   type SetWatcher,
 } from "../../../modelling/schema/drafts/access-watcher.ts";
-import { rethrowSwallowed, runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runRethrowingSwallowed, runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import { addBits, bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
 import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { bitCount } from "../../../modelling/schema/drafts/layout.ts";
 import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { leafValueType } from "../../../modelling/schema/leaves.ts";
-import { PlainReruns } from "../steps/body-call.ts";
+import { PlainDataFallback } from "../steps/body-call.ts";
 import { choiceLoopsSource } from "../steps/choice-loops.ts";
-import { draftSource } from "../steps/word-source.ts";
-import { offHeap } from "../steps/words.ts";
-import { type CodeField, codeIn, setCode } from "./cells.ts";
-import { NeedLog } from "./need-log.ts";
-import type { FieldValues, ResetPart } from "./rules.ts";
-import type { StateMap } from "./state-map.ts";
+import { stateDraftSource } from "../steps/word-source.ts";
+import { allocateOffHeapWords } from "../steps/words.ts";
+import { type PackedBitField, readPackedBitField, writePackedBitField } from "./cells.ts";
+import { ReadDependencyLog } from "./need-log.ts";
+import type { FieldValues, ResettableStatePart } from "./rules.ts";
+import type { StateBitLayout } from "./state-map.ts";
 import {
+  type ActionCallWatcher,
   type BodyCall,
-  type CallWatcher,
   isSideEffectFree,
   MAX_BODY_READS,
   MAX_ENUMERATED_MESSAGES,
   watchedCallSource,
 } from "./watched-call.ts";
-import { type WholeReadCause, WholeReads } from "./whole-reads.ts";
+import { type WholeSetReadCause, WholeSetReadLog } from "./whole-reads.ts";
 
 /** A step that changes a state. */
 export interface ObservedStep {
@@ -41,7 +41,7 @@ const FILTER_CELLS = 4;
 /** A query of a set that reads more bits is no guard. */
 const MAX_GUARD_BITS = 3;
 
-export class StepAccessObserver implements AccessWatcher, CallWatcher {
+export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
   readonly reads: Int32Array;
   readonly writes: Int32Array;
   readonly isAlert = true;
@@ -49,15 +49,15 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
   readonly hasFired: boolean[] = [];
   /** How many reads there were: a measure of work that does not depend on the machine. */
   looks = 0;
-  readonly log: NeedLog;
-  readonly wholeReads = new WholeReads();
-  readonly #map: StateMap;
+  readonly log: ReadDependencyLog;
+  readonly wholeReads = new WholeSetReadLog();
+  readonly #map: StateBitLayout;
   readonly #before: Int32Array;
   readonly #after: Int32Array;
   readonly #overwritten: Int32Array;
   readonly #result: Int32Array;
   readonly #expand: () => void;
-  readonly #codes: readonly (CodeField | undefined)[];
+  readonly #codes: readonly (PackedBitField | undefined)[];
   /** While a made-up state is asked about one leaf: that leaf, and the count of reads at which its steps are stopped. */
   #trial: { readonly leaf: number; readonly lastLook: number } | undefined;
   #steps: ObservedStep[] = [];
@@ -73,17 +73,17 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
   #lastLook = Infinity;
 
   /** @param triesValues whether a body may run on values that its state does not have */
-  constructor(map: StateMap, triesValues: boolean) {
+  constructor(map: StateBitLayout, triesValues: boolean) {
     const { instance } = map;
-    const masks = (): Int32Array => offHeap(instance.words);
+    const masks = (): Int32Array => allocateOffHeapWords(instance.words);
     [this.reads, this.writes] = [masks().fill(-1), masks().fill(-1)];
     [this.#before, this.#after, this.#overwritten, this.#result] = [masks(), masks(), masks(), masks()];
     this.#map = map;
-    this.log = new NeedLog(map);
+    this.log = new ReadDependencyLog(map);
     this.#codes = map.leaves.map((_, leaf) => (triesValues ? map.fewCodesOf(leaf) : undefined));
     const unit = new CodeUnit(this.#after, this, instance.accessPatterns);
-    const draft = draftSource(unit, instance);
-    const runs = new PlainReruns(unit, instance);
+    const draft = stateDraftSource(unit, instance);
+    const runs = new PlainDataFallback(unit, instance);
     const before = unit.bind(this.#before, "before");
     const loops = instance.transitions.map((transition, action) =>
       choiceLoopsSource(
@@ -112,7 +112,7 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     this.#steps = [];
     this.#filterCells = [];
     try {
-      runMuted(() => rethrowSwallowed(this.#expand));
+      runWithSignalsMuted(() => runRethrowingSwallowed(this.#expand));
     } catch (error) {
       if (error instanceof Unforeseen) throw error;
     }
@@ -122,8 +122,8 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
   }
 
   /** The parts of a leaf that the steps of a state need. The state may be unreachable, so nothing is recorded. */
-  neededIn(state: Int32Array, leaf: number): ResetPart[] {
-    const parts: ResetPart[] = [];
+  neededIn(state: Int32Array, leaf: number): ResettableStatePart[] {
+    const parts: ResettableStatePart[] = [];
     this.#trial = { leaf, lastLook: this.looks + MAX_BODY_READS };
     this.log.unrecorded = parts;
     this.stepsOf(state, -1);
@@ -179,12 +179,12 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     const ask = (fields: object, isNarrow = true): void => {
       if (!this.#isRepeating) log.askForMessages(leaf, Object(fields), isNarrow);
     };
-    const askForAll = (cause: WholeReadCause): void => {
+    const askForAll = (cause: WholeSetReadCause): void => {
       if (!this.#isRepeating && !this.#trial) wholeReads.noteQuery(leaf, log.state, cause);
       ask({}, false);
     };
     return {
-      match: (fields) => (fields === ALL_ELEMENTS ? askForAll("noTest") : ask(fields)),
+      match: (fields) => (fields === MATCH_ALL_PATTERN ? askForAll("noTest") : ask(fields)),
       has: (code) => {
         const element = leafValueType(this.#map.leaves[leaf]!).decode(code) as FieldValues;
         // A loop over a set asks whether each element is still there.
@@ -204,14 +204,14 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     leaf: number,
     test: (element: never) => unknown,
     sought: boolean,
-  ): readonly FieldValues[] | WholeReadCause {
+  ): readonly FieldValues[] | WholeSetReadCause {
     const type = this.#map.messagesOf(leaf, MAX_ENUMERATED_MESSAGES);
     if (type === undefined) return "largeType";
     if (!isSideEffectFree(test)) return "impureTest";
     this.looks += type.size;
     try {
-      return runMuted(() =>
-        rethrowSwallowed(() => type.values().filter((one) => Boolean(test(one as never)) === sought)),
+      return runWithSignalsMuted(() =>
+        runRethrowingSwallowed(() => type.values().filter((one) => Boolean(test(one as never)) === sought)),
       );
     } catch {
       return "throwingTest";
@@ -264,7 +264,7 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     if (codes === undefined || (answer !== false && (this.#overwritten[codes.word]! & codes.mask) === 0))
       log.ask(value);
     if (codes === undefined) return;
-    const stored = codeIn(this.#before, codes);
+    const stored = readPackedBitField(this.#before, codes);
     const triesContent = stored > 0 && content?.states.length === 0;
     for (let code = 0; code < codes.size && (triesContent || log.isOpen(value)); code++) {
       if (code === stored || (code === 0 && !log.isOpen(value))) continue;
@@ -274,20 +274,26 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     }
   }
 
-  #doesTheSame(codes: CodeField, code: number, call: BodyCall, answer: unknown, draft: unknown): boolean {
+  #doesTheSame(
+    codes: PackedBitField,
+    code: number,
+    call: BodyCall,
+    answer: unknown,
+    draft: unknown,
+  ): boolean {
     const before = this.#before;
     const after = this.#after;
     const result = this.#result;
-    const stored = codeIn(before, codes);
-    setCode(before, codes, code);
+    const stored = readPackedBitField(before, codes);
+    writePackedBitField(before, codes, code);
     after.set(before);
     this.#lastLook = this.looks + MAX_BODY_READS;
     try {
-      const other = runMuted(() => call.again(draft));
+      const other = runWithSignalsMuted(() => call.again(draft));
       if (other === false || answer === false) return other === answer;
-      if (codeIn(after, codes) === code && codeIn(result, codes) === stored) {
+      if (readPackedBitField(after, codes) === code && readPackedBitField(result, codes) === stored) {
         // The value stays, even if the body has written it back.
-        setCode(after, codes, stored);
+        writePackedBitField(after, codes, stored);
         this.#overwritten[codes.word]! &= ~codes.mask;
       }
       return after.every((word, i) => word === result[i]);
@@ -295,7 +301,7 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
       if (error instanceof Unforeseen) throw error;
       return false;
     } finally {
-      setCode(before, codes, stored);
+      writePackedBitField(before, codes, stored);
       this.#lastLook = Infinity;
     }
   }

@@ -3,31 +3,31 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { propertiesNamed } from "../../../modelling/model/instance.ts";
 import type { Property } from "../../../modelling/model/property.ts";
-import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { Interner } from "../steps/interner.ts";
 import { PackedView } from "../steps/packed-view.ts";
-import { firstStates, randomBelow } from "../steps/sample.ts";
+import { makeFixedSeedRandom, packedInitialStatesOrNone } from "../steps/sample.ts";
 import { withinTime } from "../steps/within-time.ts";
-import { codeIn } from "./cells.ts";
-import type { Need } from "./need-log.ts";
-import type { ResetPart } from "./rules.ts";
-import type { StateMap } from "./state-map.ts";
+import { readPackedBitField } from "./cells.ts";
+import type { ReadDependency } from "./need-log.ts";
+import type { ResettableStatePart } from "./rules.ts";
+import type { StateBitLayout } from "./state-map.ts";
 import { type ObservedStep, StepAccessObserver } from "./step-access-observer.ts";
-import { PATIENCE_MILLISECONDS } from "./watched-call.ts";
-import type { WholeReads } from "./whole-reads.ts";
+import { SPECULATIVE_RUN_MILLISECONDS } from "./watched-call.ts";
+import type { WholeSetReadLog } from "./whole-reads.ts";
 
-export interface WalkEvidence {
+export interface SampledAccessEvidence {
   readonly states: readonly Int32Array[];
   /** The steps of each state. */
   readonly steps: readonly (readonly ObservedStep[])[];
-  readonly needs: readonly Need[];
+  readonly needs: readonly ReadDependency[];
   /** Sets of bits that a property has read together, and the states in which it has. */
   readonly looks: readonly { readonly touched: Int32Array; readonly states: readonly number[] }[];
   readonly hasFired: readonly boolean[];
-  readonly wholeReads: WholeReads;
+  readonly wholeReads: WholeSetReadLog;
   /** The parts of a leaf that the steps of any state need. */
-  neededIn(state: Int32Array, leaf: number): readonly ResetPart[];
+  neededIn(state: Int32Array, leaf: number): readonly ResettableStatePart[];
   /** Runs work that asks {@link neededIn}.  @throws TimedOut */
   readonly inTime: <T>(work: () => T) => T;
   /** Whether the walks have found all the states that they can. */
@@ -47,23 +47,23 @@ const MAX_FIRST_STATES = 200;
  * @param patience how many milliseconds a walk may take on which bodies also get made-up values; with 0, none are made up
  * @throws TimedOut
  */
-export function gatherEvidence(
-  map: StateMap,
+export function sampleAccessEvidence(
+  map: StateBitLayout,
   properties: readonly string[],
   maxStates = MAX_STATES,
-  patience = PATIENCE_MILLISECONDS,
-): WalkEvidence {
+  patience = SPECULATIVE_RUN_MILLISECONDS,
+): SampledAccessEvidence {
   try {
     return new Walks(map, properties, patience).take(maxStates);
   } catch (error) {
     if (!(error instanceof Unforeseen)) throw error;
     map.instance.accessPatterns[error.pattern] = true;
-    return gatherEvidence(map, properties, maxStates, patience);
+    return sampleAccessEvidence(map, properties, maxStates, patience);
   }
 }
 
 class Walks {
-  readonly #map: StateMap;
+  readonly #map: StateBitLayout;
   readonly #observer: StepAccessObserver;
   readonly #properties: readonly Property<unknown>[];
   readonly #views: readonly [PackedView, PackedView];
@@ -75,10 +75,10 @@ class Walks {
   /** The codes that each cell has had, and the states that first showed one. Half of the walks begin there. */
   readonly #seen = new Map<number, Set<number>>();
   readonly #novel: Int32Array[] = [];
-  readonly #random = randomBelow();
+  readonly #random = makeFixedSeedRandom();
   readonly #patience: number;
 
-  constructor(map: StateMap, properties: readonly string[], patience: number) {
+  constructor(map: StateBitLayout, properties: readonly string[], patience: number) {
     this.#patience = patience;
     const { instance } = map;
     this.#map = map;
@@ -89,10 +89,10 @@ class Walks {
     this.#lookNumbers = new Interner(instance.words);
   }
 
-  take(maxStates: number): WalkEvidence {
+  take(maxStates: number): SampledAccessEvidence {
     const observer = this.#observer;
     const states = this.#states;
-    const first = firstStates(this.#map.instance, MAX_FIRST_STATES);
+    const first = packedInitialStatesOrNone(this.#map.instance, MAX_FIRST_STATES);
     const goesOn = (): boolean => states.length < maxStates && observer.looks < MAX_READS;
     const inTime = <T>(work: () => T): T => withinTime(this.#patience || Infinity, work);
     for (let walk = 0, inVain = 0; first.length > 0 && inVain < MAX_IN_VAIN && goesOn(); walk++) {
@@ -136,7 +136,9 @@ class Walks {
     this.#states.push(state);
     this.#steps.push(this.#observer.stepsOf(state, number));
     const known = (cell: number): Set<number> => getOrCreate(this.#seen, cell, () => new Set());
-    const fresh = this.#map.cells.filter((cell, i) => known(i).size < known(i).add(codeIn(state, cell)).size);
+    const fresh = this.#map.cells.filter(
+      (cell, i) => known(i).size < known(i).add(readPackedBitField(state, cell)).size,
+    );
     if (fresh.length > 0) this.#novel.push(state);
     for (const property of this.#properties) this.#ask(property, number, from ?? number);
     return number;
@@ -152,7 +154,7 @@ class Walks {
       view.show(this.#states[number]!);
       if (property.kind === "step") earlier.show(this.#states[from]!);
       try {
-        runMuted(() => {
+        runWithSignalsMuted(() => {
           if (property.kind === "always") property.test(view.draft, part);
           else if (property.kind === "refines") property.view(view.draft);
           else if (property.kind === "step") property.test(earlier.draft, view.draft);

@@ -1,8 +1,8 @@
 /** Generates calls of action bodies that a watcher follows, and can repeat. */
 
-import { sourceOf } from "../../../modelling/model/audit/sensors.ts";
+import { originalFunctionText } from "../../../modelling/model/audit/sensors.ts";
 import type { ParameterValues } from "../../../modelling/model/choice.ts";
-import { bodyCallSource, type PlainReruns } from "../steps/body-call.ts";
+import { bodyCallSource, type PlainDataFallback } from "../steps/body-call.ts";
 
 /** A call of a body with one choice. */
 export interface BodyCall {
@@ -13,7 +13,7 @@ export interface BodyCall {
   again(draft: unknown): unknown;
 }
 
-export interface CallWatcher {
+export interface ActionCallWatcher {
   /** Whether the watcher wants to hear of the next call, and of the current one even if the action is not enabled. */
   readonly isAlert: boolean;
   beforeBody(call: BodyCall): void;
@@ -23,8 +23,8 @@ export interface CallWatcher {
 
 /** Like `bodyCallSource`, for the transition with the index `action`. */
 export function watchedCallSource(
-  runs: PlainReruns,
-  watcher: CallWatcher,
+  runs: PlainDataFallback,
+  watcher: ActionCallWatcher,
   { action, choice, before }: { readonly action: number; readonly choice: string; readonly before: string },
 ): string {
   const { unit, instance } = runs;
@@ -44,7 +44,7 @@ export function watchedCallSource(
 export const MAX_BODY_READS = 100_000;
 
 /** How long code may run on a value that no real state need have. */
-export const PATIENCE_MILLISECONDS = 4000;
+export const SPECULATIVE_RUN_MILLISECONDS = 4000;
 
 /** The test of a query is tried on each message of a type that has at most so many. */
 export const MAX_ENUMERATED_MESSAGES = 1024;
@@ -58,7 +58,7 @@ export function isSideEffectFree(test: (element: never) => unknown): boolean {
   const text = Function.prototype.toString.call(test);
   let is = knownTests.get(text);
   if (is === undefined) {
-    const source = sourceOf(test);
+    const source = originalFunctionText(test);
     is = !/<<|>>/.test(source) && !MAY_CHANGE.test(source.replace(HARMLESS, " ; "));
     knownTests.set(text, is);
   }

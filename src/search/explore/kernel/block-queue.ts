@@ -6,7 +6,7 @@
  * blocks of others from the end of the level, since they work from the beginning.
  */
 
-import { ControlIndex, currentLevel, type SearchMemory } from "./search-memory.ts";
+import { currentLevelBlockRange, SearchControlIndex, type SearchMemory } from "./search-memory.ts";
 
 export class BlockQueue {
   readonly #memory: SearchMemory;
@@ -24,8 +24,8 @@ export class BlockQueue {
   /** Claims a block of the current level for this worker; −1 if none is left. */
   take(): number {
     const { control, origin } = this.#memory;
-    const depth = control[ControlIndex.depth]!;
-    const [start, end] = currentLevel(this.#memory);
+    const depth = control[SearchControlIndex.depth]!;
+    const [start, end] = currentLevelBlockRange(this.#memory);
     if (depth !== this.#depth) {
       this.#depth = depth;
       this.#own = start;
@@ -45,7 +45,7 @@ export class BlockQueue {
   #claim(block: number): boolean {
     const { control, origin } = this.#memory;
     if (Atomics.exchange(origin, block, 0) === 0) return false;
-    Atomics.add(control, ControlIndex.taken, 1);
+    Atomics.add(control, SearchControlIndex.taken, 1);
     return true;
   }
 }

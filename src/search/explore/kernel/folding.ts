@@ -10,9 +10,9 @@ import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import {
   hashSource,
   internTuple,
-  maskSource,
-  reserveTuples,
+  reserveTupleDictionary,
   type TupleDictionary,
+  tupleSlotMaskSource,
   tupleSlotSource,
 } from "./tuple-dictionary.ts";
 
@@ -68,13 +68,16 @@ function planOf(words: number): FoldingTree {
 const plans = new Map<number, FoldingTree>();
 
 /** Reserves the dictionaries of sheets and of pairs for states of `words` words, each in at most `bytes`. */
-export function reserveFolding(words: number, bytes: number): readonly TupleDictionary[] {
+export function reserveTreeCompression(words: number, bytes: number): readonly TupleDictionary[] {
   const hasPairs = sheetsOf(words) > 2;
-  return [reserveTuples(Math.ceil(words / sheetsOf(words)), bytes), reserveTuples(2, hasPairs ? bytes : 0)];
+  return [
+    reserveTupleDictionary(Math.ceil(words / sheetsOf(words)), bytes),
+    reserveTupleDictionary(2, hasPairs ? bytes : 0),
+  ];
 }
 
 /** The two numbers of a state; `undefined` if a dictionary is full and `makeRoom` fails. */
-export function fold(
+export function compressState(
   tuples: readonly TupleDictionary[],
   state: Int32Array,
   makeRoom: () => boolean,
@@ -92,7 +95,7 @@ export function fold(
 }
 
 /** Writes the state with these two numbers into `state`. */
-export function unfold(
+export function decompressState(
   tuples: readonly TupleDictionary[],
   numbers: readonly [number, number],
   state: Int32Array,
@@ -112,8 +115,8 @@ export function unfold(
   open(halves[1]!, numbers[1]);
 }
 
-/** The input of {@link foldingSource}. */
-export interface FoldingOptions {
+/** The input of {@link treeCompressionSource}. */
+export interface TreeCompressionOptions {
   readonly tuples: readonly TupleDictionary[];
   readonly words: number;
   /** The name of the state that steps are taken from. */
@@ -131,9 +134,9 @@ export interface FoldingOptions {
  * room for the state, or if it was folded recently. `open(x, y)` unfolds a state into `before` and `w`; later calls of
  * `fold` look up only the parts that differ from it. `unfold(x, y)` unfolds a state into `w` alone.
  */
-export function foldingSource(
+export function treeCompressionSource(
   unit: CodeUnit,
-  { tuples, words, before, makeRoom, recent }: FoldingOptions,
+  { tuples, words, before, makeRoom, recent }: TreeCompressionOptions,
 ): string {
   const { halves, all } = planOf(words);
   const now = (part: Part): string =>
@@ -154,7 +157,7 @@ export function foldingSource(
     const tuple = Array.from({ length: width }, (_, i) => `word${i}`);
     return `function ${numberOf}(${tuple.join()}) {
       let h;
-      for (let at = ${tupleSlotSource(tuple, counts)}; ; at = (at + 1) & ${maskSource(counts)}) {
+      for (let at = ${tupleSlotSource(tuple, counts)}; ; at = (at + 1) & ${tupleSlotMaskSource(counts)}) {
         const n = ${places}[at], entry = n * ${width};
         if (n <= 0) break;
         if (${tuple.map((word, i) => `${entries}[entry + ${i}] === ${word}`).join(" && ")}) return n;

@@ -4,13 +4,13 @@
  */
 
 import {
-  nextSize,
+  nextVisitedTableSize,
   type SearchMemory,
-  SLACK_SLOTS,
   type SlotLayout,
-  shareWords,
   slotCountOf,
+  TABLE_OVERFLOW_SLOTS,
   tableSizeOf,
+  wordsPerTableShare,
 } from "./search-memory.ts";
 import { homeSlotSource, slotTagSource, TABLE_SIZE_SOURCE } from "./visited-table-source.ts";
 
@@ -20,7 +20,7 @@ const PAGE = 1024;
  * In this many slots at the start of a share, an entry's new home can lie before entries that have not moved yet:
  * growth by a third shifts them too little.
  */
-const NEAR = 4 * SLACK_SLOTS;
+const NEAR = 4 * TABLE_OVERFLOW_SLOTS;
 
 type Grow = (memory: SearchMemory, start: number, end: number, bits: number, half: number) => void;
 
@@ -28,12 +28,12 @@ type Grow = (memory: SearchMemory, start: number, end: number, bits: number, hal
  * Grows a worker's share of the table to the next size. The table has that size once all shares have grown.
  * @throws Error if tags cluster so much that this would lose states.
  */
-export function growShare(memory: SearchMemory, worker: number): void {
+export function growVisitedTableShare(memory: SearchMemory, worker: number): void {
   const { table, slotWords } = memory;
-  const start = worker * shareWords(memory);
-  const size = nextSize(memory);
+  const start = worker * wordsPerTableShare(memory);
+  const size = nextVisitedTableSize(memory);
   const [end, newEnd] = [tableSizeOf(memory), size].map(
-    (each) => start + slotWords * (slotCountOf(each) + SLACK_SLOTS),
+    (each) => start + slotWords * (slotCountOf(each) + TABLE_OVERFLOW_SLOTS),
   );
   touch(table, end!, newEnd!);
   compileGrow(memory)(memory, start, end!, ...size);
@@ -69,7 +69,7 @@ function compileGrow({ slotWords, kept, indexBits }: SlotLayout): Grow {
       const entry = table[at];
       if (entry === 0) continue;
       ${slotTagSource(layout, "entry")}
-      if (at - start - ${homeSlotSource(layout, "tag")} > ${SLACK_SLOTS * slotWords}) throw new Error("too many states have similar tags");
+      if (at - start - ${homeSlotSource(layout, "tag")} > ${TABLE_OVERFLOW_SLOTS * slotWords}) throw new Error("too many states have similar tags");
       const rest = ${hasRest ? "table[at + 1]" : "0"};
       table[at] = 0;
       ${hasRest ? "table[at + 1] = 0;" : ""}

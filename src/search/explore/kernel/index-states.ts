@@ -3,42 +3,42 @@
 import { eachWordSource } from "../steps/word-source.ts";
 import { type StoredStates, storedStates } from "./read-state.ts";
 import {
-  BLOCK_STATES,
+  advanceVisitedTableSize,
   bytesUsed,
-  ControlIndex,
+  canReservationHoldTable,
   countStates,
   indexBitsFor,
   isTableCrowded,
-  nextSize,
+  nextVisitedTableSize,
+  SearchControlIndex,
   type SearchMemory,
-  SLACK_SLOTS,
-  setNextSize,
-  shareWords,
+  STATES_PER_BLOCK,
   slotCountOf,
-  tableFits,
+  TABLE_OVERFLOW_SLOTS,
   tableSizeOf,
+  wordsPerTableShare,
 } from "./search-memory.ts";
 import {
   hashTagSource,
   homeSlotSource,
-  isTiny,
-  markSource,
-  ownerSource,
+  isStateStoredInSlot,
+  ownerWorkerSource,
+  slotFingerprintSource,
   TABLE_SIZE_SOURCE,
-  tinyTagSource,
+  tinyStateHashTagSource,
   writeSlotSource,
 } from "./visited-table-source.ts";
 
 type Index = (memory: SearchMemory, blocks: number, stored: StoredStates) => void;
 
 /** Inserts all stored states, which must be distinct, into an empty table.  @returns whether there was room. */
-export function indexStates(memory: SearchMemory, maxBytes: number): boolean {
+export function rebuildVisitedTable(memory: SearchMemory, maxBytes: number): boolean {
   while (isTableCrowded(memory, countStates(memory))) {
-    if (!tableFits(memory, nextSize(memory))) return false;
-    setNextSize(memory);
+    if (!canReservationHoldTable(memory, nextVisitedTableSize(memory))) return false;
+    advanceVisitedTableSize(memory);
   }
   if (bytesUsed(memory) > maxBytes) return false;
-  enter(memory, isTiny(memory));
+  enter(memory, isStateStoredInSlot(memory));
   return true;
 }
 
@@ -48,25 +48,28 @@ export function indexStates(memory: SearchMemory, maxBytes: number): boolean {
  * @returns the memory in which to look states up
  * @throws RangeError if no table is that large
  */
-export function locateStates(memory: SearchMemory): SearchMemory {
-  if (isTiny(memory)) {
-    emptyTable(memory);
+export function buildStateIndexTable(memory: SearchMemory): SearchMemory {
+  if (isStateStoredInSlot(memory)) {
+    clearVisitedTable(memory);
     enter(memory, false);
   }
   if (memory.disk === undefined) return memory;
-  const located = { ...memory, indexBits: indexBitsFor(memory.control[ControlIndex.blocks]! * BLOCK_STATES) };
+  const located = {
+    ...memory,
+    indexBits: indexBitsFor(memory.control[SearchControlIndex.blocks]! * STATES_PER_BLOCK),
+  };
   // Nothing is held any more, so the arena can cache the file.
   storedStates(located, memory.arena);
-  emptyTable(located);
-  if (indexStates(located, Infinity)) return located;
+  clearVisitedTable(located);
+  if (rebuildVisitedTable(located, Infinity)) return located;
   throw new RangeError(`${countStates(memory)} states are too many for liveness properties`);
 }
 
-export function emptyTable(memory: SearchMemory): void {
+export function clearVisitedTable(memory: SearchMemory): void {
   const { table, workers, slotWords } = memory;
   for (let share = 0; share < workers; share++) {
-    const start = share * shareWords(memory);
-    table.fill(0, start, start + slotWords * (slotCountOf(tableSizeOf(memory)) + SLACK_SLOTS));
+    const start = share * wordsPerTableShare(memory);
+    table.fill(0, start, start + slotWords * (slotCountOf(tableSizeOf(memory)) + TABLE_OVERFLOW_SLOTS));
   }
 }
 
@@ -76,16 +79,16 @@ function enter(memory: SearchMemory, isInSlot: boolean): void {
     const { fill, table, control } = memory, { words } = stored, w = new Int32Array(${kept});
     ${TABLE_SIZE_SOURCE}
     for (let block = 0; block < blocks; block++) {
-      let state = stored.locate(block * ${BLOCK_STATES * kept});
-      for (let index = block * ${BLOCK_STATES}, end = index + fill[block]; index < end; index++, state += ${kept}) {
+      let state = stored.locate(block * ${STATES_PER_BLOCK * kept});
+      for (let index = block * ${STATES_PER_BLOCK}, end = index + fill[block]; index < end; index++, state += ${kept}) {
         ${eachWordSource(kept, (i) => `w[${i}] = words[state + ${i}];`)}
-        ${isTiny(memory) ? tinyTagSource(kept) : hashTagSource(Array.from({ length: kept }, (_, i) => `w[${i}]`))}
-        let at = ${ownerSource("tag", workers)} * ${shareWords(memory)} + ${homeSlotSource(memory, "tag")};
+        ${isStateStoredInSlot(memory) ? tinyStateHashTagSource(kept) : hashTagSource(Array.from({ length: kept }, (_, i) => `w[${i}]`))}
+        let at = ${ownerWorkerSource("tag", workers)} * ${wordsPerTableShare(memory)} + ${homeSlotSource(memory, "tag")};
         while (table[at] !== 0) at += ${slotWords};
-        const mark = ${markSource(memory, "tag")};
+        const mark = ${slotFingerprintSource(memory, "tag")};
         ${isInSlot ? "table[at] = mark; table[at + 1] = rest;" : writeSlotSource(memory)}
       }
     }`;
   const index = new Function("memory", "blocks", "stored", text) as Index;
-  index(memory, control[ControlIndex.blocks]!, storedStates(memory));
+  index(memory, control[SearchControlIndex.blocks]!, storedStates(memory));
 }

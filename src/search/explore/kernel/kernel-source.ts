@@ -3,28 +3,33 @@
  */
 
 import { BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
-import { sourceOf } from "../../../modelling/model/audit/sensors.ts";
-import { packedStepsOf } from "../../../modelling/model/generated-parts.ts";
+import { originalFunctionText } from "../../../modelling/model/audit/sensors.ts";
+import { packedStepsFactoryOf } from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
 import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import type { DeadValueProof } from "../dead/proof.ts";
 import { watchedCallSource } from "../dead/watched-call.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
-import { bodyCallSource, PlainReruns } from "../steps/body-call.ts";
+import { bodyCallSource, PlainDataFallback } from "../steps/body-call.ts";
 import { choiceLoopsSource } from "../steps/choice-loops.ts";
-import { answerSource } from "../steps/contract.ts";
+import { synchronousResultCheckSource } from "../steps/contract.ts";
 import { stagedCallSource } from "../steps/derived-field.ts";
 import { eachWordSource, someWordSource } from "../steps/word-source.ts";
-import { CACHE_LINE_WORDS, offHeap } from "../steps/words.ts";
-import { foldingSource } from "./folding.ts";
-import { sendSource } from "./mail-source.ts";
+import { allocateOffHeapWords, CACHE_LINE_WORDS } from "../steps/words.ts";
+import { treeCompressionSource } from "./folding.ts";
+import { sendStateToOwnerSource } from "./mail-source.ts";
 import type { PartitionRouter } from "./partition-router.ts";
-import { storedSource } from "./read-state.ts";
-import { recentTinySource, recentWordsSource } from "./recent-source.ts";
-import { BLOCK_STATES, type SearchMemory } from "./search-memory.ts";
+import { storedStateAccessSource } from "./read-state.ts";
+import { successorCacheSource, tinySuccessorCacheSource } from "./recent-source.ts";
+import { type SearchMemory, STATES_PER_BLOCK } from "./search-memory.ts";
 import { SpillListIndex } from "./spill-file.ts";
-import { entrySource, hashTagSource, isTiny, tinyTagSource } from "./visited-table-source.ts";
+import {
+  hashTagSource,
+  isStateStoredInSlot,
+  sentStateWordsSource,
+  tinyStateHashTagSource,
+} from "./visited-table-source.ts";
 
 /**
  * Actions share one generated function up to this many characters of source, their bodies included. Small actions are
@@ -53,7 +58,7 @@ interface Names {
 
 /** The parts of the kernel's source that depend on the model. */
 export class KernelSource {
-  readonly #reruns: PlainReruns;
+  readonly #reruns: PlainDataFallback;
   readonly #unit: CodeUnit;
   readonly #instance: Instance;
   readonly #names: Names;
@@ -65,13 +70,13 @@ export class KernelSource {
     this.#instance = instance;
     this.#names = names;
     this.#firstOutcome = new Int32Array(instance.words);
-    this.#reruns = new PlainReruns(unit, instance, true);
+    this.#reruns = new PlainDataFallback(unit, instance, true);
   }
 
   /** For code beside the search, which needs only the successors: it reports no steps, and merges no states. */
   static forSuccessors(unit: CodeUnit, instance: Instance, noting: Pick<Names, "note"> = {}): KernelSource {
     return new KernelSource(unit, instance, {
-      s: unit.bind(offHeap(instance.words), "before"),
+      s: unit.bind(allocateOffHeapWords(instance.words), "before"),
       fired: unit.bind(new Float64Array(instance.transitions.length), "fired"),
       edgeMask: "",
       stateMask: "",
@@ -95,14 +100,14 @@ export class KernelSource {
    * {@link TOGETHER}.
    */
   actions(isAudited: boolean): { functions: string; calls: string } {
-    const packed = packedStepsOf(this.#instance);
+    const packed = packedStepsFactoryOf(this.#instance);
     // Packed steps do not report their choice.
     if (packed !== undefined && this.#names.note === undefined) return this.#packed(packed(this.#instance));
     const groups: string[] = [];
     let size = Infinity;
     for (const [index, transition] of this.#instance.transitions.entries()) {
       const text = `{ ${this.loops(transition, index, isAudited)} }\n`;
-      const own = text.length + sourceOf(transition.body.stages?.first ?? transition.body).length;
+      const own = text.length + originalFunctionText(transition.body.stages?.first ?? transition.body).length;
       size += own;
       if (size > TOGETHER) {
         groups.push("");
@@ -216,7 +221,7 @@ export class KernelSource {
     const { listener } = this.#names;
     return `${this.#copy("w", first)} ${this.#copy(this.s, "w")}
       const answer = ${call};
-      ${answerSource("answer", (what) => `${listener}.breach(${index}, "${what}");`)}
+      ${synchronousResultCheckSource("answer", (what) => `${listener}.breach(${index}, "${what}");`)}
       if (answer === false || ${differs}) {
         ${listener}.breach(${index}, "${BREACH_MESSAGES.differs}", ${first});
         ${this.#copy(first, "w")}
@@ -250,11 +255,11 @@ export class KernelSource {
   emit(memory: SearchMemory, router?: PartitionRouter): string {
     const { stateMask, canonicalize } = this.#names;
     const words = this.#words;
-    const isInSlot = isTiny(memory);
+    const isInSlot = isStateStoredInSlot(memory);
     const identify = this.identify(memory);
     const sent = isInSlot ? ["rest"] : this.kept(memory);
-    const recent = isInSlot ? recentTinySource(words) : recentWordsSource(this.#all);
-    // Folding has its own cache of recent states, and `recentWordsSource` computes the tag.
+    const recent = isInSlot ? tinySuccessorCacheSource(words) : successorCacheSource(this.#all);
+    // Folding has its own cache of recent states, and `successorCacheSource` computes the tag.
     const first = memory.tuples.length > 0 ? identify : `${recent.pass} ${isInSlot ? identify : ""}`;
     const isRelevant = this.#differsUnder(stateMask);
     const exit = (isRelevant: string): string => router?.exitSource(this.#unit, isRelevant) ?? "";
@@ -262,19 +267,19 @@ export class KernelSource {
     const enter = `function enter(piece, at) {
       ${eachWordSource(words, (i) => `w[${i}] = piece[at + ${i}];`)}
       ${identify}
-      ${sendSource(memory, sent, "piece[0] === 1")}
+      ${sendStateToOwnerSource(memory, sent, "piece[0] === 1")}
     }`;
     // With merging or partitions, the cache of recent states is consulted first, so it holds states as steps left them.
     return `${recent.declare}
     function emit() {
       ${between === "" ? first : `{ ${recent.pass} } ${between} ${identify}`}
-      ${sendSource(memory, sent, isRelevant)}
+      ${sendStateToOwnerSource(memory, sent, isRelevant)}
     }
     ${router ? enter : ""}
     function emitFirst() {
       ${canonicalize} ${exit("true")}
       ${identify}
-      ${sendSource(memory, sent, "true")}
+      ${sendStateToOwnerSource(memory, sent, "true")}
     }`;
   }
 
@@ -282,7 +287,9 @@ export class KernelSource {
   folding({ tuples }: SearchMemory, makeRoom: () => boolean = () => false, recent = 0): string {
     const words = this.#words;
     const before = this.s;
-    return tuples.length === 0 ? "" : foldingSource(this.#unit, { tuples, words, before, makeRoom, recent });
+    return tuples.length === 0
+      ? ""
+      : treeCompressionSource(this.#unit, { tuples, words, before, makeRoom, recent });
   }
 
   /**
@@ -291,7 +298,9 @@ export class KernelSource {
    */
   identify(memory: SearchMemory): string {
     const folds = memory.tuples.length > 0 ? "const first = fold(); if (first === 0) return;" : "";
-    return isTiny(memory) ? tinyTagSource(this.#words) : `${folds} ${hashTagSource(this.kept(memory))}`;
+    return isStateStoredInSlot(memory)
+      ? tinyStateHashTagSource(this.#words)
+      : `${folds} ${hashTagSource(this.kept(memory))}`;
   }
 
   /** Expressions for the stored words of the state in `w`; valid after {@link identify}. */
@@ -310,20 +319,20 @@ export class KernelSource {
    */
   append(worker: number, memory: SearchMemory): string {
     const { listener } = this.#names;
-    const { prepare, kept } = entrySource(memory);
+    const { prepare, kept } = sentStateWordsSource(memory);
     const { disk } = memory;
     const findPlace = disk
       ? `const index = worker * ${disk.listRoom} + ${this.#unit.bind(disk.lists, "lists")}[worker * ${CACHE_LINE_WORDS} + ${SpillListIndex.held}]++;`
       : `
       const by = keepsApart ? worker : ${worker};
-      if (used[by] === ${BLOCK_STATES}) {
+      if (used[by] === ${STATES_PER_BLOCK}) {
         seal();
         blocks[by] = ${listener}.nextBlock();
         if (blocks[by] < 0) return -1;
         origin[blocks[by]] = by + 1;
         used[by] = 0;
       }
-      const index = blocks[by] * ${BLOCK_STATES} + used[by]++;`;
+      const index = blocks[by] * ${STATES_PER_BLOCK} + used[by]++;`;
     return `function append(e, worker) {
       ${findPlace}
       const to = index * ${memory.kept};
@@ -343,7 +352,7 @@ export class KernelSource {
   /** Generates code that loads the state at `index` into `before` and `w`. */
   load(memory: SearchMemory, index: string): string {
     const leave = this.#unit.opensArrays ? "opened.leave();" : "";
-    const { words, at } = storedSource(this.#unit, memory, `${index} * ${memory.kept}`);
+    const { words, at } = storedStateAccessSource(this.#unit, memory, `${index} * ${memory.kept}`);
     const copy =
       memory.tuples.length > 0
         ? `open(${words}[base], ${words}[base + 1]);`

@@ -19,20 +19,20 @@
 
 import { type Instance, packState } from "../../../modelling/model/instance.ts";
 import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
-import { imageProofOf } from "../dead/image-proof.ts";
+import { permutedDeadValueProofOf } from "../dead/image-proof.ts";
 import type { DeadValueProof } from "../dead/proof.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
-import type { ImageProof } from "../reduce/subjects.ts";
-import { draftSource, eachWordSource } from "../steps/word-source.ts";
-import { offHeap } from "../steps/words.ts";
-import { fold } from "./folding.ts";
+import type { PermutedDeadValueProof } from "../reduce/subjects.ts";
+import { eachWordSource, stateDraftSource } from "../steps/word-source.ts";
+import { allocateOffHeapWords } from "../steps/words.ts";
+import { compressState } from "./folding.ts";
 import { KernelSource, type ReportedEdges } from "./kernel-source.ts";
-import { mailSource } from "./mail-source.ts";
-import { canonicalizeSource, type MergeOptions } from "./merge-options.ts";
+import { stateDeliverySource } from "./mail-source.ts";
+import { canonicalizeSource, type StateReductionOptions } from "./merge-options.ts";
 import type { PartitionRouter } from "./partition-router.ts";
-import { RECENT_CACHE_SIZE } from "./recent-source.ts";
-import { BATCH_STATES, BLOCK_STATES, type SearchMemory } from "./search-memory.ts";
-import { lookUpSource } from "./visited-table-source.ts";
+import { SUCCESSOR_CACHE_SIZE } from "./recent-source.ts";
+import { type SearchMemory, STATES_PER_BLOCK, STATES_PER_LOOKUP_BATCH } from "./search-memory.ts";
+import { visitedLookUpSource } from "./visited-table-source.ts";
 
 /** The kernel's callbacks, all off the hot path. The states concerned are in `before` and `after`. */
 export interface KernelListener {
@@ -44,7 +44,7 @@ export interface KernelListener {
   told(told: readonly string[]): void;
   /** A new state, in `after`, differs from its parent in a bit that properties of states read. */
   state(): void;
-  /** Allocates room for {@link BLOCK_STATES} more states. Returns the number of the block, or −1 if memory is used up. */
+  /** Allocates room for {@link STATES_PER_BLOCK} more states. Returns the number of the block, or −1 if memory is used up. */
   nextBlock(): number;
   /** Grows the dictionaries of folding; `false` if the search has stopped instead. */
   makeRoom(): boolean;
@@ -67,7 +67,7 @@ export interface Kernel {
   /** Steps found so far, by transition. */
   readonly fired: Float64Array;
   /** Set under dead-value reduction. Use it only between the expansions of states. */
-  readonly imageProof: ImageProof | undefined;
+  readonly imageProof: PermutedDeadValueProof | undefined;
   /** Loads the state at `index` into {@link before}. */
   load(index: number): void;
   /** Generates all successors of the loaded state. Some wait in parcels and are looked up later. */
@@ -86,13 +86,13 @@ export interface Kernel {
   /** Looks up this worker's waiting states, posts those of other workers, and looks up what they have sent. */
   clear(): void;
   /**
-   * Closes the current blocks, so that new states go to fresh ones. If the level `isWide`, the states that each worker
+   * Closes the current blocks, so that new states go to fresh ones. If the level `hasPlatformDependentWidth`, the states that each worker
    * discovers get blocks of their own, since that then wastes little room.
    */
   endLevel(isWide: boolean): void;
 }
 
-export interface KernelOptions extends MergeOptions {
+export interface KernelOptions extends StateReductionOptions {
   readonly memory: SearchMemory;
   readonly listener: KernelListener;
   readonly edges: ReportedEdges;
@@ -109,7 +109,7 @@ export interface KernelOptions extends MergeOptions {
 }
 
 /** Which steps must be reported for these properties. */
-export function edgesFor(properties: Instance["properties"]): ReportedEdges {
+export function edgesToReportFor(properties: Instance["properties"]): ReportedEdges {
   const kinds = properties.map(([, { kind }]) => kind);
   if (kinds.includes("step")) return "all";
   return kinds.includes("refines") || kinds.includes("atEnd") ? "changes" : "none";
@@ -121,13 +121,13 @@ export function compileKernel(
 ): Kernel {
   const { words, transitions } = instance;
   const makeRoom = (): boolean => listener.makeRoom();
-  const after = proof?.after ?? offHeap(words);
+  const after = proof?.after ?? allocateOffHeapWords(words);
   const unit = new CodeUnit(after, proof?.accesses, instance.accessPatterns, true);
-  const draft = draftSource(unit, instance);
-  const before = proof?.before ?? offHeap(words);
+  const draft = stateDraftSource(unit, instance);
+  const before = proof?.before ?? allocateOffHeapWords(words);
   const fired = new Float64Array(new ArrayBuffer(8 * transitions.length));
-  const edgeMask = offHeap(words);
-  const stateMask = offHeap(words);
+  const edgeMask = allocateOffHeapWords(words);
+  const stateMask = allocateOffHeapWords(words);
 
   const listening = unit.bind(listener, "listener");
   const source = new KernelSource(unit, instance, {
@@ -159,7 +159,7 @@ export function compileKernel(
   const checkGuarded = `${unit.bind(stubborn?.moves.audit ?? unit.checkGuarded, "checkGuarded")}();`;
   const batchDone = `${checkGuarded} ${listening}.batchDone();`;
   const lookUp = { memory, dropsFrom };
-  const foldInitial = (): readonly number[] => fold(memory.tuples, initial, makeRoom) ?? [];
+  const foldInitial = (): readonly number[] => compressState(memory.tuples, initial, makeRoom) ?? [];
   const openInitial = `
     const [x, y] = ${unit.bind(foldInitial, "foldInitial")}();
     if (x === undefined) return;
@@ -168,14 +168,14 @@ export function compileKernel(
     const draft = ${draft};
     const control = ${constants.control}, arena = ${constants.arena}, fill = ${constants.fill};
     const origin = ${constants.origin}, table = ${constants.table}, mail = ${constants.mail}, posted = ${constants.posted};
-    const fresh = new Int32Array(${BATCH_STATES});
-    const offHeap = ${unit.bind(offHeap, "offHeap")};
-    const blocks = offHeap(${memory.workers}).fill(-1), used = offHeap(${memory.workers}).fill(${BLOCK_STATES});
+    const fresh = new Int32Array(${STATES_PER_LOOKUP_BATCH});
+    const offHeap = ${unit.bind(allocateOffHeapWords, "offHeap")};
+    const blocks = offHeap(${memory.workers}).fill(-1), used = offHeap(${memory.workers}).fill(${STATES_PER_BLOCK});
     let keepsApart = false, sink = 0;
-    ${source.folding(memory, makeRoom, RECENT_CACHE_SIZE)}
+    ${source.folding(memory, makeRoom, SUCCESSOR_CACHE_SIZE)}
     ${source.emit(memory, router)}
-    ${lookUpSource(lookUp)}
-    ${mailSource({ ...lookUp, worker, listener: listening, batchDone })}
+    ${visitedLookUpSource(lookUp)}
+    ${stateDeliverySource({ ...lookUp, worker, listener: listening, batchDone })}
     ${source.append(worker, memory)}
     ${actions.functions}
     ${audited.functions}
@@ -198,12 +198,12 @@ export function compileKernel(
       ${memory.tuples.length === 0 ? "" : openInitial}
       for (let at = 1; at < piece.length; at += ${words}) enter(piece, at);
     }
-    function endLevel(isWide) { blocks.fill(-1); used.fill(${BLOCK_STATES}); keepsApart = isWide; }
+    function endLevel(isWide) { blocks.fill(-1); used.fill(${STATES_PER_BLOCK}); keepsApart = isWide; }
     function audit() { ${checkGuarded} }
     return { load, expand, expandAudited, start, accept, clear, endLevel, audit, trials: ${source.trials()} };
   })()`;
   const { trials, ...functions } = unit.evaluate<Generated>(text);
-  const imageProof = proof && imageProofOf(proof, trials);
+  const imageProof = proof && permutedDeadValueProofOf(proof, trials);
   return { before, after, edgeMask, stateMask, fired, imageProof, ...functions };
 }
 

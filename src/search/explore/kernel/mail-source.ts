@@ -8,15 +8,15 @@
 
 import { CACHE_LINE_WORDS } from "../steps/words.ts";
 import {
-  BATCH_STATES,
-  ControlIndex,
-  parcelsPerPair,
-  parcelWords,
+  SearchControlIndex,
   type SearchMemory,
+  STATES_PER_LOOKUP_BATCH,
+  stateBatchesPerWorkerPair,
+  wordsPerStateBatch,
 } from "./search-memory.ts";
-import { entryWords, type LookUpOptions, ownerSource } from "./visited-table-source.ts";
+import { ownerWorkerSource, type VisitedLookUpOptions, wordsPerSentState } from "./visited-table-source.ts";
 
-interface MailOptions extends LookUpOptions {
+interface MailOptions extends VisitedLookUpOptions {
   readonly worker: number;
   /** The name of the `Listener`, and code that runs after each batch. */
   readonly listener: string;
@@ -27,11 +27,15 @@ interface MailOptions extends LookUpOptions {
  * Generates code that puts a state into a parcel. `words` follow the tag. `isRelevant` is a test for whether properties
  * must be evaluated on the state.
  */
-export function sendSource(memory: SearchMemory, words: readonly string[], isRelevant: string): string {
-  return `const to = ${ownerSource("tag", memory.workers)}, e = next[to];
+export function sendStateToOwnerSource(
+  memory: SearchMemory,
+  words: readonly string[],
+  isRelevant: string,
+): string {
+  return `const to = ${ownerWorkerSource("tag", memory.workers)}, e = next[to];
     mail[e] = ${isRelevant} ? tag : tag ^ 1;
     ${words.map((word, i) => `mail[e + ${i + 1}] = ${word};`).join(" ")}
-    next[to] = e + ${entryWords(memory)};
+    next[to] = e + ${wordsPerSentState(memory)};
     if (--room[to] === 0) deliver(to);`;
 }
 
@@ -39,38 +43,38 @@ export function sendSource(memory: SearchMemory, words: readonly string[], isRel
  * Generates `deliver(to)`, which is called with a full parcel, and `clear()`, which empties all of this worker's
  * parcels. After `clear()` it has nothing left to look up, except what others send meanwhile.
  */
-export function mailSource(options: MailOptions): string {
+export function stateDeliverySource(options: MailOptions): string {
   const { memory, worker, listener, batchDone, dropsFrom } = options;
   const { workers, kept } = memory;
-  const parcels = parcelsPerPair(workers);
-  const size = parcelWords(kept);
+  const parcels = stateBatchesPerWorkerPair(workers);
+  const size = wordsPerStateBatch(kept);
   const parcel = (from: string | number, to: string | number, position: string): string =>
     `(((${to}) * ${workers} + ${from}) * ${parcels} + ${position})`;
   // A worker posts nothing to itself, so one of those parcels collects its own states, and another those that are
   // dropped.
   const [own, lost] = [0, 1].map((position) => ((worker * workers + worker) * parcels + position) * size);
   return `
-    const next = offHeap(${workers}), room = offHeap(${workers}).fill(${BATCH_STATES});
+    const next = offHeap(${workers}), room = offHeap(${workers}).fill(${STATES_PER_LOOKUP_BATCH});
     const sent = offHeap(${workers}), taken = offHeap(${workers});
     for (let to = 0; to < ${workers}; to++) next[to] = ${parcel(worker, "to", "0")} * ${size};
     function deliver(to) {
       if (to === ${worker}) flush();
-      else if (to < control[${ControlIndex.awake}]) post(to);
+      else if (to < control[${SearchControlIndex.awake}]) post(to);
       else standIn(to);
     }
     function flush() {
-      const n = ${BATCH_STATES} - room[${worker}];
+      const n = ${STATES_PER_LOOKUP_BATCH} - room[${worker}];
       next[${worker}] = ${own};
-      room[${worker}] = ${BATCH_STATES};
+      room[${worker}] = ${STATES_PER_LOOKUP_BATCH};
       lookUp(${own}, n, ${worker}, ${worker});
       ${batchDone}
       receive();
     }
     function standIn(owner) {
-      const n = ${BATCH_STATES} - room[owner];
+      const n = ${STATES_PER_LOOKUP_BATCH} - room[owner];
       const from = ${parcel(worker, "owner", "sent[owner]")} * ${size};
       next[owner] = from;
-      room[owner] = ${BATCH_STATES};
+      room[owner] = ${STATES_PER_LOOKUP_BATCH};
       lookUp(from, n, ${worker}, owner);
       ${batchDone}
     }
@@ -88,13 +92,13 @@ export function mailSource(options: MailOptions): string {
       }
     }
     function post(to) {
-      Atomics.store(posted, ${parcel(worker, "to", "sent[to]")} * ${CACHE_LINE_WORDS}, ${BATCH_STATES} - room[to]);
+      Atomics.store(posted, ${parcel(worker, "to", "sent[to]")} * ${CACHE_LINE_WORDS}, ${STATES_PER_LOOKUP_BATCH} - room[to]);
       sent[to] = (sent[to] + 1) % ${parcels};
-      room[to] = ${BATCH_STATES};
+      room[to] = ${STATES_PER_LOOKUP_BATCH};
       const p = ${parcel(worker, "to", "sent[to]")};
       next[to] = p * ${size};
       while (Atomics.load(posted, p * ${CACHE_LINE_WORDS}) !== 0) {
-        if (control[${ControlIndex.stop}] >= ${dropsFrom}) {
+        if (control[${SearchControlIndex.stop}] >= ${dropsFrom}) {
           next[to] = ${lost};
           return;
         }
@@ -104,7 +108,7 @@ export function mailSource(options: MailOptions): string {
     }
     function clear() {
       flush();
-      for (let to = 0; to < ${workers}; to++) if (to !== ${worker} && room[to] < ${BATCH_STATES}) deliver(to);
+      for (let to = 0; to < ${workers}; to++) if (to !== ${worker} && room[to] < ${STATES_PER_LOOKUP_BATCH}) deliver(to);
       seal();
     }`;
 }

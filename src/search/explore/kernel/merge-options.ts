@@ -2,14 +2,14 @@
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
-import { sitesOf, valueSite } from "../../../modelling/schema/moved-ids.ts";
-import { appliedRules } from "../dead/applied-rules.ts";
-import { compileReset } from "../dead/reset.ts";
+import { idSiteOfValue, idSitesOfSort } from "../../../modelling/schema/moved-ids.ts";
+import { compileDeadValueRules } from "../dead/applied-rules.ts";
+import { compileDeadValueReset } from "../dead/reset.ts";
 import type { DeadValues } from "../dead/rules.ts";
-import { stateMapOf } from "../dead/state-map.ts";
-import { Canonicalizer, type IdGroup, leavesIn, movedIdsOf } from "../reduce/symmetry.ts";
+import { stateBitLayoutOf } from "../dead/state-map.ts";
+import { Canonicalizer, type IdGroup, instanceStateLeaves, movedIdsOf } from "../reduce/symmetry.ts";
 
-export interface MergeOptions {
+export interface StateReductionOptions {
   /** Interchangeable ids, for symmetry reduction. */
   readonly groups: readonly IdGroup[];
   /** The rules for dead values, which are reset before ids are exchanged. */
@@ -20,29 +20,29 @@ export interface MergeOptions {
 export function deadValueResetter(
   instance: Instance,
   words: Int32Array,
-  { groups, dead }: MergeOptions,
+  { groups, dead }: StateReductionOptions,
 ): (() => void) | undefined {
   if (!dead?.rules.length) return undefined;
-  const map = stateMapOf(instance);
-  return compileReset(map, appliedRules(map, dead.rules, groups), words).reset;
+  const map = stateBitLayoutOf(instance);
+  return compileDeadValueReset(map, compileDeadValueRules(map, dead.rules, groups), words).reset;
 }
 
 /** The content of an option that is always reset names no id, so exchanges leave it is. */
 export function canonicalizerOf(
   instance: Instance,
   words: Int32Array,
-  { groups, dead }: MergeOptions,
+  { groups, dead }: StateReductionOptions,
 ): Canonicalizer {
-  const leaves = leavesIn(instance);
+  const leaves = instanceStateLeaves(instance);
   const rules = dead?.rules.filter(({ part }) => part.kind === "content") ?? [];
-  const applied = rules.length > 0 ? appliedRules(stateMapOf(instance), rules, groups) : [];
+  const applied = rules.length > 0 ? compileDeadValueRules(stateBitLayoutOf(instance), rules, groups) : [];
   const reset = applied.map(({ part }) => leaves[part.leaf]!);
   // A site is all leaves of a pattern, and rules may cover only some of them.
   const fixed = reset
     .filter(({ pattern }) => leaves.every((leaf) => leaf.pattern !== pattern || reset.includes(leaf)))
-    .map(valueSite);
+    .map(idSiteOfValue);
   const withoutFixed = (group: IdGroup): IdGroup => {
-    const sites = group.sites ?? sitesOf(leaves, movedIdsOf(instance, group).sort);
+    const sites = group.sites ?? idSitesOfSort(leaves, movedIdsOf(instance, group).sort);
     return { ...group, sites: sites.filter((site) => !fixed.includes(site)) };
   };
   return new Canonicalizer(instance, words, fixed.length > 0 ? groups.map(withoutFixed) : groups);
@@ -53,7 +53,7 @@ export function canonicalizeSource(
   unit: CodeUnit,
   instance: Instance,
   words: Int32Array,
-  merging: MergeOptions,
+  merging: StateReductionOptions,
 ): string {
   const { groups } = merging;
   const canonicalize = groups.length > 0 ? canonicalizerOf(instance, words, merging).canonicalize : undefined;

@@ -7,10 +7,10 @@
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { eachWordSource } from "../steps/word-source.ts";
-import { offHeap } from "../steps/words.ts";
+import { allocateOffHeapWords } from "../steps/words.ts";
 
 /** Indices of the words that the workers of a partition share with its main thread. */
-export const TrafficIndex = {
+export const PartitionTrafficIndex = {
   /** Pieces that were handed to workers, and how many of them the workers have processed. */
   given: 0,
   taken: 1,
@@ -34,7 +34,7 @@ export interface PartitionId {
 /**
  * What a worker needs for its router. On `port` it posts an {@link OutgoingStates}, or `null` when it has changed `traffic`.
  */
-export interface RouterTask {
+export interface PartitionRouterSetup {
   readonly partitionId: PartitionId;
   readonly traffic: Int32Array;
   /** @internal The declarations must compile without the types of Node. */
@@ -56,7 +56,7 @@ const IDLE_MILLISECONDS = 100;
 const CONGESTED_MILLISECONDS = 2;
 
 export class PartitionRouter {
-  readonly #task: RouterTask;
+  readonly #task: PartitionRouterSetup;
   readonly #words: number;
   /** Words of the states in a full piece. */
   readonly #size: number;
@@ -66,12 +66,12 @@ export class PartitionRouter {
   readonly #lanes: Int32Array;
   readonly #filled: Int32Array;
 
-  constructor(task: RouterTask, words: number) {
+  constructor(task: PartitionRouterSetup, words: number) {
     this.#task = task;
     this.#words = words;
     this.#size = Math.ceil(PIECE_WORDS / words) * words;
-    this.#lanes = offHeap(2 * task.partitionId.count * this.#size);
-    this.#filled = offHeap(2 * task.partitionId.count);
+    this.#lanes = allocateOffHeapWords(2 * task.partitionId.count * this.#size);
+    this.#filled = allocateOffHeapWords(2 * task.partitionId.count);
   }
 
   /**
@@ -102,7 +102,7 @@ export class PartitionRouter {
     piece[0] = lane % 2;
     piece.set(this.#lanes.subarray(lane * this.#size, lane * this.#size + this.#filled[lane]!), 1);
     this.#filled[lane] = 0;
-    Atomics.add(traffic, TrafficIndex.unsent, 1);
+    Atomics.add(traffic, PartitionTrafficIndex.unsent, 1);
     port.postMessage({ to: lane >> 1, piece } satisfies OutgoingStates, [piece.buffer]);
   };
 
@@ -117,32 +117,40 @@ export class PartitionRouter {
    */
   takeIn(accept: (piece: Int32Array) => void): boolean {
     const { port, traffic } = this.#task;
-    while (Atomics.load(traffic, TrafficIndex.taken) < Atomics.load(traffic, TrafficIndex.given)) {
+    while (
+      Atomics.load(traffic, PartitionTrafficIndex.taken) < Atomics.load(traffic, PartitionTrafficIndex.given)
+    ) {
       const arrived = receiveMessageOnPort(port);
       if (arrived === undefined) break;
       accept(arrived.message as Int32Array);
-      Atomics.add(traffic, TrafficIndex.taken, 1);
+      Atomics.add(traffic, PartitionTrafficIndex.taken, 1);
       port.postMessage(null);
     }
-    if (Atomics.load(traffic, TrafficIndex.unsent) <= MAX_UNSENT) return true;
-    Atomics.wait(traffic, TrafficIndex.wakeUps, traffic[TrafficIndex.wakeUps]!, CONGESTED_MILLISECONDS);
+    if (Atomics.load(traffic, PartitionTrafficIndex.unsent) <= MAX_UNSENT) return true;
+    Atomics.wait(
+      traffic,
+      PartitionTrafficIndex.wakeUps,
+      traffic[PartitionTrafficIndex.wakeUps]!,
+      CONGESTED_MILLISECONDS,
+    );
     return false;
   }
 
   /** Called when all workers are idle. Returns whether the next level may begin; if not, it first waits for a wake-up. */
   mayAdvance(): boolean {
     const { port, traffic } = this.#task;
-    const wakeUps = Atomics.load(traffic, TrafficIndex.wakeUps);
-    if (Atomics.load(traffic, TrafficIndex.mayAdvance) === 1) {
-      Atomics.store(traffic, TrafficIndex.idleAt, 0);
-      Atomics.store(traffic, TrafficIndex.mayAdvance, 0);
+    const wakeUps = Atomics.load(traffic, PartitionTrafficIndex.wakeUps);
+    if (Atomics.load(traffic, PartitionTrafficIndex.mayAdvance) === 1) {
+      Atomics.store(traffic, PartitionTrafficIndex.idleAt, 0);
+      Atomics.store(traffic, PartitionTrafficIndex.mayAdvance, 0);
       port.postMessage(null);
       return true;
     }
-    const taken = Atomics.load(traffic, TrafficIndex.taken);
-    if (Atomics.exchange(traffic, TrafficIndex.idleAt, taken + 1) !== taken + 1) port.postMessage(null);
-    if (Atomics.load(traffic, TrafficIndex.given) === taken)
-      Atomics.wait(traffic, TrafficIndex.wakeUps, wakeUps, IDLE_MILLISECONDS);
+    const taken = Atomics.load(traffic, PartitionTrafficIndex.taken);
+    if (Atomics.exchange(traffic, PartitionTrafficIndex.idleAt, taken + 1) !== taken + 1)
+      port.postMessage(null);
+    if (Atomics.load(traffic, PartitionTrafficIndex.given) === taken)
+      Atomics.wait(traffic, PartitionTrafficIndex.wakeUps, wakeUps, IDLE_MILLISECONDS);
     return false;
   }
 }

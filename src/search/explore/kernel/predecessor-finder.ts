@@ -3,10 +3,10 @@
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
-import { draftSource, everyWordSource } from "../steps/word-source.ts";
-import { offHeap } from "../steps/words.ts";
+import { everyWordSource, stateDraftSource } from "../steps/word-source.ts";
+import { allocateOffHeapWords } from "../steps/words.ts";
 import { KernelSource } from "./kernel-source.ts";
-import { canonicalizeSource, type MergeOptions } from "./merge-options.ts";
+import { canonicalizeSource, type StateReductionOptions } from "./merge-options.ts";
 import type { SearchMemory } from "./search-memory.ts";
 
 /** Marks the targets to which a stored state leads.  @returns whether there are any  @throws Unforeseen */
@@ -27,7 +27,7 @@ export class PredecessorFinder {
   #look: Look;
 
   /** Compiles the steps once for all queries. */
-  constructor(instance: Instance, memory: SearchMemory, merging: MergeOptions) {
+  constructor(instance: Instance, memory: SearchMemory, merging: StateReductionOptions) {
     this.#words = instance.words;
     this.#accessPatterns = instance.accessPatterns;
     this.#compile = () => compile(instance, memory, merging);
@@ -61,16 +61,16 @@ export class PredecessorFinder {
 
 const NONE: readonly number[] = [];
 
-function compile(instance: Instance, memory: SearchMemory, merging: MergeOptions): Look {
+function compile(instance: Instance, memory: SearchMemory, merging: StateReductionOptions): Look {
   const { words } = instance;
-  const after = offHeap(words);
+  const after = allocateOffHeapWords(words);
   const unit = new CodeUnit(after, undefined, instance.accessPatterns);
   const source = KernelSource.forSuccessors(unit, instance);
   const actions = source.actions(false);
-  const draft = draftSource(unit, instance);
+  const draft = stateDraftSource(unit, instance);
   return unit.evaluate(`(() => {
     const draft = ${draft};
-    const offHeap = ${unit.bind(offHeap, "offHeap")};
+    const offHeap = ${unit.bind(allocateOffHeapWords, "offHeap")};
     let targets, hits, isHit = false;
     ${source.folding(memory)}
     function emit() {

@@ -1,9 +1,9 @@
 /** Reads visited states from the arena, or from the file of a search on disk. */
 
 import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
-import { offHeap } from "../steps/words.ts";
-import { unfold } from "./folding.ts";
-import { BLOCK_STATES, type SearchMemory } from "./search-memory.ts";
+import { allocateOffHeapWords } from "../steps/words.ts";
+import { decompressState } from "./folding.ts";
+import { type SearchMemory, STATES_PER_BLOCK } from "./search-memory.ts";
 import { BlockCache } from "./state-file.ts";
 
 /** The state with an index begins in `words` at `locate(index * kept)`. */
@@ -17,14 +17,14 @@ export function storedStates(memory: SearchMemory, cache?: Int32Array): StoredSt
   if (known !== undefined) return known;
   const { arena, disk, kept } = memory;
   const states = disk
-    ? new BlockCache(disk, kept, cache ?? offHeap(BLOCK_STATES * kept))
+    ? new BlockCache(disk, kept, cache ?? allocateOffHeapWords(STATES_PER_BLOCK * kept))
     : { words: arena, locate: (position: number) => position };
   stored.set(memory, states);
   return states;
 }
 
 /** Generates the same access. An arena is read without a call. */
-export function storedSource(
+export function storedStateAccessSource(
   unit: CodeUnit,
   memory: SearchMemory,
   position: string,
@@ -46,7 +46,7 @@ export function readState(
   const file = memory.disk && storedStates(memory);
   const words = file?.words ?? memory.arena;
   const at = file?.locate(index * kept) ?? index * kept;
-  if (tuples.length > 0) unfold(tuples, [words[at]!, words[at + 1]!], state);
+  if (tuples.length > 0) decompressState(tuples, [words[at]!, words[at + 1]!], state);
   else for (let i = 0; i < kept; i++) state[i] = words[at + i]!;
   return state;
 }

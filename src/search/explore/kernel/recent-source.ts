@@ -7,8 +7,8 @@ import { eachWordSource, everyWordSource } from "../steps/word-source.ts";
 import { hashTagSource } from "./visited-table-source.ts";
 
 /** Successors in the cache. Four times as many tiny ones still fit into a core's own cache. */
-export const RECENT_CACHE_SIZE = 8192;
-const RECENT_TINY = 4 * RECENT_CACHE_SIZE;
+export const SUCCESSOR_CACHE_SIZE = 8192;
+const RECENT_TINY = 4 * SUCCESSOR_CACHE_SIZE;
 
 interface RecentSource {
   readonly declare: string;
@@ -17,12 +17,12 @@ interface RecentSource {
 }
 
 /** For whole states; `pass` also declares the `tag`. */
-export function recentWordsSource(words: readonly string[]): RecentSource {
+export function successorCacheSource(words: readonly string[]): RecentSource {
   const { length } = words;
   return {
-    declare: `const recentTags = new Int32Array(${RECENT_CACHE_SIZE}), recent = new Int32Array(${RECENT_CACHE_SIZE * length});`,
+    declare: `const recentTags = new Int32Array(${SUCCESSOR_CACHE_SIZE}), recent = new Int32Array(${SUCCESSOR_CACHE_SIZE * length});`,
     pass: `${hashTagSource(words)}
-      const slot = tag >>> ${32 - Math.log2(RECENT_CACHE_SIZE)}, place = slot * ${length};
+      const slot = tag >>> ${32 - Math.log2(SUCCESSOR_CACHE_SIZE)}, place = slot * ${length};
       if (recentTags[slot] === tag && ${everyWordSource(length, (i) => `recent[place + ${i}] === ${words[i]}`)}) return;
       recentTags[slot] = tag;
       ${eachWordSource(length, (i) => `recent[place + ${i}] = ${words[i]};`)}`,
@@ -30,7 +30,7 @@ export function recentWordsSource(words: readonly string[]): RecentSource {
 }
 
 /** For one or two words of 31 bits, so −1 marks an empty slot. Most successors end here, before their tag is computed. */
-export function recentTinySource(words: number): RecentSource {
+export function tinySuccessorCacheSource(words: number): RecentSource {
   return {
     declare: `const recent = new Int32Array(${2 * RECENT_TINY}).fill(-1);`,
     pass: `const low = w[0], high = ${words === 2 ? "w[1]" : "0"};

@@ -6,9 +6,9 @@
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
-import { fold, unfold } from "./folding.ts";
-import { BLOCK_STATES, ControlIndex, type SearchMemory } from "./search-memory.ts";
-import type { WordsInFile } from "./state-file.ts";
+import { compressState, decompressState } from "./folding.ts";
+import { SearchControlIndex, type SearchMemory, STATES_PER_BLOCK } from "./search-memory.ts";
+import type { FileBackedWordArray } from "./state-file.ts";
 
 /** The states of a finding. */
 interface StateOrStep {
@@ -17,7 +17,7 @@ interface StateOrStep {
 }
 
 /** Replaces what a snapshot holds with the representatives that this version chooses. */
-export class Representatives {
+export class SnapshotCanonicalizer {
   readonly #words: Int32Array;
   readonly #canonicalizer: Canonicalizer;
 
@@ -27,21 +27,25 @@ export class Representatives {
   }
 
   /** Rewrites the `states` of a memory whose table is still empty. @param makeRoom grows the dictionaries, or throws. */
-  replaceStates(memory: SearchMemory, states: Int32Array | WordsInFile, makeRoom: () => boolean): void {
+  replaceStates(
+    memory: SearchMemory,
+    states: Int32Array | FileBackedWordArray,
+    makeRoom: () => boolean,
+  ): void {
     const { control, fill, kept, tuples, stateMask } = memory;
     const words = this.#words;
     const old = words.slice();
-    for (let block = 0; block < control[ControlIndex.blocks]!; block++) {
-      const start = block * BLOCK_STATES * kept;
+    for (let block = 0; block < control[SearchControlIndex.blocks]!; block++) {
+      const start = block * STATES_PER_BLOCK * kept;
       const piece = states.slice(start, start + fill[block]! * kept);
       let isChanged = false;
       for (let at = 0; at < piece.length; at += kept) {
-        if (tuples.length > 0) unfold(tuples, [piece[at]!, piece[at + 1]!], old);
+        if (tuples.length > 0) decompressState(tuples, [piece[at]!, piece[at + 1]!], old);
         else old.set(piece.subarray(at, at + kept));
         words.set(old);
         this.#canonicalizer.canonicalize();
         if (words.every((word, i) => word === old[i])) continue;
-        piece.set(tuples.length > 0 ? fold(tuples, words, makeRoom)! : words, at);
+        piece.set(tuples.length > 0 ? compressState(tuples, words, makeRoom)! : words, at);
         isChanged = true;
       }
       if (!isChanged) continue;

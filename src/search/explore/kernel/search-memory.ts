@@ -13,22 +13,28 @@ import { reservableBytes } from "../../../base/address-space.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { InternedType } from "../../../modelling/schema/types/interned.ts";
 import { CACHE_LINE_WORDS, sharedWords } from "../steps/words.ts";
-import { activityWords } from "../steps/worker-activity.ts";
-import { reserveFolding } from "./folding.ts";
-import { countHeld, DiskControl, type DiskOptions, reserveDisk, type SpillFile } from "./spill-file.ts";
-import { areTuplesCrowded, bytesOfTuples, type TupleDictionary } from "./tuple-dictionary.ts";
+import { wordsPerActivityRecord } from "../steps/worker-activity.ts";
+import { reserveTreeCompression } from "./folding.ts";
+import {
+  countStatesHeldInMemory,
+  reserveSpillFile,
+  SpillControlIndex,
+  type SpillFile,
+  type SpillFileOptions,
+} from "./spill-file.ts";
+import { bytesOfTuples, isTupleDictionaryCrowded, type TupleDictionary } from "./tuple-dictionary.ts";
 
 /** States in a block, the unit in which workers take work and allocate room for new states. */
-export const BLOCK_STATES = 64;
+export const STATES_PER_BLOCK = 64;
 /** States that are looked up together. */
-export const BATCH_STATES = 256;
+export const STATES_PER_LOOKUP_BATCH = 256;
 /**
- * Parcels of {@link BATCH_STATES} states that can be in flight to one worker: enough for the time that a thread is kept
+ * Parcels of {@link STATES_PER_LOOKUP_BATCH} states that can be in flight to one worker: enough for the time that a thread is kept
  * waiting.
  */
 const PARCELS = 64;
 /** Slots past the end of a share of the table, so that probing never wraps around; no cluster gets that long below the load limit. */
-export const SLACK_SLOTS = 4096;
+export const TABLE_OVERFLOW_SLOTS = 4096;
 /** log2 of the initial slots of the whole table, and of the fewest slots of a share. */
 const FIRST_TABLE_BITS = 16;
 const MIN_SHARE_BITS = 12;
@@ -42,7 +48,7 @@ const SLOTS_PER_STATE = 1.5;
 /** States of up to this many words are not folded, since they are faster to look up whole. */
 const MAX_WHOLE = 8;
 /** An index + 1 must leave some bits of a word for the tag. */
-const MAX_STATES = 2 ** 30 - BLOCK_STATES;
+const MAX_STATES = 2 ** 30 - STATES_PER_BLOCK;
 /**
  * The fraction of memory in which a search on disk holds states. Dictionaries need most of it, since they never go to
  * disk.
@@ -57,7 +63,7 @@ const MAX_WHOLE_REDUCED = 12;
 export const MAX_DEPTH = 1 << 26;
 
 /** Indices of the control words. Those that are written all the time have cache lines of their own. */
-export const ControlIndex = {
+export const SearchControlIndex = {
   /** Bumped when a barrier ends; workers wait on it. */
   generation: 0,
   arrived: 1,
@@ -68,7 +74,7 @@ export const ControlIndex = {
   /** The first block after the current level. */
   levelEnd: 4,
   depth: 5,
-  /** log2 of the slots of a share of the table. A share has 1.5 times as many if {@link ControlIndex.tableHalf} is 1. */
+  /** log2 of the slots of a share of the table. A share has 1.5 times as many if {@link SearchControlIndex.tableHalf} is 1. */
   tableBits: 6,
   /** Set once a property is violated; the level is still finished, so that the least violation is found. */
   violated: 7,
@@ -116,7 +122,7 @@ export const StopReason = {
 } as const;
 
 /** The length of a state, and whether it is tiny, that is, fits into two words of 31 bits. */
-export type StateLayout = Pick<Instance, "words" | "isTiny">;
+export type PackedStateSize = Pick<Instance, "words" | "isTiny">;
 
 /** The layout of the visited table. */
 export interface SlotLayout {
@@ -137,7 +143,7 @@ export interface SearchMemory extends SlotLayout {
   readonly words: number;
   readonly workers: number;
   readonly control: Int32Array;
-  /** States, `kept` words each, in blocks of {@link BLOCK_STATES}. */
+  /** States, `kept` words each, in blocks of {@link STATES_PER_BLOCK}. */
   readonly arena: Int32Array;
   /** Set if the blocks are in a file instead; the arena then holds only the latest states. */
   readonly disk: SpillFile | undefined;
@@ -149,7 +155,7 @@ export interface SearchMemory extends SlotLayout {
   readonly origin: Int32Array;
   /** The visited table: one share of slots for each worker. See {@link SlotLayout}. */
   readonly table: Int32Array;
-  /** For each receiver and each sender, {@link parcelsPerPair} parcels of {@link BATCH_STATES} states. */
+  /** For each receiver and each sender, {@link stateBatchesPerWorkerPair} parcels of {@link STATES_PER_LOOKUP_BATCH} states. */
   readonly mail: Int32Array;
   /** How many states each parcel has to look up; 0 while its sender holds it. The counts are {@link CACHE_LINE_WORDS} words apart. */
   readonly posted: Int32Array;
@@ -168,24 +174,24 @@ export interface SearchMemory extends SlotLayout {
  * @throws RangeError if not even a small part of it is available.
  */
 export function reserveMemory(
-  { words, isTiny, resetsDead }: StateLayout & { readonly resetsDead?: boolean },
+  { words, isTiny, resetsDead }: PackedStateSize & { readonly resetsDead?: boolean },
   wantedBytes: number,
   workers: number,
-  onDisk?: DiskOptions & { readonly hasInterned: boolean },
+  onDisk?: SpillFileOptions & { readonly hasInterned: boolean },
 ): SearchMemory {
   const reservable = reservableBytes();
   const bytes = Math.min(wantedBytes, reservable);
   const areFolded = !isTiny && (words <= 2 || words > (resetsDead ? MAX_WHOLE_REDUCED : MAX_WHOLE));
   const kept = areFolded ? 2 : words;
   const slotWords = areFolded || onDisk ? 1 : 2;
-  const perState = bytesOfBlock(kept) / BLOCK_STATES + 8 * slotWords;
+  const perState = bytesOfBlock(kept) / STATES_PER_BLOCK + 8 * slotWords;
   const fitting = Math.floor(onDisk ? onDisk.maxBytes / (4 * kept) : bytes / perState);
-  const states = Math.min(MAX_STATES, Math.max(BLOCK_STATES * 64, fitting));
-  const blocks = Math.ceil(states / BLOCK_STATES);
+  const states = Math.min(MAX_STATES, Math.max(STATES_PER_BLOCK * 64, fitting));
+  const blocks = Math.ceil(states / STATES_PER_BLOCK);
   const heldBytes = bytes * HELD_PART[areFolded || onDisk?.hasInterned ? "besideDictionaries" : "alone"];
   const maxHeld = Math.min(states, MAX_HELD, heldBytes / (4 * kept + HELD_TABLE_BYTES));
-  const disk = onDisk && reserveDisk({ maxHeld, ...onDisk }, workers, BATCH_STATES);
-  const inArena = disk ? workers * disk.listRoom : blocks * BLOCK_STATES;
+  const disk = onDisk && reserveSpillFile({ maxHeld, ...onDisk }, workers, STATES_PER_LOOKUP_BATCH);
+  const inArena = disk ? workers * disk.listRoom : blocks * STATES_PER_BLOCK;
   const sharedBits = Math.ceil(Math.log2(workers));
   const firstBits = Math.max(MIN_SHARE_BITS, FIRST_TABLE_BITS - sharedBits);
   const slots = Math.min(states * SLOTS_PER_STATE, reservable / 4);
@@ -194,31 +200,31 @@ export function reserveMemory(
     MAX_TABLE_BITS - Math.log2(slotWords) - sharedBits,
     Math.max(firstBits, wantedBits),
   );
-  const parcels = workers * workers * parcelsPerPair(workers);
+  const parcels = workers * workers * stateBatchesPerWorkerPair(workers);
   const memory = {
     words,
     kept,
     slotWords,
     indexBits: indexBitsFor(inArena),
     workers,
-    control: sharedWords(ControlIndex.length),
-    arena: sharedWords(Math.min(inArena * kept, 2 ** 32 - BLOCK_STATES)),
+    control: sharedWords(SearchControlIndex.length),
+    arena: sharedWords(Math.min(inArena * kept, 2 ** 32 - STATES_PER_BLOCK)),
     disk,
-    tuples: areFolded ? reserveFolding(words, bytes) : [],
+    tuples: areFolded ? reserveTreeCompression(words, bytes) : [],
     fill: sharedWords(blocks),
     origin: sharedWords(blocks),
-    table: sharedWords((2 ** tableBits + SLACK_SLOTS) * slotWords * workers),
-    mail: sharedWords(parcels * parcelWords(kept)),
+    table: sharedWords((2 ** tableBits + TABLE_OVERFLOW_SLOTS) * slotWords * workers),
+    mail: sharedWords(parcels * wordsPerStateBatch(kept)),
     posted: sharedWords(parcels * CACHE_LINE_WORDS),
     levels: sharedWords(MAX_DEPTH + 2),
     stateMask: sharedWords(words),
     transitions: new Float64Array(new SharedArrayBuffer(4 * CACHE_LINE_WORDS * workers)),
-    activity: sharedWords(workers * activityWords(words)),
+    activity: sharedWords(workers * wordsPerActivityRecord(words)),
   };
-  memory.control[ControlIndex.tableBits] = firstBits;
-  memory.control[ControlIndex.awake] = workers;
+  memory.control[SearchControlIndex.tableBits] = firstBits;
+  memory.control[SearchControlIndex.awake] = workers;
   // The initial states are the successors of an empty level −1.
-  memory.control[ControlIndex.depth] = -1;
+  memory.control[SearchControlIndex.depth] = -1;
   return memory;
 }
 
@@ -261,35 +267,38 @@ function mapParts<From, To>(parts: object, convert: (part: From, name: string) =
  * was about to stop with a checkpoint must still learn that states are being lost, or that the model is at fault.
  */
 export function stopSearch({ control }: SearchMemory, reason: number): void {
-  const earlier = Atomics.compareExchange(control, ControlIndex.stop, StopReason.none, reason);
+  const earlier = Atomics.compareExchange(control, SearchControlIndex.stop, StopReason.none, reason);
   const isGrave = reason === StopReason.memory || reason === StopReason.fault;
   if (isGrave && earlier !== StopReason.none && earlier < StopReason.memory)
-    Atomics.compareExchange(control, ControlIndex.stop, earlier, reason);
+    Atomics.compareExchange(control, SearchControlIndex.stop, earlier, reason);
 }
 
 /** Allocates a block for this worker's new states; −1 without room. */
-export function takeBlock(
+export function allocateStateBlock(
   memory: SearchMemory,
   maxBytes: number,
   interned: readonly InternedType<unknown>[],
 ): number {
   const { control, fill, arena, kept } = memory;
   for (;;) {
-    const block = Atomics.load(control, ControlIndex.blocks);
-    const hasRoom = block < fill.length && (block + 1) * BLOCK_STATES * kept <= arena.length;
+    const block = Atomics.load(control, SearchControlIndex.blocks);
+    const hasRoom = block < fill.length && (block + 1) * STATES_PER_BLOCK * kept <= arena.length;
     if (!hasRoom || bytesUsed(memory, interned) + bytesOfBlock(kept) > maxBytes) return -1;
-    if (Atomics.compareExchange(control, ControlIndex.blocks, block, block + 1) === block) return block;
+    if (Atomics.compareExchange(control, SearchControlIndex.blocks, block, block + 1) === block) return block;
   }
 }
 
 /** A block's states, plus its words in `fill` and `origin`. */
 function bytesOfBlock(kept: number): number {
-  return BLOCK_STATES * kept * 4 + 8;
+  return STATES_PER_BLOCK * kept * 4 + 8;
 }
 
 /** The blocks of the current level; empty before the first level. */
-export function currentLevel({ control, levels }: SearchMemory): readonly [start: number, end: number] {
-  return [levels[Math.max(0, control[ControlIndex.depth]!)]!, control[ControlIndex.levelEnd]!];
+export function currentLevelBlockRange({
+  control,
+  levels,
+}: SearchMemory): readonly [start: number, end: number] {
+  return [levels[Math.max(0, control[SearchControlIndex.depth]!)]!, control[SearchControlIndex.levelEnd]!];
 }
 
 /** A level is wide if it has this many blocks for each block that it may leave partly empty. */
@@ -297,17 +306,17 @@ const WIDTH = 8;
 
 /** Whether the blocks that a level can leave partly empty, one for each pair of workers, are few among all its blocks. */
 export function isLevelWide(memory: SearchMemory): boolean {
-  const [start, end] = currentLevel(memory);
+  const [start, end] = currentLevelBlockRange(memory);
   return end - start > WIDTH * memory.workers ** 2;
 }
 
 /** Whether the current level has led to new states so far. */
 export function hasNextLevel({ control }: SearchMemory): boolean {
-  return control[ControlIndex.blocks]! > control[ControlIndex.levelEnd]!;
+  return control[SearchControlIndex.blocks]! > control[SearchControlIndex.levelEnd]!;
 }
 
 /** Parcels that can be in flight from one worker to another. */
-export function parcelsPerPair(workers: number): number {
+export function stateBatchesPerWorkerPair(workers: number): number {
   return Math.max(4, Math.floor(PARCELS / workers));
 }
 
@@ -317,50 +326,50 @@ export function transitionCountIndex(worker: number): number {
 }
 
 /** Words of a parcel: the tag and the stored words of each state. */
-export function parcelWords(kept: number): number {
-  return BATCH_STATES * (kept + 1);
+export function wordsPerStateBatch(kept: number): number {
+  return STATES_PER_LOOKUP_BATCH * (kept + 1);
 }
 
 /** Words of a worker's share of the table. */
-export function shareWords({ table, workers }: SearchMemory): number {
+export function wordsPerTableShare({ table, workers }: SearchMemory): number {
   return table.length / workers;
 }
 
 /** The number of states that are known to be distinct. */
 export function countStates({ control, disk }: SearchMemory): number {
-  return disk ? disk.control[DiskControl.stored]! : control[ControlIndex.states]!;
+  return disk ? disk.control[SpillControlIndex.stored]! : control[SearchControlIndex.states]!;
 }
 
 /** Bytes that states and table really occupy, with the dictionaries of `interned` values. */
 export function bytesUsed(memory: SearchMemory, interned: readonly InternedType<unknown>[] = []): number {
   const { control, disk, kept } = memory;
-  const held = disk ? Math.max(countHeld(disk), disk.control[DiskControl.peakHeld]!) : 0;
-  const states = control[ControlIndex.blocks]! * bytesOfBlock(disk ? 0 : kept) + 4 * kept * held;
+  const held = disk ? Math.max(countStatesHeldInMemory(disk), disk.control[SpillControlIndex.peakHeld]!) : 0;
+  const states = control[SearchControlIndex.blocks]! * bytesOfBlock(disk ? 0 : kept) + 4 * kept * held;
   const table = bytesOfTable(memory);
   const tuples = memory.tuples.reduce((sum, store) => sum + bytesOfTuples(store), 0);
   return interned.reduce((sum, { dictionary }) => sum + dictionary.bytes, states + tuples + table);
 }
 
-/** The size of a share of the table, as the values of {@link ControlIndex.tableBits} and {@link ControlIndex.tableHalf}. */
+/** The size of a share of the table, as the values of {@link SearchControlIndex.tableBits} and {@link SearchControlIndex.tableHalf}. */
 export type TableSize = readonly [bits: number, half: number];
 
 export function tableSizeOf({ control }: SearchMemory): TableSize {
-  return [control[ControlIndex.tableBits]!, control[ControlIndex.tableHalf]!];
+  return [control[SearchControlIndex.tableBits]!, control[SearchControlIndex.tableHalf]!];
 }
 
 /**
  * The size that the table grows to. With one-word slots it grows in smaller steps, since such searches are slow next to
  * growing.
  */
-export function nextSize(memory: SearchMemory): TableSize {
+export function nextVisitedTableSize(memory: SearchMemory): TableSize {
   const [bits, half] = tableSizeOf(memory);
   return memory.slotWords === 1 && half === 0 ? [bits, 1] : [bits + 1, 0];
 }
 
-export function setNextSize(memory: SearchMemory): void {
-  const [bits, half] = nextSize(memory);
-  memory.control[ControlIndex.tableBits] = bits;
-  memory.control[ControlIndex.tableHalf] = half;
+export function advanceVisitedTableSize(memory: SearchMemory): void {
+  const [bits, half] = nextVisitedTableSize(memory);
+  memory.control[SearchControlIndex.tableBits] = bits;
+  memory.control[SearchControlIndex.tableHalf] = half;
 }
 
 export function slotCountOf([bits, half]: TableSize): number {
@@ -373,26 +382,26 @@ function bytesOfTable(memory: SearchMemory, size = tableSizeOf(memory)): number 
 }
 
 /** Whether the table or a dictionary should grow before more states are added. */
-export function isCrowded(memory: SearchMemory): boolean {
-  return isTableCrowded(memory) || memory.tuples.some(areTuplesCrowded);
+export function isAnyHashTableCrowded(memory: SearchMemory): boolean {
+  return isTableCrowded(memory) || memory.tuples.some(isTupleDictionaryCrowded);
 }
 
 export function isTableCrowded(
   memory: SearchMemory,
-  states = memory.disk ? countHeld(memory.disk) : countStates(memory),
+  states = memory.disk ? countStatesHeldInMemory(memory.disk) : countStates(memory),
 ): boolean {
   const { workers, slotWords } = memory;
   return states > workers * slotCountOf(tableSizeOf(memory)) * LOAD_LIMITS[slotWords]!;
 }
 
 /** Whether shares of this size fit into the reserved table. */
-export function tableFits(memory: SearchMemory, size: TableSize): boolean {
-  return (slotCountOf(size) + SLACK_SLOTS) * memory.slotWords <= shareWords(memory);
+export function canReservationHoldTable(memory: SearchMemory, size: TableSize): boolean {
+  return (slotCountOf(size) + TABLE_OVERFLOW_SLOTS) * memory.slotWords <= wordsPerTableShare(memory);
 }
 
 /** Whether there is room for a larger table, in what is reserved and within `maxBytes`. */
-export function canGrow(memory: SearchMemory, maxBytes = Infinity): boolean {
-  const next = nextSize(memory);
+export function canGrowVisitedTable(memory: SearchMemory, maxBytes = Infinity): boolean {
+  const next = nextVisitedTableSize(memory);
   const more = bytesOfTable(memory, next) - bytesOfTable(memory);
-  return tableFits(memory, next) && bytesUsed(memory) + more <= maxBytes;
+  return canReservationHoldTable(memory, next) && bytesUsed(memory) + more <= maxBytes;
 }

@@ -9,7 +9,7 @@
 import { getSystemErrorMap } from "node:util";
 import { CACHE_LINE_WORDS, sharedWords } from "../steps/words.ts";
 
-export interface DiskOptions {
+export interface SpillFileOptions {
   /** The descriptor of a file that is open for reading and writing. The caller closes it when nobody needs the states any more. */
   readonly file: number;
   /** How long the file may get. */
@@ -18,7 +18,7 @@ export interface DiskOptions {
   readonly maxHeld?: number;
 }
 
-export interface SpillFile extends Pick<DiskOptions, "file" | "maxBytes"> {
+export interface SpillFile extends Pick<SpillFileOptions, "file" | "maxBytes"> {
   /** The length at which an owner's list counts as full, and its capacity, which is one batch more. */
   readonly listLimit: number;
   readonly listRoom: number;
@@ -26,7 +26,7 @@ export interface SpillFile extends Pick<DiskOptions, "file" | "maxBytes"> {
   readonly lists: Int32Array;
   /** A bit for each place in the arena, set where a spill has found that state in the file. */
   readonly duplicates: Int32Array;
-  /** See {@link DiskControl}. */
+  /** See {@link SpillControlIndex}. */
   readonly control: Int32Array;
 }
 
@@ -36,24 +36,24 @@ export const SpillListIndex = {
   pendingFrom: 1,
 } as const;
 
-export const DiskControl = {
+export const SpillControlIndex = {
   /** States in the file. */
   stored: 0,
   /** Blocks at the start of the file whose states the table has forgotten. */
   forgotten: 1,
   /** Set while the workers spill. */
   spilling: 2,
-  /** Why the file takes no more states: the system's `errno`, which is negative, or {@link AT_LIMIT}. */
+  /** Why the file takes no more states: the system's `errno`, which is negative, or {@link SPILL_FILE_AT_LIMIT}. */
   failure: 3,
   /** The most states that memory has held before it was emptied. Their pages stay resident. */
   peakHeld: 4,
   length: 5,
 } as const;
 
-export const AT_LIMIT = 1;
+export const SPILL_FILE_AT_LIMIT = 1;
 
-export function reserveDisk(
-  { file, maxBytes, maxHeld }: Required<DiskOptions>,
+export function reserveSpillFile(
+  { file, maxBytes, maxHeld }: Required<SpillFileOptions>,
   workers: number,
   batch: number,
 ): SpillFile {
@@ -66,26 +66,26 @@ export function reserveDisk(
     listRoom,
     lists: sharedWords(workers * CACHE_LINE_WORDS),
     duplicates: sharedWords(Math.ceil((workers * listRoom) / 32)),
-    control: sharedWords(DiskControl.length),
+    control: sharedWords(SpillControlIndex.length),
   };
 }
 
-export function countHeld({ lists }: SpillFile): number {
+export function countStatesHeldInMemory({ lists }: SpillFile): number {
   let held = 0;
   for (let at = SpillListIndex.held; at < lists.length; at += CACHE_LINE_WORDS) held += lists[at]!;
   return held;
 }
 
-export function hasFullList({ lists, listLimit }: SpillFile): boolean {
+export function hasFullSpillList({ lists, listLimit }: SpillFile): boolean {
   for (let at = SpillListIndex.held; at < lists.length; at += CACHE_LINE_WORDS)
     if (lists[at]! >= listLimit) return true;
   return false;
 }
 
 /** Why the file took no more states, if that happened. */
-export function whyFull({ control }: SpillFile): "limit" | { readonly error: string } | undefined {
-  const failure = control[DiskControl.failure]!;
+export function whySpillFileIsFull({ control }: SpillFile): "limit" | { readonly error: string } | undefined {
+  const failure = control[SpillControlIndex.failure]!;
   if (failure === 0) return undefined;
-  if (failure === AT_LIMIT) return "limit";
+  if (failure === SPILL_FILE_AT_LIMIT) return "limit";
   return { error: getSystemErrorMap().get(failure)?.join(": ") ?? `error ${-failure}` };
 }

@@ -9,32 +9,32 @@
  */
 
 import { everyWordSource } from "../steps/word-source.ts";
-import { CACHE_LINE_WORDS, offHeap } from "../steps/words.ts";
-import { emptyTable } from "./index-states.ts";
+import { allocateOffHeapWords, CACHE_LINE_WORDS } from "../steps/words.ts";
+import { clearVisitedTable } from "./index-states.ts";
 import {
-  BLOCK_STATES,
-  ControlIndex,
   countStates,
+  SearchControlIndex,
   type SearchMemory,
+  STATES_PER_BLOCK,
   StopReason,
-  shareWords,
   stopSearch,
+  wordsPerTableShare,
 } from "./search-memory.ts";
 import {
-  AT_LIMIT,
-  countHeld,
-  DiskControl,
-  hasFullList,
+  countStatesHeldInMemory,
+  hasFullSpillList,
+  SPILL_FILE_AT_LIMIT,
+  SpillControlIndex,
   type SpillFile,
   SpillListIndex,
 } from "./spill-file.ts";
 import { readWords, writeWords } from "./state-file.ts";
 import {
+  hasFingerprintSource,
   hashTagSource,
-  hasMarkSource,
   homeSlotSource,
-  markSource,
-  ownerSource,
+  ownerWorkerSource,
+  slotFingerprintSource,
   stateOffsetSource,
   TABLE_SIZE_SOURCE,
 } from "./visited-table-source.ts";
@@ -46,7 +46,7 @@ const CHUNK = 256;
 type Mark = (chunk: Int32Array, from: number, to: number) => void;
 
 /** One worker's part in a spill. */
-export class Spill {
+export class DiskSpiller {
   readonly #memory: SearchMemory;
   readonly #disk: SpillFile;
   readonly #chunk: Int32Array;
@@ -55,42 +55,42 @@ export class Spill {
   constructor(memory: SearchMemory, disk: SpillFile) {
     this.#memory = memory;
     this.#disk = disk;
-    this.#chunk = offHeap(CHUNK * BLOCK_STATES * memory.kept);
+    this.#chunk = allocateOffHeapWords(CHUNK * STATES_PER_BLOCK * memory.kept);
     this.#mark = compileMark(memory, disk);
   }
 
   get pending(): number {
-    return this.#memory.control[ControlIndex.states]! - countStates(this.#memory);
+    return this.#memory.control[SearchControlIndex.states]! - countStates(this.#memory);
   }
 
   /** Whether a spill cannot wait for the end of the level: memory is full, or the search may have more than `maxStates`. */
   isDue(maxStates: number): boolean {
-    if (hasFullList(this.#disk)) return true;
+    if (hasFullSpillList(this.#disk)) return true;
     // Counting costs a pass over the forgotten blocks, so it waits until more states are pending than there are such
     // blocks.
-    const isWorthCounting = this.pending > this.#disk.control[DiskControl.forgotten]!;
-    return isWorthCounting && this.#memory.control[ControlIndex.states]! > maxStates;
+    const isWorthCounting = this.pending > this.#disk.control[SpillControlIndex.forgotten]!;
+    return isWorthCounting && this.#memory.control[SearchControlIndex.states]! > maxStates;
   }
 
   get isUnderWay(): boolean {
-    return this.#disk.control[DiskControl.spilling] === 1;
+    return this.#disk.control[SpillControlIndex.spilling] === 1;
   }
 
   set isUnderWay(is: boolean) {
-    this.#disk.control[DiskControl.spilling] = is ? 1 : 0;
+    this.#disk.control[SpillControlIndex.spilling] = is ? 1 : 0;
   }
 
   /** The first step, for this worker's part of the file. Once `isGivenUp`, the second must not follow. */
   markDuplicates(worker: number, isGivenUp: () => boolean): void {
     const { control, kept } = this.#memory;
-    const forgotten = this.#disk.control[DiskControl.forgotten]!;
-    const stride = control[ControlIndex.awake]! * CHUNK;
+    const forgotten = this.#disk.control[SpillControlIndex.forgotten]!;
+    const stride = control[SearchControlIndex.awake]! * CHUNK;
     for (let from = worker * CHUNK; from < forgotten && !isGivenUp(); from += stride) {
       const to = Math.min(forgotten, from + CHUNK);
       readWords(
         this.#disk,
-        this.#chunk.subarray(0, (to - from) * BLOCK_STATES * kept),
-        from * BLOCK_STATES * kept,
+        this.#chunk.subarray(0, (to - from) * STATES_PER_BLOCK * kept),
+        from * STATES_PER_BLOCK * kept,
       );
       this.#mark(this.#chunk, from, to);
     }
@@ -104,8 +104,8 @@ export class Spill {
       stopSearch(memory, StopReason.memory);
       return;
     }
-    memory.control[ControlIndex.states] = countStates(memory);
-    if (hasFullList(this.#disk)) this.#forgetAll();
+    memory.control[SearchControlIndex.states] = countStates(memory);
+    if (hasFullSpillList(this.#disk)) this.#forgetAll();
   }
 
   /** @returns whether the file had room */
@@ -118,7 +118,7 @@ export class Spill {
     const end = owner * listRoom + list[SpillListIndex.held]!;
     for (let place = owner * listRoom + list[SpillListIndex.pendingFrom]!; place < end; ) {
       let count = 0;
-      for (; place < end && count < CHUNK * BLOCK_STATES; place++) {
+      for (; place < end && count < CHUNK * STATES_PER_BLOCK; place++) {
         if ((duplicates[place >>> 5]! & (1 << place)) !== 0) continue;
         for (let i = 0; i < kept; i++) chunk[count * kept + i] = arena[place * kept + i]!;
         count++;
@@ -133,10 +133,10 @@ export class Spill {
   #append(count: number, owner: number): boolean {
     const { control, fill, origin, kept } = this.#memory;
     const disk = this.#disk;
-    const start = control[ControlIndex.blocks]!;
-    const end = start + Math.ceil(count / BLOCK_STATES);
-    const size = BLOCK_STATES * kept;
-    if (4 * end * size > disk.maxBytes) return this.#fail(AT_LIMIT);
+    const start = control[SearchControlIndex.blocks]!;
+    const end = start + Math.ceil(count / STATES_PER_BLOCK);
+    const size = STATES_PER_BLOCK * kept;
+    if (4 * end * size > disk.maxBytes) return this.#fail(SPILL_FILE_AT_LIMIT);
     if (end > fill.length) return false;
     try {
       writeWords(disk, this.#chunk.subarray(0, (end - start) * size), start * size);
@@ -146,25 +146,28 @@ export class Spill {
       return this.#fail(errno);
     }
     for (let block = start; block < end; block++)
-      fill[block] = Math.min(BLOCK_STATES, count - (block - start) * BLOCK_STATES);
+      fill[block] = Math.min(STATES_PER_BLOCK, count - (block - start) * STATES_PER_BLOCK);
     origin.fill(owner + 1, start, end);
-    control[ControlIndex.blocks] = end;
-    disk.control[DiskControl.stored]! += count;
+    control[SearchControlIndex.blocks] = end;
+    disk.control[SpillControlIndex.stored]! += count;
     return true;
   }
 
   #fail(failure: number): false {
-    this.#disk.control[DiskControl.failure] = failure;
+    this.#disk.control[SpillControlIndex.failure] = failure;
     return false;
   }
 
   #forgetAll(): void {
     const { control, lists, duplicates } = this.#disk;
-    control[DiskControl.peakHeld] = Math.max(control[DiskControl.peakHeld]!, countHeld(this.#disk));
-    control[DiskControl.forgotten] = this.#memory.control[ControlIndex.blocks]!;
+    control[SpillControlIndex.peakHeld] = Math.max(
+      control[SpillControlIndex.peakHeld]!,
+      countStatesHeldInMemory(this.#disk),
+    );
+    control[SpillControlIndex.forgotten] = this.#memory.control[SearchControlIndex.blocks]!;
     lists.fill(0);
     duplicates.fill(0);
-    emptyTable(this.#memory);
+    clearVisitedTable(this.#memory);
   }
 }
 
@@ -174,22 +177,22 @@ function compileMark(memory: SearchMemory, disk: SpillFile): Mark {
   const words = Array.from({ length: kept }, (_, i) => `chunk[start + i * ${kept} + ${i}]`);
   const text = `"use strict";
     const { arena, table, fill, control } = memory, { duplicates } = disk;
-    const marks = new Int32Array(${BLOCK_STATES}), homes = new Int32Array(${BLOCK_STATES});
+    const marks = new Int32Array(${STATES_PER_BLOCK}), homes = new Int32Array(${STATES_PER_BLOCK});
     let sink = 0;
     return function markHeld(chunk, from, to) {
       ${TABLE_SIZE_SOURCE}
-      for (let block = from, start = 0; block < to; block++, start += ${BLOCK_STATES * kept}) {
+      for (let block = from, start = 0; block < to; block++, start += ${STATES_PER_BLOCK * kept}) {
         const count = fill[block];
         for (let i = 0; i < count; i++) {
           ${hashTagSource(words)}
-          marks[i] = ${markSource(memory, "tag")};
-          homes[i] = ${ownerSource("tag", workers)} * ${shareWords(memory)} + ${homeSlotSource(memory, "tag")};
+          marks[i] = ${slotFingerprintSource(memory, "tag")};
+          homes[i] = ${ownerWorkerSource("tag", workers)} * ${wordsPerTableShare(memory)} + ${homeSlotSource(memory, "tag")};
         }
         for (let i = 0; i < count; i++) sink ^= table[homes[i]];
         for (let i = 0; i < count; i++) {
           const mark = marks[i];
           for (let at = homes[i], entry; (entry = table[at]) !== 0; at += ${slotWords}) {
-            if (!(${hasMarkSource(memory, "entry", "mark")})) continue;
+            if (!(${hasFingerprintSource(memory, "entry", "mark")})) continue;
             const state = ${stateOffsetSource(memory, "entry")};
             if (!(${everyWordSource(kept, (i) => `arena[state + ${i}] === ${words[i]}`)})) continue;
             const place = state / ${kept};

@@ -1,7 +1,7 @@
 /** Reads and writes the file of a search on disk. A block never changes once it is written, so every thread may cache it. */
 
 import { readSync, writeSync } from "node:fs";
-import { BLOCK_STATES } from "./search-memory.ts";
+import { STATES_PER_BLOCK } from "./search-memory.ts";
 import type { SpillFile } from "./spill-file.ts";
 
 /** Fills `words` from the word at `position` on.  @throws Error */
@@ -32,7 +32,7 @@ export class BlockCache {
     this.words = words;
     this.#disk = disk;
     this.#kept = kept;
-    this.#blocks = new Int32Array(Math.floor(words.length / (BLOCK_STATES * kept))).fill(-1);
+    this.#blocks = new Int32Array(Math.floor(words.length / (STATES_PER_BLOCK * kept))).fill(-1);
   }
 
   /**
@@ -40,7 +40,7 @@ export class BlockCache {
    * call.
    */
   locate(position: number): number {
-    const size = BLOCK_STATES * this.#kept;
+    const size = STATES_PER_BLOCK * this.#kept;
     const block = Math.floor(position / size);
     const place = block % this.#blocks.length;
     if (this.#blocks[place] !== block) {
@@ -52,7 +52,7 @@ export class BlockCache {
 }
 
 /** Presents the first words of the file like an array, so that a checkpoint can read and write them piece by piece. */
-export class WordsInFile {
+export class FileBackedWordArray {
   readonly BYTES_PER_ELEMENT = 4;
   readonly length: number;
   readonly byteLength: number;

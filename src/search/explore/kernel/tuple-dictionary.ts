@@ -38,7 +38,7 @@ const FULL = 0.75;
 const MAX_WORKERS = 1024;
 
 /** Reserves room for as many tuples as `bytes` can hold. */
-export function reserveTuples(width: number, bytes: number): TupleDictionary {
+export function reserveTupleDictionary(width: number, bytes: number): TupleDictionary {
   const wanted = Math.ceil(Math.log2(bytes / (4 * width + 4 / CROWDED) / CROWDED));
   const slots = 2 ** Math.min(MAX_BITS, Math.max(FIRST_BITS, wanted));
   const counts = sharedWords(Count.length);
@@ -59,10 +59,10 @@ export function hashSource(words: readonly string[]): string {
 
 /** Generates the home slot of a tuple. `counts` names the dictionary's {@link TupleDictionary.counts}. */
 export function tupleSlotSource(words: readonly string[], counts: string): string {
-  return `${hashSource(words)} & ${maskSource(counts)}`;
+  return `${hashSource(words)} & ${tupleSlotMaskSource(counts)}`;
 }
 
-export function maskSource(counts: string): string {
+export function tupleSlotMaskSource(counts: string): string {
   return `((1 << ${counts}[${Count.bits}]) - 1)`;
 }
 
@@ -123,7 +123,7 @@ export function wordsOfTuples({ entries, width }: TupleDictionary, count: number
 }
 
 /** Indexes `count` tuples that the caller has written to {@link wordsOfTuples}.  @returns whether there was room */
-export function refillTuples(store: TupleDictionary, count: number, bytes: number): boolean {
+export function reindexTuples(store: TupleDictionary, count: number, bytes: number): boolean {
   store.counts[Count.tuples] = count;
   return growTupleSlots(store, bytes);
 }
@@ -134,7 +134,7 @@ function isFull(store: TupleDictionary): boolean {
 }
 
 /** Whether the slots should grow before more tuples are added. */
-export function areTuplesCrowded(store: TupleDictionary): boolean {
+export function isTupleDictionaryCrowded(store: TupleDictionary): boolean {
   return countTuples(store) > CROWDED * slotsOf(store) || isFull(store);
 }
 

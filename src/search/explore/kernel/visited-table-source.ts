@@ -4,9 +4,14 @@
  */
 
 import { everyWordSource } from "../steps/word-source.ts";
-import { ControlIndex, type SearchMemory, type SlotLayout, shareWords } from "./search-memory.ts";
+import {
+  SearchControlIndex,
+  type SearchMemory,
+  type SlotLayout,
+  wordsPerTableShare,
+} from "./search-memory.ts";
 
-/** The rounds of {@link tinyTagSource}: each XORs one half with a hash of the other. */
+/** The rounds of {@link tinyStateHashTagSource}: each XORs one half with a hash of the other. */
 const ROUNDS = [
   "h = Math.imul(y ^ 0x5bd1e995, 0x9e3779b1); x ^= (h ^ (h >>> 15)) & 0x7fffffff;",
   "h = Math.imul(x + 0x3c6ef372, 0x85ebca6b); y ^= (h ^ (h >>> 13)) & 0x7fffffff;",
@@ -19,14 +24,14 @@ const ROUNDS = [
  * mixes its two 31-bit words, so equal entries are equal states. Both words get a set bit, which tells them from an
  * empty slot.
  */
-export function tinyTagSource(words: number): string {
+export function tinyStateHashTagSource(words: number): string {
   return `
     let x = w[0], y = ${words === 2 ? "w[1]" : "0"}, h;
     ${ROUNDS.join(" ")}
     const tag = (y << 1) | 1, rest = x | 0x80000000;`;
 }
 
-/** Generates the inverse of {@link tinyTagSource}. */
+/** Generates the inverse of {@link tinyStateHashTagSource}. */
 function unmixTiny(tag: string, rest: string): string {
   return `
     let x = ${rest} & 0x7fffffff, y = ${tag} >>> 1, h;
@@ -61,7 +66,7 @@ export function homeSlotSource(
 }
 
 /** Declares `shift` and `factor` for the current size of the table. */
-export const TABLE_SIZE_SOURCE = `const shift = 32 - control[${ControlIndex.tableBits}], factor = 2 + control[${ControlIndex.tableHalf}];`;
+export const TABLE_SIZE_SOURCE = `const shift = 32 - control[${SearchControlIndex.tableBits}], factor = 2 + control[${SearchControlIndex.tableHalf}];`;
 
 /** Generates code that recovers `tag` from the first word of a slot. */
 export function slotTagSource(layout: SlotLayout, entry: string): string {
@@ -74,12 +79,16 @@ export function slotTagSource(layout: SlotLayout, entry: string): string {
  * Generates a tag's *mark*, the part that the first word of a slot stores: all of it, or the bits that fit above the
  * index.
  */
-export function markSource({ slotWords, indexBits }: SlotLayout, tag: string): string {
+export function slotFingerprintSource({ slotWords, indexBits }: SlotLayout, tag: string): string {
   return slotWords === 2 ? tag : `((${tag} >>> 3) << ${indexBits})`;
 }
 
 /** Generates a test whether the first word of a slot has this mark. */
-export function hasMarkSource({ slotWords, indexBits }: SlotLayout, entry: string, mark: string): string {
+export function hasFingerprintSource(
+  { slotWords, indexBits }: SlotLayout,
+  entry: string,
+  mark: string,
+): string {
   return slotWords === 2 ? `${entry} === ${mark}` : `((${entry} ^ ${mark}) >>> ${indexBits}) === 0`;
 }
 
@@ -96,12 +105,12 @@ export function writeSlotSource({ slotWords }: SlotLayout): string {
 }
 
 /** Whether a slot holds the whole state. */
-export function isTiny({ slotWords, kept }: SlotLayout): boolean {
+export function isStateStoredInSlot({ slotWords, kept }: SlotLayout): boolean {
   return slotWords === 2 && kept <= 2;
 }
 
 /** Generates the worker that owns a tag. It does not use the top bits, which select the slot within the share. */
-export function ownerSource(tag: string, workers: number): string {
+export function ownerWorkerSource(tag: string, workers: number): string {
   return workers === 1 ? "0" : `(${tag} >>> 1) % ${workers}`;
 }
 
@@ -112,25 +121,25 @@ const FURTHER = 8;
  * Words of a mail entry: the tag, whose lowest bit says whether properties must be evaluated, then the stored words of
  * the state, or the `rest` of a tiny one.
  */
-export function entryWords(layout: SlotLayout): number {
-  return isTiny(layout) ? 2 : layout.kept + 1;
+export function wordsPerSentState(layout: SlotLayout): number {
+  return isStateStoredInSlot(layout) ? 2 : layout.kept + 1;
 }
 
 /**
  * Generates access to the stored words of the mail entry at `e`: statements to run first, and an expression for each
  * word.
  */
-export function entrySource(layout: SlotLayout): {
+export function sentStateWordsSource(layout: SlotLayout): {
   readonly prepare: string;
   readonly kept: readonly string[];
 } {
   const { kept } = layout;
-  if (isTiny(layout))
+  if (isStateStoredInSlot(layout))
     return { prepare: unmixTiny("mail[e]", "mail[e + 1]"), kept: ["x", "y"].slice(0, kept) };
   return { prepare: "", kept: Array.from({ length: kept }, (_, i) => `mail[e + ${i + 1}]`) };
 }
 
-export interface LookUpOptions {
+export interface VisitedLookUpOptions {
   readonly memory: SearchMemory;
   /** Look-ups end once the reason to stop is at least this `StopReason`. */
   readonly dropsFrom: number;
@@ -141,25 +150,25 @@ export interface LookUpOptions {
  * worker `sender`, in the share of the worker `owner`. It touches all their slots before it probes them, so that the
  * cache misses overlap.
  */
-export function lookUpSource({ memory, dropsFrom }: LookUpOptions): string {
+export function visitedLookUpSource({ memory, dropsFrom }: VisitedLookUpOptions): string {
   const { kept, slotWords } = memory;
-  const isInSlot = isTiny(memory);
-  const entry = entryWords(memory);
+  const isInSlot = isStateStoredInSlot(memory);
+  const entry = wordsPerSentState(memory);
   const home = (tag: string): string => `share + ${homeSlotSource(memory, tag)}`;
   const isKnown = isInSlot
     ? "other === mark && table[at + 1] === mail[e + 1]"
-    : `${hasMarkSource(memory, "other", "mark")} && isAt(${stateOffsetSource(memory, "other")}, e)`;
+    : `${hasFingerprintSource(memory, "other", "mark")} && isAt(${stateOffsetSource(memory, "other")}, e)`;
   const prefetch = isInSlot
     ? ""
     : `for (let e = from; e < end; e += ${entry}) {
         const at = ${home("mail[e]")}, other = table[at];
-        if (other !== 0 && ${hasMarkSource(memory, "other", markSource(memory, "(mail[e] | 1)"))}) touched ^= arena[${stateOffsetSource(memory, "other")}];
+        if (other !== 0 && ${hasFingerprintSource(memory, "other", slotFingerprintSource(memory, "(mail[e] | 1)"))}) touched ^= arena[${stateOffsetSource(memory, "other")}];
       }`;
   const enter = isInSlot ? "table[at] = mark; table[at + 1] = mail[e + 1];" : writeSlotSource(memory);
   return `function isAt(state, e) { return ${everyWordSource(kept, (i) => `arena[state + ${i}] === mail[e + ${i + 1}]`)}; }
   function lookUp(from, n, sender, owner) {
-    if (control[${ControlIndex.stop}] >= ${dropsFrom}) return;
-    const share = ${memory.workers === 1 ? 0 : `owner * ${shareWords(memory)}`}, end = from + n * ${entry};
+    if (control[${SearchControlIndex.stop}] >= ${dropsFrom}) return;
+    const share = ${memory.workers === 1 ? 0 : `owner * ${wordsPerTableShare(memory)}`}, end = from + n * ${entry};
     ${TABLE_SIZE_SOURCE}
     let touched = 0;
     for (let e = from; e < end; e += ${entry}) {
@@ -171,7 +180,7 @@ export function lookUpSource({ memory, dropsFrom }: LookUpOptions): string {
     let added = 0, news = 0;
     for (let e = from; e < end; e += ${entry}) {
       const tag = mail[e] | 1;
-      const mark = ${markSource(memory, "tag")};
+      const mark = ${slotFingerprintSource(memory, "tag")};
       for (let at = ${home("tag")}; ; at += ${slotWords}) {
         const other = table[at];
         if (other === 0) {
@@ -185,7 +194,7 @@ export function lookUpSource({ memory, dropsFrom }: LookUpOptions): string {
         if (${isKnown}) break;
       }
     }
-    if (added > 0) Atomics.add(control, ${ControlIndex.states}, added);
+    if (added > 0) Atomics.add(control, ${SearchControlIndex.states}, added);
     for (let i = 0; i < news; i++) reportState(fresh[i]);
   }`;
 }

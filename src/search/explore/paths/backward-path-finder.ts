@@ -1,10 +1,10 @@
 /** Walks back from visited states to initial states, level by level, for several states at once. */
 
 import { compareStates, type Instance } from "../../../modelling/model/instance.ts";
-import type { MergeOptions } from "../kernel/merge-options.ts";
+import type { StateReductionOptions } from "../kernel/merge-options.ts";
 import { PredecessorFinder } from "../kernel/predecessor-finder.ts";
 import { readState } from "../kernel/read-state.ts";
-import { BLOCK_STATES, type SearchMemory } from "../kernel/search-memory.ts";
+import { type SearchMemory, STATES_PER_BLOCK } from "../kernel/search-memory.ts";
 import type { Interruptible } from "./interruptible.ts";
 
 /** A visited state with its depth and its predecessor. Paths to several states share nodes. */
@@ -31,14 +31,14 @@ const AS_WELL = 2;
 export class BackwardPathFinder {
   readonly #instance: Instance;
   readonly #memory: SearchMemory;
-  readonly #merging: MergeOptions;
+  readonly #merging: StateReductionOptions;
   /** Nodes whose paths are not known yet. */
   readonly #open: Set<PathNode>;
   #finder: PredecessorFinder | undefined;
 
   constructor(
     instance: Instance,
-    { memory, groups, dead }: MergeOptions & { readonly memory: SearchMemory },
+    { memory, groups, dead }: StateReductionOptions & { readonly memory: SearchMemory },
     nodes: readonly PathNode[],
   ) {
     this.#instance = instance;
@@ -90,7 +90,7 @@ export class BackwardPathFinder {
     const least = new Map<number, Stored>();
     for (let block = levels[level]!; block < levels[level + 1]!; block++) {
       yield;
-      for (let index = block * BLOCK_STATES, end = index + fill[block]!; index < end; index++) {
+      for (let index = block * STATES_PER_BLOCK, end = index + fill[block]!; index < end; index++) {
         const ahead = this.#finder.from(index);
         if (ahead.length === 0) continue;
         const state = readState(this.#memory, index);

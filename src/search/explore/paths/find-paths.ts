@@ -12,9 +12,9 @@ import {
   type PlainStep,
   stepsOfTransition,
 } from "../../../modelling/model/plain.ts";
-import { canonicalizerOf, deadValueResetter, type MergeOptions } from "../kernel/merge-options.ts";
+import { canonicalizerOf, deadValueResetter, type StateReductionOptions } from "../kernel/merge-options.ts";
 import type { SearchMemory } from "../kernel/search-memory.ts";
-import { shortestExchanges } from "../reduce/shortest-exchanges.ts";
+import { shortestEquivalentSwaps } from "../reduce/shortest-exchanges.ts";
 import type { Canonicalizer } from "../reduce/symmetry.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { BackwardPathFinder, type PathNode } from "./backward-path-finder.ts";
@@ -39,7 +39,7 @@ export interface PathGoal {
 }
 
 /** What path reconstruction needs from a search. */
-interface Searched extends MergeOptions {
+interface Searched extends StateReductionOptions {
   readonly memory: SearchMemory;
 }
 
@@ -57,9 +57,9 @@ interface Visit {
  * the levels before the goal's. A path is the same for any number of workers, because it takes the least predecessor, then the
  * first step in the order of actions and choices.
  */
-export class Paths {
+export class ShortestPathBuilder {
   readonly #instance: Instance;
-  readonly #merging: MergeOptions;
+  readonly #merging: StateReductionOptions;
   readonly #nodes: ReadonlyMap<PathGoal, PathNode>;
   readonly #waysBack: BackwardPathFinder;
   readonly #visits = new Map<PathNode, Visit>();
@@ -123,7 +123,7 @@ export class Paths {
     const trail = this.#canonicalizer!.trail!.toReversed();
     const step = followStep(this.#instance, state, next, action);
     const visit = {
-      exchanges: shortestExchanges([...trail, ...exchanges], this.#merging.groups),
+      exchanges: shortestEquivalentSwaps([...trail, ...exchanges], this.#merging.groups),
       state: step.after,
       step,
     };

@@ -1,7 +1,7 @@
 /** Violations and witnesses as the search records them, and the order that chooses one of several. */
 
 import { compareStates, type Instance } from "../../../modelling/model/instance.ts";
-import { eventName } from "../../../modelling/model/property.ts";
+import { qualifiedEventName } from "../../../modelling/model/property.ts";
 
 /** A packed state or step that violates or witnesses a property. A step adds its action and the state it leads to. */
 export interface Finding {
@@ -25,13 +25,13 @@ export interface Findings {
 }
 
 /** The key that counts the terminal states on which an `atEnd` property was evaluated: an event with an empty name. */
-export const terminalCountKey = (property: string): string => eventName(property, "");
+export const terminalCountKey = (property: string): string => qualifiedEventName(property, "");
 
 /**
  * The key that counts a detail reported by steps: an event of no property. The empty detail marks steps that were not
  * counted.
  */
-export const detailCountKey = (what: string): string => eventName("", what);
+export const detailCountKey = (what: string): string => qualifiedEventName("", what);
 
 /** The key that is above 0 once a property has compared a log or an answer with a view. Unlike an event, it has no slash. */
 export const VIEW_COMPARED_KEY = "compared";

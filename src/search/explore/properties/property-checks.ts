@@ -9,18 +9,18 @@ import {
   type Always,
   type AtEnd,
   type EveryStep,
-  eventName,
-  isCostly,
+  isCostlyInvariant,
   isPassingAnswer,
   isWitness,
   type LivenessProperty,
   type Property,
+  qualifiedEventName,
   type Sometimes,
-  viewComparison,
+  viewComparedFlag,
 } from "../../../modelling/model/property.ts";
-import { PairMemo, StateMemo } from "../steps/memo.ts";
+import { StateMemo, StatePairMemo } from "../steps/memo.ts";
 import { type PackedView, packedViewsOf } from "../steps/packed-view.ts";
-import { type CallProperty, type PropertyCall, PropertyCalls } from "../steps/property-calls.ts";
+import { type PropertyCall, PropertyCallTracker, type PropertyInvoker } from "../steps/property-calls.ts";
 import type { WorkerActivity } from "../steps/worker-activity.ts";
 import {
   compareFindings,
@@ -61,7 +61,7 @@ export class PropertyChecks {
   /** The tallies of what steps tell, by the told text itself, since a newly joined string is slow to look up. */
   readonly #told = new Map<string, Tally>();
   readonly #masks: Masks;
-  readonly #propertyCalls: PropertyCalls;
+  readonly #propertyCalls: PropertyCallTracker;
 
   /**
    * Bits are added to the masks as soon as a property reads them.
@@ -75,7 +75,7 @@ export class PropertyChecks {
     isAbandoned?: () => boolean,
   ) {
     this.#masks = masks;
-    this.#propertyCalls = new PropertyCalls(activity, isAbandoned);
+    this.#propertyCalls = new PropertyCallTracker(activity, isAbandoned);
     if (instance.account !== undefined) this.#tally(detailCountKey(""));
     const compared = this.#tally(VIEW_COMPARED_KEY);
     const hasView = propertiesNamed(instance, names).some(([, { kind }]) => kind === "refines");
@@ -166,7 +166,7 @@ export class PropertyChecks {
     return tally;
   }
 
-  #add(instance: Instance, name: string, property: Property<unknown>, ask: CallProperty): void {
+  #add(instance: Instance, name: string, property: Property<unknown>, ask: PropertyInvoker): void {
     const violated = (finding: Omit<Finding, "property">): void =>
       keepLeastFinding(instance, this.#violations, { property: name, ...finding });
     const witnessed = (key: string, finding: Omit<Finding, "property">): void =>
@@ -178,7 +178,9 @@ export class PropertyChecks {
         const masks = property.isStable ? [stateMask] : [stateMask, ...visible];
         for (let part = 0; part < property.parts; part++) {
           const check = always(instance, property, part, masks, ask, violated);
-          this.#states.push(isCostly(property) ? this.#whileItMatters(instance, name, check) : check);
+          this.#states.push(
+            isCostlyInvariant(property) ? this.#whileItMatters(instance, name, check) : check,
+          );
         }
         break;
       }
@@ -199,9 +201,9 @@ export class PropertyChecks {
         const counters = new Map<string, EventCounter>();
         const counterOf = (event: string): EventCounter =>
           getOrCreate(counters, event, () => ({
-            tally: this.#tally(eventName(name, event)),
+            tally: this.#tally(qualifiedEventName(name, event)),
             firstDepth: Infinity,
-            witnessed: (finding) => witnessed(eventName(name, event), finding),
+            witnessed: (finding) => witnessed(qualifiedEventName(name, event), finding),
           }));
         const refinement = new RefinementCheck(instance, property, [edgeMask, ...visible], {
           ask,
@@ -237,11 +239,11 @@ export class PropertyChecks {
 }
 
 /** Sets `compared` to 1 when a call of a property compares a log or an answer with a view. */
-function notingComparisons(ask: CallProperty, compared: Tally): CallProperty {
+function notingComparisons(ask: PropertyInvoker, compared: Tally): PropertyInvoker {
   return (answer, before, after) => {
-    viewComparison.hasHappened = false;
+    viewComparedFlag.hasHappened = false;
     const given = ask(answer, before, after);
-    if (viewComparison.hasHappened) compared.times = 1;
+    if (viewComparedFlag.hasHappened) compared.times = 1;
     return given;
   };
 }
@@ -250,9 +252,9 @@ function notingComparisons(ask: CallProperty, compared: Tally): CallProperty {
 function withReadReports(
   instance: Instance,
   { kind }: Property<unknown>,
-  ask: CallProperty,
+  ask: PropertyInvoker,
   onRead: (view: PackedView) => void,
-): CallProperty {
+): PropertyInvoker {
   const views =
     kind === "step"
       ? [packedViewsOf(instance).one, packedViewsOf(instance).other]
@@ -272,7 +274,7 @@ function always(
   property: Always<unknown>,
   part: number,
   masks: readonly Int32Array[],
-  ask: CallProperty,
+  ask: PropertyInvoker,
   violated: OnFinding,
 ): StateCheck {
   const test = (draft: unknown, words: Int32Array): boolean =>
@@ -289,7 +291,7 @@ function always(
 function atEnd(
   instance: Instance,
   property: AtEnd<unknown>,
-  ask: CallProperty,
+  ask: PropertyInvoker,
   violated: OnFinding,
   asked: Tally,
 ): EdgeCheck {
@@ -318,7 +320,7 @@ function sometimes(
   instance: Instance,
   property: Sometimes<unknown>,
   masks: readonly Int32Array[],
-  ask: CallProperty,
+  ask: PropertyInvoker,
   witnessed: OnFinding,
 ): StateCheck {
   const test = (draft: unknown, words: Int32Array): boolean => ask(() => isWitness(property, draft), words);
@@ -342,7 +344,7 @@ function livenessPredicateCheck(
   instance: Instance,
   property: LivenessProperty<unknown>,
   masks: readonly Int32Array[],
-  ask: CallProperty,
+  ask: PropertyInvoker,
 ): StateCheck {
   const test = (draft: unknown, words: Int32Array): void =>
     ask(() => {
@@ -356,10 +358,10 @@ function livenessPredicateCheck(
 function step(
   instance: Instance,
   property: EveryStep<unknown>,
-  ask: CallProperty,
+  ask: PropertyInvoker,
   violated: OnFinding,
 ): EdgeCheck {
-  const memo = new PairMemo(instance, (before, after, beforeWords, afterWords) =>
+  const memo = new StatePairMemo(instance, (before, after, beforeWords, afterWords) =>
     ask(() => isPassingAnswer(property.test(before, after)), beforeWords, afterWords),
   );
   return {

@@ -4,11 +4,16 @@
  */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { type Refines, type Specification, STUTTER, viewIn } from "../../../modelling/model/property.ts";
-import { checkFirstView, checkViewStep } from "../../../modelling/model/violation.ts";
+import {
+  abstractViewAsJson,
+  type Refines,
+  type Specification,
+  STUTTER_EXPLANATION,
+} from "../../../modelling/model/property.ts";
+import { checkAbstractStep, checkInitialAbstractView } from "../../../modelling/model/violation.ts";
 import { Interner } from "../steps/interner.ts";
-import { MAX_BYTES, StateMemo } from "../steps/memo.ts";
-import type { CallProperty } from "../steps/property-calls.ts";
+import { MAX_MEMO_KEY_BYTES, StateMemo } from "../steps/memo.ts";
+import type { PropertyInvoker } from "../steps/property-calls.ts";
 import type { EventCounter, Finding, OnFinding } from "./finding.ts";
 import type { EdgeCheck } from "./property-check.ts";
 
@@ -19,7 +24,7 @@ type Verdict = readonly EventCounter[] | undefined;
 const STUTTERS: Verdict = [];
 
 interface Callbacks {
-  readonly ask: CallProperty;
+  readonly ask: PropertyInvoker;
   readonly violated: OnFinding;
   readonly counterOf: (event: string) => EventCounter;
 }
@@ -27,7 +32,7 @@ interface Callbacks {
 export class RefinementCheck implements EdgeCheck {
   readonly #views: StateMemo<unknown>;
   readonly #specification: Specification<unknown>;
-  readonly #ask: CallProperty;
+  readonly #ask: PropertyInvoker;
   readonly #violated: OnFinding;
   readonly #counterOf: Callbacks["counterOf"];
   /** For each action, the event that the specification declares as its outcome, if any. */
@@ -45,7 +50,11 @@ export class RefinementCheck implements EdgeCheck {
     { ask, violated, counterOf }: Callbacks,
   ) {
     const { specification } = property;
-    this.#views = new StateMemo(instance, (draft, words) => ask(() => viewIn(property, draft), words), masks);
+    this.#views = new StateMemo(
+      instance,
+      (draft, words) => ask(() => abstractViewAsJson(property, draft), words),
+      masks,
+    );
     this.#specification = specification;
     this.#outcomes = instance.transitions.map(({ name }) => specification.outcomes?.[name]);
     this.#ask = ask;
@@ -56,7 +65,7 @@ export class RefinementCheck implements EdgeCheck {
   initial(state: Int32Array, depth: number): void {
     if (depth > 0) return;
     const view = this.#views.answer(state);
-    const wrong = this.#ask(() => checkFirstView(this.#specification, view), state);
+    const wrong = this.#ask(() => checkInitialAbstractView(this.#specification, view), state);
     if (wrong !== undefined) this.#violated({ depth, state: state.slice(), step: undefined });
   }
 
@@ -109,14 +118,16 @@ export class RefinementCheck implements EdgeCheck {
     const [was, is] = [this.#views.answer(before), this.#views.answer(after)];
     const verdict = this.#ask(() => this.#explain(was, is), before, after);
     this.#verdicts[id] = verdict;
-    if (this.#pairs.bytes > MAX_BYTES) this.#forgetPairs();
+    if (this.#pairs.bytes > MAX_MEMO_KEY_BYTES) this.#forgetPairs();
     return verdict;
   }
 
   #explain(before: unknown, after: unknown): Verdict {
-    const explanation = checkViewStep(this.#specification, before, after);
+    const explanation = checkAbstractStep(this.#specification, before, after);
     if (!("events" in explanation)) return undefined;
-    return explanation.events === STUTTER.events ? STUTTERS : explanation.events.map(this.#counterOf);
+    return explanation.events === STUTTER_EXPLANATION.events
+      ? STUTTERS
+      : explanation.events.map(this.#counterOf);
   }
 
   /**

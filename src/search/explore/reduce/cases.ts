@@ -8,9 +8,9 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { bitsIntersect, bitsOf, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
+import { bitsIntersect, sparseWordMasks, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
 import { mixHash, type PermutedStates } from "./permuted-states.ts";
-import { leavesIn } from "./symmetry.ts";
+import { instanceStateLeaves } from "./symmetry.ts";
 
 /** Some fields of the state. */
 interface Fields {
@@ -26,7 +26,7 @@ const TABLE_BITS = 19;
 /** No node leads back to the one without fields, so its id is free to mean this. */
 const TESTED = 0;
 
-export class SymmetryCases {
+export class SymmetryTestCache {
   readonly #words: number;
   /** The bits of each field. */
   readonly #fields: readonly WordMasks[];
@@ -38,13 +38,13 @@ export class SymmetryCases {
 
   constructor(instance: Instance) {
     const masks = new Map<string, Int32Array>();
-    for (const { type, address, pattern } of leavesIn(instance))
+    for (const { type, address, pattern } of instanceStateLeaves(instance))
       type.mark(
         getOrCreate(masks, pattern, () => new Int32Array(instance.words)),
         address,
       );
     this.#words = instance.words;
-    this.#fields = [...masks.values()].map(bitsOf);
+    this.#fields = [...masks.values()].map(sparseWordMasks);
     this.#named(0n);
     this.#singles = this.#fields.map((_, i) => this.#named(1n << BigInt(i)));
   }
@@ -106,7 +106,7 @@ export class SymmetryCases {
         id: this.#byId.length,
         set,
         size: chosen.length,
-        bits: bitsOf(masks),
+        bits: sparseWordMasks(masks),
         unions: new Map(),
       };
       this.#byId.push(fields);

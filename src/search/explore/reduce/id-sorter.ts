@@ -1,14 +1,14 @@
 /** Sorts the interchangeable ids of a state by their keys, with generated code that reads keys and exchanges neighbours. */
 
 import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
-import { type BitMove, exchangeOf, type IdExchange } from "../../../modelling/schema/exchange.ts";
+import { type BitMove, type IdSwapPlan, planIdSwap } from "../../../modelling/schema/exchange.ts";
 import {
   type IdRelation,
-  idKeysOf,
-  type KeyBits,
-  type KeyDigest,
+  type IdSortKeyBits,
+  type IdSortKeyDigest,
+  idSortKeysOf,
 } from "../../../modelling/schema/id-keys.ts";
-import type { MovedIds } from "../../../modelling/schema/moved-ids.ts";
+import type { IdPermutationEffect } from "../../../modelling/schema/moved-ids.ts";
 
 /** Sorts the ids of one group in a state by their keys. */
 export class IdSorter {
@@ -23,12 +23,12 @@ export class IdSorter {
 
   /** Sorts `size` ids from `first` on, in `words`. */
   constructor(
-    ids: MovedIds,
+    ids: IdPermutationEffect,
     words: Int32Array,
     { first, size }: { readonly first: number; readonly size: number },
     number: number,
   ) {
-    const { pieces, relations, areExact } = idKeysOf(ids, words.length);
+    const { pieces, relations, areExact } = idSortKeysOf(ids, words.length);
     const unit = new CodeUnit(words);
     const layout = layOut(pieces[first]!);
     const width = Math.max(1, ...layout.map(({ word }) => word + 1)) + (relations.length > 0 ? 1 : 0);
@@ -43,7 +43,7 @@ export class IdSorter {
     );
     if (among.length > 0) read.push(relationsSource(unit, among, keyName, width));
     const exchanges = Array.from({ length: size - 1 }, (_, i) =>
-      exchangeSource(unit, exchangeOf(ids, first + i, first + i + 1), words.length),
+      exchangeSource(unit, planIdSwap(ids, first + i, first + i + 1), words.length),
     );
     const functions = unit.evaluate<(() => void)[]>(
       `[() => { ${read.join("\n")} }, ${exchanges.map((source) => `() => { ${source} }`).join(",\n")}]`,
@@ -99,7 +99,7 @@ export class IdSorter {
 }
 
 /** Assigns each piece of a key a position in words of 31 bits, so that keys compare as numbers. */
-function layOut(pieces: readonly (KeyBits | KeyDigest)[]): { word: number; shift: number }[] {
+function layOut(pieces: readonly (IdSortKeyBits | IdSortKeyDigest)[]): { word: number; shift: number }[] {
   let word = 0;
   let shift = 0;
   return pieces.map(({ width }) => {
@@ -112,7 +112,7 @@ function layOut(pieces: readonly (KeyBits | KeyDigest)[]): { word: number; shift
 
 function keySource(
   unit: CodeUnit,
-  key: readonly (KeyBits | KeyDigest)[],
+  key: readonly (IdSortKeyBits | IdSortKeyDigest)[],
   layout: readonly { word: number; shift: number }[],
   target: (word: number) => string,
 ): string {
@@ -155,14 +155,14 @@ function relationsSource(
   return [...colours, ...pairs, ...results].join("\n");
 }
 
-function digestSource(unit: CodeUnit, digest: KeyDigest): string {
+function digestSource(unit: CodeUnit, digest: IdSortKeyDigest): string {
   const name = unit.define(digest, "digest", (name) => {
     return `function ${name}() { let sum = 0; ${digest.source(unit)} return sum >>> 1; }`;
   });
   return `${name}()`;
 }
 
-function pieceSource(unit: CodeUnit, { at, bits, table }: KeyBits): string {
+function pieceSource(unit: CodeUnit, { at, bits, table }: IdSortKeyBits): string {
   const code = codeSource(`w[${at.word}]`, at.shift, bits);
   return table === undefined ? code : `${unit.bind(table, "orbit")}[${code}]`;
 }
@@ -171,7 +171,7 @@ function codeSource(word: string, shift: number, bits: number): string {
   return bits === 32 ? word : `((${word} >>> ${shift}) & ${2 ** bits - 1})`;
 }
 
-function exchangeSource(unit: CodeUnit, { moves, rewrites }: IdExchange, words: number): string {
+function exchangeSource(unit: CodeUnit, { moves, rewrites }: IdSwapPlan, words: number): string {
   const kept = new Int32Array(words).fill(-1);
   const masks = new Map<string, { move: BitMove; mask: number }>();
   const terms: string[][] = Array.from({ length: words }, () => []);

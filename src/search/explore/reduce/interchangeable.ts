@@ -10,14 +10,20 @@
  */
 
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
-import { isProgram } from "../../../modelling/model/generated-parts.ts";
+import { isAdoProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, packState, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { initialStates } from "../../../modelling/model/plain.ts";
 import { isLivenessProperty } from "../../../modelling/model/property.ts";
 import { BrokenRename } from "../../../modelling/schema/types/interned.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { sampleStates, successorsUnlessThrown } from "../steps/sample.ts";
-import { affordableGroups, allGroups, type IdGroup, idNamesOf, truncateIfUnsortable } from "./symmetry.ts";
+import {
+  affordableSymmetryGroups,
+  fullSymmetryGroups,
+  type IdGroup,
+  idNamesOf,
+  truncateUnsortableIdGroup,
+} from "./symmetry.ts";
 import { SymmetryTest } from "./symmetry-test.ts";
 
 /** How many states from random walks are tested before a search. */
@@ -45,9 +51,9 @@ export function findSymmetry(
   instance: Instance,
   properties: readonly string[] = instance.defaultProperties,
 ): readonly IdGroup[] {
-  requireRenamable(instance, properties, "symmetry");
-  const { groups, refused } = requireSymmetry(instance, () => findInterchangeable(instance, properties));
-  const usable = affordableGroups(groups.map((group) => truncateIfUnsortable(instance, group)));
+  requirePermutableIds(instance, properties, "symmetry");
+  const { groups, refused } = runRequiringSymmetry(instance, () => findInterchangeable(instance, properties));
+  const usable = affordableSymmetryGroups(groups.map((group) => truncateUnsortableIdGroup(instance, group)));
   if (usable.length > 0) return usable;
   const lack =
     instance.model.asymmetry ??
@@ -57,7 +63,11 @@ export function findSymmetry(
 }
 
 /** @throws NoSymmetry, which names the `reduction`, if the properties or the kind of model rule out exchanging ids */
-export function requireRenamable(instance: Instance, properties: readonly string[], reduction: string): void {
+export function requirePermutableIds(
+  instance: Instance,
+  properties: readonly string[],
+  reduction: string,
+): void {
   const refusal = `${instance.model.name}: --reduce ${reduction} is not possible`;
   const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isLivenessProperty(property));
   if (ofRuns !== undefined)
@@ -80,7 +90,7 @@ export function isInterchangeable(
 }
 
 /** Runs `find`.  @throws NoSymmetry if it meets a value whose ids the model fails to rename */
-export function requireSymmetry<T>({ model }: Instance, find: () => T): T {
+export function runRequiringSymmetry<T>({ model }: Instance, find: () => T): T {
   try {
     return find();
   } catch (error) {
@@ -102,10 +112,10 @@ function appendAdvice(reason: string | undefined, advice: string): string | unde
 function findInterchangeable(
   instance: Instance,
   properties: readonly string[],
-  groups = allGroups(instance),
+  groups = fullSymmetryGroups(instance),
 ): Interchangeable {
   // Its type check has decided this already.
-  if (isProgram(instance)) return { groups, refused: [] };
+  if (isAdoProgram(instance)) return { groups, refused: [] };
   const test = new SymmetryTest(instance, groups, properties);
   const reasons = new Array<string | undefined>(test.count);
   const first = initialStates(instance).map((state) => packState(instance, state));

@@ -13,7 +13,7 @@ export function allPermutationSwaps(groups: Groups, from = 0): readonly number[]
   let changes: number[] = [];
   // After each change of this group, the earlier groups run through all their permutations again.
   for (const { size, offset } of groupsWithOffsets(groups).slice(from))
-    changes = [...changes, ...plainChanges(size).flatMap((at) => [offset + at, ...changes])];
+    changes = [...changes, ...johnsonTrotterSwaps(size).flatMap((at) => [offset + at, ...changes])];
   return changes;
 }
 
@@ -46,7 +46,7 @@ const knownChanges: number[][] = [];
  * Positions at which to exchange neighbours so that `n` items run through all permutations (Steinhaus, Johnson,
  * Trotter).
  */
-export function plainChanges(n: number): readonly number[] {
+export function johnsonTrotterSwaps(n: number): readonly number[] {
   if (n <= 1) return [];
   const known = knownChanges[n];
   if (known !== undefined) return known;
@@ -54,7 +54,7 @@ export function plainChanges(n: number): readonly number[] {
   const up = Array.from({ length: n - 1 }, (_, at) => at);
   const down = up.toReversed();
   const changes = [...down];
-  for (const [i, at] of plainChanges(n - 1).entries())
+  for (const [i, at] of johnsonTrotterSwaps(n - 1).entries())
     changes.push(...(i % 2 === 0 ? [at + 1, ...up] : [at, ...down]));
   knownChanges[n] = changes;
   return changes;

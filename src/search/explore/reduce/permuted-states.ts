@@ -1,7 +1,7 @@
 /** The images of a state, or of the two states of a step, under the permutations of a tour. The first is the original. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { offHeap } from "../steps/words.ts";
+import { allocateOffHeapWords } from "../steps/words.ts";
 import type { SwapSequence } from "./permutations.ts";
 import { Canonicalizer, type IdGroup } from "./symmetry.ts";
 
@@ -16,7 +16,7 @@ export class PermutedStates {
   #tour: SwapSequence = [];
 
   constructor(instance: Instance, groups: readonly IdGroup[]) {
-    this.#words = offHeap(instance.words);
+    this.#words = allocateOffHeapWords(instance.words);
     this.exchanges = new Canonicalizer(instance, this.#words, groups).exchanges;
   }
 

@@ -5,24 +5,28 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { bitsOf, differInBits, maskOf } from "../../../modelling/schema/drafts/bits.ts";
-import { indexSite, type MovedIds, sitesOf } from "../../../modelling/schema/moved-ids.ts";
-import { sortsOf } from "../../../modelling/schema/renaming.ts";
+import { differInBits, sparseWordMasks, statePartBitMask } from "../../../modelling/schema/drafts/bits.ts";
+import {
+  type IdPermutationEffect,
+  idSiteOfIndex,
+  idSitesOfSort,
+} from "../../../modelling/schema/moved-ids.ts";
+import { symmetrySortsIn } from "../../../modelling/schema/renaming.ts";
 import { EnabledSteps, type Successor } from "../steps/enabled-steps.ts";
-import { firstStates, sampleStates, successorsUnlessThrown } from "../steps/sample.ts";
+import { packedInitialStatesOrNone, sampleStates, successorsUnlessThrown } from "../steps/sample.ts";
 import {
   findSymmetry,
   isInterchangeable,
   NoSymmetry,
-  requireRenamable,
-  requireSymmetry,
+  requirePermutableIds,
+  runRequiringSymmetry,
 } from "./interchangeable.ts";
 import {
-  affordableGroups,
+  affordableSymmetryGroups,
   Canonicalizer,
   type IdGroup,
   movedIdsOf,
-  truncateIfUnsortable,
+  truncateUnsortableIdGroup,
 } from "./symmetry.ts";
 
 /** All subsets of a sort's bundles of sites are tried, if it has at most so many. */
@@ -40,7 +44,7 @@ export function findRoles(
   instance: Instance,
   properties: readonly string[] = instance.defaultProperties,
 ): readonly IdGroup[] {
-  requireRenamable(instance, properties, "roles");
+  requirePermutableIds(instance, properties, "roles");
   let [groups, refusal]: [readonly IdGroup[], unknown] = [[], undefined];
   try {
     groups = findSymmetry(instance, properties);
@@ -53,12 +57,14 @@ export function findRoles(
       ),
     );
   }
-  for (const { name: sort, size } of instance.model.asymmetry === undefined ? sortsOf(instance.root) : []) {
-    const whole = truncateIfUnsortable(instance, { sort, first: 0, size });
+  for (const { name: sort, size } of instance.model.asymmetry === undefined
+    ? symmetrySortsIn(instance.root)
+    : []) {
+    const whole = truncateUnsortableIdGroup(instance, { sort, first: 0, size });
     if (groups.some((group) => group.sort === sort && group.size === whole.size)) continue;
-    const role = requireSymmetry(instance, () => roleOf(instance, properties, whole));
+    const role = runRequiringSymmetry(instance, () => roleOf(instance, properties, whole));
     if (role !== undefined)
-      groups = affordableGroups([...groups.filter((group) => group.sort !== sort), role]);
+      groups = affordableSymmetryGroups([...groups.filter((group) => group.sort !== sort), role]);
   }
   if (groups.length === 0) throw refusal;
   return groups;
@@ -66,9 +72,9 @@ export function findRoles(
 
 function roleOf(instance: Instance, properties: readonly string[], group: IdGroup): IdGroup | undefined {
   const ids = movedIdsOf(instance, group);
-  const all = sitesOf(ids.leaves, ids.sort);
+  const all = idSitesOfSort(ids.leaves, ids.sort);
   const steps = new EnabledSteps(instance);
-  const samples = sampleStates(steps, firstStates(instance), SAMPLES).map((state) => ({
+  const samples = sampleStates(steps, packedInitialStatesOrNone(instance), SAMPLES).map((state) => ({
     state,
     steps: steps.of(state),
   }));
@@ -82,7 +88,7 @@ function roleOf(instance: Instance, properties: readonly string[], group: IdGrou
   let tested = 0;
   for (const sites of subsets.sort((a, b) => b.length - a.length)) {
     if (!trial.passes(sites)) continue;
-    const role = truncateIfUnsortable(instance, { ...group, sites });
+    const role = truncateUnsortableIdGroup(instance, { ...group, sites });
     if (isInterchangeable(instance, properties, role)) return role;
     if (++tested === MAX_TESTED) break;
   }
@@ -96,12 +102,12 @@ interface Sample {
 }
 
 /** Bundles the fields that seem to belong to one role: whenever some action changes two of them, it does so in the same row. */
-function bundlesOf(ids: MovedIds, samples: readonly Sample[]): string[][] {
+function bundlesOf(ids: IdPermutationEffect, samples: readonly Sample[]): string[][] {
   const inRows = ids.leaves.flatMap((leaf) =>
     ids.indicesOf(leaf).map((i) => ({
-      site: indexSite(leaf, i),
+      site: idSiteOfIndex(leaf, i),
       id: leaf.indices[i]!.code,
-      bits: bitsOf(maskOf(leaf, samples[0]?.state.length ?? 0)),
+      bits: sparseWordMasks(statePartBitMask(leaf, samples[0]?.state.length ?? 0)),
     })),
   );
   const isTogether = new Map<string, { readonly sites: readonly string[]; is: boolean }>();
@@ -115,7 +121,7 @@ function bundlesOf(ids: MovedIds, samples: readonly Sample[]): string[][] {
             one.id === other.id;
         }
     }
-  let bundles = sitesOf(ids.leaves, ids.sort).map((site) => [site]);
+  let bundles = idSitesOfSort(ids.leaves, ids.sort).map((site) => [site]);
   for (const { sites } of [...isTogether.values()].filter(({ is }) => is)) {
     const isJoined = (bundle: readonly string[]): boolean => bundle.some((site) => sites.includes(site));
     bundles = [bundles.filter(isJoined).flat(), ...bundles.filter((bundle) => !isJoined(bundle))];

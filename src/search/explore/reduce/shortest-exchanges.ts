@@ -6,7 +6,7 @@ import type { IdGroup } from "./symmetry.ts";
  * The shortest sequence with the same effect as `exchanges`. Both refer to exchanges by their index in a
  * `Canonicalizer`.
  */
-export function shortestExchanges(
+export function shortestEquivalentSwaps(
   exchanges: readonly number[],
   groups: readonly IdGroup[],
 ): readonly number[] {

@@ -12,20 +12,20 @@
  */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import type { Address, BitPosition } from "../../../modelling/schema/drafts/layout.ts";
-import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
+import type { BitPosition, PackedAddress } from "../../../modelling/schema/drafts/layout.ts";
+import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
 import { fieldAddress, RecordPlace } from "../../../modelling/schema/types/record.ts";
-import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { NodeType, RangeType } from "../../../modelling/schema/types/values.ts";
-import { type Footprints, MoveRecorder } from "../steps/move-recorder.ts";
+import { type Footprints, MoveFootprintRecorder } from "../steps/move-recorder.ts";
 import { type BitRange, PartialEvaluator } from "../steps/partial-evaluator.ts";
-import { addMove, Dependence, hasMove, type MoveSet } from "./dependence.ts";
+import { addMove, hasMove, MoveDependenceRelation, type MoveSet } from "./dependence.ts";
 import { symmetricFootprints } from "./symmetric-footprints.ts";
 import { Canonicalizer, type IdGroup } from "./symmetry.ts";
 
 /** The input for computing stubborn sets: what was observed of a model's moves, and which bits must be preserved. */
-export interface Independence {
+export interface IndependenceObservations {
   readonly footprints: Footprints;
   /** Interchangeable ids: an observation of one holds for all of its group. */
   readonly groups: readonly IdGroup[];
@@ -36,7 +36,9 @@ export interface Independence {
 }
 
 /** The union of the observations of several workers. */
-export function uniteIndependence([first, ...rest]: readonly Independence[]): Independence | undefined {
+export function mergeIndependenceObservations([first, ...rest]: readonly IndependenceObservations[]):
+  | IndependenceObservations
+  | undefined {
   return (
     first &&
     rest.reduce(
@@ -76,7 +78,7 @@ export class StubbornSteps {
   isOutdated = false;
   /** The steps to take, as indices into those of {@link moves}. */
   readonly chosen: number[] = [];
-  readonly moves: MoveRecorder;
+  readonly moves: MoveFootprintRecorder;
   readonly #words: number;
   readonly #fields: readonly Field[];
   readonly #lowered: boolean[];
@@ -106,7 +108,7 @@ export class StubbornSteps {
   readonly #set: MoveSet;
   readonly #done: MoveSet;
 
-  constructor(instance: Instance, order: Partial<Independence> = {}) {
+  constructor(instance: Instance, order: Partial<IndependenceObservations> = {}) {
     const { words, root, address } = instance;
     const { groups = [] } = order;
     this.#groups = groups;
@@ -114,7 +116,7 @@ export class StubbornSteps {
     this.#image = new Int32Array(words);
     this.#exchanges = groups.length > 0 ? new Canonicalizer(instance, this.#image, groups).exchanges : [];
     this.#words = words;
-    this.moves = new MoveRecorder(instance, order.footprints);
+    this.moves = new MoveFootprintRecorder(instance, order.footprints);
     const { moves } = this.moves;
     this.#fields = this.#places.flatMap(fieldAt);
     this.#lowered = this.#fields.map((_, i) => order.lowered?.[i] ?? false);
@@ -130,7 +132,7 @@ export class StubbornSteps {
       return { field, from };
     });
     const footprints = symmetricFootprints(instance, groups, this.moves.footprints);
-    const dependence = new Dependence(this.moves, footprints, words);
+    const dependence = new MoveDependenceRelation(this.moves, footprints, words);
     this.growing = this.#growingSets(dependence);
     this.#conflicts = moves.map((_, move) => dependence.conflicts(move));
     this.#enablers = moves.map((_, move) => dependence.enablers(move));
@@ -142,7 +144,7 @@ export class StubbornSteps {
   }
 
   /** The observations so far. */
-  get order(): Independence {
+  get order(): IndependenceObservations {
     const { footprints } = this.moves;
     return { footprints, groups: this.#groups, lowered: this.#lowered, visible: this.#visible };
   }
@@ -339,7 +341,7 @@ export class StubbornSteps {
     return code;
   }
 
-  #growingSets(dependence: Dependence): Int32Array {
+  #growingSets(dependence: MoveDependenceRelation): Int32Array {
     const growing = new Int32Array(this.#words);
     const places = this.#places.filter(({ type }) => type instanceof SetPlace && !type.isBag);
     for (const type of new Set(places.map(({ type }) => type))) {
@@ -352,16 +354,18 @@ export class StubbornSteps {
 }
 
 interface PlaceAt {
-  readonly type: AnyType;
-  readonly address: Address;
+  readonly type: AnySchemaType;
+  readonly address: PackedAddress;
 }
 
 /** The leaf fields of a type, found by descending through records and arrays of places. */
-function placesIn(type: AnyType, address: Address): PlaceAt[] {
+function placesIn(type: AnySchemaType, address: PackedAddress): PlaceAt[] {
   if (type instanceof RecordPlace)
-    return type.fields.flatMap(([name, field]) => placesIn(field as AnyType, fieldAddress(address, name)));
-  if (type instanceof RowsPlace)
-    return (address as readonly Address[]).flatMap((row) => placesIn(type.row, row));
+    return type.fields.flatMap(([name, field]) =>
+      placesIn(field as AnySchemaType, fieldAddress(address, name)),
+    );
+  if (type instanceof NestedArrayPlace)
+    return (address as readonly PackedAddress[]).flatMap((row) => placesIn(type.row, row));
   return [{ type, address }];
 }
 

@@ -3,22 +3,22 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { addressOfPart, type Instance } from "../../../modelling/model/instance.ts";
 import {
+  abstractViewAsJson,
   isPassingAnswer,
   isWitness,
   type Property,
   type Refines,
-  viewIn,
 } from "../../../modelling/model/property.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { checkFirstView, checkViewStep } from "../../../modelling/model/violation.ts";
+import { checkAbstractStep, checkInitialAbstractView } from "../../../modelling/model/violation.ts";
 import { DictionaryFull } from "../../../modelling/schema/types/interned.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { StateMemo } from "../steps/memo.ts";
 import { PackedView, packedViewsOf } from "../steps/packed-view.ts";
-import { offHeap } from "../steps/words.ts";
+import { allocateOffHeapWords } from "../steps/words.ts";
 import type { PermutedStates } from "./permuted-states.ts";
 
-export interface SymmetrySubject {
+export interface SymmetryTestSubject {
   /** An action is tested on a state, and a property on a state or on the two states of a step. */
   readonly kind: "action" | "state" | "step";
   /** Includes the bits that its latest test has read in any image. */
@@ -35,7 +35,7 @@ export interface SymmetrySubject {
 }
 
 /** Proves the rules of dead values in images. A failure refutes the rule, and the next search tests the real values. */
-export interface ImageProof {
+export interface PermutedDeadValueProof {
   /** The bits on which it depends what is dead. */
   readonly guards: Int32Array;
   ofAction(action: number, state: Int32Array): void;
@@ -53,10 +53,13 @@ const VIEW_WORK = 400;
 const PROOF_WORK = 3;
 
 /** One subject for each transition. */
-export function actionSubjects(instance: Instance, proof?: ImageProof): SymmetrySubject[] {
-  const read = offHeap(instance.words);
-  const wrote = offHeap(instance.words);
-  const added = offHeap(instance.words);
+export function actionSymmetrySubjects(
+  instance: Instance,
+  proof?: PermutedDeadValueProof,
+): SymmetryTestSubject[] {
+  const read = allocateOffHeapWords(instance.words);
+  const wrote = allocateOffHeapWords(instance.words);
+  const added = allocateOffHeapWords(instance.words);
   const steps = new EnabledSteps(instance, { read, written: { wrote, added } });
   const noted = { steps, read, wrote, added, proof };
   return instance.transitions.map((_, action) => new ActionSubject(instance, action, noted));
@@ -68,10 +71,10 @@ interface NotedSteps {
   readonly read: Int32Array;
   readonly wrote: Int32Array;
   readonly added: Int32Array;
-  readonly proof: ImageProof | undefined;
+  readonly proof: PermutedDeadValueProof | undefined;
 }
 
-class ActionSubject implements SymmetrySubject {
+class ActionSubject implements SymmetryTestSubject {
   readonly kind = "action";
   readonly reads: Int32Array;
   readonly accesses: Int32Array;
@@ -160,7 +163,7 @@ function outcomeOf(test: () => Outcome): Outcome {
   }
 }
 
-export class PropertySubject implements SymmetrySubject {
+export class PropertySymmetrySubject implements SymmetryTestSubject {
   readonly kind: "state" | "step";
   readonly reads: Int32Array;
   readonly accesses: Int32Array;
@@ -172,13 +175,16 @@ export class PropertySubject implements SymmetrySubject {
   readonly #answer: () => Outcome;
   /** Whether a memo answers, which knows only what the property has read in all its calls. */
   readonly #isMemoized: boolean = false;
-  readonly #proof: ImageProof | undefined;
+  readonly #proof: PermutedDeadValueProof | undefined;
 
   /** @param isFirst whether to ask a refinement about first states, in place of steps */
   constructor(
     instance: Instance,
     [name, property]: Instance["properties"][number],
-    { isFirst = false, proof }: { readonly isFirst?: boolean; readonly proof?: ImageProof | undefined } = {},
+    {
+      isFirst = false,
+      proof,
+    }: { readonly isFirst?: boolean; readonly proof?: PermutedDeadValueProof | undefined } = {},
   ) {
     // The search does not ask these in every state, so they may read what is dead in the others.
     if (property.kind !== "atEnd" && property.kind !== "sometimes") this.#proof = proof;
@@ -266,7 +272,7 @@ export class PropertySubject implements SymmetrySubject {
     const viewOf = (draft: unknown) => {
       let view: unknown;
       const text = this.#ask(() => {
-        view = viewIn(property, draft);
+        view = abstractViewAsJson(property, draft);
         return JSON.stringify(view);
       }, VIEW_WORK);
       this.#proof?.ofProperty(shown);
@@ -278,7 +284,7 @@ export class PropertySubject implements SymmetrySubject {
       const [was, is] = [memo.answer(this.#before), memo.answer(this.#after)];
       if (was.text === THROWS || is.text === THROWS) return THROWS;
       const explain = (): Outcome => {
-        const explanation = checkViewStep(property.specification, was.view, is.view);
+        const explanation = checkAbstractStep(property.specification, was.view, is.view);
         return "events" in explanation && explanation.events.join();
       };
       const known = getOrCreate(verdicts, was.text, () => new Map<Outcome, Outcome>());
@@ -298,7 +304,9 @@ function holdsIn(property: Exclude<Property<unknown>, { kind: "step" }>, draft: 
     case "sometimes":
       return isWitness(property, draft);
     case "refines":
-      return checkFirstView(property.specification, viewIn(property, draft)) === undefined;
+      return (
+        checkInitialAbstractView(property.specification, abstractViewAsJson(property, draft)) === undefined
+      );
     default:
       return isPassingAnswer(property.test(draft));
   }

@@ -5,16 +5,20 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { maskOf } from "../../../modelling/schema/drafts/bits.ts";
-import type { Leaf } from "../../../modelling/schema/leaves.ts";
-import { type MovedIds, type Permutation, renamedCode } from "../../../modelling/schema/moved-ids.ts";
+import { statePartBitMask } from "../../../modelling/schema/drafts/bits.ts";
+import type { SchemaLeaf } from "../../../modelling/schema/leaves.ts";
+import {
+  type IdPermutationEffect,
+  type Permutation,
+  permutedValueCode,
+} from "../../../modelling/schema/moved-ids.ts";
 import { internedTypesIn } from "../../../modelling/schema/parts.ts";
-import { containsSort, renameIds, transposition } from "../../../modelling/schema/renaming.ts";
+import { containsSymmetrySort, renameIds, transposition } from "../../../modelling/schema/renaming.ts";
 import { SetPlace } from "../../../modelling/schema/types/set.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
-import { type Footprints, type MoveDescription, MoveRecorder } from "../steps/move-recorder.ts";
-import { firstStates, sampleStates } from "../steps/sample.ts";
-import { bitsIn } from "./dependence.ts";
+import { type Footprints, type MoveDescription, MoveFootprintRecorder } from "../steps/move-recorder.ts";
+import { packedInitialStatesOrNone, sampleStates } from "../steps/sample.ts";
+import { setBitPositions } from "./dependence.ts";
 import { PermutedStates } from "./permuted-states.ts";
 import { type IdGroup, movedIdsOf } from "./symmetry.ts";
 
@@ -43,7 +47,7 @@ export function symmetricFootprints(
   const size = 32 * instance.words;
   const closed = (prints: Int32Array): Int32Array => {
     const all = prints.slice();
-    const open = [...bitsIn(all)];
+    const open = [...setBitPositions(all)];
     for (let at = open.pop(); at !== undefined; at = open.pop())
       for (const { bits, moves } of exchanges)
         for (const move of moves[Math.floor(at / size)]!)
@@ -58,9 +62,9 @@ export function symmetricFootprints(
 }
 
 function exchangesOf(instance: Instance, groups: readonly IdGroup[]): Exchange[] {
-  const moves = new MoveRecorder(instance);
+  const moves = new MoveFootprintRecorder(instance);
   const images = new PermutedStates(instance, groups);
-  const states = sampleStates(new EnabledSteps(instance), firstStates(instance), SAMPLES);
+  const states = sampleStates(new EnabledSteps(instance), packedInitialStatesOrNone(instance), SAMPLES);
   const renamings = groups.flatMap((group) => {
     const ids = movedIdsOf(instance, group);
     const imageAt = (i: number): Permutation => transposition(ids.sort, group.first + i, group.first + i + 1);
@@ -90,7 +94,7 @@ function exchangesOf(instance: Instance, groups: readonly IdGroup[]): Exchange[]
 }
 
 /** The steps of a state; none where an action throws, which the search reports. */
-function stepsIn(moves: MoveRecorder, state: Int32Array): { move: number; after: Int32Array }[] {
+function stepsIn(moves: MoveFootprintRecorder, state: Int32Array): { move: number; after: Int32Array }[] {
   moves.before.set(state);
   try {
     moves.list();
@@ -107,7 +111,11 @@ function stepsIn(moves: MoveRecorder, state: Int32Array): { move: number; after:
 function candidatesFor(
   { transitions }: Instance,
   moves: readonly MoveDescription[],
-  { ids, image, isRole }: { readonly ids: MovedIds; readonly image: Permutation; readonly isRole: boolean },
+  {
+    ids,
+    image,
+    isRole,
+  }: { readonly ids: IdPermutationEffect; readonly image: Permutation; readonly isRole: boolean },
 ): ((move: number) => number)[][] {
   return transitions.map(({ parameters }, action) => {
     const first = moves.findIndex((move) => move.action === action);
@@ -120,7 +128,7 @@ function candidatesFor(
       const same = (value: unknown): unknown => value;
       const renamed = (value: unknown): unknown =>
         set ? (ids.valuesOf(set)?.rename(value, image) ?? value) : renameIds(type, value, ids.sort, image);
-      const ways = isRole && !set && containsSort(type, ids.sort) ? [renamed, same] : [renamed];
+      const ways = isRole && !set && containsSymmetrySort(type, ids.sort) ? [renamed, same] : [renamed];
       candidates = candidates.flatMap((earlier) =>
         ways.map(
           (way) => (move: number) =>
@@ -132,16 +140,16 @@ function candidatesFor(
   });
 }
 
-function bitTargets({ words }: Instance, ids: MovedIds, image: Permutation): Targets {
+function bitTargets({ words }: Instance, ids: IdPermutationEffect, image: Permutation): Targets {
   const targets = Array.from({ length: 32 * words }, (_, bit) => [bit]);
-  const bitsAt = (leaf: Leaf): number[] => [...bitsIn(maskOf(leaf, words))];
+  const bitsAt = (leaf: SchemaLeaf): number[] => [...setBitPositions(statePartBitMask(leaf, words))];
   for (const leaf of ids.leaves) {
     const [from, to] = [bitsAt(leaf), bitsAt(ids.targetOf(leaf, image))];
     // Only a set with a bit for each element is accessed in parts that ids tell apart.
     const values = leaf.type instanceof SetPlace && !leaf.type.sparse ? ids.valuesOf(leaf) : undefined;
     const isInterned = values !== undefined && internedTypesIn(values.type).length > 0;
     for (const [code, bit] of from.entries())
-      targets[bit] = isInterned ? to : [to[values ? renamedCode(values, code, image) : code]!];
+      targets[bit] = isInterned ? to : [to[values ? permutedValueCode(values, code, image) : code]!];
   }
   return targets;
 }

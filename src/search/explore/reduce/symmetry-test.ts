@@ -2,28 +2,28 @@
 
 import { firstDefined } from "../../../base/first-defined.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import type { SwapSequence } from "./permutations.ts";
 import { PermutedStates } from "./permuted-states.ts";
-import { actionSubjects, PropertySubject, type SymmetrySubject } from "./subjects.ts";
+import { actionSymmetrySubjects, PropertySymmetrySubject, type SymmetryTestSubject } from "./subjects.ts";
 import type { IdGroup } from "./symmetry.ts";
 
 export class SymmetryTest {
   readonly #images: PermutedStates;
   readonly #steps: EnabledSteps;
-  readonly #actions: readonly SymmetrySubject[];
-  readonly #properties: readonly SymmetrySubject[];
-  readonly #firstViews: readonly SymmetrySubject[];
+  readonly #actions: readonly SymmetryTestSubject[];
+  readonly #properties: readonly SymmetryTestSubject[];
+  readonly #firstViews: readonly SymmetryTestSubject[];
 
   constructor(instance: Instance, groups: readonly IdGroup[], properties: readonly string[]) {
     const named = propertiesNamed(instance, properties);
     this.#images = new PermutedStates(instance, groups);
     this.#steps = new EnabledSteps(instance);
-    this.#actions = actionSubjects(instance);
-    this.#properties = named.map((one) => new PropertySubject(instance, one));
+    this.#actions = actionSymmetrySubjects(instance);
+    this.#properties = named.map((one) => new PropertySymmetrySubject(instance, one));
     this.#firstViews = named.flatMap((one) =>
-      one[1].kind === "refines" ? new PropertySubject(instance, one, { isFirst: true }) : [],
+      one[1].kind === "refines" ? new PropertySymmetrySubject(instance, one, { isFirst: true }) : [],
     );
   }
 
@@ -74,13 +74,13 @@ export class SymmetryTest {
   }
 
   #difference(
-    subjects: readonly SymmetrySubject[],
+    subjects: readonly SymmetryTestSubject[],
     tour: SwapSequence,
     before: Int32Array,
     after?: Int32Array,
   ) {
     if (subjects.length === 0) return undefined;
     const images = this.#images.make(tour, before, after);
-    return runMuted(() => firstDefined(subjects, (subject) => subject.difference(images)));
+    return runWithSignalsMuted(() => firstDefined(subjects, (subject) => subject.difference(images)));
   }
 }

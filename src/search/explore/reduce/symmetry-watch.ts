@@ -7,13 +7,13 @@
  * everything where a branch runs that has seldom run. Work is counted and not timed, so a verdict does not depend on the machine.
  */
 
-import { sensorReadings, watchBranches } from "../../../modelling/model/audit/sensors.ts";
-import { isProgram } from "../../../modelling/model/generated-parts.ts";
+import { countNextBranchRuns, sensorReadings } from "../../../modelling/model/audit/sensors.ts";
+import { isAdoProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import { Asymmetry } from "../steps/model-error.ts";
-import { randomBelow } from "../steps/sample.ts";
-import { SymmetryCases } from "./cases.ts";
+import { makeFixedSeedRandom } from "../steps/sample.ts";
+import { SymmetryTestCache } from "./cases.ts";
 import {
   adjacentSwaps,
   allPermutationSwaps,
@@ -22,7 +22,12 @@ import {
   type SwapSequence,
 } from "./permutations.ts";
 import { PermutedStates } from "./permuted-states.ts";
-import { actionSubjects, type ImageProof, PropertySubject, type SymmetrySubject } from "./subjects.ts";
+import {
+  actionSymmetrySubjects,
+  type PermutedDeadValueProof,
+  PropertySymmetrySubject,
+  type SymmetryTestSubject,
+} from "./subjects.ts";
 import type { IdGroup } from "./symmetry.ts";
 
 /** What the tests of some subjects may cost. */
@@ -68,12 +73,12 @@ interface Watched {
   readonly fired: Float64Array;
   /** The bits whose change makes a step worth reporting. */
   readonly edgeMask: Int32Array;
-  readonly imageProof: ImageProof | undefined;
+  readonly imageProof: PermutedDeadValueProof | undefined;
 }
 
 /** The work that further cases of a subject may take. */
 interface Purse {
-  /** Its number among the {@link SymmetryCases}, and the mask of the subject that makes a case. */
+  /** Its number among the {@link SymmetryTestCache}, and the mask of the subject that makes a case. */
   tree: number;
   readonly accessed: Int32Array;
   /** The union of what that mask has held. */
@@ -85,7 +90,7 @@ interface Purse {
 }
 
 interface Account {
-  readonly subject: SymmetrySubject;
+  readonly subject: SymmetryTestSubject;
   /** The first one that finds a case new pays for its test. */
   readonly purses: readonly Purse[];
   /** How many images it was run on, and the work that each took on average. */
@@ -115,14 +120,14 @@ export class SymmetryWatch {
   readonly #kernel: Watched;
   readonly #groups: readonly IdGroup[];
   readonly #images: PermutedStates;
-  readonly #cases: SymmetryCases;
+  readonly #cases: SymmetryTestCache;
   readonly #actions: readonly Account[];
   readonly #ofStates: readonly Account[];
   readonly #ofSteps: readonly Account[];
   /** All permutations, unless they are too many. */
   readonly #whole: SwapSequence | undefined;
   readonly #hasFew: boolean;
-  readonly #random = randomBelow();
+  readonly #random = makeFixedSeedRandom();
   /** The branches that have run for the current state, and since the latest call of properties. */
   readonly #ofState = new Branches();
   readonly #ofCall = new Branches();
@@ -137,21 +142,21 @@ export class SymmetryWatch {
   ) {
     const proof = kernel.imageProof;
     const asked = propertiesNamed(instance, properties).map(
-      (one) => new PropertySubject(instance, one, { proof }),
+      (one) => new PropertySymmetrySubject(instance, one, { proof }),
     );
-    const subjects = [...actionSubjects(instance, proof), ...asked];
+    const subjects = [...actionSymmetrySubjects(instance, proof), ...asked];
     const permutations = countPermutations(groups);
     this.#actions = accountsOf(instance, subjects, "action");
     this.#ofStates = accountsOf(instance, subjects, "state");
     this.#ofSteps = accountsOf(instance, subjects, "step");
     this.#kernel = kernel;
     this.#groups = groups;
-    this.#cases = new SymmetryCases(instance);
+    this.#cases = new SymmetryTestCache(instance);
     this.#images = new PermutedStates(instance, groups);
-    this.#hasFew = permutations <= FEW_PERMUTATIONS && !isProgram(instance);
+    this.#hasFew = permutations <= FEW_PERMUTATIONS && !isAdoProgram(instance);
     if (permutations <= MAX_PERMUTATIONS)
       this.#whole = allPermutationSwaps(groups).map((exchange) => [exchange]);
-    watchBranches(BRANCH_RUNS);
+    countNextBranchRuns(BRANCH_RUNS);
   }
 
   /** Call this after the steps of the kernel's state were counted.  @throws Asymmetry */
@@ -171,7 +176,7 @@ export class SymmetryWatch {
       for (const account of this.#ofSteps) this.#consider(account, "first", before, before);
     if (++this.#states < this.#renewal) return;
     this.#renewal *= 2;
-    watchBranches(BRANCH_RUNS);
+    countNextBranchRuns(BRANCH_RUNS);
   }
 
   /** Call this after the properties were asked about the kernel's step.  @throws Asymmetry */
@@ -265,7 +270,7 @@ export class SymmetryWatch {
   /** @param tested how many of the images then count as tested */
   #test(account: Account, images: PermutedStates, tested: number): void {
     const { subject, purses } = account;
-    const difference = runMuted(() => subject.difference(images));
+    const difference = runWithSignalsMuted(() => subject.difference(images));
     if (difference !== undefined) throw new Asymmetry(difference);
     account.images += images.count;
     account.price = subject.work / account.images;
@@ -280,14 +285,14 @@ export class SymmetryWatch {
 
 function accountsOf(
   instance: Instance,
-  all: readonly SymmetrySubject[],
-  kind: SymmetrySubject["kind"],
+  all: readonly SymmetryTestSubject[],
+  kind: SymmetryTestSubject["kind"],
 ): Account[] {
   const subjects = all.filter((subject) => subject.kind === kind);
   const kinds: readonly Kind[] = kind === "action" ? ["reads", "accesses"] : [kind];
-  const allowances = kinds.map((one) => (isProgram(instance) ? OF_PROGRAM : OF_MODEL[one]));
+  const allowances = kinds.map((one) => (isAdoProgram(instance) ? OF_PROGRAM : OF_MODEL[one]));
   const reserves = allowances.map(({ reserve = 0 }) => ({ left: reserve }));
-  const scarce = isProgram(instance) ? ENABLED_STATES_OF_PROGRAM : ENABLED_STATES;
+  const scarce = isAdoProgram(instance) ? ENABLED_STATES_OF_PROGRAM : ENABLED_STATES;
   return subjects.map((subject) => {
     const purses = allowances.map(({ work, share }, i) => ({
       tree: 2 * all.indexOf(subject) + i,

@@ -10,21 +10,21 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
-import { idKeysOf } from "../../../modelling/schema/id-keys.ts";
-import { type Leaf, leavesOf } from "../../../modelling/schema/leaves.ts";
-import { MovedIds } from "../../../modelling/schema/moved-ids.ts";
-import { type Sort, sortsOf } from "../../../modelling/schema/renaming.ts";
+import { idSortKeysOf } from "../../../modelling/schema/id-keys.ts";
+import { type SchemaLeaf, schemaLeavesOf } from "../../../modelling/schema/leaves.ts";
+import { IdPermutationEffect } from "../../../modelling/schema/moved-ids.ts";
+import { type SymmetrySort, symmetrySortsIn } from "../../../modelling/schema/renaming.ts";
 import { InternedType } from "../../../modelling/schema/types/interned.ts";
 import { copyWords } from "../steps/words.ts";
 import { IdSorter } from "./id-sorter.ts";
-import { allPermutationSwaps, factorial, plainChanges } from "./permutations.ts";
+import { allPermutationSwaps, factorial, johnsonTrotterSwaps } from "./permutations.ts";
 
 /** Ids of one sort that are interchangeable with each other: `size` of them from `first` on. */
 export interface IdGroup {
   readonly sort: string;
   readonly first: number;
   readonly size: number;
-  /** The sites at which they are interchangeable, if that is not everywhere; see `sitesOf`. */
+  /** The sites at which they are interchangeable, if that is not everywhere; see `idSitesOfSort`. */
   readonly sites?: readonly string[];
 }
 
@@ -34,8 +34,8 @@ const MAX_RENAMINGS = 720;
 const MAX_UNSORTED = 6;
 
 /** All ids of every sort that a model's states have. */
-export function allGroups(instance: Instance): IdGroup[] {
-  return sortsOf(instance.root).map(({ name, size }) => ({ sort: name, first: 0, size }));
+export function fullSymmetryGroups(instance: Instance): IdGroup[] {
+  return symmetrySortsIn(instance.root).map(({ name, size }) => ({ sort: name, first: 0, size }));
 }
 
 /** The ids of a group as they are printed. */
@@ -44,32 +44,32 @@ export function idNamesOf(instance: Instance, { sort, first, size }: IdGroup): s
   return Array.from({ length: size }, (_, i) => print(first + i));
 }
 
-const leaves = new WeakMap<Instance, readonly Leaf[]>();
+const leaves = new WeakMap<Instance, readonly SchemaLeaf[]>();
 
 /** The leaves of an instance's states; always the same objects. */
-export const leavesIn = (instance: Instance): readonly Leaf[] =>
-  getOrCreate(leaves, instance, () => leavesOf(instance.root, instance.address));
+export const instanceStateLeaves = (instance: Instance): readonly SchemaLeaf[] =>
+  getOrCreate(leaves, instance, () => schemaLeavesOf(instance.root, instance.address));
 
-const knownIds = new WeakMap<Instance, Map<string, MovedIds>>();
+const knownIds = new WeakMap<Instance, Map<string, IdPermutationEffect>>();
 
 /** How permutations of a group's ids change a state. It is always the same object, so that its tables are computed once. */
-export function movedIdsOf(instance: Instance, { sort, sites }: IdGroup): MovedIds {
-  const known = getOrCreate(knownIds, instance, () => new Map<string, MovedIds>());
+export function movedIdsOf(instance: Instance, { sort, sites }: IdGroup): IdPermutationEffect {
+  const known = getOrCreate(knownIds, instance, () => new Map<string, IdPermutationEffect>());
   return getOrCreate(
     known,
     `${sort} ${sites}`,
-    () => new MovedIds(leavesIn(instance), sortNamed(instance, sort), sites),
+    () => new IdPermutationEffect(instanceStateLeaves(instance), sortNamed(instance, sort), sites),
   );
 }
 
 /** Truncates a group whose ids cannot be sorted, so that trying all its permutations stays affordable. */
-export function truncateIfUnsortable(instance: Instance, group: IdGroup): IdGroup {
-  const { areSigns } = idKeysOf(movedIdsOf(instance, group), instance.words);
+export function truncateUnsortableIdGroup(instance: Instance, group: IdGroup): IdGroup {
+  const { areSigns } = idSortKeysOf(movedIdsOf(instance, group), instance.words);
   return !areSigns ? group : { ...group, size: Math.min(group.size, MAX_UNSORTED) };
 }
 
 /** The groups that are cheap enough to use together, the largest first. */
-export function affordableGroups(groups: readonly IdGroup[]): IdGroup[] {
+export function affordableSymmetryGroups(groups: readonly IdGroup[]): IdGroup[] {
   const [largest, ...others] = groups.filter(({ size }) => size > 1).toSorted((a, b) => b.size - a.size);
   if (largest === undefined) return [];
   let renamings = 1;
@@ -148,7 +148,7 @@ export class Canonicalizer {
     const end = sorted.endOfTie(start);
     this.#considerTiesFrom(end);
     if (this.#isFixed(start, end)) return;
-    for (const at of plainChanges(end - start)) {
+    for (const at of johnsonTrotterSwaps(end - start)) {
       sorted.exchange(start + at, this.trail);
       this.#considerTiesFrom(end);
     }
@@ -198,15 +198,17 @@ interface Interned extends BitPosition {
 
 /** The interned values at fixed positions that can differ between the states of an orbit. */
 function renamableInterned(instance: Instance): Interned[] {
-  return leavesIn(instance).flatMap(({ type, address, indices }) => {
+  return instanceStateLeaves(instance).flatMap(({ type, address, indices }) => {
     if (!(type instanceof InternedType)) return [];
-    const hasIds = [type, ...indices.map((index) => index.type)].some((one) => sortsOf(one).length > 0);
+    const hasIds = [type, ...indices.map((index) => index.type)].some(
+      (one) => symmetrySortsIn(one).length > 0,
+    );
     return hasIds ? { type, ...(address as BitPosition), mask: 2 ** type.bits - 1 } : [];
   });
 }
 
-function sortNamed(instance: Instance, name: string): Sort {
-  return sortsOf(instance.root).find((sort) => sort.name === name)!;
+function sortNamed(instance: Instance, name: string): SymmetrySort {
+  return symmetrySortsIn(instance.root).find((sort) => sort.name === name)!;
 }
 
 function areEqual(a: Int32Array, b: Int32Array): boolean {

@@ -1,10 +1,10 @@
 /** Generates the code that calls the body of an action on a packed state. */
 
 import type { Instance, Transition } from "../../../modelling/model/instance.ts";
-import { isUntyped, ReusableDraft, type StepLabel } from "../../../modelling/model/plain.ts";
+import { isUntypedParameter, ReusableDraft, type StepLabel } from "../../../modelling/model/plain.ts";
 import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { isHashConsed } from "../../../modelling/schema/plain/hash-consing.ts";
-import { chosenAgain } from "./choice-loops.ts";
+import { remakeChoiceOnDraft } from "./choice-loops.ts";
 import { eachWordSource } from "./word-source.ts";
 
 /**
@@ -13,7 +13,7 @@ import { eachWordSource } from "./word-source.ts";
  * surrounding code must declare `given`, because a local variable is faster than one that all functions share.
  */
 export function bodyCallSource(
-  runs: PlainReruns,
+  runs: PlainDataFallback,
   transition: Transition,
   choice: string,
   before: string,
@@ -48,14 +48,14 @@ export function bodyCallSource(
  */
 function choiceSource(unit: CodeUnit, transition: Transition, choice: string): string {
   const computed =
-    unit.opensArrays || unit.replaced.isForeseen ? transition.parameters.filter(isUntyped) : [];
+    unit.opensArrays || unit.replaced.isForeseen ? transition.parameters.filter(isUntypedParameter) : [];
   if (computed.length === 0) return choice;
   const test = unit.bind(mayHoldPart, "mayHoldPart");
   const hasReplaced = unit.replaced.isForeseen ? "replaced.call !== 0" : "false";
   const tests = computed.map(
     ([name]) => `(${unit.opensArrays || hasReplaced} && ${test}(${choice}.${name}, ${hasReplaced}))`,
   );
-  const again = `${unit.bind(chosenAgain, "chosenAgain")}(draft, ${unit.bind(transition, "transition")}, ${choice})`;
+  const again = `${unit.bind(remakeChoiceOnDraft, "chosenAgain")}(draft, ${unit.bind(transition, "transition")}, ${choice})`;
   return `${tests.join(" || ")} ? ${again} : ${choice}`;
 }
 
@@ -75,7 +75,7 @@ function mayHoldPart(value: unknown, ofAnyKind: boolean, depth = 0): boolean {
 }
 
 /** Runs interrupted bodies again on plain data. */
-export class PlainReruns {
+export class PlainDataFallback {
   readonly unit: CodeUnit;
   readonly instance: Instance;
   /** Whether bodies are known to need reruns. If not, the first interruption is thrown to the caller. */
@@ -100,7 +100,7 @@ export class PlainReruns {
     this.unit.opened.abandon();
     this.#stage ??= new ReusableDraft(this.instance);
     const draft = this.#stage.show(root.load(before, address));
-    const answer = transition.body(draft, chosenAgain(draft, transition, choice));
+    const answer = transition.body(draft, remakeChoiceOnDraft(draft, transition, choice));
     root.store(words, address, this.#stage.state, "");
     return answer;
   }

@@ -2,9 +2,9 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { addressOfPart, type Instance, type Transition } from "../../../modelling/model/instance.ts";
-import { isUntyped, type StepLabel } from "../../../modelling/model/plain.ts";
+import { isUntypedParameter, type StepLabel } from "../../../modelling/model/plain.ts";
 import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
-import type { Address } from "../../../modelling/schema/drafts/layout.ts";
+import type { PackedAddress } from "../../../modelling/schema/drafts/layout.ts";
 
 /**
  * Generates nested loops over a transition's parameters, in the order of its choices. `body` gets the name of the
@@ -23,9 +23,9 @@ export function choiceLoopsSource(
   const nest = ([first, ...rest]: typeof parameters): string => {
     if (first === undefined) return body(chosen);
     const [, domain] = first;
-    const address: Address = domain.within === undefined ? [] : addressOfPart(instance, domain.within)!;
+    const address: PackedAddress = domain.within === undefined ? [] : addressOfPart(instance, domain.within)!;
     const next = (code: string, value: string): string =>
-      `${choosingSource(unit, choice, first, { code, value })} ${nest(rest)}`;
+      `${bindParameterSource(unit, choice, first, { code, value })} ${nest(rest)}`;
     return domain.loopSource(unit, words, address, next);
   };
   return nest(parameters);
@@ -35,7 +35,7 @@ export function choiceLoopsSource(
 const positions = new WeakMap<object, { [parameter: string]: number }>();
 
 /** Generates the statements that give a parameter its value in `choice`. */
-export function choosingSource(
+export function bindParameterSource(
   unit: CodeUnit,
   choice: object,
   parameter: Transition["parameters"][number],
@@ -43,19 +43,19 @@ export function choosingSource(
 ): string {
   const key = JSON.stringify(parameter[0]);
   const assignment = `${unit.bind(choice, "choice")}[${key}] = ${value};`;
-  if (!isUntyped(parameter)) return assignment;
+  if (!isUntypedParameter(parameter)) return assignment;
   const own = getOrCreate(positions, choice, () => ({}));
   return `${assignment} ${unit.bind(own, "positions")}[${key}] = ${code};`;
 }
 
 /** Makes the current choice of a loop again on another draft, since a value of `chosen` may hold parts of the first, even in a closure. */
-export function chosenAgain(
+export function remakeChoiceOnDraft(
   draft: unknown,
   { parameters, makeChoice }: Transition,
   choice: StepLabel["choice"],
 ): unknown {
   const values = { ...choice };
-  for (const [name, domain] of parameters.filter(isUntyped))
+  for (const [name, domain] of parameters.filter(isUntypedParameter))
     values[name] = domain.choices(undefined, draft)[positions.get(choice)![name]!];
   return makeChoice(values);
 }

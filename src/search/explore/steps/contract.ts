@@ -2,7 +2,7 @@
 
 import { actionBreach, BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { diff } from "../../../modelling/schema/diff.ts";
+import { stateDiffLines } from "../../../modelling/schema/diff.ts";
 import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 
 /**
@@ -10,7 +10,7 @@ import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
  * are states that should be equal, and the message names the fields that differ.
  * @throws Breach
  */
-export function breach(
+export function throwContractBreach(
   { root, address, transitions, init }: Instance,
   transition: number,
   what: string,
@@ -18,23 +18,23 @@ export function breach(
   words?: Int32Array,
 ): never {
   const [expected, found] = [than, words].map((state) => state && root.load(state, address));
-  const fields = expected && found ? diff(root, expected, found) : [];
+  const fields = expected && found ? stateDiffLines(root, expected, found) : [];
   const where = fields.length > 0 ? ` (${fields.join(", ")})` : "";
   throw actionBreach((transitions[transition] ?? init).name, what + where);
 }
 
-/** Returns a generator of calls of {@link breach}. `than` names the words that `w` should equal. */
-export function breachSource(
+/** Returns a generator of calls of {@link throwContractBreach}. `than` names the words that `w` should equal. */
+export function contractBreachSource(
   unit: CodeUnit,
   instance: Instance,
 ): (transition: number, what: string, than?: string) => string {
-  const [name, of] = [unit.bind(breach, "breach"), unit.bind(instance, "instance")];
+  const [name, of] = [unit.bind(throwContractBreach, "breach"), unit.bind(instance, "instance")];
   return (transition, what, than = "undefined") =>
     `${name}(${of}, ${transition}, ${JSON.stringify(what)}, ${than}, w);`;
 }
 
 /** Generates a check that a body's `answer` is no promise or generator. `complain` generates the code that reports it. */
-export function answerSource(answer: string, complain: (what: string) => string): string {
+export function synchronousResultCheckSource(answer: string, complain: (what: string) => string): string {
   return `if (${answer} instanceof Promise) ${complain(BREACH_MESSAGES.promise)}
     if (typeof ${answer} === "object" && ${answer}?.[Symbol.toStringTag] === "Generator") ${complain(BREACH_MESSAGES.generator)}`;
 }

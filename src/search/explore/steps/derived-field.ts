@@ -5,12 +5,12 @@ import type { DerivedField } from "../../../modelling/model/stages.ts";
 import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
 import { fieldAddress } from "../../../modelling/schema/types/record.ts";
-import { bodyCallSource, type PlainReruns } from "./body-call.ts";
+import { bodyCallSource, type PlainDataFallback } from "./body-call.ts";
 import { StateMemo } from "./memo.ts";
 
 /** Like `bodyCallSource`. It runs the stages of a body one by one, if it has any. */
 export function stagedCallSource(
-  runs: PlainReruns,
+  runs: PlainDataFallback,
   transition: Transition,
   choice: string,
   before: string,

@@ -6,15 +6,15 @@
 import { BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
 import type { ParameterValues } from "../../../modelling/model/choice.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import type { NamedStep } from "../../../modelling/model/plain.ts";
-import { rethrowSwallowed } from "../../../modelling/schema/drafts/alarm.ts";
+import type { ActionWithChoice } from "../../../modelling/model/plain.ts";
+import { runRethrowingSwallowed } from "../../../modelling/schema/drafts/alarm.ts";
 import { type AccessMasks, CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { type AccessPatterns, Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
-import { bodyCallSource, PlainReruns } from "./body-call.ts";
+import { bodyCallSource, PlainDataFallback } from "./body-call.ts";
 import { choiceLoopsSource } from "./choice-loops.ts";
-import { answerSource, breach, breachSource } from "./contract.ts";
-import { draftSource, eachWordSource } from "./word-source.ts";
-import { growWords, offHeap } from "./words.ts";
+import { contractBreachSource, synchronousResultCheckSource, throwContractBreach } from "./contract.ts";
+import { eachWordSource, stateDraftSource } from "./word-source.ts";
+import { allocateOffHeapWords, growWords } from "./words.ts";
 
 /** A step from a state: the index of its transition, and the state it leads to. */
 export interface Successor {
@@ -61,9 +61,9 @@ export class EnabledSteps {
     this.#words = words;
     this.#instance = instance;
     this.#notes = notes;
-    this.before = offHeap(words);
+    this.before = allocateOffHeapWords(words);
     this.after = new Int32Array(FIRST_CAPACITY * words);
-    this.#draft = offHeap(words);
+    this.#draft = allocateOffHeapWords(words);
     this.#compiled = this.#compile();
   }
 
@@ -73,11 +73,11 @@ export class EnabledSteps {
     // A unit with notes would record the indexing in bodies as that of properties.
     const seen = this.#notes ? { ...accessPatterns } : accessPatterns;
     const unit = new CodeUnit(this.#draft, this.#notes, seen);
-    const draft = draftSource(unit, instance);
+    const draft = stateDraftSource(unit, instance);
     const before = unit.bind(this.before, "before");
     const steps = unit.bind(this, "steps");
-    const complain = breachSource(unit, instance);
-    const runs = new PlainReruns(unit, instance);
+    const complain = contractBreachSource(unit, instance);
+    const runs = new PlainDataFallback(unit, instance);
     const restore = eachWordSource(words, (i) => `w[${i}] = ${before}[${i}];`);
     const changed = unit.differsFrom(before);
     const loops = (action: number, visit: (choice: string) => string): string =>
@@ -89,7 +89,7 @@ export class EnabledSteps {
         (choice) => `{
           let given; ${this.#notes ? `${steps}.calls++;` : ""}
           const answer = ${bodyCallSource(runs, transitions[action]!, choice, before)};
-          ${answerSource("answer", (what) => complain(action, what))}
+          ${synchronousResultCheckSource("answer", (what) => complain(action, what))}
           if (answer !== false) {
             ${visit(choice)}
             ${restore}
@@ -139,7 +139,7 @@ export class EnabledSteps {
     const { audit, isOutdated } = this.#compiled;
     let pattern: keyof AccessPatterns = "keepsReplaced";
     try {
-      rethrowSwallowed(code);
+      runRethrowingSwallowed(code);
       audit();
       if (!isOutdated()) return true;
     } catch (error) {
@@ -162,9 +162,9 @@ export class EnabledSteps {
       const was = step < count ? actions[step]! : Infinity;
       const is = step < this.count ? this.actions[step]! : Infinity;
       const [before, now] = [after, this.after].map((all) => all.subarray(step * words, (step + 1) * words));
-      if (was !== is) breach(this.#instance, Math.min(was, is), BREACH_MESSAGES.differs);
+      if (was !== is) throwContractBreach(this.#instance, Math.min(was, is), BREACH_MESSAGES.differs);
       if (before!.some((word, i) => word !== now![i]))
-        breach(this.#instance, was, BREACH_MESSAGES.differs, before, now);
+        throwContractBreach(this.#instance, was, BREACH_MESSAGES.differs, before, now);
     }
   }
 
@@ -207,12 +207,12 @@ export class EnabledSteps {
   }
 
   /** The index of the listed step with this action and choice; −1 if it is not enabled. */
-  find({ action, choice }: NamedStep): number {
+  find({ action, choice }: ActionWithChoice): number {
     return this.#search(action, (other) => (this.#likeness(action, choice, other) === 1 ? 1 : 0));
   }
 
   /** The listed step of this action that changes the state and has the most similar choice; −1 if there is none. */
-  findLike({ action, choice }: NamedStep): number {
+  findLike({ action, choice }: ActionWithChoice): number {
     return this.#search(action, (other, step) =>
       this.changes(step) ? 1 + this.#likeness(action, choice, other) : 0,
     );
@@ -233,8 +233,8 @@ export class EnabledSteps {
   }
 
   /** The name of the first step by `action` from the state in {@link before} to `after`.  @throws RangeError without one */
-  nameOf(action: number, after: Int32Array): NamedStep {
-    let name: NamedStep | undefined;
+  nameOf(action: number, after: Int32Array): ActionWithChoice {
+    let name: ActionWithChoice | undefined;
     const findName = (): void => {
       name = undefined;
       this.#compiled.eachOf[action]!((choice) => {

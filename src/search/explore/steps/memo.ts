@@ -7,12 +7,12 @@
  * the cache is cleared. That is rare, and never wrong.
  */
 
-import { Breach, CACHED_ANSWERS_MESSAGE } from "../../../modelling/model/audit/breach.ts";
+import { Breach, HIDDEN_CACHE_MESSAGE } from "../../../modelling/model/audit/breach.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { Interner } from "./interner.ts";
 import { type PackedView, packedViewsOf } from "./packed-view.ts";
 
-const KEPT = `a property looked at other parts of the state when it was asked again: ${CACHED_ANSWERS_MESSAGE}`;
+const KEPT = `a property looked at other parts of the state when it was asked again: ${HIDDEN_CACHE_MESSAGE}`;
 
 /** The first calls of a property are repeated, and then one call in so many. */
 const FIRST_ASKED_TWICE = 256;
@@ -42,7 +42,7 @@ class RepeatCheck {
 }
 
 /** The memory limit for the keys of one memo. */
-export const MAX_BYTES = 2 ** 26;
+export const MAX_MEMO_KEY_BYTES = 2 ** 26;
 
 /** Memoizes a function of a state. */
 export class StateMemo<R> {
@@ -68,7 +68,7 @@ export class StateMemo<R> {
     instance: Instance,
     ask: (draft: unknown, words: Int32Array) => R,
     allRead: readonly Int32Array[] = [],
-    maxBytes: number = MAX_BYTES,
+    maxBytes: number = MAX_MEMO_KEY_BYTES,
   ) {
     this.#view = packedViewsOf(instance).one;
     this.#ask = ask;
@@ -135,7 +135,7 @@ export class StateMemo<R> {
 type AskPair<R> = (before: unknown, after: unknown, beforeWords: Int32Array, afterWords: Int32Array) => R;
 
 /** Memoizes a function of two states. */
-export class PairMemo<R> {
+export class StatePairMemo<R> {
   readonly #before: PackedView;
   readonly #after: PackedView;
   readonly #ask: AskPair<R>;
@@ -148,7 +148,7 @@ export class PairMemo<R> {
   readonly #repeatCheck = new RepeatCheck();
   #answers: R[] = [];
 
-  constructor(instance: Instance, ask: AskPair<R>, maxBytes: number = MAX_BYTES) {
+  constructor(instance: Instance, ask: AskPair<R>, maxBytes: number = MAX_MEMO_KEY_BYTES) {
     this.#before = packedViewsOf(instance).one;
     this.#after = packedViewsOf(instance).other;
     this.#ask = ask;

@@ -1,8 +1,8 @@
 /** Turns an error thrown by model code into a `ModelError`, which names the step or property and the state. */
 
-import { auditStates, watching } from "../../../modelling/model/audit/audit.ts";
+import { auditStates, runWithPurityGuards } from "../../../modelling/model/audit/audit.ts";
 import { Breach, PropertyMisuse } from "../../../modelling/model/audit/breach.ts";
-import { type Blame, blameProperty } from "../../../modelling/model/blame.ts";
+import { blameProperty, type FailureBlame } from "../../../modelling/model/blame.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { ActionError, enabledSteps } from "../../../modelling/model/plain.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
@@ -11,7 +11,7 @@ import type { PropertyCall } from "./property-calls.ts";
 /** A body or property that threw, or a body that broke its contract. */
 export interface ModelError {
   readonly message: string;
-  readonly blame?: Blame | undefined;
+  readonly blame?: FailureBlame | undefined;
   /** The label of the step, if it is known. */
   readonly step: string | null;
   /** The packed state in which the step was taken or the property was evaluated. */
@@ -53,7 +53,7 @@ export function modelErrorOf(
   const thrown = thrownText(error);
   if (call !== undefined) {
     const { property, before, after } = call;
-    const step = after === undefined ? null : stepBetween(instance, before, after);
+    const step = after === undefined ? null : stepLabelBetween(instance, before, after);
     const what = error instanceof RefutedDeclaration ? error.message : `threw ${thrown}`;
     const blame = blameProperty(error instanceof RefutedDeclaration ? "breach" : "exception", property);
     return { message: `property ${property} ${what}`, blame, step, state: before.slice(), depth };
@@ -76,7 +76,7 @@ export function modelErrorOf(
 }
 
 /** The label of a step from one packed state to another; `null` if the plain implementation has no such step. */
-export function stepBetween(instance: Instance, before: Int32Array, after: Int32Array): string | null {
+export function stepLabelBetween(instance: Instance, before: Int32Array, after: Int32Array): string | null {
   const [from, to] = [before, after].map((words) => instance.root.load(words, instance.address));
   try {
     for (const step of enabledSteps(instance, from!)) {
@@ -90,7 +90,7 @@ export function stepBetween(instance: Instance, before: Int32Array, after: Int32
 
 function actionError(onPlain: () => unknown): ActionError | undefined {
   try {
-    watching(onPlain);
+    runWithPurityGuards(onPlain);
     return undefined;
   } catch (error) {
     return error instanceof ActionError ? error : undefined;

@@ -9,15 +9,15 @@
 import { BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
 import type { ParameterValues } from "../../../modelling/model/choice.ts";
 import { addressOfPart, type Instance, type Transition } from "../../../modelling/model/instance.ts";
-import type { Domain, Numbering } from "../../../modelling/schema/domain.ts";
+import type { Domain, DomainNumbering } from "../../../modelling/schema/domain.ts";
 import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
-import type { Address, BitPosition } from "../../../modelling/schema/drafts/layout.ts";
+import type { BitPosition, PackedAddress } from "../../../modelling/schema/drafts/layout.ts";
 import { internedTypesIn } from "../../../modelling/schema/parts.ts";
-import { bodyCallSource, PlainReruns } from "./body-call.ts";
-import { choosingSource } from "./choice-loops.ts";
-import { answerSource, breachSource } from "./contract.ts";
-import { draftSource, eachWordSource, someWordSource } from "./word-source.ts";
-import { growWords, offHeap } from "./words.ts";
+import { bodyCallSource, PlainDataFallback } from "./body-call.ts";
+import { bindParameterSource } from "./choice-loops.ts";
+import { contractBreachSource, synchronousResultCheckSource } from "./contract.ts";
+import { eachWordSource, someWordSource, stateDraftSource } from "./word-source.ts";
+import { allocateOffHeapWords, growWords } from "./words.ts";
 
 /** Masks over the state, `words` words for each move. */
 export interface Footprints {
@@ -50,13 +50,13 @@ const FIRST_CAPACITY = 64;
 
 interface Numbered {
   readonly name: string;
-  readonly numbering: Numbering<unknown>;
-  readonly address: Address;
+  readonly numbering: DomainNumbering<unknown>;
+  readonly address: PackedAddress;
   /** The next parameter that is not numbered. Its code may rely on this one's filter. */
   guarded?: string;
 }
 
-export class MoveRecorder {
+export class MoveFootprintRecorder {
   readonly moves: readonly MoveDescription[];
   /** All bits that each move has touched so far. */
   readonly footprints: Footprints;
@@ -80,7 +80,7 @@ export class MoveRecorder {
     const { words, transitions } = instance;
     this.#words = words;
     this.idle = new Float64Array(transitions.length);
-    this.before = offHeap(words);
+    this.before = allocateOffHeapWords(words);
     this.after = new Int32Array(FIRST_CAPACITY * words);
     const shapes = transitions.map((transition) => shapeOf(instance, transition));
     this.moves = shapes.flatMap((shape, action) => movesOf(instance, action, shape));
@@ -90,15 +90,19 @@ export class MoveRecorder {
       wrote: Int32Array.from(known?.wrote ?? new Int32Array(size)),
       added: Int32Array.from(known?.added ?? new Int32Array(size)),
     };
-    const read = offHeap(words);
-    const wrote = offHeap(words);
-    const added = offHeap(words);
-    const unit = new CodeUnit(offHeap(words), { read, written: { wrote, added } }, instance.accessPatterns);
+    const read = allocateOffHeapWords(words);
+    const wrote = allocateOffHeapWords(words);
+    const added = allocateOffHeapWords(words);
+    const unit = new CodeUnit(
+      allocateOffHeapWords(words),
+      { read, written: { wrote, added } },
+      instance.accessPatterns,
+    );
     this.audit = unit.checkGuarded;
-    const draft = draftSource(unit, instance);
+    const draft = stateDraftSource(unit, instance);
     const before = unit.bind(this.before, "before");
     const self = unit.bind(this, "moves");
-    const complain = breachSource(unit, instance);
+    const complain = contractBreachSource(unit, instance);
     const footprints = unit.bind(this.footprints, "footprints");
     const restore = eachWordSource(words, (i) => `w[${i}] = ${before}[${i}];`);
     const changed = someWordSource(words, (i) => `w[${i}] !== ${before}[${i}]`);
@@ -106,7 +110,7 @@ export class MoveRecorder {
     const isNew = ["read", "wrote", "added"]
       .map((notes) => someWordSource(words, (i) => `(${notes}[${i}] & ~known_${notes}[at + ${i}]) !== 0`))
       .join(" || ");
-    const runs = new PlainReruns(unit, instance);
+    const runs = new PlainDataFallback(unit, instance);
     let first = 0;
     const actions = transitions.map((transition, action) => {
       const source = actionSource(
@@ -117,7 +121,7 @@ export class MoveRecorder {
         first,
         (answer) => `{
           const answer = ${answer};
-          ${answerSource("answer", (what) => complain(action, what))}
+          ${synchronousResultCheckSource("answer", (what) => complain(action, what))}
           if (answer !== false) {
             if (${changed}) { keep(move); ${restore} } else ${self}.idle[${action}]++;
           } else if (${changed}) ${complain(action, BREACH_MESSAGES.wrote, before)}
@@ -176,7 +180,7 @@ interface Shape {
   readonly drawn: readonly {
     readonly name: string;
     readonly domain: Domain<unknown>;
-    readonly address: Address;
+    readonly address: PackedAddress;
   }[];
 }
 
@@ -243,7 +247,7 @@ function movesOf(
  * parameter's filter rejects its value.
  */
 function actionSource(
-  runs: PlainReruns,
+  runs: PlainDataFallback,
   words: string,
   transition: Transition,
   { numbered, drawn }: Shape,
@@ -270,7 +274,7 @@ function actionSource(
         unit,
         words,
         address,
-        (code, value) => `${choosingSource(unit, chosen, [name, domain], { code, value })} ${inner}`,
+        (code, value) => `${bindParameterSource(unit, chosen, [name, domain], { code, value })} ${inner}`,
       );
       const guard = testBefore(name);
       return guard === "" ? loop : `if (${guard}) { ${loop} }`;
@@ -304,8 +308,8 @@ function actionSource(
 function needSource(
   unit: CodeUnit,
   words: string,
-  { count, bit }: Numbering<unknown>,
-  address: Address,
+  { count, bit }: DomainNumbering<unknown>,
+  address: PackedAddress,
   number: string,
 ): string {
   const bits = Array.from({ length: count }, (_, i) => bit!(address, i));

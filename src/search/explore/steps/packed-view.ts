@@ -2,8 +2,8 @@
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
-import type { OpenArrays } from "../../../modelling/schema/drafts/open-arrays.ts";
-import { draftSource } from "./word-source.ts";
+import type { UnpackedArrays } from "../../../modelling/schema/drafts/open-arrays.ts";
+import { stateDraftSource } from "./word-source.ts";
 
 export class PackedView {
   /** The packed state. Fill it before reading `draft`. */
@@ -13,7 +13,7 @@ export class PackedView {
   readonly draft: unknown;
   /** Whether properties get arrays that can be indexed fast. */
   readonly opensArrays: boolean;
-  readonly #opened: OpenArrays;
+  readonly #opened: UnpackedArrays;
 
   /**
    * @param canOpen whether properties may get whole arrays; all their elements then count as read, and {@link close}
@@ -25,7 +25,7 @@ export class PackedView {
     const unit = new CodeUnit(this.words, { read: this.touched }, instance.accessPatterns, canOpen);
     this.opensArrays = unit.opensArrays;
     this.#opened = unit.opened;
-    this.draft = unit.evaluate(draftSource(unit, instance));
+    this.draft = unit.evaluate(stateDraftSource(unit, instance));
   }
 
   /** Switches to another state, and clears {@link touched}. */

@@ -1,10 +1,10 @@
 /** Evaluates a guard on a state of which only a few bits are known, to see whether those bits alone make it false. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { rethrowSwallowed, runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runRethrowingSwallowed, runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
-import { draftSource } from "./word-source.ts";
+import { stateDraftSource } from "./word-source.ts";
 
 /** A run of bits. */
 export interface BitRange extends BitPosition {
@@ -34,7 +34,7 @@ export class PartialEvaluator {
       throw new LooksElsewhere();
     };
     const unit = new CodeUnit(this.#words, { read: new Int32Array(instance.words), look });
-    this.#draft = unit.evaluate(draftSource(unit, instance));
+    this.#draft = unit.evaluate(stateDraftSource(unit, instance));
   }
 
   /** Whether `test` returns `false` when the given bits hold `code`, without reading other bits and without writing. */
@@ -46,7 +46,9 @@ export class PartialEvaluator {
     this.#looks = 0;
     this.#isElsewhere = false;
     try {
-      return !runMuted(() => rethrowSwallowed(() => test(this.#draft))) && !this.#isElsewhere;
+      return (
+        !runWithSignalsMuted(() => runRethrowingSwallowed(() => test(this.#draft))) && !this.#isElsewhere
+      );
     } catch {
       return false;
     }

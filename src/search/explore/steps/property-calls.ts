@@ -1,8 +1,8 @@
 /** Calls the code of properties, and remembers the current call in case it throws or never returns. */
 
-import { Abandoned, propertyCall, throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
+import { Abandoned, propertyCancellation, throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
 import { sensorReadings } from "../../../modelling/model/audit/sensors.ts";
-import { alarm, takeError } from "../../../modelling/schema/drafts/alarm.ts";
+import { modelCodeSignals, takePendingError } from "../../../modelling/schema/drafts/alarm.ts";
 import type { WorkerActivity } from "./worker-activity.ts";
 
 /** A call of a property on a state or a step. */
@@ -13,9 +13,9 @@ export interface PropertyCall {
 }
 
 /** Runs `answer`, which is the model's code for one property, on a state or a step. */
-export type CallProperty = <R>(answer: () => R, before: Int32Array, after?: Int32Array) => R;
+export type PropertyInvoker = <R>(answer: () => R, before: Int32Array, after?: Int32Array) => R;
 
-export class PropertyCalls {
+export class PropertyCallTracker {
   readonly #activity: WorkerActivity;
   readonly #isAbandoned: (() => boolean) | undefined;
   #open: PropertyCall | undefined;
@@ -32,19 +32,19 @@ export class PropertyCalls {
   }
 
   /** Returns the function through which a property is called.  @param index the property's index in the instance */
-  to(property: string, index: number): CallProperty {
+  to(property: string, index: number): PropertyInvoker {
     return (answer, before, after) => {
       this.#open = { property, before, after };
       this.#activity.ask(index, before, after);
       // A property may run while another state is being expanded, so that state's alarm is saved and restored.
-      const { error, wantsAudit } = alarm;
-      alarm.error = undefined;
-      alarm.wantsAudit = false;
+      const { error, wantsAudit } = modelCodeSignals;
+      modelCodeSignals.error = undefined;
+      modelCodeSignals.wantsAudit = false;
       const given = this.#call(answer);
-      if (alarm.wantsAudit)
+      if (modelCodeSignals.wantsAudit)
         sensorReadings.states.push({ state: before.slice(), hasSteps: after !== undefined });
-      alarm.error = error;
-      alarm.wantsAudit ||= wantsAudit;
+      modelCodeSignals.error = error;
+      modelCodeSignals.wantsAudit ||= wantsAudit;
       this.#activity.answered();
       this.#open = undefined;
       return given;
@@ -53,20 +53,20 @@ export class PropertyCalls {
 
   /** @throws what the property throws, or has swallowed */
   #call<R>(answer: () => R): R {
-    propertyCall.isAbandoned = this.#isAbandoned;
+    propertyCancellation.isAbandoned = this.#isAbandoned;
     try {
       throwIfAbandoned();
       const given = answer();
-      if (alarm.error !== undefined) throw alarm.error;
+      if (modelCodeSignals.error !== undefined) throw modelCodeSignals.error;
       return given;
     } catch (error) {
-      if (!(alarm.error instanceof Abandoned)) throw error;
+      if (!(modelCodeSignals.error instanceof Abandoned)) throw error;
       // The property is not to blame, whatever it has made of the error.
       this.#activity.answered();
       this.#open = undefined;
-      throw takeError();
+      throw takePendingError();
     } finally {
-      propertyCall.isAbandoned = undefined;
+      propertyCancellation.isAbandoned = undefined;
     }
   }
 }

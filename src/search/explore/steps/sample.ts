@@ -28,7 +28,7 @@ export function sampleStates(steps: EnabledSteps, first: readonly Int32Array[], 
     seen.set(key, { state, next: keptSteps <= MAX_KEPT_STEPS ? next : [] });
     return next;
   };
-  const random = randomBelow();
+  const random = makeFixedSeedRandom();
   for (let walk = 0; walk < count && seen.size < count; walk++) {
     let state = first[random(first.length)];
     for (let step = 0; step < WALK && state !== undefined; step++) {
@@ -40,7 +40,7 @@ export function sampleStates(steps: EnabledSteps, first: readonly Int32Array[], 
 }
 
 /** Draws whole numbers below its argument, the same in every run. Learnt rules and stored counts may depend on them, so this is no `Random`. */
-export function randomBelow(): (below: number) => number {
+export function makeFixedSeedRandom(): (below: number) => number {
   let seed = 1;
   return (below) => {
     seed = (Math.imul(seed, 0x41c64e6d) + 12345) & 0x7fffffff;
@@ -49,7 +49,7 @@ export function randomBelow(): (below: number) => number {
 }
 
 /** The initial states, or the first `most`; none if generating them throws, which the search will report. */
-export function firstStates(instance: Instance, most?: number): Int32Array[] {
+export function packedInitialStatesOrNone(instance: Instance, most?: number): Int32Array[] {
   try {
     return initialStates(instance, most).map((state) => packState(instance, state));
   } catch {

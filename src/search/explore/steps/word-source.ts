@@ -16,6 +16,6 @@ export function everyWordSource(words: number, source: (i: number) => string): s
 }
 
 /** An expression that makes the draft of the whole state in the words of `unit`. */
-export function draftSource(unit: CodeUnit, { root, address }: Instance): string {
+export function stateDraftSource(unit: CodeUnit, { root, address }: Instance): string {
   return `${root.accessor(unit)}("", ${unit.bind(address as object, "address")})`;
 }

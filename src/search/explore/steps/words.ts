@@ -4,7 +4,7 @@
  * Allocates words at a fixed address, which V8 can embed in optimized code. A short array made without a buffer has
  * none.
  */
-export function offHeap(words: number): Int32Array {
+export function allocateOffHeapWords(words: number): Int32Array {
   return new Int32Array(new ArrayBuffer(4 * words));
 }
 

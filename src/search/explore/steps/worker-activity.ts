@@ -5,7 +5,7 @@
  * One worker writes the record without synchronization. A reader may see a stale value, and polls again.
  */
 
-import { foreignCalls } from "../../../modelling/model/foreign-code.ts";
+import { foreignCallHooks } from "../../../modelling/model/foreign-code.ts";
 import { CACHE_LINE_WORDS } from "./words.ts";
 
 /**
@@ -52,7 +52,7 @@ export class WorkerActivity {
    * @param stateAt reads a state by the index given to {@link takeSteps}; only a reader of the record needs it
    */
   constructor(shared: Int32Array, worker: number, words: number, stateAt?: (index: number) => Int32Array) {
-    const length = activityWords(words);
+    const length = wordsPerActivityRecord(words);
     this.#part = shared.subarray(worker * length, (worker + 1) * length);
     this.#words = words;
     this.#stateAt = stateAt;
@@ -60,7 +60,7 @@ export class WorkerActivity {
 
   /** Counts each call of foreign code on this thread as progress. */
   watchForeignCalls(): void {
-    foreignCalls.onReturn = () => void this.#part[PROPERTY_CALLS]!++;
+    foreignCallHooks.onReturn = () => void this.#part[PROPERTY_CALLS]!++;
   }
 
   /** From here until {@link resume}, the worker waits for other workers. */
@@ -140,6 +140,6 @@ export class WorkerActivity {
 }
 
 /** The length of a worker's record. It fills whole cache lines, because it is written for every state. */
-export function activityWords(words: number): number {
+export function wordsPerActivityRecord(words: number): number {
   return Math.ceil((WORDS + 2 * words) / CACHE_LINE_WORDS) * CACHE_LINE_WORDS;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Barrier } from "../breadth-first/barrier.ts";
-import { ControlIndex, reserveMemory, StopReason } from "../kernel/search-memory.ts";
+import { reserveMemory, SearchControlIndex, StopReason } from "../kernel/search-memory.ts";
 import { SpillListIndex } from "../kernel/spill-file.ts";
 import { CACHE_LINE_WORDS } from "../steps/words.ts";
 import { WorkerActivity } from "../steps/worker-activity.ts";
@@ -13,14 +13,14 @@ test("a late worker joins a search on disk only once its list of states has room
     hasInterned: false,
   });
   const { control, disk } = memory;
-  control[ControlIndex.awake] = 1;
-  control[ControlIndex.loaded] = 2;
-  disk!.lists[CACHE_LINE_WORDS + SpillListIndex.held] = control[ControlIndex.states] = 1;
+  control[SearchControlIndex.awake] = 1;
+  control[SearchControlIndex.loaded] = 2;
+  disk!.lists[CACHE_LINE_WORDS + SpillListIndex.held] = control[SearchControlIndex.states] = 1;
   const activity = new WorkerActivity(memory.activity, 0, 1);
   const barrier = new Barrier({ memory, worker: 0, limits, dropsFrom: StopReason.memory, activity });
   barrier.admitOthers();
-  expect(control[ControlIndex.awake]).toBe(1);
+  expect(control[SearchControlIndex.awake]).toBe(1);
   barrier.wait(true);
   barrier.admitOthers();
-  expect(control[ControlIndex.awake]).toBe(2);
+  expect(control[SearchControlIndex.awake]).toBe(2);
 });

@@ -6,7 +6,7 @@ import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, flag, majority, node, option, range, record } from "../../../modelling/schema/schema.ts";
 import { explore } from "../explore.ts";
 import { findIndependence } from "../order.ts";
-import { Paths } from "../paths/find-paths.ts";
+import { ShortestPathBuilder } from "../paths/find-paths.ts";
 import { runToCompletion } from "../paths/interruptible.ts";
 import { counters, type Draft, run } from "./fixtures/counters.ts";
 
@@ -248,7 +248,9 @@ describe("the run ends with an error of the model", () => {
     const instance = instantiate(rash);
     const found = explore(instance);
     expect(found.fault?.message).toBe("rash() threw Error: far");
-    const { steps } = runToCompletion(new Paths(instance, found, found.violations).to(found.violations[0]!));
+    const { steps } = runToCompletion(
+      new ShortestPathBuilder(instance, found, found.violations).to(found.violations[0]!),
+    );
     expect(steps.map(({ label }) => label.text)).toEqual(["pick(y: 5)", "rash()"]);
   });
 

@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";
 import { explore } from "../explore.ts";
-import { whyFull } from "../kernel/spill-file.ts";
+import { whySpillFileIsFull } from "../kernel/spill-file.ts";
 import { searchPlainly } from "../plain-search.ts";
 import { diskHolding } from "./fixtures/disk.ts";
 import { planned } from "./fixtures/models.ts";
@@ -86,7 +86,7 @@ describe("a snapshot of a search", () => {
       let [, cut] = await subject.run({ maxDepth: 1 });
       const resume = () => resumeFrom(copyOf(cut.snapshot!));
       [, cut] = await subject.run({ resume: resume(), disk: diskHolding(100, 2 ** 13) });
-      expect([cut.ending, whyFull(cut.memory.disk!)]).toEqual(["memory", "limit"]);
+      expect([cut.ending, whySpillFileIsFull(cut.memory.disk!)]).toEqual(["memory", "limit"]);
       await expect(subject.run({ resume: resume(), disk: diskHolding(100, 2 ** 10) })).rejects.toMatchObject({
         place: "disk",
       });
@@ -108,7 +108,7 @@ describe("a snapshot of a search", () => {
     onTestFinished(() => closeSync(file));
     const subject = new Subject(ledger);
     const [, { snapshot, memory }] = await subject.run({ disk: { file, maxBytes } });
-    expect(whyFull(memory.disk!)).toEqual({ error: "ENOSPC: no space left on device" });
+    expect(whySpillFileIsFull(memory.disk!)).toEqual({ error: "ENOSPC: no space left on device" });
     expect(await subject.answer({ resume: resumeFrom(copyOf(snapshot!)) })).toEqual(await subject.answer());
   });
 });

@@ -13,7 +13,7 @@ import {
   record,
   set,
 } from "../../../modelling/schema/schema.ts";
-import { GrowthWatch, growingFields } from "../breadth-first/growing-field.ts";
+import { FieldGrowthWatch, growingFields } from "../breadth-first/growing-field.ts";
 import { explore } from "../explore.ts";
 
 const client = node(2, "c");
@@ -181,7 +181,7 @@ describe("the diagnosis of a field that grows without end", () => {
 test("a running search looks for a growing field from time to time", () => {
   const instance = instantiate(tickets);
   const { memory } = explore(instance, { maxDepth: 8 });
-  const watch = new GrowthWatch(instance, memory, 3);
+  const watch = new FieldGrowthWatch(instance, memory, 3);
   expect([watch.look(), watch.look(), watch.look(), watch.look()]).toEqual([
     ...[undefined, undefined, "next", "next"],
   ]);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findCachedAnswers } from "../../../modelling/model/audit/audit.ts";
+import { findUnsoundCaching } from "../../../modelling/model/audit/audit.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { model } from "../../../modelling/model/model.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
@@ -55,12 +55,12 @@ test("A parameter that is drawn from a cached list is found to be a mistake", ()
         },
       })),
   });
-  expect(findCachedAnswers(instantiate(chooser))?.message).toMatch(/^action vote looked/);
+  expect(findUnsoundCaching(instantiate(chooser))?.message).toMatch(/^action vote looked/);
 });
 
 test("A body passes the audit if it caches answers under a complete key, or caches nothing", () => {
-  expect(findCachedAnswers(returning(keeping(({ x, y }) => `${x} ${y}`)))).toBeUndefined();
-  expect(findCachedAnswers(returning(({ y }) => y > 1))).toBeUndefined();
+  expect(findUnsoundCaching(returning(keeping(({ x, y }) => `${x} ${y}`)))).toBeUndefined();
+  expect(findUnsoundCaching(returning(({ y }) => y > 1))).toBeUndefined();
 });
 
 test("Assigning a record to an array element does not trigger the audit's caching error", () => {
@@ -84,5 +84,5 @@ test("Assigning a record to an array element does not trigger the audit's cachin
         })),
     }),
   );
-  expect(findCachedAnswers(instance)).toBeUndefined();
+  expect(findUnsoundCaching(instance)).toBeUndefined();
 });

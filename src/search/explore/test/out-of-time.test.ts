@@ -2,12 +2,12 @@ import { describe, expect, test, vi } from "vitest";
 import { throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { type Model, model } from "../../../modelling/model/model.ts";
-import { markCostly } from "../../../modelling/model/property.ts";
+import { markInvariantCostly } from "../../../modelling/model/property.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { range } from "../../../modelling/schema/schema.ts";
 import { Search } from "../breadth-first/search.ts";
 import { explore } from "../explore.ts";
-import { ControlIndex, reserveMemory, StopReason, stopSearch } from "../kernel/search-memory.ts";
+import { reserveMemory, SearchControlIndex, StopReason, stopSearch } from "../kernel/search-memory.ts";
 
 /** One step leads to each of a hundred states. */
 function fan(test: (n: number) => boolean, isCostly = false): Model {
@@ -18,7 +18,7 @@ function fan(test: (n: number) => boolean, isCostly = false): Model {
         if (s.n > 0) return false;
         s.n = to;
       });
-      return { actions: { leap }, properties: { fine: isCostly ? markCostly(fine) : fine } };
+      return { actions: { leap }, properties: { fine: isCostly ? markInvariantCostly(fine) : fine } };
     });
   return model({ name: "fan", about: "a hundred successors", bounds: {}, system: build });
 }
@@ -49,7 +49,7 @@ function searchUntilTenth(rest: () => boolean, onPause?: () => void) {
   const search = new Search({ ...instance, isPure: true }, { ...options, ...(onPause && { onPause }) });
   const { findings, fault } = search.run();
   const violated = findings.violations.map(({ state }) => instance.root.load(state, instance.address));
-  return { asked: asked.size, violated, fault, stop: memory.control[ControlIndex.stop] };
+  return { asked: asked.size, violated, fault, stop: memory.control[SearchControlIndex.stop] };
 }
 
 describe("a search that runs out of time", () => {

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { model } from "../../../modelling/model/model.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
-import { renameIds, sortsOf } from "../../../modelling/schema/renaming.ts";
+import { renameIds, symmetrySortsIn } from "../../../modelling/schema/renaming.ts";
 import { interned, node, option } from "../../../modelling/schema/schema.ts";
 import { explore } from "../explore.ts";
 import { findSymmetry } from "../reduce/interchangeable.ts";
@@ -63,5 +63,7 @@ test.each<[string, Rename, RegExp]>([
 
 test("A rename that loses a field is refused within another value too", () => {
   const type = option(interned<Log>([], { ids: { of: node(2), rename: () => [] } }));
-  expect(() => renameIds(type, [{ by: 0, turn: 0 }], sortsOf(type)[0]!, [1, 0])).toThrow("cannot be undone");
+  expect(() => renameIds(type, [{ by: 0, turn: 0 }], symmetrySortsIn(type)[0]!, [1, 0])).toThrow(
+    "cannot be undone",
+  );
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { spreadIndices, visitedStates } from "../breadth-first/visited-states.ts";
+import { bisectionOrderIndices, visitedStates } from "../breadth-first/visited-states.ts";
 import { explore } from "../explore.ts";
 import { counters, type Draft, run } from "./fixtures/counters.ts";
 
@@ -17,7 +17,7 @@ test("A misspelt field is found in an action that one state in 90,000 enables", 
 });
 
 test.each([0, 1, 2, 3, 7, 8, 100, 1025])("The audit visits each of %i blocks once", (count) => {
-  expect([...spreadIndices(count)].sort((a, b) => a - b)).toEqual([...new Array(count).keys()]);
+  expect([...bisectionOrderIndices(count)].sort((a, b) => a - b)).toEqual([...new Array(count).keys()]);
 });
 
 test("The audit is offered every state of a complete search once, with its depth", () => {

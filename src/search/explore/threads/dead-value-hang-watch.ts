@@ -5,12 +5,12 @@
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { SearchReport } from "../breadth-first/report.ts";
-import { appliedRules } from "../dead/applied-rules.ts";
-import { valuationIn } from "../dead/cells.ts";
-import { stateMapOf } from "../dead/state-map.ts";
-import type { MergeOptions } from "../kernel/merge-options.ts";
+import { compileDeadValueRules } from "../dead/applied-rules.ts";
+import { readGuardValuation } from "../dead/cells.ts";
+import { stateBitLayoutOf } from "../dead/state-map.ts";
+import type { StateReductionOptions } from "../kernel/merge-options.ts";
 import { readState } from "../kernel/read-state.ts";
-import { ControlIndex, type SearchMemory, StopReason, stopSearch } from "../kernel/search-memory.ts";
+import { SearchControlIndex, type SearchMemory, StopReason, stopSearch } from "../kernel/search-memory.ts";
 import { WorkerActivity } from "../steps/worker-activity.ts";
 import { Watchdog } from "./watchdog.ts";
 
@@ -21,12 +21,12 @@ export class DeadValueHangWatch {
   /** Resolves when {@link look} finds a rule to blame. */
   readonly outcome: Promise<Blame>;
   readonly #instance: Instance;
-  readonly #search: MergeOptions & { readonly memory: SearchMemory };
+  readonly #search: StateReductionOptions & { readonly memory: SearchMemory };
   readonly #activities: readonly WorkerActivity[];
   readonly #watchdog: Watchdog;
   #tell: (blame: Blame) => void = () => {};
 
-  constructor(instance: Instance, search: MergeOptions & { readonly memory: SearchMemory }) {
+  constructor(instance: Instance, search: StateReductionOptions & { readonly memory: SearchMemory }) {
     const { memory } = search;
     this.#instance = instance;
     this.#search = search;
@@ -62,14 +62,14 @@ export class DeadValueHangWatch {
     const accessPatterns = { ...this.#instance.accessPatterns };
     const declared = suspects.find((rule) => dead.rules[rule]!.isDeclared);
     if (declared === undefined) {
-      memory.control[ControlIndex.refuted] = 1;
+      memory.control[SearchControlIndex.refuted] = 1;
       stopSearch(memory, StopReason.restart);
       const refutations = suspects.flatMap((rule) =>
         dead.rules[rule]!.dead.map((one) => [rule, one] as const),
       );
       return { refutations, fault: undefined, accessPatterns };
     }
-    const { path, pattern } = stateMapOf(this.#instance).leaves[dead.rules[declared]!.part.leaf]!;
+    const { path, pattern } = stateBitLayoutOf(this.#instance).leaves[dead.rules[declared]!.part.leaf]!;
     const message = `a step depends on ${path}, and does not end once that is reset, so it is not dead here: correct the declaration for ${pattern}`;
     const worker = this.#activities.indexOf(stuck.find(({ suspect }) => suspect === declared)!);
     const { running } = new WorkerActivity(memory.activity, worker, memory.words, (index) =>
@@ -85,9 +85,9 @@ export class DeadValueHangWatch {
     const { dead, groups } = this.#search;
     if (running?.kind !== "property" || dead === undefined) return [];
     const states = [running.before, running.after ?? running.before];
-    return appliedRules(stateMapOf(this.#instance), dead.rules, groups).flatMap(
+    return compileDeadValueRules(stateBitLayoutOf(this.#instance), dead.rules, groups).flatMap(
       ({ rule, guards, table, isDeclared }) =>
-        !isDeclared && states.some((state) => table[valuationIn(state, guards)] === 1) ? rule : [],
+        !isDeclared && states.some((state) => table[readGuardValuation(state, guards)] === 1) ? rule : [],
     );
   }
 }

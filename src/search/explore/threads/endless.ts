@@ -1,23 +1,27 @@
 /** Detects model code that never returns, and names the action or property and the state. */
 
 import { setTimeout as wait } from "node:timers/promises";
-import { type Blame, blameAction, blameProperty } from "../../../modelling/model/blame.ts";
+import { blameAction, blameProperty, type FailureBlame } from "../../../modelling/model/blame.ts";
 import { type Instance, packState } from "../../../modelling/model/instance.ts";
 import { endlessCallText } from "../calls/call-text.ts";
-import { INTERRUPTED_SECONDS, quietSeconds, watchMemory } from "../calls/follow-call.ts";
-import { watchThreads } from "../calls/watch-threads.ts";
-import { type ModelError, stepBetween } from "../steps/model-error.ts";
+import {
+  INTERRUPT_GRACE_SECONDS,
+  makeMemoryGrowthTest,
+  secondsBeforeInspection,
+} from "../calls/follow-call.ts";
+import { findEndlessCallInThreads } from "../calls/watch-threads.ts";
+import { type ModelError, stepLabelBetween } from "../steps/model-error.ts";
 import type { WorkerActivity } from "../steps/worker-activity.ts";
-import type { ModelTask } from "./model-task.ts";
+import type { ModelRebuildRecipe } from "./model-task.ts";
 import { Watchdog, type WorkerStatus } from "./watchdog.ts";
 import { MAX_LOADING_MILLISECONDS, SEARCH_WORKER_URL } from "./worker-group.ts";
 import { workerPool } from "./worker-pool.ts";
 
 /** The task of a thread that tries the steps of one state, one by one. */
-export interface TrialTask extends ModelTask {
+export interface HangDiagnosisTask extends ModelRebuildRecipe {
   /** A packed state; without one, the thread generates the initial states. */
   readonly state: Int32Array | undefined;
-  /** The buffer of a {@link CurrentAttempt}. */
+  /** The buffer of a {@link SharedCurrentStep}. */
   readonly attempt: SharedArrayBuffer;
 }
 
@@ -37,7 +41,7 @@ const HEAD = 3;
 const LONGEST = 4096;
 
 /** Publishes a thread's current attempt in shared memory, since a thread that is stuck sends no messages. */
-export class CurrentAttempt {
+export class SharedCurrentStep {
   readonly buffer: SharedArrayBuffer;
   readonly #head: Int32Array;
   readonly #label: Uint16Array;
@@ -70,13 +74,13 @@ export class CurrentAttempt {
 }
 
 /** A worker, and the model code in which it is stuck. */
-export interface EndlessCode {
+export interface HungModelCode {
   readonly worker: number;
   readonly fault: ModelError;
 }
 
-export interface EndlessOptions {
-  /** How long a step or a property may take, and how often {@link EndlessWatch.look} is called in that time. */
+export interface HangWatchOptions {
+  /** How long a step or a property may take, and how often {@link ModelHangWatch.look} is called in that time. */
   readonly seconds: number;
   readonly looks: number;
   readonly activities: readonly WorkerActivity[];
@@ -90,7 +94,7 @@ export interface EndlessOptions {
 const LOOK_MILLISECONDS = 50;
 
 /** The label of the threads that work on a task. */
-export function threadLabelOf({ reference, bounds, budgets }: ModelTask): string {
+export function threadLabelOf({ reference, bounds, budgets }: ModelRebuildRecipe): string {
   return JSON.stringify([reference, bounds, budgets]);
 }
 
@@ -100,21 +104,21 @@ export function threadLabelOf({ reference, bounds, budgets }: ModelTask): string
  * follows the workers themselves, and finds what such a trial does not reproduce. Workers that should stop but take too
  * long are abandoned.
  */
-export class EndlessWatch {
+export class ModelHangWatch {
   /**
    * Resolves when endless code is found or the workers are abandoned. Rejects with the code's location if its state is
    * unknown.
    */
-  readonly outcome: Promise<EndlessCode | "given up">;
+  readonly outcome: Promise<HungModelCode | "given up">;
   readonly #instance: Instance;
-  readonly #task: ModelTask;
-  readonly #options: EndlessOptions;
+  readonly #task: ModelRebuildRecipe;
+  readonly #options: HangWatchOptions;
   readonly #watchdog: Watchdog;
   readonly #ended = new AbortController();
   /** For each worker, the mark at which its steps were tried last. */
   readonly #tried: string[] = [];
   #looksSinceAbort = 0;
-  #tell: (outcome: EndlessCode | "given up") => void = () => {};
+  #tell: (outcome: HungModelCode | "given up") => void = () => {};
   #fail: (error: unknown) => void = () => {};
   #trial: Promise<void> | undefined;
   /** Ends the debugger's watch, while there is one. */
@@ -123,7 +127,7 @@ export class EndlessWatch {
   /** Watches the memory while some worker stays in one call. */
   #hasGrown: (() => boolean) | undefined;
 
-  constructor(instance: Instance, task: ModelTask, options: EndlessOptions) {
+  constructor(instance: Instance, task: ModelRebuildRecipe, options: HangWatchOptions) {
     this.#instance = instance;
     this.#task = task;
     this.#options = options;
@@ -138,12 +142,12 @@ export class EndlessWatch {
   look(): void {
     const { signal, seconds } = this.#options;
     const workers = this.#watchdog.look();
-    const quiet = workers.filter(({ looks }) => looks >= this.#looksIn(quietSeconds(seconds)));
+    const quiet = workers.filter(({ looks }) => looks >= this.#looksIn(secondsBeforeInspection(seconds)));
     const stuck = quiet.filter(({ running }) => running !== undefined);
     for (const worker of stuck) this.#examine(worker);
     // A debugger slows a thread down, so it is not attached while the workers make progress.
     const isAtOneThing = workers.some(({ running, looks }) => running !== undefined && looks > 0);
-    this.#hasGrown = isAtOneThing ? (this.#hasGrown ?? watchMemory()) : undefined;
+    this.#hasGrown = isAtOneThing ? (this.#hasGrown ?? makeMemoryGrowthTest()) : undefined;
     if (stuck.length > 0 || quiet.length === workers.length || this.#hasGrown?.())
       this.#following ??= this.#follow();
     else {
@@ -170,7 +174,7 @@ export class EndlessWatch {
   }
 
   #callSeconds(): number {
-    return Math.min(this.#options.seconds, this.#isInterrupted ? INTERRUPTED_SECONDS : Infinity);
+    return Math.min(this.#options.seconds, this.#isInterrupted ? INTERRUPT_GRACE_SECONDS : Infinity);
   }
 
   #looksIn(seconds: number): number {
@@ -181,7 +185,7 @@ export class EndlessWatch {
     if (running?.kind === "property") {
       if (looks < this.#options.looks) return;
       const { property, before, after } = running;
-      const step = after === undefined ? null : stepBetween(this.#instance, before, after);
+      const step = after === undefined ? null : stepLabelBetween(this.#instance, before, after);
       const [name] = this.#instance.properties[property]!;
       this.#tell({
         worker,
@@ -196,7 +200,7 @@ export class EndlessWatch {
   #follow(): AbortController {
     const following = new AbortController();
     const options = { seconds: () => this.#callSeconds(), signal: following.signal };
-    watchThreads(threadLabelOf(this.#task), options)
+    findEndlessCallInThreads(threadLabelOf(this.#task), options)
       .then(async (call) => {
         if (call === undefined) return;
         if (this.#isInterrupted) return this.#tell("given up");
@@ -222,15 +226,15 @@ export class EndlessWatch {
     this.#tell({ worker, fault: this.#fault(what, blameAction("endless", name), step, from) });
   }
 
-  #fault(what: string, blame: Blame, step: string | null, state: Int32Array): ModelError {
+  #fault(what: string, blame: FailureBlame, step: string | null, state: Int32Array): ModelError {
     const message = `${what} did not end within ${this.#options.seconds} s`;
     return { message, blame, step, state, depth: -1 };
   }
 
   /** The attempt that does not end; `undefined` if each one does. */
   async #findEndless(state: Int32Array | undefined): Promise<Attempt | undefined> {
-    const current = new CurrentAttempt();
-    const task: TrialTask = { ...this.#task, state, attempt: current.buffer };
+    const current = new SharedCurrentStep();
+    const task: HangDiagnosisTask = { ...this.#task, state, attempt: current.buffer };
     const pool = await workerPool({ module: SEARCH_WORKER_URL, threads: 1 });
     let isOver = false;
     const over = (): void => {

@@ -1,11 +1,11 @@
 /** Describes a model instance so that another thread can build it again. */
 
-import { prepareLibraries } from "../../../modelling/model/audit/audit.ts";
+import { patchBuiltInsForLibraries } from "../../../modelling/model/audit/audit.ts";
 import { type Instance, instantiate, internedTypes } from "../../../modelling/model/instance.ts";
 import { loadModel, type ModelReference } from "../../../modelling/model/load.ts";
 
 /** How a worker builds the model again. */
-export interface ModelTask {
+export interface ModelRebuildRecipe {
   readonly reference: ModelReference;
   readonly bounds: Instance["bounds"];
   readonly budgets: Instance["budgets"];
@@ -15,16 +15,16 @@ export interface ModelTask {
 }
 
 /** What a thread needs to build `instance` again. */
-export function modelTask(instance: Instance, reference: ModelReference): ModelTask {
+export function modelRebuildRecipeOf(instance: Instance, reference: ModelReference): ModelRebuildRecipe {
   const { bounds, budgets, accessPatterns } = instance;
   const dictionaries = internedTypes(instance).map(({ dictionary }) => dictionary.buffer);
   return { reference, bounds, budgets, dictionaries, accessPatterns };
 }
 
 /** Builds the instance of a task. It shares the sender's dictionaries. */
-export async function buildModel(task: ModelTask): Promise<Instance> {
+export async function rebuildModelInstance(task: ModelRebuildRecipe): Promise<Instance> {
   const { reference, bounds, budgets, dictionaries, accessPatterns } = task;
-  prepareLibraries();
+  patchBuiltInsForLibraries();
   const instance = instantiate(await loadModel(reference), bounds, budgets);
   Object.assign(instance.accessPatterns, accessPatterns);
   for (const [i, type] of internedTypes(instance).entries()) type.adopt(dictionaries[i]!);

@@ -1,7 +1,7 @@
 /** Keeps the threads of finished searches for later ones: a new thread has to load and compile the engine first. */
 
 import type { Piscina } from "piscina";
-import { isProgram } from "../../../modelling/model/generated-parts.ts";
+import { isAdoProgram } from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { type PoolOptions, workerPool } from "./worker-pool.ts";
 
@@ -25,7 +25,7 @@ interface Spare {
 }
 
 /** Threads that end with their search. */
-export async function newThreads(options: PoolOptions): Promise<ThreadLease> {
+export async function leaseFreshThreads(options: PoolOptions): Promise<ThreadLease> {
   const pool = await workerPool(options);
   return { pool, release: () => pool.destroy() };
 }
@@ -71,6 +71,6 @@ export class SpareThreads {
 
 /** The sources of the bodies that a search runs. Faults are left out, since one function wraps those of all models. */
 function bodiesOf(instance: Instance): string[] {
-  if (isProgram(instance)) return [];
+  if (isAdoProgram(instance)) return [];
   return instance.transitions.filter(({ budget }) => budget === undefined).map(({ body }) => String(body));
 }

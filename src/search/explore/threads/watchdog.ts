@@ -37,4 +37,4 @@ export class Watchdog {
 }
 
 /** How long a step or a property may take by default. */
-export const STEP_SECONDS = 30;
+export const DEFAULT_STEP_TIMEOUT_SECONDS = 30;

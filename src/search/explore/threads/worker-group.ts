@@ -4,34 +4,39 @@ import { setTimeout as wait } from "node:timers/promises";
 import { MessageChannel, type MessagePort } from "node:worker_threads";
 import type { Limits } from "../breadth-first/limits.ts";
 import type { SearchReport } from "../breadth-first/report.ts";
-import type { MergeOptions } from "../kernel/merge-options.ts";
-import type { RouterTask } from "../kernel/partition-router.ts";
-import { buffersOf, ControlIndex, type MemoryBuffers, type SearchMemory } from "../kernel/search-memory.ts";
-import type { Independence } from "../reduce/stubborn.ts";
-import type { ModelTask } from "./model-task.ts";
+import type { StateReductionOptions } from "../kernel/merge-options.ts";
+import type { PartitionRouterSetup } from "../kernel/partition-router.ts";
+import {
+  buffersOf,
+  type MemoryBuffers,
+  SearchControlIndex,
+  type SearchMemory,
+} from "../kernel/search-memory.ts";
+import type { IndependenceObservations } from "../reduce/stubborn.ts";
+import type { ModelRebuildRecipe } from "./model-task.ts";
 import type { ThreadLease } from "./spare-threads.ts";
 import type { PoolOptions } from "./worker-pool.ts";
 
 /** What a worker is sent. */
-export interface WorkerTask extends ModelTask, MergeOptions {
+export interface WorkerTask extends ModelRebuildRecipe, StateReductionOptions {
   readonly memory: MemoryBuffers;
   readonly limits: Limits;
   readonly properties: readonly string[];
   readonly worker: number;
   /** Blocks to expand first. */
   readonly unsettled: readonly number[];
-  readonly order: Independence | undefined;
+  readonly order: IndependenceObservations | undefined;
   /** Where the worker reports when it pauses. Without a port, it never pauses. */
   readonly port: MessagePort | undefined;
-  readonly router: RouterTask | undefined;
+  readonly router: PartitionRouterSetup | undefined;
 }
 
-export interface WorkerGroupOptions extends MergeOptions {
+export interface WorkerGroupOptions extends StateReductionOptions {
   readonly memory: SearchMemory;
   readonly limits: Limits;
   readonly properties: readonly string[];
   readonly unsettled: readonly number[];
-  readonly order: Independence | undefined;
+  readonly order: IndependenceObservations | undefined;
   /** The heap limit of each worker, besides the shared memory. */
   readonly heapBytes: number;
   /** Whether the workers can be paused for a snapshot. */
@@ -39,7 +44,7 @@ export interface WorkerGroupOptions extends MergeOptions {
   /** The workers after the first start when this resolves; without it, all start at once. */
   readonly others: Promise<unknown> | undefined;
   /** One for each worker, if the search is a partition of a larger one. */
-  readonly routers: readonly RouterTask[] | undefined;
+  readonly routers: readonly PartitionRouterSetup[] | undefined;
   /** Provides the threads. */
   readonly lease: (options: PoolOptions) => Promise<ThreadLease>;
 }
@@ -64,7 +69,7 @@ export class WorkerGroup {
   #onPause: ((reports: readonly SearchReport[]) => void) | undefined;
 
   /** Creates as many workers as the memory was reserved for. */
-  static async start(model: ModelTask, options: WorkerGroupOptions): Promise<WorkerGroup> {
+  static async start(model: ModelRebuildRecipe, options: WorkerGroupOptions): Promise<WorkerGroup> {
     const { heapBytes, memory, lease } = options;
     const threads = await lease({ module: SEARCH_WORKER_URL, threads: memory.workers, heapBytes });
     return new WorkerGroup(threads, model, options);
@@ -72,7 +77,7 @@ export class WorkerGroup {
 
   private constructor(
     threads: ThreadLease,
-    model: ModelTask,
+    model: ModelRebuildRecipe,
     {
       others,
       canPause,
@@ -90,7 +95,7 @@ export class WorkerGroup {
     this.#memory = memory;
     this.#threads = threads;
     this.#others = others;
-    if (others !== undefined) memory.control[ControlIndex.awake] = 1;
+    if (others !== undefined) memory.control[SearchControlIndex.awake] = 1;
     this.#channels = canPause ? Array.from({ length: workers }, () => new MessageChannel()) : [];
     for (const { port1 } of this.#channels) {
       port1.on("message", (report: SearchReport) => this.#tell(report));
@@ -114,7 +119,7 @@ export class WorkerGroup {
 
   /** Whether all threads that were started have built the model, or failed to. */
   get hasLoaded(): boolean {
-    return Atomics.load(this.#memory.control, ControlIndex.loaded) >= this.#started;
+    return Atomics.load(this.#memory.control, SearchControlIndex.loaded) >= this.#started;
   }
 
   /** Searches to the end.  @throws what ended a worker */
@@ -123,7 +128,7 @@ export class WorkerGroup {
     const first = this.#startOne(this.#tasks[0]!);
     const others = this.#startOthers();
     const all = first.then(async (report) =>
-      control[ControlIndex.awake] === 1 ? [report] : [report, ...(await others)],
+      control[SearchControlIndex.awake] === 1 ? [report] : [report, ...(await others)],
     );
     return Promise.race([all, others.then(() => all)]);
   }
@@ -149,7 +154,7 @@ export class WorkerGroup {
    */
   pause(meanwhile: (reports: readonly SearchReport[]) => void): void {
     this.#onPause = meanwhile;
-    Atomics.store(this.#memory.control, ControlIndex.pause, 1);
+    Atomics.store(this.#memory.control, SearchControlIndex.pause, 1);
   }
 
   /**
@@ -170,10 +175,10 @@ export class WorkerGroup {
 
   #tell(report: SearchReport): void {
     this.#told.push(report);
-    if (this.#told.length < this.#memory.control[ControlIndex.awake]!) return;
+    if (this.#told.length < this.#memory.control[SearchControlIndex.awake]!) return;
     this.#onPause!(this.#told);
     this.#told = [];
-    Atomics.store(this.#memory.control, ControlIndex.pause, 0);
-    Atomics.notify(this.#memory.control, ControlIndex.pause);
+    Atomics.store(this.#memory.control, SearchControlIndex.pause, 0);
+    Atomics.notify(this.#memory.control, SearchControlIndex.pause);
   }
 }

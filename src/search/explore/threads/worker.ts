@@ -5,16 +5,18 @@ import type { SearchReport } from "../breadth-first/report.ts";
 import { Search } from "../breadth-first/search.ts";
 import { labelThread } from "../calls/watch-threads.ts";
 import { PartitionRouter } from "../kernel/partition-router.ts";
-import { attachMemory, ControlIndex } from "../kernel/search-memory.ts";
-import { CurrentAttempt, type TrialTask, threadLabelOf } from "./endless.ts";
-import { buildModel } from "./model-task.ts";
+import { attachMemory, SearchControlIndex } from "../kernel/search-memory.ts";
+import { type HangDiagnosisTask, SharedCurrentStep, threadLabelOf } from "./endless.ts";
+import { rebuildModelInstance } from "./model-task.ts";
 import type { WorkerTask } from "./worker-group.ts";
 
-export default async function work(task: WorkerTask): Promise<SearchReport> {
+export default async function runSearchTask(task: WorkerTask): Promise<SearchReport> {
   labelThread(threadLabelOf(task));
   const { port, router, ...options } = task;
   const memory = attachMemory(task.memory);
-  const instance = await buildModel(task).finally(() => Atomics.add(memory.control, ControlIndex.loaded, 1));
+  const instance = await rebuildModelInstance(task).finally(() =>
+    Atomics.add(memory.control, SearchControlIndex.loaded, 1),
+  );
   return new Search(instance, {
     ...options,
     memory,
@@ -23,12 +25,12 @@ export default async function work(task: WorkerTask): Promise<SearchReport> {
   }).run();
 }
 
-/** Tries every step of one state, and publishes each attempt first. `EndlessWatch` runs it by name. */
-export async function tryAll(task: TrialTask): Promise<void> {
-  const instance = await buildModel(task);
+/** Tries every step of one state, and publishes each attempt first. `ModelHangWatch` runs it by name. */
+export async function tryAll(task: HangDiagnosisTask): Promise<void> {
+  const instance = await rebuildModelInstance(task);
   const { root, address, init, transitions } = instance;
   const state = task.state === undefined ? root.initial : root.load(task.state, address);
-  const current = new CurrentAttempt(task.attempt);
+  const current = new SharedCurrentStep(task.attempt);
   for (const transition of task.state === undefined ? [init] : transitions) {
     const action = transitions.indexOf(transition);
     current.note({ action, step: null });

@@ -4,12 +4,12 @@ import { instantiate } from "../../../modelling/model/instance.ts";
 import { model } from "../../../modelling/model/model.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { range } from "../../../modelling/schema/schema.ts";
-import { newControlBlock, newThreadBuffers, SharedControlIndex } from "../shared.ts";
+import { newSimulationControlBlock, newThreadBuffers, SimulationControlIndex } from "../shared.ts";
 import { Simulation } from "../simulation.ts";
 
 /** Simulates a counter that must stay below `bound`. It is stopped within the call of a costly property at the count of 3. */
 function simulateUntilThree(bound: number) {
-  const control = newControlBlock(0);
+  const control = newSimulationControlBlock(0);
   let hasAnswered = false;
   const build = () =>
     system({ n: range(0, 9) }, ({ action, always }) => ({
@@ -18,7 +18,7 @@ function simulateUntilThree(bound: number) {
         small: always((s) => s.n < bound),
         costly: always((s) => {
           if (s.n !== 3) return true;
-          control[SharedControlIndex.stop] = 1;
+          control[SimulationControlIndex.stop] = 1;
           throwIfAbandoned();
           hasAnswered = true;
           return true;

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../test/fixtures/tiers.ts";
-import { type Candidates, STRATEGIES, type StrategyName, stepChooser } from "../strategy.ts";
+import { type CandidateSteps, STRATEGIES, type StrategyName, stepChooser } from "../strategy.ts";
 
 const FAULT = 9;
 const TURNS = 80;
 
 /** Steps on offer: who takes each, and by which action. */
-function offer(steps: readonly { readonly agent: number; readonly action: number }[]): Candidates {
+function offer(steps: readonly { readonly agent: number; readonly action: number }[]): CandidateSteps {
   return {
     count: steps.length,
     action: (i) => steps[i]!.action,
@@ -19,9 +19,9 @@ function offer(steps: readonly { readonly agent: number; readonly action: number
 /** What a strategy chooses turn by turn in a walk where the offer is always the same. */
 class Choices extends fc.Arbitrary<number[]> {
   readonly #name: StrategyName;
-  readonly #offer: Candidates;
+  readonly #offer: CandidateSteps;
 
-  constructor(name: StrategyName, offered: Candidates) {
+  constructor(name: StrategyName, offered: CandidateSteps) {
     super();
     this.#name = name;
     this.#offer = offered;
@@ -42,7 +42,7 @@ class Choices extends fc.Arbitrary<number[]> {
   }
 }
 
-const walks = (name: StrategyName, offered: Candidates): number[][] =>
+const walks = (name: StrategyName, offered: CandidateSteps): number[][] =>
   fc.sample(new Choices(name, offered), { numRuns: scaled(15), seed: 1 });
 
 /** The part of all choices that is `choice`. */

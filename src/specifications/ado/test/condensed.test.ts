@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { initialCondensed } from "../condensed.ts";
+import { initialCondensedAdo } from "../condensed.ts";
 import { expectIndistinguishable } from "./fixtures/condensed.ts";
 import { condense, invokes, pulls, pushes } from "./fixtures/plain-operations.ts";
 
@@ -13,10 +13,10 @@ describe("a condensed object", () => {
   );
 
   it("is the same after a pull, invoke and push as an initial object with that value", () => {
-    const [first] = pulls(initialCondensed(0, 3), 1);
+    const [first] = pulls(initialCondensedAdo(0, 3), 1);
     const owned = condense(first!.after, 1, "invoke");
     const written = condense(invokes(owned, 1, 1, 0, false), 1, "push");
     const [pushed] = pushes(written, 1);
-    expect(condense(pushed!.after, 1, "push")).toEqual(initialCondensed(1, 2));
+    expect(condense(pushed!.after, 1, "push")).toEqual(initialCondensedAdo(1, 2));
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type AdoEvent, type AdoR, refusal } from "../ado-r.ts";
-import { guardInWords } from "../guards.ts";
+import { explainAdoGuard } from "../guards.ts";
 
 const root = { round: 0, index: 0 };
 const rounds: AdoR = [{ round: 1, owner: 0, parent: root, methods: ["a"], committed: 1 }];
@@ -12,11 +12,11 @@ const refused: readonly AdoEvent[] = [
 
 describe("guards in words", () => {
   test.each(refused)("say which rule a refused event has broken: $kind", (event) => {
-    expect(guardInWords(refusal(rounds, event, { leastPush: 1 })!)).toMatch(/^[A-Z].+\.$/);
+    expect(explainAdoGuard(refusal(rounds, event, { leastPush: 1 })!)).toMatch(/^[A-Z].+\.$/);
   });
 
   test("are undefined for a message that names no guard of the ADO", () => {
-    expect(guardInWords("two clients hold the lock: c1, c2")).toBeUndefined();
-    expect(guardInWords("toString: no")).toBeUndefined();
+    expect(explainAdoGuard("two clients hold the lock: c1, c2")).toBeUndefined();
+    expect(explainAdoGuard("toString: no")).toBeUndefined();
   });
 });

@@ -2,17 +2,17 @@
 
 import { canonicalText, type Value } from "../operations/value.ts";
 import { EdnSpelling } from "./edn-spelling.ts";
-import { addField, type RecordedMap, type RecordFile } from "./record-file.ts";
-import { decimalOf, integerOf, type TextCursor } from "./text-cursor.ts";
+import { addField, type HistoryFileRecord, type HistoryRecordFile } from "./record-file.ts";
+import { parseExactDecimal, parseExactInteger, type TextCursor } from "./text-cursor.ts";
 
 /** The records of an EDN text, one after another or in lists, without their tags. Integers are exact. As plain values,
  *  vectors and lists become lists; maps become records; keywords are their names and symbols and characters their text,
  *  but see `EdnSpelling`; sets and tagged values become records with one field, `#set` or `#tag`. */
-export function readEdnRecords(cursor: TextCursor): RecordFile {
+export function readEdnRecords(cursor: TextCursor): HistoryRecordFile {
   const { at } = cursor;
   return {
     cursor,
-    ...readWithStableNames(cursor, (reader) => reader.records(at)),
+    ...readEdnWithDistinctNames(cursor, (reader) => reader.records(at)),
     placeOf: (record, field) => new EdnReader(cursor, new EdnSpelling()).placeOf(record, field),
   };
 }
@@ -23,7 +23,7 @@ export function readEdnValue(cursor: TextCursor): Value {
 }
 
 /** Reads a text with `read`, and again if that is needed to tell its names apart. */
-export function readWithStableNames<Read>(cursor: TextCursor, read: (reader: EdnReader) => Read): Read {
+export function readEdnWithDistinctNames<Read>(cursor: TextCursor, read: (reader: EdnReader) => Read): Read {
   let spelling = new EdnSpelling();
   let found = read(new EdnReader(cursor, spelling));
   if (spelling.mayMeetStringsIn(cursor.text)) {
@@ -100,10 +100,10 @@ export class EdnReader {
   }
 
   /** Those from a place to the end of the text. */
-  records(from: number): Pick<RecordFile, "records" | "isEmpty"> {
+  records(from: number): Pick<HistoryRecordFile, "records" | "isEmpty"> {
     const cursor = this.#cursor;
     cursor.at = from;
-    const records: RecordedMap[] = [];
+    const records: HistoryFileRecord[] = [];
     let isEmpty = true;
     for (this.#skip(); !cursor.isAtEnd; this.#skip()) {
       isEmpty = false;
@@ -115,7 +115,7 @@ export class EdnReader {
     return { records, isEmpty };
   }
 
-  placeOf({ at }: RecordedMap, field: string): number {
+  placeOf({ at }: HistoryFileRecord, field: string): number {
     const cursor = this.#cursor;
     cursor.at = at;
     this.#skipTag();
@@ -127,7 +127,7 @@ export class EdnReader {
   }
 
   /** A map with its fields, whatever its tag is. */
-  #record(): RecordedMap {
+  #record(): HistoryFileRecord {
     const cursor = this.#cursor;
     const { at } = cursor;
     if (cursor.text.charCodeAt(at) === HASH) this.#skipTag();
@@ -303,11 +303,11 @@ export class EdnReader {
     if (suffix === "N" || suffix === "M") cursor.at++;
     if (!isOfWord(text.charCodeAt(cursor.at))) {
       if (/^[+-]?\d+$/.test(digits) && suffix !== "M") {
-        const integer = integerOf(digits);
+        const integer = parseExactInteger(digits);
         return typeof integer === "number" && this.#isContent ? this.#spelling.integer(integer) : integer;
       }
       if (/^[+-]?\d+(?:\.\d*)?(?:[eE][+-]?\d+)?$/.test(digits) && suffix !== "N") {
-        const decimal = decimalOf(digits);
+        const decimal = parseExactDecimal(digits);
         return typeof decimal === "number" && this.#isContent ? this.#spelling.decimal(decimal) : decimal;
       }
     }

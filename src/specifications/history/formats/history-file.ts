@@ -3,12 +3,12 @@
 import type { History } from "../operations/history.ts";
 import type { FailedCall } from "../operations/history-recorder.ts";
 import { readEdnRecords, readEdnValue } from "./edn-reader.ts";
-import { type JoinedFiles, joinFiles, namesClients } from "./joined-files.ts";
+import { hasClientNames, type JoinedFiles, joinFiles } from "./joined-files.ts";
 import { readJsonRecords, readJsonValue } from "./json-reader.ts";
-import { isLog, readLogRecords } from "./log-reader.ts";
-import { readWithNested } from "./nested-records.ts";
-import { type RecordFile, recordFieldsOf } from "./record-file.ts";
-import { TWO_IN_FLIGHT } from "./recorded-calls.ts";
+import { isJepsenLog, readJepsenLogRecords } from "./log-reader.ts";
+import { readPossiblyNestedRecords } from "./nested-records.ts";
+import { type HistoryRecordFile, recordFieldsOf } from "./record-file.ts";
+import { TWO_CALLS_IN_FLIGHT_MESSAGE } from "./recorded-calls.ts";
 import { type EventReadingOptions, historyOfEvents } from "./recorded-events.ts";
 import { historyOfOperations } from "./recorded-operations.ts";
 import { readTableRecords } from "./table-reader.ts";
@@ -36,7 +36,7 @@ export interface RecordedHistory {
 }
 
 /**
- * The history in a file of any format that `readRecords` knows.
+ * The history in a file of any format that `parseHistoryRecords` knows.
  *
  * Its records are events as Jepsen has them (`{"process": 0, "type": "invoke", "f": "read", "value": null}`, then `ok`,
  * `fail` or `info`), or whole operations (`{"client": 0, "method": "read", "args": [], "result": 1, "invoked": 10,
@@ -44,7 +44,7 @@ export interface RecordedHistory {
  * @throws HistoryFileError
  */
 export function parseHistory(text: string, options: HistoryFileOptions): RecordedHistory {
-  const file = readRecords(text, options.file);
+  const file = parseHistoryRecords(text, options.file);
   return historyIn(file, options, (offsets) => ({ lines: linesAt(file.cursor.text, offsets) }));
 }
 
@@ -62,18 +62,19 @@ export function parseJoinedHistory(
   texts: readonly HistoryText[],
   options: EventReadingOptions,
 ): RecordedHistory {
-  const files = texts.map(({ file, text }) => readRecords(text, file));
+  const files = texts.map(({ file, text }) => parseHistoryRecords(text, file));
   const historyOf = (joined: JoinedFiles) => historyIn(joined, options, joined.placesOf);
   try {
     return historyOf(joinFiles(files));
   } catch (error) {
-    if (!(error instanceof HistoryFileError && error.message.includes(TWO_IN_FLIGHT))) throw error;
+    if (!(error instanceof HistoryFileError && error.message.includes(TWO_CALLS_IN_FLIGHT_MESSAGE)))
+      throw error;
     return historyOf(joinFiles(files, true));
   }
 }
 
 function historyIn(
-  file: RecordFile,
+  file: HistoryRecordFile,
   options: EventReadingOptions,
   placesOf: (offsets: readonly number[]) => Pick<RecordedHistory, "lines" | "files">,
 ): RecordedHistory {
@@ -89,18 +90,21 @@ function historyIn(
     ...placesOf(offsets),
     ...(failed.length > 0 && { failed }),
     ...(records.length > 0 && offsets.length === 0 && { hasNoClients: true }),
-    ...(records.length > 0 && !namesClients(records) && { isAnonymous: true }),
+    ...(records.length > 0 && !hasClientNames(records) && { isAnonymous: true }),
   };
 }
 
 /** Where an event stands. */
-export interface HistoryPlace {
+export interface HistoryFileLocation {
   /** Absent unless files were joined. */
   readonly file?: string;
   readonly line: number;
 }
 
-export function historyPlaceAt({ lines, files }: RecordedHistory, position: number): HistoryPlace {
+export function historyFileLocationAt(
+  { lines, files }: RecordedHistory,
+  position: number,
+): HistoryFileLocation {
   const line = lines[position]!;
   return files === undefined ? { line } : { file: files[position]!, line };
 }
@@ -110,7 +114,7 @@ export function historyPlaceAt({ lines, files }: RecordedHistory, position: numb
  * as JSON.
  * @throws HistoryFileError
  */
-export function readRecords(written: string, file: string): RecordFile {
+export function parseHistoryRecords(written: string, file: string): HistoryRecordFile {
   // The readers end lines at LF, so one takes the place of each CR that ends a line alone.
   const cursor = new TextCursor(
     written.includes("\r") ? written.replace(/\r(?!\r?\n)/g, "\n") : written,
@@ -118,15 +122,15 @@ export function readRecords(written: string, file: string): RecordFile {
   );
   const { text } = cursor;
   if (/\.edn(\.gz)?$/i.test(file) || ednBeginning.test(text))
-    return readWithNested(cursor, { read: readEdnRecords, readValue: readEdnValue });
+    return readPossiblyNestedRecords(cursor, { read: readEdnRecords, readValue: readEdnValue });
   if (jsonBeginning.test(text))
-    return readWithNested(cursor, { read: readJsonRecords, readValue: readJsonValue });
-  if (isLog(text)) return readLogRecords(cursor);
+    return readPossiblyNestedRecords(cursor, { read: readJsonRecords, readValue: readJsonValue });
+  if (isJepsenLog(text)) return readJepsenLogRecords(cursor);
   return readTableRecords(cursor) ?? refuseFormat(text, file);
 }
 
 /** Text that says nothing is an empty file of any format. */
-function refuseFormat(text: string, file: string): RecordFile {
+function refuseFormat(text: string, file: string): HistoryRecordFile {
   const cursor = new TextCursor(text, file);
   if (text.trim() === "") return readJsonRecords(cursor);
   const event = '{"process": 0, "type": "invoke", "f": "read"}';

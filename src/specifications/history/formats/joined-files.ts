@@ -1,12 +1,12 @@
 /** Joins the records of several files, such as one for each client, into those of one history. */
 
 import { nameOfKey } from "../operations/recording.ts";
-import { type RecordedMap, type RecordFile, recordFieldsOf } from "./record-file.ts";
-import { recordedName } from "./recorded-calls.ts";
+import { type HistoryFileRecord, type HistoryRecordFile, recordFieldsOf } from "./record-file.ts";
+import { nameFromRecordedValue } from "./recorded-calls.ts";
 import { linesAt, TextCursor } from "./text-cursor.ts";
 
 /** The records of several files. Their offsets count as if the texts stood one after another. */
-export interface JoinedFiles extends RecordFile {
+export interface JoinedFiles extends HistoryRecordFile {
   /** The files and lines of such offsets. */
   readonly placesOf: (offsets: readonly number[]) => { files: string[]; lines: number[] };
 }
@@ -15,7 +15,7 @@ export interface JoinedFiles extends RecordFile {
  * The records of a file that names no client get one from the name of the file.
  * @param areApart whether each file numbers its own clients. Client 0 of `n1.edn` is then `1/0`.
  */
-export function joinFiles(files: readonly RecordFile[], areApart = false): JoinedFiles {
+export function joinFiles(files: readonly HistoryRecordFile[], areApart = false): JoinedFiles {
   const starts = [0];
   for (const { cursor } of files) starts.push(starts.at(-1)! + cursor.text.length + 1);
   const indexAt = (at: number): number => {
@@ -39,7 +39,7 @@ export function joinFiles(files: readonly RecordFile[], areApart = false): Joine
   return {
     cursor: new JoinedCursor("", files[0]!.cursor.file),
     records: files.flatMap(({ records }, i) => {
-      const hasClients = namesClients(records);
+      const hasClients = hasClientNames(records);
       const rename = hasClients ? withPrefix : withClient;
       return records.map((record) => ({
         at: starts[i]! + record.at,
@@ -65,24 +65,24 @@ export function joinFiles(files: readonly RecordFile[], areApart = false): Joine
   };
 }
 
-export const namesClients = (records: readonly RecordedMap[]): boolean =>
+export const hasClientNames = (records: readonly HistoryFileRecord[]): boolean =>
   records.some((record) => clientOf(record) !== null);
 
-function clientOf(record: RecordedMap) {
+function clientOf(record: HistoryFileRecord) {
   const fields = recordFieldsOf(record);
   return (fields?.invoked === undefined ? fields?.process : fields.client) ?? null;
 }
 
-function withClient(record: RecordedMap, client: string | number): RecordedMap["fields"] {
+function withClient(record: HistoryFileRecord, client: string | number): HistoryFileRecord["fields"] {
   const fields = recordFieldsOf(record);
   if (fields === undefined) return record.fields;
   return { ...(record.fields as object), [fields.invoked === undefined ? "process" : "client"]: client };
 }
 
-function withPrefix(record: RecordedMap, prefix: string | number): RecordedMap["fields"] {
+function withPrefix(record: HistoryFileRecord, prefix: string | number): HistoryFileRecord["fields"] {
   const client = clientOf(record);
-  if (client === null || recordedName(client) === "nemesis") return record.fields;
-  return withClient(record, `${prefix}/${recordedName(client)}`);
+  if (client === null || nameFromRecordedValue(client) === "nemesis") return record.fields;
+  return withClient(record, `${prefix}/${nameFromRecordedValue(client)}`);
 }
 
 /**
@@ -90,7 +90,7 @@ function withPrefix(record: RecordedMap, prefix: string | number): RecordedMap["
  * else its path. None of them is `taken`.
  */
 function clientsOfFiles(
-  files: readonly RecordFile[],
+  files: readonly HistoryRecordFile[],
   taken: ReadonlySet<string>,
 ): readonly (string | number)[] {
   const paths = files.map(({ cursor }) => cursor.file);

@@ -1,12 +1,12 @@
 /** A JSON parser that keeps large integers exact and tracks source positions. */
 
 import type { Value } from "../operations/value.ts";
-import { addField, type RecordedMap, type RecordFile } from "./record-file.ts";
-import { decimalOf, integerOf, type TextCursor } from "./text-cursor.ts";
+import { addField, type HistoryFileRecord, type HistoryRecordFile } from "./record-file.ts";
+import { parseExactDecimal, parseExactInteger, type TextCursor } from "./text-cursor.ts";
 
 /** The records of a text of JSON values, one after another or in lists. Integers are exact. */
-export function readJsonRecords(cursor: TextCursor): RecordFile {
-  const records: RecordedMap[] = [];
+export function readJsonRecords(cursor: TextCursor): HistoryRecordFile {
+  const records: HistoryFileRecord[] = [];
   const readOne = () => records.push({ at: cursor.at, fields: readJsonValue(cursor) });
   let isEmpty = true;
   for (skipJsonSpace(cursor); !cursor.isAtEnd; skipJsonSpace(cursor)) {
@@ -14,7 +14,7 @@ export function readJsonRecords(cursor: TextCursor): RecordFile {
     if (cursor.peek() === "[") readItems(cursor, "]", readOne);
     else readOne();
   }
-  const placeOf = ({ at }: RecordedMap, field: string): number => placeInJson(cursor, at, [field]);
+  const placeOf = ({ at }: HistoryFileRecord, field: string): number => offsetOfJsonPath(cursor, at, [field]);
   return { cursor, records, isEmpty, placeOf };
 }
 
@@ -44,7 +44,8 @@ export function readJsonValue(cursor: TextCursor): Value {
   const small = cursor.takeSmallInteger();
   if (small >= 0) return small;
   const digits = cursor.takeDigits();
-  if (number.test(digits)) return /[.eE]/.test(digits) ? decimalOf(digits) : integerOf(digits);
+  if (number.test(digits))
+    return /[.eE]/.test(digits) ? parseExactDecimal(digits) : parseExactInteger(digits);
   cursor.at = at;
   const name = cursor.take(word);
   if (name !== undefined && words.has(name)) return words.get(name)!;
@@ -98,7 +99,7 @@ function readObject(cursor: TextCursor): Value {
   return fields;
 }
 
-/** Goes through an object; `readField` is called where the value of a field begins, and reads it. */
+/** Goes through an object; `readPackedField` is called where the value of a field begins, and reads it. */
 function readFields(cursor: TextCursor, readField: (name: string, nameAt: number) => void): void {
   readItems(cursor, "}", () => {
     const nameAt = cursor.at;
@@ -135,12 +136,12 @@ function readItems(cursor: TextCursor, closing: string, readItem: () => void): v
 
 /** Where, in the value that begins at `at`, the part begins to which names of fields and indices of items lead, or the
  *  deepest part on the way there. */
-export function placeInJson(cursor: TextCursor, at: number, names: readonly string[]): number {
+export function offsetOfJsonPath(cursor: TextCursor, at: number, names: readonly string[]): number {
   const [wanted, ...rest] = names;
   let found = at;
   let index = 0;
   const look = (name: string): void => {
-    if (name === wanted) found = placeInJson(cursor, cursor.at, rest);
+    if (name === wanted) found = offsetOfJsonPath(cursor, cursor.at, rest);
     else readJsonValue(cursor);
   };
   cursor.at = at;

@@ -1,8 +1,8 @@
 /** Extracts events from Jepsen's text logs and console output. */
 
 import type { Value } from "../operations/value.ts";
-import { type EdnReader, readWithStableNames } from "./edn-reader.ts";
-import type { RecordedMap, RecordFile } from "./record-file.ts";
+import { type EdnReader, readEdnWithDistinctNames } from "./edn-reader.ts";
+import type { HistoryFileRecord, HistoryRecordFile } from "./record-file.ts";
 import type { TextCursor } from "./text-cursor.ts";
 
 /** The process, type, f and value of an event in one line, as Jepsen prints them, perhaps behind what a logger says. */
@@ -12,19 +12,19 @@ const anyEvent = new RegExp(event, "m");
 const LONGEST_HEAD = 1000;
 
 /** Whether a text has lines in which Jepsen prints events. */
-export function isLog(text: string): boolean {
+export function isJepsenLog(text: string): boolean {
   return anyEvent.test(text);
 }
 
 /** The events in Jepsen's `history.txt`, in its log, or in what it prints on a console; other lines of a log are skipped. */
-export function readLogRecords(cursor: TextCursor): RecordFile {
-  const records = readWithStableNames(cursor, (reader) => eventsIn(cursor, reader));
+export function readJepsenLogRecords(cursor: TextCursor): HistoryRecordFile {
+  const records = readEdnWithDistinctNames(cursor, (reader) => eventsIn(cursor, reader));
   return { cursor, records, isEmpty: records.length === 0, placeOf: ({ at }) => at };
 }
 
-function eventsIn(cursor: TextCursor, reader: EdnReader): RecordedMap[] {
+function eventsIn(cursor: TextCursor, reader: EdnReader): HistoryFileRecord[] {
   const { text } = cursor;
-  const records: RecordedMap[] = [];
+  const records: HistoryFileRecord[] = [];
   let hasOnlyEvents = true;
   for (let start = 0; start < text.length; ) {
     const newline = text.indexOf("\n", start);

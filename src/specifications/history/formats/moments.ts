@@ -3,28 +3,28 @@
 import { isList, type Value } from "../operations/value.ts";
 
 /** A time, comparable with those of the same file. */
-export type Time = number | bigint;
+export type RecordedTimestamp = number | bigint;
 
 /** The advice for a value that is not a time. */
 export const TIME_HINT = "write a number, or a date such as 2024-05-17T09:30:00.123Z";
 
 /** A call or a return. */
-export interface Moment {
+export interface TimedCallOrReturn {
   readonly client: string;
   readonly isCall: boolean;
-  readonly time: Time;
+  readonly time: RecordedTimestamp;
 }
 
 /** The moments by time; those of each client stand in their order before. At equal times calls come before returns, so that
  *  operations overlap where the clock cannot tell, but those of one client stay in order. */
-export function sortByTime<M extends Moment>(moments: readonly M[]): M[] {
+export function sortByTime<M extends TimedCallOrReturn>(moments: readonly M[]): M[] {
   const phases = phasesOf(moments);
   return Array.from(moments.keys())
     .sort((a, b) => compareTimes(moments[a]!.time, moments[b]!.time) || phases[a]! - phases[b]! || a - b)
     .map((index) => moments[index]!);
 }
 
-export function compareTimes(a: Time, b: Time): number {
+export function compareTimes(a: RecordedTimestamp, b: RecordedTimestamp): number {
   return a === b ? 0 : a < b ? -1 : 1;
 }
 
@@ -32,9 +32,12 @@ export function compareTimes(a: Time, b: Time): number {
  * Orders moments that have the same time. The phase of a call is the number of its client's earlier returns at that time.
  * A return comes just before the client's next call at that time, or else last.
  */
-function phasesOf(moments: readonly Moment[]): Float64Array {
+function phasesOf(moments: readonly TimedCallOrReturn[]): Float64Array {
   const phases = new Float64Array(moments.length);
-  const latest = new Map<string, { time: Time; returns: number; lastReturn: number | undefined }>();
+  const latest = new Map<
+    string,
+    { time: RecordedTimestamp; returns: number; lastReturn: number | undefined }
+  >();
   for (const [index, { client, isCall, time }] of moments.entries()) {
     let at = latest.get(client);
     if (at?.time !== time) {
@@ -58,9 +61,9 @@ function phasesOf(moments: readonly Moment[]): Float64Array {
  * Makes timestamps comparable: numbers of any size and precision, and dates with a time of day. Other values give
  * `undefined`.
  */
-export function timesOf(values: readonly (Value | undefined)[]): (Time | undefined)[] {
+export function parseTimestamps(values: readonly (Value | undefined)[]): (RecordedTimestamp | undefined)[] {
   if (values.every((value) => typeof value === "number" || typeof value === "bigint" || value === undefined))
-    return values as (Time | undefined)[];
+    return values as (RecordedTimestamp | undefined)[];
   const isUnclear = mayHaveThousands(values);
   const decimals = values.map((value) => (isUnclear && hasComma(value) ? undefined : decimalOfTime(value)));
   const least = decimals.reduce((found, decimal) => Math.min(found, decimal?.exponent ?? 0), 0);

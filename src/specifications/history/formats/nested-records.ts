@@ -1,13 +1,13 @@
 /** Finds the list of records in a file that wraps it in test metadata. */
 
 import { isList, type Value } from "../operations/value.ts";
-import { type RecordFile, recordFieldsOf } from "./record-file.ts";
+import { type HistoryRecordFile, recordFieldsOf } from "./record-file.ts";
 import { TextCursor } from "./text-cursor.ts";
 
 /** How a format is read. */
 interface Format {
   /** The records from where the cursor is to the end of its text. */
-  readonly read: (cursor: TextCursor) => RecordFile;
+  readonly read: (cursor: TextCursor) => HistoryRecordFile;
   /** The value that is next. */
   readonly readValue: (cursor: TextCursor) => Value;
 }
@@ -17,7 +17,10 @@ const MAX_LEVELS = 4;
 
 /** The records of a text. Where it is one map that says more of a test, such as its name and its nodes, they are those of the only
  *  list of events or whole operations in it. */
-export function readWithNested(cursor: TextCursor, { read, readValue }: Format): RecordFile {
+export function readPossiblyNestedRecords(
+  cursor: TextCursor,
+  { read, readValue }: Format,
+): HistoryRecordFile {
   const file = read(cursor);
   const [only, ...others] = file.records;
   const fields = only && recordFieldsOf(only);

@@ -4,18 +4,18 @@ import { isList, type Value } from "../operations/value.ts";
 import type { TextCursor } from "./text-cursor.ts";
 
 /** The records of a file in order, whatever its format. */
-export interface RecordFile {
+export interface HistoryRecordFile {
   readonly cursor: TextCursor;
-  readonly records: readonly RecordedMap[];
+  readonly records: readonly HistoryFileRecord[];
   /** Whether the file says nothing at all, not even that there are no records. */
   readonly isEmpty: boolean;
   /** Set if the records come from several files, so that their order says nothing of time. */
   readonly isJoined?: boolean;
   /** Where the value of a field stands; costs as much as to read the record again. */
-  readonly placeOf: (record: RecordedMap, field: string) => number;
+  readonly placeOf: (record: HistoryFileRecord, field: string) => number;
 }
 
-export interface RecordedMap {
+export interface HistoryFileRecord {
   /** Offset in the text at which it begins. */
   readonly at: number;
   /** By name, if it is a map. */
@@ -25,7 +25,7 @@ export interface RecordedMap {
 export type RecordFields = { readonly [name: string]: Value | undefined };
 
 /** The fields of a record; `undefined` if it is no map. */
-export function recordFieldsOf({ fields }: RecordedMap): RecordFields | undefined {
+export function recordFieldsOf({ fields }: HistoryFileRecord): RecordFields | undefined {
   return typeof fields === "object" && fields !== null && !isList(fields) ? fields : undefined;
 }
 

@@ -1,15 +1,20 @@
 /** Pairs recorded invocation and completion events into calls. */
 
 import { canonicalText, type Value } from "../operations/value.ts";
-import { compareTimes, sortByTime, TIME_HINT, type Time, timesOf } from "./moments.ts";
-import { type RecordedMap, type RecordFields, type RecordFile, recordFieldsOf } from "./record-file.ts";
+import { compareTimes, parseTimestamps, type RecordedTimestamp, sortByTime, TIME_HINT } from "./moments.ts";
+import {
+  type HistoryFileRecord,
+  type HistoryRecordFile,
+  type RecordFields,
+  recordFieldsOf,
+} from "./record-file.ts";
 
 const eventTypes = ["invoke", "ok", "fail", "info"] as const;
 type EventType = (typeof eventTypes)[number];
 
 /** One event of a client, as a file has it. */
 export interface RecordedEvent {
-  readonly record: RecordedMap;
+  readonly record: HistoryFileRecord;
   readonly fields: RecordFields;
   readonly client: string;
   readonly type: EventType;
@@ -36,7 +41,7 @@ interface RecordedCalls {
 }
 
 /** Whether a file lacks the invocations of its calls, or the processes that tell which end belongs to which. */
-export function isUnpaired({ records }: RecordFile): boolean {
+export function hasUnpairedEvents({ records }: HistoryRecordFile): boolean {
   const events = records.map((record) => recordFieldsOf(record) ?? {});
   return (
     events.every(({ type }) => eventTypeOf(type) !== "invoke") ||
@@ -52,7 +57,10 @@ interface Pairing {
 
 /** The calls of such a file. An end belongs to the latest open invocation that it repeats, or else stands alone. Nothing is
  *  known of the time of a call, so all are in flight at once.  @throws HistoryFileError */
-export function unpairedCallsOf(file: RecordFile, { isEndOf, needsProcesses }: Pairing): RecordedCalls {
+export function unpairedCallsOf(
+  file: HistoryRecordFile,
+  { isEndOf, needsProcesses }: Pairing,
+): RecordedCalls {
   const events = file.records.flatMap(
     (record, i) => eventOf(record, file, needsProcesses ? undefined : String(i)) ?? [],
   );
@@ -81,14 +89,14 @@ export function unpairedCallsOf(file: RecordFile, { isEndOf, needsProcesses }: P
   return { calls, events: [...calls.map(({ call }) => call), ...ended.map(({ end }) => end!)] };
 }
 
-export const TWO_IN_FLIGHT = "has two operations in flight";
+export const TWO_CALLS_IN_FLIGHT_MESSAGE = "has two operations in flight";
 
 /**
  * The calls that events tell, each of its beginning and its end.
  * @param needsOrder whether it matters how the calls of different clients lie to each other
  * @throws HistoryFileError
  */
-export function recordedCallsOf(file: RecordFile, needsOrder = true): RecordedCalls {
+export function recordedCallsOf(file: HistoryRecordFile, needsOrder = true): RecordedCalls {
   const written = eventsOf(file);
   const events =
     file.isJoined && written.length > 0
@@ -103,7 +111,7 @@ export function recordedCallsOf(file: RecordFile, needsOrder = true): RecordedCa
     const open = inFlight.get(client);
     if (type === "invoke") {
       if (open !== undefined && open.end === undefined) {
-        const problem = `process ${client} ${TWO_IN_FLIGHT}`;
+        const problem = `process ${client} ${TWO_CALLS_IN_FLIGHT_MESSAGE}`;
         fail(problem, "write the ok, fail or info of its last one before it", record.at);
       }
       const call = { client, call: event, invoked: position, end: undefined, ended: undefined };
@@ -121,18 +129,18 @@ export function recordedCallsOf(file: RecordFile, needsOrder = true): RecordedCa
   return { calls, events };
 }
 
-function requireSameMethod(file: RecordFile, { client, call, end }: RecordedCall): void {
+function requireSameMethod(file: HistoryRecordFile, { client, call, end }: RecordedCall): void {
   const f = end!.fields.f;
   if (f === undefined || f === call.fields.f) return;
-  const ended = recordedName(f);
-  const called = recordedName(call.fields.f ?? "");
+  const ended = nameFromRecordedValue(f);
+  const called = nameFromRecordedValue(call.fields.f ?? "");
   if (ended === called) return;
   const problem = `${ended} ends, but process ${client} called ${called}`;
   file.cursor.fail(problem, "write the f of the call", file.placeOf(end!.record, "f"));
 }
 
 /** The events of clients; those of Jepsen's nemesis are passed over. */
-function eventsOf(file: RecordFile): RecordedEvent[] {
+function eventsOf(file: HistoryRecordFile): RecordedEvent[] {
   const events: RecordedEvent[] = [];
   for (const record of file.records) {
     const event = eventOf(record, file);
@@ -143,8 +151,8 @@ function eventsOf(file: RecordFile): RecordedEvent[] {
 
 /** @param otherwise the client of an event without a process, if there can be one */
 function eventOf(
-  record: RecordedMap,
-  { cursor, placeOf }: RecordFile,
+  record: HistoryFileRecord,
+  { cursor, placeOf }: HistoryRecordFile,
   otherwise?: string,
 ): RecordedEvent | undefined {
   const { at } = record;
@@ -163,13 +171,14 @@ function eventOf(
       "write which client it is of, or give --join to take it from the name of the file",
       at,
     );
-  const client = recordedName(process);
+  const client = nameFromRecordedValue(process);
   if (client === "nemesis") return undefined;
   const type = eventTypes.find((candidate) => candidate === name) ?? eventTypeOf(name);
   // Elle prints the events of transactions with `:f nil`.
   if (type !== undefined)
     return { record, fields: fields.f === null ? { ...fields, f: undefined } : fields, client, type };
-  const problem = name === undefined ? "an event without a type" : `an event of type ${recordedName(name)}`;
+  const problem =
+    name === undefined ? "an event without a type" : `an event of type ${nameFromRecordedValue(name)}`;
   return cursor.fail(
     problem,
     "write invoke, ok, fail or info",
@@ -178,19 +187,19 @@ function eventOf(
 }
 
 function eventTypeOf(name: Value | undefined): EventType | undefined {
-  const word = name === undefined ? undefined : recordedName(name).toLowerCase();
+  const word = name === undefined ? undefined : nameFromRecordedValue(name).toLowerCase();
   return eventTypes.find((candidate) => candidate === word);
 }
 
 /** A name that is written as a keyword, a string or a number. */
-export function recordedName(value: Value): string {
+export function nameFromRecordedValue(value: Value): string {
   if (typeof value !== "string") return canonicalText(value);
   return value.charCodeAt(0) === 58 ? value.slice(1) : value;
 }
 
 /** The events as they happened: by `index` if each has one of its own, else by `time`, else as they stand. Such a field may
  *  mean something else: it counts only if each client's calls and returns alternate then. */
-function inTheirOrder(events: readonly RecordedEvent[], file: RecordFile): readonly RecordedEvent[] {
+function inTheirOrder(events: readonly RecordedEvent[], file: HistoryRecordFile): readonly RecordedEvent[] {
   for (const order of [byIndex, byTime]) {
     const ordered = order(events, file);
     if (ordered !== undefined && (ordered === events || isAlternating(ordered))) return ordered;
@@ -201,7 +210,7 @@ function inTheirOrder(events: readonly RecordedEvent[], file: RecordFile): reado
 /** Times come first here, since each file may count its own indices. */
 function inJoinedOrder(
   events: readonly RecordedEvent[],
-  file: RecordFile,
+  file: HistoryRecordFile,
   needsOrder: boolean,
 ): readonly RecordedEvent[] {
   const ordered = byTime(events, file) ?? (needsOrder ? byIndex(events) : inTheirOrder(events, file));
@@ -226,20 +235,28 @@ function byIndex(events: readonly RecordedEvent[]): readonly RecordedEvent[] | u
   return hasTwice ? undefined : sorted;
 }
 
-function byTime(events: readonly RecordedEvent[], file: RecordFile): readonly RecordedEvent[] | undefined {
+function byTime(
+  events: readonly RecordedEvent[],
+  file: HistoryRecordFile,
+): readonly RecordedEvent[] | undefined {
   const name = Object.keys(events[0]?.fields ?? {}).find((field) => field.toLowerCase() === "time");
   if (name === undefined || events.some(({ fields }) => (fields[name] ?? null) === null)) return undefined;
   const written = events.map(({ fields }) => fields[name]!);
-  const times = timesOf(written);
+  const times = parseTimestamps(written);
   const unread = times.indexOf(undefined);
   if (unread >= 0) {
     if (seemAscending(written)) return undefined;
     const problem = `${canonicalText(written[unread]!)} is no time, and the lines seem out of order`;
     file.cursor.fail(problem, TIME_HINT, file.placeOf(events[unread]!.record, name));
   }
-  if (isInOrder(events, times as Time[])) return events;
+  if (isInOrder(events, times as RecordedTimestamp[])) return events;
   const moments = events.map((event, i) => {
-    return { event, client: event.client, isCall: event.type === "invoke", time: times[i] as Time };
+    return {
+      event,
+      client: event.client,
+      isCall: event.type === "invoke",
+      time: times[i] as RecordedTimestamp,
+    };
   });
   // A client's events with equal times keep the order of their lines.
   moments.sort((a, b) => compareTimes(a.time, b.time));
@@ -255,7 +272,7 @@ function seemAscending(values: readonly Value[]): boolean {
 }
 
 /** Whether the lines are in order of time, and none has a call behind a return of the same time, with which it overlaps. */
-function isInOrder(events: readonly RecordedEvent[], times: readonly Time[]): boolean {
+function isInOrder(events: readonly RecordedEvent[], times: readonly RecordedTimestamp[]): boolean {
   for (let i = 1; i < events.length; i++) {
     if (times[i - 1]! < times[i]!) continue;
     if (times[i - 1]! > times[i]! || (events[i]!.type === "invoke" && events[i - 1]!.type !== "invoke"))

@@ -1,16 +1,16 @@
 /** Builds a history from Jepsen-style event records. */
 
 import type { Operation } from "../operations/history.ts";
-import type { FailedCall, HistoryInText } from "../operations/history-recorder.ts";
+import type { FailedCall, HistoryWithOffsets } from "../operations/history-recorder.ts";
 import { nameOfKey, type RecordedMethod, type Recording } from "../operations/recording.ts";
 import { canonicalText, isList, isSameValue, type Value } from "../operations/value.ts";
-import type { RecordFile } from "./record-file.ts";
+import type { HistoryRecordFile } from "./record-file.ts";
 import {
-  isUnpaired,
+  hasUnpairedEvents,
+  nameFromRecordedValue,
   type RecordedCall,
   type RecordedEvent,
   recordedCallsOf,
-  recordedName,
   unpairedCallsOf,
 } from "./recorded-calls.ts";
 
@@ -31,11 +31,11 @@ export interface EventReadingOptions {
  * @throws HistoryFileError
  */
 export function historyOfEvents(
-  file: RecordFile,
+  file: HistoryRecordFile,
   { recording, hasKeyPairs, endsAreEnough = false, needsProcesses = false }: EventReadingOptions,
-): HistoryInText {
+): HistoryWithOffsets {
   const { calls, events } =
-    endsAreEnough && isUnpaired(file)
+    endsAreEnough && hasUnpairedEvents(file)
       ? unpairedCallsOf(file, { needsProcesses, isEndOf: (call, end) => isRepeatedBy(call, end, recording) })
       : recordedCallsOf(file, !endsAreEnough);
   const reading = new CallReading(file, recording, calls, hasKeyPairs ?? hasPairs(calls, recording));
@@ -56,7 +56,7 @@ function isRepeatedBy(
   { methods }: Recording,
 ): boolean {
   const [first] = methods.values();
-  const method = call.f === undefined ? first : methods.get(recordedName(call.f));
+  const method = call.f === undefined ? first : methods.get(nameFromRecordedValue(call.f));
   const args = method?.argsOf(call.value ?? null);
   const { value = null, key = call.key } = end;
   if (args === undefined || !isSameValue(key ?? null, call.key ?? null)) return false;
@@ -75,7 +75,7 @@ function hasPairs(calls: readonly RecordedCall[], { key, methods }: Recording): 
   let isSure = false;
   for (const { call } of calls) {
     const { f, value = null } = call.fields;
-    const method = f === undefined ? undefined : methods.get(recordedName(f));
+    const method = f === undefined ? undefined : methods.get(nameFromRecordedValue(f));
     if (!isKeyed(value, method)) return false;
     isSure ||= f !== undefined && method?.argsOf(value) === undefined;
   }
@@ -96,14 +96,19 @@ function dropKey(value: readonly Value[]): Value {
 
 /** Makes operations of calls as a recording has them. */
 class CallReading {
-  readonly #file: RecordFile;
+  readonly #file: HistoryRecordFile;
   readonly #recording: Recording;
   readonly #calls: readonly RecordedCall[];
   readonly #hasKeyPairs: boolean;
   /** The methods of which some return has a value. */
   #answering: ReadonlySet<string> | undefined;
 
-  constructor(file: RecordFile, recording: Recording, calls: readonly RecordedCall[], hasKeyPairs: boolean) {
+  constructor(
+    file: HistoryRecordFile,
+    recording: Recording,
+    calls: readonly RecordedCall[],
+    hasKeyPairs: boolean,
+  ) {
     this.#file = file;
     this.#recording = recording;
     this.#calls = calls;
@@ -134,9 +139,9 @@ class CallReading {
 
   #methodOf({ fields: { f }, record }: RecordedEvent): RecordedMethod {
     const { methods } = this.#recording;
-    const method = f === undefined ? this.#onlyMethod() : methods.get(recordedName(f));
+    const method = f === undefined ? this.#onlyMethod() : methods.get(nameFromRecordedValue(f));
     if (method !== undefined) return method;
-    const problem = f === undefined ? "a call without f" : `an unknown method ${recordedName(f)}`;
+    const problem = f === undefined ? "a call without f" : `an unknown method ${nameFromRecordedValue(f)}`;
     const at = f === undefined ? record.at : this.#file.placeOf(record, "f");
     return this.#file.cursor.fail(problem, `write one of ${[...methods.keys()].join(", ")}`, at);
   }
@@ -164,7 +169,7 @@ class CallReading {
     key: Value | undefined,
   ): readonly Value[] {
     const { cursor, placeOf } = this.#file;
-    const name = fields.f === undefined ? method.method : recordedName(fields.f);
+    const name = fields.f === undefined ? method.method : nameFromRecordedValue(fields.f);
     if (method.needsValue && fields.value === undefined)
       cursor.fail(`a call of ${name} without a value`, `write ${method.takes}, be it null`, record.at);
     const args = method.argsOf(value);
@@ -194,7 +199,7 @@ class CallReading {
   ): Value {
     const { cursor, placeOf } = this.#file;
     const { f, value: said } = end.fields;
-    const name = f === undefined ? method.method : recordedName(f);
+    const name = f === undefined ? method.method : nameFromRecordedValue(f);
     if (said === undefined && method.needsResult && !(method.mayBeSilent && this.#isSilent(method)))
       cursor.fail(`${name} returned without a value`, "write the result, be it null", end.record.at);
     const value = this.#valueOf(end, method, key);

@@ -1,19 +1,31 @@
 /** Builds a history from records that each hold a whole operation with its timestamps. */
 
-import { nearestTo } from "../../../base/suggestion.ts";
-import { type ClientCall, type HistoryInText, HistoryRecorder } from "../operations/history-recorder.ts";
+import { closestSpelling } from "../../../base/suggestion.ts";
+import { type ClientCall, HistoryRecorder, type HistoryWithOffsets } from "../operations/history-recorder.ts";
 import { nameOfKey, type RecordedMethod, type Recording } from "../operations/recording.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
-import { compareTimes, type Moment, sortByTime, TIME_HINT, type Time, timesOf } from "./moments.ts";
-import { type RecordedMap, type RecordFields, type RecordFile, recordFieldsOf } from "./record-file.ts";
-import { recordedName, TWO_IN_FLIGHT } from "./recorded-calls.ts";
+import {
+  compareTimes,
+  parseTimestamps,
+  type RecordedTimestamp,
+  sortByTime,
+  TIME_HINT,
+  type TimedCallOrReturn,
+} from "./moments.ts";
+import {
+  type HistoryFileRecord,
+  type HistoryRecordFile,
+  type RecordFields,
+  recordFieldsOf,
+} from "./record-file.ts";
+import { nameFromRecordedValue, TWO_CALLS_IN_FLIGHT_MESSAGE } from "./recorded-calls.ts";
 
 /** The history that whole operations tell, one record each in any order: client, method, args, key,
  *  result, and the times invoked and returned, in one unit. Without returned, an operation is pending.
  *  @throws HistoryFileError */
-export function historyOfOperations(file: RecordFile, recording: Recording): HistoryInText {
+export function historyOfOperations(file: HistoryRecordFile, recording: Recording): HistoryWithOffsets {
   const { records } = file;
-  const times = timesOf(
+  const times = parseTimestamps(
     ["invoked", "returned"].flatMap((field) =>
       records.map((record) => recordFieldsOf(record)?.[field] ?? undefined),
     ),
@@ -43,7 +55,7 @@ export function historyOfOperations(file: RecordFile, recording: Recording): His
 }
 
 /** Where `returned` has another name, all operations would be pending, and any results linearizable. */
-function requireReturns({ records, cursor }: RecordFile): void {
+function requireReturns({ records, cursor }: HistoryRecordFile): void {
   if (records.some((record) => recordFieldsOf(record)?.returned !== undefined)) return;
   const answered = records.find((record) => (recordFieldsOf(record)?.result ?? null) !== null);
   if (answered !== undefined)
@@ -55,18 +67,18 @@ function requireReturns({ records, cursor }: RecordFile): void {
 }
 
 interface RecordedOperation {
-  readonly record: RecordedMap;
+  readonly record: HistoryFileRecord;
   readonly call: ClientCall;
   readonly result: Value;
-  readonly invoked: Time;
-  readonly returned: Time | undefined;
+  readonly invoked: RecordedTimestamp;
+  readonly returned: RecordedTimestamp | undefined;
 }
 
-interface RecordedMoment extends Moment {
+interface RecordedMoment extends TimedCallOrReturn {
   readonly operation: RecordedOperation;
 }
 
-function momentsOf(operations: RecordedOperation[], { cursor }: RecordFile): RecordedMoment[] {
+function momentsOf(operations: RecordedOperation[], { cursor }: HistoryRecordFile): RecordedMoment[] {
   operations.sort((a, b) => compareTimes(a.invoked, b.invoked) || compareTimes(endOf(a), endOf(b)));
   const latest = new Map<string, RecordedOperation>();
   const moments: RecordedMoment[] = [];
@@ -75,7 +87,11 @@ function momentsOf(operations: RecordedOperation[], { cursor }: RecordFile): Rec
     const { client } = call;
     const previous = latest.get(client)?.returned;
     if (previous !== undefined && previous > invoked)
-      cursor.fail(`client ${client} ${TWO_IN_FLIGHT}`, "write another client for one", record.at);
+      cursor.fail(
+        `client ${client} ${TWO_CALLS_IN_FLIGHT_MESSAGE}`,
+        "write another client for one",
+        record.at,
+      );
     latest.set(client, operation);
     moments.push({ client, isCall: true, time: invoked, operation });
     if (returned !== undefined) moments.push({ client, isCall: false, time: returned, operation });
@@ -83,22 +99,25 @@ function momentsOf(operations: RecordedOperation[], { cursor }: RecordFile): Rec
   return sortByTime(moments);
 }
 
-function endOf({ returned }: RecordedOperation): Time {
+function endOf({ returned }: RecordedOperation): RecordedTimestamp {
   return returned ?? Number.POSITIVE_INFINITY;
 }
 
 /** Reads whole operations as a recording has them. */
 class OperationReading {
-  readonly #file: RecordFile;
+  readonly #file: HistoryRecordFile;
   readonly #recording: Recording;
 
-  constructor(file: RecordFile, recording: Recording) {
+  constructor(file: HistoryRecordFile, recording: Recording) {
     this.#file = file;
     this.#recording = recording;
   }
 
   /** @param times of the call and of the return, if they are times */
-  operationOf(record: RecordedMap, times: readonly [Time | undefined, Time | undefined]): RecordedOperation {
+  operationOf(
+    record: HistoryFileRecord,
+    times: readonly [RecordedTimestamp | undefined, RecordedTimestamp | undefined],
+  ): RecordedOperation {
     const hint = "write a map with client, method, args, result, invoked and returned";
     const fields = recordFieldsOf(record) ?? this.#file.cursor.fail("this is no operation", hint, record.at);
     this.#refuseStrays(record, fields);
@@ -120,20 +139,20 @@ class OperationReading {
     return { record, call, result: answer, invoked, returned };
   }
 
-  #fail(problem: string, hint: string, record: RecordedMap, field?: string): never {
+  #fail(problem: string, hint: string, record: HistoryFileRecord, field?: string): never {
     const { cursor, placeOf } = this.#file;
     return cursor.fail(problem, hint, field === undefined ? record.at : placeOf(record, field));
   }
 
-  #refuseTime(record: RecordedMap, field: string, fields: RecordFields): never {
+  #refuseTime(record: HistoryFileRecord, field: string, fields: RecordFields): never {
     return this.#fail(`${canonicalText(fields[field]!)} is no time`, TIME_HINT, record, field);
   }
 
   /** Refuses fields that would change the history if they were ignored: a misspelt one, or one that reports a failure. */
-  #refuseStrays(record: RecordedMap, fields: RecordFields): void {
+  #refuseStrays(record: HistoryFileRecord, fields: RecordFields): void {
     for (const name of Object.keys(fields)) {
       if (FIELDS.includes(name)) continue;
-      const meant = nearestTo(name, FIELDS);
+      const meant = closestSpelling(name, FIELDS);
       if (meant !== undefined)
         this.#fail(`an operation with ${name}`, `write ${meant}, or call it something else`, record, name);
       if (name === "type" && fields.type === "fail")
@@ -141,16 +160,16 @@ class OperationReading {
     }
   }
 
-  #methodOf(record: RecordedMap, name: Value): RecordedMethod {
+  #methodOf(record: HistoryFileRecord, name: Value): RecordedMethod {
     const { methods } = this.#recording;
-    const method = typeof name === "string" ? methods.get(recordedName(name)) : undefined;
+    const method = typeof name === "string" ? methods.get(nameFromRecordedValue(name)) : undefined;
     if (method !== undefined) return method;
     const hint = `write one of ${[...methods.keys()].join(", ")}`;
     return this.#fail(`an unknown method ${canonicalText(name)}`, hint, record, "method");
   }
 
   #callOf(
-    record: RecordedMap,
+    record: HistoryFileRecord,
     { args: given = [], key }: RecordFields,
     { method, arity, argsOfList = (list) => list, takes }: RecordedMethod,
   ): Omit<ClientCall, "client"> {
@@ -179,7 +198,7 @@ class OperationReading {
       : { method, args: taken, instance: nameOfKey(key) };
   }
 
-  #resultOf(record: RecordedMap, method: RecordedMethod, value: Value): Value {
+  #resultOf(record: HistoryFileRecord, method: RecordedMethod, value: Value): Value {
     const result = method.resultOf(value);
     if (result !== undefined) return result;
     const problem = `${canonicalText(value)} is not what ${method.method} returns`;

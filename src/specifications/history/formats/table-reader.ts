@@ -2,9 +2,9 @@
 
 import type { Value } from "../operations/value.ts";
 import { readJsonValue } from "./json-reader.ts";
-import type { RecordedMap, RecordFile } from "./record-file.ts";
+import type { HistoryFileRecord, HistoryRecordFile } from "./record-file.ts";
 import type { TextCursor } from "./text-cursor.ts";
-import { wholeValueIn } from "./value-text.ts";
+import { parseWholeTextAsValue } from "./value-text.ts";
 
 /** What spreadsheets and programs put between cells. */
 const SEPARATORS = [",", ";", "\t", "|"];
@@ -31,7 +31,7 @@ interface Cell {
 
 /** The records of a table (CSV, RFC 4180): the names of fields in one row, a record in each below. Cells are JSON or
  *  Python where they can be, else text; an empty one is null. Nothing if there is no such table. */
-export function readTableRecords(cursor: TextCursor): RecordFile | undefined {
+export function readTableRecords(cursor: TextCursor): HistoryRecordFile | undefined {
   for (const separator of SEPARATORS) {
     const head = headOf(cursor, separator);
     if (head === undefined) continue;
@@ -43,7 +43,7 @@ export function readTableRecords(cursor: TextCursor): RecordFile | undefined {
       cursor.fail("no row follows the names of the columns", "was the file cut off?", head.at);
     const style = styleOf(rows, names);
     const records = rows.map((row) => recordOf(row, names, style, cursor));
-    const placeOf = ({ at }: RecordedMap, field: string): number => {
+    const placeOf = ({ at }: HistoryFileRecord, field: string): number => {
       cursor.at = at;
       return rowAt(cursor, separator)!.cells[names.indexOf(field)]?.at ?? at;
     };
@@ -99,7 +99,7 @@ function recordOf(
   names: readonly string[],
   style: Style,
   cursor: TextCursor,
-): RecordedMap {
+): HistoryFileRecord {
   if (cells.length > names.length && cells.slice(names.length).some(({ text }) => text.trim() !== "")) {
     const hint = 'write a value with commas in quotes: "[1, 2]"';
     cursor.fail(`${cells.length} cells where there are ${names.length} columns`, hint, at);
@@ -120,9 +120,11 @@ function readCell({ text: written, isQuoted }: Cell, { quotesNull, isPadded }: S
   const text = isPadded && !isQuoted ? trimmed : written;
   if (isQuoted ? quotesNull && isNull(text) : isNull(trimmed)) return null;
   if (/^(?:true|false)$/i.test(trimmed)) return trimmed.toLowerCase() === "true";
-  const value = wholeValueIn(trimmed, readJsonValue);
+  const value = parseWholeTextAsValue(trimmed, readJsonValue);
   if (value !== undefined) return value;
-  return (/^[[{(]/.test(trimmed) ? wholeValueIn(fromPython(trimmed), readJsonValue) : undefined) ?? text;
+  return (
+    (/^[[{(]/.test(trimmed) ? parseWholeTextAsValue(fromPython(trimmed), readJsonValue) : undefined) ?? text
+  );
 }
 
 const PYTHON_WORDS: { readonly [word: string]: string } = {

@@ -156,7 +156,7 @@ function linesOutOfOrder(text: string, places: readonly number[]): number[] {
 }
 
 /** An integer of any size, exactly. */
-export function integerOf(digits: string): number | bigint {
+export function parseExactInteger(digits: string): number | bigint {
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : BigInt(digits.replace(/^\+/, ""));
 }
@@ -165,7 +165,7 @@ export function integerOf(digits: string): number | bigint {
  * Parses a number with a fraction or an exponent. If it is too precise, too large or too small for a double, it becomes a
  * record with its digits in the field `#number`, and so equals only itself.
  */
-export function decimalOf(digits: string): Value {
+export function parseExactDecimal(digits: string): Value {
   const number = Number(digits);
   const exact = scientific(digits);
   return exact === scientific(String(number)) ? number : { "#number": exact };

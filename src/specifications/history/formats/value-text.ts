@@ -7,9 +7,9 @@ import { HistoryFileError, TextCursor } from "./text-cursor.ts";
 
 /** The value that a person means by a word: JSON, else EDN, else the word itself.
  *  @throws RangeError for what begins like a list, a record or a string, and is none */
-export function valueOfWord(word: string): Value {
+export function parseJsonEdnOrText(word: string): Value {
   for (const read of [readJsonValue, readEdnValue]) {
-    const value = wholeValueIn(word.trim(), read);
+    const value = parseWholeTextAsValue(word.trim(), read);
     if (value !== undefined) return value;
   }
   if (/^\s*[[{("#]/.test(word))
@@ -18,7 +18,7 @@ export function valueOfWord(word: string): Value {
 }
 
 /** The value that is all of a text; `undefined` if `read` finds none, or something follows it. */
-export function wholeValueIn(text: string, read: (cursor: TextCursor) => Value): Value | undefined {
+export function parseWholeTextAsValue(text: string, read: (cursor: TextCursor) => Value): Value | undefined {
   const cursor = new TextCursor(text, "");
   try {
     const value = read(cursor);

@@ -4,7 +4,7 @@ import { isList, isSameValue, type Value } from "../operations/value.ts";
 import { type Transaction, valueKey } from "./transaction.ts";
 
 /** The reads and writes of one key, in the order of their invocations. Transactions are given by index. */
-export interface Accesses {
+export interface KeyAccessHistory {
   readonly key: Value;
   readonly writes: KeyWrite[];
   /** By committed transactions; what others read is not known. */
@@ -30,7 +30,7 @@ export interface KeyAccess {
   readonly own: number;
 }
 
-class Collected implements Accesses {
+class Collected implements KeyAccessHistory {
   readonly writes: KeyWrite[] = [];
   readonly reads: KeyAccess[] = [];
   hasAppends = false;
@@ -59,7 +59,7 @@ class Collected implements Accesses {
 }
 
 /** The accesses to each key. */
-export function accessesOf(transactions: readonly Transaction[]): readonly Accesses[] {
+export function accessHistoriesByKey(transactions: readonly Transaction[]): readonly KeyAccessHistory[] {
   const keys = new Map<string | number, Collected>();
   for (const [index, { steps, outcome }] of transactions.entries()) {
     for (const { kind, key, value } of steps) {
@@ -79,7 +79,7 @@ export function accessesOf(transactions: readonly Transaction[]): readonly Acces
 }
 
 /** Whether the key holds a list that only grows. One that nobody wrote does if a list was read, unless that has the items of `initial`. */
-export function isAppendOnly({ hasAppends, hasWrites, reads }: Accesses, initial: Value): boolean {
+export function isAppendOnly({ hasAppends, hasWrites, reads }: KeyAccessHistory, initial: Value): boolean {
   return (
     hasAppends ||
     (!hasWrites &&

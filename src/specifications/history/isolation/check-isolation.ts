@@ -1,16 +1,20 @@
 /** Checks transactions against an isolation level and reports anomalies and conflicts. */
 
 import type { Value } from "../operations/value.ts";
-import { accessesOf, isAppendOnly } from "./accesses.ts";
-import { explainOrder, type OrderingReason } from "./explain-order.ts";
-import { demandsOf, type IsolationLevel, type LevelDemands } from "./isolation-level.ts";
-import { listVersions } from "./list-versions.ts";
+import { accessHistoriesByKey, isAppendOnly } from "./accesses.ts";
+import { findDependencyCycle, type TransactionDependency } from "./explain-order.ts";
+import {
+  type IsolationLevel,
+  type IsolationRequirements,
+  requirementsByIsolationLevel,
+} from "./isolation-level.ts";
+import { inferListAppendVersions } from "./list-versions.ts";
 import { lostUpdates } from "./lost-updates.ts";
 import { orderTransactions } from "./order-transactions.ts";
-import { registerVersions } from "./register-versions.ts";
+import { inferRegisterVersions } from "./register-versions.ts";
 import { minimalSubset, restrictSubhistory, type Subhistory } from "./restrict.ts";
 import type { Transaction } from "./transaction.ts";
-import type { AmbiguousWriter, Anomaly, KeyFindings, Versions } from "./versions.ts";
+import type { AmbiguousWriter, Anomaly, KeyVersionFindings, KeyVersions } from "./versions.ts";
 
 export interface IsolationOptions {
   readonly level: IsolationLevel;
@@ -32,7 +36,7 @@ export type IsolationResult =
   | {
       readonly kind: "violated";
       readonly anomalies: readonly Anomaly[];
-      readonly conflicts: readonly Conflict[];
+      readonly conflicts: readonly UnorderableTransactions[];
     }
   | {
       readonly kind: "unknown";
@@ -42,10 +46,10 @@ export type IsolationResult =
     };
 
 /** Transactions that no order explains. */
-export interface Conflict {
+export interface UnorderableTransactions {
   readonly transactions: readonly number[];
   /** A cycle of them, each of which comes before the next; empty if each order has another cycle. */
-  readonly cycle: readonly OrderingReason[];
+  readonly cycle: readonly TransactionDependency[];
 }
 
 const defaultSteps = 4_000_000;
@@ -65,14 +69,14 @@ export function checkIsolation(
   options: IsolationOptions,
 ): IsolationResult {
   const { level, initial = null, maxSteps = defaultSteps, keepGoing = () => true } = options;
-  const demands = demandsOf[level];
-  const findings = accessesOf(transactions).map(
-    (accesses): KeyFindings =>
+  const demands = requirementsByIsolationLevel[level];
+  const findings = accessHistoriesByKey(transactions).map(
+    (accesses): KeyVersionFindings =>
       accesses.hasAppends && accesses.hasWrites
         ? mixedWritesDoubt(accesses.key, accesses.writes)
         : isAppendOnly(accesses, initial)
-          ? listVersions(accesses, transactions, demands)
-          : registerVersions(accesses, transactions, { initial, ...demands }),
+          ? inferListAppendVersions(accesses, transactions, demands)
+          : inferRegisterVersions(accesses, transactions, { initial, ...demands }),
   );
   const versions = findings.flatMap((finding) => finding.versions ?? []);
   const lost = demands.hasSnapshots ? lostUpdates(versions) : [];
@@ -102,7 +106,10 @@ export function checkIsolation(
   }
 }
 
-function mixedWritesDoubt(key: Value, writes: readonly { readonly transaction: number }[]): KeyFindings {
+function mixedWritesDoubt(
+  key: Value,
+  writes: readonly { readonly transaction: number }[],
+): KeyVersionFindings {
   const writers = [...new Set(writes.map(({ transaction }) => transaction))];
   return { anomalies: [], doubt: { kind: "mixed-writes", key, value: null, transactions: writers } };
 }
@@ -111,9 +118,9 @@ function mixedWritesDoubt(key: Value, writes: readonly { readonly transaction: n
 function conflictOf(
   whole: Subhistory,
   group: readonly number[],
-  demands: LevelDemands,
+  demands: IsolationRequirements,
   keepGoing: () => boolean,
-): Conflict {
+): UnorderableTransactions {
   const part = restrictSubhistory(whole, withSources(group, whole.versions));
   const isImpossible = (members: readonly number[]): boolean =>
     orderTransactions(
@@ -125,8 +132,8 @@ function conflictOf(
   const members = minimalSubset(all, isImpossible);
   // A limit can have kept it from being the one that is meant.
   const least = restrictSubhistory(part, isImpossible(members) ? members : all);
-  const links = least.transactions.length > MAX_EXPLAINED ? [] : (explainOrder(least, demands) ?? []);
-  const original = (link: OrderingReason): OrderingReason => ({
+  const links = least.transactions.length > MAX_EXPLAINED ? [] : (findDependencyCycle(least, demands) ?? []);
+  const original = (link: TransactionDependency): TransactionDependency => ({
     ...link,
     from: least.originals[link.from]!,
     to: least.originals[link.to]!,
@@ -137,7 +144,7 @@ function conflictOf(
 }
 
 /** The transactions, and those that wrote what they read. */
-function withSources(group: readonly number[], versions: readonly Versions[]): number[] {
+function withSources(group: readonly number[], versions: readonly KeyVersions[]): number[] {
   const members = new Set(group);
   const sources = versions.flatMap(({ reads }) =>
     reads.filter(({ transaction }) => members.has(transaction)).flatMap((read) => read.sources),

@@ -1,16 +1,16 @@
 /** An incremental topological order with cycle detection and backtracking. */
 
-import type { Precedence } from "./precedence.ts";
+import type { PrecedenceGraph } from "./precedence.ts";
 
 const NONE = -1;
 
 /** A total order of events that keeps a precedence, to which pairs are added and taken away again, last in first out.
  *  Only events between the two of a pair are moved (Pearce & Kelly 2006). */
-export class EventOrder {
+export class IncrementalTopologicalOrder {
   /** By event, its place. */
   readonly rank: Int32Array;
   readonly #eventAt: Int32Array;
-  readonly #graph: Precedence;
+  readonly #graph: PrecedenceGraph;
   readonly #successors: Added;
   readonly #predecessors: Added;
   /** By event, from which the search came to it, and over which pair; valid where `#seen` is the number of the search. */
@@ -20,7 +20,7 @@ export class EventOrder {
   #searches = 0;
 
   /** @param order keeps the precedence */
-  constructor(graph: Precedence, order: Int32Array) {
+  constructor(graph: PrecedenceGraph, order: Int32Array) {
     this.#graph = graph;
     this.#eventAt = order.slice();
     this.rank = new Int32Array(graph.events);
@@ -34,7 +34,7 @@ export class EventOrder {
 
   /** Puts `before` before `after`. If that cannot be, nothing changes, and the answer is the way on which `after`
    *  comes before `before`. */
-  add(before: number, after: number, label: number): EventPath | undefined {
+  add(before: number, after: number, label: number): PrecedencePath | undefined {
     const { rank } = this;
     if (rank[before]! > rank[after]!) {
       const later = this.#reach(after, before);
@@ -114,7 +114,7 @@ export class EventOrder {
     }
   }
 
-  #wayTo(last: number): EventPath {
+  #wayTo(last: number): PrecedencePath {
     const way = { events: [last], labels: [] as number[] };
     for (let event = last; this.#cameFrom[event] !== NONE; event = this.#cameFrom[event]!) {
       way.events.push(this.#cameFrom[event]!);
@@ -125,7 +125,7 @@ export class EventOrder {
 }
 
 /** Events each of which comes before the last one, and the labels of the pairs among them that were added. */
-export interface EventPath {
+export interface PrecedencePath {
   readonly events: readonly number[];
   readonly labels: readonly number[];
 }

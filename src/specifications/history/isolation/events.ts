@@ -1,7 +1,7 @@
 /** Builds the precedence graph over the snapshot and commit events of transactions. */
 
-import type { LevelDemands } from "./isolation-level.ts";
-import { Precedence } from "./precedence.ts";
+import type { IsolationRequirements } from "./isolation-level.ts";
+import { PrecedenceGraph } from "./precedence.ts";
 import type { Subhistory } from "./restrict.ts";
 import type { Transaction } from "./transaction.ts";
 import { INITIAL_VERSION, type VersionRead } from "./versions.ts";
@@ -10,7 +10,7 @@ import { INITIAL_VERSION, type VersionRead } from "./versions.ts";
  * The events to order: the moments at which transactions see the state, and those at which they change it. The two
  * coincide at levels that do not split transactions.
  */
-export interface Moments {
+export interface TransactionEventNumbering {
   readonly events: number;
   readonly isSplit: boolean;
   /** When the transaction sees what others have written. */
@@ -21,7 +21,7 @@ export interface Moments {
   transactionOf(event: number): number | undefined;
 }
 
-export function momentsOf(transactions: number, isSplit: boolean): Moments {
+export function numberTransactionEvents(transactions: number, isSplit: boolean): TransactionEventNumbering {
   const events = isSplit ? 2 * transactions : transactions;
   return {
     events,
@@ -40,11 +40,11 @@ export function momentsOf(transactions: number, isSplit: boolean): Moments {
  * levels against those that returned before its call. The graph has linear size: if one group of events precedes another,
  * an extra event stands between them.
  */
-export function precedenceOf(
+export function buildPrecedenceGraph(
   { transactions, versions }: Subhistory,
-  moments: Moments,
-  { hasSnapshots, keepsSessions, keepsTime }: LevelDemands,
-): Precedence {
+  moments: TransactionEventNumbering,
+  { hasSnapshots, keepsSessions, keepsTime }: IsolationRequirements,
+): PrecedenceGraph {
   const facts = new Facts(moments);
   if (moments.isSplit)
     for (const index of transactions.keys()) facts.add(moments.see(index), moments.change(index));
@@ -55,17 +55,18 @@ export function precedenceOf(
       if (sources.length === 1 && sources[0] !== INITIAL_VERSION) facts.follows(sources[0]!, transaction);
     if (hasSnapshots) addMissed(facts, chain, loose, reads);
   }
-  if (keepsSessions) for (const [first, second] of sessionPairs(transactions)) facts.follows(first, second);
+  if (keepsSessions)
+    for (const [first, second] of sessionOrderEdges(transactions)) facts.follows(first, second);
   if (keepsTime) addTime(facts, transactions);
-  return new Precedence(facts.events, facts.pairs);
+  return new PrecedenceGraph(facts.events, facts.pairs);
 }
 
 class Facts {
   readonly pairs: number[] = [];
   events: number;
-  readonly moments: Moments;
+  readonly moments: TransactionEventNumbering;
 
-  constructor(moments: Moments) {
+  constructor(moments: TransactionEventNumbering) {
     this.moments = moments;
     this.events = moments.events;
   }
@@ -125,7 +126,9 @@ function addMissed(
 }
 
 /** Each transaction behind the last that its client had committed. A pending one may commit later than its successors. */
-export function* sessionPairs(transactions: readonly Transaction[]): Iterable<readonly [number, number]> {
+export function* sessionOrderEdges(
+  transactions: readonly Transaction[],
+): Iterable<readonly [number, number]> {
   const latest = new Map<string, number>();
   for (const [index, { client, outcome }] of transactions.entries()) {
     const before = latest.get(client);

@@ -1,13 +1,13 @@
 /** Explains an isolation conflict as a dependency cycle, with a reason for each edge. */
 
 import type { Value } from "../operations/value.ts";
-import { type Moments, momentsOf, sessionPairs } from "./events.ts";
-import type { LevelDemands } from "./isolation-level.ts";
+import { numberTransactionEvents, sessionOrderEdges, type TransactionEventNumbering } from "./events.ts";
+import type { IsolationRequirements } from "./isolation-level.ts";
 import type { Subhistory } from "./restrict.ts";
-import { INITIAL_VERSION, type VersionRead, type Versions } from "./versions.ts";
+import { INITIAL_VERSION, type KeyVersions, type VersionRead } from "./versions.ts";
 
 /** Why one transaction comes before another one. */
-export interface OrderingReason {
+export interface TransactionDependency {
   readonly from: number;
   readonly to: number;
   readonly kind: /** `to` read what `from` wrote. */
@@ -32,13 +32,16 @@ export interface OrderingReason {
    */
   readonly witness?: number;
   /** From what it follows that the writes of the key came in this order. */
-  readonly because?: readonly OrderingReason[];
+  readonly because?: readonly TransactionDependency[];
 }
 
 /** A cycle of few transactions, each of which comes before the next, and the last before the first. `undefined` if none
  *  is found, since each order of some writes has one of its own. Cost grows with the cube of the part. */
-export function explainOrder(part: Subhistory, demands: LevelDemands): readonly OrderingReason[] | undefined {
-  const links = new Links(momentsOf(part.transactions.length, demands.isSplit));
+export function findDependencyCycle(
+  part: Subhistory,
+  demands: IsolationRequirements,
+): readonly TransactionDependency[] | undefined {
+  const links = new Links(numberTransactionEvents(part.transactions.length, demands.isSplit));
   addKnown(links, part, demands);
   for (;;) {
     const cycle = links.shortestCycle();
@@ -52,14 +55,14 @@ export function explainOrder(part: Subhistory, demands: LevelDemands): readonly 
 function addKnown(
   links: Links,
   { transactions, versions }: Subhistory,
-  { hasSnapshots, keepsSessions, keepsTime }: LevelDemands,
+  { hasSnapshots, keepsSessions, keepsTime }: IsolationRequirements,
 ): void {
   for (const ofKey of versions) {
     addKnownWrites(links, ofKey);
     if (hasSnapshots) addKnownMisses(links, ofKey);
   }
   if (keepsSessions)
-    for (const [from, to] of sessionPairs(transactions))
+    for (const [from, to] of sessionOrderEdges(transactions))
       links.follows({ from, to, kind: "session", key: null, value: null });
   if (!keepsTime) return;
   for (const [from, { returned }] of transactions.entries())
@@ -68,7 +71,7 @@ function addKnown(
 }
 
 /** A write precedes its readers, and the writes that are known to be later. */
-function addKnownWrites(links: Links, { key, chain, loose, reads }: Versions): void {
+function addKnownWrites(links: Links, { key, chain, loose, reads }: KeyVersions): void {
   for (const { transaction, sources, value } of reads)
     if (sources.length === 1 && sources[0] !== INITIAL_VERSION)
       links.follows({ from: sources[0]!, to: transaction, kind: "read", key, value });
@@ -78,7 +81,7 @@ function addKnownWrites(links: Links, { key, chain, loose, reads }: Versions): v
 }
 
 /** A read precedes the writes that are known to follow its version. */
-function addKnownMisses(links: Links, { key, chain, loose, reads }: Versions): void {
+function addKnownMisses(links: Links, { key, chain, loose, reads }: KeyVersions): void {
   for (const { transaction, sources, after, value } of reads) {
     if (sources.length > 1) continue;
     const later = chain.length > 0 || sources[0] === INITIAL_VERSION ? [...chain.slice(after), ...loose] : [];
@@ -102,7 +105,7 @@ function* readsOfRegisters({
  */
 function addMissed(links: Links, part: Subhistory): boolean {
   const { change } = links.moments;
-  const found: OrderingReason[] = [];
+  const found: TransactionDependency[] = [];
   for (const { key, read, loose } of readsOfRegisters(part)) {
     const { transaction: from, value } = read;
     const witness = read.sources[0]!;
@@ -117,7 +120,7 @@ function addMissed(links: Links, part: Subhistory): boolean {
 /** A write that precedes a read also precedes the version that was read. */
 function addReplaced(links: Links, part: Subhistory): boolean {
   const { see, change } = links.moments;
-  const found: OrderingReason[] = [];
+  const found: TransactionDependency[] = [];
   for (const { key, read, loose } of readsOfRegisters(part)) {
     const { transaction: witness, value } = read;
     const to = read.sources[0]!;
@@ -132,7 +135,7 @@ function addReplaced(links: Links, part: Subhistory): boolean {
 /** If two transactions wrote the same key, one began after the other had committed. */
 function addApart(links: Links, { versions }: Subhistory): boolean {
   const { see, change } = links.moments;
-  const found: OrderingReason[] = [];
+  const found: TransactionDependency[] = [];
   for (const { key, loose } of versions) {
     for (const from of loose) {
       for (const to of loose) {
@@ -145,11 +148,11 @@ function addApart(links: Links, { versions }: Subhistory): boolean {
 }
 
 class Links {
-  readonly moments: Moments;
+  readonly moments: TransactionEventNumbering;
   #count = 0;
-  readonly #next: Map<number, OrderingReason | undefined>[];
+  readonly #next: Map<number, TransactionDependency | undefined>[];
 
-  constructor(moments: Moments) {
+  constructor(moments: TransactionEventNumbering) {
     this.moments = moments;
     this.#next = Array.from({ length: moments.events }, () => new Map());
     if (moments.isSplit)
@@ -157,38 +160,38 @@ class Links {
         this.#next[moments.see(index)]!.set(moments.change(index), undefined);
   }
 
-  follows(link: OrderingReason): void {
+  follows(link: TransactionDependency): void {
     this.#add(this.moments.change(link.from), this.moments.see(link.to), link);
   }
 
-  misses(link: OrderingReason): void {
+  misses(link: TransactionDependency): void {
     this.#add(this.moments.see(link.from), this.moments.change(link.to), link);
   }
 
-  replaces(link: OrderingReason): void {
+  replaces(link: TransactionDependency): void {
     this.#add(this.moments.change(link.from), this.moments.change(link.to), link);
   }
 
-  #add(from: number, to: number, link: OrderingReason): void {
+  #add(from: number, to: number, link: TransactionDependency): void {
     if (from === to || this.#next[from]!.has(to)) return;
     this.#next[from]!.set(to, link);
     this.#count++;
   }
 
   /** Whether any of the links says what was not known. */
-  addAll(links: readonly OrderingReason[], add: (link: OrderingReason) => void): boolean {
+  addAll(links: readonly TransactionDependency[], add: (link: TransactionDependency) => void): boolean {
     const before = this.#count;
     for (const link of links) add(link);
     return this.#count > before;
   }
 
   /** Adds the first link that says what was not known; others may then follow in a simpler way. */
-  addFirst(links: readonly OrderingReason[], add: (link: OrderingReason) => void): boolean {
+  addFirst(links: readonly TransactionDependency[], add: (link: TransactionDependency) => void): boolean {
     return links.some((link) => this.addAll([link], add));
   }
 
-  shortestCycle(): readonly OrderingReason[] | undefined {
-    let shortest: readonly OrderingReason[] | undefined;
+  shortestCycle(): readonly TransactionDependency[] | undefined {
+    let shortest: readonly TransactionDependency[] | undefined;
     for (const event of this.#next.keys()) {
       const cycle = this.way(event, event);
       if (cycle !== undefined && (shortest === undefined || cycle.length < shortest.length)) shortest = cycle;
@@ -197,7 +200,7 @@ class Links {
   }
 
   /** The shortest way from one event to another one. */
-  way(from: number, to: number): readonly OrderingReason[] | undefined {
+  way(from: number, to: number): readonly TransactionDependency[] | undefined {
     const cameFrom = new Map<number, number>();
     const reached = [from];
     for (const event of reached) {
@@ -209,7 +212,7 @@ class Links {
       if (cameFrom.has(to)) break;
     }
     if (!cameFrom.has(to)) return undefined;
-    const links: OrderingReason[] = [];
+    const links: TransactionDependency[] = [];
     let event = to;
     do {
       const before = cameFrom.get(event)!;

@@ -1,7 +1,7 @@
 /** The isolation levels, and what each one demands of a history. */
 
 /** The requirements in which the levels differ. */
-export interface LevelDemands {
+export interface IsolationRequirements {
   /** Whether a transaction sees each key as it was at one moment, so that it matters what was overwritten when. */
   readonly hasSnapshots: boolean;
   /** Whether a transaction may take effect later than at the moment whose state it sees. */
@@ -12,17 +12,17 @@ export interface LevelDemands {
   readonly keepsTime: boolean;
 }
 
-const committed: LevelDemands = {
+const committed: IsolationRequirements = {
   hasSnapshots: false,
   isSplit: false,
   keepsSessions: false,
   keepsTime: false,
 };
-const snapshot: LevelDemands = { ...committed, hasSnapshots: true, isSplit: true };
-const serializable: LevelDemands = { ...committed, hasSnapshots: true };
+const snapshot: IsolationRequirements = { ...committed, hasSnapshots: true, isSplit: true };
+const serializable: IsolationRequirements = { ...committed, hasSnapshots: true };
 
 /** How strongly transactions are kept apart: what `--consistency` names. */
-export const demandsOf = {
+export const requirementsByIsolationLevel = {
   "read-committed": committed,
   "strong-session-read-committed": { ...committed, keepsSessions: true },
   "strong-read-committed": { ...committed, keepsTime: true },
@@ -34,11 +34,11 @@ export const demandsOf = {
   serializable,
   "strong-session-serializable": { ...serializable, keepsSessions: true },
   "strict-serializable": { ...serializable, keepsTime: true },
-} as const satisfies { readonly [level: string]: LevelDemands };
+} as const satisfies { readonly [level: string]: IsolationRequirements };
 
-export type IsolationLevel = keyof typeof demandsOf;
+export type IsolationLevel = keyof typeof requirementsByIsolationLevel;
 
-export const isolationLevels = Object.keys(demandsOf) as readonly IsolationLevel[];
+export const isolationLevels = Object.keys(requirementsByIsolationLevel) as readonly IsolationLevel[];
 
 /** Other names that Elle and Adya have for the levels. */
 const SYNONYMS: ReadonlyMap<string, IsolationLevel> = new Map([
@@ -58,12 +58,12 @@ const SYNONYMS: ReadonlyMap<string, IsolationLevel> = new Map([
 ]);
 
 /** The level that a name stands for; `undefined` if it is none of them. */
-export function levelNamed(name: string): IsolationLevel | undefined {
+export function isolationLevelNamed(name: string): IsolationLevel | undefined {
   return isolationLevels.find((level) => level === name) ?? SYNONYMS.get(name);
 }
 
 /** Levels of Elle that are not checked, each with a level that includes it. */
-export const includedLevels: ReadonlyMap<string, IsolationLevel> = new Map([
+export const strongerCheckedLevelByName: ReadonlyMap<string, IsolationLevel> = new Map([
   ["read-uncommitted", "read-committed"],
   ["strong-session-read-uncommitted", "strong-session-read-committed"],
   ["strong-read-uncommitted", "strong-read-committed"],

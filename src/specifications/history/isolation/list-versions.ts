@@ -1,22 +1,22 @@
 /** Infers the version order of an append-only list from its reads. */
 
 import { isList, isSameValue, type Value } from "../operations/value.ts";
-import type { Accesses, KeyAccess, KeyWrite } from "./accesses.ts";
+import type { KeyAccess, KeyAccessHistory, KeyWrite } from "./accesses.ts";
 import { type Transaction, valueKey } from "./transaction.ts";
 import {
   type Anomaly,
   type AnomalyKind,
   INITIAL_VERSION,
-  type KeyFindings,
+  type KeyVersionFindings,
   type VersionRead,
 } from "./versions.ts";
 
 /** The versions of a key that each write adds to: a list that was read tells who wrote before, and in which order. */
-export function listVersions(
-  accesses: Accesses,
+export function inferListAppendVersions(
+  accesses: KeyAccessHistory,
   transactions: readonly Transaction[],
   { hasSnapshots }: { readonly hasSnapshots: boolean },
-): KeyFindings {
+): KeyVersionFindings {
   const reading = new ListReading(accesses, transactions);
   reading.compareLists();
   if (reading.anomalies.length > 0) return { anomalies: reading.anomalies };
@@ -42,7 +42,7 @@ class ListReading {
   readonly loose: number[] = [];
   /** Something that was appended twice, by transactions that can both have committed. */
   readonly repeated: { readonly value: Value; readonly writers: readonly number[] } | undefined;
-  readonly #accesses: Accesses;
+  readonly #accesses: KeyAccessHistory;
   readonly #lists: readonly (readonly Value[])[];
   readonly #longest: number;
   readonly #writeOf = new Map<string | number, KeyWrite>();
@@ -51,7 +51,7 @@ class ListReading {
   /** By how many elements a list has, how many runs wrote them; -1 within a run. */
   readonly #runsAt: number[] = [0];
 
-  constructor(accesses: Accesses, transactions: readonly Transaction[]) {
+  constructor(accesses: KeyAccessHistory, transactions: readonly Transaction[]) {
     this.#accesses = accesses;
     this.#lists = accesses.reads.map(({ value }) => listOf(value) ?? []);
     let longest = -1;

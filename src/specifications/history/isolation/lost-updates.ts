@@ -1,9 +1,9 @@
 /** Detects the lost update anomaly. */
 
-import type { Anomaly, VersionRead, Versions } from "./versions.ts";
+import type { Anomaly, KeyVersions, VersionRead } from "./versions.ts";
 
 /** Each two transactions that saw the same version of a key and wrote the next: one of them wrote over what it had not seen. */
-export function lostUpdates(versions: readonly Versions[]): Anomaly[] {
+export function lostUpdates(versions: readonly KeyVersions[]): Anomaly[] {
   return versions.flatMap(({ key, chain, loose, reads }) => {
     const writers = new Set([...chain, ...loose]);
     const updates = new Map<string, VersionRead>();

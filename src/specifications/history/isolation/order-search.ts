@@ -1,7 +1,7 @@
 /** A clause-learning solver for ordering constraints on events. */
 
-import { EventOrder } from "./event-order.ts";
-import type { Precedence } from "./precedence.ts";
+import { IncrementalTopologicalOrder } from "./event-order.ts";
+import type { PrecedenceGraph } from "./precedence.ts";
 
 /** A statement that may be true or false; an even one and the next odd one deny each other. */
 export type OrderLiteral = number;
@@ -14,8 +14,8 @@ const FREE = -1;
 /** Looks for a total order of events that keeps a precedence and of each clause makes one literal true. The literals say
  *  of two events which comes first, or are choices that only clauses speak of. Conflicts are learnt as in a solver of
  *  Boolean formulas (Marques-Silva & Sakallah 1999); an order is in conflict where an event would come before itself. */
-export class OrderSearch {
-  readonly order: EventOrder;
+export class TotalOrderSolver {
+  readonly order: IncrementalTopologicalOrder;
   /** How many decisions were made and taken back. */
   steps = 0;
   /** Events of all the ways that were in the way of another order. */
@@ -38,8 +38,8 @@ export class OrderSearch {
   #followed = 0;
   #isPossible = true;
 
-  constructor(graph: Precedence, order: Int32Array) {
-    this.order = new EventOrder(graph, order);
+  constructor(graph: PrecedenceGraph, order: Int32Array) {
+    this.order = new IncrementalTopologicalOrder(graph, order);
     this.#events = graph.events;
   }
 

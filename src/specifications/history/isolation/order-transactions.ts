@@ -1,15 +1,15 @@
 /** Finds an order of transactions that explains their reads, or shows that none exists. */
 
-import { type Moments, momentsOf, precedenceOf } from "./events.ts";
-import type { LevelDemands } from "./isolation-level.ts";
-import { OrderSearch } from "./order-search.ts";
-import { type Precedence, strongComponents, topologicalOrder } from "./precedence.ts";
-import { OrderRequirements } from "./requirements.ts";
+import { buildPrecedenceGraph, numberTransactionEvents, type TransactionEventNumbering } from "./events.ts";
+import type { IsolationRequirements } from "./isolation-level.ts";
+import { TotalOrderSolver } from "./order-search.ts";
+import { type PrecedenceGraph, strongComponents, topologicalOrder } from "./precedence.ts";
+import { LazyOrderConstraints } from "./requirements.ts";
 import type { Subhistory } from "./restrict.ts";
 import type { Transaction } from "./transaction.ts";
 
 /** Whether some order of the transactions explains what all of them read. */
-export type Ordering =
+export type TransactionOrderResult =
   | {
       readonly kind: "ordered";
       /** All transactions, in the order in which their writes are seen. */
@@ -23,29 +23,29 @@ export type Ordering =
 /** Puts transactions in an order; `keepGoing` is asked after each step of a search, and told how many there were. */
 export function orderTransactions(
   part: Subhistory,
-  demands: LevelDemands,
+  demands: IsolationRequirements,
   keepGoing: (steps: number) => boolean,
-): Ordering {
-  const moments = momentsOf(part.transactions.length, demands.isSplit);
-  const graph = precedenceOf(part, moments, demands);
+): TransactionOrderResult {
+  const moments = numberTransactionEvents(part.transactions.length, demands.isSplit);
+  const graph = buildPrecedenceGraph(part, moments, demands);
   const byTime = topologicalOrder(graph, inTime(part.transactions, moments));
   if (byTime === undefined) return { kind: "impossible", groups: cyclesIn(graph, moments), steps: 0 };
   // Most systems keep time even where they need not, and then there is little to search for.
   const steps = STEPS_IN_TIME * part.transactions.length;
   const inTimeToo = { ...demands, keepsTime: true };
-  const timed = demands.keepsTime ? undefined : precedenceOf(part, moments, inTimeToo);
+  const timed = demands.keepsTime ? undefined : buildPrecedenceGraph(part, moments, inTimeToo);
   const timedOrder = timed && topologicalOrder(timed, byTime);
   if (timed !== undefined && timedOrder !== undefined) {
     const ordering = searchOrder(
       part,
       inTimeToo,
       moments,
-      new OrderSearch(timed, timedOrder),
+      new TotalOrderSolver(timed, timedOrder),
       (taken) => taken < steps && keepGoing(taken),
     );
     if (ordering.kind === "ordered") return ordering;
   }
-  return searchOrder(part, demands, moments, new OrderSearch(graph, byTime), keepGoing);
+  return searchOrder(part, demands, moments, new TotalOrderSolver(graph, byTime), keepGoing);
 }
 
 /** How many steps for each transaction the search for an order that keeps time may take, where none has to. */
@@ -53,12 +53,12 @@ const STEPS_IN_TIME = 4;
 
 function searchOrder(
   { transactions, versions }: Subhistory,
-  demands: LevelDemands,
-  moments: Moments,
-  search: OrderSearch,
+  demands: IsolationRequirements,
+  moments: TransactionEventNumbering,
+  search: TotalOrderSolver,
   keepGoing: (steps: number) => boolean,
-): Ordering {
-  const requirements = new OrderRequirements(transactions.length, versions, moments, demands);
+): TransactionOrderResult {
+  const requirements = new LazyOrderConstraints(transactions.length, versions, moments, demands);
   for (;;) {
     const answer = search.solve(() => keepGoing(search.steps));
     const { steps } = search;
@@ -75,7 +75,7 @@ function searchOrder(
 
 /** Events by when transactions returned, each transaction as if it were alone. Pending ones come when somebody has seen
  *  them, or last. */
-function* inTime(transactions: readonly Transaction[], moments: Moments): Iterable<number> {
+function* inTime(transactions: readonly Transaction[], moments: TransactionEventNumbering): Iterable<number> {
   const committed = [...transactions.keys()].filter((index) => transactions[index]!.returned < Infinity);
   for (const index of committed.sort((a, b) => transactions[a]!.returned - transactions[b]!.returned)) {
     yield moments.see(index);
@@ -83,12 +83,16 @@ function* inTime(transactions: readonly Transaction[], moments: Moments): Iterab
   }
 }
 
-function orderOf({ order }: OrderSearch, moments: Moments, transactions: readonly Transaction[]): number[] {
+function orderOf(
+  { order }: TotalOrderSolver,
+  moments: TransactionEventNumbering,
+  transactions: readonly Transaction[],
+): number[] {
   const placeOf = (transaction: number): number => order.rank[moments.change(transaction)]!;
   return [...transactions.keys()].sort((a, b) => placeOf(a) - placeOf(b));
 }
 
-function transactionsIn(events: Iterable<number>, moments: Moments): number[] {
+function transactionsIn(events: Iterable<number>, moments: TransactionEventNumbering): number[] {
   const transactions = new Set<number>();
   for (const event of events) {
     const transaction = moments.transactionOf(event);
@@ -98,7 +102,7 @@ function transactionsIn(events: Iterable<number>, moments: Moments): number[] {
 }
 
 /** For each strong component, the transactions of a short cycle; the shortest ones first. */
-function cyclesIn(graph: Precedence, moments: Moments): number[][] {
+function cyclesIn(graph: PrecedenceGraph, moments: TransactionEventNumbering): number[][] {
   return strongComponents(graph)
     .map((component) => transactionsIn(shortCycle(graph, component, moments), moments))
     .sort((a, b) => a.length - b.length);
@@ -108,7 +112,11 @@ function cyclesIn(graph: Precedence, moments: Moments): number[][] {
 const MAX_EDGES = 1_000_000;
 
 /** A cycle with few transactions in a strongly connected component. It has the fewest unless the component is large. */
-function shortCycle(graph: Precedence, component: readonly number[], moments: Moments): readonly number[] {
+function shortCycle(
+  graph: PrecedenceGraph,
+  component: readonly number[],
+  moments: TransactionEventNumbering,
+): readonly number[] {
   const members = new Set(component);
   const lengthOf = (events: readonly number[]): number => transactionsIn(events, moments).length;
   let best = component;
@@ -133,7 +141,11 @@ function shortCycle(graph: Precedence, component: readonly number[], moments: Mo
 function searchRound(
   start: number,
   limit: number,
-  { graph, members, moments }: { graph: Precedence; members: ReadonlySet<number>; moments: Moments },
+  {
+    graph,
+    members,
+    moments,
+  }: { graph: PrecedenceGraph; members: ReadonlySet<number>; moments: TransactionEventNumbering },
 ): { cameFrom: ReadonlyMap<number, number>; followed: number } {
   const cameFrom = new Map<number, number>();
   let current = [start];

@@ -1,5 +1,5 @@
 /** Events of which some come before others, as a graph: events are numbers from 0. */
-export class Precedence {
+export class PrecedenceGraph {
   readonly events: number;
   /** Where in `successors` those of each event begin; they end where the next one's begin. */
   readonly successorsAt: Int32Array;
@@ -28,7 +28,7 @@ function groupPairs(events: number, pairs: ArrayLike<number>, side: 0 | 1): [Int
 
 /** All events in an order that keeps the precedence, and otherwise is near to that of `wanted`, which may leave some
  *  out; `undefined` if there is none, since some events come before themselves. */
-export function topologicalOrder(graph: Precedence, wanted: Iterable<number>): Int32Array | undefined {
+export function topologicalOrder(graph: PrecedenceGraph, wanted: Iterable<number>): Int32Array | undefined {
   const { events, predecessorsAt, predecessors } = graph;
   const order = new Int32Array(events);
   let length = 0;
@@ -64,7 +64,7 @@ export function topologicalOrder(graph: Precedence, wanted: Iterable<number>): I
 }
 
 /** The strong components of more than one event: in each, every event comes before every other one (Tarjan 1972). */
-export function strongComponents({ events, successorsAt, successors }: Precedence): number[][] {
+export function strongComponents({ events, successorsAt, successors }: PrecedenceGraph): number[][] {
   const found = new Int32Array(events);
   const lowest = new Int32Array(events);
   const next = successorsAt.slice(0, events);

@@ -1,11 +1,11 @@
 /** Matches the reads of a register to the transactions that wrote their values. */
 
 import { isSameValue, type Value } from "../operations/value.ts";
-import type { Accesses, KeyAccess } from "./accesses.ts";
+import type { KeyAccess, KeyAccessHistory } from "./accesses.ts";
 import { type Transaction, valueKey } from "./transaction.ts";
-import { type Anomaly, INITIAL_VERSION, type KeyFindings, type VersionRead } from "./versions.ts";
+import { type Anomaly, INITIAL_VERSION, type KeyVersionFindings, type VersionRead } from "./versions.ts";
 
-export interface ReadingOptions {
+export interface VersionInferenceOptions {
   /** The value of a key that nobody has written. */
   readonly initial: Value;
   /** Whether a transaction reads the same twice as long as it does not write. */
@@ -13,11 +13,11 @@ export interface ReadingOptions {
 }
 
 /** The versions of a key that each write replaces. A value identifies its writers, but not the order of the writes. */
-export function registerVersions(
-  accesses: Accesses,
+export function inferRegisterVersions(
+  accesses: KeyAccessHistory,
   transactions: readonly Transaction[],
-  { initial, hasSnapshots }: ReadingOptions,
-): KeyFindings {
+  { initial, hasSnapshots }: VersionInferenceOptions,
+): KeyVersionFindings {
   const { key, writes } = accesses;
   const anomalies: Anomaly[] = [];
   const reads: VersionRead[] = [];
@@ -88,7 +88,7 @@ function withoutReader(writers: readonly number[], reader: number): readonly num
 const nobody: Writers = { final: [], intermediate: [], failed: [] };
 
 function writersByValue(
-  { writes }: Accesses,
+  { writes }: KeyAccessHistory,
   transactions: readonly Transaction[],
   initial: Value,
 ): ReadonlyMap<string | number, Writers> {

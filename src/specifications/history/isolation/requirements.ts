@@ -1,9 +1,9 @@
 /** Generates clauses for the order search lazily, from what a candidate order violates. */
 
-import type { Moments } from "./events.ts";
-import type { LevelDemands } from "./isolation-level.ts";
-import type { OrderClause, OrderLiteral, OrderSearch } from "./order-search.ts";
-import { INITIAL_VERSION, type VersionRead, type Versions } from "./versions.ts";
+import type { TransactionEventNumbering } from "./events.ts";
+import type { IsolationRequirements } from "./isolation-level.ts";
+import type { OrderClause, OrderLiteral, TotalOrderSolver } from "./order-search.ts";
+import { INITIAL_VERSION, type KeyVersions, type VersionRead } from "./versions.ts";
 
 const MAX_LISTED = 8;
 
@@ -11,10 +11,10 @@ const MAX_LISTED = 8;
  * Checks the reads and writes of transactions against a total order. Each mismatch becomes clauses that every valid order
  * satisfies, so the search gets only the clauses that it needs.
  */
-export class OrderRequirements {
-  readonly #versions: readonly Versions[];
-  readonly #moments: Moments;
-  readonly #demands: LevelDemands;
+export class LazyOrderConstraints {
+  readonly #versions: readonly KeyVersions[];
+  readonly #moments: TransactionEventNumbering;
+  readonly #demands: IsolationRequirements;
   /** By transaction, what it read and which keys it wrote: pairs of a key and, for reads, the read. */
   readonly #reads: (readonly [key: number, read: VersionRead])[][];
   readonly #writes: number[][];
@@ -22,7 +22,12 @@ export class OrderRequirements {
   readonly #choices = new Map<VersionRead, ReadonlyMap<number, OrderLiteral>>();
   readonly #sets = new Map<readonly number[], ReadonlySet<number>>();
 
-  constructor(transactions: number, versions: readonly Versions[], moments: Moments, demands: LevelDemands) {
+  constructor(
+    transactions: number,
+    versions: readonly KeyVersions[],
+    moments: TransactionEventNumbering,
+    demands: IsolationRequirements,
+  ) {
     this.#versions = versions;
     this.#moments = moments;
     this.#demands = demands;
@@ -36,7 +41,7 @@ export class OrderRequirements {
   }
 
   /** The clauses that the current order violates; none if it explains everything. */
-  unmet(search: OrderSearch): OrderClause[] {
+  unmet(search: TotalOrderSolver): OrderClause[] {
     const { hasSnapshots } = this.#demands;
     const { rank } = search.order;
     const events = new Int32Array(rank.length);
@@ -72,7 +77,11 @@ export class OrderRequirements {
   }
 
   /** Somebody who wrote what was read came before. */
-  #requireSource(search: OrderSearch, { transaction, sources }: VersionRead, clauses: OrderClause[]): void {
+  #requireSource(
+    search: TotalOrderSolver,
+    { transaction, sources }: VersionRead,
+    clauses: OrderClause[],
+  ): void {
     const { rank } = search.order;
     const came = (source: number): boolean =>
       source === INITIAL_VERSION || rank[source]! < rank[transaction]!;
@@ -82,7 +91,7 @@ export class OrderRequirements {
   }
 
   /** Nobody wrote between who wrote what was read and the read: neither did `intruder`. */
-  #requireRead(search: OrderSearch, read: VersionRead, intruder: number, clauses: OrderClause[]): void {
+  #requireRead(search: TotalOrderSolver, read: VersionRead, intruder: number, clauses: OrderClause[]): void {
     const { transaction, sources } = read;
     if (sources.length === 1) {
       clauses.push(this.#outOfTheWay(search, transaction, sources[0]!, intruder));
@@ -99,7 +108,7 @@ export class OrderRequirements {
   }
 
   /** `intruder` wrote before `source` did, or after `reader` read what that had written. */
-  #outOfTheWay(search: OrderSearch, reader: number, source: number, intruder: number): OrderClause {
+  #outOfTheWay(search: TotalOrderSolver, reader: number, source: number, intruder: number): OrderClause {
     const { see, change } = this.#moments;
     if (intruder === INITIAL_VERSION) return [search.before(change(source), see(reader))];
     const after = search.before(see(reader), change(intruder));
@@ -107,7 +116,7 @@ export class OrderRequirements {
   }
 
   /** One of those who wrote the value wrote what was read; those that stand nearest before the reader come first. */
-  #choose(search: OrderSearch, read: VersionRead, clauses: OrderClause[]): void {
+  #choose(search: TotalOrderSolver, read: VersionRead, clauses: OrderClause[]): void {
     const { see, change } = this.#moments;
     const { rank } = search.order;
     const reader = see(read.transaction);
@@ -126,7 +135,7 @@ export class OrderRequirements {
   }
 
   /** If two transactions wrote the same key, one saw the other's write. */
-  #requireApart(search: OrderSearch, first: number, second: number, clauses: OrderClause[]): void {
+  #requireApart(search: TotalOrderSolver, first: number, second: number, clauses: OrderClause[]): void {
     const { see, change } = this.#moments;
     const { rank } = search.order;
     if (rank[change(first)]! < rank[see(second)]!) return;

@@ -1,12 +1,12 @@
 /** Restricts a history to a subset of its transactions and minimizes such subsets. */
 
 import type { Transaction } from "./transaction.ts";
-import { INITIAL_VERSION, type Versions } from "./versions.ts";
+import { INITIAL_VERSION, type KeyVersions } from "./versions.ts";
 
 /** Some of the transactions of a history, and what is known of the versions that they wrote and read. */
 export interface Subhistory {
   readonly transactions: readonly Transaction[];
-  readonly versions: readonly Versions[];
+  readonly versions: readonly KeyVersions[];
   /** By transaction, which one of the whole history it is. */
   readonly originals: readonly number[];
 }

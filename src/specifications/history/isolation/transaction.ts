@@ -1,7 +1,7 @@
 /** Defines transactions and extracts them from a recorded history. */
 
 import type { RecordedHistory } from "../formats/history-file.ts";
-import { type Recording, recordingOf, type Shape } from "../operations/recording.ts";
+import { type RecordedMethodFormat, type Recording, recordingOf } from "../operations/recording.ts";
 import { canonicalText, isList, isSameValue, type Value } from "../operations/value.ts";
 
 /** Several reads, writes and appends that a client wanted to take effect together. */
@@ -68,7 +68,7 @@ function isAnswerTo(value: Value, args: readonly Value[]): boolean {
   });
 }
 
-const shape: Shape = {
+const shape: RecordedMethodFormat = {
   argsOf: (value) => (stepsIn(value) === undefined ? undefined : (value as readonly Value[])),
   takes: "a list of steps, such as [[:r x nil] [:w x 1] [:append y 2]],",
   needsValue: true,

@@ -3,7 +3,7 @@
 import type { Value } from "../operations/value.ts";
 
 /** The known versions of one key. Each is given by the index of the transaction that wrote it. */
-export interface Versions {
+export interface KeyVersions {
   readonly key: Value;
   /** Those that wrote the first versions, in their order. */
   readonly chain: readonly number[];
@@ -58,10 +58,10 @@ export type AnomalyKind =
   | "lost-update";
 
 /** The versions of one key, or why they cannot be known. */
-export interface KeyFindings {
+export interface KeyVersionFindings {
   readonly anomalies: readonly Anomaly[];
   /** Absent if there are anomalies that leave no sense in the versions, or they cannot be told. */
-  readonly versions?: Versions;
+  readonly versions?: KeyVersions;
   readonly doubt?: AmbiguousWriter;
 }
 

@@ -3,20 +3,20 @@
 import { isList, type Value } from "../operations/value.ts";
 
 /** A number, text, truth value or null inside an answer; `undefined` where the answer has none. */
-export type AnswerLeaf = Exclude<Value, object> | undefined;
+export type ResultLeaf = Exclude<Value, object> | undefined;
 
 /** A leaf in which two answers differ. */
-export interface LeafChange {
+export interface ResultLeafChange {
   readonly path: readonly string[];
-  readonly before: AnswerLeaf;
-  readonly after: AnswerLeaf;
+  readonly before: ResultLeaf;
+  readonly after: ResultLeaf;
 }
 
 type Parts = Readonly<Record<string, Value | undefined>>;
 
 /** The leaves in which two answers differ. A list counts as a map from its indices. */
-export function changesBetween(before: Value, after: Value): LeafChange[] {
-  const changes: LeafChange[] = [];
+export function changedResultLeaves(before: Value, after: Value): ResultLeafChange[] {
+  const changes: ResultLeafChange[] = [];
   const compare = (one: Value | undefined, other: Value | undefined, path: readonly string[]): void => {
     if (leafOf(one) !== leafOf(other)) changes.push({ path, before: leafOf(one), after: leafOf(other) });
     const [these, those] = [partsOf(one), partsOf(other)];
@@ -34,25 +34,25 @@ export function changesBetween(before: Value, after: Value): LeafChange[] {
   return changes;
 }
 
-export function leafAt(answer: Value, path: readonly string[]): AnswerLeaf {
+export function resultLeafAt(answer: Value, path: readonly string[]): ResultLeaf {
   return leafOf(path.reduce<Value | undefined>((part, name) => partsOf(part)[name], answer));
 }
 
 /** Whether a change arrives at `wanted`, or makes a text a longer beginning of it. */
-export function arrivesAt({ before, after }: LeafChange, wanted: AnswerLeaf): boolean {
+export function doesChangeReachValue({ before, after }: ResultLeafChange, wanted: ResultLeaf): boolean {
   if (typeof after !== "string" || typeof wanted !== "string") return after === wanted;
   return after === wanted || (wanted.startsWith(after) && after.startsWith(String(before ?? "")));
 }
 
 /** Whether a change arrives at `wanted`, or brings a number closer to it. */
-export function approaches(change: LeafChange, wanted: AnswerLeaf): boolean {
+export function doesChangeApproachValue(change: ResultLeafChange, wanted: ResultLeaf): boolean {
   const { before, after } = change;
   if (typeof before !== "number" || typeof after !== "number" || typeof wanted !== "number")
-    return arrivesAt(change, wanted);
+    return doesChangeReachValue(change, wanted);
   return Math.abs(after - wanted) < Math.abs(before - wanted);
 }
 
-const leafOf = (value: Value | undefined): AnswerLeaf =>
+const leafOf = (value: Value | undefined): ResultLeaf =>
   typeof value === "object" && value !== null ? undefined : value;
 
 const NO_PARTS: Parts = Object.create(null);

@@ -3,10 +3,10 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { type Operation, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { distinctText, isSameValue, type Value } from "../operations/value.ts";
-import { StepTable, UNKNOWN_STEP } from "./step-table.ts";
+import { isSameValue, type Value, valueIdentityKey } from "../operations/value.ts";
+import { AutomatonTransitionCache, UNKNOWN_STEP } from "./step-table.ts";
 
-/** The answer of `Automaton.step` where the object would not give the recorded result. */
+/** The answer of `SequentialObjectAutomaton.step` where the object would not give the recorded result. */
 export const ILLEGAL_STEP = -1;
 
 /** Steps after which it is looked whether the state before is as it was. */
@@ -17,7 +17,7 @@ const MAX_SHARED_CLASSES = 512;
 
 /** A sequential object as seen by some operations, in small integers: states are numbered as they are met,
  *  and a step that was computed once is remembered. */
-export class Automaton<State> {
+export class SequentialObjectAutomaton<State> {
   /** The number of the initial state. */
   static readonly initial = 0;
 
@@ -25,7 +25,7 @@ export class Automaton<State> {
   readonly #operations: readonly Operation[];
   readonly #states: State[] = [];
   readonly #numberOf = new Map<string | number, number>();
-  readonly #steps = new StepTable();
+  readonly #steps = new AutomatonTransitionCache();
   #watched = 0;
   #keyUnits = 0;
   readonly #classOf: Int32Array;
@@ -65,7 +65,8 @@ export class Automaton<State> {
     const operationClass = this.#classOf[operation]!;
     const recorded = this.#results[operationClass];
     const [after, result = null] = this.#object.apply(before, method, args, recorded);
-    if (state === Automaton.initial || this.#watched++ < WATCHED_STEPS) this.#requireUnchanged(state, method);
+    if (state === SequentialObjectAutomaton.initial || this.#watched++ < WATCHED_STEPS)
+      this.#requireUnchanged(state, method);
     const isLegal = recorded === undefined || isSameValue(recorded, result);
     const successor = !isLegal ? ILLEGAL_STEP : after === before ? state : this.#number(after);
     this.#steps.add(state, operationClass, successor);
@@ -114,5 +115,5 @@ export class Automaton<State> {
 }
 
 function textOf({ method, args }: Operation, result: Value | undefined): string {
-  return `${method}${distinctText(args)}${result === undefined ? "" : distinctText(result)}`;
+  return `${method}${valueIdentityKey(args)}${result === undefined ? "" : valueIdentityKey(result)}`;
 }

@@ -1,9 +1,9 @@
 /** Guesses which steps of a partial linearization have led it into a dead end. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { distinctText, type Value } from "../operations/value.ts";
-import { arrivesAt, changesBetween, leafAt } from "./answer-changes.ts";
-import type { DraftOrder } from "./draft-order.ts";
+import { type Value, valueIdentityKey } from "../operations/value.ts";
+import { changedResultLeaves, doesChangeReachValue, resultLeafAt } from "./answer-changes.ts";
+import type { PartialLinearization } from "./draft-order.ts";
 
 /** A step that may be at fault. */
 export interface SuspectStep {
@@ -18,7 +18,11 @@ export interface SuspectStep {
  * needed elsewhere.
  * @param enough how many steps that changed a wrong leaf end the look back
  */
-export function suspectsOf<State>(draft: DraftOrder<State>, stuck: number, enough: number): SuspectStep[] {
+export function suspectStepsOf<State>(
+  draft: PartialLinearization<State>,
+  stuck: number,
+  enough: number,
+): SuspectStep[] {
   const recorded = draft.resultOf(stuck);
   const { wrong, length } = closestAnswer(draft, stuck);
   const early: SuspectStep[] = [];
@@ -28,9 +32,12 @@ export function suspectsOf<State>(draft: DraftOrder<State>, stuck: number, enoug
   for (let index = draft.steps.length - 1; index >= 0 && early.length + changing.length < enough; index--) {
     const { operation, states } = draft.steps[index]!;
     if (states === undefined || states.after === states.before) continue;
-    const changes = changesBetween(draft.answerOf(stuck, states.before), draft.answerOf(stuck, states.after));
+    const changes = changedResultLeaves(
+      draft.answerOf(stuck, states.before),
+      draft.answerOf(stuck, states.after),
+    );
     const telling = index < length ? changes.filter(({ path }) => wrong.has(path.join())) : [];
-    if (telling.some((change) => arrivesAt(change, leafAt(recorded, change.path)))) {
+    if (telling.some((change) => doesChangeReachValue(change, resultLeafAt(recorded, change.path)))) {
       early.push(overwriter === undefined ? { index } : { index, overwriter });
     } else if (telling.length > 0) {
       changing.push({ index });
@@ -48,18 +55,18 @@ interface Blame extends SuspectStep {
 }
 
 /** The blames of a search. One counts while its operation would stand in the same slot again, or before its overwriter. */
-export class Blames<State> {
-  readonly #draft: DraftOrder<State>;
+export class BlamedPlacements<State> {
+  readonly #draft: PartialLinearization<State>;
   /** Equal pending calls share a list, since one would do just what the other did. */
   readonly #byOperation: readonly Blame[][];
   /** The operations of the blames that `dropNew` drops. */
   #newlyBlamed: number[] = [];
 
-  constructor(draft: DraftOrder<State>) {
+  constructor(draft: PartialLinearization<State>) {
     this.#draft = draft;
     const shared = new Map<string, Blame[]>();
     this.#byOperation = draft.operations.map(({ kind, method, args }) =>
-      kind === "pending" ? getOrCreate(shared, distinctText([method, args]), () => []) : [],
+      kind === "pending" ? getOrCreate(shared, valueIdentityKey([method, args]), () => []) : [],
     );
   }
 
@@ -89,11 +96,11 @@ export class Blames<State> {
 
 /** The paths of the wrong leaves where `stuck` came closest to its recorded answer, and the length of the order there. */
 function closestAnswer<State>(
-  draft: DraftOrder<State>,
+  draft: PartialLinearization<State>,
   stuck: number,
 ): { wrong: Set<string>; length: number } {
   const wrongIn = (answer: Value) =>
-    new Set(changesBetween(answer, draft.resultOf(stuck)).map(({ path }) => path.join()));
+    new Set(changedResultLeaves(answer, draft.resultOf(stuck)).map(({ path }) => path.join()));
   let closest = { wrong: wrongIn(draft.answerOf(stuck, draft.state)), length: draft.steps.length };
   for (let length = draft.steps.length - 1; length >= 0; length--) {
     const { states, wall } = draft.steps[length]!;

@@ -3,7 +3,7 @@ import { growWords } from "../../../search/explore/steps/words.ts";
 /** Records by hash: records 0, 1, 2… are added in order, and those of a hash are walked, newest first. A
  *  walk may also meet records of other hashes. */
 export class BucketIndex {
-  #heads = new Int32Array(1024).fill(NO_RECORD);
+  #heads = new Int32Array(1024).fill(END_OF_HASH_BUCKET);
   #next = new Int32Array(1024);
   #hashes = new Int32Array(1024);
 
@@ -11,12 +11,12 @@ export class BucketIndex {
     return this.#heads.byteLength + this.#next.byteLength + this.#hashes.byteLength;
   }
 
-  /** The newest record that may have `hash`, or `NO_RECORD`. */
+  /** The newest record that may have `hash`, or `END_OF_HASH_BUCKET`. */
   first(hash: number): number {
     return this.#heads[hash & (this.#heads.length - 1)]!;
   }
 
-  /** The next older record of the same walk, or `NO_RECORD`. */
+  /** The next older record of the same walk, or `END_OF_HASH_BUCKET`. */
   after(record: number): number {
     return this.#next[record]!;
   }
@@ -41,9 +41,9 @@ export class BucketIndex {
     const length = this.#next.length;
     this.#next = new Int32Array(2 * length);
     this.#hashes = growWords(this.#hashes, 2 * length);
-    this.#heads = new Int32Array(2 * length).fill(NO_RECORD);
+    this.#heads = new Int32Array(2 * length).fill(END_OF_HASH_BUCKET);
     for (let record = 0; record < length; record++) this.#enter(record);
   }
 }
 
-export const NO_RECORD = -1;
+export const END_OF_HASH_BUCKET = -1;

@@ -1,28 +1,28 @@
 /** Decides a queue, a stack or a set by its monitor where a search would take long. */
 
-import { decideByMonitor } from "../monitors/monitor.ts";
+import { linearizeByMonitor } from "../monitors/monitor.ts";
 import type { Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { traitsOf } from "../operations/traits.ts";
-import { findLinearization, type LinearizeLimits, type SearchOutcome } from "./search.ts";
+import { objectTraitsOf } from "../operations/traits.ts";
+import { findLinearization, type LinearizationOutcome, type LinearizeLimits } from "./search.ts";
 
 /** How long a collection is searched before its monitor decides. A search explains a violation better. */
 const BRIEF_CONFIGURATIONS = 2000;
 
 /** The outcome for a queue, a stack or a set, if a brief search or a monitor has one; otherwise `undefined`. */
-export function decideCollection<State>(
+export function linearizeCollection<State>(
   operations: readonly Operation[],
   object: SequentialObject<State>,
   limits: LinearizeLimits,
-): SearchOutcome | undefined {
-  const { collection } = traitsOf(object);
+): LinearizationOutcome | undefined {
+  const { collection } = objectTraitsOf(object);
   if (collection === undefined) return undefined;
   const isShort = operations.length <= BRIEF_CONFIGURATIONS;
   const brief = isShort
-    ? findLinearization(operations, object, briefLimits(limits))
+    ? findLinearization(operations, object, briefLinearizeLimits(limits))
     : { configurations: 0, furthest: -Infinity };
   if ("kind" in brief && (brief.kind !== "cut" || brief.limit === "deadline")) return brief;
-  const decision = decideByMonitor(operations, collection, limits.keepGoing);
+  const decision = linearizeByMonitor(operations, collection, limits.keepGoing);
   if (decision === "undecided") return undefined;
   const { configurations, furthest } = brief;
   const answer =
@@ -30,6 +30,6 @@ export function decideCollection<State>(
   return { ...answer, configurations, furthest };
 }
 
-export function briefLimits(limits: LinearizeLimits): LinearizeLimits {
+export function briefLinearizeLimits(limits: LinearizeLimits): LinearizeLimits {
   return { ...limits, maxConfigurations: Math.min(limits.maxConfigurations, BRIEF_CONFIGURATIONS) };
 }

@@ -1,11 +1,16 @@
 /** Decides one independent part of a history, by the cheapest method that can. */
 
 import type { Operation } from "../operations/history.ts";
-import { firstUnwrittenAnswer, type UnwrittenAnswer } from "../operations/origins.ts";
+import { firstUnwrittenValueRead, type UnwrittenValueRead } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { decideCollection } from "./collections.ts";
-import { guidedSearch } from "./guided-search.ts";
-import { findLinearization, type LinearizeLimits, type SearchOutcome, searchAhead } from "./search.ts";
+import { linearizeCollection } from "./collections.ts";
+import { guidedLinearizationSearch } from "./guided-search.ts";
+import {
+  findLinearization,
+  type LinearizationOutcome,
+  type LinearizeLimits,
+  linearizeWithLookahead,
+} from "./search.ts";
 
 /**
  * The configurations that the first search of a part may visit: a fixed number, or a number for each operation if that is more. Most
@@ -25,11 +30,11 @@ const FEW_PENDING = 4;
 const BYTES_BEFORE_GUIDING = 2 ** 24;
 
 type PartOutcome =
-  | SearchOutcome
-  | (UnwrittenAnswer & { readonly kind: "unwritten"; readonly configurations: number });
+  | LinearizationOutcome
+  | (UnwrittenValueRead & { readonly kind: "unwritten"; readonly configurations: number });
 
 /** @param operations as `searchOrder` puts them */
-export function decidePart<State>(
+export function linearizeSubhistory<State>(
   operations: readonly Operation[],
   object: SequentialObject<State>,
   limits: LinearizeLimits,
@@ -41,20 +46,20 @@ export function decidePart<State>(
   });
   const first = Math.max(CONFIGURATIONS_BEFORE_LOOKING, CONFIGURATIONS_OF_EACH * operations.length);
   if (operations.filter((operation) => object.growth?.isAddition(operation)).length > FEW_ADDITIONS) {
-    const ahead = searchAhead(operations, object, upTo(AHEAD_FACTOR * first));
+    const ahead = linearizeWithLookahead(operations, object, upTo(AHEAD_FACTOR * first));
     if (ahead.kind === "found") return ahead;
   }
   const pending = operations.filter((one) => one.kind === "pending" && object.isReadOnly?.(one) !== true);
   const hasManyPending = pending.length > FEW_PENDING;
   const brief =
-    decideCollection(operations, object, limits) ??
+    linearizeCollection(operations, object, limits) ??
     findLinearization(operations, object, hasManyPending ? upTo(first, BYTES_BEFORE_GUIDING) : upTo(first));
   if (brief.kind !== "cut") return brief;
-  const unwritten = firstUnwrittenAnswer(operations, object);
+  const unwritten = firstUnwrittenValueRead(operations, object);
   if (unwritten !== undefined)
     return { kind: "unwritten", ...unwritten, configurations: brief.configurations };
   if (brief.limit === "deadline") return brief;
-  const guided = hasManyPending ? guidedSearch(operations, object, limits) : brief;
+  const guided = hasManyPending ? guidedLinearizationSearch(operations, object, limits) : brief;
   if (guided.kind !== "cut") return guided;
   const canGoOn =
     brief.limit === "configurations"

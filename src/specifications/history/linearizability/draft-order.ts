@@ -3,13 +3,13 @@
 import { type CompleteOperation, type Operation, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { isSameValue, type Value } from "../operations/value.ts";
-import { COMPLETE_HEAD, EventList, RETURN } from "./event-list.ts";
+import { CallReturnLinkedList, COMPLETE_CALLS_LIST_HEAD, RETURN_EVENT_MARKER } from "./event-list.ts";
 
 /** States may be large. Beyond the last `RECENT_STEPS`, only pending steps and every `CHECKPOINT_STEPS`th keep theirs. */
 const RECENT_STEPS = 128;
 const CHECKPOINT_STEPS = 32;
 
-export interface DraftStep<State> {
+export interface PartialLinearizationStep<State> {
   readonly operation: number;
   /** How many operations before it have changed the state. */
   readonly slot: number;
@@ -18,16 +18,16 @@ export interface DraftStep<State> {
   states: { readonly earlier: State; readonly before: State; readonly after: State } | undefined;
 }
 
-export class DraftOrder<State> {
+export class PartialLinearization<State> {
   readonly operations: readonly Operation[];
-  readonly steps: DraftStep<State>[] = [];
+  readonly steps: PartialLinearizationStep<State>[] = [];
   state: State;
   /** The state before the last operation that changed it. */
   earlier: State;
   /** How many operations of the order have changed the state. */
   slot = 0;
   readonly #object: SequentialObject<State>;
-  readonly #events: EventList;
+  readonly #events: CallReturnLinkedList;
   readonly #isTaken: Uint8Array;
 
   constructor(operations: readonly Operation[], object: SequentialObject<State>) {
@@ -35,7 +35,7 @@ export class DraftOrder<State> {
     this.state = object.initial;
     this.earlier = object.initial;
     this.#object = object;
-    this.#events = new EventList(operations);
+    this.#events = new CallReturnLinkedList(operations);
     this.#isTaken = new Uint8Array(operations.length);
   }
 
@@ -70,7 +70,11 @@ export class DraftOrder<State> {
   enabled(): number[] {
     const { next, operationAt } = this.#events;
     const found: number[] = [];
-    for (let entry = next[COMPLETE_HEAD]!; operationAt[entry] !== RETURN; entry = next[entry]!)
+    for (
+      let entry = next[COMPLETE_CALLS_LIST_HEAD]!;
+      operationAt[entry] !== RETURN_EVENT_MARKER;
+      entry = next[entry]!
+    )
       found.push(operationAt[entry]!);
     return found.sort((a, b) => this.returnOf(a) - this.returnOf(b));
   }

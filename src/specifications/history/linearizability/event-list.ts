@@ -3,21 +3,21 @@
 import type { Operation } from "../operations/history.ts";
 
 /** Entry before the calls and returns of complete operations. */
-export const COMPLETE_HEAD = 0;
+export const COMPLETE_CALLS_LIST_HEAD = 0;
 
 /** The value of `operationAt` for a return, and for the end. */
-export const RETURN = -1;
+export const RETURN_EVENT_MARKER = -1;
 
 /** The calls and returns of some operations as two linked lists over one numbering of the events in their
- *  order: complete operations from `COMPLETE_HEAD` on, calls of pending ones from `firstPending` on, both closed
+ *  order: complete operations from `COMPLETE_CALLS_LIST_HEAD` on, calls of pending ones from `firstPending` on, both closed
  *  by `end`. An operation is taken out and put back, last out first in, in constant time (Wing & Gong
  *  1993, as told by Lowe 2017). */
-export class EventList {
+export class CallReturnLinkedList {
   /** Greater than every event. */
   readonly end: number;
   readonly firstPending: number;
   readonly next: Int32Array;
-  /** Index of the operation that an entry calls, or `RETURN`. */
+  /** Index of the operation that an entry calls, or `RETURN_EVENT_MARKER`. */
   readonly operationAt: Int32Array;
   /** Position in the history of each entry. */
   readonly positionAt: Float64Array;
@@ -32,7 +32,7 @@ export class EventList {
     this.firstPending = events.length + 2;
     this.next = new Int32Array(events.length + 3);
     this.#previous = new Int32Array(events.length + 3);
-    this.operationAt = new Int32Array(events.length + 3).fill(RETURN);
+    this.operationAt = new Int32Array(events.length + 3).fill(RETURN_EVENT_MARKER);
     this.positionAt = new Float64Array(events.length + 3);
     this.callOf = new Int32Array(operations.length);
     this.returnOf = new Int32Array(operations.length);
@@ -50,7 +50,7 @@ export class EventList {
   }
 
   #link(operations: readonly Operation[], events: readonly Event[]): void {
-    let lastComplete = COMPLETE_HEAD;
+    let lastComplete = COMPLETE_CALLS_LIST_HEAD;
     let lastPending = this.firstPending;
     for (let entry = 1; entry <= events.length; entry++) {
       const event = events[entry - 1]!;

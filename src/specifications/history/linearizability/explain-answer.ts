@@ -3,14 +3,14 @@
  * the search for the culprit in a long recorded history, which could not afford a search for each possible answer.
  */
 
-import { ANY_OF } from "../objects/nondeterministic.ts";
+import { ANY_OF_RESULT_FIELD } from "../objects/nondeterministic.ts";
 import type { CompleteOperation, History, Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isList, isSameValue, type Value } from "../operations/value.ts";
 import { linearize } from "./linearize.ts";
 
 /** How the calls and results of an object are written. */
-export interface CallSpelling {
+export interface CallFormatter {
   /** The arguments of a call, as its client gave them. */
   argumentsOf(operation: Operation): readonly string[];
   result(value: Value): string;
@@ -43,7 +43,7 @@ interface Alternative {
  * be linearizable.
  * @throws RangeError if the history is too hard to explain
  */
-export function explainAnswer<State>(question: Question<State>, spelling: CallSpelling): string[] {
+export function explainWrongResult<State>(question: Question<State>, spelling: CallFormatter): string[] {
   const { wrong } = question;
   const alternatives = alternativesOf(question);
   const answers = alternatives.map(({ answer }) => spelling.result(answer));
@@ -57,7 +57,7 @@ export function explainAnswer<State>(question: Question<State>, spelling: CallSp
 }
 
 /** `c1's write(2)`, or `c2's read` */
-export function clientCallText(operation: Operation, spelling: CallSpelling): string {
+export function clientCallText(operation: Operation, spelling: CallFormatter): string {
   const given = spelling.argumentsOf(operation);
   return `${operation.client}'s ${operation.method}${given.length === 0 ? "" : `(${given.join(", ")})`}`;
 }
@@ -112,12 +112,14 @@ function candidatesOf<State>({ history, wrong, objects }: Question<State>): Valu
 /** The result of a nondeterministic object may stand for several. */
 function answersIn(result: Value): readonly Value[] {
   const several =
-    typeof result === "object" && result !== null && !isList(result) ? result[ANY_OF] : undefined;
+    typeof result === "object" && result !== null && !isList(result)
+      ? result[ANY_OF_RESULT_FIELD]
+      : undefined;
   return several !== undefined && isList(several) ? several : [result];
 }
 
 /** Names the latest call that `wrong` has missed, if its answer would be right had it begun before that call returned. */
-function staleness<State>(question: Question<State>, spelling: CallSpelling): string | undefined {
+function staleness<State>(question: Question<State>, spelling: CallFormatter): string | undefined {
   const { history, wrong } = question;
   const missed = history
     .flatMap((one) => (one.kind === "complete" && one.returned < wrong.invoked ? [one] : []))
@@ -133,7 +135,7 @@ function staleness<State>(question: Question<State>, spelling: CallSpelling): st
 function ordersText<State>(
   { history, wrong }: Question<State>,
   alternatives: readonly Alternative[],
-  spelling: CallSpelling,
+  spelling: CallFormatter,
 ): string {
   const orders = alternatives.slice(0, MAX_NAMED).map(({ answer, earlier }) => {
     const last = earlier.slice(-MAX_NAMED).map((one) => clientCallText(one, spelling));

@@ -1,13 +1,18 @@
 /** Explains a linearizability violation by the shortest prefix of the history that fails. */
 
-import { decideByMonitor } from "../monitors/monitor.ts";
+import { linearizeByMonitor } from "../monitors/monitor.ts";
 import { type History, type Operation, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { traitsOf } from "../operations/traits.ts";
+import { objectTraitsOf } from "../operations/traits.ts";
 import type { Value } from "../operations/value.ts";
-import { briefLimits, decideCollection } from "./collections.ts";
+import { briefLinearizeLimits, linearizeCollection } from "./collections.ts";
 import { defaultLinearizeLimits, type Linearizability } from "./linearize.ts";
-import { compareForSearch, findLinearization, type LinearizeLimits, type SearchOutcome } from "./search.ts";
+import {
+  compareCompleteCallsFirst,
+  findLinearization,
+  type LinearizationOutcome,
+  type LinearizeLimits,
+} from "./search.ts";
 
 /** Why a history is not linearizable. Operations are indices into the history. */
 export interface Explanation {
@@ -21,10 +26,10 @@ export interface Explanation {
   /** The part's operations called up to there, by invocation; those that return later count as pending. */
   readonly operations: readonly number[];
   /** Partial linearizations that got furthest, with different states, the longest first. */
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly FailedLinearization[];
 }
 
-export interface Attempt {
+export interface FailedLinearization {
   /** In order, each operation with the result it has here. */
   readonly steps: readonly { readonly operation: number; readonly result: Value }[];
   /** The state after them. */
@@ -55,7 +60,7 @@ export function explain<State>(
     part,
     verdict.furthest,
     (operations) =>
-      decideCollection(operations, object, limits) ?? findLinearization(operations, object, limits),
+      linearizeCollection(operations, object, limits) ?? findLinearization(operations, object, limits),
   );
   const prefix = prefixOf(history, part, position);
   const { orders, stuck } = furthestOrders(prefix.operations, position, object, limits);
@@ -83,13 +88,13 @@ function furthestOrders<State>(
     );
     return { orders: deadEnds.longestFirst(), stuck: returningAt(deadEnds.position), isCut: kind === "cut" };
   };
-  const { collection } = traitsOf(object);
+  const { collection } = objectTraitsOf(object);
   if (collection === undefined) return searchWithin(limits);
-  const brief = searchWithin(briefLimits(limits));
+  const brief = searchWithin(briefLinearizeLimits(limits));
   if (!brief.isCut) return brief;
   // Where no search gets that far, an order of all that came before the last return shows what goes wrong.
   const stuck = returningAt(position);
-  const before = decideByMonitor(
+  const before = linearizeByMonitor(
     operations.with(stuck, toPending(operations[stuck]!)),
     collection,
     limits.keepGoing,
@@ -106,7 +111,7 @@ function shortestBadPrefix(
   history: History,
   part: readonly number[],
   furthest: number,
-  searchPrefix: (operations: readonly Operation[]) => SearchOutcome,
+  searchPrefix: (operations: readonly Operation[]) => LinearizationOutcome,
 ): { position: number; isShortest: boolean } {
   const returns = part.map((index) => returnOf(history[index]!)).filter((position) => position !== undefined);
   returns.sort((a, b) => a - b);
@@ -138,7 +143,7 @@ function prefixOf(history: History, part: readonly number[], position: number): 
   const called = part
     .filter((index) => history[index]!.invoked <= position)
     .map((index) => ({ index, operation: asOf(position, history[index]!) }))
-    .sort((a, b) => compareForSearch(a.operation, b.operation));
+    .sort((a, b) => compareCompleteCallsFirst(a.operation, b.operation));
   return { indices: called.map(({ index }) => index), operations: called.map(({ operation }) => operation) };
 }
 
@@ -186,7 +191,7 @@ function attempt<State>(
   object: SequentialObject<State>,
   order: readonly number[],
   stuck: number,
-): Attempt {
+): FailedLinearization {
   let state = object.initial;
   const take = (index: number) => {
     const operation = operations[index]!;

@@ -11,20 +11,25 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import type { Value } from "../operations/value.ts";
-import { approaches, changesBetween, leafAt } from "./answer-changes.ts";
-import { Blames, suspectsOf } from "./blame.ts";
-import { DraftOrder } from "./draft-order.ts";
-import { scramble } from "./linearized-set.ts";
+import { changedResultLeaves, doesChangeApproachValue, resultLeafAt } from "./answer-changes.ts";
+import { BlamedPlacements, suspectStepsOf } from "./blame.ts";
+import { PartialLinearization } from "./draft-order.ts";
+import { murmurFinalize } from "./linearized-set.ts";
 import {
   CONFIGURATIONS_PER_POLL,
+  type LinearizationOutcome,
   type LinearizeLimit,
   type LinearizeLimits,
-  type SearchOutcome,
 } from "./search.ts";
-import { conclusionOf, type Testimony, testimonyOf, Witnesses } from "./witnesses.ts";
+import {
+  classifyEffectObservation,
+  combineEffectObservations,
+  type EffectObservation,
+  ObservingCallIndex,
+} from "./witnesses.ts";
 
 /** The search takes the cheapest step. Each blame makes an operation dearer in that slot of the order. */
-const COSTS: { readonly [Said in Testimony]: number } = {
+const COSTS: { readonly [Said in EffectObservation]: number } = {
   confirmed: 0,
   unseen: 2,
   overwritten: 3,
@@ -42,11 +47,11 @@ const PATIENCE = 100_000;
 const SETBACKS_OF_A_ROUND = 12;
 
 /** Looks for a linearization of `operations`, which stand as `searchOrder` puts them. If it gives up, its outcome is `cut`. */
-export function guidedSearch<State>(
+export function guidedLinearizationSearch<State>(
   operations: readonly Operation[],
   object: SequentialObject<State>,
   limits: LinearizeLimits,
-): SearchOutcome {
+): LinearizationOutcome {
   return new GuidedSearch(operations, object, limits).run();
 }
 
@@ -57,10 +62,10 @@ interface Choice<State> {
 }
 
 class GuidedSearch<State> {
-  readonly #draft: DraftOrder<State>;
-  readonly #witnesses: Witnesses;
+  readonly #draft: PartialLinearization<State>;
+  readonly #witnesses: ObservingCallIndex;
   readonly #limits: LinearizeLimits;
-  readonly #blames: Blames<State>;
+  readonly #blames: BlamedPlacements<State>;
   /** Whether complete operations are weighed too. That costs time, so it begins when one of them is blamed. */
   #isCareful = false;
   #configurations = 0;
@@ -76,13 +81,13 @@ class GuidedSearch<State> {
   readonly #earlierAnswers = new Map<number, Value>();
 
   constructor(operations: readonly Operation[], object: SequentialObject<State>, limits: LinearizeLimits) {
-    this.#draft = new DraftOrder(operations, object);
-    this.#witnesses = new Witnesses(operations);
-    this.#blames = new Blames(this.#draft);
+    this.#draft = new PartialLinearization(operations, object);
+    this.#witnesses = new ObservingCallIndex(operations);
+    this.#blames = new BlamedPlacements(this.#draft);
     this.#limits = limits;
   }
 
-  run(): SearchOutcome {
+  run(): LinearizationOutcome {
     const draft = this.#draft;
     const figures = () => ({ configurations: this.#configurations, furthest: this.#furthest });
     for (this.#enabled = draft.enabled(); this.#enabled.length > 0; this.#enabled = draft.enabled()) {
@@ -179,17 +184,17 @@ class GuidedSearch<State> {
   #helps(after: State): boolean {
     const draft = this.#draft;
     return this.#enabled.some((operation) =>
-      changesBetween(this.#answerOf(operation), draft.answerOf(operation, after)).some((change) =>
-        approaches(change, leafAt(draft.resultOf(operation), change.path)),
+      changedResultLeaves(this.#answerOf(operation), draft.answerOf(operation, after)).some((change) =>
+        doesChangeApproachValue(change, resultLeafAt(draft.resultOf(operation), change.path)),
       ),
     );
   }
 
   #costOf(operation: number, after: State): number {
     const draft = this.#draft;
-    const said: Testimony[] = [];
+    const said: EffectObservation[] = [];
     for (const witness of this.#witnesses.of(operation, this.#wall, (other) => !draft.has(other))) {
-      const testimony = testimonyOf({
+      const testimony = classifyEffectObservation({
         recorded: draft.resultOf(witness),
         before: this.#answerOf(witness),
         after: draft.answerOf(witness, after),
@@ -199,7 +204,7 @@ class GuidedSearch<State> {
       said.push(testimony);
       if (testimony === "contradicted") break;
     }
-    return COSTS[conclusionOf(said)] + COST_OF_BLAME * this.#blames.countOf(operation);
+    return COSTS[combineEffectObservations(said)] + COST_OF_BLAME * this.#blames.countOf(operation);
   }
 
   #answerOf(operation: number): Value {
@@ -217,8 +222,8 @@ class GuidedSearch<State> {
       draft.cutBackTo(this.#blames.dropNew());
       return;
     }
-    const suspects = suspectsOf(draft, this.#enabled[0]!, this.#width);
-    const chance = (scramble(this.#configurations + this.#setbacks) >>> 0) / 2 ** 32;
+    const suspects = suspectStepsOf(draft, this.#enabled[0]!, this.#width);
+    const chance = (murmurFinalize(this.#configurations + this.#setbacks) >>> 0) / 2 ** 32;
     const blamed = suspects[Math.floor(chance ** 3 * Math.min(suspects.length, this.#setbacks))];
     if (blamed === undefined) return;
     this.#blames.add(blamed);

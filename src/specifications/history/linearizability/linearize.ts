@@ -9,12 +9,12 @@
  * taken for a violation. If there is no linearization, `explain.ts` finds out why.
  */
 
-import { endOf, type History, requireWellFormed } from "../operations/history.ts";
-import type { UnwrittenAnswer } from "../operations/origins.ts";
+import { type History, operationEndPosition, requireWellFormedHistory } from "../operations/history.ts";
+import type { UnwrittenValueRead } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { decidePart } from "./decide-part.ts";
-import { type IndependentHistory, independentParts } from "./parts.ts";
-import { refutationOf } from "./replay.ts";
+import { linearizeSubhistory } from "./decide-part.ts";
+import { type IndependentHistory, independentSubhistories } from "./parts.ts";
+import { whyNotLinearization } from "./replay.ts";
 import type { LinearizeLimit, LinearizeLimits } from "./search.ts";
 
 /** The answer of `linearize`. Operations are indices into the history. */
@@ -32,7 +32,7 @@ export type Linearizability = (
       /** All returns of the part before this position can be linearized. */
       readonly furthest: number;
       /** Set if the cause is that the operation which returns there shows a value that nobody wrote. */
-      readonly unwritten?: UnwrittenAnswer;
+      readonly unwritten?: UnwrittenValueRead;
     }
   | {
       readonly kind: "unknown";
@@ -73,9 +73,11 @@ export function linearize<State>(
   object: SequentialObject<State>,
   limits: Partial<LinearizeLimits> = {},
 ): Linearizability {
-  requireWellFormed(history);
+  requireWellFormedHistory(history);
   const { maxConfigurations, maxBytes, keepGoing } = { ...defaultLinearizeLimits, ...limits };
-  const parts = independentParts(history, object).sort((a, b) => a.operations.length - b.operations.length);
+  const parts = independentSubhistories(history, object).sort(
+    (a, b) => a.operations.length - b.operations.length,
+  );
   const orders: (readonly number[])[] = [];
   let configurations = 0;
   let cutBy:
@@ -93,7 +95,11 @@ export function linearize<State>(
   for (const [index, part] of parts.entries()) {
     const share = Math.ceil((maxConfigurations - configurations) / (parts.length - index));
     const operations = part.operations.map((operation) => history[operation]!);
-    const outcome = decidePart(operations, object, { maxConfigurations: share, maxBytes, keepGoing });
+    const outcome = linearizeSubhistory(operations, object, {
+      maxConfigurations: share,
+      maxBytes,
+      keepGoing,
+    });
     configurations += outcome.configurations;
     switch (outcome.kind) {
       case "found":
@@ -103,7 +109,7 @@ export function linearize<State>(
         return { kind: "not-linearizable", part, furthest: outcome.furthest, configurations };
       case "unwritten": {
         const operation = part.operations[outcome.operation]!;
-        const furthest = endOf(history[operation]!);
+        const furthest = operationEndPosition(history[operation]!);
         const unwritten = { operation, value: outcome.value };
         return { kind: "not-linearizable", part, furthest, unwritten, configurations };
       }
@@ -118,7 +124,7 @@ export function linearize<State>(
   }
   if (cutBy !== undefined) return unknown(cutBy);
   const linearization = mergedInRealTime(history, orders);
-  const refutation = refutationOf(linearization, history, object);
+  const refutation = whyNotLinearization(linearization, history, object);
   if (refutation !== undefined) {
     throw new Error(
       `the linearization found is none: ${refutation}; usually apply changed its argument, or key is equal for different states`,

@@ -30,7 +30,7 @@ export class LinearizedSet {
     }
     const word = operation >>> 5;
     this.completeWords[word]! |= 1 << operation;
-    this.completeHash ^= scramble(operation + 1);
+    this.completeHash ^= murmurFinalize(operation + 1);
     if (word > this.high) this.high = word;
     while (this.completeWords[this.low] === FULL) this.low++;
   }
@@ -42,7 +42,7 @@ export class LinearizedSet {
     }
     const word = operation >>> 5;
     this.completeWords[word]! &= ~(1 << operation);
-    this.completeHash ^= scramble(operation + 1);
+    this.completeHash ^= murmurFinalize(operation + 1);
     if (word < this.low) this.low = word;
     while (this.high >= this.low && this.completeWords[this.high] === 0) this.high--;
   }
@@ -50,14 +50,14 @@ export class LinearizedSet {
   #togglePending(operation: number): void {
     const bit = operation - this.#completeCount;
     this.pendingWords[bit >>> 5]! ^= 1 << bit;
-    this.pendingHash ^= scramble(operation + 1);
+    this.pendingHash ^= murmurFinalize(operation + 1);
   }
 }
 
 const FULL = -1;
 
 /** A bijection of 32-bit integers whose result depends on every bit (the finalizer of MurmurHash3). */
-export function scramble(value: number): number {
+export function murmurFinalize(value: number): number {
   const first = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
   const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35);
   return second ^ (second >>> 16);

@@ -2,7 +2,7 @@
 
 import type { History, Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { compareForSearch } from "./search.ts";
+import { compareCompleteCallsFirst } from "./search.ts";
 
 /** The operations of a history on a part of the object that shares nothing with the rest. */
 export interface IndependentHistory {
@@ -15,22 +15,25 @@ export interface IndependentHistory {
 
 /** A history is linearizable exactly if each of its parts is: instances because linearizability is local
  *  (Herlihy & Wing 1990), parts of one instance by P-compositionality (Horn & Kroening 2015). */
-export function independentParts(history: History, object: SequentialObject<unknown>): IndependentHistory[] {
+export function independentSubhistories(
+  history: History,
+  object: SequentialObject<unknown>,
+): IndependentHistory[] {
   const parts = new Map<string, number[]>();
   for (let index = 0; index < history.length; index++) {
-    const name = partName(history[index]!, object);
+    const name = subhistoryNameOf(history[index]!, object);
     const part = parts.get(name);
     if (part === undefined) parts.set(name, [index]);
     else part.push(index);
   }
   return Array.from(parts, ([name, operations]) => ({
     name,
-    operations: operations.sort((a, b) => compareForSearch(history[a]!, history[b]!)),
+    operations: operations.sort((a, b) => compareCompleteCallsFirst(history[a]!, history[b]!)),
   }));
 }
 
 /** The name of the part that an operation belongs to. */
-export function partName(operation: Operation, object: SequentialObject<unknown>): string {
+export function subhistoryNameOf(operation: Operation, object: SequentialObject<unknown>): string {
   const { instance } = operation;
   const part = object.partition?.(operation);
   return instance === undefined || part === undefined ? (instance ?? part ?? "") : `${instance} ${part}`;

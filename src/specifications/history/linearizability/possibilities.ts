@@ -12,10 +12,10 @@ import { canonicalText, isSameValue, type Value } from "../operations/value.ts";
  *  is as short as it can be, and the same for all histories with the same future.
  *  A call that was abandoned may take effect at any later time or never. What more abandoned calls allow includes what
  *  fewer do. */
-export type Possibilities<State> = readonly Possibility<State>[];
+export type LinearizationCandidates<State> = readonly LinearizationCandidate<State>[];
 
 /** One way to explain a history. All lists are in a fixed order: equal ones have equal JSON. */
-export interface Possibility<State> {
+export interface LinearizationCandidate<State> {
   readonly state: State;
   /** Pending calls that have not taken effect. */
   readonly waiting: readonly (readonly [client: number, call: PendingCall])[];
@@ -31,16 +31,16 @@ export interface PendingCall {
 }
 
 /** Before anything is called, on an object that is in one of some states. */
-export function possibilitiesOf<State>(states: readonly State[]): Possibilities<State> {
+export function initialLinearizations<State>(states: readonly State[]): LinearizationCandidates<State> {
   return inOrder(states.map((state) => ({ state, waiting: [], done: [], abandoned: [] })));
 }
 
 /** After `client`, which has no call pending, makes one. */
-export function afterInvocation<State>(
-  possibilities: Possibilities<State>,
+export function linearizationsAfterCall<State>(
+  possibilities: LinearizationCandidates<State>,
   client: number,
   call: PendingCall,
-): Possibilities<State> {
+): LinearizationCandidates<State> {
   return inOrder(
     possibilities.map((possibility) => ({
       ...possibility,
@@ -50,12 +50,12 @@ export function afterInvocation<State>(
 }
 
 /** After the call of `client` returns `result`. None are left exactly if the history is not linearizable. */
-export function afterReturn<State>(
-  possibilities: Possibilities<State>,
+export function linearizationsAfterReturn<State>(
+  possibilities: LinearizationCandidates<State>,
   object: SequentialObject<State>,
   client: number,
   result: Value,
-): Possibilities<State> {
+): LinearizationCandidates<State> {
   const left = reachableFrom(possibilities, object).flatMap((possibility) => {
     const own = possibility.done.find(([other]) => other === client);
     if (own === undefined || !isSameValue(own[1], result)) return [];
@@ -65,11 +65,11 @@ export function afterReturn<State>(
 }
 
 /** After `client` stops waiting for its call, or crashes. */
-export function afterAbandonment<State>(
-  possibilities: Possibilities<State>,
+export function linearizationsAfterAbandon<State>(
+  possibilities: LinearizationCandidates<State>,
   object: SequentialObject<State>,
   client: number,
-): Possibilities<State> {
+): LinearizationCandidates<State> {
   const left = possibilities.map((possibility) => {
     const own = possibility.waiting.find(([other]) => other === client);
     const calls =
@@ -88,11 +88,11 @@ export function afterAbandonment<State>(
 
 /** After the call of `client` ends with the promise that it has had no effect and will have none. None are left exactly if the
  *  history is not linearizable without that call. */
-export function afterWithdrawal<State>(
-  possibilities: Possibilities<State>,
+export function linearizationsAfterFailure<State>(
+  possibilities: LinearizationCandidates<State>,
   object: SequentialObject<State>,
   client: number,
-): Possibilities<State> {
+): LinearizationCandidates<State> {
   // An unlisted possibility in which the call waits follows from a listed one in which it waits, so the list is enough.
   const left = possibilities.flatMap((possibility) => {
     const waiting = possibility.waiting.filter(([other]) => other !== client);
@@ -103,9 +103,9 @@ export function afterWithdrawal<State>(
 
 /** The same where client c is called `nameOf(c)`. */
 export function renameClients<State>(
-  possibilities: Possibilities<State>,
+  possibilities: LinearizationCandidates<State>,
   nameOf: (client: number) => number,
-): Possibilities<State> {
+): LinearizationCandidates<State> {
   const rename = <V>(calls: readonly (readonly [number, V])[]) =>
     calls.map(([client, of]) => [nameOf(client), of] as const).sort(([a], [b]) => a - b);
   return inOrder(
@@ -118,7 +118,7 @@ export function renameClients<State>(
 }
 
 /** Sums up a client's part in the possibilities as a number that does not depend on the names of clients. */
-export function clientRoleHash<State>(possibilities: Possibilities<State>, client: number): number {
+export function clientRoleHash<State>(possibilities: LinearizationCandidates<State>, client: number): number {
   const own = <V>(calls: readonly (readonly [number, V])[]) => calls.find(([other]) => other === client)?.[1];
   let sum = 0;
   for (const { state, waiting, done } of possibilities)
@@ -128,7 +128,7 @@ export function clientRoleHash<State>(possibilities: Possibilities<State>, clien
 
 /** The results that the pending call of `client` may still return. */
 export function possibleResults<State>(
-  possibilities: Possibilities<State>,
+  possibilities: LinearizationCandidates<State>,
   object: SequentialObject<State>,
   client: number,
 ): Value[] {
@@ -140,9 +140,9 @@ export function possibleResults<State>(
 
 /** `possibilities` and all that follow from them when pending and abandoned calls take effect. */
 function reachableFrom<State>(
-  possibilities: Possibilities<State>,
+  possibilities: LinearizationCandidates<State>,
   object: SequentialObject<State>,
-): Possibility<State>[] {
+): LinearizationCandidate<State>[] {
   const found = new Map(possibilities.map((possibility) => [textOf(possibility), possibility] as const));
   for (const possibility of found.values()) {
     for (const next of effects(possibility, object)) found.set(textOf(next), found.get(textOf(next)) ?? next);
@@ -151,24 +151,27 @@ function reachableFrom<State>(
 }
 
 /** Caches the successors of possibilities by object and text, since the same few recur. */
-const known = new WeakMap<object, Map<string, readonly Possibility<unknown>[]>>();
+const known = new WeakMap<object, Map<string, readonly LinearizationCandidate<unknown>[]>>();
 /** Possibilities of an object whose effects are kept. */
 const MAX_KNOWN = 2 ** 16;
 
 /** The possibilities after one call takes effect. They are cached. */
 function effects<State>(
-  from: Possibility<State>,
+  from: LinearizationCandidate<State>,
   object: SequentialObject<State>,
-): readonly Possibility<State>[] {
-  const effectsOf = known.get(object) ?? new Map<string, readonly Possibility<unknown>[]>();
+): readonly LinearizationCandidate<State>[] {
+  const effectsOf = known.get(object) ?? new Map<string, readonly LinearizationCandidate<unknown>[]>();
   known.set(object, effectsOf);
   if (effectsOf.size > MAX_KNOWN) effectsOf.clear();
   return getOrCreate(effectsOf, textOf(from), () =>
     takeEffect(from, object),
-  ) as readonly Possibility<State>[];
+  ) as readonly LinearizationCandidate<State>[];
 }
 
-function takeEffect<State>(from: Possibility<State>, object: SequentialObject<State>): Possibility<State>[] {
+function takeEffect<State>(
+  from: LinearizationCandidate<State>,
+  object: SequentialObject<State>,
+): LinearizationCandidate<State>[] {
   const ofClients = from.waiting.map(([client, { method, args }], i) => {
     const [state, result = null] = object.apply(from.state, method, args);
     const done = [...from.done, [client, result] as const].sort(([a], [b]) => a - b);
@@ -183,9 +186,9 @@ function takeEffect<State>(from: Possibility<State>, object: SequentialObject<St
 
 /** Without those that follow from others. */
 function shortest<State>(
-  possibilities: Possibilities<State>,
+  possibilities: LinearizationCandidates<State>,
   object: SequentialObject<State>,
-): Possibilities<State> {
+): LinearizationCandidates<State> {
   const all = inOrder(possibilities);
   if (all.length <= 1) return all;
   const reachable = all.map((possibility) => reachableFrom([possibility], object));
@@ -209,7 +212,7 @@ function includes(calls: readonly PendingCall[], part: readonly PendingCall[]): 
   });
 }
 
-function inOrder<State>(possibilities: Possibilities<State>): Possibilities<State> {
+function inOrder<State>(possibilities: LinearizationCandidates<State>): LinearizationCandidates<State> {
   const texts = new Map(possibilities.map((possibility) => [textOf(possibility), possibility] as const));
   return [...texts].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, possibility]) => possibility);
 }
@@ -234,7 +237,7 @@ function textOf(value: object): string {
 }
 
 /** The text of a possibility but for the calls that were abandoned; made once. */
-function restOf(possibility: Possibility<unknown>): string {
+function restOf(possibility: LinearizationCandidate<unknown>): string {
   const text = rests.get(possibility) ?? JSON.stringify({ ...possibility, abandoned: [] });
   rests.set(possibility, text);
   return text;

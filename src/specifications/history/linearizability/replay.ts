@@ -3,12 +3,12 @@
 import { type History, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isSameValue } from "../operations/value.ts";
-import { partName } from "./parts.ts";
+import { subhistoryNameOf } from "./parts.ts";
 
 /** Why `order`, indices of operations, is no linearization of `history`, in a sentence; `undefined` if it
  *  is one. By the definition and independent of how it was found: the right operations, in real-time
  *  order, run on `object`. */
-export function refutationOf(
+export function whyNotLinearization(
   order: readonly number[],
   history: History,
   object: SequentialObject<unknown>,
@@ -45,7 +45,7 @@ function wrongResult(
   const states = new Map<string, unknown>();
   for (const index of order) {
     const operation = history[index]!;
-    const part = partName(operation, object);
+    const part = subhistoryNameOf(operation, object);
     const state = states.has(part) ? states.get(part) : object.initial;
     const [after, result = null] = object.apply(state, operation.method, operation.args, resultOf(operation));
     if (operation.kind === "complete" && !isSameValue(result, operation.result)) {

@@ -1,9 +1,9 @@
 /** The memoized backtracking search for a linearization. */
 
 import type { CompleteOperation, Operation } from "../operations/history.ts";
-import type { Growth, SequentialObject } from "../operations/sequential-object.ts";
-import { Automaton, ILLEGAL_STEP } from "./automaton.ts";
-import { COMPLETE_HEAD, EventList, RETURN } from "./event-list.ts";
+import type { AppendOnlyPruning, SequentialObject } from "../operations/sequential-object.ts";
+import { ILLEGAL_STEP, SequentialObjectAutomaton } from "./automaton.ts";
+import { CallReturnLinkedList, COMPLETE_CALLS_LIST_HEAD, RETURN_EVENT_MARKER } from "./event-list.ts";
 import { LinearizedSet } from "./linearized-set.ts";
 import { VisitedConfigurations } from "./visited-configurations.ts";
 
@@ -27,7 +27,7 @@ export type LinearizeLimit = "configurations" | "bytes" | "deadline";
 
 /** `found`: a linearization, as indices of operations in order. `none`: there is none. `cut`: a limit was
  *  reached. */
-export type SearchOutcome = (
+export type LinearizationOutcome = (
   | { readonly kind: "found"; readonly order: readonly number[] }
   | { readonly kind: "none" }
   | { readonly kind: "cut"; readonly limit: LinearizeLimit }
@@ -43,29 +43,29 @@ export type SearchOutcome = (
  *  in. */
 export type DeadEndObserver<State> = (position: number, order: Int32Array, state: State) => void;
 
-/** Looks for a linearization of `operations` that `object` allows; they stand as `compareForSearch` puts them.
+/** Looks for a linearization of `operations` that `object` allows; they stand as `compareCompleteCallsFirst` puts them.
  *  Wing & Gong (1993) with Lowe's memo (2017); exponential in the worst case. */
 export function findLinearization<State>(
   operations: readonly Operation[],
   object: SequentialObject<State>,
   limits: LinearizeLimits,
   observer?: DeadEndObserver<State>,
-): SearchOutcome {
+): LinearizationOutcome {
   return new Search(operations, object, limits, observer).run();
 }
 
 /** Like {@link findLinearization}, but drops states that the next read rules out by `growth`. Only `found` says anything: the other
  *  outcomes have not seen all dead ends, and pending operations are not reckoned with. */
-export function searchAhead<State>(
+export function linearizeWithLookahead<State>(
   operations: readonly Operation[],
   object: SequentialObject<State>,
   limits: LinearizeLimits,
-): SearchOutcome {
+): LinearizationOutcome {
   return new Search(operations, object, limits, undefined, object.growth).run();
 }
 
 /** Complete operations before pending ones, each by invocation. */
-export function compareForSearch(a: Operation, b: Operation): number {
+export function compareCompleteCallsFirst(a: Operation, b: Operation): number {
   if (a.kind !== b.kind) return a.kind === "complete" ? -1 : 1;
   return a.invoked - b.invoked;
 }
@@ -76,11 +76,11 @@ export function compareForSearch(a: Operation, b: Operation): number {
  *  first called, since it can take the place of any other, and none whose effect the next operation undoes. */
 class Search<State> {
   readonly #operations: readonly Operation[];
-  readonly #growth: Growth<State> | undefined;
+  readonly #growth: AppendOnlyPruning<State> | undefined;
   readonly #limits: LinearizeLimits;
   readonly #observer: DeadEndObserver<State> | undefined;
-  readonly #automaton: Automaton<State>;
-  readonly #events: EventList;
+  readonly #automaton: SequentialObjectAutomaton<State>;
+  readonly #events: CallReturnLinkedList;
   readonly #linearized: LinearizedSet;
   readonly #visited = new VisitedConfigurations();
   readonly #completeCount: number;
@@ -92,7 +92,7 @@ class Search<State> {
   readonly #stateBefore: Int32Array;
   readonly #wallBefore: Int32Array;
   #depth = 0;
-  #state = Automaton.initial;
+  #state = SequentialObjectAutomaton.initial;
   /** How many complete operations are not linearized. */
   #missing: number;
   /** The entry of the next operation to try. */
@@ -107,15 +107,15 @@ class Search<State> {
     object: SequentialObject<State>,
     limits: LinearizeLimits,
     observer: DeadEndObserver<State> | undefined,
-    growth?: Growth<State>,
+    growth?: AppendOnlyPruning<State>,
   ) {
     const count = operations.length;
     this.#operations = operations;
     this.#growth = growth;
     this.#limits = limits;
     this.#observer = observer;
-    this.#automaton = new Automaton(object, operations);
-    this.#events = new EventList(operations);
+    this.#automaton = new SequentialObjectAutomaton(object, operations);
+    this.#events = new CallReturnLinkedList(operations);
     this.#completeCount = operations.filter((operation) => operation.kind === "complete").length;
     this.#linearized = new LinearizedSet(this.#completeCount, count - this.#completeCount);
     this.#isReadOnly = new Uint8Array(
@@ -128,7 +128,7 @@ class Search<State> {
     this.#missing = this.#completeCount;
   }
 
-  run(): SearchOutcome {
+  run(): LinearizationOutcome {
     const { next, operationAt, firstPending } = this.#events;
     this.#takeReads();
     while (this.#missing > 0) {
@@ -138,7 +138,7 @@ class Search<State> {
           this.#automaton.requireAllUnchanged();
           return this.#outcome({ kind: "none" });
         }
-      } else if (operation === RETURN) {
+      } else if (operation === RETURN_EVENT_MARKER) {
         this.#noteDeadEnd();
         this.#wall = this.#entry;
         this.#entry = next[firstPending]!;
@@ -180,15 +180,19 @@ class Search<State> {
   #takeReads(): void {
     const { next, operationAt, end } = this.#events;
     this.#wall = end;
-    let entry = next[COMPLETE_HEAD]!;
-    for (let operation = operationAt[entry]!; operation !== RETURN; operation = operationAt[entry]!) {
+    let entry = next[COMPLETE_CALLS_LIST_HEAD]!;
+    for (
+      let operation = operationAt[entry]!;
+      operation !== RETURN_EVENT_MARKER;
+      operation = operationAt[entry]!
+    ) {
       if (this.#isReadOnly[operation] === 1 && this.#isLegalRead(operation)) {
         this.#linearized.add(operation);
         this.#take(operation, this.#state);
       }
       entry = next[entry]!;
     }
-    this.#entry = next[COMPLETE_HEAD]!;
+    this.#entry = next[COMPLETE_CALLS_LIST_HEAD]!;
   }
 
   #isLegalRead(operation: number): boolean {
@@ -239,10 +243,14 @@ class Search<State> {
     if (growth === undefined) return false;
     const { next, operationAt, returnOf, end } = this.#events;
     let read: CompleteOperation | undefined;
-    for (let entry = next[COMPLETE_HEAD]!, until = end, looks = 0; entry < until; entry = next[entry]!) {
+    for (
+      let entry = next[COMPLETE_CALLS_LIST_HEAD]!, until = end, looks = 0;
+      entry < until;
+      entry = next[entry]!
+    ) {
       if (++looks > MAX_EVENTS_AHEAD) return false;
       const operation = operationAt[entry]!;
-      if (operation === RETURN || operation === taken) continue;
+      if (operation === RETURN_EVENT_MARKER || operation === taken) continue;
       if (this.#isReadOnly[operation] === 0) {
         if (!growth.isAddition(this.#operations[operation]!)) return false;
       } else if (returnOf[operation]! < until) {
@@ -277,7 +285,11 @@ class Search<State> {
 const NO_EQUAL_CALL = -1;
 
 /** For each pending operation, the latest earlier pending one with the same method and arguments, or `NO_EQUAL_CALL`. */
-function previousEqualCalls(automaton: Automaton<unknown>, firstPending: number, count: number): Int32Array {
+function previousEqualCalls(
+  automaton: SequentialObjectAutomaton<unknown>,
+  firstPending: number,
+  count: number,
+): Int32Array {
   const previous = new Int32Array(count).fill(NO_EQUAL_CALL);
   const latest = new Map<number, number>();
   for (let operation = firstPending; operation < count; operation++) {

@@ -1,13 +1,13 @@
 /** The hash table that caches an automaton's transitions. */
 
-import { scramble } from "./linearized-set.ts";
+import { murmurFinalize } from "./linearized-set.ts";
 
-/** The answer of `StepTable.get` for a step that is not in the table. */
+/** The answer of `AutomatonTransitionCache.get` for a step that is not in the table. */
 export const UNKNOWN_STEP = -2;
 
 /** Steps of an automaton that are known: the state after an operation of a class. Open addressing, at most
  *  half full. */
-export class StepTable {
+export class AutomatonTransitionCache {
   /** For each slot: state, class, state after; the first is -1 in an empty slot. */
   #slots = new Int32Array(3 * 1024).fill(-1);
   #mask = 1023;
@@ -35,7 +35,7 @@ export class StepTable {
   /** Where the step is, or else where it can be put. */
   #slotOf(state: number, operationClass: number): number {
     const slots = this.#slots;
-    let slot = scramble(Math.imul(state, 0x9e3779b1) ^ operationClass) & this.#mask;
+    let slot = murmurFinalize(Math.imul(state, 0x9e3779b1) ^ operationClass) & this.#mask;
     while (slots[3 * slot] !== -1 && (slots[3 * slot] !== state || slots[3 * slot + 1] !== operationClass)) {
       slot = (slot + 1) & this.#mask;
     }

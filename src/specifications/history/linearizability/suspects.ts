@@ -9,7 +9,7 @@ import type { Explanation } from "./explain.ts";
 
 /** The call recorded as failed whose value the unexplained answer shows, though no other call has it: most often it did take
  *  effect, and nobody knew. */
-export function failedSourceOf(
+export function failedCallExplainingResult(
   { returning, position, operations }: Explanation,
   history: History,
   failed: readonly FailedCall[],
@@ -44,7 +44,7 @@ function partsOf(value: Value): Value[] {
 }
 
 /** The unexplained answer, if the object may have begun with just that: nothing had changed it for certain before. */
-export function initialValueFrom(
+export function suspectedInitialValue(
   { returning, operations }: Explanation,
   history: History,
   specification: Specification,

@@ -1,15 +1,15 @@
 /** The visited set that prunes the linearizability search. */
 
 import { growWords } from "../../../search/explore/steps/words.ts";
-import { BucketIndex, NO_RECORD } from "./bucket-index.ts";
-import { type LinearizedSet, scramble } from "./linearized-set.ts";
+import { BucketIndex, END_OF_HASH_BUCKET } from "./bucket-index.ts";
+import { type LinearizedSet, murmurFinalize } from "./linearized-set.ts";
 
 /** How many earlier configurations a new one is compared with to see whether one of them is at least as
  *  good. */
 const comparisonLimit = 8;
 
 /** Spreads the number of a state over a hash: 2^32 divided by the golden ratio, odd. */
-export const stateFactor = 0x9e3779b1;
+export const stateHashMultiplier = 0x9e3779b1;
 
 /** The configurations a search has met: a state and the operations linearized on the way to it. Compared
  *  in full, so a coincidence of hashes does no harm. */
@@ -31,14 +31,18 @@ export class VisitedConfigurations {
    *  pending operations: what can be completed from there can be completed from here. Says whether it was
    *  added. */
   add(linearized: LinearizedSet, state: number): boolean {
-    const hashByComplete = scramble(linearized.completeHash ^ Math.imul(state, stateFactor));
-    const hash = scramble(hashByComplete ^ linearized.pendingHash);
-    for (let record = this.#byAll.first(hash); record !== NO_RECORD; record = this.#byAll.after(record)) {
+    const hashByComplete = murmurFinalize(linearized.completeHash ^ Math.imul(state, stateHashMultiplier));
+    const hash = murmurFinalize(hashByComplete ^ linearized.pendingHash);
+    for (
+      let record = this.#byAll.first(hash);
+      record !== END_OF_HASH_BUCKET;
+      record = this.#byAll.after(record)
+    ) {
       if (this.#byAll.hashOf(record) === hash && this.#covers(record, linearized, state)) return false;
     }
     if (linearized.pendingWords.length > 0) {
       let record = this.#byComplete.first(hashByComplete);
-      for (let compared = 0; record !== NO_RECORD && compared < comparisonLimit; compared++) {
+      for (let compared = 0; record !== END_OF_HASH_BUCKET && compared < comparisonLimit; compared++) {
         if (this.#byComplete.hashOf(record) === hashByComplete && this.#covers(record, linearized, state))
           return false;
         record = this.#byComplete.after(record);

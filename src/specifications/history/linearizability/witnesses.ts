@@ -3,13 +3,18 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { CompleteOperation, Operation } from "../operations/history.ts";
 import { isList, type Value } from "../operations/value.ts";
-import { arrivesAt, changesBetween, type LeafChange, leafAt } from "./answer-changes.ts";
+import {
+  changedResultLeaves,
+  doesChangeReachValue,
+  type ResultLeafChange,
+  resultLeafAt,
+} from "./answer-changes.ts";
 
 /** How many witnesses a call has for each word of its arguments. */
 const WITNESSES_OF_A_WORD = 3;
 
 /** An index of the complete operations that answer something, by the words that they mention. */
-export class Witnesses {
+export class ObservingCallIndex {
   readonly #operations: readonly Operation[];
   /** By the numbers and texts in the arguments of all calls. Each list is in the order of returns. */
   readonly #byWord = new Map<string, number[]>();
@@ -80,7 +85,7 @@ function forEachWord(value: Value, visit: (word: string) => void): void {
  * - `misplaced`: it shows a part, such as the value but not the revision.
  * - `contradicted`: it shows something that the call destroys.
  */
-export type Testimony = "confirmed" | "unseen" | "overwritten" | "misplaced" | "contradicted";
+export type EffectObservation = "confirmed" | "unseen" | "overwritten" | "misplaced" | "contradicted";
 
 /** What a witness answered, and what it would answer around the call in question. */
 interface Answers {
@@ -91,23 +96,23 @@ interface Answers {
   readonly earlier: () => Value;
 }
 
-export function testimonyOf({ recorded, before, after, earlier }: Answers): Testimony {
-  const changes = changesBetween(before, after);
-  if (changes.some((change) => change.before === leafAt(recorded, change.path))) return "contradicted";
+export function classifyEffectObservation({ recorded, before, after, earlier }: Answers): EffectObservation {
+  const changes = changedResultLeaves(before, after);
+  if (changes.some((change) => change.before === resultLeafAt(recorded, change.path))) return "contradicted";
   const telling = changes.filter((change) => !isCounter(change, earlier));
-  const shown = telling.filter((change) => arrivesAt(change, leafAt(recorded, change.path)));
+  const shown = telling.filter((change) => doesChangeReachValue(change, resultLeafAt(recorded, change.path)));
   if (shown.length === telling.length) return shown.length > 0 ? "confirmed" : "unseen";
   return shown.length > 0 ? "misplaced" : "overwritten";
 }
 
 /** Whether the previous write changed the leaf by the same amount. Such a leaf, like a revision, fits every call alike. */
-function isCounter({ path, before, after }: LeafChange, earlier: () => Value): boolean {
+function isCounter({ path, before, after }: ResultLeafChange, earlier: () => Value): boolean {
   if (typeof before !== "number" || typeof after !== "number") return false;
-  return leafAt(earlier(), path) === 2 * before - after;
+  return resultLeafAt(earlier(), path) === 2 * before - after;
 }
 
 /** What witnesses say together, in the order of their returns. A call that is overwritten before it is shown comes too early. */
-export function conclusionOf(testimonies: readonly Testimony[]): Testimony {
+export function combineEffectObservations(testimonies: readonly EffectObservation[]): EffectObservation {
   if (testimonies.includes("contradicted")) return "contradicted";
   const first = testimonies.find((testimony) => testimony !== "unseen") ?? "unseen";
   const isShown = testimonies.includes("confirmed") || testimonies.includes("misplaced");

@@ -2,11 +2,11 @@
 
 import { partitionPoint } from "../../../base/long-list.ts";
 import { RangeMinimumTree } from "./range-minimum-tree.ts";
-import { heldCounts, type Stay, type Window } from "./stays.ts";
+import { heldItemCountsByMoment, type ItemLifetime, type LinearizationWindow } from "./stays.ts";
 
 /** A stay with the moments of its push and its pop. */
-export interface NestedStay {
-  readonly stay: Stay;
+export interface NestedItemLifetime {
+  readonly stay: ItemLifetime;
   readonly pushed: number;
   readonly popped: number;
 }
@@ -18,19 +18,22 @@ export interface NestedStay {
  * out of the history frees further moments, and the history is right exactly if that takes all items out (Lee & Mathur
  * 2024; Abdulla et al. 2025).
  */
-export function nestStays(stays: readonly Stay[], end: Window): NestedStay[] | undefined {
-  const nested: NestedStay[] = [];
-  const long: Stay[] = [];
+export function nestItemLifetimes(
+  stays: readonly ItemLifetime[],
+  end: LinearizationWindow,
+): NestedItemLifetime[] | undefined {
+  const nested: NestedItemLifetime[] = [];
+  const long: ItemLifetime[] = [];
   for (const stay of stays) {
     const { entry, exit } = stay;
     if (entry.to < exit.from) long.push(stay);
     else nested.push({ stay, pushed: entry.to, popped: entry.to });
   }
-  const held = new RangeMinimumTree(heldCounts(long, end));
+  const held = new RangeMinimumTree(heldItemCountsByMoment(long, end));
   const isFree = new Uint8Array(end.to + 1);
   const waiting = [new Waiting(long, "entry"), new Waiting(long, "exit")];
-  const halfReady = new Set<Stay>();
-  const ready: Stay[] = [];
+  const halfReady = new Set<ItemLifetime>();
+  const ready: ItemLifetime[] = [];
   const free = (from: number, to: number): void => {
     for (const moment of held.atMost(from, to, 0)) {
       isFree[moment] = 1;
@@ -53,19 +56,19 @@ export function nestStays(stays: readonly Stay[], end: Window): NestedStay[] | u
 
 /** The entries or the exits that have no free moment yet. */
 class Waiting {
-  readonly #stays: readonly Stay[];
+  readonly #stays: readonly ItemLifetime[];
   readonly #beginnings: Int32Array;
   /** The end of each window, negated; positive once it is taken. */
   readonly #ends: RangeMinimumTree;
 
-  constructor(stays: readonly Stay[], side: keyof Stay) {
+  constructor(stays: readonly ItemLifetime[], side: keyof ItemLifetime) {
     this.#stays = stays.toSorted((a, b) => a[side].from - b[side].from);
     this.#beginnings = Int32Array.from(this.#stays, (stay) => stay[side].from);
     this.#ends = new RangeMinimumTree(this.#stays.map((stay) => -stay[side].to));
   }
 
   /** Takes out those whose windows have the moment. */
-  takeAt(moment: number): Stay[] {
+  takeAt(moment: number): ItemLifetime[] {
     const begun = partitionPoint(this.#stays.length, (i) => this.#beginnings[i]! <= moment);
     return this.#ends.atMost(0, begun - 1, -moment).map((i) => {
       this.#ends.add(i, i, 2 ** 30);

@@ -2,14 +2,14 @@
 
 import { partitionPoint } from "../../../base/long-list.ts";
 import {
-  heldCounts,
+  type CollectionItemLifetimes,
+  heldItemCountsByMoment,
+  type ItemLifetime,
+  type LinearizationMonitorResult,
   type LinearizationPoint,
-  type MonitorDecision,
+  linearizeEmptyRemovals,
   NO_OPERATION,
-  placeEmpties,
-  type Stay,
-  type Stays,
-  stayOf,
+  narrowedItemLifetime,
 } from "./stays.ts";
 
 /**
@@ -17,12 +17,18 @@ import {
  * Vafeiadis 2013). The items that are unseen leave through the pending calls, the first through the first: an item that
  * entered sooner is in the way of all that a later one is.
  */
-export function decideQueue({ stays: seen, unseen, empties, takers, end }: Stays): MonitorDecision {
-  const stays = [...seen, ...unseen.map((entry, i) => stayOf(entry, takers[i] ?? end))];
-  const placed = placeEmpties(empties, heldCounts(stays, end));
+export function linearizeQueueHistory({
+  stays: seen,
+  unseen,
+  empties,
+  takers,
+  end,
+}: CollectionItemLifetimes): LinearizationMonitorResult {
+  const stays = [...seen, ...unseen.map((entry, i) => narrowedItemLifetime(entry, takers[i] ?? end))];
+  const placed = linearizeEmptyRemovals(empties, heldItemCountsByMoment(stays, end));
   if (placed === undefined) return "none";
   // Each item passes through between two moments at which the queue is empty.
-  const spells = Array.from({ length: placed.length + 1 }, (): Stay[] => []);
+  const spells = Array.from({ length: placed.length + 1 }, (): ItemLifetime[] => []);
   for (const stay of stays)
     spells[partitionPoint(placed.length, (i) => placed[i]!.at < stay.exit.from)]!.push(stay);
 
@@ -46,10 +52,10 @@ export function decideQueue({ stays: seen, unseen, empties, takers, end }: Stays
 }
 
 /** An order in which the items can both enter and leave; `undefined` if one must overtake another. */
-function inLine(stays: readonly Stay[]): Stay[] | undefined {
-  const line = new Set<Stay>();
+function inLine(stays: readonly ItemLifetime[]): ItemLifetime[] | undefined {
+  const line = new Set<ItemLifetime>();
   const sides = [new Side(stays, "entry", line), new Side(stays, "exit", line)];
-  const halfReady = new Set<Stay>();
+  const halfReady = new Set<ItemLifetime>();
   for (let before = -1; before < line.size; ) {
     before = line.size;
     for (const side of sides)
@@ -60,14 +66,14 @@ function inLine(stays: readonly Stay[]): Stay[] | undefined {
 
 /** The entries or the exits of the items that are not in line yet. */
 class Side {
-  readonly #side: keyof Stay;
-  readonly #line: ReadonlySet<Stay>;
-  readonly #byBeginning: readonly Stay[];
-  readonly #byEnd: readonly Stay[];
+  readonly #side: keyof ItemLifetime;
+  readonly #line: ReadonlySet<ItemLifetime>;
+  readonly #byBeginning: readonly ItemLifetime[];
+  readonly #byEnd: readonly ItemLifetime[];
   #begun = 0;
   #ended = 0;
 
-  constructor(stays: readonly Stay[], side: keyof Stay, line: ReadonlySet<Stay>) {
+  constructor(stays: readonly ItemLifetime[], side: keyof ItemLifetime, line: ReadonlySet<ItemLifetime>) {
     this.#side = side;
     this.#line = line;
     this.#byBeginning = stays.toSorted((a, b) => a[side].from - b[side].from);
@@ -75,7 +81,7 @@ class Side {
   }
 
   /** The items, each once, that no item outside the line must precede on this side. */
-  ready(): readonly Stay[] {
+  ready(): readonly ItemLifetime[] {
     while (this.#line.has(this.#byEnd[this.#ended]!)) this.#ended++;
     const firstEnd = this.#byEnd[this.#ended]?.[this.#side].to ?? -1;
     const from = this.#begun;

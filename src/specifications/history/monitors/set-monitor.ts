@@ -1,14 +1,14 @@
 /** Decides the history of a set as one of transactions: each value is a register that says whether it is a member. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { demandsOf } from "../isolation/isolation-level.ts";
+import { requirementsByIsolationLevel } from "../isolation/isolation-level.ts";
 import { orderTransactions } from "../isolation/order-transactions.ts";
 import { type Transaction, valueKey } from "../isolation/transaction.ts";
-import { INITIAL_VERSION, type VersionRead, type Versions } from "../isolation/versions.ts";
+import { INITIAL_VERSION, type KeyVersions, type VersionRead } from "../isolation/versions.ts";
 import { loggedSetMembers } from "../objects/value-set.ts";
 import { type Operation, resultOf } from "../operations/history.ts";
 import type { Value } from "../operations/value.ts";
-import type { MonitorDecision } from "./stays.ts";
+import type { LinearizationMonitorResult } from "./stays.ts";
 
 /** The calls that concern one value, by their indices. */
 interface Member {
@@ -27,11 +27,11 @@ const MAX_WRITERS = 32;
  * Where each value is added once, every answer only says which calls precede which, and one sorting decides. An answer that
  * fits before an add as well as after a remove is a choice for the search of `isolation`.
  */
-export function decideSet(
+export function linearizeSetHistory(
   operations: readonly Operation[],
   initial: readonly Value[],
   keepGoing: () => boolean,
-): MonitorDecision {
+): LinearizationMonitorResult {
   const transactions = operations.map(transactionOf);
   const members = membersIn(operations, transactions, initial);
   if (typeof members === "string") return members;
@@ -42,7 +42,7 @@ export function decideSet(
   if (versions.some(({ reads }) => reads.some(({ sources }) => sources.length === 0))) return "none";
   const ordering = orderTransactions(
     { transactions, versions, originals: [] },
-    demandsOf["strict-serializable"],
+    requirementsByIsolationLevel["strict-serializable"],
     (steps) => steps < STEPS_OF_EACH * operations.length && keepGoing(),
   );
   if (ordering.kind !== "ordered") return ordering.kind === "cut" ? "undecided" : "none";
@@ -133,7 +133,7 @@ function versionsOf(
   { isInitial, writers, sightings }: Member,
   operations: readonly Operation[],
   times: readonly Transaction[],
-): Versions {
+): KeyVersions {
   const areWritersSequential = writers.every(
     (one, i) => i === 0 || times[writers[i - 1]!]!.returned < times[one]!.invoked,
   );

@@ -1,15 +1,15 @@
 /** Decides the history of a stack with distinct items. Without pending pops, it takes n log n time and always answers. */
 
-import { type NestedStay, nestStays } from "./nesting.ts";
+import { type NestedItemLifetime, nestItemLifetimes } from "./nesting.ts";
 import {
-  heldCounts,
+  type CollectionItemLifetimes,
+  heldItemCountsByMoment,
+  type LinearizationMonitorResult,
   type LinearizationPoint,
-  type MonitorDecision,
+  type LinearizationWindow,
+  linearizeEmptyRemovals,
   NO_OPERATION,
-  placeEmpties,
-  type Stays,
-  stayOf,
-  type Window,
+  narrowedItemLifetime,
 } from "./stays.ts";
 
 /** Each round nests all stays anew. Hardly a history needs more than three. */
@@ -21,7 +21,10 @@ const MAX_GUESSES = 4;
  * may leave as soon as the first pending pop is called; if that fails, nothing succeeds. Where more items then leave than
  * pops were called, one that can wait is made to, in the next round. That choice is a guess, so later failures prove nothing.
  */
-export function decideStack(all: Stays, keepGoing: () => boolean): MonitorDecision {
+export function linearizeStackHistory(
+  all: CollectionItemLifetimes,
+  keepGoing: () => boolean,
+): LinearizationMonitorResult {
   const { takers, end } = all;
   const latest = latestPops(all);
   const needed = latest.filter(({ until }) => until < end.to).sort((a, b) => a.until - b.until);
@@ -35,17 +38,17 @@ export function decideStack(all: Stays, keepGoing: () => boolean): MonitorDecisi
 
 /** @param guess how many of the items that can wait are passed over, from the one that leaves last */
 function decideByRounds(
-  all: Stays,
+  all: CollectionItemLifetimes,
   latest: readonly Push[],
   guess: number,
   keepGoing: () => boolean,
-): MonitorDecision {
+): LinearizationMonitorResult {
   const { stays, unseen, empties, takers, end } = all;
   const exits = unseen.map(() => takers[0] ?? end);
   for (let round = 0; round < MAX_ROUNDS && keepGoing(); round++) {
-    const whole = [...stays, ...unseen.map((entry, i) => stayOf(entry, exits[i]!))];
-    const placed = placeEmpties(empties, heldCounts(whole, end));
-    const nested = placed && nestStays(whole, end);
+    const whole = [...stays, ...unseen.map((entry, i) => narrowedItemLifetime(entry, exits[i]!))];
+    const placed = linearizeEmptyRemovals(empties, heldItemCountsByMoment(whole, end));
+    const nested = placed && nestItemLifetimes(whole, end);
     if (nested === undefined) return round === 0 ? "none" : "undecided";
     const seen = nested.filter(({ stay }) => stay.exit.to < end.to);
     const { order, removals } = run(all, seen, placed!);
@@ -75,7 +78,7 @@ interface Span {
 }
 
 /** For each unseen item, a moment after which it is in the way in every linearization. */
-function latestPops({ stays, unseen, empties, end }: Stays): Push[] {
+function latestPops({ stays, unseen, empties, end }: CollectionItemLifetimes): Push[] {
   return bestPushes(unseen, end, [
     ...stays.map(({ entry, exit }) => ({ after: entry.to, before: exit.from, until: exit.to })),
     ...empties.map(({ from, to }) => ({ after: -1, before: from, until: to })),
@@ -89,7 +92,11 @@ interface Push {
 }
 
 /** For each entry, the moment that lets its item stay longest. */
-function bestPushes(entries: readonly Window[], end: Window, spans: Span[]): Push[] {
+function bestPushes(
+  entries: readonly LinearizationWindow[],
+  end: LinearizationWindow,
+  spans: Span[],
+): Push[] {
   if (entries.length === 0) return [];
   const untilAt = new Int32Array(end.to + 1).fill(end.to);
   // The spans that end first write their moments first, and later ones skip what is written.
@@ -123,8 +130,8 @@ const KINDS = ["pop", "empty", "passing", "unseen", "push"] as const;
 
 /** Runs the stack. Each unseen item leaves only when it is in the way, through the next pending pop, called yet or not. */
 function run(
-  { unseen, takers, end }: Stays,
-  nested: readonly NestedStay[],
+  { unseen, takers, end }: CollectionItemLifetimes,
+  nested: readonly NestedItemLifetime[],
   empties: readonly LinearizationPoint[],
 ) {
   const pushes = bestPushes(unseen, end, [

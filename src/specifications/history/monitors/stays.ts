@@ -5,10 +5,10 @@ import type { Operation } from "../operations/history.ts";
 import { canonicalText, type Value } from "../operations/value.ts";
 
 /** The answer of a monitor: a linearization as indices of operations, that there is none, or that it cannot tell. */
-export type MonitorDecision = readonly number[] | "none" | "undecided";
+export type LinearizationMonitorResult = readonly number[] | "none" | "undecided";
 
 /** The moments at which an operation may take effect, both included. Moment `n` lies just after event `n`. */
-export interface Window {
+export interface LinearizationWindow {
   readonly from: number;
   readonly to: number;
   /** Index of the operation; `NO_OPERATION` for what the history does not have. */
@@ -18,39 +18,39 @@ export interface Window {
 export const NO_OPERATION = -1;
 
 /** An item is certainly held at the moments strictly between `entry.to` and `exit.from`. */
-export interface Stay {
-  readonly entry: Window;
-  readonly exit: Window;
+export interface ItemLifetime {
+  readonly entry: LinearizationWindow;
+  readonly exit: LinearizationWindow;
 }
 
-export interface Stays {
+export interface CollectionItemLifetimes {
   /** One for each item that a call has returned. */
-  readonly stays: readonly Stay[];
+  readonly stays: readonly ItemLifetime[];
   /** The entries of the items that went in for certain and that no call has returned, by their ends. */
-  readonly unseen: readonly Window[];
+  readonly unseen: readonly LinearizationWindow[];
   /** The calls that found nothing to take. */
-  readonly empties: readonly Window[];
+  readonly empties: readonly LinearizationWindow[];
   /** Pending calls that may have taken an unseen item, by their beginnings. */
-  readonly takers: readonly Window[];
+  readonly takers: readonly LinearizationWindow[];
   /** A moment after all events, at which whatever is left counts as leaving. */
-  readonly end: Window;
+  readonly end: LinearizationWindow;
 }
 
 /** The names of the methods of a collection, and what it holds at first. */
-export interface Container {
+export interface CollectionSignature {
   readonly put: string;
   readonly take: string;
   readonly initial: readonly Value[];
 }
 
 /** The stays, if no item is put in twice and none is null. An item that a pending call put in counts only once it is seen. */
-export function staysOf(
+export function itemLifetimesOf(
   operations: readonly Operation[],
-  { put, take, initial }: Container,
-): Stays | "none" | "undecided" {
+  { put, take, initial }: CollectionSignature,
+): CollectionItemLifetimes | "none" | "undecided" {
   const { windows, end } = windowsOf(operations, 2 * initial.length);
-  const entries = new Map<string, Window>();
-  const enter = (item: Value, entry: Window): boolean =>
+  const entries = new Map<string, LinearizationWindow>();
+  const enter = (item: Value, entry: LinearizationWindow): boolean =>
     item !== null && entries.size < entries.set(canonicalText(item), entry).size;
   for (const [i, item] of initial.entries())
     if (!enter(item, { from: 2 * i, to: 2 * i, operation: NO_OPERATION })) return "undecided";
@@ -61,7 +61,11 @@ export function staysOf(
     if (!isPut || !isSilent || !enter(operation.args[0]!, windows[i]!)) return "undecided";
   }
 
-  const [stays, empties, takers]: [Stay[], Window[], Window[]] = [[], [], []];
+  const [stays, empties, takers]: [ItemLifetime[], LinearizationWindow[], LinearizationWindow[]] = [
+    [],
+    [],
+    [],
+  ];
   for (const [i, operation] of operations.entries()) {
     if (operation.method !== take) continue;
     const exit = windows[i]!;
@@ -72,7 +76,7 @@ export function staysOf(
       const entry = entries.get(item);
       if (entry === undefined || entry.from > exit.to) return "none";
       entries.delete(item);
-      stays.push(stayOf(entry, exit));
+      stays.push(narrowedItemLifetime(entry, exit));
     }
   }
   const unseen = [...entries.values()].filter(({ to }) => to < end.to).sort((a, b) => a.to - b.to);
@@ -80,7 +84,7 @@ export function staysOf(
 }
 
 /** Narrows the windows to what the order of entry and exit leaves of them. */
-export function stayOf(entry: Window, exit: Window): Stay {
+export function narrowedItemLifetime(entry: LinearizationWindow, exit: LinearizationWindow): ItemLifetime {
   return {
     entry: entry.to > exit.to ? { ...entry, to: exit.to } : entry,
     exit: exit.from < entry.from ? { ...exit, from: entry.from } : exit,
@@ -88,7 +92,10 @@ export function stayOf(entry: Window, exit: Window): Stay {
 }
 
 /** Numbers the events from `first` on. The window of a pending operation lasts to the end. */
-function windowsOf(operations: readonly Operation[], first: number): { windows: Window[]; end: Window } {
+function windowsOf(
+  operations: readonly Operation[],
+  first: number,
+): { windows: LinearizationWindow[]; end: LinearizationWindow } {
   const positions = Float64Array.from(
     operations.flatMap((one) => (one.kind === "complete" ? [one.invoked, one.returned] : [one.invoked])),
   ).sort();
@@ -106,7 +113,7 @@ function windowsOf(operations: readonly Operation[], first: number): { windows: 
 }
 
 /** By moment, how many of the items are held for certain. */
-export function heldCounts(stays: readonly Stay[], end: Window): Int32Array {
+export function heldItemCountsByMoment(stays: readonly ItemLifetime[], end: LinearizationWindow): Int32Array {
   const counts = new Int32Array(end.to + 1);
   for (const { entry, exit } of stays) {
     if (entry.to >= exit.from) continue;
@@ -124,7 +131,10 @@ export interface LinearizationPoint {
 }
 
 /** For each call that found nothing, the last moment at which no item is held for certain; `undefined` if one has none. */
-export function placeEmpties(empties: readonly Window[], held: Int32Array): LinearizationPoint[] | undefined {
+export function linearizeEmptyRemovals(
+  empties: readonly LinearizationWindow[],
+  held: Int32Array,
+): LinearizationPoint[] | undefined {
   const placed: LinearizationPoint[] = [];
   for (const { from, to, operation } of empties) {
     let at = to;

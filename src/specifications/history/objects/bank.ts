@@ -15,8 +15,8 @@ interface Accounts {
 }
 
 /** Accounts between which money is moved: transfer, and read, which answers all balances. Where it is not given what they begin
- *  with, that is what the first read says: its answer then has to be an argument too, which `withAnswersAsArguments` adds. */
-export function bank(initial?: Value): SequentialObject<Accounts> {
+ *  with, that is what the first read says: its answer then has to be an argument too, which `copyReadResultsToArguments` adds. */
+export function bankObject(initial?: Value): SequentialObject<Accounts> {
   const known = initial === undefined ? undefined : balancesOf(initial);
   if (initial !== undefined && known === undefined)
     throw new RangeError('a bank begins with its balances, such as {"a": 10, "b": 0} or [10, 0]');
@@ -43,7 +43,7 @@ export function bank(initial?: Value): SequentialObject<Accounts> {
 }
 
 /** The history with what each read answered as its argument. */
-export function withAnswersAsArguments(history: History): History {
+export function copyReadResultsToArguments(history: History): History {
   return history.map((operation) =>
     operation.method === "read" && operation.kind === "complete"
       ? { ...operation, args: [operation.result] }

@@ -1,6 +1,6 @@
 /** How logs record the arguments and results of calls to the built-in objects, beyond the common `shapes`. */
 
-import { type Shape, shapes } from "../operations/recording.ts";
+import { type RecordedMethodFormat, shapes } from "../operations/recording.ts";
 import { isSameValue, type Value } from "../operations/value.ts";
 import { balancesOf, isTransfer } from "./bank.ts";
 import { isInteger } from "./counter.ts";
@@ -8,24 +8,27 @@ import { microOperationsOf, withoutReadResults } from "./list-append.ts";
 import { canonicalSet, loggedSetMembers } from "./value-set.ts";
 
 /** Takes nothing, and says whether it could be done; logs that say something else there, or nothing, mean yes. */
-export const attemptShape: Shape = {
+export const lockAttemptCallFormat: RecordedMethodFormat = {
   ...shapes.command,
   resultOf: (value) => value !== false,
   returns: "true or false",
 };
 
 /** Takes one value of some kind, where `argsOf` says of which. */
-const one = (argsOf: Shape["argsOf"], takes: string): Shape => ({
+const one = (argsOf: RecordedMethodFormat["argsOf"], takes: string): RecordedMethodFormat => ({
   ...shapes.update,
   argsOf,
   argsOfList: (args) => (args.length === 1 ? argsOf(args[0]!) : undefined),
   takes,
 });
 
-export const numberShape = one((value) => (isInteger(value) ? [value] : undefined), "a whole number");
+export const integerArgumentCallFormat = one(
+  (value) => (isInteger(value) ? [value] : undefined),
+  "a whole number",
+);
 
 /** Takes a number or nothing, which is 1; what it might return is no part of the object. */
-export const incrementShape: Shape = {
+export const incrementCallFormat: RecordedMethodFormat = {
   argsOf: (value) => (value === null ? [] : isInteger(value) ? [value] : undefined),
   takes: "a whole number, or nothing for 1,",
   resultOf: () => null,
@@ -33,7 +36,7 @@ export const incrementShape: Shape = {
   isRepeated: (value, [given = null]) => isSameValue(value, given),
 };
 
-export const membersShape: Shape = {
+export const setMembersCallFormat: RecordedMethodFormat = {
   ...shapes.query,
   resultOf(value) {
     const found = loggedSetMembers(value);
@@ -42,7 +45,7 @@ export const membersShape: Shape = {
   returns: "a list or a set",
 };
 
-export const containsShape: Shape = {
+export const containsCallFormat: RecordedMethodFormat = {
   ...shapes.call,
   arity: 1,
   argsOf: (value) => [value],
@@ -58,7 +61,7 @@ function partsToCall(value: Value): readonly Value[] | undefined {
   return parts && withoutReadResults(parts);
 }
 
-export const transactionShape: Shape = {
+export const transactionCallFormat: RecordedMethodFormat = {
   argsOf: partsToCall,
   argsOfList: partsToCall,
   takes: 'a list of reads, writes and appends, such as [["append", "x", 1], ["r", "y", null]],',
@@ -72,12 +75,12 @@ export const transactionShape: Shape = {
   },
 };
 
-export const transferShape = one(
+export const transferCallFormat = one(
   (value) => (isTransfer(value) ? [value] : undefined),
   '{"from": account, "to": account, "amount": number}',
 );
 
-export const balancesShape: Shape = {
+export const readBalancesCallFormat: RecordedMethodFormat = {
   ...shapes.query,
   resultOf: (value: Value) => balancesOf(value),
   returns: "a map or a list of whole numbers",

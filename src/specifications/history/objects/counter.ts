@@ -1,13 +1,13 @@
 /** The sequential specification of a counter, with exact integer arithmetic. */
 
-import { integerOf } from "../formats/text-cursor.ts";
+import { parseExactInteger } from "../formats/text-cursor.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, type Value } from "../operations/value.ts";
 
 type Integer = number | bigint;
 
 /** A whole number of any size to which others are added. */
-export function counter(initial: Value = 0): SequentialObject<Integer> {
+export function counterObject(initial: Value = 0): SequentialObject<Integer> {
   if (!isInteger(initial)) throw new RangeError("a counter begins with a whole number");
   return {
     initial,
@@ -32,5 +32,5 @@ export function isInteger(value: Value): value is Integer {
 /** Exactly, whatever the size. */
 export function addIntegers(a: Integer, b: Integer): Integer {
   if (typeof a === "number" && typeof b === "number" && Number.isSafeInteger(a + b)) return a + b;
-  return integerOf(String(BigInt(a) + BigInt(b)));
+  return parseExactInteger(String(BigInt(a) + BigInt(b)));
 }

@@ -1,8 +1,8 @@
 /** The sequential specification of a key-value store. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { type ValueOrigins, withTraits } from "../operations/traits.ts";
-import { canonicalText, distinctText, isList, isSameValue, type Value } from "../operations/value.ts";
+import { type ValueOrigins, withObjectTraits } from "../operations/traits.ts";
+import { canonicalText, isList, isSameValue, type Value, valueIdentityKey } from "../operations/value.ts";
 
 /** The keys, as canonical text and sorted, with values other than the absent one. */
 type Entries = readonly (readonly [key: string, value: Value])[];
@@ -52,7 +52,7 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
   const object: SequentialObject<Entries> = {
     initial: [],
     apply,
-    key: (entries) => textOf(entries, distinctText),
+    key: (entries) => textOf(entries, valueIdentityKey),
     describe: (entries) => textOf(entries, canonicalText),
     partition: (operation) => nameOf(operation.args[0]),
     isReadOnly: (operation) =>
@@ -77,7 +77,7 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
     shows: ({ method, args, result }) =>
       method === "get" ? [result] : method === "cas" && result === true ? [args[1]!] : [],
   };
-  return withTraits(object, { origins });
+  return withObjectTraits(object, { origins });
 }
 
 function textOf(entries: Entries, textOfValue: (value: Value) => string): string {

@@ -9,7 +9,7 @@ type MicroOperation = readonly [f: "r" | "w" | "append", key: Value, value: Valu
 
 /** Lists and registers by key, which transactions read, write and append to as a whole, as Elle has them. A key that is not there
  *  reads as null, as does an empty list. */
-export function listAppend(initial: Value = {}): SequentialObject<InternedMap> {
+export function listAppendObject(initial: Value = {}): SequentialObject<InternedMap> {
   if (typeof initial !== "object" || initial === null || isList(initial))
     throw new RangeError('the lists begin with an object of them, such as {"x": [1]}');
   const maps = new InternedMaps();

@@ -23,7 +23,7 @@ export interface NondeterministicObject<State> {
 }
 
 /** The field of a result that stands for all that a call could have answered. */
-export const ANY_OF = "#anyOf";
+export const ANY_OF_RESULT_FIELD = "#anyOf";
 
 /** The object that a history is compared with. Its state is the set of all states that the calls so far allow. */
 export function nondeterministic<State>(
@@ -48,7 +48,7 @@ export function nondeterministic<State>(
         ).values(),
       ];
       const after = fitting.length > 0 ? setOf(fitting.map(([state]) => state)) : states;
-      return [after, results.length === 1 ? results[0]! : { [ANY_OF]: results }];
+      return [after, results.length === 1 ? results[0]! : { [ANY_OF_RESULT_FIELD]: results }];
     },
     key: (states) => states.map(keyOf).join(),
     describe: (states) => states.map((state) => object.describe?.(state) ?? object.key(state)).join(" or "),

@@ -1,7 +1,7 @@
 /** The sequential specification of a FIFO queue. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { withTraits } from "../operations/traits.ts";
+import { withObjectTraits } from "../operations/traits.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";
 
@@ -13,7 +13,7 @@ interface Queued {
 }
 
 /** A queue, first in, first out: enqueue, and dequeue, which answers null where there is nothing. */
-export function queue(initial: Value = []): SequentialObject<Queued> {
+export function queueObject(initial: Value = []): SequentialObject<Queued> {
   if (!isList(initial)) throw new RangeError("a queue begins with a list of its items, the first one first");
   const maps = new InternedMaps();
   const numbers = new ValueNumbers();
@@ -37,5 +37,5 @@ export function queue(initial: Value = []): SequentialObject<Queued> {
     key: ({ items, first, end }) => `${items} ${first} ${end}`,
     describe: ({ items }) => canonicalText(maps.entries(items).map(([, number]) => numbers.valueOf(number))),
   };
-  return withTraits(object, { collection: { kind: "queue", initial } });
+  return withObjectTraits(object, { collection: { kind: "queue", initial } });
 }

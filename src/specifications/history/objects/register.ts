@@ -1,11 +1,11 @@
 /** The sequential specification of a compare-and-set register. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { type ValueOrigins, withTraits } from "../operations/traits.ts";
+import { type ValueOrigins, withObjectTraits } from "../operations/traits.ts";
 import { canonicalText, isSameValue, type Value } from "../operations/value.ts";
 
 /** A register: read, write and compare-and-set, which says whether it wrote. */
-export function register(initial: Value = null): SequentialObject<Value> {
+export function registerObject(initial: Value = null): SequentialObject<Value> {
   const object: SequentialObject<Value> = {
     initial,
     apply(value, method, args) {
@@ -28,5 +28,5 @@ export function register(initial: Value = null): SequentialObject<Value> {
     shows: ({ method, args, result }) =>
       method === "read" ? [result] : method === "cas" && result === true ? [args[0]!] : [],
   };
-  return withTraits(object, { origins });
+  return withObjectTraits(object, { origins });
 }

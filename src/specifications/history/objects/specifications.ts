@@ -4,25 +4,25 @@ import type { History } from "../operations/history.ts";
 import { type Recording, recordingOf, shapes } from "../operations/recording.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import type { Value } from "../operations/value.ts";
-import { bank, withAnswersAsArguments } from "./bank.ts";
+import { bankObject, copyReadResultsToArguments } from "./bank.ts";
 import {
-  attemptShape,
-  balancesShape,
-  containsShape,
-  incrementShape,
-  membersShape,
-  numberShape,
-  transactionShape,
-  transferShape,
+  containsCallFormat,
+  incrementCallFormat,
+  integerArgumentCallFormat,
+  lockAttemptCallFormat,
+  readBalancesCallFormat,
+  setMembersCallFormat,
+  transactionCallFormat,
+  transferCallFormat,
 } from "./call-shapes.ts";
-import { counter } from "./counter.ts";
+import { counterObject } from "./counter.ts";
 import { keyValueStore } from "./key-value-store.ts";
-import { listAppend } from "./list-append.ts";
-import { lock } from "./lock.ts";
-import { queue } from "./queue.ts";
-import { register } from "./register.ts";
-import { stack } from "./stack.ts";
-import { valueSet } from "./value-set.ts";
+import { listAppendObject } from "./list-append.ts";
+import { lockObject } from "./lock.ts";
+import { queueObject } from "./queue.ts";
+import { registerObject } from "./register.ts";
+import { stackObject } from "./stack.ts";
+import { setObject } from "./value-set.ts";
 
 /** An object to compare recorded histories with. */
 export interface Specification {
@@ -53,8 +53,8 @@ export const builtInSpecifications: readonly Specification[] = [
   {
     name: "register",
     about: "a register with read, write and cas, at first null; with keys, a register for each key",
-    object: register(),
-    startingAt: register,
+    object: registerObject(),
+    startingAt: registerObject,
     recording: recordingOf("instance", {
       read: { shape: shapes.query },
       write: { shape: shapes.update },
@@ -77,30 +77,30 @@ export const builtInSpecifications: readonly Specification[] = [
   {
     name: "lock",
     about: "a lock with acquire and release, at first free",
-    object: lock(),
-    startingAt: lock,
+    object: lockObject(),
+    startingAt: lockObject,
     recording: recordingOf("instance", {
-      acquire: { shape: attemptShape, names: ["lock"] },
-      release: { shape: attemptShape, names: ["unlock"] },
+      acquire: { shape: lockAttemptCallFormat, names: ["lock"] },
+      release: { shape: lockAttemptCallFormat, names: ["unlock"] },
     }),
   },
   {
     name: "set",
     about: "a set with add, remove, contains and read, at first empty",
-    object: valueSet(),
-    startingAt: valueSet,
+    object: setObject(),
+    startingAt: setObject,
     recording: recordingOf("instance", {
       add: { shape: shapes.update, names: ["insert", "broadcast"] },
       remove: { shape: shapes.update, names: ["delete"] },
-      contains: { shape: containsShape },
-      read: { shape: membersShape },
+      contains: { shape: containsCallFormat },
+      read: { shape: setMembersCallFormat },
     }),
   },
   {
     name: "queue",
     about: "a first-in, first-out queue with enqueue and dequeue, at first empty",
-    object: queue(),
-    startingAt: queue,
+    object: queueObject(),
+    startingAt: queueObject,
     recording: recordingOf("instance", {
       enqueue: { shape: shapes.update, names: ["enq", "offer", "send"] },
       dequeue: { shape: shapes.query, names: ["deq", "poll", "receive"] },
@@ -109,39 +109,39 @@ export const builtInSpecifications: readonly Specification[] = [
   {
     name: "counter",
     about: "a counter with add, subtract, increment, decrement and read, at first 0",
-    object: counter(),
-    startingAt: counter,
+    object: counterObject(),
+    startingAt: counterObject,
     recording: recordingOf("instance", {
       read: { shape: shapes.query },
-      add: { shape: numberShape },
-      subtract: { shape: numberShape },
-      increment: { shape: incrementShape, names: ["inc"] },
-      decrement: { shape: incrementShape, names: ["dec"] },
+      add: { shape: integerArgumentCallFormat },
+      subtract: { shape: integerArgumentCallFormat },
+      increment: { shape: incrementCallFormat, names: ["inc"] },
+      decrement: { shape: incrementCallFormat, names: ["dec"] },
     }),
   },
   {
     name: "bank",
     about: "accounts with transfer and read, at first as the first read says",
-    object: bank(),
-    startingAt: bank,
-    callsOf: withAnswersAsArguments,
+    object: bankObject(),
+    startingAt: bankObject,
+    callsOf: copyReadResultsToArguments,
     recording: recordingOf("instance", {
-      transfer: { shape: transferShape },
-      read: { shape: balancesShape },
+      transfer: { shape: transferCallFormat },
+      read: { shape: readBalancesCallFormat },
     }),
   },
   {
     name: "list-append",
     about: "transactions of reads, writes and appends, as Elle has them, at first without keys",
-    object: listAppend(),
-    startingAt: listAppend,
-    recording: recordingOf("instance", { txn: { shape: transactionShape } }),
+    object: listAppendObject(),
+    startingAt: listAppendObject,
+    recording: recordingOf("instance", { txn: { shape: transactionCallFormat } }),
   },
   {
     name: "stack",
     about: "a last-in, first-out stack with push and pop, at first empty",
-    object: stack(),
-    startingAt: stack,
+    object: stackObject(),
+    startingAt: stackObject,
     recording: recordingOf("instance", { push: { shape: shapes.update }, pop: { shape: shapes.query } }),
   },
 ];

@@ -34,7 +34,7 @@ interface Invocation {
 }
 
 /** Position after which the client of `operation` may call again. */
-export function endOf(operation: Operation): number {
+export function operationEndPosition(operation: Operation): number {
   return operation.kind === "complete"
     ? operation.returned
     : (operation.abandoned ?? Number.POSITIVE_INFINITY);
@@ -47,18 +47,18 @@ export function resultOf(operation: Operation): Value | undefined {
 
 /** @throws RangeError if two events share a position, an operation ends before it begins, or a client has two
  *  operations in flight. */
-export function requireWellFormed(history: History): void {
+export function requireWellFormedHistory(history: History): void {
   requireDistinctPositions(history);
   const latest = new Map<string, Operation>();
   for (const operation of history.toSorted((a, b) => a.invoked - b.invoked)) {
     const { client, invoked } = operation;
-    if (endOf(operation) < invoked) {
+    if (operationEndPosition(operation) < invoked) {
       throw new RangeError(
-        `client ${client} has a return at ${endOf(operation)} before its call at ${invoked}`,
+        `client ${client} has a return at ${operationEndPosition(operation)} before its call at ${invoked}`,
       );
     }
     const previous = latest.get(client);
-    if (previous !== undefined && endOf(previous) > invoked) {
+    if (previous !== undefined && operationEndPosition(previous) > invoked) {
       throw new RangeError(
         `client ${client} has two operations in flight: it called ${operation.method} at ${invoked}, ` +
           `while ${previous.method}, called at ${previous.invoked}, had not returned`,
@@ -73,7 +73,7 @@ function requireDistinctPositions(history: History): void {
   const positions = new Float64Array(2 * history.length);
   for (let index = 0; index < history.length; index++) {
     const operation = history[index]!;
-    const end = endOf(operation);
+    const end = operationEndPosition(operation);
     positions[2 * index] = operation.invoked;
     positions[2 * index + 1] = end === Number.POSITIVE_INFINITY ? Number.NaN : end;
   }
@@ -83,7 +83,7 @@ function requireDistinctPositions(history: History): void {
   if (at >= positions.length) return;
   const clientAt = new Map<number, string>();
   for (const operation of history) {
-    const end = endOf(operation);
+    const end = operationEndPosition(operation);
     for (const position of end === Number.POSITIVE_INFINITY
       ? [operation.invoked]
       : [operation.invoked, end]) {

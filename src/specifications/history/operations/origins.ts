@@ -2,11 +2,11 @@
 
 import type { Operation } from "./history.ts";
 import type { SequentialObject } from "./sequential-object.ts";
-import { traitsOf } from "./traits.ts";
+import { objectTraitsOf } from "./traits.ts";
 import { canonicalText, type Value } from "./value.ts";
 
 /** An answer that no order of the calls can explain, since nothing has brought its value into the object by then. */
-export interface UnwrittenAnswer {
+export interface UnwrittenValueRead {
   /** Index of the operation that showed the value. */
   readonly operation: number;
   readonly value: Value;
@@ -14,11 +14,11 @@ export interface UnwrittenAnswer {
 
 /** The first such answer among the operations of a part; `undefined` if there is none, or if the object does not say where its
  *  values come from. Linear, however hard the history is. */
-export function firstUnwrittenAnswer(
+export function firstUnwrittenValueRead(
   operations: readonly Operation[],
   object: SequentialObject<unknown>,
-): UnwrittenAnswer | undefined {
-  const { origins } = traitsOf(object);
+): UnwrittenValueRead | undefined {
+  const { origins } = objectTraitsOf(object);
   if (origins === undefined) return undefined;
   /** By value, when the first call that brings it was made. */
   const broughtAt = new Map<string | number, number>();
@@ -33,7 +33,7 @@ export function firstUnwrittenAnswer(
     if (brought === undefined) return undefined;
     for (const value of brought) bring(value, operation.invoked);
   }
-  let first: (UnwrittenAnswer & { readonly returned: number }) | undefined;
+  let first: (UnwrittenValueRead & { readonly returned: number }) | undefined;
   for (const [index, operation] of operations.entries()) {
     if (operation.kind === "pending" || (first !== undefined && first.returned < operation.returned))
       continue;

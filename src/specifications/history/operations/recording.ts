@@ -37,10 +37,10 @@ export interface RecordedMethod {
 }
 
 /** How a log records the arguments and the result of one method. */
-export type Shape = Omit<RecordedMethod, "method">;
+export type RecordedMethodFormat = Omit<RecordedMethod, "method">;
 
 /** Takes nothing and returns a value. */
-const query: Shape = {
+const query: RecordedMethodFormat = {
   arity: 0,
   argsOf: (value) => (value === null ? [] : undefined),
   takes: "nothing",
@@ -49,10 +49,15 @@ const query: Shape = {
 };
 
 /** Takes nothing and returns nothing. */
-const command: Shape = { ...query, resultOf: () => null, returns: "nothing", needsResult: false };
+const command: RecordedMethodFormat = {
+  ...query,
+  resultOf: () => null,
+  returns: "nothing",
+  needsResult: false,
+};
 
 /** Takes a value, which logs repeat at the return, and returns nothing. */
-const update: Shape = {
+const update: RecordedMethodFormat = {
   arity: 1,
   argsOf: (value) => [value],
   takes: "one value",
@@ -64,7 +69,7 @@ const update: Shape = {
 
 /** Takes the old and the new value; logs that repeat them at the return, or say nothing there, mean
  *  success. */
-const compareAndSet: Shape = {
+const compareAndSet: RecordedMethodFormat = {
   arity: 2,
   argsOf: (value) => (isList(value) && value.length === 2 ? value : undefined),
   takes: "[old, new]",
@@ -75,7 +80,7 @@ const compareAndSet: Shape = {
 };
 
 /** Takes a list of arguments and returns a value. */
-const call: Shape = {
+const call: RecordedMethodFormat = {
   argsOf: (value) => (value === null ? [] : isList(value) ? value : [value]),
   takes: "a list of arguments",
   resultOf: (value) => value,
@@ -87,7 +92,9 @@ export const shapes = { query, command, update, compareAndSet, call } as const;
 /** A recording from the shapes of the methods; `names` lists for each method what else logs call it. */
 export function recordingOf(
   key: Recording["key"],
-  methods: Readonly<Record<string, { readonly shape: Shape; readonly names?: readonly string[] }>>,
+  methods: Readonly<
+    Record<string, { readonly shape: RecordedMethodFormat; readonly names?: readonly string[] }>
+  >,
 ): Recording {
   const entries = Object.entries(methods).flatMap(([method, { shape, names = [] }]) =>
     [method, ...names].map((name): [string, RecordedMethod] => [name, { method, ...shape }]),

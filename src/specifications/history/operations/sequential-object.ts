@@ -30,11 +30,11 @@ export interface SequentialObject<State> {
   isReadOnly?(operation: Operation): boolean;
 
   /** For objects that most calls only add to. Only a saving: wrong answers cost time and change no verdict. */
-  readonly growth?: Growth<State>;
+  readonly growth?: AppendOnlyPruning<State>;
 }
 
 /** Lets a search drop an order of additions as soon as a later read contradicts it. */
-export interface Growth<State> {
+export interface AppendOnlyPruning<State> {
   /** Whether `operation` only adds to the state. */
   isAddition(operation: Operation): boolean;
   /** Whether additions can lead from `state` to one in which `read` has its recorded result. */

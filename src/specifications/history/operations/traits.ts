@@ -4,7 +4,7 @@ import type { CompleteOperation, Operation } from "./history.ts";
 import type { SequentialObject } from "./sequential-object.ts";
 import type { Value } from "./value.ts";
 
-export interface Traits {
+export interface SequentialObjectTraits {
   readonly origins?: ValueOrigins;
   readonly collection?: CollectionTrait;
 }
@@ -29,16 +29,19 @@ export interface CollectionTrait {
 
 const known = new WeakMap<
   object,
-  { readonly traits: Traits; readonly initial: unknown; readonly apply: unknown }
+  { readonly traits: SequentialObjectTraits; readonly initial: unknown; readonly apply: unknown }
 >();
 
 /** The object, with its traits. They are no field of it: whoever makes another object of a copy would have to change them too. */
-export function withTraits<State>(object: SequentialObject<State>, traits: Traits): SequentialObject<State> {
+export function withObjectTraits<State>(
+  object: SequentialObject<State>,
+  traits: SequentialObjectTraits,
+): SequentialObject<State> {
   known.set(object, { traits, initial: object.initial, apply: object.apply });
   return object;
 }
 
-export function traitsOf(object: SequentialObject<unknown>): Traits {
+export function objectTraitsOf(object: SequentialObject<unknown>): SequentialObjectTraits {
   const entry = known.get(object);
   return entry?.initial === object.initial && entry?.apply === object.apply ? entry.traits : {};
 }

@@ -20,9 +20,9 @@ export function canonicalText(value: Value): string {
 }
 
 /** Another text that identifies a value. It is no JSON, and quicker for long strings, which follow their length unescaped. */
-export function distinctText(value: Value): string {
+export function valueIdentityKey(value: Value): string {
   if (typeof value === "string") return `${value.length}'${value}`;
-  return isList(value) ? `[${value.map(distinctText).join()}]` : canonicalText(value);
+  return isList(value) ? `[${value.map(valueIdentityKey).join()}]` : canonicalText(value);
 }
 
 /** Whether two values have the same canonical text. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { explainObjection } from "../explain-objection.ts";
+import { explainObserverViolation } from "../explain-objection.ts";
 import { asObservation } from "../observation.ts";
-import { NOTHING_OBSERVED, type Observed } from "../observed.ts";
+import { INITIAL_OBSERVER_STATE, type Observed } from "../observed.ts";
 import { checkCommitQuorum } from "../observed-commits.ts";
 import { advanceObserver } from "../observer.ts";
 
@@ -12,7 +12,7 @@ const [a, b] = [
 const seeing = (...steps: [node: number, observation: object][]): Observed =>
   steps.reduce(
     (observed, [node, seen]) => advanceObserver(observed, { nodes: [[node, asObservation(seen, 3)]] }),
-    NOTHING_OBSERVED,
+    INITIAL_OBSERVER_STATE,
   );
 const leader = { term: 1, leads: true, log: [a] };
 const committed: [number, object] = [0, { ...leader, committed: 1 }];
@@ -20,7 +20,7 @@ const committed: [number, object] = [0, { ...leader, committed: 1 }];
 describe("an objection of the observer", () => {
   test("has the rule in words in place of the ADO's formula", () => {
     const { wrong } = seeing(committed, [1, { term: 2, leads: true, log: [] }]);
-    expect(explainObjection(wrong["refines-ado"]!)).toEqual([
+    expect(explainObserverViolation(wrong["refines-ado"]!)).toEqual([
       "n2 leads term 2 with the log [], but it lacks the entry 1:a (x) at index 1, which is committed. Entries read term:value.",
       "A new leader must keep every committed entry (PullPre).",
     ]);
@@ -42,24 +42,24 @@ describe("an objection of the observer", () => {
     ["Adore's R1", [0, voters(0)], [0, voters(1, 2)]],
     ["Adore's R3", [0, voters(0, 1, 2)], [0, { ...voters(0, 1), log: [a, b] }]],
   ])("names its rule: %s, case %#", ([rule, ...steps]) => {
-    const explanations = Object.values(seeing(...steps).wrong).map((why) => explainObjection(why)!);
+    const explanations = Object.values(seeing(...steps).wrong).map((why) => explainObserverViolation(why)!);
     for (const [happened] of explanations) expect(happened).not.toMatch(/Pre:|ADO|Adore|\(\d+,\d+\)/);
     expect(explanations.map(([, demand]) => /\(([^(]+)\)\.$/.exec(demand!)![1])).toContain(rule);
   });
 
   test("about a commit that too few nodes hold is explained by the quorum rule", () => {
     const { wrong } = checkCommitQuorum(seeing(committed), [leader, {}, {}], () => 2);
-    expect(explainObjection(wrong["committed-on-quorum"]!)![1]).toMatch(/^A quorum must hold/);
+    expect(explainObserverViolation(wrong["committed-on-quorum"]!)![1]).toMatch(/^A quorum must hold/);
   });
 
   test("is not raised if one step shows an append and a later leader that has adopted it", () => {
     const nodes = [{ ...leader, term: 2 }, leader].map(
       (seen, node) => [node, asObservation(seen, 3)] as const,
     );
-    expect(advanceObserver(NOTHING_OBSERVED, { nodes }).wrong).toEqual({});
+    expect(advanceObserver(INITIAL_OBSERVER_STATE, { nodes }).wrong).toEqual({});
   });
 
   test("about a node's run-time error gets no explanation by a rule", () => {
-    expect(explainObjection("n1 failed: index out of range (the log is empty)")).toBeUndefined();
+    expect(explainObserverViolation("n1 failed: index out of range (the log is empty)")).toBeUndefined();
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { checkFirstView, checkViewStep } from "../../../modelling/model/violation.ts";
+import { checkAbstractStep, checkInitialAbstractView } from "../../../modelling/model/violation.ts";
 import { type AdoEvent, type AdoR, type Round, refusal } from "../../ado/ado-r.ts";
 import type { Answered } from "../ado-view.ts";
-import { explainRefinement } from "../explain-refinement.ts";
+import { explainRefinementFailure } from "../explain-refinement.ts";
 import { adoSpecification, matchesBranch } from "../refines-ado.ts";
 
 const at = (round: number, index: number) => ({ round, index });
@@ -19,8 +19,8 @@ const committed = { ...appended, committed: 1 };
 
 function explained(before: AdoR, after: AdoR, answers: Answered[] = [], leastPush: 0 | 1 = 0): string[] {
   const ado = adoSpecification({ leastPush, result: (methods) => methods.length });
-  const step = checkViewStep(ado, { rounds: before, answers: [] }, { rounds: after, answers });
-  return explainRefinement((step as { why: string }).why, { before, after })!;
+  const step = checkAbstractStep(ado, { rounds: before, answers: [] }, { rounds: after, answers });
+  return explainRefinementFailure((step as { why: string }).why, { before, after })!;
 }
 
 describe("a step that the ADO refuses", () => {
@@ -96,19 +96,19 @@ describe("a step that the ADO refuses", () => {
     { kind: "push", round: 1, index: 2 },
   ])("is explained for a guard that no pair of views breaks: %j", (event) => {
     const rounds = [committed];
-    const lines = explainRefinement(refusal(rounds, event, {})!, { before: rounds, after: rounds });
+    const lines = explainRefinementFailure(refusal(rounds, event, {})!, { before: rounds, after: rounds });
     expect(lines).toEqual([expect.stringMatching(/^Round \d /), expect.stringMatching(/Pre\)\.$/)]);
   });
 
   test("is explained for a first state, and for a log that does not match", () => {
     const rounds = [appended];
     const reasons = [
-      checkFirstView(adoSpecification(), { rounds, answers: [] }),
+      checkInitialAbstractView(adoSpecification(), { rounds, answers: [] }),
       matchesBranch(rounds, { where: "n2", at: at(1, 2), content: [] }, (methods) => methods),
       matchesBranch(rounds, { where: "n2", at: at(1, 1), content: ["b"] }, (methods) => methods),
     ];
     expect(
-      reasons.map((why) => explainRefinement(why as string, { before: rounds, after: rounds })![0]),
+      reasons.map((why) => explainRefinementFailure(why as string, { before: rounds, after: rounds })![0]),
     ).toEqual([
       "The view of the first state has round 1 already.",
       "The log of n2 ends at entry 2 of round 1, but that round has appended one entry.",
@@ -126,6 +126,6 @@ describe("a step that the ADO refuses", () => {
   });
 
   test("gets no added explanation if the reason is the model's own message", () => {
-    expect(explainRefinement("two clients hold the lock", { before: [], after: [] })).toBeUndefined();
+    expect(explainRefinementFailure("two clients hold the lock", { before: [], after: [] })).toBeUndefined();
   });
 });

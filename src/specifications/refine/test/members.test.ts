@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { majorityOf } from "../members.ts";
 import { asObservation } from "../observation.ts";
-import { type LeftConfiguration, NOTHING_OBSERVED, type Observed } from "../observed.ts";
+import { type FormerConfiguration, INITIAL_OBSERVER_STATE, type Observed } from "../observed.ts";
 import { checkCommitQuorum } from "../observed-commits.ts";
 import { advanceObserver } from "../observer.ts";
 
@@ -12,7 +12,7 @@ function led(...steps: readonly (readonly [length: number, committed: number, me
   return steps.reduce((before, [length, committed, members]) => {
     const seen = asObservation({ term: 1, leads: true, log: logOf(length), committed, members }, 5);
     return advanceObserver(before, { nodes: [[0, seen]] });
-  }, NOTHING_OBSERVED);
+  }, INITIAL_OBSERVER_STATE);
 }
 
 const THREE = { voters: [0, 1, 2] };
@@ -32,7 +32,7 @@ test("a change of members that breaks one of Adore's rules is reported", () => {
 });
 
 test("a change of members in the step that elects its leader is checked too", () => {
-  const follows = advanceObserver(NOTHING_OBSERVED, { nodes: [[0, { term: 1, members: THREE }]] });
+  const follows = advanceObserver(INITIAL_OBSERVER_STATE, { nodes: [[0, { term: 1, members: THREE }]] });
   const wins = advanceObserver(follows, {
     nodes: [[0, { term: 1, leads: true, log: logOf(1), members: FOUR }]],
   });
@@ -95,7 +95,7 @@ test("the voters of an interrupted call are considered only for entries that the
 test("an election may rest on an interrupted commit, if the winner holds it", () => {
   const JOINT = { voters: [3], outgoing: [0, 1, 2] };
   const NEW = { voters: [3] };
-  const objection = (commit: LeftConfiguration): string | undefined => {
+  const objection = (commit: FormerConfiguration): string | undefined => {
     const before = advanceObserver(led([1, 1, THREE], [2, 1, JOINT]), { nodes: [], interrupted: [commit] });
     const winner = { term: 2, leads: true, log: logOf(2), members: NEW };
     return advanceObserver(before, { nodes: [[3, winner]] }).wrong["refines-ado"];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { asObservation, type Entry, type Observation } from "../observation.ts";
-import { NOTHING_OBSERVED, type Observed } from "../observed.ts";
+import { INITIAL_OBSERVER_STATE, type Observed } from "../observed.ts";
 import { checkCommitQuorum } from "../observed-commits.ts";
 import { advanceObserver } from "../observer.ts";
 
@@ -14,7 +14,7 @@ const log = (text: string): Entry[] =>
 const seeing = (...steps: [node: number, observation: object][]): Observed =>
   steps.reduce(
     (observed, [node, seen]) => advanceObserver(observed, { nodes: [[node, asObservation(seen, 3)]] }),
-    NOTHING_OBSERVED,
+    INITIAL_OBSERVER_STATE,
   );
 
 const committedA: [number, object] = [0, { term: 1, leads: true, log: log("1:a"), committed: 1 }];
@@ -198,7 +198,7 @@ describe("the observer", () => {
       );
     const elected = [log("1:a"), log("2:b"), log("1:a")].reduce(
       (before, log, i) => paxos(before, i, { term: i + 1, log }),
-      NOTHING_OBSERVED,
+      INITIAL_OBSERVER_STATE,
     );
     const committed = paxos(paxos(elected, 0, { term: 4, log: log("1:a") }), 2, {
       term: 3,

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { PaxosReport } from "../ballot-report.ts";
-import { explainObjection } from "../explain-objection.ts";
+import { explainObserverViolation } from "../explain-objection.ts";
 import { asObservation } from "../observation.ts";
-import { NOTHING_OBSERVED, type Observed, showEntries } from "../observed.ts";
+import { INITIAL_OBSERVER_STATE, type Observed, showEntries } from "../observed.ts";
 import { checkCommitQuorum } from "../observed-commits.ts";
 import { advanceObserver } from "../observer.ts";
 
@@ -15,7 +15,7 @@ const after = (...steps: Step[]): Observed =>
   steps.reduce((observed, [node, report]) => {
     expect(observed.wrong).toEqual({});
     return advanceObserver(observed, { nodes: [[node, read(report)]] });
-  }, NOTHING_OBSERVED);
+  }, INITIAL_OBSERVER_STATE);
 
 const leader = (ballot: number, log: string, decided = 0): PaxosReport => ({
   promise: ballot,
@@ -84,7 +84,7 @@ test("a Paxos leader may commit a prefix of the adopted entries, and later leade
   ];
   expect(after(...steps, [1, acceptor(2, "2c", 0, true)], [0, acceptor(4, "4a", 0, true)]).wrong).toEqual({});
   const why = after(...steps, [0, acceptor(4, "4c", 0, true)]).wrong["refines-ado"]!;
-  expect(explainObjection(why)).toEqual([
+  expect(explainObserverViolation(why)).toEqual([
     "n1 leads term 4 with the log [c], but [a] was committed in an earlier term.",
     "A new leader must keep every committed entry (PullPre).",
   ]);
@@ -97,7 +97,7 @@ test("a part of the adopted entries cannot be committed once a later leader lack
     [2, leader(3, "")],
     [1, leader(2, "ab", 1)],
   );
-  expect(explainObjection(wrong["refines-ado"]!)?.[0]).toBe(
+  expect(explainObserverViolation(wrong["refines-ado"]!)?.[0]).toBe(
     "n2 commits [a], but n3 was elected for term 3 without these entries.",
   );
 });
@@ -160,7 +160,7 @@ test("a separate proposer does not count until it leads", () => {
 
 test("a separate proposer is observed before the acceptors of the same step", () => {
   const nodes = [acceptor(1, "1a"), proposer(1, "a", acceptor(2, "-"))].map((one) => read(one));
-  expect(advanceObserver(NOTHING_OBSERVED, { nodes: [...nodes.entries()] }).wrong).toEqual({});
+  expect(advanceObserver(INITIAL_OBSERVER_STATE, { nodes: [...nodes.entries()] }).wrong).toEqual({});
 });
 
 test("the compacted entries of a Paxos log are taken to be the committed ones", () => {

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { AdoR, Round } from "../../ado/ado-r.ts";
 import type { AdoView, Answered } from "../ado-view.ts";
-import { keepsCommits } from "../keeps-commits.ts";
+import { keepsCommitsSpecification } from "../keeps-commits.ts";
 import { adoSpecification, matchesBranch } from "../refines-ado.ts";
 
 const root = { round: 0, index: 0 };
@@ -120,7 +120,7 @@ describe("a view", () => {
     });
     fc.assert(
       fc.property(view, view, position, (before, after, at) => {
-        for (const one of [specification, keepsCommits(specification)]) {
+        for (const one of [specification, keepsCommitsSpecification(specification)]) {
           one.initial(after);
           one.invariant?.(after);
           one.explain(before, after);

@@ -2,10 +2,10 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { majorityOf } from "../members.ts";
 import { asObservation } from "../observation.ts";
-import { NOTHING_OBSERVED, type Observed } from "../observed.ts";
-import { checkCommitQuorum, holdsLog } from "../observed-commits.ts";
-import { advanceObserver, mayBeExcused } from "../observer.ts";
-import { RememberingObserver } from "../remembering-observer.ts";
+import { INITIAL_OBSERVER_STATE, type Observed } from "../observed.ts";
+import { checkCommitQuorum, hasCommittedEntries } from "../observed-commits.ts";
+import { advanceObserver, isRefusedCommitStep } from "../observer.ts";
+import { MemoizingObserver } from "../remembering-observer.ts";
 
 const NODES = 3;
 const rules = { reaccepts: false, quorum: majorityOf };
@@ -24,15 +24,16 @@ function observeDirectly(before: Observed, shown: readonly unknown[]): Observed 
   const seen = shown.map((one) => asObservation(one, NODES));
   const sight = { nodes: [...seen.entries()] };
   const after = advanceObserver(before, sight, rules);
-  const isHeldByAll = mayBeExcused(before, after) && seen.every((one) => holdsLog(one, after.committed));
+  const isHeldByAll =
+    isRefusedCommitStep(before, after) && seen.every((one) => hasCommittedEntries(one, after.committed));
   return checkCommitQuorum(advanceObserver(before, sight, { ...rules, isHeldByAll }), seen, rules.quorum);
 }
 
 test("the observer that remembers its results agrees with the one that does not, on random runs", () => {
-  const observer = new RememberingObserver(rules);
+  const observer = new MemoizingObserver(rules);
   const property = fc.property(fc.array(step, { maxLength: 6 }), (steps) => {
     const shown = new Array<unknown>(NODES).fill({ term: 0 });
-    let before = NOTHING_OBSERVED;
+    let before = INITIAL_OBSERVER_STATE;
     for (const [[first, ...others], seen] of steps) {
       shown[first!] = seen;
       for (const node of others) shown[node] = { ...seen, leads: false };

@@ -1,12 +1,12 @@
 /** The types of a compiled program. Those that a node's state or a message cannot hold have the kind `other`. */
 
 export type CType =
-  | CNumber
+  | CIntegerOrEnumType
   | { readonly kind: "array"; readonly size: number; readonly item: CType; readonly length: number }
   | CStruct
-  | COther;
+  | UnsupportedCType;
 
-export interface COther {
+export interface UnsupportedCType {
   readonly kind: "other";
   readonly size: number;
   readonly what: string;
@@ -16,18 +16,18 @@ export interface COther {
   readonly declared?: string;
 }
 
-export type CNumber = {
+export type CIntegerOrEnumType = {
   readonly size: number;
   readonly isSigned: boolean;
   /** Present for a bit field. Its `size` then counts the bytes that hold any of its bits. */
-  readonly bits?: BitFieldPlace;
+  readonly bits?: BitFieldPosition;
 } & (
   | { readonly kind: "integer" /** The name of the built-in type. */; readonly name?: string }
   | { readonly kind: "enum"; readonly names: readonly CEnumerator[] }
 );
 
 /** The place of a bit field: it starts `shift` bits above the lowest bit of its first byte. */
-export interface BitFieldPlace {
+export interface BitFieldPosition {
   readonly shift: number;
   readonly width: number;
 }
@@ -53,7 +53,8 @@ export interface CField {
   readonly type: CType;
 }
 
-export const isCNumber = (type: CType): type is CNumber => type.kind === "integer" || type.kind === "enum";
+export const isCIntegerOrEnum = (type: CType): type is CIntegerOrEnumType =>
+  type.kind === "integer" || type.kind === "enum";
 
 /** The fields that hold no other fields, with their paths and their offsets in the whole. An array counts as its first item. */
 export function leafFieldsOf(type: CType, name = "", offset = 0): CField[] {
@@ -65,10 +66,10 @@ export function leafFieldsOf(type: CType, name = "", offset = 0): CField[] {
 }
 
 /** A text that is equal for two types if they have the same layout. */
-export function layoutOf(type: CType): string {
-  if (type.kind === "array") return `${layoutOf(type.item)}[${type.length}]`;
+export function typeLayoutKey(type: CType): string {
+  if (type.kind === "array") return `${typeLayoutKey(type.item)}[${type.length}]`;
   if (type.kind === "other") return `${type.what} ${type.size}`;
   if (type.kind === "struct")
-    return `{${type.fields.map((field) => `${field.name}@${field.offset}:${layoutOf(field.type)}`)}} ${type.size}`;
+    return `{${type.fields.map((field) => `${field.name}@${field.offset}:${typeLayoutKey(field.type)}`)}} ${type.size}`;
   return JSON.stringify([type.size, type.isSigned, type.bits, type.kind === "enum" && type.names]);
 }

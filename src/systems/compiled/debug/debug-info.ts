@@ -1,7 +1,7 @@
 /** Reads a module's structs, function signatures, variables and source lines from its DWARF debug information. */
 
 import { ByteReader } from "../wasm/byte-reader.ts";
-import { SECTION, type Section, sectionsOf } from "../wasm/wasm-sections.ts";
+import { WASM_SECTION_ID, type WasmSection, wasmSectionsOf } from "../wasm/wasm-sections.ts";
 import type { CStruct, CType } from "./c-type.ts";
 import {
   DWARF_ATTRIBUTE,
@@ -11,10 +11,10 @@ import {
   readDwarfEntries,
 } from "./debug-entries.ts";
 import { type CSourceLine, type LineTableRow, lineTableOf } from "./debug-lines.ts";
-import { DebugTypes, type NamedType } from "./debug-types.ts";
+import { type DwarfNamedType, DwarfTypeResolver } from "./debug-types.ts";
 
 /** The code of a function, from `low` up to but excluding `high`. Both are offsets in the code section. */
-export interface CodeRange {
+export interface FunctionCodeRange {
   readonly name: string;
   readonly low: number;
   readonly high: number;
@@ -42,7 +42,7 @@ export interface StructDefinition {
 export interface CSignature {
   readonly unit: number;
   readonly isDefinition: boolean;
-  readonly parameters: readonly { readonly type: CType; readonly behind: NamedType }[];
+  readonly parameters: readonly { readonly type: CType; readonly behind: DwarfNamedType }[];
 }
 
 export interface DebugInfo {
@@ -52,15 +52,15 @@ export interface DebugInfo {
   readonly signatures: ReadonlyMap<string, readonly CSignature[]>;
   readonly variables: readonly DebugVariable[];
   /** The code ranges of functions. An inlined function comes after the one that contains it. */
-  readonly functions: readonly CodeRange[];
+  readonly functions: readonly FunctionCodeRange[];
   readonly lines: readonly LineTableRow[];
 }
 
 /** The debug information of a module; `undefined` if it has none. */
 export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
-  const sections = new Map(sectionsOf(module).map((section) => [section.name || section.id, section]));
+  const sections = new Map(wasmSectionsOf(module).map((section) => [section.name || section.id, section]));
   const contents = (name: string): Uint8Array => {
-    const section: Section | undefined = sections.get(name);
+    const section: WasmSection | undefined = sections.get(name);
     return section ? module.subarray(section.start, section.end) : new Uint8Array();
   };
   if (!sections.has(".debug_info")) return undefined;
@@ -73,7 +73,7 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
   const { lines, files } = lineTableOf(contents(".debug_line"));
   const fileOf = ({ unit, values }: DwarfEntry, attribute: number) =>
     files.get(entries.units[unit]!.values.get(DWARF_ATTRIBUTE.stmtList))?.[Number(values.get(attribute))];
-  const types = new DebugTypes(entries, (entry) => {
+  const types = new DwarfTypeResolver(entries, (entry) => {
     const file = fileOf(entry, DWARF_ATTRIBUTE.declFile)?.file;
     return file && `${file}:${entry.values.get(DWARF_ATTRIBUTE.declLine)}`;
   });
@@ -112,7 +112,10 @@ const withDescendants = (entry: DwarfEntry): DwarfEntry[] => [
   ...entry.children.flatMap(withDescendants),
 ];
 
-function structsOf(entries: readonly DwarfEntry[], types: DebugTypes): Map<string, StructDefinition[]> {
+function structsOf(
+  entries: readonly DwarfEntry[],
+  types: DwarfTypeResolver,
+): Map<string, StructDefinition[]> {
   const structs = new Map<string, StructDefinition[]>();
   const add = (name: string, more: readonly StructDefinition[]): void => {
     if (more.length > 0) structs.set(name, [...(structs.get(name) ?? []), ...more]);
@@ -130,7 +133,7 @@ function structsOf(entries: readonly DwarfEntry[], types: DebugTypes): Map<strin
 function signaturesOf(
   functions: readonly DwarfEntry[],
   entries: DwarfEntries,
-  types: DebugTypes,
+  types: DwarfTypeResolver,
 ): Map<string, CSignature[]> {
   const signatures = new Map<string, CSignature[]>();
   for (const entry of functions) {
@@ -155,8 +158,8 @@ function signaturesOf(
 }
 
 /** Where the contents of the code section begin: addresses of code are counted from there. */
-export const codeStart = (module: Uint8Array): number =>
-  sectionsOf(module).find(({ id }) => id === SECTION.code)?.start ?? 0;
+export const codeSectionOffset = (module: Uint8Array): number =>
+  wasmSectionsOf(module).find(({ id }) => id === WASM_SECTION_ID.code)?.start ?? 0;
 
 const nameOf = (entries: DwarfEntries, entry: DwarfEntry): string =>
   String(inheritedAttribute(entries, entry, DWARF_ATTRIBUTE.name) ?? "");

@@ -1,10 +1,10 @@
 /** The types that the entries of the debug information describe. */
 
-import { type CField, type CStruct, type CType, isCNumber } from "./c-type.ts";
+import { type CField, type CStruct, type CType, isCIntegerOrEnum } from "./c-type.ts";
 import { DWARF_ATTRIBUTE, DWARF_TAG, type DwarfEntries, type DwarfEntry } from "./debug-entries.ts";
 
 /** A type as a declaration names it. */
-export interface NamedType {
+export interface DwarfNamedType {
   /** Its typedefs and its tag. */
   readonly names: readonly string[];
   /** `undefined` unless it is a struct whose fields the file knows. */
@@ -19,7 +19,7 @@ const QUALIFIERS: readonly number[] = [
 ];
 const POINTERS: readonly number[] = [DWARF_TAG.pointerType, DWARF_TAG.referenceType];
 
-export class DebugTypes {
+export class DwarfTypeResolver {
   readonly #entries: DwarfEntries;
   readonly #placeOf: (entry: DwarfEntry) => string | undefined;
   readonly #known = new Map<DwarfEntry, CType>();
@@ -39,7 +39,7 @@ export class DebugTypes {
     return type;
   }
 
-  named(entry: DwarfEntry | undefined): NamedType {
+  named(entry: DwarfEntry | undefined): DwarfNamedType {
     const names = this.#layers(entry).flatMap(
       ({ values }) => values.get(DWARF_ATTRIBUTE.name)?.toString() ?? [],
     );
@@ -48,7 +48,7 @@ export class DebugTypes {
   }
 
   /** What a pointer points to, or else the type itself. */
-  behind(entry: DwarfEntry | undefined): NamedType {
+  behind(entry: DwarfEntry | undefined): DwarfNamedType {
     const last = this.#layers(entry).at(-1);
     return this.named(last && POINTERS.includes(last.tag) ? this.#inner(last) : entry);
   }
@@ -90,7 +90,7 @@ export class DebugTypes {
             value: Number(child.values.get(DWARF_ATTRIBUTE.constValue)),
           }));
         const base = inner();
-        const isSigned = isCNumber(base) ? base.isSigned : names.some(({ value }) => value < 0);
+        const isSigned = isCIntegerOrEnum(base) ? base.isSigned : names.some(({ value }) => value < 0);
         return { kind: "enum", size, isSigned, names };
       }
       case DWARF_TAG.arrayType: {
@@ -135,7 +135,7 @@ export class DebugTypes {
     const type = this.of(this.#inner(member));
     if (name === "" && type.kind === "struct")
       return type.fields.map((field) => ({ ...field, offset: offset + field.offset }));
-    if (!values.has(DWARF_ATTRIBUTE.bitSize) || !isCNumber(type)) return [{ name, offset, type }];
+    if (!values.has(DWARF_ATTRIBUTE.bitSize) || !isCIntegerOrEnum(type)) return [{ name, offset, type }];
     const width = Number(values.get(DWARF_ATTRIBUTE.bitSize));
     const first = 8 * offset + firstBitOf(member, type.size);
     const shift = first % 8;

@@ -4,14 +4,14 @@
  */
 
 import { ImpureCode } from "../trap.ts";
-import { type AllocatorRole, HOOK_EVENT } from "../wasm/instrument.ts";
+import { type AllocatorRole, INSTRUMENTATION_EVENT } from "../wasm/instrument.ts";
 
-export const PAGE = 65536;
+export const WASM_PAGE_BYTES = 65536;
 /** One call may grow the memory by 256 MiB. */
 const MAX_PAGES = 4096;
 
 /** Thrown through the code when it needs more pages than the room has. The host enlarges the room and repeats the call. */
-export class NeedsRoom {
+export class MemoryGrowthRequest {
   readonly pages: number;
 
   constructor(pages: number) {
@@ -29,7 +29,7 @@ const ROLES: readonly (readonly [AllocatorRole, RegExp])[] = [
 ];
 
 /** The functions of the allocator by index; none where the module has no allocator that is known. */
-export function allocatorOf(names: ReadonlyMap<number, string>): Map<number, AllocatorRole> {
+export function findAllocatorFunctions(names: ReadonlyMap<number, string>): Map<number, AllocatorRole> {
   const roles = new Map<number, AllocatorRole>();
   for (const [index, name] of names) {
     const role = ROLES.find(([, pattern]) => pattern.test(name))?.[0];
@@ -38,7 +38,7 @@ export function allocatorOf(names: ReadonlyMap<number, string>): Map<number, All
   return [...roles.values()].includes("allocates") ? roles : new Map();
 }
 
-export class Heap {
+export class WasmHeapTracker {
   /** The blocks that this run allocated, minus those that it freed. */
   blockCount = 0;
   /** Whether this run grew the memory without the allocator. */
@@ -65,7 +65,7 @@ export class Heap {
 
   /** Ends the initialization of the module. */
   seal(): void {
-    this.#firstPages = this.#memory.buffer.byteLength / PAGE;
+    this.#firstPages = this.#memory.buffer.byteLength / WASM_PAGE_BYTES;
     this.isOccupied = this.blockCount !== 0;
   }
 
@@ -77,7 +77,7 @@ export class Heap {
   }
 
   /** Enlarges the room, and returns how many pages the host must add to the memory. */
-  widen({ pages }: NeedsRoom): number {
+  widen({ pages }: MemoryGrowthRequest): number {
     const more = Math.min(MAX_PAGES, Math.max(pages, 2 * this.#roomPages)) - this.#roomPages;
     this.#roomPages += more;
     return more;
@@ -86,22 +86,22 @@ export class Heap {
   /** The hook of the instrumented code.  @throws NeedsRoom, ImpureCode */
   notice(event: number, first: number, second: number): number {
     switch (event) {
-      case HOOK_EVENT.size:
-        return (this.#firstPages ?? this.#memory.buffer.byteLength / PAGE) + this.#addedPages;
-      case HOOK_EVENT.grow:
+      case INSTRUMENTATION_EVENT.size:
+        return (this.#firstPages ?? this.#memory.buffer.byteLength / WASM_PAGE_BYTES) + this.#addedPages;
+      case INSTRUMENTATION_EVENT.grow:
         return this.#grow(first >>> 0);
-      case HOOK_EVENT.allocating:
+      case INSTRUMENTATION_EVENT.allocating:
         this.isUsed = this.#isAllocating = true;
         break;
-      case HOOK_EVENT.allocated:
+      case INSTRUMENTATION_EVENT.allocated:
         this.#isAllocating = false;
         if (first !== 0) this.#noteBlock(first);
         break;
-      case HOOK_EVENT.freeing:
+      case INSTRUMENTATION_EVENT.freeing:
         if (first !== 0) this.blockCount--;
         break;
       default:
-        for (let i = 0; i < event - HOOK_EVENT.storing && first + second < this.start; i++)
+        for (let i = 0; i < event - INSTRUMENTATION_EVENT.storing && first + second < this.start; i++)
           this.bookkeeping.add(first + second + i);
     }
     return first;
@@ -121,10 +121,10 @@ export class Heap {
     const added = this.#addedPages + pages;
     if (added > MAX_PAGES)
       throw new ImpureCode(
-        `the code asks for more than ${(MAX_PAGES * PAGE) / 2 ** 20} MiB in one call: have it allocate less`,
+        `the code asks for more than ${(MAX_PAGES * WASM_PAGE_BYTES) / 2 ** 20} MiB in one call: have it allocate less`,
       );
-    if (added > this.#roomPages) throw new NeedsRoom(added);
-    new Uint8Array(this.#memory.buffer, before * PAGE, pages * PAGE).fill(0);
+    if (added > this.#roomPages) throw new MemoryGrowthRequest(added);
+    new Uint8Array(this.#memory.buffer, before * WASM_PAGE_BYTES, pages * WASM_PAGE_BYTES).fill(0);
     this.#addedPages = added;
     this.hasGrownDirectly ||= pages > 0 && !this.#isAllocating;
     return before;

@@ -1,9 +1,9 @@
 /** Detects state that a handler leaves outside its node's struct: in variables, in the module's globals, or on the heap. */
 
 import type { DebugInfo } from "../debug/debug-info.ts";
-import { ADDED_EXPORTS } from "../wasm/instrument.ts";
-import type { Heap } from "./heap.ts";
-import { type LoadedModule, numberOf, type StackRange } from "./stack.ts";
+import { INSTRUMENTATION_EXPORTS } from "../wasm/instrument.ts";
+import type { WasmHeapTracker } from "./heap.ts";
+import { type LoadedModule, type StackRange, wasmGlobalValue } from "./stack.ts";
 
 /** How much of the stack is filled before a run. */
 const FILLED = 16384;
@@ -17,18 +17,18 @@ interface WatchedGlobal {
   readonly first: unknown;
 }
 
-export class HiddenState {
+export class HiddenStateDetector {
   /** The memory before the first call. */
   readonly #image: Uint8Array;
   readonly #stack: StackRange;
   /** The address ranges of that memory, without the stack. */
   readonly #watched: readonly (readonly [from: number, to: number])[];
   readonly #globals: readonly WatchedGlobal[];
-  readonly #heap: Heap;
+  readonly #heap: WasmHeapTracker;
   readonly #heapBase: number | undefined;
   readonly #debug: DebugInfo | undefined;
 
-  constructor(module: LoadedModule & { readonly heap: Heap; readonly stack: StackRange }) {
+  constructor(module: LoadedModule & { readonly heap: WasmHeapTracker; readonly stack: StackRange }) {
     const { exports, outline, debug, heap, stack } = module;
     this.#image = new Uint8Array((exports.memory as WebAssembly.Memory).buffer).slice();
     this.#stack = stack;
@@ -39,11 +39,11 @@ export class HiddenState {
     this.#globals = outline.mutableGlobals
       .filter(({ name }) => name !== SCRATCH_GLOBAL)
       .map(({ index, name = `in global ${index}` }) => {
-        const global = exports[ADDED_EXPORTS.global(index)] as WebAssembly.Global;
+        const global = exports[INSTRUMENTATION_EXPORTS.global(index)] as WebAssembly.Global;
         return { name, global, first: global.value };
       });
     this.#heap = heap;
-    this.#heapBase = numberOf(exports.__heap_base);
+    this.#heapBase = wasmGlobalValue(exports.__heap_base);
     this.#debug = debug;
   }
 

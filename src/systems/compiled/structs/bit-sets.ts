@@ -3,7 +3,7 @@
 import type { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import { EnumerationType, RangeType } from "../../../modelling/schema/types/values.ts";
 
-export interface BitSet {
+export interface BitmaskCodec {
   /** @throws TypeError for an element that has no bit */
   maskOf(elements: readonly unknown[]): bigint;
   /** A bit without a name stays a number, which the model then refuses as out of range. */
@@ -11,7 +11,11 @@ export interface BitSet {
 }
 
 /** A number has the bit of its value, and a name that of its index.  @throws TypeError for other elements */
-export function bitSetOf(path: string, { of, domain }: SubsetType<unknown>, width: number): BitSet {
+export function bitmaskCodecOf(
+  path: string,
+  { of, domain }: SubsetType<unknown>,
+  width: number,
+): BitmaskCodec {
   if (!(of instanceof RangeType || of instanceof EnumerationType))
     throw new TypeError(`${path} is ${domain} in the model, and only numbers and names can be bits`);
   const names: readonly unknown[] | undefined = of instanceof EnumerationType ? of.names : undefined;

@@ -4,11 +4,11 @@
  */
 
 import { OutOfRange } from "../../../modelling/schema/drafts/errors.ts";
-import { type AnyType, Scalar } from "../../../modelling/schema/drafts/type.ts";
-import { CellsPlace } from "../../../modelling/schema/types/array.ts";
+import { type AnySchemaType, Scalar } from "../../../modelling/schema/drafts/type.ts";
+import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType } from "../../../modelling/schema/types/record-values.ts";
-import { RowsPlace } from "../../../modelling/schema/types/rows.ts";
+import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import {
   EnumerationType,
@@ -17,9 +17,9 @@ import {
   SequenceType,
 } from "../../../modelling/schema/types/values.ts";
 import { unwrapWide } from "../../../modelling/schema/types/wide.ts";
-import { type CField, type CStruct, type CType, isCNumber } from "../debug/c-type.ts";
-import { loadBits, markBits, storeBits } from "./bit-fields.ts";
-import { bitSetOf } from "./bit-sets.ts";
+import { type CField, type CStruct, type CType, isCIntegerOrEnum } from "../debug/c-type.ts";
+import { loadBitField, markNonPaddingBits, storeBitField } from "./bit-fields.ts";
+import { bitmaskCodecOf } from "./bit-sets.ts";
 
 /** Fills a buffer beyond its length. Correct code never reads those bytes. */
 const STALE = 0xa5;
@@ -29,40 +29,49 @@ export type WriteStruct = (memory: DataView, place: number, value: unknown) => v
 /** Reads the struct at `place`. The ranges of its numbers are checked later, when the value is stored. */
 export type ReadStruct = (memory: DataView, place: number) => unknown;
 /** Copies into a draft the fields in which the struct at `place` differs from that at `before`.  @throws OutOfRange */
-export type UpdateFromStruct = (memory: DataView, place: number, before: number, draft: unknown) => void;
+export type CopyChangedStructFields = (
+  memory: DataView,
+  place: number,
+  before: number,
+  draft: unknown,
+) => void;
 
 /** The fields of a struct that the schema may leave out, or `"any"`. */
 export type OmittedFields = readonly string[] | "any";
 
 interface Pair {
   readonly path: string;
-  readonly type: AnyType;
+  readonly type: AnySchemaType;
   readonly c: CType;
   /** For a sequence, the field that holds its length. */
   readonly length?: CField;
   readonly offset: number;
 }
 
-export class Marshal {
+export class StructMarshaller {
   /** Doubts about the fields that it has paired. */
   readonly warnings = new Set<string>();
   readonly #bound: unknown[] = [];
 
-  write(type: AnyType, struct: CStruct, omitted: OmittedFields = []): WriteStruct {
+  write(type: AnySchemaType, struct: CStruct, omitted: OmittedFields = []): WriteStruct {
     const source = this.#pairs(type, struct, omitted)
       .map(({ name, ...pair }) => this.#write(pair, `p + ${pair.offset}`, `value.${name}`))
       .join("\n");
     return this.#evaluate(`(m, p, value) => { clear(m, p, ${struct.size}); ${source} }`);
   }
 
-  read(type: AnyType, struct: CStruct, omitted: OmittedFields = []): ReadStruct {
+  read(type: AnySchemaType, struct: CStruct, omitted: OmittedFields = []): ReadStruct {
     const fields = this.#pairs(type, struct, omitted).map(
       ({ name, ...pair }) => `${name}: ${this.#read(pair, `p + ${pair.offset}`)}`,
     );
     return this.#evaluate(`(m, p) => ({ ${fields.join(", ")} })`);
   }
 
-  update(type: RecordPlace<object, unknown>, struct: CStruct, omitted: OmittedFields = []): UpdateFromStruct {
+  update(
+    type: RecordPlace<object, unknown>,
+    struct: CStruct,
+    omitted: OmittedFields = [],
+  ): CopyChangedStructFields {
     const source = this.#pairs(type, struct, omitted).map(({ name, ...pair }) => {
       const differs = [
         pair,
@@ -74,19 +83,19 @@ export class Marshal {
   }
 
   /** A mask of the bits that a record's fields occupy in a struct, which may have further fields. */
-  mask(type: AnyType, struct: CStruct): Uint8Array {
+  mask(type: AnySchemaType, struct: CStruct): Uint8Array {
     const mask = new Uint8Array(struct.size);
     for (const { offset, c, length } of this.#pairs(type, struct, "any")) {
       // The mask includes inner padding, so that a stored field has exactly the same bytes after a crash.
-      if (isCNumber(c)) markBits(mask, offset, c);
+      if (isCIntegerOrEnum(c)) markNonPaddingBits(mask, offset, c);
       else mask.fill(0xff, offset, offset + c.size);
-      if (length) markBits(mask, length.offset, length.type);
+      if (length) markNonPaddingBits(mask, length.offset, length.type);
     }
     return mask;
   }
 
   /** Generates the function that encodes a value as the number that a field would hold.  @throws TypeError */
-  number(path: string, type: AnyType, c: CType): (value: unknown) => number {
+  number(path: string, type: AnySchemaType, c: CType): (value: unknown) => number {
     return this.#evaluate(`(value) => ${this.#number(path, type, c, "value")}`);
   }
 
@@ -105,7 +114,7 @@ export class Marshal {
 
   /** Pairs the model's fields with the struct's.  @throws TypeError naming a field that only one of them has */
   #pairs(
-    type: AnyType,
+    type: AnySchemaType,
     struct: CStruct,
     omitted: OmittedFields,
     path = `struct ${struct.name}`,
@@ -148,10 +157,11 @@ export class Marshal {
       return `${items} for (let j = ${from}; j < ${room * item.c.size}; j++) m.setUint8(${place} + j, ${STALE});
         ${store({ path: `the length of ${path}`, c: length!.type }, at, `${value}.length`)}`;
     }
-    if (type instanceof CellsPlace || type instanceof RowsPlace) {
+    if (type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace) {
       const { low, item, size } = this.#elements(path, type, c);
       const i = this.#name();
-      const element = type instanceof CellsPlace ? `${value}.get(${i} + ${low})` : `${value}[${i} + ${low}]`;
+      const element =
+        type instanceof ScalarArrayPlace ? `${value}.get(${i} + ${low})` : `${value}[${i} + ${low}]`;
       return `for (let ${i} = 0; ${i} < ${size}; ${i}++) { ${this.#write(item, `${place} + ${i} * ${item.c.size}`, element)} }`;
     }
     if (type instanceof RecordPlace || type instanceof RecordValueType) {
@@ -164,13 +174,13 @@ export class Marshal {
   }
 
   /** The source of an expression that encodes a value as a number. */
-  #number(path: string, type: AnyType, c: CType, value: string): string {
+  #number(path: string, type: AnySchemaType, c: CType, value: string): string {
     requireNumber(path, type, c);
     if (type instanceof FlagType) return `(${value} ? 1 : 0)`;
     if (type instanceof EnumerationType)
       return `${this.#bind(new Map(namesOf(path, type, c)))}.get(${value})`;
     if (!(type instanceof SubsetType)) return value;
-    const mask = `${this.#bind(bitSetOf(path, type, widthOf(c)))}.maskOf(${value})`;
+    const mask = `${this.#bind(bitmaskCodecOf(path, type, widthOf(c)))}.maskOf(${value})`;
     return c.size === 8 && !bitField(c) ? mask : `Number(${mask})`;
   }
 
@@ -190,7 +200,7 @@ export class Marshal {
     }
     requireNumber(path, type, c);
     if (type instanceof SubsetType)
-      return `${this.#bind(bitSetOf(path, type, widthOf(c)))}.elementsOf(${loadExactly(asHeld(type, c), place)})`;
+      return `${this.#bind(bitmaskCodecOf(path, type, widthOf(c)))}.elementsOf(${loadExactly(asHeld(type, c), place)})`;
     const number = load(asHeld(type, c), place);
     if (type instanceof FlagType) return `flagOf(${number})`;
     if (type instanceof EnumerationType) {
@@ -209,12 +219,12 @@ export class Marshal {
   /** The source of statements that copy the value at `place` into `draft`. */
   #assign(pair: Pair, place: string, draft: string): string {
     const { path, type, c } = pair;
-    if (type instanceof CellsPlace || type instanceof RowsPlace) {
+    if (type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace) {
       const { low, item, size } = this.#elements(path, type, c);
       const i = this.#name();
       const at = `${place} + ${i} * ${item.c.size}`;
       const assign =
-        type instanceof CellsPlace
+        type instanceof ScalarArrayPlace
           ? `${draft}.set(${i} + ${low}, ${this.#read(item, at)});`
           : this.#assign(item, at, `${draft}[${i} + ${low}]`);
       return `for (let ${i} = 0; ${i} < ${size}; ${i}++) { ${assign} }`;
@@ -237,13 +247,13 @@ export class Marshal {
 
   #elements(
     path: string,
-    type: CellsPlace<unknown> | RowsPlace<unknown, unknown>,
+    type: ScalarArrayPlace<unknown> | NestedArrayPlace<unknown, unknown>,
     c: CType,
   ): { low: number; item: Pair; size: number } {
     const { low, size } = type.index;
     if (c.kind !== "array" || c.length !== size)
       throw new TypeError(`${path} is an array of ${size} in the model, and ${nameOf(c)} in the code`);
-    const inner = unwrapWide(type instanceof CellsPlace ? type.item : (type.row as AnyType));
+    const inner = unwrapWide(type instanceof ScalarArrayPlace ? type.item : (type.row as AnySchemaType));
     return { low, size, item: { path: `${path}[]`, type: inner, c: c.item, offset: 0 } };
   }
 
@@ -263,8 +273,8 @@ export class Marshal {
 
 /** The functions that the generated code calls. */
 const SUPPORT = {
-  loadBits,
-  storeBits,
+  loadBits: loadBitField,
+  storeBits: storeBitField,
   clear(memory: DataView, place: number, size: number): void {
     let at = place;
     for (; at + 4 <= place + size; at += 4) memory.setInt32(at, 0, true);
@@ -292,7 +302,7 @@ const SUPPORT = {
   flagOf: (number: number): unknown => (number === 0 ? false : number === 1 ? true : number),
 };
 
-function fieldsOf(type: AnyType): readonly (readonly [string, AnyType])[] {
+function fieldsOf(type: AnySchemaType): readonly (readonly [string, AnySchemaType])[] {
   if (type instanceof RecordPlace || type instanceof RecordValueType) return type.fields;
   throw new TypeError("only a record can be a struct");
 }
@@ -331,12 +341,12 @@ function nameOf(c: CType): string {
 }
 
 /** Whether a value of the type is encoded as one number. */
-export const isNumber = (type: AnyType): boolean =>
+export const isEncodedAsNumber = (type: AnySchemaType): boolean =>
   [FlagType, EnumerationType, SubsetType, RangeType].some((kind) => type instanceof kind);
 
 /** @throws TypeError unless both types are numbers, and the model's range fits into the C type */
-function requireNumber(path: string, type: AnyType, c: CType): void {
-  if (!isNumber(type) || !(type instanceof Scalar))
+function requireNumber(path: string, type: AnySchemaType, c: CType): void {
+  if (!isEncodedAsNumber(type) || !(type instanceof Scalar))
     throw new TypeError(
       `${path} has a type in the model that no field of a struct can have: use numbers, names, records, sequences and arrays`,
     );
@@ -363,16 +373,18 @@ function namesOf(path: string, { names }: EnumerationType<string>, c: CType): [s
 }
 
 /** A flag or a set is a pattern of bits, also in a signed field: `int leads : 1` reads as -1 in C. */
-const asHeld = (type: AnyType, c: CType): CType =>
-  isCNumber(c) && (type instanceof FlagType || type instanceof SubsetType) ? { ...c, isSigned: false } : c;
+const asHeld = (type: AnySchemaType, c: CType): CType =>
+  isCIntegerOrEnum(c) && (type instanceof FlagType || type instanceof SubsetType)
+    ? { ...c, isSigned: false }
+    : c;
 
-const widthOf = (c: CType): number => (isCNumber(c) && c.bits ? c.bits.width : 8 * c.size);
+const widthOf = (c: CType): number => (isCIntegerOrEnum(c) && c.bits ? c.bits.width : 8 * c.size);
 
-const accessor = (c: CType): string => `${isCNumber(c) && c.isSigned ? "Int" : "Uint"}${8 * c.size}`;
+const accessor = (c: CType): string => `${isCIntegerOrEnum(c) && c.isSigned ? "Int" : "Uint"}${8 * c.size}`;
 
 /** Source that describes a bit field; `undefined` for other numbers. */
 const bitField = (c: CType, path = ""): string | undefined =>
-  isCNumber(c) && c.bits ? JSON.stringify({ ...c.bits, isSigned: c.isSigned, path }) : undefined;
+  isCIntegerOrEnum(c) && c.bits ? JSON.stringify({ ...c.bits, isSigned: c.isSigned, path }) : undefined;
 
 function store({ path, c }: Pick<Pair, "path" | "c">, place: string, value: string): string {
   const field = bitField(c, path);

@@ -1,18 +1,18 @@
 /** Finds the struct that a model names. Several files can each have a struct of that name, so the functions that take it decide. */
 
-import { type CStruct, layoutOf, leafFieldsOf } from "../debug/c-type.ts";
+import { type CStruct, leafFieldsOf, typeLayoutKey } from "../debug/c-type.ts";
 import type { CSignature, DebugInfo } from "../debug/debug-info.ts";
-import { definitionsOf } from "./struct-layouts.ts";
+import { structDefinitionsOf } from "./struct-layouts.ts";
 
 /** A struct as the model knows it. */
-export interface WantedStruct {
+export interface ExpectedStruct {
   readonly name: string;
   readonly fields: readonly string[];
   /** The functions that exchange it with the model, and which parameter it is; -1 is the last. */
   readonly uses: readonly { readonly by: string; readonly position: number }[];
 }
 
-export interface ChosenStruct {
+export interface ResolvedStruct {
   readonly struct: CStruct;
   readonly warnings: readonly string[];
 }
@@ -24,11 +24,14 @@ interface Taken {
 }
 
 /** @throws TypeError where the code has no such struct, or its functions disagree about it */
-export function chooseStruct(debug: DebugInfo | undefined, wanted: WantedStruct): ChosenStruct {
-  const definitions = definitionsOf(debug, wanted.name);
+export function resolveStructDefinition(
+  debug: DebugInfo | undefined,
+  wanted: ExpectedStruct,
+): ResolvedStruct {
+  const definitions = structDefinitionsOf(debug, wanted.name);
   const [named, others]: [Taken[], Taken[]] = [[], []];
   for (const { by, position } of wanted.uses) {
-    for (const signature of signaturesOf(debug!, by)) {
+    for (const signature of functionSignaturesOf(debug!, by)) {
       const parameter = signature.parameters.at(position);
       if (parameter === undefined) continue;
       if (parameter.type.kind === "struct") requirePassedByPlace(by, parameter.type);
@@ -46,20 +49,20 @@ export function chooseStruct(debug: DebugInfo | undefined, wanted: WantedStruct)
 }
 
 /** The signatures of a function's definitions, weak ones included. If it has none, those of its declarations. */
-export function signaturesOf({ signatures }: DebugInfo, name: string): readonly CSignature[] {
+export function functionSignaturesOf({ signatures }: DebugInfo, name: string): readonly CSignature[] {
   const all = signatures.get(name) ?? [];
   const defined = all.filter(({ isDefinition }) => isDefinition);
   return defined.length > 0 ? defined : all;
 }
 
 function distinct(definitions: readonly { struct: CStruct }[]): CStruct[] {
-  return [...new Map(definitions.map(({ struct }) => [layoutOf(struct), struct])).values()];
+  return [...new Map(definitions.map(({ struct }) => [typeLayoutKey(struct), struct])).values()];
 }
 
 const describeStruct = ({ name, place }: CStruct): string => `struct ${name}${place ? ` of ${place}` : ""}`;
 
 function agreedStruct([first, ...rest]: readonly Taken[], name: string): CStruct | undefined {
-  const other = first && rest.find(({ struct }) => layoutOf(struct) !== layoutOf(first.struct));
+  const other = first && rest.find(({ struct }) => typeLayoutKey(struct) !== typeLayoutKey(first.struct));
   if (!first || !other) return first?.struct;
   throw new TypeError(
     `${first.by} takes the ${describeStruct(first.struct)}, and ${other.by} takes the ${describeStruct(other.struct)}, which has another layout: define ${name} once, in a header that both include`,
@@ -67,7 +70,7 @@ function agreedStruct([first, ...rest]: readonly Taken[], name: string): CStruct
 }
 
 /** Chooses among the structs by the model's fields, if no function's signature decides. */
-function onlyStruct(structs: readonly CStruct[], { name, fields }: WantedStruct): CStruct {
+function onlyStruct(structs: readonly CStruct[], { name, fields }: ExpectedStruct): CStruct {
   if (structs.length === 1) return structs[0]!;
   const fitting = structs.filter((one) =>
     fields.every((field) => one.fields.some(({ name }) => name === field)),
@@ -93,7 +96,8 @@ function mismatchOf({ by, struct: taken }: Taken, given: CStruct): string[] {
   const fact = `${by} takes the ${describeStruct(taken)}, and the model uses the ${describeStruct(given)} for it`;
   const moved = taken.fields.find(({ name, offset, type }) =>
     given.fields.some(
-      (field) => field.name === name && (field.offset !== offset || layoutOf(field.type) !== layoutOf(type)),
+      (field) =>
+        field.name === name && (field.offset !== offset || typeLayoutKey(field.type) !== typeLayoutKey(type)),
     ),
   );
   if (moved === undefined) return [fact];
@@ -102,5 +106,7 @@ function mismatchOf({ by, struct: taken }: Taken, given: CStruct): string[] {
 
 function beginsWith(whole: CStruct, part: CStruct): boolean {
   const first = whole.fields.find(({ offset }) => offset === 0)?.type;
-  return layoutOf(whole) === layoutOf(part) || (first?.kind === "struct" && beginsWith(first, part));
+  return (
+    typeLayoutKey(whole) === typeLayoutKey(part) || (first?.kind === "struct" && beginsWith(first, part))
+  );
 }

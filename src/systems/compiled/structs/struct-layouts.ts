@@ -7,7 +7,7 @@ import type { DebugInfo, StructDefinition } from "../debug/debug-info.ts";
 const TELLS = "structs";
 
 /** @throws TypeError where the code has no such struct */
-export function definitionsOf(debug: DebugInfo | undefined, name: string): readonly StructDefinition[] {
+export function structDefinitionsOf(debug: DebugInfo | undefined, name: string): readonly StructDefinition[] {
   const definitions = debug?.structs.get(name);
   if (definitions !== undefined) return definitions;
   if (debug === undefined)
@@ -30,7 +30,7 @@ export function definitionsOf(debug: DebugInfo | undefined, name: string): reado
 }
 
 /** The layouts that a module's own function reports; `undefined` if it exports none.  @throws TypeError */
-export function selfDescribedStructs(
+export function exportedStructLayouts(
   exports: { readonly [name: string]: unknown },
   textAt: (place: number) => string,
 ): DebugInfo | undefined {

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { folder as folderOf } from "../../../app/cli/test/fixtures/command.ts";
-import { formerDigestsOf } from "../../../modelling/model/foreign-code.ts";
-import { codeDigest, compileModule } from "../compile.ts";
+import { legacyDigestsOf } from "../../../modelling/model/foreign-code.ts";
+import { codeDigest, compileWithRuntime } from "../compile.ts";
 
 function digestOf({ text = "", header = "int a;", ...others }): string {
   const folder = mkdtempSync(join(tmpdir(), "muchado-"));
@@ -23,7 +23,7 @@ test("the digest of code changes with sources, headers, macros and options, but 
 
 test("the digest of code ignores CRLF line endings, and the released digest is still recognised", () => {
   const digest = digestOf({ text: "int b;\r\n", header: "int a;\r\n" });
-  expect(formerDigestsOf(digest)).toEqual([
+  expect(legacyDigestsOf(digest)).toEqual([
     "36b407346099a1ff3d830cf0403b4a7628eb3fe577199fe7433ea258ca4e6487",
   ]);
   expect(digest).toBe(digestOf({ text: "int b;\n", header: "int a;\n" }));
@@ -101,6 +101,6 @@ test.skipIf(process.platform === "win32")("a changed external library is linked 
   const sources = { files: [source], options: [`-L${folder}`, "-lquorum"] };
   for (const version of ["old", "new"]) {
     writeFileSync(library, version);
-    expect(String(compileModule(sources, { texts: {}, command: [] }))).toBe(version);
+    expect(String(compileWithRuntime(sources, { texts: {}, command: [] }))).toBe(version);
   }
 });

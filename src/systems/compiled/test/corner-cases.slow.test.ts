@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
+import { foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
 import { model } from "../../../modelling/model/model.ts";
 import { initialStates } from "../../../modelling/model/plain.ts";
@@ -153,7 +153,7 @@ test("a node can crash during its restart, and each such crash counts against th
 
 test("a state's type lists the compiled code that changes it, also within a larger state", () => {
   const { root } = instanceOf(({ called }) => ({ actions: { rest: called() } }));
-  expect(foreignCodeIn(record({ part: root }))).toEqual([codeDigest(code)]);
+  expect(foreignCodeDigestsIn(record({ part: root }))).toEqual([codeDigest(code)]);
 });
 
 test("an access through a null pointer within the C library traps", () => {

@@ -1,18 +1,18 @@
 import { describe, expect, test } from "vitest";
 import {
   array,
-  type Fields,
   flag,
   node,
   oneOf,
   option,
+  type RecordFieldTypes,
   range,
   record,
   sequence,
 } from "../../../modelling/schema/schema.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
 import type { CStruct, CType } from "../debug/c-type.ts";
-import { Marshal } from "../structs/marshal.ts";
+import { StructMarshaller } from "../structs/marshal.ts";
 
 const number = (size: number, isSigned = false): CType => ({ kind: "integer", size, isSigned });
 const list = (item: CType, length: number): CType => ({
@@ -37,7 +37,9 @@ const memory = new DataView(new ArrayBuffer(64));
 test("the mask of a stored field covers its padding", () => {
   const entry = { ...struct({ by: number(1) }, "entry"), size: 2 };
   const stored = new RecordPlace({ entry: record({ by: flag() }) });
-  expect([...new Marshal().mask(stored, struct({ lost: number(1), entry }))]).toEqual([0, 0xff, 0xff]);
+  expect([...new StructMarshaller().mask(stored, struct({ lost: number(1), entry }))]).toEqual([
+    0, 0xff, 0xff,
+  ]);
 });
 
 test("a value that is written to a struct is read back unchanged", () => {
@@ -74,7 +76,7 @@ test("a value that is written to a struct is read back unchanged", () => {
     log: [{ by: 2, value: -5 }],
     last: { by: 1, value: 3 },
   };
-  const marshal = new Marshal();
+  const marshal = new StructMarshaller();
   marshal.write(type, c)(memory, 3, value);
   expect(marshal.read(type, c)(memory, 3)).toEqual(value);
   // What lies behind the contents of a buffer is neither 0 nor what was there before.
@@ -82,7 +84,7 @@ test("a value that is written to a struct is read back unchanged", () => {
 });
 
 describe("where the model and the code disagree about a struct, the error names the field:", () => {
-  test.each<[string, Fields, { readonly [name: string]: CType }]>([
+  test.each<[string, RecordFieldTypes, { readonly [name: string]: CType }]>([
     ["struct node has no field seen; it has count", { seen: flag() }, { count: number(1) }],
     ["struct node has a field count that the model does not have", {}, { count: number(1) }],
     [
@@ -126,6 +128,6 @@ describe("where the model and the code disagree about a struct, the error names 
       { last: struct({ at: number(1) }, "entry") },
     ],
   ])("%s", (message, fields, c) => {
-    expect(() => new Marshal().write(new RecordPlace(fields), struct(c))).toThrow(message);
+    expect(() => new StructMarshaller().write(new RecordPlace(fields), struct(c))).toThrow(message);
   });
 });

@@ -1,19 +1,19 @@
 import { expect, test } from "vitest";
 import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
-import { Allocator } from "../../../modelling/schema/drafts/layout.ts";
+import { BitAllocator } from "../../../modelling/schema/drafts/layout.ts";
 import { noAccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { array, range } from "../../../modelling/schema/schema.ts";
-import { NodePlace, packedBitsOf } from "../node-place.ts";
+import { PackedNodeRecordType, packedBitsOf } from "../node-place.ts";
 
 test("saving and restoring a node's bits also restores an array that an action already refers to", () => {
-  const place = new NodePlace({ acks: array(2, range(0, 3)) });
+  const place = new PackedNodeRecordType({ acks: array(2, range(0, 3)) });
   const unit = new CodeUnit(
     new Int32Array(2),
     undefined,
     { ...noAccessPatterns(), indexesArrays: true },
     true,
   );
-  const address = JSON.stringify(place.allocate(new Allocator(32)));
+  const address = JSON.stringify(place.allocate(new BitAllocator(32)));
   const node = unit.evaluate<{ acks: number[] }>(`${place.accessor(unit)}("node", ${address})`);
   const { acks } = node;
   const bits = packedBitsOf(node)!;

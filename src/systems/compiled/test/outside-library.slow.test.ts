@@ -2,7 +2,7 @@ import { chmodSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { expect, test } from "vitest";
 import { folder, muchado } from "../../../app/cli/test/fixtures/command.ts";
-import { compile } from "../compile.ts";
+import { compileAndAnalyzeSources } from "../compile.ts";
 
 const SOURCE = `struct node { unsigned char count; };
 void tick(struct node *self) { if (self->count < LIMIT) self->count++; }`;
@@ -35,7 +35,7 @@ test.skipIf(process.platform === "win32")(
     const setLimit = (LIMIT: number): void =>
       writeFileSync(
         join(cwd, "bin/linked.wasm"),
-        compile({ files: [join(cwd, "node.c")], defines: { LIMIT } }).module,
+        compileAndAnalyzeSources({ files: [join(cwd, "node.c")], defines: { LIMIT } }).module,
       );
     const environment = { PATH: join(cwd, "bin") + delimiter + process.env.PATH };
     const run = (line: string) => muchado(`${line} --quiet --workers 1`.split(" "), { cwd, environment });

@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
-import { brokerAddress } from "../../../base/toolchain/processes/broker.ts";
-import { compile } from "../compile.ts";
+import { processBrokerAddress } from "../../../base/toolchain/processes/broker.ts";
+import { compileAndAnalyzeSources } from "../compile.ts";
 
 const GIBIBYTE = 2 ** 30;
 
@@ -23,7 +23,7 @@ test("a changed external library is linked again, even after searches have reser
   vi.stubEnv("PATH", `${folder}:${process.env.PATH}`);
   const linkedWith = (text: string): string => {
     writeFileSync(library, text);
-    return String(compile({ files: [file], options: [library] }).module);
+    return String(compileAndAnalyzeSources({ files: [file], options: [library] }).module);
   };
   expect(linkedWith("old")).toBe("old");
   const reserved = reserveAll();
@@ -37,8 +37,10 @@ test("C is compiled after searches have reserved more memory than the machine ha
   vi.stubEnv("XDG_CACHE_HOME", folder);
   const file = join(folder, "next.c");
   writeFileSync(file, "int next(int n) { return n + 1; }\n");
-  brokerAddress();
+  processBrokerAddress();
   const reserved = reserveAll();
-  expect(WebAssembly.validate(compile({ files: [file] }).module as Uint8Array<ArrayBuffer>)).toBe(true);
+  expect(
+    WebAssembly.validate(compileAndAnalyzeSources({ files: [file] }).module as Uint8Array<ArrayBuffer>),
+  ).toBe(true);
   reserved.length = 0;
 });

@@ -3,18 +3,18 @@
 import { ByteReader } from "./byte-reader.ts";
 
 /** The contents of a section that is a vector, with `items` appended. */
-export function appendToVector(contents: Uint8Array, items: readonly (readonly number[])[]): number[] {
+export function appendToWasmVector(contents: Uint8Array, items: readonly (readonly number[])[]): number[] {
   const reader = new ByteReader(contents);
   const count = reader.unsigned();
-  return [...leb(count + items.length), ...contents.subarray(reader.at), ...items.flat()];
+  return [...encodeUnsignedLeb128(count + items.length), ...contents.subarray(reader.at), ...items.flat()];
 }
 
-export function encodeName(name: string): number[] {
+export function encodeWasmName(name: string): number[] {
   const bytes = new TextEncoder().encode(name);
-  return [...leb(bytes.length), ...bytes];
+  return [...encodeUnsignedLeb128(bytes.length), ...bytes];
 }
 
-export function leb(value: number): number[] {
+export function encodeUnsignedLeb128(value: number): number[] {
   const bytes = [];
   for (let rest = value; ; rest = Math.floor(rest / 128)) {
     if (rest < 128) return [...bytes, rest];
@@ -22,7 +22,7 @@ export function leb(value: number): number[] {
   }
 }
 
-export function signedLeb(value: number): number[] {
+export function encodeSignedLeb128(value: number): number[] {
   const bytes = [];
   for (let rest = value | 0; ; rest >>= 7) {
     if (rest >= -64 && rest < 64) return [...bytes, rest & 0x7f];
@@ -49,7 +49,7 @@ export class ByteWriter {
   }
 
   section(id: number, contents: ArrayLike<number>): void {
-    this.write([id, ...leb(contents.length)]);
+    this.write([id, ...encodeUnsignedLeb128(contents.length)]);
     this.write(contents);
   }
 }

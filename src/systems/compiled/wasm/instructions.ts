@@ -2,7 +2,7 @@
 
 import type { ByteReader } from "./byte-reader.ts";
 
-export const OP = {
+export const WASM_OPCODE = {
   unreachable: 0x00,
   loop: 0x03,
   if: 0x04,
@@ -25,7 +25,14 @@ export const OP = {
   i32Subtract: 0x6b,
 } as const;
 
-export const TYPE = { i32: 0x7f, i64: 0x7e, f64: 0x7c, funcref: 0x70, function: 0x60, none: 0x40 } as const;
+export const WASM_TYPE_CODE = {
+  i32: 0x7f,
+  i64: 0x7e,
+  f64: 0x7c,
+  funcref: 0x70,
+  function: 0x60,
+  none: 0x40,
+} as const;
 
 /** Skips the operands of an instruction: https://webassembly.github.io/spec/core/binary/instructions.html */
 export function skipOperands(reader: ByteReader, code: number): void {

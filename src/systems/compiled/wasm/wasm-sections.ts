@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { ByteReader } from "./byte-reader.ts";
 
-export interface Section {
+export interface WasmSection {
   readonly id: number;
   /** The name of a custom section; empty for others. */
   readonly name: string;
@@ -12,7 +12,7 @@ export interface Section {
   readonly end: number;
 }
 
-export const SECTION = {
+export const WASM_SECTION_ID = {
   custom: 0,
   type: 1,
   import: 2,
@@ -27,14 +27,14 @@ export const SECTION = {
 
 const HEADER = 8;
 
-export function sectionsOf(module: Uint8Array): Section[] {
+export function wasmSectionsOf(module: Uint8Array): WasmSection[] {
   const reader = new ByteReader(module, HEADER);
-  const sections: Section[] = [];
+  const sections: WasmSection[] = [];
   while (!reader.isAtEnd) {
     const id = reader.u8();
     const size = reader.unsigned();
     const end = reader.at + size;
-    const name = id === SECTION.custom ? reader.name() : "";
+    const name = id === WASM_SECTION_ID.custom ? reader.name() : "";
     sections.push({ id, name, start: reader.at, end });
     reader.at = end;
   }
@@ -42,9 +42,9 @@ export function sectionsOf(module: Uint8Array): Section[] {
 }
 
 /** SHA-256, in hexadecimal, of a module without its custom sections, which name the folder of its build. */
-export function digestOfBehaviour(module: Uint8Array): string {
+export function strippedModuleDigest(module: Uint8Array): string {
   const hash = createHash("sha256");
-  for (const { id, start, end } of sectionsOf(module))
-    if (id !== SECTION.custom) hash.update(module.subarray(start, end));
+  for (const { id, start, end } of wasmSectionsOf(module))
+    if (id !== WASM_SECTION_ID.custom) hash.update(module.subarray(start, end));
   return hash.digest("hex");
 }

@@ -30,7 +30,7 @@ const SIZES = /^(?:__)?(?:s?size_t|signed_size_t|ptrdiff_t|u?intptr_t)$/;
 const stripQualifiers = (name: string): string =>
   name.replace(/\b(?:const|volatile|restrict)\b ?/g, "").trim();
 
-export class IntegerTypes {
+export class IntegerTypeResolver {
   readonly #typedefs = new Map<string, string>();
   /** The structs and unions that hold a pointer or a `long`. */
   readonly #varyingRecords = new Set<string>();
@@ -85,5 +85,6 @@ export class IntegerTypes {
   }
 }
 
-export const isWide = (type: IntegerType | undefined): type is IntegerType & { family: "long" | "size" } =>
-  type?.family === "long" || type?.family === "size";
+export const hasPlatformDependentWidth = (
+  type: IntegerType | undefined,
+): type is IntegerType & { family: "long" | "size" } => type?.family === "long" || type?.family === "size";

@@ -45,7 +45,7 @@ export const clangChildrenOf = (syntax: ClangNode): readonly ClangNode[] =>
   syntax.inner ?? syntax.array_filler ?? [];
 
 /** The declarations of a file and of its headers, with their places. */
-export function declarationsOf(json: string): readonly ClangNode[] {
+export function parseClangDeclarations(json: string): readonly ClangNode[] {
   let file = "";
   let line = 0;
   // The compiler gets the user's files by relative paths.
@@ -78,8 +78,8 @@ export function unwrapExpression(syntax: ClangNode): ClangNode {
 }
 
 /** A text that two expressions share if they are written alike. */
-export function spellingOf(syntax: ClangNode): string {
+export function expressionSpellingKey(syntax: ClangNode): string {
   const one = unwrapExpression(syntax);
   const own = one.opcode ?? one.name ?? one.referencedDecl?.name ?? one.value ?? one.kind;
-  return `(${own}${clangChildrenOf(one).map(spellingOf).join("")})`;
+  return `(${own}${clangChildrenOf(one).map(expressionSpellingKey).join("")})`;
 }

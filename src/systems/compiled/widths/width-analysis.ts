@@ -4,7 +4,7 @@
  * wider type or a store. The analysis ignores conditions and aliases, so it gives hints and proves nothing.
  */
 
-import { type IntegerType, IntegerTypes, isWide } from "./integer-types.ts";
+import { hasPlatformDependentWidth, type IntegerType, IntegerTypeResolver } from "./integer-types.ts";
 import {
   applyToIntervals,
   extrapolateInterval,
@@ -13,9 +13,9 @@ import {
   isDisjoint,
   isSubinterval,
 } from "./intervals.ts";
-import { type ClangNode, clangChildrenOf, spellingOf, unwrapExpression } from "./syntax-tree.ts";
+import { type ClangNode, clangChildrenOf, expressionSpellingKey, unwrapExpression } from "./syntax-tree.ts";
 
-export interface WidthFinding {
+export interface PortabilityFinding {
   /** The width of a type, or the sign of `char`. */
   readonly kind: "width" | "sign";
   readonly place: string;
@@ -59,9 +59,12 @@ const join = (a: Value | undefined, b: Value): Value =>
  * @param files the declarations of each file
  * @param largestInput bounds the fields and arguments that the model provides
  */
-export function findingsIn(files: readonly (readonly ClangNode[])[], largestInput: number): WidthFinding[] {
+export function findPortabilityIssues(
+  files: readonly (readonly ClangNode[])[],
+  largestInput: number,
+): PortabilityFinding[] {
   const analysis = new WidthAnalysis(largestInput);
-  const typed = files.map((declarations) => ({ declarations, types: new IntegerTypes(declarations) }));
+  const typed = files.map((declarations) => ({ declarations, types: new IntegerTypeResolver(declarations) }));
   for (let pass = 0; pass < PASSES; pass++)
     for (const { declarations, types } of typed) analysis.read(declarations, types);
   return [...analysis.findings.values()];
@@ -69,20 +72,20 @@ export function findingsIn(files: readonly (readonly ClangNode[])[], largestInpu
 
 class WidthAnalysis {
   /** At most one finding of each kind for each line. */
-  readonly findings = new Map<string, WidthFinding>();
+  readonly findings = new Map<string, PortabilityFinding>();
   readonly #largestInput: number;
   /** The arguments and results of functions, by name. */
   readonly #passed = new Map<string, Value>();
   /** Variables and fields, by their declarations. */
   #values = new Map<string | undefined, Value>();
-  #types!: IntegerTypes;
+  #types!: IntegerTypeResolver;
   #function = "";
 
   constructor(largestInput: number) {
     this.#largestInput = largestInput;
   }
 
-  read(declarations: readonly ClangNode[], types: IntegerTypes): void {
+  read(declarations: readonly ClangNode[], types: IntegerTypeResolver): void {
     this.#types = types;
     const globals = new Map<string | undefined, Value>();
     for (const declaration of declarations.filter(({ place }) => place !== undefined)) {
@@ -98,7 +101,7 @@ class WidthAnalysis {
     }
   }
 
-  #note({ place }: ClangNode, what: string, kind: WidthFinding["kind"] = "width"): void {
+  #note({ place }: ClangNode, what: string, kind: PortabilityFinding["kind"] = "width"): void {
     if (place && !this.findings.has(kind + place)) this.findings.set(kind + place, { kind, place, what });
   }
 
@@ -196,7 +199,8 @@ class WidthAnalysis {
   #literal(syntax: ClangNode): Value {
     const value = Number(syntax.value);
     const type = this.#types.of(syntax.type);
-    if (!syntax.isFromLibrary || !isWide(type) || value !== type.room.high) return intervalSpanning(value);
+    if (!syntax.isFromLibrary || !hasPlatformDependentWidth(type) || value !== type.room.high)
+      return intervalSpanning(value);
     // `SIZE_MAX` marks "none" on any machine.
     if (type.room.low === 0) return intervalSpanning(-1);
     this.#note(syntax, "the code uses a limit such as LONG_MAX");
@@ -241,7 +245,10 @@ class WidthAnalysis {
   /** Records a finding, if need be, for a use that sees all bits of a value. */
   #observe({ syntax, type, value }: Operand): void {
     if (value.size) this.#note(syntax, `the code depends on ${value.size}`);
-    if (isWide(type) && !isSubinterval(value, intervalSpanning(-(2 ** 31), type.room.high)))
+    if (
+      hasPlatformDependentWidth(type) &&
+      !isSubinterval(value, intervalSpanning(-(2 ** 31), type.room.high))
+    )
       this.#note(syntax, `a value of type ${type.name} may need more than 32 bits`);
   }
 
@@ -249,7 +256,7 @@ class WidthAnalysis {
   #observeTop(operand: Operand): void {
     const { syntax, type, value } = operand;
     this.#observe(operand);
-    if (isWide(type) && value.low < type.room.low)
+    if (hasPlatformDependentWidth(type) && value.low < type.room.low)
       this.#note(syntax, `a value of type ${type.name} may wrap around`);
   }
 
@@ -259,7 +266,7 @@ class WidthAnalysis {
     if (to.castKind === "IntegralToBoolean") this.#observe(from);
     else if (to.castKind === "IntegralToFloating" || (type && type.room.high > 2 ** 32))
       this.#observeTop(from);
-    if (type === undefined || isWide(type)) return value;
+    if (type === undefined || hasPlatformDependentWidth(type)) return value;
     if (to.castKind === "FloatingToIntegral") return this.#input(to);
     if (type.family === "char" && !isSubinterval(value, ASCII)) {
       if (isDisjoint(value, ASCII)) this.#note(to, "a char gets a value outside 0..127", "sign");
@@ -323,7 +330,7 @@ class WidthAnalysis {
     if (operator === "/" && left.value.size && right.value.size) return ANY_SIZE;
     this.#inspect(syntax, operator, left, right);
     const interval = applyToIntervals(operator, left.value, right.value);
-    if (isWide(type) && type.room.low < 0 && !isSubinterval(interval, type.room))
+    if (hasPlatformDependentWidth(type) && type.room.low < 0 && !isSubinterval(interval, type.room))
       this.#note(syntax, `a value of type ${type.name} may need more than 32 bits`);
     const value = {
       ...interval,
@@ -348,9 +355,16 @@ class WidthAnalysis {
     if (isDivision || operator === "&&" || operator === "||")
       for (const one of [left, right]) this.#observe(one);
     // `(i + n - 1) % n` adds the divisor so that it does not wrap.
-    if (isDivision && !(operator === "%" && spellingOf(left.syntax).includes(spellingOf(right.syntax))))
+    if (
+      isDivision &&
+      !(operator === "%" && expressionSpellingKey(left.syntax).includes(expressionSpellingKey(right.syntax)))
+    )
       this.#observeTop(left);
-    if ((operator === "<<" || operator === ">>") && isWide(left.type) && right.value.high >= 32)
+    if (
+      (operator === "<<" || operator === ">>") &&
+      hasPlatformDependentWidth(left.type) &&
+      right.value.high >= 32
+    )
       this.#note(syntax, `a value of type ${left.type.name} may be shifted by 32 bits or more`);
     if (
       (isDivision || (isComparison && /[<>]/.test(operator))) &&
@@ -365,7 +379,8 @@ class WidthAnalysis {
       this.#types.of(unwrapExpression(syntax).type),
     );
     // A 64-bit `long` holds every `unsigned`, so that comparison is signed there and unsigned here.
-    const isMixed = isWide(written) && written.room.low < 0 && otherWritten?.family === "fixed";
+    const isMixed =
+      hasPlatformDependentWidth(written) && written.room.low < 0 && otherWritten?.family === "fixed";
     if (other.value.low >= 2 ** 31 || isMixed) this.#observeTop(one);
     else this.#observe(one);
     if (

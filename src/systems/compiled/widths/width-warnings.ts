@@ -1,19 +1,19 @@
 /** Warns where the checked code, which runs as 32-bit WebAssembly, may differ from the same code on a server. */
 
 import { type CStruct, leafFieldsOf } from "../debug/c-type.ts";
-import { declarationsOf } from "./syntax-tree.ts";
-import { findingsIn, type WidthFinding } from "./width-analysis.ts";
+import { parseClangDeclarations } from "./syntax-tree.ts";
+import { findPortabilityIssues, type PortabilityFinding } from "./width-analysis.ts";
 
 /** Most models pass only numbers up to this to their code, and then fewer expressions can overflow. */
 const SMALL_INPUT = 2 ** 16 - 1;
 
 /** Where C sources depend on the machine. */
-export interface WidthFindings {
-  readonly forSmallInputs: readonly WidthFinding[];
-  readonly forAnyInputs: readonly WidthFinding[];
+export interface PortabilityFindings {
+  readonly forSmallInputs: readonly PortabilityFinding[];
+  readonly forAnyInputs: readonly PortabilityFinding[];
 }
 
-export interface SourceCode {
+export interface CSourcesWithSyntaxTrees {
   /** The syntax tree of each file, in JSON. */
   readonly trees: readonly { toString(): string }[];
   readonly texts: { readonly [file: string]: string };
@@ -33,30 +33,30 @@ const MACHINE_MACROS =
 const MACHINE_CONDITIONS = /(?<=^\s*#\s*(?:el)?if\b.*)\b(?:U?LONG|SIZE|U?INTPTR|PTRDIFF)_MAX\b/;
 const COMMENTS_AND_STRINGS = /\/\*[\s\S]*?\*\/|\/\/.*|"(?:\\.|[^"\\\n])*"/g;
 
-export function widthFindings(code: SourceCode): WidthFindings {
+export function analyzePortability(code: CSourcesWithSyntaxTrees): PortabilityFindings {
   try {
     return analyse(code);
   } catch {
     // A tree can be missing, too large for a string, or too deep. The code can be checked all the same.
-    const all: WidthFinding[] = [
+    const all: PortabilityFinding[] = [
       { kind: "width", place: "the code", what: "its types could not be analysed" },
     ];
     return { forSmallInputs: all, forAnyInputs: all };
   }
 }
 
-function analyse({ trees, texts, options }: SourceCode): WidthFindings {
-  const files = trees.map((tree) => declarationsOf(String(tree)));
+function analyse({ trees, texts, options }: CSourcesWithSyntaxTrees): PortabilityFindings {
+  const files = trees.map((tree) => parseClangDeclarations(String(tree)));
   const isSignChosen = options.some((option) => /^-f(?:no-)?(?:un)?signed-char$/.test(option));
-  const findingsFor = (largestInput: number): WidthFinding[] =>
-    [...machineMacrosIn(texts), ...findingsIn(files, largestInput)].filter(
+  const findingsFor = (largestInput: number): PortabilityFinding[] =>
+    [...machineMacrosIn(texts), ...findPortabilityIssues(files, largestInput)].filter(
       ({ kind }) => kind !== "sign" || !isSignChosen,
     );
   return { forSmallInputs: findingsFor(SMALL_INPUT), forAnyInputs: findingsFor(2 ** 32 - 1) };
 }
 
 /** One warning for each kind of finding.  @param largestInput the largest number that the model gives the code */
-export function sourceWarnings(findings: WidthFindings, largestInput: number): string[] {
+export function sourcePortabilityWarnings(findings: PortabilityFindings, largestInput: number): string[] {
   const all = largestInput > SMALL_INPUT ? findings.forAnyInputs : findings.forSmallInputs;
   return Object.entries(ADVICE).flatMap(([kind, advice]) =>
     warningOf(
@@ -67,7 +67,7 @@ export function sourceWarnings(findings: WidthFindings, largestInput: number): s
 }
 
 /** Warnings for a module without sources, from the types of its structs' fields alone. */
-export function fieldWarnings(structs: readonly CStruct[]): string[] {
+export function fieldPortabilityWarnings(structs: readonly CStruct[]): string[] {
   const fields = structs.flatMap((struct) =>
     leafFieldsOf(struct, struct.name).flatMap(({ name, type }) =>
       type.kind === "integer" && type.size === 4 && /^[iu]size$|\blong\b/.test(type.name ?? "")
@@ -87,12 +87,12 @@ function warningOf(facts: readonly string[], advice: string): string[] {
   return [`${facts.slice(0, MAX_PLACES).join("; ")}${more}; ${advice}`];
 }
 
-function machineMacrosIn(texts: SourceCode["texts"]): WidthFinding[] {
+function machineMacrosIn(texts: CSourcesWithSyntaxTrees["texts"]): PortabilityFinding[] {
   return Object.entries(texts).flatMap(([file, text]) =>
     text
       .replace(COMMENTS_AND_STRINGS, (found) => found.replace(/[^\n]/g, ""))
       .split("\n")
-      .flatMap((line, i): WidthFinding[] => {
+      .flatMap((line, i): PortabilityFinding[] => {
         const [macro] = MACHINE_MACROS.exec(line) ?? MACHINE_CONDITIONS.exec(line) ?? [];
         return macro
           ? [{ kind: "width", place: `${file}:${i + 1}`, what: `the code depends on ${macro}` }]

@@ -4,21 +4,21 @@
  * covers the ADO, and `machine.ts` runs such a program on concrete values.
  */
 
-import { compilePredicate, type TheoremSources } from "../compile/compile-theorem.ts";
+import { compilePredicate, type TheoremCompilationInput } from "../compile/compile-theorem.ts";
 import type { AdoInstruction, ControlFlowGraph, Term } from "../compile/control-flow-graph.ts";
-import { isOperation, termsWithin } from "../compile/control-flow-graph.ts";
-import type { Application, CompiledAdo } from "../compile/flow.ts";
-import { compileAdo, compileObjectAlone, compileProcedures } from "../compile/flow.ts";
-import { EFFECT } from "../compile/lowering.ts";
-import type { CallForm, InvariantDeclaration, Span } from "../syntax/ast.ts";
+import { isAdoInstruction, termAndSubterms } from "../compile/control-flow-graph.ts";
+import type { CompiledAdo, CompiledApplication } from "../compile/flow.ts";
+import { compileAdo, compileAdoAsApplication, compileProcedures } from "../compile/flow.ts";
+import { EFFECT_VARIABLE_NAME } from "../compile/lowering.ts";
+import type { CallRetrySuffix, InvariantDeclaration, Span } from "../syntax/ast.ts";
 import { errorAt, formatWarning } from "../syntax/errors.ts";
 import type { Type } from "../types/types.ts";
 
 export interface AbstractProgram {
-  readonly sources: TheoremSources;
-  readonly application: Application;
+  readonly sources: TheoremCompilationInput;
+  readonly application: CompiledApplication;
   readonly specification: CompiledAdo | undefined;
-  readonly groups: readonly ObjectGroup[];
+  readonly groups: readonly ObjectOrFamily[];
   readonly procedures: readonly CallableProcedure[];
   readonly places: readonly WaitPoint[];
   /** Whether every call has a calling form, so that a method runs in one step. */
@@ -26,9 +26,9 @@ export interface AbstractProgram {
   /** Whether any number of requests may arrive late. It is false if the program makes no request. */
   readonly hasLateRequests: boolean;
   /** The predicate of `always`, or the negated one of `never`. */
-  readonly claim: Conjunct | undefined;
+  readonly claim: InvariantConjunct | undefined;
   /** The invariants that the user has written, except those about another specification. */
-  readonly invariants: readonly Conjunct[];
+  readonly invariants: readonly InvariantConjunct[];
   /** About the invariants of procedures that reach no call on an object. */
   readonly warnings: readonly string[];
   /** The slots of a client's hidden variables, or -1: the mark that `effect;` sets, and the count of its requests. */
@@ -37,7 +37,7 @@ export interface AbstractProgram {
 }
 
 /** A single object or a family. Objects are numbered in the order of the DApp's head. */
-export interface ObjectGroup {
+export interface ObjectOrFamily {
   readonly name: string;
   readonly type: CompiledAdo;
   readonly first: number;
@@ -64,12 +64,12 @@ export interface WaitPoint {
   /** The index of the operation in the code. */
   readonly at: number;
   readonly operation: AdoInstruction;
-  readonly form: CallForm;
+  readonly form: CallRetrySuffix;
   readonly ado: string;
 }
 
 /** Whether a place belongs to a call that stands for a request. A `!` and the bare operations are the leader's own, and are never late. */
-export const mayBeLate = ({ form }: Pick<WaitPoint, "form">): boolean => form !== "" && form !== "!";
+export const maySendLateRequest = ({ form }: Pick<WaitPoint, "form">): boolean => form !== "" && form !== "!";
 
 /** Who is at a place: a client that waits there, or a pending invocation, which keeps the frame that its client had there. */
 export type WaiterKind = "client" | "sent";
@@ -78,7 +78,7 @@ export type WaiterKind = "client" | "sent";
  * A predicate that is to hold in every state. With a `holder`, it is to hold for every client that waits at `place`, or for every
  * pending invocation that was made there. With a holder and no place, it is about the clients that are in no call.
  */
-export interface Conjunct {
+export interface InvariantConjunct {
   readonly name: string;
   readonly term: Term;
   readonly holder?: WaiterKind | undefined;
@@ -86,13 +86,16 @@ export interface Conjunct {
 }
 
 /** The theorem must claim `implements`, `always` or `never`. */
-export function abstractProgram(sources: TheoremSources, { hasLateRequests = false } = {}): AbstractProgram {
+export function abstractProgram(
+  sources: TheoremCompilationInput,
+  { hasLateRequests = false } = {},
+): AbstractProgram {
   const { typed, theorem, constants } = sources;
   const { claim } = theorem;
   const dapp = typed.dapps.get(claim.subject.text);
   const application = dapp
     ? compileProcedures(typed, claim.subject.text, constants, { isForProof: true })
-    : compileObjectAlone(typed, typed.subjects.get(theorem)!, constants);
+    : compileAdoAsApplication(typed, typed.subjects.get(theorem)!, constants);
   const specified = typed.specifications.get(theorem);
   const specification = specified && compileAdo(typed, specified, constants);
   const procedures = callablesOf(sources, application, specification);
@@ -114,7 +117,7 @@ export function abstractProgram(sources: TheoremSources, { hasLateRequests = fal
     procedures,
     places,
     isAtomic,
-    hasLateRequests: hasLateRequests && places.some(mayBeLate),
+    hasLateRequests: hasLateRequests && places.some(maySendLateRequest),
     claim: claimOf(sources),
     invariants: [...global, ...places.flatMap(invariantsAt)].filter(({ term }) => suits(term, specification)),
     warnings: withoutReach(procedures, places).map(({ span }) =>
@@ -122,14 +125,14 @@ export function abstractProgram(sources: TheoremSources, { hasLateRequests = fal
         errorAt(application.source, span, NO_REACH, "write `assert` for what is true at one line"),
       ),
     ),
-    effectSlot: slotOf(EFFECT),
+    effectSlot: slotOf(EFFECT_VARIABLE_NAME),
     requestSlot: slotOf("#requests"),
   };
 }
 
 function callablesOf(
-  { typed, theorem }: TheoremSources,
-  application: Application,
+  { typed, theorem }: TheoremCompilationInput,
+  application: CompiledApplication,
   specification: CompiledAdo | undefined,
 ): CallableProcedure[] {
   const calls = theorem.given.flatMap((item) => (item.kind === "setting" ? [] : item.steps.flat()));
@@ -159,7 +162,7 @@ function keepingLocals(code: ControlFlowGraph): ControlFlowGraph {
       (slot < owned + parameters || assignsToSlot(code, slot)),
   );
   const instructions = code.instructions.map((one) =>
-    isOperation(one) ? { ...one, live: [...new Set([...named, ...one.live])] } : one,
+    isAdoInstruction(one) ? { ...one, live: [...new Set([...named, ...one.live])] } : one,
   );
   return { ...code, instructions };
 }
@@ -168,17 +171,20 @@ function keepingLocals(code: ControlFlowGraph): ControlFlowGraph {
 export const assignsToSlot = ({ instructions }: ControlFlowGraph, slot: number): boolean =>
   instructions.some((one) => one.kind === "set" && one.slot === slot);
 
-function operationsOf(procedure: CallableProcedure, { name }: Application): Omit<WaitPoint, "id">[] {
+function operationsOf(procedure: CallableProcedure, { name }: CompiledApplication): Omit<WaitPoint, "id">[] {
   const { instructions, notes } = procedure.code;
   return instructions.flatMap((operation, at) => {
-    if (!isOperation(operation)) return [];
+    if (!isAdoInstruction(operation)) return [];
     // The clients of an object alone call its methods with `?`.
     const { form = "?", ado = name } = notes?.calls.find((call) => covers(call, at)) ?? {};
     return { procedure, at, operation, form, ado };
   });
 }
 
-function groupsOf({ typed, constants }: TheoremSources, { name, objects }: Application): ObjectGroup[] {
+function groupsOf(
+  { typed, constants }: TheoremCompilationInput,
+  { name, objects }: CompiledApplication,
+): ObjectOrFamily[] {
   const declared = typed.dapps.get(name)?.objects;
   if (declared === undefined) return [{ ...objects[0]!, first: 0, size: 1, count: undefined }];
   let next = 0;
@@ -189,7 +195,7 @@ function groupsOf({ typed, constants }: TheoremSources, { name, objects }: Appli
   });
 }
 
-function claimOf(sources: TheoremSources): Conjunct | undefined {
+function claimOf(sources: TheoremCompilationInput): InvariantConjunct | undefined {
   const { claim, name } = sources.theorem;
   if (!("predicate" in claim)) return undefined;
   const { term } = compilePredicate(sources, claim.predicate);
@@ -207,7 +213,7 @@ const covers = ({ from, to }: { readonly from: number; readonly to: number }, at
 const notesAt = ({ procedure, at }: WaitPoint) =>
   (procedure.code.notes?.invariants ?? []).filter((one) => covers(one, at));
 
-const invariantsAt = (place: WaitPoint): Conjunct[] =>
+const invariantsAt = (place: WaitPoint): InvariantConjunct[] =>
   notesAt(place).map(({ written, term }) => ({ name: nameOf(written), term, holder: "client", place }));
 
 const NO_REACH = "this invariant says nothing, since no call on an object follows it in its block";
@@ -223,7 +229,7 @@ function withoutReach(
 
 /** Whether an invariant speaks of no other specification than the theorem's. */
 function suits(term: Term, specification: CompiledAdo | undefined): boolean {
-  return termsWithin(term).every((part) => {
+  return termAndSubterms(term).every((part) => {
     if (part.kind !== "ghost") return true;
     if (part.name === "specification") return part.label === specification?.name;
     return (part.name !== "done" && part.name !== "answer") || specification !== undefined;

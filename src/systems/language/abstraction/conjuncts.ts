@@ -1,22 +1,29 @@
 /** Evaluates claims and invariants in the concrete states of an abstract program. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import type { GhostDomain, Term } from "../compile/control-flow-graph.ts";
-import { EvaluationError, evaluateTerm, type PredicateView } from "../compile/evaluate.ts";
-import { entryOf, hashOf, isKind, type MapValue, unsetValue, type Value } from "../compile/values.ts";
-import type { Conjunct, WaiterKind, WaitPoint } from "./abstract-program.ts";
+import type { GhostQuantifierDomain, Term } from "../compile/control-flow-graph.ts";
+import { EvaluationError, evaluateTerm, type PredicateStateView } from "../compile/evaluate.ts";
+import {
+  hashOf,
+  isValueOfKind,
+  lookUpMapEntry,
+  type MapValue,
+  unsetValue,
+  type Value,
+} from "../compile/values.ts";
+import type { InvariantConjunct, WaiterKind, WaitPoint } from "./abstract-program.ts";
 import type { AbstractState, WaitingCall } from "./state.ts";
 import * as tables from "./tables.ts";
 
 /** A state as conjuncts see it: as a whole, or through the eyes of one client or pending invocation. */
-export class Viewpoint {
+export class ConjunctEvaluationContext {
   readonly holder: WaiterKind | undefined;
   readonly place: WaitPoint | undefined;
   /** The client; 0 for the whole state. */
   readonly me: number;
   readonly #state: AbstractState;
   readonly #call: WaitingCall<number, Value> | undefined;
-  #world: PredicateView | undefined;
+  #world: PredicateStateView | undefined;
 
   private constructor(state: AbstractState, holder?: WaiterKind, index = 0) {
     this.holder = holder;
@@ -27,13 +34,13 @@ export class Viewpoint {
   }
 
   /** The whole state comes first. A client that has lost the answer of a `!` never goes on, and has none. */
-  static allOf(state: AbstractState): Viewpoint[] {
-    const canGoOn = ({ place, me }: Viewpoint): boolean =>
-      place?.form !== "!" || state.get(tables.unheardTable(place), me) === false;
+  static allOf(state: AbstractState): ConjunctEvaluationContext[] {
+    const canGoOn = ({ place, me }: ConjunctEvaluationContext): boolean =>
+      place?.form !== "!" || state.get(tables.lostAnswerTableName(place), me) === false;
     return [
-      new Viewpoint(state),
-      ...state.clients.map((me) => new Viewpoint(state, "client", me)).filter(canGoOn),
-      ...state.pending.map((one) => new Viewpoint(state, "sent", one)),
+      new ConjunctEvaluationContext(state),
+      ...state.clients.map((me) => new ConjunctEvaluationContext(state, "client", me)).filter(canGoOn),
+      ...state.pending.map((one) => new ConjunctEvaluationContext(state, "sent", one)),
     ];
   }
 
@@ -46,13 +53,13 @@ export class Viewpoint {
   value(term: Term): Value | undefined {
     const state = this.#state;
     this.#world ??= {
-      ...predicateViewOf(state),
+      ...predicateStateViewOf(state),
       ghosts: {
         value: (ghost, operands) => this.#ghost(ghost, operands),
         members: (domain) => membersOf(state, domain),
       },
     };
-    const frame = this.#call?.frame ?? state.getAll(tables.variableTables(state.program), this.me);
+    const frame = this.#call?.frame ?? state.getAll(tables.clientVariableTableNames(state.program), this.me);
     try {
       return evaluateTerm(term, frame, { me: this.me, world: this.#world });
     } catch (error) {
@@ -65,25 +72,26 @@ export class Viewpoint {
     const state = this.#state;
     const call = this.#call!;
     const present = (value: Value | undefined): Value => {
-      if (value === undefined || isKind(value, "unset")) throw new EvaluationError(span, "this has no value");
+      if (value === undefined || isValueOfKind(value, "unset"))
+        throw new EvaluationError(span, "this has no value");
       return value;
     };
-    const issuer = () => entryOf(state.get(tables.ISSUED, 0) as MapValue, first!);
+    const issuer = () => lookUpMapEntry(state.get(tables.FRESH_ARGUMENTS_TABLE, 0) as MapValue, first!);
     switch (name) {
       case "done":
-        return !isKind(call.answer, "unset");
+        return !isValueOfKind(call.answer, "unset");
       case "answer":
         return present(call.answer);
       case "unheard":
-        return state.get(tables.unheardTable(call.place), call.me);
+        return state.get(tables.lostAnswerTableName(call.place), call.me);
       case "request":
         return [call.me, call.frame[state.program.requestSlot] ?? 0];
       case "calls":
-        return this.#call?.calls ?? state.get(tables.callsTable("client"), this.me);
+        return this.#call?.calls ?? state.get(tables.callCountTableName("client"), this.me);
       case "specification":
-        return state.getAll(tables.specificationTables(state.program), 0);
+        return state.getAll(tables.specificationTableNames(state.program), 0);
       case "has":
-        return isKind(first!, "map") && entryOf(first, second!) !== undefined;
+        return isValueOfKind(first!, "map") && lookUpMapEntry(first, second!) !== undefined;
       case "issued":
         return issuer() !== undefined;
       case "issuer":
@@ -95,23 +103,26 @@ export class Viewpoint {
 }
 
 /** What a claim can see of a state. */
-export function predicateViewOf(state: AbstractState): PredicateView {
+export function predicateStateViewOf(state: AbstractState): PredicateStateView {
   const { program } = state;
   return {
-    objects: program.application.objects.map((_, i) => state.getAll(tables.fieldTables(state.groupOf(i)), i)),
+    objects: program.application.objects.map((_, i) =>
+      state.getAll(tables.objectFieldTableNames(state.groupOf(i)), i),
+    ),
     clients: state.clients.map((me) => {
-      const isCrashed = state.get(tables.CRASHED, me) === true;
-      const isIdle = !isCrashed && state.get(tables.placeTable("client"), me) === tables.IDLE;
-      return { variables: state.getAll(tables.variableTables(program), me), isCrashed, isIdle };
+      const isCrashed = state.get(tables.CLIENT_CRASHED_TABLE, me) === true;
+      const isIdle =
+        !isCrashed && state.get(tables.waitPointTableName("client"), me) === tables.IDLE_CLIENT_VALUE;
+      return { variables: state.getAll(tables.clientVariableTableNames(program), me), isCrashed, isIdle };
     }),
   };
 }
 
 /** The first of some conjuncts that is false in a state, with the client for which it is. */
 export function firstFalseConjunct(
-  conjuncts: readonly Conjunct[],
-  viewpoints: readonly Viewpoint[],
-): { readonly conjunct: Conjunct; readonly me: number | undefined } | undefined {
+  conjuncts: readonly InvariantConjunct[],
+  viewpoints: readonly ConjunctEvaluationContext[],
+): { readonly conjunct: InvariantConjunct; readonly me: number | undefined } | undefined {
   for (const conjunct of conjuncts) {
     const from = viewpoints.find(
       (one) => one.holder === conjunct.holder && one.place === conjunct.place && !one.holds(conjunct.term),
@@ -129,18 +140,18 @@ function partOf(state: AbstractState, invocation: number, name: string): Value {
   if (position >= 0 && position < request.arguments.length) return request.arguments[position]!;
   if (name === "object") return request.object;
   if (name === "request") return request.request ?? unsetValue;
-  if (name === "pushable") return state.get(tables.IS_PUSHABLE, invocation);
-  return name === "by" ? state.get(tables.SENDER, invocation) : unsetValue;
+  if (name === "pushable") return state.get(tables.INVOCATION_PUSHABLE_TABLE, invocation);
+  return name === "by" ? state.get(tables.INVOCATION_SENDER_TABLE, invocation) : unsetValue;
 }
 
-function membersOf(state: AbstractState, { kind, method }: GhostDomain): Value[] {
+function membersOf(state: AbstractState, { kind, method }: GhostQuantifierDomain): Value[] {
   if (kind === "pending")
     return state.pending.filter((one) => method === undefined || state.requestOf(one).method === method);
-  if (kind !== "request") return [...scalarsIn(state)[kind]];
+  if (kind !== "request") return [...representativeScalars(state)[kind]];
   // The specification counts a client's calls, and the objects count its requests.
   const counters = [
-    tables.callsTable("client"),
-    tables.variableTables(state.program)[state.program.requestSlot],
+    tables.callCountTableName("client"),
+    tables.clientVariableTableNames(state.program)[state.program.requestSlot],
   ];
   return state.clients.flatMap((me) => {
     const most = Math.max(...state.getAll(counters, me).filter((count) => typeof count === "number"));
@@ -151,7 +162,7 @@ function membersOf(state: AbstractState, { kind, method }: GhostDomain): Value[]
 const scalars = new WeakMap<AbstractState, { readonly int: Set<number>; readonly string: Set<string> }>();
 
 /** The numbers and strings that a state has, and a few that it lacks. They stand in for all. */
-export function scalarsIn(state: AbstractState): {
+export function representativeScalars(state: AbstractState): {
   readonly int: ReadonlySet<number>;
   readonly string: ReadonlySet<string>;
 } {

@@ -1,21 +1,21 @@
 /** Words for the states and steps of an abstract program, in the program's own terms. */
 
-import { printState } from "../compile/print-state.ts";
+import { printFieldValues } from "../compile/print-state.ts";
 import {
   isAborted,
   isFail,
-  isKind,
+  isValueOfKind,
   type MapValue,
   printValue,
   unsetValue,
   type Value,
 } from "../compile/values.ts";
-import { answerText } from "../steps/call-observer.ts";
+import { callResultText } from "../steps/call-observer.ts";
 import { callText } from "../steps/client.ts";
 import type { AbstractProgram, WaitPoint } from "./abstract-program.ts";
-import type { ConcreteMove, MoveOutcome } from "./machine.ts";
+import type { ConcreteStep, ConcreteStepOutcome } from "./machine.ts";
 import type { AbstractState } from "./state.ts";
-import { type AbstractStep, leavesCopies } from "./steps.ts";
+import { type AbstractStep, leavesLateRequestCopies } from "./steps.ts";
 import * as tables from "./tables.ts";
 
 /** `lk.release()! in line 35` */
@@ -43,7 +43,7 @@ const ENDINGS: { readonly [K in Exclude<AbstractStep["kind"], "begin" | "crash" 
 };
 
 /** A step without its choices, as in `lk.release()! in line 35 answers`. */
-export function stepText(program: AbstractProgram, step: AbstractStep): string {
+export function abstractStepText(program: AbstractProgram, step: AbstractStep): string {
   if (step.kind === "crash") return "a client crashes";
   if (step.kind === "begin") return `${step.procedure.code.name} is called`;
   if (step.kind === "commit") {
@@ -55,20 +55,20 @@ export function stepText(program: AbstractProgram, step: AbstractStep): string {
 }
 
 /** `c1: lk.tryAcquire()! in line 31 answers false, and the call gives up` */
-export function moveText(
+export function concreteStepText(
   before: AbstractState,
-  { step, me, invocation, arguments: given }: ConcreteMove,
-  { answer, ended, state: after = before }: Partial<MoveOutcome>,
+  { step, me, invocation, arguments: given }: ConcreteStep,
+  { answer, ended, state: after = before }: Partial<ConcreteStepOutcome>,
 ): string {
   if (step.kind === "crash") return `c${me} crashes`;
   if (step.kind === "commit") {
-    const copy = leavesCopies(before.program, step.sent) ? "a copy of " : "";
+    const copy = leavesLateRequestCopies(before.program, step.sent) ? "a copy of " : "";
     return `${copy}${invocationText(before, invocation)} ${before.isLate(invocation) ? "arrives late" : "is committed"}`;
   }
   const end = ended === undefined ? "" : `, and the call ${endText(ended)}`;
   if (step.kind === "begin") return `c${me} calls ${callText(step.procedure.code.name, given)}${end}`;
   const what = step.kind === "push" ? ` commits ${invocationText(before, invocation)},` : "";
-  const heard = answer !== undefined && step.kind !== "unheard" ? ` ${answerText(answer)}` : "";
+  const heard = answer !== undefined && step.kind !== "unheard" ? ` ${callResultText(answer)}` : "";
   const effect = step.kind === "unheard" ? effectText({ before, after }, me) : "";
   return `c${me}: ${waitPointText(before.program, step.place)}${what} ${ENDINGS[step.kind]}${heard}${end}${effect}`;
 }
@@ -77,24 +77,28 @@ export function moveText(
 function effectText({ before, after }: { before: AbstractState; after: AbstractState }, me: number): string {
   const earlier = before.waiting("client", me)?.answer ?? unsetValue;
   const later = after.waiting("client", me)?.answer ?? unsetValue;
-  if (!isKind(earlier, "unset") || isKind(later, "unset")) return "";
-  return `, and the call takes effect with the answer ${answerText(later)}`;
+  if (!isValueOfKind(earlier, "unset") || isValueOfKind(later, "unset")) return "";
+  return `, and the call takes effect with the answer ${callResultText(later)}`;
 }
 
 function endText(ended: Value): string {
   if (isFail(ended)) return isAborted(ended) ? "aborts" : "gives up";
-  return `returns ${answerText(ended)}`;
+  return `returns ${callResultText(ended)}`;
 }
 
 /** Why the end of a call does not agree with the specification. */
-export function mismatchText({ specification }: AbstractProgram, ended: Value, specified: Value): string {
+export function specificationMismatchText(
+  { specification }: AbstractProgram,
+  ended: Value,
+  specified: Value,
+): string {
   if (isAborted(ended)) return "the call aborts, although it has taken effect";
-  return `the call returns ${answerText(ended)}, but ${specification!.name} answers ${answerText(specified)}`;
+  return `the call returns ${callResultText(ended)}, but ${specification!.name} answers ${callResultText(specified)}`;
 }
 
 function invocationText(state: AbstractState, invocation: number): string {
   const request = state.requestOf(invocation);
-  const sender = `c${state.get(tables.SENDER, invocation)}'s`;
+  const sender = `c${state.get(tables.INVOCATION_SENDER_TABLE, invocation)}'s`;
   // A state that the solver has made up may lack parts that its step does not read.
   if (request.kind !== "invoke")
     return `${sender} ${waitPointText(state.program, state.waiting("sent", invocation)!.place)}`;
@@ -103,24 +107,26 @@ function invocationText(state: AbstractState, invocation: number): string {
 }
 
 /** A line for each object, client and pending invocation that the state has. */
-export function stateLines(state: AbstractState): string[] {
+export function abstractStateLines(state: AbstractState): string[] {
   const { program } = state;
   const { application, specification } = program;
   const objects = application.objects.flatMap(({ name, type }, i) => {
-    const fields = state.getAll(tables.fieldTables(state.groupOf(i)), i);
-    return fields.every((field) => isKind(field, "unset"))
+    const fields = state.getAll(tables.objectFieldTableNames(state.groupOf(i)), i);
+    return fields.every((field) => isValueOfKind(field, "unset"))
       ? []
-      : `${name}: ${printState(type.fields, fields)}`;
+      : `${name}: ${printFieldValues(type.fields, fields)}`;
   });
-  const specified = state.getAll(tables.specificationTables(program), 0);
-  const issued = (state.get(tables.ISSUED, 0) as MapValue).entries.map(([value]) => printValue(value));
+  const specified = state.getAll(tables.specificationTableNames(program), 0);
+  const issued = (state.get(tables.FRESH_ARGUMENTS_TABLE, 0) as MapValue).entries.map(([value]) =>
+    printValue(value),
+  );
   return [
     ...objects,
-    ...(specification ? [`${specification.name}: ${printState(specification.fields, specified)}`] : []),
+    ...(specification ? [`${specification.name}: ${printFieldValues(specification.fields, specified)}`] : []),
     ...state.clients.map((me) => `c${me}: ${clientText(state, me)}`),
     ...state.pending.map((one) => {
       if (state.isLate(one)) return `may arrive late: ${invocationText(state, one)}`;
-      const isPushable = state.get(tables.IS_PUSHABLE, one) === true;
+      const isPushable = state.get(tables.INVOCATION_PUSHABLE_TABLE, one) === true;
       return `pending ${one}: ${invocationText(state, one)}${isPushable ? ", pushable" : ""}`;
     }),
     ...(issued.length > 0 ? [`issued: ${issued.join(", ")}`] : []),
@@ -131,28 +137,30 @@ function clientText(state: AbstractState, me: number): string {
   const { program } = state;
   const call = state.waiting("client", me);
   const names = call?.place.procedure.code.slots ?? program.application.variables.map(({ name }) => name);
-  const values = call?.frame ?? state.getAll(tables.variableTables(program), me);
+  const values = call?.frame ?? state.getAll(tables.clientVariableTableNames(program), me);
   const objects = program.application.objects;
   const shown = names.flatMap((name, slot) => {
     const value = values[slot]!;
     if (slot === program.requestSlot) return `request = ${printValue([me, value])}`;
-    if (name.startsWith("#") || isKind(value, "unset")) return [];
+    if (name.startsWith("#") || isValueOfKind(value, "unset")) return [];
     const isObject = call?.place.procedure.code.instructions.some(
       (one) => "object" in one && one.object.kind === "slot" && one.object.slot === slot,
     );
     return `${name} = ${(isObject && objects[value as number]?.name) || printValue(value)}`;
   });
   return [
-    ...(state.get(tables.CRASHED, me) === true ? ["crashed"] : []),
+    ...(state.get(tables.CLIENT_CRASHED_TABLE, me) === true ? ["crashed"] : []),
     call
       ? `in ${call.place.procedure.code.name}, waits at ${waitPointText(program, call.place)}`
       : "in no call",
-    ...(call && state.get(tables.unheardTable(call.place), me) === true
+    ...(call && state.get(tables.lostAnswerTableName(call.place), me) === true
       ? [
           `the method is committed, but its answer is lost${call.place.form === "!" ? ", so it waits for ever" : ""}`,
         ]
       : []),
     ...(shown.length > 0 ? [shown.join(", ")] : []),
-    ...(call && !isKind(call.answer, "unset") ? [`done, with the answer ${answerText(call.answer)}`] : []),
+    ...(call && !isValueOfKind(call.answer, "unset")
+      ? [`done, with the answer ${callResultText(call.answer)}`]
+      : []),
   ].join("; ");
 }

@@ -4,8 +4,8 @@ import { cartesianProduct } from "../../../base/cartesian-product.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { Value } from "../compile/values.ts";
 import { abstractProgram, type CallableProcedure } from "./abstract-program.ts";
-import { movesIn, type TakenMove, takeMove } from "./machine.ts";
-import { type Mistake, mistakeInState } from "./mistakes.ts";
+import { applyConcreteStep, type ConcreteTransition, candidateStepsIn } from "./machine.ts";
+import { type ProgramViolation, violationInState } from "./mistakes.ts";
 import { AbstractState } from "./state.ts";
 import { abstractStepsOf } from "./steps.ts";
 import * as tables from "./tables.ts";
@@ -18,15 +18,15 @@ export interface InvariantExploration {
   readonly isComplete: boolean;
   /** A shortest run that breaks an invariant. */
   readonly broken?: {
-    readonly mistake: Mistake;
+    readonly mistake: ProgramViolation;
     readonly state: AbstractState;
-    readonly steps: readonly TakenMove[];
+    readonly steps: readonly ConcreteTransition[];
   };
 }
 
 interface Node {
   readonly state: AbstractState;
-  readonly last?: { readonly taken: TakenMove; readonly from: Node };
+  readonly last?: { readonly taken: ConcreteTransition; readonly from: Node };
 }
 
 /** `undefined` if the program has no invariant. Run-time errors and the claim are left to the search on the ADO. */
@@ -44,16 +44,19 @@ export function exploreInvariants(
   const seen = new Set(queue.map(({ state }) => state.key));
   for (const [done, node] of queue.entries()) {
     const { state: before } = node;
-    const mistake = mistakeInState(before, program.invariants);
+    const mistake = violationInState(before, program.invariants);
     if (mistake !== undefined)
       return {
         states: done + 1,
         isComplete: false,
         broken: { mistake, state: before, steps: stepsTo(node) },
       };
-    const moves = seen.size >= MAX_STATES ? [] : movesIn(before, steps, callsOfWorkload(theorem, before));
+    const moves =
+      seen.size >= MAX_STATES
+        ? []
+        : candidateStepsIn(before, steps, workloadArgumentProvider(theorem, before));
     for (const move of moves) {
-      const outcome = takeMove(before, move);
+      const outcome = applyConcreteStep(before, move);
       if (outcome === undefined || outcome.fault !== undefined || seen.has(outcome.state.key)) continue;
       seen.add(outcome.state.key);
       queue.push({ state: outcome.state, last: { taken: { before, move, outcome }, from: node } });
@@ -63,11 +66,11 @@ export function exploreInvariants(
 }
 
 /** The arguments with which the workload lets a client call a procedure next. */
-export const callsOfWorkload =
+export const workloadArgumentProvider =
   ({ workloads }: CompiledTheorem, state: AbstractState) =>
   ({ code }: CallableProcedure, me: number): (readonly Value[])[] => {
-    const next = workloads[me - 1]![state.get(tables.callsTable("client"), me) as number] ?? [];
+    const next = workloads[me - 1]![state.get(tables.callCountTableName("client"), me) as number] ?? [];
     return next.filter(({ procedure }) => procedure === code.name).map((call) => call.arguments);
   };
 
-const stepsTo = ({ last }: Node): TakenMove[] => (last ? [...stepsTo(last.from), last.taken] : []);
+const stepsTo = ({ last }: Node): ConcreteTransition[] => (last ? [...stepsTo(last.from), last.taken] : []);

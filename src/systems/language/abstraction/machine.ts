@@ -8,29 +8,34 @@
  */
 
 import type { ControlFlowGraph } from "../compile/control-flow-graph.ts";
-import type { OperationRequest, RuntimeError, StopPoint } from "../compile/run-procedure.ts";
-import { beginCall, resumeCall, runMethod, runRequest } from "../compile/run-procedure.ts";
+import type { InterpreterStopPoint, OperationRequest, RuntimeError } from "../compile/run-procedure.ts";
+import { beginCall, resumeCall, runMethod, runRequestedMethod } from "../compile/run-procedure.ts";
 import { writesFields } from "../compile/specification.ts";
 import type { MapValue, Value } from "../compile/values.ts";
 import {
-  entryOf,
   failValue,
   isAborted,
   isFail,
-  isKind,
+  isValueOfKind,
+  lookUpMapEntry,
+  mapValueWithEntry,
   sameValue,
   unsetValue,
-  withEntry,
 } from "../compile/values.ts";
 import type { CallableProcedure } from "./abstract-program.ts";
-import { type AbstractState, requestOf, type WaitingCall } from "./state.ts";
-import { type AbstractStep, leavesCopies, type Move, restOfAttempt } from "./steps.ts";
+import { type AbstractState, type WaitingCall, waitingCallRequest } from "./state.ts";
+import {
+  type AbstractStep,
+  leavesLateRequestCopies,
+  type StepWithChoices,
+  waitPointsAfterPull,
+} from "./steps.ts";
 import * as tables from "./tables.ts";
-import { writeProbe } from "./write-probe.ts";
+import { instrumentToDetectWrites } from "./write-probe.ts";
 
-export type ConcreteMove = Move<number, Value>;
+export type ConcreteStep = StepWithChoices<number, Value>;
 
-export interface MoveOutcome {
+export interface ConcreteStepOutcome {
   readonly state: AbstractState;
   /** What the method has answered, if the step commits one. */
   readonly answer?: Value;
@@ -42,14 +47,14 @@ export interface MoveOutcome {
   readonly fault?: RuntimeError;
 }
 
-export interface TakenMove {
+export interface ConcreteTransition {
   readonly before: AbstractState;
-  readonly move: ConcreteMove;
-  readonly outcome: MoveOutcome;
+  readonly move: ConcreteStep;
+  readonly outcome: ConcreteStepOutcome;
 }
 
 /** The outcome of a move; `undefined` if the state does not allow it. */
-export function takeMove(state: AbstractState, move: ConcreteMove): MoveOutcome | undefined {
+export function applyConcreteStep(state: AbstractState, move: ConcreteStep): ConcreteStepOutcome | undefined {
   if (!isAllowed(state, move)) return undefined;
   const stepping = new Stepping(state.copy());
   try {
@@ -61,13 +66,13 @@ export function takeMove(state: AbstractState, move: ConcreteMove): MoveOutcome 
   }
 }
 
-function isAllowed(state: AbstractState, { step, me, invocation, arguments: given }: ConcreteMove): boolean {
-  const isAlive = state.get(tables.CRASHED, me) === false;
+function isAllowed(state: AbstractState, { step, me, invocation, arguments: given }: ConcreteStep): boolean {
+  const isAlive = state.get(tables.CLIENT_CRASHED_TABLE, me) === false;
   if (step.kind === "crash") return isAlive;
   if (step.kind === "begin") {
     const fresh = given.filter((_, i) => step.procedure.parameters[i]!.isFresh);
     const isUsed = (value: Value, i: number): boolean =>
-      entryOf(state.get(tables.ISSUED, 0) as MapValue, value) !== undefined ||
+      lookUpMapEntry(state.get(tables.FRESH_ARGUMENTS_TABLE, 0) as MapValue, value) !== undefined ||
       fresh.slice(0, i).some((other) => sameValue(other, value));
     return isAlive && state.waiting("client", me) === undefined && !fresh.some(isUsed);
   }
@@ -76,17 +81,17 @@ function isAllowed(state: AbstractState, { step, me, invocation, arguments: give
   const call = state.waiting("client", me);
   if (call?.place !== step.place) return false;
   if (step.kind === "push") return isAlive && pushableBy(state, call).includes(invocation);
-  if (step.kind !== "fail" && state.get(tables.unheardTable(step.place), me) === true) return false;
+  if (step.kind !== "fail" && state.get(tables.lostAnswerTableName(step.place), me) === true) return false;
   return isAlive || step.kind === "unheard" || step.kind === "retry";
 }
 
 /** The pending invocations that a client has made on the object of its operation since it pulled that. */
 function pushableBy(state: AbstractState, call: WaitingCall<number, Value>): number[] {
-  const { object } = requestOf(call) as OperationRequest;
+  const { object } = waitingCallRequest(call) as OperationRequest;
   return state.pending.filter(
     (one) =>
-      state.get(tables.IS_PUSHABLE, one) === true &&
-      state.get(tables.SENDER, one) === call.me &&
+      state.get(tables.INVOCATION_PUSHABLE_TABLE, one) === true &&
+      state.get(tables.INVOCATION_SENDER_TABLE, one) === call.me &&
       state.requestOf(one).object === object,
   );
 }
@@ -110,7 +115,7 @@ type Call = Omit<WaitingCall<number, Value>, "place">;
 
 /** One step, which changes its own copy of the state. */
 class Stepping {
-  readonly outcome: { -readonly [K in keyof MoveOutcome]: MoveOutcome[K] };
+  readonly outcome: { -readonly [K in keyof ConcreteStepOutcome]: ConcreteStepOutcome[K] };
   readonly #state: AbstractState;
 
   constructor(state: AbstractState) {
@@ -118,9 +123,9 @@ class Stepping {
     this.outcome = { state };
   }
 
-  take({ step, me, invocation, arguments: given }: ConcreteMove): void {
+  take({ step, me, invocation, arguments: given }: ConcreteStep): void {
     const state = this.#state;
-    if (step.kind === "crash") state.set(tables.CRASHED, me, true);
+    if (step.kind === "crash") state.set(tables.CLIENT_CRASHED_TABLE, me, true);
     else if (step.kind === "begin") this.#begin(step.procedure, me, given);
     else if (step.kind === "commit") this.#commitPending(invocation);
     else this.#takeWaiting(step, state.waiting("client", me)!, invocation);
@@ -133,7 +138,7 @@ class Stepping {
   ): void {
     const state = this.#state;
     const { place, me } = call;
-    const { object } = orThrow(requestOf(call));
+    const { object } = orThrow(waitingCallRequest(call));
     switch (step.kind) {
       case "push":
         this.#goOn(call, this.#commitPending(invocation));
@@ -142,12 +147,12 @@ class Stepping {
         const answer = this.#commit(call);
         this.#dropPending((one) => !state.isLate(one) && state.requestOf(one).object === object);
         this.#goOn(call, answer);
-        if (leavesCopies(state.program, place)) this.#leavePending(call, { isLate: true });
+        if (leavesLateRequestCopies(state.program, place)) this.#leavePending(call, { isLate: true });
         break;
       }
       case "unheard":
-        state.set(tables.answerTable("client", place), me, this.#commitUnheard(call));
-        if (place.form === "!" || place.form === "?") state.set(tables.unheardTable(place), me, true);
+        state.set(tables.specifiedAnswerTableName("client", place), me, this.#commitUnheard(call));
+        if (place.form === "!" || place.form === "?") state.set(tables.lostAnswerTableName(place), me, true);
         else if (place.form === "+" && "request" in place.operation) this.#countRequests(call, 1);
         break;
       case "retry":
@@ -155,9 +160,9 @@ class Stepping {
         if (state.program.hasLateRequests) this.#leavePending(call, { isLate: true });
         break;
       case "delay": {
-        const { invoke, push } = restOfAttempt(state.program, place);
-        const frame = frameOf(orThrow(this.#resume(call, tables.TENTATIVE)));
-        orThrow(requestOf({ ...call, place: invoke, frame }));
+        const { invoke, push } = waitPointsAfterPull(state.program, place);
+        const frame = frameOf(orThrow(this.#resume(call, tables.TENTATIVE_ANSWER)));
+        orThrow(waitingCallRequest({ ...call, place: invoke, frame }));
         this.#goOn({ ...call, place: push, frame }, failValue);
         this.#leavePending({ ...call, place: invoke, frame }, { isLate: true });
         break;
@@ -171,10 +176,10 @@ class Stepping {
         break;
       default:
         if (place.operation.kind === "invoke")
-          this.#send(call, step.kind === "abandon" ? failValue : tables.TENTATIVE);
+          this.#send(call, step.kind === "abandon" ? failValue : tables.TENTATIVE_ANSWER);
         else {
-          for (const one of pushableBy(state, call)) state.set(tables.IS_PUSHABLE, one, false);
-          this.#goOn(call, tables.TENTATIVE);
+          for (const one of pushableBy(state, call)) state.set(tables.INVOCATION_PUSHABLE_TABLE, one, false);
+          this.#goOn(call, tables.TENTATIVE_ANSWER);
         }
     }
   }
@@ -182,12 +187,16 @@ class Stepping {
   #begin(procedure: CallableProcedure, me: number, given: readonly Value[]): void {
     const state = this.#state;
     for (const value of given.filter((_, i) => procedure.parameters[i]!.isFresh))
-      state.set(tables.ISSUED, 0, withEntry(state.get(tables.ISSUED, 0) as MapValue, value, me));
-    const owned = state.getAll(tables.variableTables(state.program), me);
+      state.set(
+        tables.FRESH_ARGUMENTS_TABLE,
+        0,
+        mapValueWithEntry(state.get(tables.FRESH_ARGUMENTS_TABLE, 0) as MapValue, value, me),
+      );
+    const owned = state.getAll(tables.clientVariableTableNames(state.program), me);
     const call = {
       me,
       frame: [...owned, ...given],
-      calls: state.get(tables.callsTable("client"), me),
+      calls: state.get(tables.callCountTableName("client"), me),
       answer: unsetValue,
     };
     this.#settle(
@@ -200,7 +209,7 @@ class Stepping {
   #countRequests({ me, frame }: Call, change: number): void {
     const { program } = this.#state;
     const count = frame[program.requestSlot] as number;
-    this.#state.set(tables.variableTables(program)[program.requestSlot]!, me, count + change);
+    this.#state.set(tables.clientVariableTableNames(program)[program.requestSlot]!, me, count + change);
   }
 
   /** Leaves a pending invocation. If the client gives up its call in this step, that invocation may still make the call take effect. */
@@ -208,7 +217,7 @@ class Stepping {
     const { isAtomic, hasLateRequests } = this.#state.program;
     const specified = this.#goOn(call, answer);
     const { ended = null } = this.outcome;
-    const isOpen = isAtomic && isFail(ended) && !isAborted(ended) && isKind(specified, "unset");
+    const isOpen = isAtomic && isFail(ended) && !isAborted(ended) && isValueOfKind(specified, "unset");
     this.#leavePending(call, { isLate: isAtomic && hasLateRequests, isOpen });
   }
 
@@ -218,22 +227,22 @@ class Stepping {
     { isLate, isOpen = false }: { isLate: boolean; isOpen?: boolean },
   ): void {
     const state = this.#state;
-    const number = (state.get(tables.SENT, 0) as number) + 1;
-    state.set(tables.SENT, 0, number);
-    state.setAll(tables.frameTables("sent", place), number, frame);
+    const number = (state.get(tables.INVOCATION_COUNT_TABLE, 0) as number) + 1;
+    state.set(tables.INVOCATION_COUNT_TABLE, 0, number);
+    state.setAll(tables.frameSlotTableNames("sent", place), number, frame);
     state.setAll(
       [
-        tables.IS_PENDING,
-        tables.IS_PUSHABLE,
-        tables.SENDER,
-        tables.placeTable("sent"),
-        tables.callsTable("sent"),
+        tables.INVOCATION_PENDING_TABLE,
+        tables.INVOCATION_PUSHABLE_TABLE,
+        tables.INVOCATION_SENDER_TABLE,
+        tables.waitPointTableName("sent"),
+        tables.callCountTableName("sent"),
       ],
       number,
-      [true, !state.program.isAtomic && !isLate, me, tables.placeValue(place), calls],
+      [true, !state.program.isAtomic && !isLate, me, tables.waitPointValue(place), calls],
     );
-    state.set(tables.answerTable("sent", place), number, isOpen ? unsetValue : failValue);
-    if (state.program.hasLateRequests) state.set(tables.IS_LATE, number, isLate);
+    state.set(tables.specifiedAnswerTableName("sent", place), number, isOpen ? unsetValue : failValue);
+    if (state.program.hasLateRequests) state.set(tables.INVOCATION_LATE_TABLE, number, isLate);
   }
 
   #commitPending(invocation: number): Value {
@@ -242,7 +251,7 @@ class Stepping {
     const { object } = state.requestOf(invocation);
     if (state.program.isAtomic) {
       this.#commitUnheard(call);
-      if (!leavesCopies(state.program, call.place)) this.#dropPending((one) => one === invocation);
+      if (!leavesLateRequestCopies(state.program, call.place)) this.#dropPending((one) => one === invocation);
     } else {
       this.#commit(call);
       const isOvertaken = (one: number): boolean =>
@@ -254,16 +263,16 @@ class Stepping {
 
   #dropPending(isDropped: (invocation: number) => boolean): void {
     for (const one of this.#state.pending.filter(isDropped))
-      this.#state.forget((table) => tables.subjectOf(table) === "sent", one);
+      this.#state.forget((table) => tables.tableIndexDomain(table) === "sent", one);
   }
 
   /** Runs the method of an invocation on the committed state.  @returns its answer */
   #commit(call: WaitingCall<number, Value>): Value {
-    const request = orThrow(requestOf(call)) as OperationRequest & { kind: "invoke" };
+    const request = orThrow(waitingCallRequest(call)) as OperationRequest & { kind: "invoke" };
     const group = this.#state.groupOf(request.object);
-    const fields = tables.fieldTables(group);
+    const fields = tables.objectFieldTableNames(group);
     const done = orThrow(
-      runRequest(group.type, this.#state.getAll(fields, request.object), call.me, request),
+      runRequestedMethod(group.type, this.#state.getAll(fields, request.object), call.me, request),
     );
     this.#state.setAll(fields, request.object, done.state);
     this.outcome.answer = done.answer;
@@ -281,11 +290,13 @@ class Stepping {
 
   /** Whether the method of an invocation would assign to a field, if it were committed now. */
   #wouldWrite(call: WaitingCall<number, Value>): boolean {
-    const request = orThrow(requestOf(call)) as OperationRequest & { kind: "invoke" };
+    const request = orThrow(waitingCallRequest(call)) as OperationRequest & { kind: "invoke" };
     const group = this.#state.groupOf(request.object);
-    const methods = new Map([[request.method, writeProbe(group.type.methods.get(request.method)!)]]);
-    const fields = this.#state.getAll(tables.fieldTables(group), request.object);
-    return orThrow(runRequest({ methods }, fields, call.me, request)).answer === true;
+    const methods = new Map([
+      [request.method, instrumentToDetectWrites(group.type.methods.get(request.method)!)],
+    ]);
+    const fields = this.#state.getAll(tables.objectFieldTableNames(group), request.object);
+    return orThrow(runRequestedMethod({ methods }, fields, call.me, request)).answer === true;
   }
 
   #goOn(call: WaitingCall<number, Value>, answer: Value): Value {
@@ -293,40 +304,48 @@ class Stepping {
   }
 
   /** In an atomic program the answer is that of the push, which follows the invocation. */
-  #resume({ place: { procedure, at }, me, frame }: WaitingCall<number, Value>, answer: Value): StopPoint {
+  #resume(
+    { place: { procedure, at }, me, frame }: WaitingCall<number, Value>,
+    answer: Value,
+  ): InterpreterStopPoint {
     const from = { kind: "waiting", at: this.#state.program.isAtomic ? at + 1 : at, frame } as const;
     return this.#pastPulls(procedure.code, me, resumeCall(procedure.code, from, answer, { me }));
   }
 
   /** In an atomic program a client does not wait for a pull. */
-  #pastPulls(code: ControlFlowGraph, me: number, rest: StopPoint): StopPoint {
+  #pastPulls(code: ControlFlowGraph, me: number, rest: InterpreterStopPoint): InterpreterStopPoint {
     const isAtPull = rest.kind === "waiting" && code.instructions[rest.at]!.kind === "pull";
-    return isAtPull && this.#state.program.isAtomic ? resumeCall(code, rest, tables.TENTATIVE, { me }) : rest;
+    return isAtPull && this.#state.program.isAtomic
+      ? resumeCall(code, rest, tables.TENTATIVE_ANSWER, { me })
+      : rest;
   }
 
   /** Puts the client where its code has stopped.  @returns the specification's answer */
-  #settle(procedure: CallableProcedure, call: Call, stopped: StopPoint): Value {
+  #settle(procedure: CallableProcedure, call: Call, stopped: InterpreterStopPoint): Value {
     const state = this.#state;
     const { program } = state;
     const rest = orThrow(stopped);
     const answer = this.#takeEffectIfDue(procedure, call, rest);
     const { me } = call;
     const frame = frameOf(rest).map((value, slot) => (slot === program.effectSlot ? false : value));
-    state.forget((table) => tables.subjectOf(table) === "client" && tables.withoutPlace(table) !== table, me);
+    state.forget(
+      (table) => tables.tableIndexDomain(table) === "client" && tables.stripWaitPointSuffix(table) !== table,
+      me,
+    );
     if (rest.kind === "waiting") {
       const place = program.places.find((one) => one.procedure === procedure && one.at === rest.at)!;
-      state.setAll(tables.frameTables("client", place), me, frame);
+      state.setAll(tables.frameSlotTableNames("client", place), me, frame);
       const own = [
-        tables.placeTable("client"),
-        tables.answerTable("client", place),
-        tables.unheardTable(place),
+        tables.waitPointTableName("client"),
+        tables.specifiedAnswerTableName("client", place),
+        tables.lostAnswerTableName(place),
       ];
-      state.setAll(own, me, [tables.placeValue(place), answer, false]);
+      state.setAll(own, me, [tables.waitPointValue(place), answer, false]);
       return answer;
     }
-    state.setAll(tables.variableTables(program), me, frame);
-    state.setAll([tables.placeTable("client"), tables.callsTable("client")], me, [
-      tables.IDLE,
+    state.setAll(tables.clientVariableTableNames(program), me, frame);
+    state.setAll([tables.waitPointTableName("client"), tables.callCountTableName("client")], me, [
+      tables.IDLE_CLIENT_VALUE,
       (call.calls as number) + 1,
     ]);
     this.outcome.ended = rest.value;
@@ -339,15 +358,15 @@ class Stepping {
   #takeEffectIfDue(
     { code, method }: CallableProcedure,
     { me, frame, calls, answer }: Call,
-    rest: Exclude<StopPoint, RuntimeError>,
+    rest: Exclude<InterpreterStopPoint, RuntimeError>,
   ): Value {
     const state = this.#state;
     if (method === undefined) return answer;
     const isMarked = frameOf(rest)[state.program.effectSlot] === true;
     const succeeds = rest.kind === "returned" && !isFail(rest.value);
-    const isDue = isKind(answer, "unset") ? isMarked || succeeds : isMarked && !writesFields(method);
+    const isDue = isValueOfKind(answer, "unset") ? isMarked || succeeds : isMarked && !writesFields(method);
     if (!isDue) return answer;
-    const fields = tables.specificationTables(state.program);
+    const fields = tables.specificationTableNames(state.program);
     const given = frame.slice(code.owned, code.owned + code.parameters);
     const done = orThrow(runMethod(method, state.getAll(fields, 0), given, { me, request: [me, calls] }));
     state.setAll(fields, 0, done.state);
@@ -355,21 +374,21 @@ class Stepping {
   }
 }
 
-const frameOf = (rest: Exclude<StopPoint, RuntimeError>): readonly Value[] =>
+const frameOf = (rest: Exclude<InterpreterStopPoint, RuntimeError>): readonly Value[] =>
   rest.kind === "waiting" ? rest.frame : rest.owned;
 
 /** Whether a call may end with `value`, after the specification has given `answer`. A call that gives up claims nothing. */
 function isExplained(value: Value, answer: Value, method: ControlFlowGraph): boolean {
-  if (isAborted(value)) return isKind(answer, "unset") || !writesFields(method);
+  if (isAborted(value)) return isValueOfKind(answer, "unset") || !writesFields(method);
   return isFail(value) || sameValue(value, answer);
 }
 
-/** The moves that a state may allow; {@link takeMove} decides.  @param argumentsFor lists the arguments with which a client may call */
-export function movesIn(
+/** The moves that a state may allow; {@link applyConcreteStep} decides.  @param argumentsFor lists the arguments with which a client may call */
+export function candidateStepsIn(
   state: AbstractState,
   steps: readonly AbstractStep[],
   argumentsFor: (procedure: CallableProcedure, me: number) => readonly (readonly Value[])[],
-): ConcreteMove[] {
+): ConcreteStep[] {
   const places = new Map(state.clients.map((me) => [me, state.waiting("client", me)?.place]));
   const sent = new Map(state.pending.map((one) => [one, state.waiting("sent", one)!.place]));
   const at = (where: typeof places, place: unknown): number[] =>

@@ -1,11 +1,11 @@
 /** Decides which sizes of a program a proof leaves open: the number of clients, and the constants that only theorems give. */
 
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import { termsOf, termsWithin } from "../compile/control-flow-graph.ts";
-import type { Setting, Theorem } from "../syntax/ast.ts";
+import { termAndSubterms, termsOfInstruction } from "../compile/control-flow-graph.ts";
+import type { BoundOrConstantSetting, Theorem } from "../syntax/ast.ts";
 import { printTheoremLine } from "../syntax/print.ts";
 import { expressionsIn } from "../syntax/visit.ts";
-import { isBound } from "../types/check-theorem.ts";
+import { isBoundName } from "../types/check-theorem.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import { type AbstractProgram, abstractProgram } from "./abstract-program.ts";
 
@@ -17,7 +17,7 @@ export interface ProgramSizes {
 }
 
 /** A size from which the theorem computes another constant keeps its value. No initial value can depend on a size. */
-export function openSizes({ sources }: CompiledTheorem): string[] {
+export function symbolicSizeNames({ sources }: CompiledTheorem): string[] {
   const { typed, theorem } = sources();
   const used = expressionsIn(constantsGivenBy(theorem, typed).map(({ value }) => value)).flatMap((one) =>
     one.kind === "name" ? one.name : [],
@@ -26,9 +26,10 @@ export function openSizes({ sources }: CompiledTheorem): string[] {
   return ["clients", ...constants.filter((name) => !typed.names.constants.has(name) && !used.includes(name))];
 }
 
-export const constantsGivenBy = (theorem: Theorem, typed: TypedProgram): Setting[] =>
+export const constantsGivenBy = (theorem: Theorem, typed: TypedProgram): BoundOrConstantSetting[] =>
   theorem.given.filter(
-    (item): item is Setting => item.kind === "setting" && !isBound(item.name.text, typed.names.constants),
+    (item): item is BoundOrConstantSetting =>
+      item.kind === "setting" && !isBoundName(item.name.text, typed.names.constants),
   );
 
 /** A size begins at 1, or at the last member of its family that the program names. */
@@ -42,10 +43,10 @@ export function programSizesOf(
     open.map((name) => [name, Math.min(1, (sources.constants.get(name) as number | undefined) ?? 1)]),
   );
   const terms = [
-    ...procedures.flatMap(({ code }) => code.instructions.flatMap(termsOf)),
+    ...procedures.flatMap(({ code }) => code.instructions.flatMap(termsOfInstruction)),
     ...[...invariants, ...(claim ? [claim] : [])].map(({ term }) => term),
   ];
-  for (const term of terms.flatMap(termsWithin)) {
+  for (const term of terms.flatMap(termAndSubterms)) {
     if (term.kind !== "literal" || term.origin?.kind !== "object") continue;
     const { name, member } = term.origin;
     const count = groups.find((group) => group.name === name)?.count ?? "";
@@ -55,7 +56,7 @@ export function programSizesOf(
 }
 
 /** The same program with other values for its open constants. */
-export function programAt(
+export function programWithConstants(
   { sources, hasLateRequests }: AbstractProgram,
   values: ReadonlyMap<string, number>,
 ): AbstractProgram {
@@ -64,7 +65,7 @@ export function programAt(
 }
 
 /** The theorem as a proof has it: without its workload, its bounds and its open constants, but with the sizes that begin above 1. */
-export function provedText(program: AbstractProgram, open: readonly string[]): string {
+export function provedTheoremText(program: AbstractProgram, open: readonly string[]): string {
   const { theorem, typed } = program.sources;
   const given = constantsGivenBy(theorem, typed).filter(({ name }) => !open.includes(name.text));
   const raised = [...programSizesOf(program, open, 1).least].filter(([, least]) => least > 1);

@@ -1,10 +1,10 @@
 /** A concrete state of an abstract program. */
 
 import type { OperationRequest } from "../compile/run-procedure.ts";
-import { requestAt } from "../compile/run-procedure.ts";
+import { nextOperationRequest } from "../compile/run-procedure.ts";
 import { emptyMap, sameValue, unsetValue, type Value } from "../compile/values.ts";
-import type { AbstractProgram, ObjectGroup, WaiterKind, WaitPoint } from "./abstract-program.ts";
-import type { Table } from "./tables.ts";
+import type { AbstractProgram, ObjectOrFamily, WaiterKind, WaitPoint } from "./abstract-program.ts";
+import type { StateTableName } from "./tables.ts";
 import * as tables from "./tables.ts";
 
 /** A call that waits at a place, or the copy of one that a pending invocation keeps. */
@@ -19,11 +19,14 @@ export interface WaitingCall<Number, Content> {
 
 export class AbstractState {
   readonly program: AbstractProgram;
-  readonly #tables: Map<Table, ReadonlyMap<number, Value>>;
+  readonly #tables: Map<StateTableName, ReadonlyMap<number, Value>>;
   /** A state is not changed once that is asked for. */
   #key: string | undefined;
 
-  constructor(program: AbstractProgram, contents: Iterable<[Table, ReadonlyMap<number, Value>]> = []) {
+  constructor(
+    program: AbstractProgram,
+    contents: Iterable<[StateTableName, ReadonlyMap<number, Value>]> = [],
+  ) {
     this.program = program;
     this.#tables = new Map(contents);
   }
@@ -38,14 +41,18 @@ export class AbstractState {
     const { groups, specification, application } = program;
     for (const group of groups)
       for (let object = group.first; object < group.first + group.size; object++)
-        state.setAll(tables.fieldTables(group), object, choose(group.type.initialStates, object));
-    state.setAll(tables.specificationTables(program), 0, specification?.initialStates[0] ?? []);
-    state.setAll([tables.SENT, tables.ISSUED], 0, [0, emptyMap]);
+        state.setAll(tables.objectFieldTableNames(group), object, choose(group.type.initialStates, object));
+    state.setAll(tables.specificationTableNames(program), 0, specification?.initialStates[0] ?? []);
+    state.setAll([tables.INVOCATION_COUNT_TABLE, tables.FRESH_ARGUMENTS_TABLE], 0, [0, emptyMap]);
     const variables = application.variables.map(({ initial }) => initial);
     for (let me = 1; me <= clients; me++) {
-      state.setAll(tables.variableTables(program), me, variables);
-      const own = [tables.placeTable("client"), tables.callsTable("client"), tables.CRASHED];
-      state.setAll(own, me, [tables.IDLE, 0, false]);
+      state.setAll(tables.clientVariableTableNames(program), me, variables);
+      const own = [
+        tables.waitPointTableName("client"),
+        tables.callCountTableName("client"),
+        tables.CLIENT_CRASHED_TABLE,
+      ];
+      state.setAll(own, me, [tables.IDLE_CLIENT_VALUE, 0, false]);
     }
     return state;
   }
@@ -54,36 +61,36 @@ export class AbstractState {
     return new AbstractState(this.program, this.#tables);
   }
 
-  get(table: Table | undefined, index: number): Value {
+  get(table: StateTableName | undefined, index: number): Value {
     const value = table === undefined ? undefined : this.#tables.get(table)?.get(index);
     return value === undefined ? unsetValue : value;
   }
 
-  getAll(some: readonly (Table | undefined)[], index: number): Value[] {
+  getAll(some: readonly (StateTableName | undefined)[], index: number): Value[] {
     return some.map((table) => this.get(table, index));
   }
 
-  set(table: Table, index: number, value: Value): void {
+  set(table: StateTableName, index: number, value: Value): void {
     this.#tables.set(table, new Map(this.#tables.get(table)).set(index, value));
   }
 
-  setAll(some: readonly (Table | undefined)[], index: number, values: readonly Value[]): void {
+  setAll(some: readonly (StateTableName | undefined)[], index: number, values: readonly Value[]): void {
     for (const [i, table] of some.entries()) if (table !== undefined) this.set(table, index, values[i]!);
   }
 
   /** Removes what some tables have at `index`. */
-  forget(isForgotten: (table: Table) => boolean, index: number): void {
+  forget(isForgotten: (table: StateTableName) => boolean, index: number): void {
     for (const [table, values] of this.#tables)
       if (values.has(index) && isForgotten(table))
         this.#tables.set(table, new Map([...values].filter(([other]) => other !== index)));
   }
 
   /** The numbers at which a table has a value. */
-  indicesOf(table: Table): number[] {
+  indicesOf(table: StateTableName): number[] {
     return [...(this.#tables.get(table)?.keys() ?? [])].sort((a, b) => a - b);
   }
 
-  get cells(): (readonly [table: Table, index: number, value: Value])[] {
+  get cells(): (readonly [table: StateTableName, index: number, value: Value])[] {
     return [...this.#tables].flatMap(([table, values]) =>
       [...values].map((cell) => [table, ...cell] as const),
     );
@@ -99,41 +106,45 @@ export class AbstractState {
   }
 
   get clients(): number[] {
-    return this.indicesOf(tables.placeTable("client"));
+    return this.indicesOf(tables.waitPointTableName("client"));
   }
 
   get pending(): number[] {
-    return this.indicesOf(tables.IS_PENDING);
+    return this.indicesOf(tables.INVOCATION_PENDING_TABLE);
   }
 
   isLate(invocation: number): boolean {
-    return this.get(tables.IS_LATE, invocation) === true;
+    return this.get(tables.INVOCATION_LATE_TABLE, invocation) === true;
   }
 
-  groupOf(object: number): ObjectGroup {
+  groupOf(object: number): ObjectOrFamily {
     return this.program.groups.findLast(({ first, size }) => first <= object && size > 0)!;
   }
 
   /** The call that a client is in, or that a pending invocation was made in. */
   waiting(holder: WaiterKind, index: number): WaitingCall<number, Value> | undefined {
-    const where = this.get(tables.placeTable(holder), index);
-    const place = this.program.places.find((one) => sameValue(tables.placeValue(one), where));
+    const where = this.get(tables.waitPointTableName(holder), index);
+    const place = this.program.places.find((one) => sameValue(tables.waitPointValue(one), where));
     return (
       place && {
         place,
-        me: holder === "client" ? index : (this.get(tables.SENDER, index) as number),
-        frame: this.getAll(tables.frameTables(holder, place), index),
-        calls: this.get(tables.callsTable(holder), index),
-        answer: this.get(tables.answerTable(holder, place), index),
+        me: holder === "client" ? index : (this.get(tables.INVOCATION_SENDER_TABLE, index) as number),
+        frame: this.getAll(tables.frameSlotTableNames(holder, place), index),
+        calls: this.get(tables.callCountTableName(holder), index),
+        answer: this.get(tables.specifiedAnswerTableName(holder, place), index),
       }
     );
   }
 
   /** What a pending invocation asks for. */
   requestOf(invocation: number): OperationRequest & { kind: "invoke" } {
-    return requestOf(this.waiting("sent", invocation)!) as OperationRequest & { kind: "invoke" };
+    return waitingCallRequest(this.waiting("sent", invocation)!) as OperationRequest & { kind: "invoke" };
   }
 }
 
-export const requestOf = ({ place, me, frame }: WaitingCall<number, Value>): ReturnType<typeof requestAt> =>
-  requestAt(place.procedure.code, { kind: "waiting", at: place.at, frame }, { me });
+export const waitingCallRequest = ({
+  place,
+  me,
+  frame,
+}: WaitingCall<number, Value>): ReturnType<typeof nextOperationRequest> =>
+  nextOperationRequest(place.procedure.code, { kind: "waiting", at: place.at, frame }, { me });

@@ -23,7 +23,7 @@ import type { Span } from "../syntax/ast.ts";
 import {
   type AbstractProgram,
   type CallableProcedure,
-  mayBeLate,
+  maySendLateRequest,
   type WaitPoint,
 } from "./abstract-program.ts";
 
@@ -61,7 +61,7 @@ export function abstractStepsOf({
   isAtomic,
   hasLateRequests,
 }: AbstractProgram): AbstractStep[] {
-  const isDelayed = (place: WaitPoint): boolean => hasLateRequests && mayBeLate(place);
+  const isDelayed = (place: WaitPoint): boolean => hasLateRequests && maySendLateRequest(place);
   const sending = places.filter((place) =>
     isAtomic ? place.form === "?" || isDelayed(place) : place.operation.kind === "invoke",
   );
@@ -94,13 +94,13 @@ function stepsOfOperation({ operation: { kind, result } }: WaitPoint): WaitingSt
 }
 
 /** Whether the call at a place leaves late copies of its request when it answers. */
-export const leavesCopies = (
+export const leavesLateRequestCopies = (
   { isAtomic, hasLateRequests }: AbstractProgram,
   { form, operation }: WaitPoint,
 ): boolean => isAtomic && hasLateRequests && (form === "!!" || (form === "+" && !("request" in operation)));
 
 /** The places that follow the pull of a calling form, in a program with bare operations. */
-export const restOfAttempt = (
+export const waitPointsAfterPull = (
   { places }: AbstractProgram,
   { id }: WaitPoint,
 ): { invoke: WaitPoint; push: WaitPoint } => ({
@@ -109,7 +109,7 @@ export const restOfAttempt = (
 });
 
 /** The code that a step is about. */
-export function spanOf(step: AbstractStep): Span | undefined {
+export function sourceSpanOfStep(step: AbstractStep): Span | undefined {
   if (step.kind === "crash") return undefined;
   if (step.kind === "begin") return step.procedure.span;
   return ("place" in step ? step.place : step.sent).operation.span;
@@ -122,7 +122,7 @@ export function stepKeyOf(step: AbstractStep): string {
 }
 
 /** A step with the choices that it takes. */
-export interface Move<Number, Argument> {
+export interface StepWithChoices<Number, Argument> {
   readonly step: AbstractStep;
   /** The client; a `commit` has none. */
   readonly me: Number;

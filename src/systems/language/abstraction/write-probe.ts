@@ -2,7 +2,7 @@
 import type { ControlFlowGraph, Instruction } from "../compile/control-flow-graph.ts";
 
 /** The method, changed so that it returns true at its first assignment to a field, and false if it ends without one. */
-export function writeProbe(method: ControlFlowGraph): ControlFlowGraph {
+export function instrumentToDetectWrites(method: ControlFlowGraph): ControlFlowGraph {
   const instructions = method.instructions.map((one): Instruction => {
     const isWrite = one.kind === "set" && one.slot < method.owned;
     if (!isWrite && one.kind !== "return") return one;

@@ -1,8 +1,8 @@
 /** Emits the pulls, invocations, pushes and retry loops that a calling form such as `o.m()!` stands for. */
 
-import type { CallForm, Span } from "../syntax/ast.ts";
+import type { CallRetrySuffix, Span } from "../syntax/ast.ts";
 import type { Term } from "./control-flow-graph.ts";
-import type { Lowering } from "./lowering.ts";
+import type { LoweringContext } from "./lowering.ts";
 import { failValue } from "./values.ts";
 
 export interface MethodCall {
@@ -17,7 +17,7 @@ export interface MethodCall {
 
 /** The loops that the form stands for. Published: at most once, at least once and exactly once in Much ADO about
  *  Failures (2021), section 3.2; the form `!` in its talk. */
-export function emitCall(lowering: Lowering, call: MethodCall, form: CallForm): void {
+export function emitCall(lowering: LoweringContext, call: MethodCall, form: CallRetrySuffix): void {
   switch (form) {
     case "":
       emitInvoke(lowering, call, call.result);
@@ -48,7 +48,7 @@ export function emitCall(lowering: Lowering, call: MethodCall, form: CallForm): 
 }
 
 /** Pull; unless it failed, invoke and push. `result` is FAIL if either failed. */
-function emitOnce(lowering: Lowering, call: MethodCall, isFreshRequest = true): void {
+function emitOnce(lowering: LoweringContext, call: MethodCall, isFreshRequest = true): void {
   const { object, result, span } = call;
   lowering.operation({ kind: "pull", object, result, span, sendsRequest: true });
   const skip = lowering.branch(hasSucceeded(lowering, call), span);
@@ -58,18 +58,23 @@ function emitOnce(lowering: Lowering, call: MethodCall, isFreshRequest = true): 
 }
 
 /** Goes back to `start` while the answer is FAIL. */
-function emitUntil(lowering: Lowering, call: MethodCall, start: number): void {
+function emitUntil(lowering: LoweringContext, call: MethodCall, start: number): void {
   const again = lowering.branch(hasSucceeded(lowering, call), call.span);
   lowering.patchJumps([again], start);
 }
 
-function hasSucceeded(lowering: Lowering, call: MethodCall): Term {
+function hasSucceeded(lowering: LoweringContext, call: MethodCall): Term {
   const { span } = call;
   const left = lowering.term(call.result, span);
   return { kind: "binary", operator: "!=", left, right: { kind: "literal", value: failValue, span }, span };
 }
 
-function emitInvoke(lowering: Lowering, call: MethodCall, result: number, isFreshRequest = true): void {
+function emitInvoke(
+  lowering: LoweringContext,
+  call: MethodCall,
+  result: number,
+  isFreshRequest = true,
+): void {
   if (isFreshRequest) emitRequest(lowering, call);
   const { object, method, span } = call;
   const { requestSlot } = lowering.owner;
@@ -89,7 +94,7 @@ function emitInvoke(lowering: Lowering, call: MethodCall, result: number, isFres
 }
 
 /** Numbers a new request, where the method asks for it. Only as late as the form allows, so that failed pulls leave no trace. */
-function emitRequest(lowering: Lowering, call: MethodCall): void {
+function emitRequest(lowering: LoweringContext, call: MethodCall): void {
   const { requestSlot } = lowering.owner;
   if (!call.asksRequest || requestSlot === undefined) return;
   const { span } = call;

@@ -6,13 +6,13 @@
 
 import type { Expression, Procedure, Statement, Theorem, TypeExpression } from "../syntax/ast.ts";
 import type { LanguageError } from "../syntax/errors.ts";
-import { withoutHints } from "../syntax/hints.ts";
+import { withoutProofHints } from "../syntax/hints.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
-import { checkProgram } from "../types/check.ts";
+import { typeCheckProgram } from "../types/check.ts";
 import { objectNamed, type TypedProgram } from "../types/typed.ts";
-import { clientType, type ObjectInstance, type Type } from "../types/types.ts";
+import { type AdoInstantiation, clientType, type Type } from "../types/types.ts";
 import type { AdoInstruction } from "./control-flow-graph.ts";
-import type { Application } from "./flow.ts";
+import type { CompiledApplication } from "./flow.ts";
 import { keepsPulledState } from "./kept-states.ts";
 import { compareValues, type MapValue, type RecordOfValues, type Value } from "./values.ts";
 
@@ -20,19 +20,23 @@ import { compareValues, type MapValue, type RecordOfValues, type Value } from ".
 export type RenameClients = (state: readonly Value[], nameOf: (client: number) => number) => readonly Value[];
 
 /** How clients are renamed in the state of each object, by its name; or why they cannot be. */
-export type ClientNames = ((object: string) => RenameClients) | string;
+export type ClientRenamingOrReason = ((object: string) => RenameClients) | string;
 
 /**
  * How clients are renamed in the states of a theorem's application. Only objects may keep the numbers of clients: neither
  * variables, arguments nor answers do.
  */
-export function clientNames(typed: TypedProgram, theorem: Theorem, application: Application): ClientNames {
+export function clientRenamingOf(
+  typed: TypedProgram,
+  theorem: Theorem,
+  application: CompiledApplication,
+): ClientRenamingOrReason {
   const { subject } = theorem.claim;
   const names = new Set([theorem.name.text, ...namesInTheorem(typed, theorem)]);
   const isUsed = ({ kind, name }: { kind: string; name: { text: string } }): boolean =>
     (kind !== "ado" && kind !== "dapp" && kind !== "theorem") || names.has(name.text);
-  const declarations = withoutHints(typed.program).declarations.filter(isUsed);
-  const checked = checkProgram({ ...typed.program, declarations }, clientType);
+  const declarations = withoutProofHints(typed.program).declarations.filter(isUsed);
+  const checked = typeCheckProgram({ ...typed.program, declarations }, clientType);
   const naming = new Naming(checked.typed);
   const areUnified = checked.errors.length === 0 && naming.unifyUses();
   const error = checked.errors[0] ?? naming.mismatchOfClients();
@@ -41,7 +45,7 @@ export function clientNames(typed: TypedProgram, theorem: Theorem, application: 
     return `clients are numbers to the program (${file}line ${error.line}: ${error.message}), not only names that are kept and compared`;
   if (!areUnified)
     return "clients are numbers to the program (a number in a record or a constant names one), not only names that are kept and compared";
-  const instanceOf = (object: string): ObjectInstance => {
+  const instanceOf = (object: string): AdoInstantiation => {
     const dapp = checked.typed.dapps.get(subject.text);
     const known = dapp && objectNamed(dapp.objects, object)!.object.instance;
     return known ?? { ado: subject.text, substitution: new Map() };
@@ -125,11 +129,11 @@ class Naming {
   }
 
   /** Whether the states of an object may name clients. */
-  isIn(instance: ObjectInstance): boolean {
+  isIn(instance: AdoInstantiation): boolean {
     return this.#mentions({ kind: "state", instance });
   }
 
-  restate({ ado, substitution }: ObjectInstance): RenameClients {
+  restate({ ado, substitution }: AdoInstantiation): RenameClients {
     const { ados, unifier } = this.#typed;
     const types = [...ados.get(ado)!.fields.values()].map((type) => unifier.substitute(type, substitution));
     return (state, nameOf) => state.map((value, i) => this.#rename(types[i]!, value, nameOf));

@@ -3,11 +3,11 @@
 import { type Assignments, assignmentsText } from "../../../modelling/model/assignments.ts";
 import { BoundsError } from "../../../modelling/model/model.ts";
 import {
-  type CheckItem,
+  type BoundOrConstantSetting,
   type Expression,
-  RETURN_CLAIMS,
-  type ReturnClaim,
-  type Setting,
+  type GivenClauseItem,
+  LIVENESS_CLAIM_KINDS,
+  type LivenessClaimKind,
   type Theorem,
   type WorkloadStep,
 } from "../syntax/ast.ts";
@@ -15,29 +15,29 @@ import { formatWarning } from "../syntax/errors.ts";
 import { printTheoremLine } from "../syntax/print.ts";
 import { printExpression } from "../syntax/print-expression.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
-import { countError, isBound } from "../types/check-theorem.ts";
-import { recheckWithNumbers } from "../types/recheck-with-numbers.ts";
-import { restrictUsesTo, type TypedDapp, type TypedProgram } from "../types/typed.ts";
-import { type ClientNames, clientNames } from "./client-names.ts";
+import { boundValueErrorMessage, isBoundName } from "../types/check-theorem.ts";
+import { typeCheckAtBounds } from "../types/recheck-with-numbers.ts";
+import { restrictTypeUsesToTheorem, type TypedDapp, type TypedProgram } from "../types/typed.ts";
+import { type ClientRenamingOrReason, clientRenamingOf } from "./client-names.ts";
 import type { Term } from "./control-flow-graph.ts";
-import { EvaluationError, evaluateTruth, type PredicateView } from "./evaluate.ts";
+import { EvaluationError, evaluateCondition, type PredicateStateView } from "./evaluate.ts";
 import {
-  type Application,
   allConstants,
   type CompiledAdo,
+  type CompiledApplication,
   compileAdo,
-  compileObjectAlone,
+  compileAdoAsApplication,
   compileProcedures,
+  constantsOnlyContext,
   constantValue,
-  emptyOwnerContext,
-  givenValues,
-  ownerContextOf,
+  dappCompilationContext,
+  evaluateTheoremSettings,
 } from "./flow.ts";
 import { repeatedFreshArguments } from "./fresh-arguments.ts";
-import { expandBody } from "./lower-body.ts";
+import { lowerProcedureBody } from "./lower-body.ts";
 import { lowerExpression } from "./lower-expression.ts";
-import { Lowering, type OwnerContext } from "./lowering.ts";
-import { hidesLateInvocations, hidesLatePulls } from "./pre-empted.ts";
+import { type BodyCompilationContext, LoweringContext } from "./lowering.ts";
+import { areLateInvokesUnobservable, areLatePullsUnobservable } from "./pre-empted.ts";
 import type { RuntimeError } from "./run-procedure.ts";
 import { unsetValue, type Value } from "./values.ts";
 
@@ -59,18 +59,18 @@ interface TimesThatMatter {
 export interface CompiledTheorem extends TimesThatMatter {
   readonly name: string;
   readonly expected: "holds" | "violated";
-  readonly application: Application;
-  /** Whether no client acts on an answer that a deposed leader may give; see {@link trustsPushesOnly}. */
+  readonly application: CompiledApplication;
+  /** Whether no client acts on an answer that a deposed leader may give; see {@link usesOnlyPushAnswers}. */
   readonly trustsPushesOnly: boolean;
   readonly claim: CompiledClaim;
   /** For each client, its calls in order. Each call is a list of alternatives. Client 1 is at index 0. */
   readonly workloads: readonly (readonly (readonly CompiledCall[])[])[];
-  readonly bounds: Bounds;
+  readonly bounds: TheoremBounds;
   /** The claim and the rest of `given` without the bounds, printed in one line. */
   readonly text: string;
   readonly protocol?: { readonly name: string; readonly bounds: ReadonlyMap<string, number> };
   /** How to rename clients for symmetry reduction, or why they are not interchangeable. It is computed on demand. */
-  readonly clientNames: () => ClientNames;
+  readonly clientNames: () => ClientRenamingOrReason;
   /** The warnings about the program and about this theorem, each with its place in the source. */
   readonly warnings: readonly string[];
   /** The numbers that a run may change, besides `clients`, `calls`, `times` and the faults: `methods`, and given constants. */
@@ -78,10 +78,10 @@ export interface CompiledTheorem extends TimesThatMatter {
   /** The theorem with other numbers in its `given`.  @throws BoundsError if it makes no sense with them */
   restated(numbers: Assignments): CompiledTheorem;
   /** What it was compiled from, with the values of all constants. A proof compiles that in its own way. */
-  sources(): TheoremSources;
+  sources(): TheoremCompilationInput;
 }
 
-export interface TheoremSources {
+export interface TheoremCompilationInput {
   readonly typed: TypedProgram;
   readonly theorem: Theorem;
   readonly constants: ReadonlyMap<string, Value>;
@@ -89,11 +89,11 @@ export interface TheoremSources {
 
 export type CompiledClaim =
   | { readonly kind: "implements"; readonly specification: CompiledAdo }
-  | { readonly kind: "always" | "never" | "sometimes"; readonly predicate: Predicate }
+  | { readonly kind: "always" | "never" | "sometimes"; readonly predicate: CompiledPredicate }
   | { readonly kind: "returns" }
-  | { readonly kind: ReturnClaim };
+  | { readonly kind: LivenessClaimKind };
 
-export interface Predicate {
+export interface CompiledPredicate {
   readonly term: Term;
   /** The source of the predicate, in one line. */
   readonly text: string;
@@ -110,7 +110,7 @@ export interface CompiledCall {
  * The bounds of a theorem, except `calls`, which is compiled into the workloads. An omitted bound is unlimited, but an omitted
  * fault never happens.
  */
-export interface Bounds {
+export interface TheoremBounds {
   readonly clients: number;
   readonly times?: number;
   readonly methods?: number;
@@ -123,19 +123,19 @@ export interface Bounds {
 
 /** Compiles one theorem of a program that is free of errors. */
 export function compileTheorem(program: TypedProgram, theorem: Theorem): CompiledTheorem {
-  const typed = restrictUsesTo(program, theorem);
-  const settings = theorem.given.filter((given): given is Setting => given.kind === "setting");
-  const given = givenValues(typed, settings);
-  const constants = new Map([...given].filter(([name]) => !isBound(name, typed.names.constants)));
+  const typed = restrictTypeUsesToTheorem(program, theorem);
+  const settings = theorem.given.filter((given): given is BoundOrConstantSetting => given.kind === "setting");
+  const given = evaluateTheoremSettings(typed, settings);
+  const constants = new Map([...given].filter(([name]) => !isBoundName(name, typed.names.constants)));
   const givenBounds = new Map([...given].filter(([name]) => !constants.has(name)));
   checkComputedBounds(theorem, givenBounds);
   const bounds = boundsOf(givenBounds);
   const subject = theorem.claim.subject.text;
   const isObject = !typed.dapps.has(subject);
   const application = isObject
-    ? compileObjectAlone(typed, typed.subjects.get(theorem)!, constants)
+    ? compileAdoAsApplication(typed, typed.subjects.get(theorem)!, constants)
     : compileProcedures(typed, subject, constants);
-  const owner = emptyOwnerContext(typed, allConstants(typed, constants));
+  const owner = constantsOnlyContext(typed, allConstants(typed, constants));
   const protocol = theorem.protocol;
   const workloads = Array.from({ length: bounds.clients }, (_, i) =>
     compileWorkload(owner, theorem.given, i + 1, given.get("calls") as number | undefined),
@@ -144,11 +144,11 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
     name: theorem.name.text,
     expected: theorem.expected,
     application,
-    trustsPushesOnly: isObject || trustsPushesOnly(typed.dapps.get(subject)!, bounds.clients),
+    trustsPushesOnly: isObject || usesOnlyPushAnswers(typed.dapps.get(subject)!, bounds.clients),
     ...timesThatMatter(theorem, typed.dapps.get(subject), application, bounds),
     claim: compileClaim(typed, theorem, owner.constants),
     workloads,
-    clientNames: () => workloadAsymmetry(workloads) ?? clientNames(typed, theorem, application),
+    clientNames: () => workloadAsymmetry(workloads) ?? clientRenamingOf(typed, theorem, application),
     bounds,
     adjustable: [
       "methods",
@@ -175,7 +175,7 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
 function compileWithNumbers(program: TypedProgram, stated: Theorem, numbers: Assignments): CompiledTheorem {
   const refusal = ({ message }: { readonly message: string }): BoundsError =>
     new BoundsError(`${stated.name.text}: with ${assignmentsText(numbers)}, ${message}`);
-  const { typed, theorem, errors } = recheckWithNumbers(program, stated, numbers);
+  const { typed, theorem, errors } = typeCheckAtBounds(program, stated, numbers);
   if (errors[0] !== undefined) throw refusal(errors[0]);
   try {
     return compileTheorem(typed, theorem);
@@ -192,9 +192,12 @@ function workloadAsymmetry(workloads: CompiledTheorem["workloads"]): string | un
 }
 
 /** Whether the predicate holds in `world`. */
-export function evaluatePredicate(predicate: Predicate, world: PredicateView): boolean | RuntimeError {
+export function evaluatePredicate(
+  predicate: CompiledPredicate,
+  world: PredicateStateView,
+): boolean | RuntimeError {
   try {
-    return evaluateTruth(predicate.term, new Array<Value>(predicate.locals).fill(unsetValue), { world });
+    return evaluateCondition(predicate.term, new Array<Value>(predicate.locals).fill(unsetValue), { world });
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
     return { kind: "fault", message: error.message, span: error.span };
@@ -208,7 +211,7 @@ export function evaluatePredicate(predicate: Predicate, world: PredicateView): b
  *
  * A single client is never deposed, but its node may crash. It may use bare operations, if it ignores the answers of invocations.
  */
-export function trustsPushesOnly({ declaration }: TypedDapp, clients: number): boolean {
+export function usesOnlyPushAnswers({ declaration }: TypedDapp, clients: number): boolean {
   return declaration.procedures.every(({ body }) => {
     const unread = statementsIn(body).flatMap((one) => (one.kind === "evaluate" ? [one.expression] : []));
     return expressionsIn(body).every((expression) => {
@@ -226,29 +229,31 @@ export function trustsPushesOnly({ declaration }: TypedDapp, clients: number): b
  * If failures are not counted, any operation may fail. An owner that a failed pull would pre-empt may as well fail by itself, and
  * the times that this pull would use up may as well be skipped. A late pull is then invisible too, if all operations are in calling
  * forms: a form shows only whether its method was committed, committed methods were pulled for in the order of their times, and
- * every other form might as well have failed. {@link hidesLatePulls} analyses the programs that have bare operations. A client that
+ * every other form might as well have failed. {@link areLatePullsUnobservable} analyses the programs that have bare operations. A client that
  * pulls late may be stuck, however, and claims that calls return observe this.
  */
 function timesThatMatter(
   { claim, protocol }: Theorem,
   dapp: TypedDapp | undefined,
-  { procedures, objects }: Application,
-  { fails }: Bounds,
+  { procedures, objects }: CompiledApplication,
+  { fails }: TheoremBounds,
 ): TimesThatMatter {
   const isBare = (expression: Expression) => expression.kind === "call" && expression.form === "";
   const hasBare = dapp?.declaration.procedures.some(({ body }) => expressionsIn(body).some(isBare)) ?? false;
   const asksWhoIsStuck =
-    claim.kind === "returns" || (RETURN_CLAIMS as readonly string[]).includes(claim.kind);
+    claim.kind === "returns" || (LIVENESS_CLAIM_KINDS as readonly string[]).includes(claim.kind);
   const isCounted = fails !== undefined;
   const canSkipTimes = protocol === undefined && (hasBare || isCounted || claim.kind === "returns");
   const showsLatePulls =
-    canSkipTimes && (isCounted || (hasBare && !hidesLatePulls(procedures.values(), objects.length)));
+    canSkipTimes &&
+    (isCounted || (hasBare && !areLatePullsUnobservable(procedures.values(), objects.length)));
   return {
     canSkipTimes,
     showsLatePulls,
     skipsTimes: showsLatePulls || (canSkipTimes && asksWhoIsStuck),
     spendsTimes: asksWhoIsStuck || isCounted,
-    invokesAsOwner: protocol === undefined && !asksWhoIsStuck && hidesLateInvocations(procedures.values()),
+    invokesAsOwner:
+      protocol === undefined && !asksWhoIsStuck && areLateInvokesUnobservable(procedures.values()),
   };
 }
 
@@ -262,7 +267,7 @@ export function restoreOmittedSteps(theorem: CompiledTheorem): CompiledTheorem {
 }
 
 /** The theorem with pulls that neither skip times nor use them up by failing, so that no time is left open for a late pull. */
-export function withoutOpenTimes(theorem: CompiledTheorem): CompiledTheorem {
+export function withoutSkippedTimes(theorem: CompiledTheorem): CompiledTheorem {
   return { ...theorem, skipsTimes: false, spendsTimes: false };
 }
 
@@ -276,7 +281,7 @@ function checkComputedBounds(theorem: Theorem, values: ReadonlyMap<string, Value
   for (const item of theorem.given) {
     if (item.kind !== "setting" || !values.has(item.name.text)) continue;
     const { text } = item.name;
-    const message = countError(text, values.get(text) as number);
+    const message = boundValueErrorMessage(text, values.get(text) as number);
     if (message !== undefined) throw new EvaluationError(item.value.span, message, `write \`${text} = 2\``);
   }
   for (const item of theorem.given) {
@@ -286,7 +291,7 @@ function checkComputedBounds(theorem: Theorem, values: ReadonlyMap<string, Value
   }
 }
 
-function boundsOf(given: ReadonlyMap<string, Value>): Bounds {
+function boundsOf(given: ReadonlyMap<string, Value>): TheoremBounds {
   const optional = (name: "times" | "methods" | "fails") =>
     given.has(name) ? { [name]: given.get(name) as number } : {};
   return {
@@ -300,7 +305,10 @@ function boundsOf(given: ReadonlyMap<string, Value>): Bounds {
   };
 }
 
-function numbersOf(owner: OwnerContext, settings: readonly Setting[]): ReadonlyMap<string, number> {
+function numbersOf(
+  owner: BodyCompilationContext,
+  settings: readonly BoundOrConstantSetting[],
+): ReadonlyMap<string, number> {
   return new Map(
     settings.map((setting) => [setting.name.text, constantValue(owner, setting.value) as number]),
   );
@@ -311,8 +319,8 @@ function numbersOf(owner: OwnerContext, settings: readonly Setting[]): ReadonlyM
  * step or cuts the sequence short.
  */
 function compileWorkload(
-  owner: OwnerContext,
-  given: readonly CheckItem[],
+  owner: BodyCompilationContext,
+  given: readonly GivenClauseItem[],
   client: number,
   calls: number | undefined,
 ): CompiledCall[][] {
@@ -345,10 +353,13 @@ function compileClaim(
 
 /** Compiles a predicate about the subject of a theorem. */
 export function compilePredicate(
-  { typed, theorem, constants }: TheoremSources,
+  { typed, theorem, constants }: TheoremCompilationInput,
   predicate: Expression,
-): Predicate {
-  const lowering = new Lowering(predicateOwner(typed, theorem.claim.subject.text, constants), expandBody);
+): CompiledPredicate {
+  const lowering = new LoweringContext(
+    predicateOwner(typed, theorem.claim.subject.text, constants),
+    lowerProcedureBody,
+  );
   const term = lowerExpression(lowering, predicate);
   return { term, text: printExpression(predicate), locals: lowering.slotCount };
 }
@@ -357,10 +368,12 @@ function predicateOwner(
   typed: TypedProgram,
   subject: string,
   constants: ReadonlyMap<string, Value>,
-): OwnerContext {
+): BodyCompilationContext {
   const dapp = typed.dapps.get(subject);
   const base =
-    dapp === undefined ? emptyOwnerContext(typed, constants) : ownerContextOf(typed, dapp, constants);
+    dapp === undefined
+      ? constantsOnlyContext(typed, constants)
+      : dappCompilationContext(typed, dapp, constants);
   return {
     ...base,
     place: "predicate",

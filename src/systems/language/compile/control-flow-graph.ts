@@ -1,6 +1,6 @@
 /** The compiler's intermediate representation: control-flow graphs, instructions and terms. */
 
-import type { BinaryOperator, CallForm, InvariantDeclaration, Span } from "../syntax/ast.ts";
+import type { BinaryOperator, CallRetrySuffix, InvariantDeclaration, Span } from "../syntax/ast.ts";
 import { isFail, type Value } from "./values.ts";
 
 /**
@@ -17,13 +17,13 @@ export interface ControlFlowGraph {
   readonly parameters: number;
   readonly instructions: readonly Instruction[];
   /** Only code that is compiled for a proof has these. */
-  readonly notes?: ProofNotes;
+  readonly notes?: ProofAnnotations;
 }
 
 /** What a proof must know about stretches of instructions. Each stretch ends before `to`. */
-export interface ProofNotes {
+export interface ProofAnnotations {
   /** The instructions of each call on an object, with its form and the object's ADO. */
-  readonly calls: (Stretch & { readonly form: CallForm; readonly ado: string })[];
+  readonly calls: (Stretch & { readonly form: CallRetrySuffix; readonly ado: string })[];
   /** The instructions at which each invariant of a procedure holds. */
   readonly invariants: (Stretch & { readonly written: InvariantDeclaration; readonly term: Term })[];
 }
@@ -41,7 +41,7 @@ export type LiteralOrigin =
   | { readonly kind: "object"; readonly name: string; readonly member: number | "last" };
 
 /** What only invariants read; `types/ghosts.ts` has those that a user may write. */
-export type Ghost =
+export type GhostTermKind =
   /** Of the client's call: whether it has taken effect, the specification's answer, and whether its method has run unheard. */
   | "done"
   | "answer"
@@ -64,7 +64,7 @@ export type Instruction =
       readonly kind: "set";
       readonly slot: number;
       /** Which part of the slot's value is set; the whole if empty. */
-      readonly path: readonly PathStep[];
+      readonly path: readonly AccessPathSegment[];
       readonly value: Term;
       readonly span: Span;
     }
@@ -97,7 +97,7 @@ export type AdoInstruction = {
     }
 );
 
-export function isOperation(instruction: Instruction): instruction is AdoInstruction {
+export function isAdoInstruction(instruction: Instruction): instruction is AdoInstruction {
   return instruction.kind === "pull" || instruction.kind === "invoke" || instruction.kind === "push";
 }
 
@@ -105,7 +105,7 @@ export function isOperation(instruction: Instruction): instruction is AdoInstruc
 export const sendsRequest = (instruction: Instruction): boolean => "sendsRequest" in instruction;
 
 /** Where control may go from the instruction at `at`. */
-export function successorsOf(instruction: Instruction, at: number): readonly number[] {
+export function successorInstructions(instruction: Instruction, at: number): readonly number[] {
   switch (instruction.kind) {
     case "jump":
       return [instruction.to];
@@ -119,7 +119,7 @@ export function successorsOf(instruction: Instruction, at: number): readonly num
 }
 
 /** The operator of a condition of the form `slot == FAIL` or `slot != FAIL`; `undefined` for any other condition. */
-export function failTest(condition: Term, slot: number): "==" | "!=" | undefined {
+export function failComparisonOperator(condition: Term, slot: number): "==" | "!=" | undefined {
   if (condition.kind !== "binary") return undefined;
   const { operator, left, right } = condition;
   if (operator !== "==" && operator !== "!=") return undefined;
@@ -129,7 +129,7 @@ export function failTest(condition: Term, slot: number): "==" | "!=" | undefined
 }
 
 /** A step into a value: to a field of a record, a component of a tuple, an entry of a map. */
-export type PathStep =
+export type AccessPathSegment =
   | { readonly kind: "field"; readonly name: string }
   | { readonly kind: "component"; readonly index: number }
   | { readonly kind: "entry"; readonly key: Term; readonly absent: Value };
@@ -151,19 +151,19 @@ export type Term = { readonly span: Span } & (
   | { readonly kind: "nth"; readonly of: Term; readonly position: Term }
   | { readonly kind: "unary"; readonly operator: "!" | "-"; readonly operand: Term }
   | { readonly kind: "binary"; readonly operator: BinaryOperator; readonly left: Term; readonly right: Term }
-  | { readonly kind: "apply"; readonly builtIn: BuiltIn; readonly argument: Term }
-  | WorldTerm
+  | { readonly kind: "apply"; readonly builtIn: BuiltInFunctionName; readonly argument: Term }
+  | GlobalStateTerm
 );
 
-export type BuiltIn = "hash" | "len" | "the" | "assert";
+export type BuiltInFunctionName = "hash" | "len" | "the" | "assert";
 
 /** Terms of predicates, which look at the whole system. */
-export type WorldTerm =
+export type GlobalStateTerm =
   /** A field of an object's committed state. */
   | { readonly kind: "object-field"; readonly object: Term; readonly index: number; readonly ado?: string }
   | {
       readonly kind: "ghost";
-      readonly name: Ghost;
+      readonly name: GhostTermKind;
       readonly label?: string;
       readonly operands: readonly Term[];
     }
@@ -175,20 +175,20 @@ export type WorldTerm =
       readonly slot: number;
       readonly domain:
         | { readonly kind: "clients" }
-        | GhostDomain
+        | GhostQuantifierDomain
         | { readonly kind: "range"; readonly from: Term; readonly to: Term }
         | { readonly kind: "members"; readonly list: Term };
       readonly body: Term;
     };
 
 /** All numbers, all strings, all requests, or the pending invocations, perhaps of one method. */
-export interface GhostDomain {
+export interface GhostQuantifierDomain {
   readonly kind: "int" | "string" | "request" | "pending";
   readonly method?: string;
 }
 
 /** The terms right inside `term`. */
-export function partsOfTerm(term: Term): readonly Term[] {
+export function directSubterms(term: Term): readonly Term[] {
   switch (term.kind) {
     case "literal":
     case "slot":
@@ -229,10 +229,13 @@ export function partsOfTerm(term: Term): readonly Term[] {
 }
 
 /** `term` and all terms inside it. */
-export const termsWithin = (term: Term): Term[] => [term, ...partsOfTerm(term).flatMap(termsWithin)];
+export const termAndSubterms = (term: Term): Term[] => [
+  term,
+  ...directSubterms(term).flatMap(termAndSubterms),
+];
 
 /** The terms that an instruction evaluates. */
-export function termsOf(instruction: Instruction): readonly Term[] {
+export function termsOfInstruction(instruction: Instruction): readonly Term[] {
   switch (instruction.kind) {
     case "set":
       return [

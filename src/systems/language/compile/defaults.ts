@@ -1,18 +1,18 @@
 /** The default values of a map's unwritten entries. */
 
-import { confusionsIn } from "../types/late-mismatches.ts";
+import { confusedTypePairs } from "../types/late-mismatches.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
-import { emptyMap, isKind, nothingValue, sameValue, unsetValue, type Value } from "./values.ts";
+import { emptyMap, isValueOfKind, sameValue, unitValue, unsetValue, type Value } from "./values.ts";
 
 /**
  * The default of an unwritten entry of this type. It is `unset` if a late mismatch may put a map with another default
  * there.
  */
-export function absentEntry(typed: TypedProgram, type: Type): Value {
+export function defaultMapEntry(typed: TypedProgram, type: Type): Value {
   const value = defaultOf(typed, type);
   const isOwn = (entry: Type): boolean => sameValue(defaultOf(typed, entry), value);
-  const isInDoubt = confusionsIn(typed).some(
+  const isInDoubt = confusedTypePairs(typed).some(
     ({ one, other }) => one.kind === "map" && other.kind === "map" && isOwn(one.value) && !isOwn(other.value),
   );
   return isInDoubt ? unsetValue : value;
@@ -33,10 +33,10 @@ function defaultOf(typed: TypedProgram, type: Type): Value {
     case "string":
       return "";
     case "nothing":
-      return nothingValue;
+      return unitValue;
     case "tuple": {
       const elements = known.elements.map((element) => defaultOf(typed, element));
-      return elements.some((element) => isKind(element, "unset")) ? unsetValue : elements;
+      return elements.some((element) => isValueOfKind(element, "unset")) ? unsetValue : elements;
     }
     case "map":
       return emptyMap;

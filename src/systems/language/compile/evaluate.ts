@@ -1,20 +1,26 @@
 /** The interpreter for compiled expressions. */
 
 import type { BinaryOperator, Span } from "../syntax/ast.ts";
-import { numberRange } from "../syntax/tokens.ts";
-import type { BuiltIn, GhostDomain, PathStep, Term, WorldTerm } from "./control-flow-graph.ts";
+import { numberRangeHint } from "../syntax/tokens.ts";
+import type {
+  AccessPathSegment,
+  BuiltInFunctionName,
+  GhostQuantifierDomain,
+  GlobalStateTerm,
+  Term,
+} from "./control-flow-graph.ts";
 import {
-  entryOf,
   hashOf,
   isFail,
-  isKind,
-  listOf,
+  isValueOfKind,
+  listValueOf,
+  lookUpMapEntry,
   type MapValue,
+  mapValueWithEntry,
   printValue,
   type RecordOfValues,
   sameValue,
   type Value,
-  withEntry,
 } from "./values.ts";
 
 /** What a term may look at beside the frame. */
@@ -24,24 +30,24 @@ export interface EvaluationContext {
   /** The call that a method answers. */
   readonly request?: Value;
   /** The whole system, for predicates. */
-  readonly world?: PredicateView;
+  readonly world?: PredicateStateView;
 }
 
 /** What a predicate looks at: the committed state of every object and every client's variables. */
-export interface PredicateView {
+export interface PredicateStateView {
   /** By number of the object: the values of its fields. */
   readonly objects: readonly (readonly Value[])[];
   /** By number of the client, less one. */
-  readonly clients: readonly ClientView[];
+  readonly clients: readonly ClientStateView[];
   /** What invariants read besides. */
   readonly ghosts?: {
     value(term: Term & { kind: "ghost" }, operands: readonly Value[]): Value;
     /** Finitely many values stand in for all numbers or strings. */
-    members(domain: GhostDomain): Value[];
+    members(domain: GhostQuantifierDomain): Value[];
   };
 }
 
-export interface ClientView {
+export interface ClientStateView {
   readonly variables: readonly Value[];
   readonly isCrashed: boolean;
   /** Whether no call of the client is in progress. */
@@ -77,7 +83,7 @@ export function evaluateTerm(term: Term, frame: readonly Value[], surroundings: 
     case "tuple":
       return term.elements.map((element) => plain(inner(element), element));
     case "list":
-      return listOf(term.elements.map((element) => plain(inner(element), element)));
+      return listValueOf(term.elements.map((element) => plain(inner(element), element)));
     case "record": {
       const fields = term.fields.map(([name, field]) => [name, plain(inner(field), field)]);
       return { kind: "record", name: term.name, fields: Object.fromEntries(fields) };
@@ -105,19 +111,27 @@ export function evaluateTerm(term: Term, frame: readonly Value[], surroundings: 
 }
 
 /** `evaluate`, where a condition belongs. */
-export function evaluateTruth(term: Term, frame: readonly Value[], surroundings: EvaluationContext): boolean {
+export function evaluateCondition(
+  term: Term,
+  frame: readonly Value[],
+  surroundings: EvaluationContext,
+): boolean {
   return truth(evaluateTerm(term, frame, surroundings), term.span);
 }
 
 /** `evaluate`, where FAIL is not a value. */
-export function evaluatePlain(term: Term, frame: readonly Value[], surroundings: EvaluationContext): Value {
+export function evaluateNonFailValue(
+  term: Term,
+  frame: readonly Value[],
+  surroundings: EvaluationContext,
+): Value {
   return plain(evaluateTerm(term, frame, surroundings), term);
 }
 
 /** `whole` with the part at `path` replaced. */
-export function replacePart(
+export function replaceAtPath(
   whole: Value,
-  path: readonly PathStep[],
+  path: readonly AccessPathSegment[],
   value: Value,
   at: Span,
   keyOf: (term: Term) => Value,
@@ -125,9 +139,9 @@ export function replacePart(
   const [access, ...rest] = path;
   if (access === undefined) return value;
   const step = access.kind === "entry" ? { ...access, key: keyOf(access.key) } : access;
-  if (step.kind === "entry" && rest.length === 0 && isKind(whole, "map"))
-    return withEntry(whole, step.key, value);
-  const part = replacePart(partOf(whole, step, at), rest, value, at, keyOf);
+  if (step.kind === "entry" && rest.length === 0 && isValueOfKind(whole, "map"))
+    return mapValueWithEntry(whole, step.key, value);
+  const part = replaceAtPath(partOf(whole, step, at), rest, value, at, keyOf);
   switch (step.kind) {
     case "field": {
       const record = whole as RecordOfValues;
@@ -136,7 +150,7 @@ export function replacePart(
     case "component":
       return (whole as readonly Value[]).map((element, i) => (i === step.index ? part : element));
     case "entry":
-      return withEntry(whole as MapValue, step.key, part);
+      return mapValueWithEntry(whole as MapValue, step.key, part);
   }
 }
 
@@ -146,10 +160,11 @@ type ValuePathStep =
   | { readonly kind: "entry"; readonly key: Value; readonly absent: Value };
 
 function partOf(whole: Value, step: ValuePathStep, at: Span): Value {
-  if (isKind(whole, "unset")) throw new EvaluationError(at, "this has no value yet", "assign to it first");
+  if (isValueOfKind(whole, "unset"))
+    throw new EvaluationError(at, "this has no value yet", "assign to it first");
   if (isFail(whole)) throw new EvaluationError(at, "FAIL has no parts", "test for FAIL first");
   if (whole === null) throw new EvaluationError(at, "None has no parts", "test for None first");
-  if (step.kind === "field" && isKind(whole, "record")) {
+  if (step.kind === "field" && isValueOfKind(whole, "record")) {
     const field = whole.fields[step.name];
     if (field !== undefined) return field;
   }
@@ -157,10 +172,10 @@ function partOf(whole: Value, step: ValuePathStep, at: Span): Value {
     const element = (whole as readonly Value[])[step.index];
     if (element !== undefined) return element;
   }
-  if (step.kind === "entry" && isKind(whole, "map")) {
-    const entry = entryOf(whole, step.key);
+  if (step.kind === "entry" && isValueOfKind(whole, "map")) {
+    const entry = lookUpMapEntry(whole, step.key);
     if (entry !== undefined) return entry;
-    if (!isKind(step.absent, "unset")) return step.absent;
+    if (!isValueOfKind(step.absent, "unset")) return step.absent;
     throw new EvaluationError(
       at,
       "this entry was never written, and has no default because calls give it different types",
@@ -172,7 +187,7 @@ function partOf(whole: Value, step: ValuePathStep, at: Span): Value {
 
 function slotValue(term: Term & { kind: "slot" }, frame: readonly Value[]): Value {
   const value = frame[term.slot] ?? null;
-  if (!isKind(value, "unset")) return value;
+  if (!isValueOfKind(value, "unset")) return value;
   throw new EvaluationError(
     term.span,
     `\`${term.name}\` has no value yet`,
@@ -207,11 +222,11 @@ function failHint(value: Value): string | undefined {
 
 function wholeNumber(value: number, at: Span): number {
   if (Number.isSafeInteger(value)) return value === 0 ? 0 : value;
-  throw new EvaluationError(at, "this number is too large", numberRange);
+  throw new EvaluationError(at, "this number is too large", numberRangeHint);
 }
 
 function nth(list: Value, position: Value, at: Span): Value {
-  const entry = isKind(list, "map") ? list.entries[number(position, at)] : undefined;
+  const entry = isValueOfKind(list, "map") ? list.entries[number(position, at)] : undefined;
   if (entry !== undefined) return entry[1];
   throw new EvaluationError(at, `${printValue(list)} is no list to go through`);
 }
@@ -266,7 +281,7 @@ function calculate(operator: BinaryOperator, a: number, b: number, at: Span): Va
   }
 }
 
-function apply(builtIn: BuiltIn, argument: Value, at: Span): Value {
+function apply(builtIn: BuiltInFunctionName, argument: Value, at: Span): Value {
   switch (builtIn) {
     case "assert":
       if (truth(argument, at)) return true;
@@ -275,17 +290,17 @@ function apply(builtIn: BuiltIn, argument: Value, at: Span): Value {
       return hashOf(argument);
     case "len":
       if (typeof argument === "string") return [...argument].length;
-      if (isKind(argument, "map")) return argument.entries.length;
+      if (isValueOfKind(argument, "map")) return argument.entries.length;
       throw new EvaluationError(at, `${printValue(argument)} has no length`);
     case "the":
-      if (isKind(argument, "some")) return argument.value;
+      if (isValueOfKind(argument, "some")) return argument.value;
       throw new EvaluationError(at, `${printValue(argument)} has no value to take`, "test for None first");
   }
 }
 
 /** The value of a term that looks at the whole system. */
 function evaluateWorld(
-  term: Term & WorldTerm,
+  term: Term & GlobalStateTerm,
   frame: readonly Value[],
   surroundings: EvaluationContext,
 ): Value {
@@ -307,9 +322,9 @@ function evaluateWorld(
       const extended = [...frame];
       const holds = (value: Value) => {
         extended[term.slot] = value;
-        return evaluateTruth(term.body, extended, surroundings);
+        return evaluateCondition(term.body, extended, surroundings);
       };
-      const values = domainOf(term, world, inner);
+      const values = quantifierDomainValues(term, world, inner);
       if (term.domain.kind !== "range" && term.domain.kind !== "members")
         return decideInAnyOrder(values, holds, term.quantifier === "exists");
       return term.quantifier === "forall" ? values.every(holds) : values.some(holds);
@@ -336,7 +351,7 @@ function decideInAnyOrder(
   return !decisive;
 }
 
-function clientOf(world: PredicateView, term: Term, inner: (term: Term) => Value): ClientView {
+function clientOf(world: PredicateStateView, term: Term, inner: (term: Term) => Value): ClientStateView {
   const number = inner(term);
   const client = world.clients[(number as number) - 1];
   if (client === undefined) throw new EvaluationError(term.span, `there is no client ${number}`);
@@ -344,9 +359,9 @@ function clientOf(world: PredicateView, term: Term, inner: (term: Term) => Value
 }
 
 /** The values that the variable of a quantifier takes. */
-export function domainOf(
-  term: WorldTerm & { kind: "quantifier" },
-  world: PredicateView,
+export function quantifierDomainValues(
+  term: GlobalStateTerm & { kind: "quantifier" },
+  world: PredicateStateView,
   inner: (term: Term) => Value,
 ): Value[] {
   const { domain } = term;
@@ -359,7 +374,7 @@ export function domainOf(
     }
     case "members": {
       const list = inner(domain.list);
-      return isKind(list, "map") ? list.entries.map(([, value]) => value) : [];
+      return isValueOfKind(list, "map") ? list.entries.map(([, value]) => value) : [];
     }
     default:
       return world.ghosts!.members(domain);

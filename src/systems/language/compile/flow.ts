@@ -2,30 +2,30 @@
 
 import { cartesianProduct } from "../../../base/cartesian-product.ts";
 import type {
-  Ado,
-  Dapp,
+  AdoDeclaration,
+  BoundOrConstantSetting,
+  DappDeclaration,
   Expression,
-  InitialValue,
+  FieldInitializer,
   Procedure,
-  Setting,
   VariableDeclaration,
 } from "../syntax/ast.ts";
 import type { ProgramSource } from "../syntax/errors.ts";
 import { expressionsIn } from "../syntax/visit.ts";
-import { isBound } from "../types/check-theorem.ts";
-import { type ConstantDefinition, constantsIn, dependenciesOf } from "../types/constants.ts";
+import { isBoundName } from "../types/check-theorem.ts";
+import { type ConstantDefinition, constantsIn, transitiveConstantsOf } from "../types/constants.ts";
 import { type TypedDapp, type TypedProgram, takesObjects } from "../types/typed.ts";
-import type { ObjectInstance } from "../types/types.ts";
+import type { AdoInstantiation } from "../types/types.ts";
 import { emitCall } from "./calling-forms.ts";
 import type { ControlFlowGraph } from "./control-flow-graph.ts";
 import { evaluateTerm } from "./evaluate.ts";
-import { expandBody } from "./lower-body.ts";
+import { lowerProcedureBody } from "./lower-body.ts";
 import { lowerExpression } from "./lower-expression.ts";
-import { EFFECT, Lowering, type OwnerContext } from "./lowering.ts";
-import { nothingValue, type Value } from "./values.ts";
+import { type BodyCompilationContext, EFFECT_VARIABLE_NAME, LoweringContext } from "./lowering.ts";
+import { unitValue, type Value } from "./values.ts";
 
 /** An application ready to run: its objects, its clients' variables, and its procedures as control-flow graphs. */
-export interface Application {
+export interface CompiledApplication {
   readonly name: string;
   /** The source text that the spans of its code refer to. */
   readonly source: ProgramSource;
@@ -57,17 +57,17 @@ export function compileProcedures(
   name: string,
   constants: ReadonlyMap<string, Value> = new Map(),
   { isForProof = false } = {},
-): Application {
+): CompiledApplication {
   const dapp = typed.dapps.get(name);
   if (dapp === undefined) throw new Error(`there is no DApp called ${name}`);
-  const usual = ownerContextOf(typed, dapp, allConstants(typed, constants));
-  const owner = isForProof ? { ...usual, isForProof, owned: [...usual.owned, EFFECT] } : usual;
+  const usual = dappCompilationContext(typed, dapp, allConstants(typed, constants));
+  const owner = isForProof ? { ...usual, isForProof, owned: [...usual.owned, EFFECT_VARIABLE_NAME] } : usual;
   const variables = dapp.declaration.variables.map((variable) => ({
     name: variable.name.text,
     initial: constantValue(owner, variable.initial),
   }));
   if (owner.requestSlot !== undefined) variables.push({ name: "#requests", initial: 0 });
-  if (isForProof) variables.push({ name: EFFECT, initial: false });
+  if (isForProof) variables.push({ name: EFFECT_VARIABLE_NAME, initial: false });
   // A procedure that takes objects is only inlined into its callers, and gets no code of its own.
   const called = dapp.declaration.procedures.filter(
     ({ name }) => !takesObjects(dapp.procedures.get(name.text)!),
@@ -83,18 +83,18 @@ export function compileProcedures(
 }
 
 /** Compiles an ADO as an application, for a theorem about the object itself. Each method gets a procedure that calls it at most once. */
-export function compileObjectAlone(
+export function compileAdoAsApplication(
   typed: TypedProgram,
-  instance: ObjectInstance,
+  instance: AdoInstantiation,
   constants: ReadonlyMap<string, Value> = new Map(),
-): Application {
+): CompiledApplication {
   const name = instance.ado;
   const { declaration } = typed.ados.get(name)!;
   const all = allConstants(typed, constants);
   const asksRequest = declaration.methods.some((method) => readsRequest(method));
   const owned = asksRequest ? ["#requests"] : [];
-  const owner: OwnerContext = {
-    ...emptyOwnerContext(typed, all),
+  const owner: BodyCompilationContext = {
+    ...constantsOnlyContext(typed, all),
     owned,
     ...(asksRequest ? { requestSlot: 0 } : {}),
   };
@@ -116,14 +116,14 @@ export function compileObjectAlone(
  */
 export function compileAdo(
   typed: TypedProgram,
-  instance: ObjectInstance,
+  instance: AdoInstantiation,
   constants: ReadonlyMap<string, Value>,
-  initial: readonly InitialValue[] = [],
+  initial: readonly FieldInitializer[] = [],
 ): CompiledAdo {
   const { declaration, fields } = typed.ados.get(instance.ado)!;
   const declared = [...constants].filter(([name]) => typed.names.constants.has(name));
-  const plain = emptyOwnerContext(typed, new Map(declared));
-  const owner: OwnerContext = {
+  const plain = constantsOnlyContext(typed, new Map(declared));
+  const owner: BodyCompilationContext = {
     ...plain,
     place: "method",
     substitution: instance.substitution,
@@ -144,13 +144,16 @@ export function compileAdo(
 }
 
 /** The value of an expression that has only constants in it; `me` is the client it is evaluated for. */
-export function constantValue(owner: OwnerContext, expression: Expression, me?: number): Value {
-  const term = lowerExpression(new Lowering(owner, expandBody), expression);
+export function constantValue(owner: BodyCompilationContext, expression: Expression, me?: number): Value {
+  const term = lowerExpression(new LoweringContext(owner, lowerProcedureBody), expression);
   return evaluateTerm(term, [], me === undefined ? {} : { me });
 }
 
 /** A context for compiling that has constants, but no variables, objects or procedures. */
-export function emptyOwnerContext(typed: TypedProgram, constants: ReadonlyMap<string, Value>): OwnerContext {
+export function constantsOnlyContext(
+  typed: TypedProgram,
+  constants: ReadonlyMap<string, Value>,
+): BodyCompilationContext {
   return {
     typed,
     substitution: new Map(),
@@ -173,7 +176,9 @@ export function allConstants(
   for (const [name, constant] of typed.names.constants) {
     constants.set(
       name,
-      given.has(name) ? given.get(name)! : constantValue(emptyOwnerContext(typed, constants), constant.value),
+      given.has(name)
+        ? given.get(name)!
+        : constantValue(constantsOnlyContext(typed, constants), constant.value),
     );
   }
   return new Map([...constants, ...given]);
@@ -183,20 +188,26 @@ export function allConstants(
  * The values of a theorem's settings. A constant in a setting has the value that it has in the theorem, unless that depends
  * on the setting itself, as in `N = N + 1`. Then it has its declared value. A bound never changes a constant of its name.
  */
-export function givenValues(typed: TypedProgram, settings: readonly Setting[]): ReadonlyMap<string, Value> {
+export function evaluateTheoremSettings(
+  typed: TypedProgram,
+  settings: readonly BoundOrConstantSetting[],
+): ReadonlyMap<string, Value> {
   const declared = allConstants(typed, new Map());
   const given = new Map(
-    settings.flatMap((one) => (isBound(one.name.text, typed.names.constants) ? [] : [[one.name.text, one]])),
+    settings.flatMap((one) =>
+      isBoundName(one.name.text, typed.names.constants) ? [] : [[one.name.text, one]],
+    ),
   );
   const definitions = new Map<string, ConstantDefinition>([...typed.names.constants, ...given]);
   const values = new Map<ConstantDefinition, Value>();
   const compute = (own: ConstantDefinition): Value => {
     if (!values.has(own)) {
       const constants = constantsIn(own.value, definitions).map((used) => {
-        const isCircular = given.has(own.name.text) && dependenciesOf(used.value, definitions).has(own);
+        const isCircular =
+          given.has(own.name.text) && transitiveConstantsOf(used.value, definitions).has(own);
         return [used.name.text, isCircular ? declared.get(used.name.text)! : compute(used)] as const;
       });
-      values.set(own, constantValue(emptyOwnerContext(typed, new Map(constants)), own.value));
+      values.set(own, constantValue(constantsOnlyContext(typed, new Map(constants)), own.value));
     }
     return values.get(own)!;
   };
@@ -204,11 +215,11 @@ export function givenValues(typed: TypedProgram, settings: readonly Setting[]): 
 }
 
 /** The context in which the bodies of an application are compiled. */
-export function ownerContextOf(
+export function dappCompilationContext(
   typed: TypedProgram,
   dapp: TypedDapp,
   constants: ReadonlyMap<string, Value>,
-): OwnerContext {
+): BodyCompilationContext {
   const objects = new Map<string, number>();
   const families = new Map<string, number[]>();
   for (const { name, family } of objectNames(dapp.declaration, constants)) {
@@ -222,7 +233,7 @@ export function ownerContextOf(
   );
   const variables = [...dapp.variables.keys()];
   return {
-    ...emptyOwnerContext(typed, constants),
+    ...constantsOnlyContext(typed, constants),
     owned: isAsked ? [...variables, "#requests"] : variables,
     objects,
     families,
@@ -234,7 +245,10 @@ export function ownerContextOf(
 }
 
 /** The names of the objects in the order of the DApp's parameters, with each family expanded into its members. */
-function objectNames(dapp: Dapp, constants: ReadonlyMap<string, Value>): { name: string; family?: string }[] {
+function objectNames(
+  dapp: DappDeclaration,
+  constants: ReadonlyMap<string, Value>,
+): { name: string; family?: string }[] {
   return dapp.objects.flatMap((object) => {
     if (object.kind === "object") return [{ name: object.name.text }];
     const { text } = object.count;
@@ -247,9 +261,9 @@ function objectNames(dapp: Dapp, constants: ReadonlyMap<string, Value>): { name:
 
 function objectsOf(
   typed: TypedProgram,
-  declaration: Dapp,
+  declaration: DappDeclaration,
   dapp: TypedDapp,
-  owner: OwnerContext,
+  owner: BodyCompilationContext,
 ): CompiledObject[] {
   const types = new Map(
     [...dapp.objects].map(
@@ -263,21 +277,21 @@ function objectsOf(
   }));
 }
 
-function compileBody(owner: OwnerContext, procedure: Procedure): ControlFlowGraph {
-  const lowering = new Lowering(owner, expandBody);
+function compileBody(owner: BodyCompilationContext, procedure: Procedure): ControlFlowGraph {
+  const lowering = new LoweringContext(owner, lowerProcedureBody);
   for (const parameter of procedure.parameters) lowering.parameter(parameter.name.text);
-  expandBody(lowering, procedure);
+  lowerProcedureBody(lowering, procedure);
   lowering.emit({
     kind: "return",
-    value: { kind: "literal", value: nothingValue, span: procedure.span },
+    value: { kind: "literal", value: unitValue, span: procedure.span },
     span: procedure.span,
   });
   return lowering.code(procedure.name.text);
 }
 
 /** Compiles the procedure `proc m(args) { return o.m(args)?; }` for a method `m`. */
-function compileWrapper(owner: OwnerContext, method: Procedure): ControlFlowGraph {
-  const lowering = new Lowering(owner, expandBody);
+function compileWrapper(owner: BodyCompilationContext, method: Procedure): ControlFlowGraph {
+  const lowering = new LoweringContext(owner, lowerProcedureBody);
   const { span } = method.name;
   for (const parameter of method.parameters) lowering.parameter(parameter.name.text);
   const parameters = method.parameters.map((_, i) => lowering.term(owner.owned.length + i, span));
@@ -305,13 +319,13 @@ function readsRequest(method: Procedure): boolean {
 
 /** The initial states of an ADO: every combination of its fields' initial values. */
 function initialStatesOf(
-  { fields }: Ado,
+  { fields }: AdoDeclaration,
   valuesOf: (field: VariableDeclaration) => readonly Value[],
 ): Value[][] {
   return cartesianProduct(fields.map(valuesOf));
 }
 
-function initialValuesOf(owner: OwnerContext, initial: Expression): Value[] {
+function initialValuesOf(owner: BodyCompilationContext, initial: Expression): Value[] {
   if (initial.kind !== "any") return [constantValue(owner, initial)];
   const type = owner.typed.unifier.look(owner.typed.types.get(initial)!);
   if (type.kind !== "enumeration") return [false, true];

@@ -3,10 +3,10 @@
 import {
   type AdoInstruction,
   type ControlFlowGraph,
-  failTest,
-  partsOfTerm,
+  directSubterms,
+  failComparisonOperator,
   type Term,
-  termsOf,
+  termsOfInstruction,
 } from "./control-flow-graph.ts";
 
 /** Whether the state that some pull of `code` shows outlasts the step, or is handed on; `isAsked` says of which pulls. */
@@ -34,19 +34,23 @@ function isKept(code: ControlFlowGraph, at: number, slot: number, seen: Set<numb
       return follow(instruction.to);
     case "branch": {
       // A state is not FAIL.
-      const test = failTest(instruction.condition, slot);
+      const test = failComparisonOperator(instruction.condition, slot);
       return (test !== "==" && follow(at + 1)) || (test !== "!=" && follow(instruction.otherwise));
     }
     case "set":
-      if (termsOf(instruction).some((term) => reads(term, slot))) return true;
+      if (termsOfInstruction(instruction).some((term) => reads(term, slot))) return true;
       return (instruction.slot !== slot || instruction.path.length > 0) && follow(at + 1);
     case "return":
       return reads(instruction.value, slot);
     default:
-      return instruction.live.includes(slot) || termsOf(instruction).some((term) => reads(term, slot));
+      return (
+        instruction.live.includes(slot) || termsOfInstruction(instruction).some((term) => reads(term, slot))
+      );
   }
 }
 
 function reads(term: Term, slot: number): boolean {
-  return (term.kind === "slot" && term.slot === slot) || partsOfTerm(term).some((part) => reads(part, slot));
+  return (
+    (term.kind === "slot" && term.slot === slot) || directSubterms(term).some((part) => reads(part, slot))
+  );
 }

@@ -10,9 +10,9 @@
 
 import {
   type ControlFlowGraph,
-  isOperation,
-  partsOfTerm,
-  successorsOf,
+  directSubterms,
+  isAdoInstruction,
+  successorInstructions,
   type Term,
 } from "./control-flow-graph.ts";
 
@@ -88,14 +88,14 @@ function readingsOf(term: Term, sign: Reading["sign"], ranging: ReadonlySet<numb
         return [...within(term.left, sign), ...within(term.right, sign)];
       break;
     case "quantifier": {
-      const domain = partsOfTerm(term).filter((part) => part !== term.body);
+      const domain = directSubterms(term).filter((part) => part !== term.body);
       return [
         ...domain.flatMap((part) => within(part)),
         ...readingsOf(term.body, sign, new Set([...ranging, term.slot])),
       ];
     }
   }
-  return partsOfTerm(term).flatMap((part) => within(part));
+  return directSubterms(term).flatMap((part) => within(part));
 }
 
 function clientOf(client: Term, ranging: ReadonlySet<number>): Reading["of"] {
@@ -112,16 +112,16 @@ function changesBehindOperations(procedures: Iterable<ControlFlowGraph>): Change
       const instruction = instructions[at];
       if (instruction === undefined || seen.has(at)) return;
       seen.add(at);
-      if (isOperation(instruction)) return;
+      if (isAdoInstruction(instruction)) return;
       if (instruction.kind === "set") {
         const { slot, path, value } = instruction;
         const isTruth = path.length === 0 && value.kind === "literal" && typeof value.value === "boolean";
         note(slot, isTruth ? (value.value as boolean) : "other");
       }
-      for (const next of successorsOf(instruction, at)) follow(next);
+      for (const next of successorInstructions(instruction, at)) follow(next);
     };
     for (const [at, instruction] of instructions.entries()) {
-      if (!isOperation(instruction)) continue;
+      if (!isAdoInstruction(instruction)) continue;
       note(instruction.result, "other");
       follow(at + 1);
     }

@@ -1,12 +1,12 @@
 /** Live-variable analysis over control-flow graphs. */
 
 import {
+  directSubterms,
   type Instruction,
-  isOperation,
-  partsOfTerm,
-  successorsOf,
+  isAdoInstruction,
+  successorInstructions,
   type Term,
-  termsOf,
+  termsOfInstruction,
 } from "./control-flow-graph.ts";
 
 /**
@@ -17,7 +17,7 @@ import {
 export function annotateLiveSlots(instructions: readonly Instruction[], owned: number): Instruction[] {
   const liveBefore = liveSlots(instructions);
   return instructions.map((instruction, at) => {
-    if (!isOperation(instruction)) return instruction;
+    if (!isAdoInstruction(instruction)) return instruction;
     const live = [...liveBefore[at]!].filter((slot) => slot >= owned).sort((a, b) => a - b);
     return { ...instruction, live };
   });
@@ -45,10 +45,10 @@ function addLive(
   liveBefore: readonly Set<number>[],
   before: Set<number>,
 ): void {
-  for (const next of successorsOf(instruction, at)) {
+  for (const next of successorInstructions(instruction, at)) {
     for (const slot of liveBefore[next] ?? []) if (slot !== overwrittenSlot(instruction)) before.add(slot);
   }
-  for (const term of termsOf(instruction)) addSlots(term, before);
+  for (const term of termsOfInstruction(instruction)) addSlots(term, before);
   if (instruction.kind === "set" && instruction.path.length > 0) before.add(instruction.slot);
 }
 
@@ -60,5 +60,5 @@ function overwrittenSlot(instruction: Instruction): number | undefined {
 
 function addSlots(term: Term, found: Set<number>): void {
   if (term.kind === "slot") found.add(term.slot);
-  for (const part of partsOfTerm(term)) addSlots(part, found);
+  for (const part of directSubterms(term)) addSlots(part, found);
 }

@@ -2,22 +2,22 @@
 
 import type { Expression, Procedure, Span, Statement } from "../syntax/ast.ts";
 import { assignedNames } from "../syntax/visit.ts";
-import type { PathStep, Term } from "./control-flow-graph.ts";
+import type { AccessPathSegment, Term } from "./control-flow-graph.ts";
 import {
-  lowerAll,
+  containsProcedureCall,
   lowerCall,
   lowerExpression,
-  runsProcedure,
+  lowerExpressions,
   storeInHiddenLocal,
 } from "./lower-expression.ts";
-import { EFFECT, type Lowering } from "./lowering.ts";
-import { abortedValue, failValue, nothingValue, unsetValue } from "./values.ts";
+import { EFFECT_VARIABLE_NAME, type LoweringContext } from "./lowering.ts";
+import { abortedValue, failValue, unitValue, unsetValue } from "./values.ts";
 
 /**
  * Lowers a body whose parameters are already in `lowering.locals`. Locals begin without a value. An inlined procedure (`isInner`)
  * may run repeatedly in a loop, so it gets instructions that unset its locals each time.
  */
-export function expandBody(lowering: Lowering, procedure: Procedure, isInner = false): void {
+export function lowerProcedureBody(lowering: LoweringContext, procedure: Procedure, isInner = false): void {
   for (const name of assignedNames(procedure.body)) {
     if (lowering.locals.has(name.text) || isTaken(lowering, name.text)) continue;
     const slot = lowering.slot(name.text);
@@ -28,7 +28,7 @@ export function expandBody(lowering: Lowering, procedure: Procedure, isInner = f
 }
 
 /** Whether the name already refers to a field, variable, object, enumeration member or constant, so that it cannot be a local. */
-function isTaken(lowering: Lowering, name: string): boolean {
+function isTaken(lowering: LoweringContext, name: string): boolean {
   const { owner } = lowering;
   return (
     owner.owned.includes(name) ||
@@ -38,7 +38,7 @@ function isTaken(lowering: Lowering, name: string): boolean {
   );
 }
 
-function lowerStatements(lowering: Lowering, statements: readonly Statement[]): void {
+function lowerStatements(lowering: LoweringContext, statements: readonly Statement[]): void {
   const invariants = [];
   for (const written of statements) {
     if (written.kind !== "invariant") lowerStatement(lowering, written);
@@ -48,11 +48,11 @@ function lowerStatements(lowering: Lowering, statements: readonly Statement[]): 
   lowering.notes.invariants.push(...invariants.map((one) => ({ ...one, to: lowering.here })));
 }
 
-function lowerStatement(lowering: Lowering, statement: Statement): void {
+function lowerStatement(lowering: LoweringContext, statement: Statement): void {
   switch (statement.kind) {
     case "assign": {
       const { target, value } = statement;
-      const keepsKeys = value.kind === "apply" || runsProcedure(lowering, [value]);
+      const keepsKeys = value.kind === "apply" || containsProcedureCall(lowering, [value]);
       const { slot, path } = lowerPlace(lowering, target, keepsKeys);
       lowering.set(slot, lowerExpression(lowering, value), statement.span, path);
       break;
@@ -108,7 +108,11 @@ function lowerStatement(lowering: Lowering, statement: Statement): void {
     case "effect": {
       const { span } = statement;
       if (lowering.owner.isForProof)
-        lowering.set(lowering.owner.owned.indexOf(EFFECT), { kind: "literal", value: true, span }, span);
+        lowering.set(
+          lowering.owner.owned.indexOf(EFFECT_VARIABLE_NAME),
+          { kind: "literal", value: true, span },
+          span,
+        );
       break;
     }
   }
@@ -119,10 +123,10 @@ function lowerStatement(lowering: Lowering, statement: Statement): void {
  * locals, because code that is evaluated after them may change their variables.
  */
 function lowerPlace(
-  lowering: Lowering,
+  lowering: LoweringContext,
   target: Expression,
   keepsKeys = false,
-): { slot: number; path: PathStep[] } {
+): { slot: number; path: AccessPathSegment[] } {
   if (target.kind === "field") {
     const { slot, path } = lowerPlace(lowering, target.of, keepsKeys);
     return { slot, path: [...path, { kind: "field", name: target.name.text }] };
@@ -131,7 +135,7 @@ function lowerPlace(
     const { slot, path } = lowerPlace(
       lowering,
       target.of,
-      keepsKeys || runsProcedure(lowering, [target.key]),
+      keepsKeys || containsProcedureCall(lowering, [target.key]),
     );
     const type = lowering.typeOf(target.of);
     if (type.kind === "tuple" && target.key.kind === "integer") {
@@ -146,7 +150,7 @@ function lowerPlace(
   return { slot: place.slot, path: [] };
 }
 
-function lowerIf(lowering: Lowering, statement: Statement & { kind: "if" }): void {
+function lowerIf(lowering: LoweringContext, statement: Statement & { kind: "if" }): void {
   const ends: number[] = [];
   statement.branches.forEach((branch, i) => {
     const condition = lowerExpression(lowering, branch.condition);
@@ -160,7 +164,7 @@ function lowerIf(lowering: Lowering, statement: Statement & { kind: "if" }): voi
   lowering.patchJumps(ends, lowering.here);
 }
 
-function lowerWhile(lowering: Lowering, statement: Statement & { kind: "while" }): void {
+function lowerWhile(lowering: LoweringContext, statement: Statement & { kind: "while" }): void {
   const start = lowering.here;
   const end = lowering.branch(lowerExpression(lowering, statement.condition), statement.condition.span);
   const { breaks, continues } = lowerLoopBody(lowering, statement.body);
@@ -170,9 +174,9 @@ function lowerWhile(lowering: Lowering, statement: Statement & { kind: "while" }
 }
 
 /** Lowers `for i in a..b`. After the last iteration `i` is b, and after a `break` it keeps its value. */
-function lowerRange(lowering: Lowering, statement: Statement & { kind: "for-range" }): void {
+function lowerRange(lowering: LoweringContext, statement: Statement & { kind: "for-range" }): void {
   const { span } = statement.variable;
-  const [from, to] = lowerAll(lowering, [statement.from, statement.to]);
+  const [from, to] = lowerExpressions(lowering, [statement.from, statement.to]);
   const limit = to!.kind === "literal" ? to! : storeInHiddenLocal(lowering, to!);
   const { slot } = lowerPlace(lowering, nameExpression(statement.variable));
   lowering.set(slot, from!, span);
@@ -183,7 +187,7 @@ function lowerRange(lowering: Lowering, statement: Statement & { kind: "for-rang
 }
 
 /** Lowers `for x in list`. The list is evaluated once, and its values come in the order of their keys. */
-function lowerEach(lowering: Lowering, statement: Statement & { kind: "for-each" }): void {
+function lowerEach(lowering: LoweringContext, statement: Statement & { kind: "for-each" }): void {
   const { span } = statement.variable;
   const lowered = lowerExpression(lowering, statement.list);
   const list = isConstant(lowered) ? lowered : storeInHiddenLocal(lowering, lowered);
@@ -207,7 +211,7 @@ function lowerEach(lowering: Lowering, statement: Statement & { kind: "for-each"
 
 /** Emits a loop that runs `body` and increments the counter while it is below the limit.  @returns the index of its exit branch */
 function emitCountingLoop(
-  lowering: Lowering,
+  lowering: LoweringContext,
   counter: number,
   limit: Term,
   span: Span,
@@ -225,7 +229,7 @@ function emitCountingLoop(
   return end;
 }
 
-function lowerLoopBody(lowering: Lowering, body: readonly Statement[]) {
+function lowerLoopBody(lowering: LoweringContext, body: readonly Statement[]) {
   const loop = { breaks: [], continues: [] };
   lowering.loops.push(loop);
   lowerStatements(lowering, body);
@@ -234,9 +238,9 @@ function lowerLoopBody(lowering: Lowering, body: readonly Statement[]) {
 }
 
 /** `return;` in a procedure gives the call up and answers FAIL; in a method it answers nothing. */
-function lowerReturn(lowering: Lowering, statement: Statement & { kind: "return" }): void {
+function lowerReturn(lowering: LoweringContext, statement: Statement & { kind: "return" }): void {
   const { span } = statement;
-  const gaveUp = lowering.owner.place === "procedure" ? failValue : nothingValue;
+  const gaveUp = lowering.owner.place === "procedure" ? failValue : unitValue;
   const value: Term =
     statement.value === undefined
       ? { kind: "literal", value: gaveUp, span }

@@ -5,12 +5,12 @@ import { assignedNames, expressionsIn } from "../syntax/visit.ts";
 import { emitCall } from "./calling-forms.ts";
 import type { LiteralOrigin, Term } from "./control-flow-graph.ts";
 import { lowerGhost, lowerGhostDomain } from "./lower-ghost.ts";
-import type { Lowering } from "./lowering.ts";
-import { failValue, nothingValue } from "./values.ts";
+import type { LoweringContext } from "./lowering.ts";
+import { failValue, unitValue } from "./values.ts";
 
 /** The term that answers what `expression` does. Operations and procedures inside it are emitted first, in the order of
  *  the text; what they answer waits in hidden locals. */
-export function lowerExpression(lowering: Lowering, expression: Expression): Term {
+export function lowerExpression(lowering: LoweringContext, expression: Expression): Term {
   const { span } = expression;
   const lower = (part: Expression) => lowerExpression(lowering, part);
   if (lowering.owner.typed.ghosts.has(expression)) return lowerGhost(expression, lower);
@@ -34,7 +34,7 @@ export function lowerExpression(lowering: Lowering, expression: Expression): Ter
       return { kind: "some", value: lower(expression.value), span };
     case "tuple":
     case "list":
-      return { kind: expression.kind, elements: lowerAll(lowering, expression.elements), span };
+      return { kind: expression.kind, elements: lowerExpressions(lowering, expression.elements), span };
     case "series":
       return lowerFamily(lowering, expression);
     case "record":
@@ -58,30 +58,37 @@ export function lowerExpression(lowering: Lowering, expression: Expression): Ter
 
 /** Lowers several expressions. Where a later one runs a procedure, which may change variables, the earlier ones are put
  *  by first; but a variable that is handed to a procedure (`areHanded`) stays that variable. */
-export function lowerAll(lowering: Lowering, expressions: readonly Expression[], areHanded = false): Term[] {
+export function lowerExpressions(
+  lowering: LoweringContext,
+  expressions: readonly Expression[],
+  areHanded = false,
+): Term[] {
   return expressions.map((expression, i) => {
     const term = lowerExpression(lowering, expression);
     if (areHanded && expression.kind === "name") return term;
-    const isSafe = term.kind === "literal" || !runsProcedure(lowering, expressions.slice(i + 1));
+    const isSafe = term.kind === "literal" || !containsProcedureCall(lowering, expressions.slice(i + 1));
     return isSafe ? term : storeInHiddenLocal(lowering, term);
   });
 }
 
 /** The value of `term` at this point, in a hidden local. */
-export function storeInHiddenLocal(lowering: Lowering, term: Term): Term {
+export function storeInHiddenLocal(lowering: LoweringContext, term: Term): Term {
   const slot = lowering.slot("#value");
   lowering.set(slot, term, term.span);
   return lowering.term(slot, term.span);
 }
 
-export function runsProcedure(lowering: Lowering, expressions: readonly Expression[]): boolean {
+export function containsProcedureCall(
+  lowering: LoweringContext,
+  expressions: readonly Expression[],
+): boolean {
   const { procedures, typed } = lowering.owner;
   return expressionsIn(expressions).some(
     (one) => one.kind === "apply" && procedures.has(one.name.text) && !typed.ghosts.has(one),
   );
 }
 
-function lowerName(lowering: Lowering, name: Expression & { kind: "name" }): Term {
+function lowerName(lowering: LoweringContext, name: Expression & { kind: "name" }): Term {
   const { owner } = lowering;
   const { span } = name;
   const handed = name.isOwn ? undefined : lowering.handed.get(name.name);
@@ -105,7 +112,7 @@ function lowerName(lowering: Lowering, name: Expression & { kind: "name" }): Ter
 
 /** The number of the object that `name` means. The checker has refused members that a family lacks. */
 function objectNumber(
-  lowering: Lowering,
+  lowering: LoweringContext,
   name: string,
 ): { value: number; origin: LiteralOrigin } | undefined {
   const { owner } = lowering;
@@ -121,7 +128,7 @@ function objectNumber(
   return value === undefined ? undefined : { value, origin: { kind: "object", name: stem, member } };
 }
 
-function lowerFamily(lowering: Lowering, series: Expression & { kind: "series" }): Term {
+function lowerFamily(lowering: LoweringContext, series: Expression & { kind: "series" }): Term {
   const { first, span } = series;
   const family = first.kind === "name" ? first.name.slice(0, -2) : "";
   const members = lowering.owner.families.get(family) ?? [];
@@ -129,8 +136,8 @@ function lowerFamily(lowering: Lowering, series: Expression & { kind: "series" }
 }
 
 /** The fields are evaluated as written and stored as declared. */
-function lowerRecord(lowering: Lowering, record: Expression & { kind: "record" }): Term {
-  const values = lowerAll(
+function lowerRecord(lowering: LoweringContext, record: Expression & { kind: "record" }): Term {
+  const values = lowerExpressions(
     lowering,
     record.fields.map((field) => field.value),
   );
@@ -144,7 +151,7 @@ function lowerRecord(lowering: Lowering, record: Expression & { kind: "record" }
   };
 }
 
-function lowerField(lowering: Lowering, field: Expression & { kind: "field" }): Term {
+function lowerField(lowering: LoweringContext, field: Expression & { kind: "field" }): Term {
   const { of, span } = field;
   const name = field.name.text;
   if (of.kind === "name" && !of.isOwn && lowering.clients.has(of.name)) {
@@ -162,22 +169,22 @@ function lowerField(lowering: Lowering, field: Expression & { kind: "field" }): 
     : { kind: "object-field", object: inner, index, ado: type.instance.ado, span };
 }
 
-function lowerIndex(lowering: Lowering, index: Expression & { kind: "index" }): Term {
+function lowerIndex(lowering: LoweringContext, index: Expression & { kind: "index" }): Term {
   const type = lowering.typeOf(index.of);
   if (type.kind === "tuple" && index.key.kind === "integer") {
     const of = lowerExpression(lowering, index.of);
     return { kind: "component", of, index: index.key.value, span: index.span };
   }
-  const [of, key] = lowerAll(lowering, [index.of, index.key]);
+  const [of, key] = lowerExpressions(lowering, [index.of, index.key]);
   return { kind: "entry", of: of!, key: key!, absent: lowering.absentOf(type), span: index.span };
 }
 
 /** Logic goes no further than it must: what stands right of `&&` is only done if the left holds. */
-function lowerBinary(lowering: Lowering, binary: Expression & { kind: "binary" }): Term {
+function lowerBinary(lowering: LoweringContext, binary: Expression & { kind: "binary" }): Term {
   const { operator, left, right, span } = binary;
   const isLogic = operator === "&&" || operator === "||" || operator === "==>";
   if (!isLogic || !acts(lowering, right)) {
-    const [a, b] = lowerAll(lowering, [left, right]);
+    const [a, b] = lowerExpressions(lowering, [left, right]);
     return { kind: "binary", operator, left: a!, right: b!, span };
   }
   const slot = lowering.slot("#value");
@@ -194,13 +201,14 @@ function lowerBinary(lowering: Lowering, binary: Expression & { kind: "binary" }
 }
 
 /** Whether evaluating the expression does more than look: it calls an object or a procedure. */
-function acts(lowering: Lowering, expression: Expression): boolean {
+function acts(lowering: LoweringContext, expression: Expression): boolean {
   return (
-    expressionsIn(expression).some((part) => part.kind === "call") || runsProcedure(lowering, [expression])
+    expressionsIn(expression).some((part) => part.kind === "call") ||
+    containsProcedureCall(lowering, [expression])
   );
 }
 
-function lowerQuantifier(lowering: Lowering, quantifier: Expression & { kind: "quantifier" }): Term {
+function lowerQuantifier(lowering: LoweringContext, quantifier: Expression & { kind: "quantifier" }): Term {
   const { bindings, span } = quantifier;
   const outer = { locals: lowering.locals, clients: [...lowering.clients] };
   lowering.locals = new Map(outer.locals);
@@ -234,13 +242,12 @@ function lowerQuantifier(lowering: Lowering, quantifier: Expression & { kind: "q
 }
 
 /** An operation on an object, in the form in which it is called. */
-export function lowerCall(lowering: Lowering, call: OperationCall, isAnswerWanted: boolean): Term {
+export function lowerCall(lowering: LoweringContext, call: OperationCall, isAnswerWanted: boolean): Term {
   const { span } = call;
-  const [object, ...given] = lowerAll(lowering, [call.object, ...call.arguments]);
+  const [object, ...given] = lowerExpressions(lowering, [call.object, ...call.arguments]);
   const name = call.operation.text;
   const result = isAnswerWanted || call.form !== "" ? lowering.slot(`#${name}`) : -1;
-  const answer: Term =
-    result < 0 ? { kind: "literal", value: nothingValue, span } : lowering.term(result, span);
+  const answer: Term = result < 0 ? { kind: "literal", value: unitValue, span } : lowering.term(result, span);
   const type = lowering.typeOf(call.object);
   const ado = type.kind === "object" ? type.instance.ado : "";
   const from = lowering.here;
@@ -259,14 +266,14 @@ export function lowerCall(lowering: Lowering, call: OperationCall, isAnswerWante
 
 /** A built-in function, or a procedure, which is expanded here. A variable handed over is the procedure's own parameter:
  *  what it assigns to it is assigned to the variable. */
-function lowerApply(lowering: Lowering, apply: Expression & { kind: "apply" }): Term {
+function lowerApply(lowering: LoweringContext, apply: Expression & { kind: "apply" }): Term {
   const { span } = apply;
   const name = apply.name.text;
   if (!apply.isOwn && (name === "hash" || name === "len" || name === "the")) {
     return { kind: "apply", builtIn: name, argument: lowerExpression(lowering, apply.arguments[0]!), span };
   }
   const procedure = lowering.owner.procedures.get(name)!;
-  const given = lowerAll(lowering, apply.arguments, true);
+  const given = lowerExpressions(lowering, apply.arguments, true);
   const parameters = new Map<string, number>();
   const handed = new Map<string, Term>();
   const assigned = new Set(assignedNames(procedure.body).map(({ text }) => text));
@@ -285,7 +292,7 @@ function lowerApply(lowering: Lowering, apply: Expression & { kind: "apply" }): 
 }
 
 function expandProcedure(
-  lowering: Lowering,
+  lowering: LoweringContext,
   procedure: Procedure,
   { parameters, handed }: { parameters: Map<string, number>; handed: Map<string, Term> },
   span: Span,
@@ -297,7 +304,7 @@ function expandProcedure(
   lowering.handed = handed;
   lowering.expansion = { result, returns: [] };
   lowering.expandInner(procedure);
-  lowering.set(result, { kind: "literal", value: nothingValue, span }, span);
+  lowering.set(result, { kind: "literal", value: unitValue, span }, span);
   lowering.patchJumps(lowering.expansion.returns, lowering.here);
   lowering.locals = locals;
   lowering.handed = outer;

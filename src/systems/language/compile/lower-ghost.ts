@@ -1,7 +1,7 @@
 /** Lowers the expressions that the type checker has marked as ghosts (`types/ghosts.ts`). */
 
 import type { Expression } from "../syntax/ast.ts";
-import type { Ghost, GhostDomain, Term } from "./control-flow-graph.ts";
+import type { GhostQuantifierDomain, GhostTermKind, Term } from "./control-flow-graph.ts";
 
 export function lowerGhost(ghost: Expression, lower: (part: Expression) => Term): Term {
   const { span } = ghost;
@@ -11,7 +11,12 @@ export function lowerGhost(ghost: Expression, lower: (part: Expression) => Term)
         ? { kind: "ghost", name: ghost.name, operands: [], span }
         : { kind: "ghost", name: "specification", label: ghost.name, operands: [], span };
     case "apply":
-      return { kind: "ghost", name: ghost.name.text as Ghost, operands: ghost.arguments.map(lower), span };
+      return {
+        kind: "ghost",
+        name: ghost.name.text as GhostTermKind,
+        operands: ghost.arguments.map(lower),
+        span,
+      };
     case "field":
       return { kind: "ghost", name: "invocation", label: ghost.name.text, operands: [lower(ghost.of)], span };
     default:
@@ -19,9 +24,9 @@ export function lowerGhost(ghost: Expression, lower: (part: Expression) => Term)
   }
 }
 
-export function lowerGhostDomain(domain: Expression): GhostDomain {
+export function lowerGhostDomain(domain: Expression): GhostQuantifierDomain {
   if (domain.kind === "request") return { kind: "request" };
-  if (domain.kind === "name") return { kind: domain.name as GhostDomain["kind"] };
+  if (domain.kind === "name") return { kind: domain.name as GhostQuantifierDomain["kind"] };
   const [method] = (domain as Expression & { kind: "apply" }).arguments;
   return { kind: "pending", method: (method as Expression & { kind: "name" }).name };
 }

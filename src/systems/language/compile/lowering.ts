@@ -4,20 +4,20 @@ import type { Expression, Procedure, Span } from "../syntax/ast.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
 import type {
+  AccessPathSegment,
   AdoInstruction,
   ControlFlowGraph,
   Instruction,
-  PathStep,
-  ProofNotes,
+  ProofAnnotations,
   Term,
 } from "./control-flow-graph.ts";
 import { type CountedLoop, skipKnownLoopTests } from "./counted-loops.ts";
-import { absentEntry } from "./defaults.ts";
+import { defaultMapEntry } from "./defaults.ts";
 import { annotateLiveSlots } from "./liveness.ts";
 import type { Value } from "./values.ts";
 
 /** The context in which a body is compiled: one use of its owner, with known constants. */
-export interface OwnerContext {
+export interface BodyCompilationContext {
   readonly typed: TypedProgram;
   /** The type arguments, if the owner is an ADO. */
   readonly substitution: ReadonlyMap<string, Type>;
@@ -42,14 +42,14 @@ export interface OwnerContext {
 }
 
 /** In code for a proof, the hidden variable that `effect;` sets. */
-export const EFFECT = "#effect";
+export const EFFECT_VARIABLE_NAME = "#effect";
 
 /** Lowers the statements of a procedure. Statements contain expressions, and expressions inline procedures. */
-type ExpandBody = (lowering: Lowering, procedure: Procedure, isInner: boolean) => void;
+type ExpandBody = (lowering: LoweringContext, procedure: Procedure, isInner: boolean) => void;
 
 /** One body being compiled: its slots, its instructions so far, and what names mean at this point. */
-export class Lowering {
-  readonly owner: OwnerContext;
+export class LoweringContext {
+  readonly owner: BodyCompilationContext;
   readonly #expandBody: ExpandBody;
   readonly #slots: string[];
   readonly #instructions: Instruction[] = [];
@@ -64,11 +64,11 @@ export class Lowering {
   readonly loops: { readonly breaks: number[]; readonly continues: number[] }[] = [];
   /** Loops that count from one known number to another. */
   readonly counted: CountedLoop[] = [];
-  readonly notes: ProofNotes = { calls: [], invariants: [] };
+  readonly notes: ProofAnnotations = { calls: [], invariants: [] };
   /** Where `return` of an expanded procedure leaves its answer and its jump; absent in the outermost. */
   expansion: { readonly result: number; readonly returns: number[] } | undefined;
 
-  constructor(owner: OwnerContext, expandBody: ExpandBody) {
+  constructor(owner: BodyCompilationContext, expandBody: ExpandBody) {
     this.owner = owner;
     this.#expandBody = expandBody;
     this.#slots = [...owner.owned];
@@ -103,7 +103,7 @@ export class Lowering {
     return this.#instructions.length - 1;
   }
 
-  set(slot: number, value: Term, span: Span, path: readonly PathStep[] = []): void {
+  set(slot: number, value: Term, span: Span, path: readonly AccessPathSegment[] = []): void {
     this.emit({ kind: "set", slot, path, value, span });
   }
 
@@ -148,7 +148,7 @@ export class Lowering {
 
   /** The default of an unwritten entry in a map of type `type`. */
   absentOf(type: Type): Value {
-    return absentEntry(this.owner.typed, type.kind === "map" ? type.value : type);
+    return defaultMapEntry(this.owner.typed, type.kind === "map" ? type.value : type);
   }
 
   code(name: string): ControlFlowGraph {

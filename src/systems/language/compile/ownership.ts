@@ -3,29 +3,32 @@
 import {
   type AdoInstruction,
   type ControlFlowGraph,
-  failTest,
+  failComparisonOperator,
   type Instruction,
-  isOperation,
-  successorsOf,
+  isAdoInstruction,
+  successorInstructions,
 } from "./control-flow-graph.ts";
 import { beginCall } from "./run-procedure.ts";
 import { unsetValue, type Value } from "./values.ts";
 
 /** How a client at some point of a procedure may still use an object before its next pull. */
-export interface ObjectUse {
+export interface PossibleObjectUse {
   readonly mayInvoke: boolean;
   readonly mayPush: boolean;
   /** Whether it may end the call without having pulled the object. */
   readonly mayEnd: boolean;
 }
 
-const unused: ObjectUse = { mayInvoke: false, mayPush: false, mayEnd: false };
+const unused: PossibleObjectUse = { mayInvoke: false, mayPush: false, mayEnd: false };
 
 /** By instruction, then by object: the use of the object from there on. Follows both answers of a pull, where the
  *  program looks at them at once; elsewhere it errs on the side of more use. */
-export function objectUsesOf(code: ControlFlowGraph, objects: number): readonly (readonly ObjectUse[])[] {
-  const none = new Array<ObjectUse>(objects).fill(unused);
-  const uses: (readonly ObjectUse[])[] = code.instructions.map(() => none);
+export function analyzeObjectUses(
+  code: ControlFlowGraph,
+  objects: number,
+): readonly (readonly PossibleObjectUse[])[] {
+  const none = new Array<PossibleObjectUse>(objects).fill(unused);
+  const uses: (readonly PossibleObjectUse[])[] = code.instructions.map(() => none);
   let isGrowing = true;
   while (isGrowing) {
     isGrowing = false;
@@ -41,11 +44,11 @@ export function objectUsesOf(code: ControlFlowGraph, objects: number): readonly 
 }
 
 /** The use of an object before `first`, where what follows the end of the call uses it as `later`. */
-export function useInSequence(first: ObjectUse, later: ObjectUse): ObjectUse {
-  return first.mayEnd ? unionOfUses({ ...first, mayEnd: false }, later) : first;
+export function concatenateObjectUses(first: PossibleObjectUse, later: PossibleObjectUse): PossibleObjectUse {
+  return first.mayEnd ? unionOfObjectUses({ ...first, mayEnd: false }, later) : first;
 }
 
-export const unionOfUses = (a: ObjectUse, b: ObjectUse): ObjectUse => ({
+export const unionOfObjectUses = (a: PossibleObjectUse, b: PossibleObjectUse): PossibleObjectUse => ({
   mayInvoke: a.mayInvoke || b.mayInvoke,
   mayPush: a.mayPush || b.mayPush,
   mayEnd: a.mayEnd || b.mayEnd,
@@ -54,18 +57,18 @@ export const unionOfUses = (a: ObjectUse, b: ObjectUse): ObjectUse => ({
 function useBefore(
   instructions: readonly Instruction[],
   at: number,
-  uses: readonly (readonly ObjectUse[])[],
-  none: readonly ObjectUse[],
-): readonly ObjectUse[] {
+  uses: readonly (readonly PossibleObjectUse[])[],
+  none: readonly PossibleObjectUse[],
+): readonly PossibleObjectUse[] {
   const instruction = instructions[at]!;
-  const after = (position: number): readonly ObjectUse[] => uses[position] ?? none;
-  const either = (a: readonly ObjectUse[], b: readonly ObjectUse[]) =>
-    a.map((use, object) => unionOfUses(use, b[object]!));
+  const after = (position: number): readonly PossibleObjectUse[] => uses[position] ?? none;
+  const either = (a: readonly PossibleObjectUse[], b: readonly PossibleObjectUse[]) =>
+    a.map((use, object) => unionOfObjectUses(use, b[object]!));
   switch (instruction.kind) {
     case "set":
     case "jump":
     case "branch":
-      return successorsOf(instruction, at).map(after).reduce(either);
+      return successorInstructions(instruction, at).map(after).reduce(either);
     case "return":
       return none.map((use) => ({ ...use, mayEnd: true }));
     case "pull": {
@@ -99,7 +102,7 @@ function answersOf(
   { result }: AdoInstruction,
 ): { succeeded: number; failed: number } {
   const next = instructions[at + 1];
-  const test = next?.kind === "branch" ? failTest(next.condition, result) : undefined;
+  const test = next?.kind === "branch" ? failComparisonOperator(next.condition, result) : undefined;
   if (next?.kind !== "branch" || test === undefined) return { succeeded: at + 1, failed: at + 1 };
   const holds = at + 2;
   const otherwise = next.otherwise;
@@ -107,7 +110,11 @@ function answersOf(
 }
 
 /** Whether a call with these arguments may end before its first operation. */
-export function mayEndAtOnce(code: ControlFlowGraph, given: readonly Value[], me: number): boolean {
+export function mayEndBeforeFirstOperation(
+  code: ControlFlowGraph,
+  given: readonly Value[],
+  me: number,
+): boolean {
   const variables = new Array<Value>(code.owned).fill(unsetValue);
   const rest = beginCall(code, variables, given, { me });
   // Code that fails here reads a variable, so it may do something else each time.
@@ -119,6 +126,6 @@ function canReachReturn(code: ControlFlowGraph, at: number, seen: Set<number>): 
   if (seen.has(at)) return false;
   seen.add(at);
   if (instruction.kind === "return") return true;
-  if (isOperation(instruction)) return false;
-  return successorsOf(instruction, at).some((next) => canReachReturn(code, next, seen));
+  if (isAdoInstruction(instruction)) return false;
+  return successorInstructions(instruction, at).some((next) => canReachReturn(code, next, seen));
 }

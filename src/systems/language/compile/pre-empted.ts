@@ -6,13 +6,13 @@
 import {
   type AdoInstruction,
   type ControlFlowGraph,
-  failTest,
-  isOperation,
-  successorsOf,
+  failComparisonOperator,
+  isAdoInstruction,
+  successorInstructions,
   type Term,
 } from "./control-flow-graph.ts";
 import { liveSlots } from "./liveness.ts";
-import { type ObjectUse, objectUsesOf } from "./ownership.ts";
+import { analyzeObjectUses, type PossibleObjectUse } from "./ownership.ts";
 import { isAborted, isFail } from "./values.ts";
 
 /** The abstract value of a slot that a path has set: a literal, FAIL, an abort, anything but FAIL (`succeeded`), or unknown. */
@@ -37,9 +37,9 @@ const MAX_STEPS = 1000;
  * pull is invisible if the path after it loops for ever, or joins the path after a failed pull. Two paths join at an instruction if
  * each slot that they have set is equal in both, or dead.
  */
-export function hidesLatePulls(procedures: Iterable<ControlFlowGraph>, objects: number): boolean {
+export function areLatePullsUnobservable(procedures: Iterable<ControlFlowGraph>, objects: number): boolean {
   return [...procedures].every((code) => {
-    const uses = objectUsesOf(code, objects);
+    const uses = analyzeObjectUses(code, objects);
     const live = liveSlots(code.instructions);
     return (
       uses[0]!.every(isUnused) &&
@@ -54,12 +54,12 @@ export function hidesLatePulls(procedures: Iterable<ControlFlowGraph>, objects: 
  * it was pre-empted. This does not hold after a failed push: if failures are counted, the pre-emption may be the only possible
  * cause of that failure.
  */
-export function hidesLateInvocations(procedures: Iterable<ControlFlowGraph>): boolean {
+export function areLateInvokesUnobservable(procedures: Iterable<ControlFlowGraph>): boolean {
   return [...procedures].every((code) => {
     if (operationsFrom(code, 0).some(({ kind }) => kind === "invoke")) return false;
     const live = liveSlots(code.instructions);
     return code.instructions.every((one, at) => {
-      if (!isOperation(one)) return true;
+      if (!isAdoInstruction(one)) return true;
       const invoked = operationsFrom(code, at + 1).filter(({ kind }) => kind === "invoke");
       if (one.object.kind !== "literal") return invoked.length === 0 && one.kind !== "invoke";
       const object = one.object.value as number;
@@ -101,20 +101,20 @@ function operationsFrom(code: ControlFlowGraph, start: number): AdoInstruction[]
     if (seen.has(at)) return;
     seen.add(at);
     const instruction = code.instructions[at]!;
-    if (isOperation(instruction)) found.push(instruction);
-    else for (const next of successorsOf(instruction, at)) visit(next);
+    if (isAdoInstruction(instruction)) found.push(instruction);
+    else for (const next of successorInstructions(instruction, at)) visit(next);
   };
   visit(start);
   return found;
 }
 
-const isUnused = ({ mayInvoke, mayPush }: ObjectUse): boolean => !(mayInvoke || mayPush);
+const isUnused = ({ mayInvoke, mayPush }: PossibleObjectUse): boolean => !(mayInvoke || mayPush);
 
 function isLatePullHidden(
   code: ControlFlowGraph,
   at: number,
   pull: AdoInstruction,
-  uses: readonly (readonly ObjectUse[])[],
+  uses: readonly (readonly PossibleObjectUse[])[],
   live: readonly ReadonlySet<number>[],
 ): boolean {
   if (pull.object.kind !== "literal") return false;
@@ -221,7 +221,7 @@ function abstractValueOf(value: Term, set: Slots): Known {
 /** The value of a condition that only compares a known slot with FAIL; `undefined` for any other condition. */
 function decideCondition(condition: Term, set: Slots): boolean | undefined {
   for (const [slot, known] of set) {
-    const test = failTest(condition, slot);
+    const test = failComparisonOperator(condition, slot);
     if (test !== undefined && known !== "unknown") return (test === "==") === (known === "failed");
   }
   return undefined;

@@ -5,12 +5,12 @@ import type { AdoInstruction, ControlFlowGraph } from "./control-flow-graph.ts";
 import {
   type EvaluationContext,
   EvaluationError,
-  evaluatePlain,
+  evaluateCondition,
+  evaluateNonFailValue,
   evaluateTerm,
-  evaluateTruth,
-  replacePart,
+  replaceAtPath,
 } from "./evaluate.ts";
-import { nothingValue, unsetValue, type Value } from "./values.ts";
+import { unitValue, unsetValue, type Value } from "./values.ts";
 
 /** A run-time error of the program, unrelated to the faults of a model. `errorAt` shows it with its place in the source. */
 export interface RuntimeError {
@@ -21,7 +21,7 @@ export interface RuntimeError {
 }
 
 /** Where the interpreter has stopped in a procedure: before an operation, after the return, or at an error. */
-export type StopPoint =
+export type InterpreterStopPoint =
   /** `at` is the position of the operation to be done next; dead locals of the frame are unset. */
   | { readonly kind: "waiting"; readonly at: number; readonly frame: readonly Value[] }
   /** `owned` is what is left of the frame: the client's variables. */
@@ -40,7 +40,7 @@ export type OperationRequest =
     };
 
 /** How many instructions one step may take before it counts as endless. */
-export const MAX_INSTRUCTIONS = 10_000;
+export const MAX_INSTRUCTIONS_PER_STEP = 10_000;
 
 /** Begins a call of a procedure: from its first instruction to its first operation. `owned` are the client's variables. */
 export function beginCall(
@@ -48,7 +48,7 @@ export function beginCall(
   owned: readonly Value[],
   parameters: readonly Value[],
   surroundings: EvaluationContext,
-): StopPoint {
+): InterpreterStopPoint {
   const locals = code.slots.length - owned.length - parameters.length;
   const frame = [...owned, ...parameters, ...new Array<Value>(locals).fill(unsetValue)];
   return catchFault(() => runFrom(code, 0, frame, surroundings));
@@ -57,10 +57,10 @@ export function beginCall(
 /** Goes on from the operation at `rest`, which answered `answer`, to the next operation or the end. */
 export function resumeCall(
   code: ControlFlowGraph,
-  rest: StopPoint & { kind: "waiting" },
+  rest: InterpreterStopPoint & { kind: "waiting" },
   answer: Value,
   surroundings: EvaluationContext,
-): StopPoint {
+): InterpreterStopPoint {
   const operation = code.instructions[rest.at] as AdoInstruction;
   const frame = [...rest.frame];
   if (operation.result >= 0) frame[operation.result] = answer;
@@ -68,9 +68,9 @@ export function resumeCall(
 }
 
 /** The operation that a client waiting at `rest` does next, with its operands evaluated. */
-export function requestAt(
+export function nextOperationRequest(
   code: ControlFlowGraph,
-  rest: StopPoint & { kind: "waiting" },
+  rest: InterpreterStopPoint & { kind: "waiting" },
   surroundings: EvaluationContext,
 ): OperationRequest | RuntimeError {
   const operation = code.instructions[rest.at] as AdoInstruction;
@@ -81,7 +81,9 @@ export function requestAt(
       kind: "invoke",
       object,
       method: operation.method,
-      arguments: operation.arguments.map((argument) => evaluatePlain(argument, rest.frame, surroundings)),
+      arguments: operation.arguments.map((argument) =>
+        evaluateNonFailValue(argument, rest.frame, surroundings),
+      ),
       ...(operation.request === undefined
         ? {}
         : { request: evaluateTerm(operation.request, rest.frame, surroundings) }),
@@ -103,7 +105,7 @@ export function runMethod(
 }
 
 /** Runs the method that a client's `request` asks for. */
-export function runRequest(
+export function runRequestedMethod(
   { methods }: { readonly methods: ReadonlyMap<string, ControlFlowGraph> },
   state: readonly Value[],
   me: number,
@@ -120,14 +122,14 @@ export interface InvokedMethod {
 }
 
 /** Runs the methods of `log` in order from the state `first`. Returns the final state and the answer of the last method. */
-export function runRequests(
+export function runMethodLog(
   type: { readonly methods: ReadonlyMap<string, ControlFlowGraph> },
   first: readonly Value[],
   log: Iterable<InvokedMethod>,
 ): ReturnType<typeof runMethod> {
-  let done: ReturnType<typeof runMethod> = { kind: "done", state: first, answer: nothingValue };
+  let done: ReturnType<typeof runMethod> = { kind: "done", state: first, answer: unitValue };
   for (const { me, request } of log) {
-    done = runRequest(type, done.state, me, request);
+    done = runRequestedMethod(type, done.state, me, request);
     if (done.kind === "fault") return done;
   }
   return done;
@@ -150,25 +152,26 @@ function runFrom(
   from: number,
   frame: Value[],
   surroundings: EvaluationContext,
-): StopPoint {
+): InterpreterStopPoint {
   let at = from;
-  for (let count = 0; count < MAX_INSTRUCTIONS; count++) {
+  for (let count = 0; count < MAX_INSTRUCTIONS_PER_STEP; count++) {
     const instruction = code.instructions[at]!;
     switch (instruction.kind) {
       case "set": {
         const { slot, path, span } = instruction;
-        const keyOf = (term: Parameters<typeof evaluateTerm>[0]) => evaluatePlain(term, frame, surroundings);
-        const value = (path.length > 0 ? evaluatePlain : evaluateTerm)(
+        const keyOf = (term: Parameters<typeof evaluateTerm>[0]) =>
+          evaluateNonFailValue(term, frame, surroundings);
+        const value = (path.length > 0 ? evaluateNonFailValue : evaluateTerm)(
           instruction.value,
           frame,
           surroundings,
         );
-        frame[slot] = path.length === 0 ? value : replacePart(frame[slot]!, path, value, span, keyOf);
+        frame[slot] = path.length === 0 ? value : replaceAtPath(frame[slot]!, path, value, span, keyOf);
         at++;
         break;
       }
       case "branch":
-        at = evaluateTruth(instruction.condition, frame, surroundings) ? at + 1 : instruction.otherwise;
+        at = evaluateCondition(instruction.condition, frame, surroundings) ? at + 1 : instruction.otherwise;
         break;
       case "jump":
         at = instruction.to;
@@ -188,14 +191,14 @@ function runFrom(
     }
   }
   throw new EvaluationError(
-    spanNear(code, at),
-    `this loop does not end within ${MAX_INSTRUCTIONS.toLocaleString("en")} instructions`,
+    spanNearInstruction(code, at),
+    `this loop does not end within ${MAX_INSTRUCTIONS_PER_STEP.toLocaleString("en")} instructions`,
     "leave it earlier; in a procedure, an operation on an object may stand in it",
   );
 }
 
 /** The place in the source of the instruction at `at`, or of the next one that has one. */
-export function spanNear(code: ControlFlowGraph, at: number): Span {
+export function spanNearInstruction(code: ControlFlowGraph, at: number): Span {
   const instruction = code.instructions.slice(at).find((candidate) => candidate.kind !== "jump");
   return instruction !== undefined && "span" in instruction
     ? instruction.span

@@ -6,20 +6,25 @@ import {
   type Value as HistoryValue,
 } from "../../../specifications/history/operations/value.ts";
 import { errorAt, formatError, ProgramError } from "../syntax/errors.ts";
-import { type ControlFlowGraph, partsOfTerm, type Term, termsOf } from "./control-flow-graph.ts";
+import {
+  type ControlFlowGraph,
+  directSubterms,
+  type Term,
+  termsOfInstruction,
+} from "./control-flow-graph.ts";
 import type { CompiledAdo } from "./flow.ts";
-import { printState } from "./print-state.ts";
+import { printFieldValues } from "./print-state.ts";
 import { runMethod } from "./run-procedure.ts";
 import type { Value } from "./values.ts";
 
 /** The client that calls a method of a specification, and the number of its call. */
-export interface Caller {
+export interface CallIdentity {
   readonly me: number;
   readonly call: number;
 }
 
-/** The ADO as a sequential object, which runs one method at a time. Its calls must be encoded by {@link callOf}. */
-export function specificationOf(ado: CompiledAdo): SequentialObject<readonly Value[]> {
+/** The ADO as a sequential object, which runs one method at a time. Its calls must be encoded by {@link encodeSpecificationCall}. */
+export function adoAsSequentialObject(ado: CompiledAdo): SequentialObject<readonly Value[]> {
   return {
     initial: ado.initialStates[0]!,
     apply(state, method, args) {
@@ -38,7 +43,7 @@ export function specificationOf(ado: CompiledAdo): SequentialObject<readonly Val
       return [outcome.state, outcome.answer as unknown as HistoryValue];
     },
     key: (state) => canonicalText(state as unknown as HistoryValue),
-    describe: (state) => printState(ado.fields, state),
+    describe: (state) => printFieldValues(ado.fields, state),
     isReadOnly: ({ method }) => {
       const code = ado.methods.get(method);
       return code !== undefined && !writesFields(code);
@@ -47,10 +52,15 @@ export function specificationOf(ado: CompiledAdo): SequentialObject<readonly Val
 }
 
 /**
- * Encodes a call for {@link specificationOf}. The first two arguments are `me` and `request`. Each is `null` unless the method
+ * Encodes a call for {@link adoAsSequentialObject}. The first two arguments are `me` and `request`. Each is `null` unless the method
  * reads it, so that calls of different clients can be equal.
  */
-export function callOf(ado: CompiledAdo, method: string, given: readonly Value[], { me, call }: Caller) {
+export function encodeSpecificationCall(
+  ado: CompiledAdo,
+  method: string,
+  given: readonly Value[],
+  { me, call }: CallIdentity,
+) {
   const code = ado.methods.get(method)!;
   const args: readonly Value[] = [
     readsTerm(code, "me") ? me : null,
@@ -60,8 +70,8 @@ export function callOf(ado: CompiledAdo, method: string, given: readonly Value[]
   return { method, args: args as unknown as readonly HistoryValue[] };
 }
 
-/** The arguments that {@link callOf} was given. */
-export const argumentsIn = (args: readonly HistoryValue[]): readonly Value[] =>
+/** The arguments that {@link encodeSpecificationCall} was given. */
+export const decodeCallArguments = (args: readonly HistoryValue[]): readonly Value[] =>
   args.slice(2) as unknown as readonly Value[];
 
 /** Whether some instruction may assign to a field of the object. */
@@ -70,6 +80,6 @@ export function writesFields({ instructions, owned }: ControlFlowGraph): boolean
 }
 
 function readsTerm({ instructions }: ControlFlowGraph, kind: "me" | "request"): boolean {
-  const isIn = (term: Term): boolean => term.kind === kind || partsOfTerm(term).some(isIn);
-  return instructions.some((instruction) => termsOf(instruction).some(isIn));
+  const isIn = (term: Term): boolean => term.kind === kind || directSubterms(term).some(isIn);
+  return instructions.some((instruction) => termsOfInstruction(instruction).some(isIn));
 }

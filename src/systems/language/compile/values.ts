@@ -30,19 +30,19 @@ export const failValue: Value = Object.freeze({ kind: "fail" });
 /** The FAIL that ends a call at `abort;`. It is only ever the answer of a whole call, so no variable holds it. */
 export const abortedValue: Value = Object.freeze({ kind: "fail", isAborted: true });
 export const unsetValue: Value = Object.freeze({ kind: "unset" });
-export const nothingValue: Value = Object.freeze([]);
+export const unitValue: Value = Object.freeze([]);
 export const emptyMap: Value = Object.freeze({ kind: "map", entries: [] });
 
 export function isFail(value: Value): boolean {
-  return isKind(value, "fail");
+  return isValueOfKind(value, "fail");
 }
 
 export function isAborted(value: Value): boolean {
-  return isKind(value, "fail") && value.isAborted === true;
+  return isValueOfKind(value, "fail") && value.isAborted === true;
 }
 
 /** Whether `value` is of the tagged kind. */
-export function isKind<K extends Tagged["kind"]>(
+export function isValueOfKind<K extends Tagged["kind"]>(
   value: Value,
   kind: K,
 ): value is Extract<Tagged, { kind: K }> {
@@ -108,20 +108,20 @@ function positionOf({ entries }: MapValue, key: Value): number {
 }
 
 /** The value under `key`, if one was written. */
-export function entryOf(map: MapValue, key: Value): Value | undefined {
+export function lookUpMapEntry(map: MapValue, key: Value): Value | undefined {
   const entry = map.entries[positionOf(map, key)];
   return entry !== undefined && sameValue(entry[0], key) ? entry[1] : undefined;
 }
 
 /** The map with `value` under `key`. */
-export function withEntry(map: MapValue, key: Value, value: Value): Value {
+export function mapValueWithEntry(map: MapValue, key: Value, value: Value): Value {
   const at = positionOf(map, key);
   const isWritten = at < map.entries.length && sameValue(map.entries[at]![0], key);
   return { kind: "map", entries: map.entries.toSpliced(at, isWritten ? 1 : 0, [key, value]) };
 }
 
 /** The list `[a, b, …]`: a map from 0, 1, …. */
-export function listOf(elements: readonly Value[]): Value {
+export function listValueOf(elements: readonly Value[]): Value {
   return { kind: "map", entries: elements.map((element, i) => [i, element] as const) };
 }
 
@@ -135,7 +135,7 @@ export function hashOf(value: Value): number {
 }
 
 /** The value as a user writes it. */
-export const printValue = (value: Value): string => printWith(value, recordLiteral);
+export const printValue = (value: Value): string => printValueWithRecordFormat(value, recordLiteral);
 
 const recordLiteral: PrintRecord = (name, fields) =>
   `${name} { ${fields.map((field) => field.join(": ")).join(", ")} }`;
@@ -143,8 +143,8 @@ const recordLiteral: PrintRecord = (name, fields) =>
 type PrintRecord = (name: string, fields: readonly (readonly [name: string, text: string])[]) => string;
 
 /** {@link printValue} with another form for records. */
-export function printWith(value: Value, printRecord: PrintRecord): string {
-  const print = (part: Value): string => printWith(part, printRecord);
+export function printValueWithRecordFormat(value: Value, printRecord: PrintRecord): string {
+  const print = (part: Value): string => printValueWithRecordFormat(part, printRecord);
   if (value === null) return "None";
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value !== "object") return String(value);

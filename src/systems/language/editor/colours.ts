@@ -1,16 +1,24 @@
 /** The parts of a program that an editor colours. The lexer finds them, so the program need not be whole. */
 
 import { tokenize } from "../syntax/lexer.ts";
-import { declarationWords, reservedWords, type Token } from "../syntax/tokens.ts";
+import { declarationKeywords, reservedWords, type Token } from "../syntax/tokens.ts";
 import { basicTypes } from "../types/checker-state.ts";
 import { CONTEXTUAL_KEYWORDS } from "./completion.ts";
 
 /** As the Language Server Protocol calls them. */
-export const COLOURS = ["keyword", "string", "number", "variable", "comment", "type", "function"] as const;
-type Colour = (typeof COLOURS)[number];
+export const SEMANTIC_TOKEN_TYPES = [
+  "keyword",
+  "string",
+  "number",
+  "variable",
+  "comment",
+  "type",
+  "function",
+] as const;
+type Colour = (typeof SEMANTIC_TOKEN_TYPES)[number];
 
 /** A part of one line. */
-export interface ColouredSpan {
+export interface SemanticToken {
   readonly start: number;
   readonly length: number;
   readonly colour: Colour;
@@ -21,7 +29,7 @@ const THEOREM_WORDS = ["theorem", "counterexample"];
 const BEFORE_STATEMENT = ["{", "}", ";"];
 
 /** @param declarations a text that declares the types: the program with what it imports */
-export function coloursOf(source: string, declarations = source): ColouredSpan[] {
+export function semanticTokensOf(source: string, declarations = source): SemanticToken[] {
   const types = new Set(
     tokenize(declarations, () => {}).tokens.flatMap(({ kind }, i, all) =>
       TYPE_WORDS.includes(kind) ? [all[i + 1]!.text] : [],
@@ -45,14 +53,14 @@ export function coloursOf(source: string, declarations = source): ColouredSpan[]
     if (after === "(" || THEOREM_WORDS.includes(before)) return "function";
     return isInTheorem && before !== "." && CONTEXTUAL_KEYWORDS.includes(text) ? "keyword" : "variable";
   };
-  const found: ColouredSpan[] = [];
+  const found: SemanticToken[] = [];
   for (const [i, token] of tokens.entries()) {
     const { start, end } = token.span;
     const from = tokens[i - 1]?.span.end ?? 0;
     // Between tokens there are only blanks and comments.
     for (const line of source.slice(from, start).matchAll(/\S.*/g))
       found.push({ start: from + line.index, length: line[0].length, colour: "comment" });
-    if (declarationWords.includes(token.kind)) isInTheorem = THEOREM_WORDS.includes(token.kind);
+    if (declarationKeywords.includes(token.kind)) isInTheorem = THEOREM_WORDS.includes(token.kind);
     const colour = colourOf(token, tokens[i - 1]?.kind, tokens[i + 1]?.kind);
     if (colour !== undefined) found.push({ start, length: end - start, colour });
   }

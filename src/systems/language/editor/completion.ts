@@ -1,11 +1,11 @@
 /** Completions for a position in a program. */
 
-import { RETURN_CLAIMS } from "../syntax/ast.ts";
+import { LIVENESS_CLAIM_KINDS } from "../syntax/ast.ts";
 import { tokenize } from "../syntax/lexer.ts";
-import { builtInOperations, builtInStatuses, builtIns } from "../syntax/names.ts";
+import { builtInClientFlags, builtInFunctionNames, builtInOperations } from "../syntax/names.ts";
 import { reservedWords } from "../syntax/tokens.ts";
 import type { TypedProgram } from "../types/typed.ts";
-import { membersAt, nameInContextAt, receiverOf } from "./definition.ts";
+import { memberDefinitionsAt, nameInContextAt, receiverTypeOf } from "./definition.ts";
 
 /** The text that may be missing after a name that is being typed. */
 const ENDINGS = ["", ";", "();", ");", ") {}", " given clients = 1;"];
@@ -33,9 +33,9 @@ export function completionsAt(
   for (const ending of isBehindDot ? ENDINGS : []) {
     const typed = read(`${before}_${ending}${source.slice(offset)}`);
     const place = nameInContextAt(typed, offset);
-    const members = place && membersAt(typed, place);
+    const members = place && memberDefinitionsAt(typed, place);
     if (place === undefined || members === undefined) continue;
-    const isCall = place.procedure !== undefined && receiverOf(typed, place)?.kind === "object";
+    const isCall = place.procedure !== undefined && receiverTypeOf(typed, place)?.kind === "object";
     return [...members.map(({ name }) => name.text), ...(isCall ? builtInOperations : [])];
   }
   return completionsIn(read(source).program.source);
@@ -51,8 +51,8 @@ function completionsIn(source: string): string[] {
       "abort",
       ...WORDS_OF_PROOFS,
       ...CONTEXTUAL_KEYWORDS,
-      ...builtIns,
-      ...builtInStatuses,
+      ...builtInFunctionNames,
+      ...builtInClientFlags,
       ...names,
     ]),
   ].sort();
@@ -60,7 +60,7 @@ function completionsIn(source: string): string[] {
 
 /** Ordinary names elsewhere. */
 export const CONTEXTUAL_KEYWORDS: readonly string[] = [
-  ...RETURN_CLAIMS,
+  ...LIVENESS_CLAIM_KINDS,
   "import",
   "implements",
   "returns",

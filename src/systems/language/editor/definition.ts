@@ -1,14 +1,14 @@
 /** Where the name at a place of a program is declared. */
 
 import type {
-  Ado,
-  Binding,
-  Dapp,
+  AdoDeclaration,
+  DappDeclaration,
   Declaration,
   Expression,
-  Name,
+  IdentifierWithSpan,
   ObjectParameter,
   Procedure,
+  QuantifierBinding,
   Span,
 } from "../syntax/ast.ts";
 import { assignedNames } from "../syntax/visit.ts";
@@ -16,8 +16,8 @@ import { objectNamed, type TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
 
 /** A declaration, or a part of one, that has a name. */
-export interface Definition {
-  readonly name: Name;
+export interface SymbolDefinition {
+  readonly name: IdentifierWithSpan;
   /** All of it. */
   readonly span: Span;
 }
@@ -53,7 +53,7 @@ function ownerOf({ names }: TypedProgram, { around }: NameInContext): Declaratio
 }
 
 /** The type of what stands before the dot, for a name behind one. */
-export function receiverOf(typed: TypedProgram, place: NameInContext): Type | undefined {
+export function receiverTypeOf(typed: TypedProgram, place: NameInContext): Type | undefined {
   const { expression } = place;
   const before =
     expression?.kind === "call"
@@ -71,12 +71,15 @@ export function receiverOf(typed: TypedProgram, place: NameInContext): Type | un
 }
 
 /** The members that a name after a dot can mean; `undefined` for other names, and if the types do not tell. */
-export function membersAt(typed: TypedProgram, place: NameInContext): readonly Definition[] | undefined {
+export function memberDefinitionsAt(
+  typed: TypedProgram,
+  place: NameInContext,
+): readonly SymbolDefinition[] | undefined {
   const { expression, around } = place;
   const owner = ownerOf(typed, place);
   if (expression !== undefined && "isOwn" in expression && expression.isOwn)
     return owner.kind === "ado" ? owner.fields : partsOf(owner);
-  const type = receiverOf(typed, place);
+  const type = receiverTypeOf(typed, place);
   if (type?.kind === "record")
     return typed.names.records
       .get(type.name)
@@ -87,12 +90,12 @@ export function membersAt(typed: TypedProgram, place: NameInContext): readonly D
 }
 
 /** The definition of the name at `offset`; `undefined` if there is no name, or it is not declared. */
-export function definitionAt(typed: TypedProgram, offset: number): Definition | undefined {
+export function definitionAt(typed: TypedProgram, offset: number): SymbolDefinition | undefined {
   const place = nameInContextAt(typed, offset);
   if (place === undefined) return undefined;
   const { declarations } = typed.program;
   const { word, around, path, procedure } = place;
-  const members = membersAt(typed, place);
+  const members = memberDefinitionsAt(typed, place);
   if (members !== undefined) return members.find(isCalled(word));
   const object = path.find((node) => node.kind === "object" || node.kind === "family") as
     | ObjectParameter
@@ -102,7 +105,9 @@ export function definitionAt(typed: TypedProgram, offset: number): Definition | 
       .flatMap((one) => (one.kind === "ado" && one.name.text === typeNameOf(object) ? one.fields : []))
       .find(isCalled(word));
   const owner = ownerOf(typed, place);
-  const bound = path.flatMap(({ bindings = [] }) => (bindings as Binding[]).map(({ variable }) => variable));
+  const bound = path.flatMap(({ bindings = [] }) =>
+    (bindings as QuantifierBinding[]).map(({ variable }) => variable),
+  );
   const parameters = procedure?.parameters.map(({ name }) => name) ?? [];
   // The nearest first; a name that is assigned is a local only if it is nothing else.
   const candidates = [
@@ -112,13 +117,13 @@ export function definitionAt(typed: TypedProgram, offset: number): Definition | 
     ...declarations.flatMap((one) => (one.kind === "enumeration" ? one.members.map(bare) : [])),
     ...assignedNames(procedure?.body ?? []).map(bare),
   ].filter(isCalled(word));
-  const isDeclaredHere = ({ name }: Definition): boolean =>
+  const isDeclaredHere = ({ name }: SymbolDefinition): boolean =>
     place.expression === undefined && isIn(offset, name.span);
   const stem = objectNamed(typed.dapps.get(owner.name.text)?.objects ?? new Map(), word)?.stem;
   return candidates.find(isDeclaredHere) ?? candidates[0] ?? partsOf(owner).find(isCalled(stem ?? word));
 }
 
-const bare = (name: Name): Definition => ({ name, span: name.span });
+const bare = (name: IdentifierWithSpan): SymbolDefinition => ({ name, span: name.span });
 
 interface Node {
   readonly span?: Span;
@@ -128,7 +133,7 @@ interface Node {
 const isIn = (offset: number, { start, end }: Span): boolean => start <= offset && offset <= end;
 const isCalled =
   (word: string) =>
-  ({ name }: Definition): boolean =>
+  ({ name }: SymbolDefinition): boolean =>
     name.text === word;
 
 /** The nodes around a place, the innermost last. Nodes without a place of their own are looked into. */
@@ -153,7 +158,7 @@ function wordIn(path: readonly Node[]): string | undefined {
 const typeNameOf = ({ type }: ObjectParameter): string | undefined =>
   type.kind === "named" ? type.name.text : undefined;
 
-function partsOf(declaration: Declaration): Definition[] {
+function partsOf(declaration: Declaration): SymbolDefinition[] {
   switch (declaration.kind) {
     case "ado":
       return partsOfAdo(declaration);
@@ -164,13 +169,13 @@ function partsOf(declaration: Declaration): Definition[] {
   }
 }
 
-const partsOfAdo = ({ fields, methods, parameters }: Ado): Definition[] => [
+const partsOfAdo = ({ fields, methods, parameters }: AdoDeclaration): SymbolDefinition[] => [
   ...parameters.map(bare),
   ...fields,
   ...methods,
 ];
 
-const partsOfDapp = ({ objects, variables, procedures }: Dapp): Definition[] => [
+const partsOfDapp = ({ objects, variables, procedures }: DappDeclaration): SymbolDefinition[] => [
   ...objects.map((one) => ({ name: one.kind === "object" ? one.name : one.stem, span: one.span })),
   ...variables,
   ...procedures,

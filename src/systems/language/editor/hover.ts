@@ -2,14 +2,14 @@
 
 import type { Procedure } from "../syntax/ast.ts";
 import { expressionsIn } from "../syntax/visit.ts";
-import type { Signature, TypedProgram } from "../types/typed.ts";
+import type { CallSignature, TypedProgram } from "../types/typed.ts";
 import { type Type, typeName } from "../types/types.ts";
 import {
-  type Definition,
   definitionAt,
   type NameInContext,
   nameInContextAt,
-  receiverOf,
+  receiverTypeOf,
+  type SymbolDefinition,
 } from "./definition.ts";
 
 const MAX_LINES = 12;
@@ -19,7 +19,7 @@ export function hoverAt(typed: TypedProgram, offset: number): string | undefined
   if (place === undefined) return undefined;
   const { unifier, program } = typed;
   const definition = definitionAt(typed, offset);
-  const receiver = receiverOf(typed, place);
+  const receiver = receiverTypeOf(typed, place);
   const told = (type: Type): string =>
     typeName(
       unifier,
@@ -44,8 +44,8 @@ export function hoverAt(typed: TypedProgram, offset: number): string | undefined
 
 function signatureOf(
   { ados, dapps }: TypedProgram,
-  definition: Definition | undefined,
-): Signature | undefined {
+  definition: SymbolDefinition | undefined,
+): CallSignature | undefined {
   const isIt = (one: Procedure): boolean => one === definition;
   const signatures =
     [...ados.values()].find(({ declaration }) => declaration.methods.some(isIt))?.methods ??
@@ -60,7 +60,7 @@ function signatureOf(
 function typeAt(
   typed: TypedProgram,
   { word, around, procedure, expression }: NameInContext,
-  definition: Definition | undefined,
+  definition: SymbolDefinition | undefined,
 ): Type | undefined {
   if (expression !== undefined) return typed.types.get(expression);
   if (procedure === undefined) {

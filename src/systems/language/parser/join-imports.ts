@@ -1,7 +1,7 @@
 /** Resolves imports: joins a program and the files that it imports into one syntax tree. */
 
 import { dirname, join, resolve } from "node:path";
-import type { Declaration, Import, Program, Span } from "../syntax/ast.ts";
+import type { Declaration, ImportDeclaration, Program, Span } from "../syntax/ast.ts";
 import { errorAt, type LanguageError, sortErrors } from "../syntax/errors.ts";
 import { type ParseResult, parseProgram } from "./parse.ts";
 
@@ -43,7 +43,7 @@ class ImportJoiner {
     );
   }
 
-  #import({ name }: Import, importer: Program, importers: readonly string[]): Declaration[] {
+  #import({ name }: ImportDeclaration, importer: Program, importers: readonly string[]): Declaration[] {
     const file = join(dirname(importer.file), name.text);
     const fail = (message: string, hint: string): Declaration[] => {
       this.#errors.push(errorAt(importer, name.span, message, hint));

@@ -28,7 +28,7 @@ export function reportExcessNesting(tokens: readonly Token[], report: ReportErro
 const maxDepth = 500;
 
 /** Whether no part of `declaration` stands too deep for what goes through it by recursion; the first that does is reported. */
-export function isShallow(declaration: Declaration, report: ReportError): boolean {
+export function isWithinNestingLimit(declaration: Declaration, report: ReportError): boolean {
   let level: object[] = [declaration];
   for (let depth = 0; level.length > 0; depth++) {
     if (depth > maxDepth) {

@@ -1,19 +1,19 @@
 /** Parses simple declarations and the heads and members of ADOs and DApps. */
 
 import type {
-  Ado,
-  Constant,
-  Dapp,
+  AdoDeclaration,
+  ConstantDeclaration,
+  DappDeclaration,
   Declaration,
-  Enumeration,
-  Import,
-  Name,
+  EnumDeclaration,
+  IdentifierWithSpan,
+  ImportDeclaration,
   Procedure,
-  RecordType,
+  RecordDeclaration,
   VariableDeclaration,
 } from "../syntax/ast.ts";
 import { parseExpression, takeComma } from "./parse-expression.ts";
-import { parseObjects } from "./parse-objects.ts";
+import { parseObjectParameters } from "./parse-objects.ts";
 import { parseBlock } from "./parse-statement.ts";
 import { parseTheorem } from "./parse-theorem.ts";
 import { parseType } from "./parse-type.ts";
@@ -35,7 +35,7 @@ export function parseDeclaration(reader: TokenReader, kind: string): Declaration
   }
 }
 
-function parseImport(reader: TokenReader): Import {
+function parseImport(reader: TokenReader): ImportDeclaration {
   const { span } = reader.take();
   const path = reader.expect("string", "import");
   const text = path.text.slice(1, -1);
@@ -48,7 +48,7 @@ function parseImport(reader: TokenReader): Import {
   return { kind: "import", name: { text, span: path.span }, span: reader.since(span) };
 }
 
-function parseEnumeration(reader: TokenReader): Enumeration {
+function parseEnumeration(reader: TokenReader): EnumDeclaration {
   const { span } = reader.take();
   const name = reader.expectName("enumeration");
   reader.expect("{", "enumeration");
@@ -57,13 +57,13 @@ function parseEnumeration(reader: TokenReader): Enumeration {
   return { kind: "enumeration", name, members, span: reader.since(span) };
 }
 
-function parseNames(reader: TokenReader, rule: string): Name[] {
+function parseNames(reader: TokenReader, rule: string): IdentifierWithSpan[] {
   const names = [reader.expectName(rule)];
   while (takeComma(reader)) names.push(reader.expectName(rule));
   return names;
 }
 
-function parseRecordType(reader: TokenReader): RecordType {
+function parseRecordType(reader: TokenReader): RecordDeclaration {
   const { span } = reader.take();
   const name = reader.expectName("recordType");
   reader.expect("{", "recordType");
@@ -77,7 +77,7 @@ function parseRecordType(reader: TokenReader): RecordType {
   return { kind: "record-type", name, fields, span: reader.since(span) };
 }
 
-function parseConstant(reader: TokenReader): Constant {
+function parseConstant(reader: TokenReader): ConstantDeclaration {
   const { span } = reader.take();
   const name = reader.expectName("constant");
   reader.expectSign("=", ":=", "a constant is given with `=`: `const N = 2;`", "constant");
@@ -87,7 +87,7 @@ function parseConstant(reader: TokenReader): Constant {
 }
 
 /** Parses an ADO up to its members. */
-export function parseAdoHead(reader: TokenReader): Pick<Ado, "name" | "parameters"> {
+export function parseAdoHead(reader: TokenReader): Pick<AdoDeclaration, "name" | "parameters"> {
   reader.take();
   const name = reader.expectName("ado");
   const parameters = reader.takeIf("[") ? parseNames(reader, "ado") : [];
@@ -97,11 +97,11 @@ export function parseAdoHead(reader: TokenReader): Pick<Ado, "name" | "parameter
 }
 
 /** Parses a DApp up to its members. */
-export function parseDappHead(reader: TokenReader): Pick<Dapp, "name" | "objects"> {
+export function parseDappHead(reader: TokenReader): Pick<DappDeclaration, "name" | "objects"> {
   reader.take();
   const name = reader.expectName("dapp");
   reader.expect("(", "dapp");
-  const objects = parseObjects(reader);
+  const objects = parseObjectParameters(reader);
   reader.expect(")", "dapp", ...(objects.length > 0 ? ["`,`"] : []));
   reader.expect("{", "dapp");
   return { name, objects };

@@ -1,7 +1,7 @@
 /** Parses expressions by recursive descent: operators by precedence, then literals, names, calls and brackets. */
 
-import type { BinaryOperator, Binding, CallForm, Expression, Span } from "../syntax/ast.ts";
-import { numberRange, retagToken, type Token } from "../syntax/tokens.ts";
+import type { BinaryOperator, CallRetrySuffix, Expression, QuantifierBinding, Span } from "../syntax/ast.ts";
+import { numberRangeHint, retagToken, type Token } from "../syntax/tokens.ts";
 import { joinSpans, type TokenReader } from "./token-reader.ts";
 
 /** Operators in a row (`a + b + …`, `x.y.z…`) that one expression may have. */
@@ -153,7 +153,7 @@ function parseMember(reader: TokenReader, of: Expression): Expression {
   const name = reader.expectName("member");
   if (!reader.is("(")) return { kind: "field", of, name, span: reader.since(of.span) };
   const args = parseArguments(reader);
-  const form = isForm(reader) ? (reader.take().kind as CallForm) : "";
+  const form = isForm(reader) ? (reader.take().kind as CallRetrySuffix) : "";
   return { kind: "call", object: of, operation: name, arguments: args, form, span: reader.since(of.span) };
 }
 
@@ -188,7 +188,7 @@ export function takeComma(reader: TokenReader): boolean {
 }
 
 /** `a..b`, or a single expression. */
-export function parseDomain(reader: TokenReader): { from: Expression; to?: Expression } {
+export function parseRangeOrExpression(reader: TokenReader): { from: Expression; to?: Expression } {
   const from = parseExpression(reader);
   return reader.takeIf("..") ? { from, to: parseExpression(reader) } : { from };
 }
@@ -247,7 +247,7 @@ function parseAtom(reader: TokenReader): Expression {
 function parseNumber(reader: TokenReader): Expression {
   const { text, span } = reader.take();
   const value = Number(text);
-  if (value > Number.MAX_SAFE_INTEGER) reader.report(span, "this number is too large", numberRange);
+  if (value > Number.MAX_SAFE_INTEGER) reader.report(span, "this number is too large", numberRangeHint);
   return { kind: "integer", value, span };
 }
 
@@ -284,10 +284,10 @@ function parseQuantifier(reader: TokenReader, quantifier: "forall" | "exists"): 
   return { kind: "quantifier", quantifier, bindings, body, span: reader.since(span) };
 }
 
-function parseBinding(reader: TokenReader): Binding {
+function parseBinding(reader: TokenReader): QuantifierBinding {
   const variable = reader.expectName("quantifier");
   if (!reader.takeIf("in")) return { variable };
-  const { from, to } = parseDomain(reader);
+  const { from, to } = parseRangeOrExpression(reader);
   return {
     variable,
     domain: to === undefined ? { kind: "members", list: from } : { kind: "range", from, to },

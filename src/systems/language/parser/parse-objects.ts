@@ -1,7 +1,7 @@
 /** Parses the object parameters of a DApp, with their families and initial values. */
 
-import type { InitialValue, ObjectParameter } from "../syntax/ast.ts";
-import { sameTree } from "../syntax/print.ts";
+import type { FieldInitializer, ObjectParameter } from "../syntax/ast.ts";
+import { isSameSyntaxTree } from "../syntax/print.ts";
 import { parseExpression, takeComma } from "./parse-expression.ts";
 import { parseType } from "./parse-type.ts";
 import { joinSpans, type TokenReader } from "./token-reader.ts";
@@ -9,7 +9,7 @@ import { joinSpans, type TokenReader } from "./token-reader.ts";
 type ObjectName = ObjectParameter & { kind: "object" };
 
 /** The objects in the head of a DApp; `rm_1: RM, ..., rm_n: RM` is one family. */
-export function parseObjects(reader: TokenReader): ObjectParameter[] {
+export function parseObjectParameters(reader: TokenReader): ObjectParameter[] {
   const objects: ObjectParameter[] = [];
   while (!reader.is(")")) {
     const dots = reader.takeIf("...");
@@ -41,8 +41,8 @@ function parseObject(reader: TokenReader): ObjectName {
 }
 
 /** `balance := 5, open := true)` */
-function parseInitialValues(reader: TokenReader): InitialValue[] {
-  const values: InitialValue[] = [];
+function parseInitialValues(reader: TokenReader): FieldInitializer[] {
+  const values: FieldInitializer[] = [];
   do {
     const name = reader.expectName("initialValue");
     reader.expectSign(":=", "=", "an initial value is written `:=`", "initialValue");
@@ -56,9 +56,9 @@ function familyOf(first: ObjectName, last: ObjectName): ObjectParameter | undefi
   const stem = /^(.+)_1$/.exec(first.name.text)?.[1];
   const count = stem === undefined ? undefined : last.name.text.slice(stem.length + 1);
   if (stem === undefined || count === undefined || last.name.text !== `${stem}_${count}`) return undefined;
-  if (!/^([1-9][0-9]*|[A-Za-z][A-Za-z0-9]*)$/.test(count) || !sameTree(first.type, last.type))
+  if (!/^([1-9][0-9]*|[A-Za-z][A-Za-z0-9]*)$/.test(count) || !isSameSyntaxTree(first.type, last.type))
     return undefined;
-  if (!sameTree(first.initial, last.initial)) return undefined;
+  if (!isSameSyntaxTree(first.initial, last.initial)) return undefined;
   return {
     kind: "family",
     stem: { text: stem, span: first.name.span },

@@ -2,7 +2,7 @@
 
 import type { Expression, InvariantDeclaration, Statement } from "../syntax/ast.ts";
 import { compoundAssignments } from "../syntax/foreign-signs.ts";
-import { isIncrement, parseDomain, parseExpression } from "./parse-expression.ts";
+import { isIncrement, parseExpression, parseRangeOrExpression } from "./parse-expression.ts";
 import { parseType } from "./parse-type.ts";
 import { ParseAborted, type TokenReader } from "./token-reader.ts";
 
@@ -226,7 +226,7 @@ function parseFor(reader: TokenReader): Statement {
   if (reader.next.kind !== "name" || reader.at(1).kind !== "in") return parseForeignFor(reader);
   const variable = reader.expectName("for");
   reader.take();
-  const { from, to } = parseDomain(reader);
+  const { from, to } = parseRangeOrExpression(reader);
   const body = parseBody(reader);
   const all = reader.since(span);
   if (to === undefined) return { kind: "for-each", variable, list: from, body, span: all };

@@ -1,12 +1,12 @@
 /** Parses theorems with their claims, protocols, bounds and workloads. */
 
 import {
-  type CheckItem,
-  type Claim,
-  RETURN_CLAIMS,
-  type ReturnClaim,
-  type Setting,
+  type BoundOrConstantSetting,
+  type GivenClauseItem,
+  LIVENESS_CLAIM_KINDS,
+  type LivenessClaimKind,
   type Theorem,
+  type TheoremClaim,
   type WorkloadCall,
   type WorkloadStep,
 } from "../syntax/ast.ts";
@@ -20,7 +20,7 @@ export function parseTheorem(reader: TokenReader): Theorem {
   reader.expect(":", "theorem");
   const claim = parseClaim(reader);
   const protocol = takeWord(reader, "over") ? parseProtocol(reader) : undefined;
-  const given: CheckItem[] = [];
+  const given: GivenClauseItem[] = [];
   if (takeWord(reader, "given")) {
     do given.push(parseGiven(reader));
     while (takeComma(reader));
@@ -41,14 +41,18 @@ export function parseTheorem(reader: TokenReader): Theorem {
 const takeWord = (reader: TokenReader, word: string): boolean =>
   reader.isWord(word) && reader.take() !== undefined;
 
-function parseClaim(reader: TokenReader): Claim {
+function parseClaim(reader: TokenReader): TheoremClaim {
   if (reader.isWord("always", "never", "sometimes")) {
     const kind = reader.take().text as "always" | "never" | "sometimes";
     return { kind, subject: reader.expectName("claim"), predicate: parseExpression(reader) };
   }
   // These words are not reserved and may name an application, so only a later `returns` makes them part of a claim.
-  if (reader.isWord(...RETURN_CLAIMS) && reader.at(1).kind === "name" && reader.at(2).text === "returns") {
-    const kind = reader.take().text as ReturnClaim;
+  if (
+    reader.isWord(...LIVENESS_CLAIM_KINDS) &&
+    reader.at(1).kind === "name" &&
+    reader.at(2).text === "returns"
+  ) {
+    const kind = reader.take().text as LivenessClaimKind;
     const subject = reader.expectName("claim");
     reader.take();
     return { kind, subject };
@@ -65,7 +69,7 @@ function parseProtocol(reader: TokenReader): NonNullable<Theorem["protocol"]> {
   const names = [reader.expectName("overProtocol")];
   while (reader.takeIf("-")) names.push(reader.expectName("overProtocol"));
   const span = joinSpans(names[0]!.span, names.at(-1)!.span);
-  const bounds: Setting[] = [];
+  const bounds: BoundOrConstantSetting[] = [];
   if (reader.takeIf("(")) {
     do bounds.push(parseSetting(reader));
     while (takeComma(reader));
@@ -74,7 +78,7 @@ function parseProtocol(reader: TokenReader): NonNullable<Theorem["protocol"]> {
   return { name: { text: names.map(({ text }) => text).join("-"), span }, bounds };
 }
 
-function parseGiven(reader: TokenReader): CheckItem {
+function parseGiven(reader: TokenReader): GivenClauseItem {
   const { span } = reader.next;
   // `each` and `client` are not reserved: `each = 2` sets a constant of that name.
   const isSetting = reader.at(1).kind === "=" || reader.at(1).kind === ":=";
@@ -88,7 +92,7 @@ function parseGiven(reader: TokenReader): CheckItem {
   return parseSetting(reader);
 }
 
-function parseSetting(reader: TokenReader): Setting {
+function parseSetting(reader: TokenReader): BoundOrConstantSetting {
   const name = reader.expectName("given");
   reader.expectSign("=", ":=", "a bound is given with `=`: `clients = 2`", "setting");
   return { kind: "setting", name, value: parseExpression(reader), span: reader.since(name.span) };

@@ -5,7 +5,7 @@ import { errorAt, type LanguageError, type ReportError, sortErrors } from "../sy
 import { tokenize } from "../syntax/lexer.ts";
 import { retagToken } from "../syntax/tokens.ts";
 import { reportExcessNesting } from "./nesting.ts";
-import { readDeclaration } from "./read-declaration.ts";
+import { parseDeclarationWithRecovery } from "./read-declaration.ts";
 import { splitDeclarations } from "./split-tokens.ts";
 
 export interface ParseResult {
@@ -50,7 +50,7 @@ export function parseProgram(source: string, file: string): ParseResult {
     const next = pieces[i + 1];
     const first = next?.tokens[0];
     return (
-      readDeclaration(
+      parseDeclarationWithRecovery(
         piece,
         first === undefined ? end : retagToken(next?.kind ?? "stop", first),
         reportUnlessDamaged,

@@ -1,16 +1,16 @@
 /** Runs the parsers on one declaration and recovers from errors between its members. */
 
 import type {
-  Ado,
-  Dapp,
+  AdoDeclaration,
+  DappDeclaration,
   Declaration,
   InvariantDeclaration,
   Procedure,
   VariableDeclaration,
 } from "../syntax/ast.ts";
 import type { ReportError } from "../syntax/errors.ts";
-import { declarationWords, type Token, tokenKindLabel } from "../syntax/tokens.ts";
-import { isShallow } from "./nesting.ts";
+import { declarationKeywords, type Token, tokenKindLabel } from "../syntax/tokens.ts";
+import { isWithinNestingLimit } from "./nesting.ts";
 import {
   parseAdoHead,
   parseDappHead,
@@ -19,26 +19,26 @@ import {
   parseVariable,
 } from "./parse-declaration.ts";
 import { parseInvariant } from "./parse-statement.ts";
-import { type DeclarationTokens, hasMembers, splitMembers } from "./split-tokens.ts";
+import { type DeclarationTokens, isAdoOrDappKeyword, splitMemberTokens } from "./split-tokens.ts";
 import { ParseAborted, TokenReader } from "./token-reader.ts";
 
 /**
  * Parses one declaration; `next` is the token after it. The members of an ADO or a DApp are parsed one by one, so that an error in
  * one does not hide errors in the others.
  */
-export function readDeclaration(
+export function parseDeclarationWithRecovery(
   piece: DeclarationTokens,
   next: Token,
   report: ReportError,
 ): Declaration | undefined {
   const { kind, tokens, superfluous } = piece;
   const reader = new TokenReader([...tokens, next], report);
-  const declarations = declarationWords.map(tokenKindLabel);
+  const declarations = declarationKeywords.map(tokenKindLabel);
   if (reader.next.kind !== kind) reader.complain("declaration", ...declarations);
   if (kind === undefined) return undefined;
-  const members = hasMembers(kind) ? new MemberReader(piece, next, report) : undefined;
+  const members = isAdoOrDappKeyword(kind) ? new MemberReader(piece, next, report) : undefined;
   const read = members ? members.read() : tryParse(() => parseDeclaration(reader, kind));
-  const declaration = read && isShallow(read, report) ? read : undefined;
+  const declaration = read && isWithinNestingLimit(read, report) ? read : undefined;
   if ((members ?? reader).missesBrace) return declaration;
   for (const { span } of superfluous) {
     report(span, "there is one `}` too many", "take it out, or open what it closes");
@@ -86,9 +86,9 @@ class MemberReader {
     );
   }
 
-  read(): Ado | Dapp | undefined {
+  read(): AdoDeclaration | DappDeclaration | undefined {
     const { tokens } = this.#piece;
-    const [head, ...members] = splitMembers(tokens);
+    const [head, ...members] = splitMemberTokens(tokens);
     const isAdo = this.#owner === "ADO";
     const read = this.#readPart(head!, members[0], (reader) =>
       isAdo

@@ -1,7 +1,7 @@
 /** Splits the token stream into declarations and members, so that each is parsed on its own. */
 
-import { nearestTo } from "../../../base/suggestion.ts";
-import { declarationWords, retagToken, type Token } from "../syntax/tokens.ts";
+import { closestSpelling } from "../../../base/suggestion.ts";
+import { declarationKeywords, retagToken, type Token } from "../syntax/tokens.ts";
 
 /** The tokens of one declaration. */
 export interface DeclarationTokens {
@@ -15,7 +15,7 @@ export interface DeclarationTokens {
 /** The words that always begin a member. `var` does so only outside bodies, since some users write it there by mistake. */
 const memberStarts: ReadonlySet<string> = new Set(["shared", "method", "proc"]);
 
-export const hasMembers = (kind: string | undefined): boolean => kind === "ADO" || kind === "DApp";
+export const isAdoOrDappKeyword = (kind: string | undefined): boolean => kind === "ADO" || kind === "DApp";
 
 /** A piece that is being read. */
 class OpenPiece implements DeclarationTokens {
@@ -64,7 +64,7 @@ export function splitDeclarations(tokens: readonly Token[]): DeclarationTokens[]
     const kind = isLocal(token, last) ? undefined : kindOf(token, next);
     const isMember = memberStarts.has(token.kind) || token.kind === "var";
     if (last === undefined || kind !== undefined) pieces.push(new OpenPiece(kind));
-    else if (isMember && hasMembers(last.kind)) last.beginMember();
+    else if (isMember && isAdoOrDappKeyword(last.kind)) last.beginMember();
     else if (last.isOver && token.kind === "}") {
       if (last.kind !== undefined) last.superfluous.push(token);
       continue;
@@ -89,9 +89,9 @@ function isLocal({ kind, span }: Token, piece: OpenPiece | undefined): boolean {
 /** The kind of declaration that begins with a word; one that is misspelt counts only where `next`, which follows, is a name,
  *  and `import`, which is a name elsewhere, where a path follows. */
 function kindOf({ kind, text }: Token, next: Token | undefined): string | undefined {
-  if (declarationWords.includes(kind)) return kind;
+  if (declarationKeywords.includes(kind)) return kind;
   if (text === "import" && next?.kind === "string") return text;
-  return kind === "name" && next?.kind === "name" ? nearestTo(text, declarationWords) : undefined;
+  return kind === "name" && next?.kind === "name" ? closestSpelling(text, declarationKeywords) : undefined;
 }
 
 /** The tokens that end a declaration of this kind, outside braces. */
@@ -110,7 +110,7 @@ function endsOf(kind: string | undefined): readonly string[] {
 }
 
 /** The head of an ADO or DApp, then its members. */
-export function splitMembers(tokens: readonly Token[]): Token[][] {
+export function splitMemberTokens(tokens: readonly Token[]): Token[][] {
   const pieces: Token[][] = [[]];
   let depth = 0;
   for (const [i, token] of tokens.entries()) {

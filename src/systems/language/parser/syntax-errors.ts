@@ -2,7 +2,7 @@
 
 import { didYouMean } from "../../../base/suggestion.ts";
 import { shortenForHint } from "../syntax/lexer.ts";
-import { declarationWords, reservedWords, type Token } from "../syntax/tokens.ts";
+import { declarationKeywords, reservedWords, type Token } from "../syntax/tokens.ts";
 
 /**
  * The error for `found` in the place of an `expected` token. `rule` is the rule being parsed, and `before` the previous
@@ -21,7 +21,7 @@ export function unexpectedTokenError(
   return { message: `expected ${list} but found ${what}`, ...(hint === undefined ? {} : { hint }) };
 }
 
-const opensMember: ReadonlySet<string> = new Set([...declarationWords, "method", "proc", "shared"]);
+const opensMember: ReadonlySet<string> = new Set([...declarationKeywords, "method", "proc", "shared"]);
 
 const END_STATEMENTS = "statements end with `;`";
 

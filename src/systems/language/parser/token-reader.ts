@@ -1,6 +1,6 @@
 /** The token cursor that the parsers share. */
 
-import type { Name, Span } from "../syntax/ast.ts";
+import type { IdentifierWithSpan, Span } from "../syntax/ast.ts";
 import type { ReportError } from "../syntax/errors.ts";
 import { type Token, tokenKindLabel } from "../syntax/tokens.ts";
 import { unexpectedTokenError } from "./syntax-errors.ts";
@@ -66,7 +66,7 @@ export class TokenReader {
     return this.takeIf(kind) ?? this.fail(rule, ...others, tokenKindLabel(kind));
   }
 
-  expectName(rule: string, ...others: readonly string[]): Name {
+  expectName(rule: string, ...others: readonly string[]): IdentifierWithSpan {
     const { text, span } = this.expect("name", rule, ...others);
     return { text, span };
   }

@@ -3,22 +3,22 @@
  * constants, because looking up variable names took a quarter of the time of a search.
  */
 
-import type { ProgramStep, StateParts } from "./program-moves.ts";
+import type { ProgramStateParts, ProgramStep } from "./program-moves.ts";
 
 /** Reads and writes the named parts of a state. Each part is replaced as a whole. */
-export interface StateAccess<Draft> {
+export interface StatePartsAccessor<Draft> {
   /** Reads all parts, in the order of their names. */
-  read(s: Draft): StateParts;
+  read(s: Draft): ProgramStateParts;
   /** Writes the parts that a step changes. */
   write(s: Draft, move: ProgramStep): void;
 }
 
 /** Generates the access to a state with these objects and clients, and with the field `seen` if `hasSeen`. */
-export function generateAccess<Draft>(
+export function generateStatePartsAccessor<Draft>(
   objects: readonly string[],
   clients: readonly string[],
   hasSeen: boolean,
-): StateAccess<Draft> {
+): StatePartsAccessor<Draft> {
   const [objectParts, clientParts] = [partsOf("objects", objects), partsOf("clients", clients)];
   const read = `return {
     objects: [${objectParts}], clients: [${clientParts}]${hasSeen ? ", seen: s.seen" : ""}
@@ -32,7 +32,7 @@ export function generateAccess<Draft>(
     ${replace(clientParts)}
     ${hasSeen ? "if (move.seen !== undefined) s.seen = move.seen;" : ""}`;
   return {
-    read: new Function("s", `"use strict"; ${read}`) as (s: Draft) => StateParts,
+    read: new Function("s", `"use strict"; ${read}`) as (s: Draft) => ProgramStateParts,
     write: new Function("s", "move", `"use strict"; ${write}`) as (s: Draft, move: ProgramStep) => void,
   };
 }

@@ -1,22 +1,26 @@
 /** The events that a theorem's steps count, and the remarks and vacuity warnings that a complete run derives from the counts. */
 
-import { remarkOn } from "../../../base/explanations/remarks.ts";
-import { count } from "../../../base/format-count.ts";
-import type { RunAccount } from "../../../modelling/model/model.ts";
+import { verdictRemarkText } from "../../../base/explanations/remarks.ts";
+import { formatCount } from "../../../base/format-count.ts";
+import type { ModelRunRemarks } from "../../../modelling/model/model.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import { type ControlFlowGraph, type Instruction, successorsOf } from "../compile/control-flow-graph.ts";
-import { failValue, isAborted, isFail, nothingValue, type Value } from "../compile/values.ts";
+import {
+  type ControlFlowGraph,
+  type Instruction,
+  successorInstructions,
+} from "../compile/control-flow-graph.ts";
+import { failValue, isAborted, isFail, unitValue, type Value } from "../compile/values.ts";
 import { unchangedVariables } from "./readings.ts";
-import { sendsRequests } from "./workload.ts";
-import { workloadRemarks } from "./workload-gaps.ts";
+import { workloadSendsRequests } from "./workload.ts";
+import { workloadCoverageNotes } from "./workload-gaps.ts";
 
 /** The name of the event that a call or an invocation ends with this answer. */
-export const answerEvent = (what: "call" | "invocation", name: string, answer: Value): string =>
+export const answerEventName = (what: "call" | "invocation", name: string, answer: Value): string =>
   `${what} of ${name} ${isFail(answer) ? "failed" : "answered"}`;
 /** The name of the event that a pull fails because a bound, such as `times` or `ballots`, is used up. */
-export const boundUsedUpEvent = (bound: string): string => `${bound} ran out`;
+export const boundExhaustedEventName = (bound: string): string => `${bound} ran out`;
 /** The name of the event that an invocation fails because its client has reached the limit of methods for one pull. */
-export const methodLimitEvent = (name: string): string => `no room for ${name}`;
+export const methodLimitEventName = (name: string): string => `no room for ${name}`;
 
 /** A bound that pulls use up, by its name in the plural. */
 export interface ConsumableBound {
@@ -31,11 +35,11 @@ type Told = { readonly [what: string]: number };
  * Summarizes the counted events of a complete run. The run is vacuous if a procedure or method never succeeds, unless the
  * claim is `sometimes`. If a bound was used up, a remark says that a larger one may show more.
  */
-export function theoremAccountOf(
+export function summarizeTheoremCoverage(
   theorem: CompiledTheorem,
   supplies: readonly ConsumableBound[],
   told: Told,
-): RunAccount {
+): ModelRunRemarks {
   const { application, workloads, claim } = theorem;
   const procedures = [...new Set(workloads.flat(2).map(({ procedure }) => procedure))];
   const calls = procedures.map((name) => ({ name, ...countsOf("call", name, told) }));
@@ -44,7 +48,7 @@ export function theoremAccountOf(
     const { answered, failed } = countsOf("invocation", name, told);
     if (answered > 0) return [];
     // A client that reached the limit has pulled, so the advice below would be wrong.
-    if (told[methodLimitEvent(name)] !== undefined)
+    if (told[methodLimitEventName(name)] !== undefined)
       return [`${name} ever succeeded: its client may invoke no more methods from one pull to the next`];
     return failed > 0 ? [`${name} ever succeeded: its client has to pull first, as ${name}(…)! does`] : [];
   });
@@ -63,24 +67,26 @@ export function theoremAccountOf(
     ([name, code]) => countsOf("invocation", name, told).answered > 0 && isUndecided(code),
   );
   const unchanged = unchangedVariables(theorem, told);
-  const short = supplies.filter(({ bound }) => told[boundUsedUpEvent(bound)] !== undefined);
+  const short = supplies.filter(({ bound }) => told[boundExhaustedEventName(bound)] !== undefined);
   const ends = calls.map(
     ({ name, answered, failed }) =>
-      `${name} ${count(answered)} with an answer and ${count(failed)} with FAIL`,
+      `${name} ${formatCount(answered)} with an answer and ${formatCount(failed)} with FAIL`,
   );
   return {
     vacuous:
       claim.kind === "sometimes" ? [] : [...unanswered, ...futile.map((what) => `no invocation of ${what}`)],
     remarks: [
-      remarkOn("call-ends", { counts: ends.join("; ") }),
-      ...workloadRemarks(theorem),
-      ...unchanged.map((name) => remarkOn("unchanged", { name })),
-      ...short.map((supply) => shortage(supply, told[boundUsedUpEvent(supply.bound)]!)),
+      verdictRemarkText("call-ends", { counts: ends.join("; ") }),
+      ...workloadCoverageNotes(theorem),
+      ...unchanged.map((name) => verdictRemarkText("unchanged", { name })),
+      ...short.map((supply) => shortage(supply, told[boundExhaustedEventName(supply.bound)]!)),
       ...undecided.map(
         ([name]) =>
           `${name} answers a value, and nothing where it says \`return;\`: \`return false;\` says no`,
       ),
-      ...(theorem.protocol && sendsRequests(theorem) ? [remarkOn("late-over-protocol", {})] : []),
+      ...(theorem.protocol && workloadSendsRequests(theorem)
+        ? [verdictRemarkText("late-over-protocol", {})]
+        : []),
     ],
     usedUp: short.map(({ bound }) => bound),
     unchanged,
@@ -89,11 +95,16 @@ export function theoremAccountOf(
 
 function shortage({ bound, value, max }: ConsumableBound, steps: number): string {
   const flag = value < max ? ` (--bound ${bound}=${value + 1})` : "";
-  return remarkOn("ran-out", { one: bound.replace(/s$/, ""), steps: count(steps), bound, flag });
+  return verdictRemarkText("ran-out", {
+    one: bound.replace(/s$/, ""),
+    steps: formatCount(steps),
+    bound,
+    flag,
+  });
 }
 
 function countsOf(what: "call" | "invocation", name: string, told: Told) {
-  const counted = (answer: Value) => told[answerEvent(what, name, answer)] ?? 0;
+  const counted = (answer: Value) => told[answerEventName(what, name, answer)] ?? 0;
   return { answered: counted(null), failed: counted(failValue) };
 }
 
@@ -112,7 +123,7 @@ function failingEndsOf(code: ControlFlowGraph): string {
 function isUndecided(code: ControlFlowGraph): boolean {
   const returns = returnsOf(code);
   const isNothing = ({ value }: (typeof returns)[number]): boolean =>
-    value.kind === "literal" && value.value === nothingValue;
+    value.kind === "literal" && value.value === unitValue;
   const end = code.instructions.at(-1);
   return !returns.every(isNothing) && returns.some((one) => one !== end && isNothing(one));
 }
@@ -120,6 +131,7 @@ function isUndecided(code: ControlFlowGraph): boolean {
 /** The reachable `return` instructions. */
 function returnsOf({ instructions }: ControlFlowGraph): (Instruction & { kind: "return" })[] {
   const reachable = new Set([0]);
-  for (const at of reachable) for (const next of successorsOf(instructions[at]!, at)) reachable.add(next);
+  for (const at of reachable)
+    for (const next of successorInstructions(instructions[at]!, at)) reachable.add(next);
   return [...reachable].map((at) => instructions[at]!).filter((one) => one.kind === "return");
 }

@@ -2,20 +2,23 @@
 
 import type { Method } from "../../../specifications/ado/ado-r.ts";
 import {
-  type CondensedObject,
-  invokedCount,
+  type CondensedAdo,
+  invocationsSincePull,
   latestOwner,
-  UNLIMITED_TIMES,
+  UNLIMITED_PULL_TIMES,
 } from "../../../specifications/ado/condensed.ts";
-import type { CondenseResult, SharedObjects } from "../../../specifications/ado/shared-objects.ts";
+import type {
+  AdoForRemainingRights,
+  InternedAdoOperations,
+} from "../../../specifications/ado/shared-objects.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { CompiledObject } from "../compile/flow.ts";
-import { printState } from "../compile/print-state.ts";
-import { type OperationRequest, runRequest } from "../compile/run-procedure.ts";
-import { failValue, nothingValue, printValue, sameValue, type Value } from "../compile/values.ts";
-import { answerEvent, boundUsedUpEvent, methodLimitEvent } from "./account.ts";
-import { briefValue } from "./brief-values.ts";
-import { type Client, runtimeErrorText } from "./client.ts";
+import { printFieldValues } from "../compile/print-state.ts";
+import { type OperationRequest, runRequestedMethod } from "../compile/run-procedure.ts";
+import { failValue, printValue, sameValue, unitValue, type Value } from "../compile/values.ts";
+import { answerEventName, boundExhaustedEventName, methodLimitEventName } from "./account.ts";
+import { printValueBriefly } from "./brief-values.ts";
+import { runtimeErrorText, type TheoremClient } from "./client.ts";
 
 /** The kind of a step. Each kind belongs to an action or a fault of the model. */
 export type StepOrFaultKind =
@@ -37,15 +40,15 @@ export type OperationAnswer = {
   /** What the line of its call says, if not `how`. */
   readonly brief?: () => readonly string[];
   readonly told?: string;
-} & ({ readonly value: Value; readonly after: CondenseResult } | { readonly broken: string });
+} & ({ readonly value: Value; readonly after: AdoForRemainingRights } | { readonly broken: string });
 
 /** Returns a function that gives an operation's possible answers of one kind. */
-export function answersOf(
+export function possibleOperationAnswers(
   theorem: CompiledTheorem,
-  objects: SharedObjects,
-  { me }: Client,
+  objects: InternedAdoOperations,
+  { me }: TheoremClient,
   request: OperationRequest,
-  object: CondensedObject,
+  object: CondensedAdo,
 ): (kind: StepOrFaultKind) => readonly OperationAnswer[] {
   if (request.kind === "pull")
     return answersOfPull(theorem, objects, me, theorem.application.objects[request.object]!, object);
@@ -62,10 +65,10 @@ export function answersOf(
  */
 function answersOfPull(
   { bounds, skipsTimes, spendsTimes }: CompiledTheorem,
-  objects: SharedObjects,
+  objects: InternedAdoOperations,
   me: number,
   { type }: CompiledObject,
-  object: CondensedObject,
+  object: CondensedAdo,
 ): (kind: StepOrFaultKind) => OperationAnswer[] {
   const failing = bounds.fails === undefined ? "pullFails" : "fails";
   const owner = latestOwner(object);
@@ -73,7 +76,7 @@ function answersOfPull(
     objects.pulls(object, me, from, to).map(({ after, seen, at, skipped, owner: latest }) => {
       const how = () => {
         const notes = [
-          printState(type.fields, seen as readonly Value[]),
+          printFieldValues(type.fields, seen as readonly Value[]),
           ...(at === "" ? [] : ["not all of it committed"]),
           ...(latest === me && owner > 0 && owner !== me ? [`pre-empts c${owner}`] : []),
           ...(latest === me ? [] : ["at a time that has passed"]),
@@ -83,7 +86,7 @@ function answersOfPull(
       };
       return { kind, value: seen as readonly Value[], after, how };
     });
-  const asItWas: CondenseResult = (use) => objects.condense(object, me, use);
+  const asItWas: AdoForRemainingRights = (use) => objects.condense(object, me, use);
   const skipping = (kind: StepOrFaultKind): OperationAnswer[] =>
     skipsTimes ? won(kind, 1, object.left) : [];
   const next = won("pull", 0, 1);
@@ -91,7 +94,7 @@ function answersOfPull(
     const how = () => "FAIL, no time is left";
     return (kind) =>
       kind === "pull"
-        ? [{ kind, value: failValue, after: asItWas, how, told: boundUsedUpEvent("times") }]
+        ? [{ kind, value: failValue, after: asItWas, how, told: boundExhaustedEventName("times") }]
         : [];
   }
   return (kind) => {
@@ -116,54 +119,54 @@ function answersOfPull(
 /** An invocation is local and sends no message. It fails only if the client has no valid position or has reached its limit. */
 function answerOfInvoke(
   theorem: CompiledTheorem,
-  objects: SharedObjects,
+  objects: InternedAdoOperations,
   me: number,
   request: OperationRequest & { kind: "invoke" },
-  object: CondensedObject,
+  object: CondensedAdo,
 ): OperationAnswer {
   const { methods } = theorem.bounds;
-  const isOver = methods !== undefined && invokedCount(object, me) >= methods;
+  const isOver = methods !== undefined && invocationsSincePull(object, me) >= methods;
   const state = isOver ? undefined : objects.stateForNext(object, me);
   if (state === undefined) {
-    const after: CondenseResult = (use) => objects.condense(object, me, use);
+    const after: AdoForRemainingRights = (use) => objects.condense(object, me, use);
     const told = isOver
-      ? methodLimitEvent(request.method)
-      : answerEvent("invocation", request.method, failValue);
+      ? methodLimitEventName(request.method)
+      : answerEventName("invocation", request.method, failValue);
     const how = () => (isOver || !objects.hasOwnersOnly ? "FAIL" : "too late to matter");
     return { kind: "invoke", value: failValue, after, how, told };
   }
   const { type } = theorem.application.objects[request.object]!;
   const done = objects.effectOf(request, state, () =>
-    runRequest(type, state as readonly Value[], me, request),
+    runRequestedMethod(type, state as readonly Value[], me, request),
   );
   if (done.kind === "fault")
     return { kind: "invoke", broken: runtimeErrorText(theorem, done), how: () => "?" };
   const value = objects.valueOf(done.answer as Method) as Value;
   const after = objects.invokes(object, me, done.state as Method, value as Method, methods !== undefined);
-  const told = answerEvent("invocation", request.method, value);
-  return { kind: "invoke", value, after, how: () => answerText(value), brief: () => [], told };
+  const told = answerEventName("invocation", request.method, value);
+  return { kind: "invoke", value, after, how: () => operationAnswerText(value), brief: () => [], told };
 }
 
 /** A push may fail even if it could succeed. It may also commit and lose its answer, so that the client sees a failure. */
 function answersOfPush(
   { bounds }: CompiledTheorem,
-  objects: SharedObjects,
+  objects: InternedAdoOperations,
   me: number,
-  object: CondensedObject,
+  object: CondensedAdo,
 ): OperationAnswer[] {
-  const asItWas: CondenseResult = (use) => objects.condense(object, me, use);
+  const asItWas: AdoForRemainingRights = (use) => objects.condense(object, me, use);
   const won = objects.pushes(object, me).flatMap(({ after, seen, count }): OperationAnswer[] => {
     const value = seen as Value;
     // With unbounded times the tree is flattened, so the number of methods that led to an adopted state is unknown.
     const what =
-      count === 1 ? "" : `, with ${object.left === UNLIMITED_TIMES ? "others" : count - 1} before it`;
-    const more = count === 1 ? [] : [COMMITS_OTHERS];
+      count === 1 ? "" : `, with ${object.left === UNLIMITED_PULL_TIMES ? "others" : count - 1} before it`;
+    const more = count === 1 ? [] : [COMMITS_EARLIER_CALL_TEXT];
     return [
       {
         kind: "push",
         value,
         after,
-        how: () => `${answerText(value)}${what}`,
+        how: () => `${operationAnswerText(value)}${what}`,
         brief: () => [...briefAnswer(value), ...more],
       },
       { kind: "lost", value: failValue, after, how: () => `${LOST}${what}`, brief: () => [LOST, ...more] },
@@ -177,11 +180,12 @@ function answersOfPush(
   return [...won, { kind, value: failValue, after: asItWas, how: () => "FAIL" }];
 }
 
-export const COMMITS_OTHERS = "also commits an earlier call";
+export const COMMITS_EARLIER_CALL_TEXT = "also commits an earlier call";
 const LOST = "FAIL, though it was committed";
 
-const briefAnswer = (value: Value): string[] => (sameValue(value, nothingValue) ? [] : [briefValue(value)]);
+const briefAnswer = (value: Value): string[] =>
+  sameValue(value, unitValue) ? [] : [printValueBriefly(value)];
 
-export function answerText(value: Value): string {
+export function operationAnswerText(value: Value): string {
   return Array.isArray(value) && value.length === 0 ? "OK" : printValue(value);
 }

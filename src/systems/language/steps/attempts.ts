@@ -1,32 +1,37 @@
 /** Enumerates the possible outcomes of a client's next operation. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import type { CondensedObject } from "../../../specifications/ado/condensed.ts";
-import type { SharedObjects } from "../../../specifications/ado/shared-objects.ts";
+import type { CondensedAdo } from "../../../specifications/ado/condensed.ts";
+import type { InternedAdoOperations } from "../../../specifications/ado/shared-objects.ts";
 import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
 import { isAborted, isFail, printValue, type Value } from "../compile/values.ts";
-import { answerEvent } from "./account.ts";
-import { answersOf, COMMITS_OTHERS, type OperationAnswer, type StepOrFaultKind } from "./answers.ts";
-import { briefValue } from "./brief-values.ts";
+import { answerEventName } from "./account.ts";
 import {
-  type Client,
-  type ClientProgress,
+  COMMITS_EARLIER_CALL_TEXT,
+  type OperationAnswer,
+  possibleOperationAnswers,
+  type StepOrFaultKind,
+} from "./answers.ts";
+import { printValueBriefly } from "./brief-values.ts";
+import {
   type ClientState,
   callText,
-  type Intent,
-  type LateArrival,
+  type LateRequestArrival,
+  type LocalComputationResult,
+  type NextClientAction,
   runtimeErrorText,
+  type TheoremClient,
 } from "./client.ts";
-import { deliveriesOf } from "./late-requests.ts";
-import { changesOf } from "./readings.ts";
+import { lateRequestOutcomes } from "./late-requests.ts";
+import { valueChangeEventNames } from "./readings.ts";
 
 /** One outcome of a client's next step. It covers only the client and the object that the client operates on. */
-export type StepAttempt = {
+export type ClientStepOutcome = {
   readonly kind: StepOrFaultKind;
   /** The step as a trace shows it, such as `c1: set("a", "x"): lk.pull() = FAIL`. */
   readonly text: () => string;
   readonly brief?: (() => BriefWords) | undefined;
-} & (AttemptEffects | { readonly broken: string });
+} & (ClientStepEffects | { readonly broken: string });
 
 /** What the one line of a call says of a step: its answer, which may need no words, and how the client's procedure ends. */
 interface BriefWords {
@@ -34,10 +39,10 @@ interface BriefWords {
   readonly end?: string;
 }
 
-export interface AttemptEffects {
+export interface ClientStepEffects {
   readonly client: ClientState;
   /** The object after the step; absent for a call without an operation. */
-  readonly object?: { readonly index: number; readonly after: CondensedObject } | undefined;
+  readonly object?: { readonly index: number; readonly after: CondensedAdo } | undefined;
   /** The event for the history, if a call begins or ends. */
   readonly event?: CallEvent | undefined;
   /** The names of the events that the step counts (see `account.ts`). */
@@ -57,17 +62,17 @@ export interface CallEvent {
 
 /** The client's progress after an answer, and the event for the history. */
 interface Reaction {
-  readonly progress: ClientProgress;
+  readonly progress: LocalComputationResult;
   readonly event: CallEvent;
 }
 
 /** Computes the outcomes of clients' intents. For one intent, equal answers lead to the same client state object. */
-export class StepAttempts {
+export class ClientStepEvaluator {
   readonly #theorem: CompiledTheorem;
-  readonly #objects: SharedObjects;
-  readonly #reactions = new WeakMap<Intent, Map<Value, Reaction>>();
+  readonly #objects: InternedAdoOperations;
+  readonly #reactions = new WeakMap<NextClientAction, Map<Value, Reaction>>();
 
-  constructor(theorem: CompiledTheorem, objects: SharedObjects) {
+  constructor(theorem: CompiledTheorem, objects: InternedAdoOperations) {
     this.#theorem = theorem;
     this.#objects = objects;
   }
@@ -77,17 +82,17 @@ export class StepAttempts {
    * is the object that the intent operates on, if any.
    */
   of(
-    client: Client,
-    intent: Intent | LateArrival,
-    object: CondensedObject | undefined,
-  ): (kind: StepOrFaultKind) => readonly StepAttempt[] {
+    client: TheoremClient,
+    intent: NextClientAction | LateRequestArrival,
+    object: CondensedAdo | undefined,
+  ): (kind: StepOrFaultKind) => readonly ClientStepOutcome[] {
     if (intent.kind === "arrival")
       return (kind) => (kind === "arrive" ? this.#arrivals(client, intent, object!) : []);
     if (intent.kind !== "operation") {
-      const call = callAttempt(client, intent);
+      const call = localCallOutcome(client, intent);
       return (kind) => (kind === "call" ? [call] : []);
     }
-    const answers = answersOf(this.#theorem, this.#objects, client, intent.request, object!);
+    const answers = possibleOperationAnswers(this.#theorem, this.#objects, client, intent.request, object!);
     return (kind) => {
       if (kind === "late") return this.#lateAttempts(client, intent, object!);
       const attempts = answers(kind).map((answer) => this.#attemptFor(client, intent, object!, answer));
@@ -96,11 +101,11 @@ export class StepAttempts {
   }
 
   #attemptFor(
-    client: Client,
-    intent: Intent & { kind: "operation" },
-    object: CondensedObject,
+    client: TheoremClient,
+    intent: NextClientAction & { kind: "operation" },
+    object: CondensedAdo,
     answer: OperationAnswer,
-  ): StepAttempt {
+  ): ClientStepOutcome {
     const { kind, how, brief = () => [how()], told } = answer;
     const text = () => `${stepRequestText(client, intent)} = ${how()}`;
     if ("broken" in answer) return { kind, text, broken: answer.broken };
@@ -109,24 +114,30 @@ export class StepAttempts {
     const index = intent.request.object;
     const after = answer.after(client.remainingUses(progress.state)[index]!);
     const changes = this.#changes(index, object, after);
-    return buildAttempt(kind, text, progress, { object: { index, after }, event, told, changes, brief });
+    return buildClientStepOutcome(kind, text, progress, {
+      object: { index, after },
+      event,
+      told,
+      changes,
+      brief,
+    });
   }
 
   /** The attempt that fails while its request is on its way, if the operation sends one. */
   #lateAttempts(
-    client: Client,
-    intent: Intent & { kind: "operation" },
-    object: CondensedObject,
-  ): StepAttempt[] {
+    client: TheoremClient,
+    intent: NextClientAction & { kind: "operation" },
+    object: CondensedAdo,
+  ): ClientStepOutcome[] {
     const progress = client.sending(intent)?.progress;
     if (progress === undefined) return [];
     const text = () => `${stepRequestText(client, intent)} = FAIL, but the request is on its way`;
     if (progress.kind === "broken") return [{ kind: "late", text, broken: progress.message }];
     const index = intent.request.object;
     const after = this.#objects.condense(object, client.me, client.remainingUses(progress.state)[index]!);
-    const event = eventOf(client, intent.from, intent.began, progress);
+    const event = historyEventOfStep(client, intent.from, intent.began, progress);
     return [
-      buildAttempt("late", text, progress, {
+      buildClientStepOutcome("late", text, progress, {
         object: { index, after },
         event,
         brief: () => ["FAIL", "the request is still on its way"],
@@ -134,20 +145,24 @@ export class StepAttempts {
     ];
   }
 
-  #arrivals(client: Client, arrival: LateArrival, object: CondensedObject): readonly StepAttempt[] {
+  #arrivals(
+    client: TheoremClient,
+    arrival: LateRequestArrival,
+    object: CondensedAdo,
+  ): readonly ClientStepOutcome[] {
     const { request, state } = arrival;
-    const deliveries = deliveriesOf(
+    const deliveries = lateRequestOutcomes(
       this.#theorem,
       this.#objects,
       { me: client.me, invocation: request },
       object,
     );
-    const attempts = deliveries.map((delivery): StepAttempt => {
-      const text = () => arrivalText(client, arrival);
+    const attempts = deliveries.map((delivery): ClientStepOutcome => {
+      const text = () => lateArrivalText(client, arrival);
       if (delivery.kind === "fault")
         return { kind: "arrive", text, broken: runtimeErrorText(this.#theorem, delivery) };
       const { after, answer, isCommitted, commitsOthers } = delivery;
-      const others = commitsOthers ? [COMMITS_OTHERS] : [];
+      const others = commitsOthers ? [COMMITS_EARLIER_CALL_TEXT] : [];
       return {
         kind: "arrive",
         text: isCommitted ? text : () => `${text()}, and is not committed`,
@@ -155,7 +170,7 @@ export class StepAttempts {
         client: state,
         object: { index: request.object, after },
         told: [
-          answerEvent("invocation", request.method, answer),
+          answerEventName("invocation", request.method, answer),
           ...this.#changes(request.object, object, after),
         ],
       };
@@ -164,25 +179,36 @@ export class StepAttempts {
   }
 
   /** The events for the committed fields that changed. Only a claim with a predicate needs them. */
-  #changes(index: number, before: CondensedObject, after: CondensedObject): readonly string[] {
+  #changes(index: number, before: CondensedAdo, after: CondensedAdo): readonly string[] {
     const { application, claim } = this.#theorem;
     if (before.committed === after.committed || !("predicate" in claim)) return [];
     const { name, type } = application.objects[index]!;
     const names = type.fields.map((field) => `${name}.${field}`);
-    return changesOf(names, before.committed as readonly Value[], after.committed as readonly Value[]);
+    return valueChangeEventNames(
+      names,
+      before.committed as readonly Value[],
+      after.committed as readonly Value[],
+    );
   }
 
-  #reaction(client: Client, intent: Intent & { kind: "operation" }, answer: Value): Reaction {
+  #reaction(
+    client: TheoremClient,
+    intent: NextClientAction & { kind: "operation" },
+    answer: Value,
+  ): Reaction {
     const known = getOrCreate(this.#reactions, intent, () => new Map<Value, Reaction>());
     return getOrCreate(known, answer, () => {
       const progress = client.after(intent, answer);
-      return { progress, event: eventOf(client, intent.from, intent.began, progress) };
+      return { progress, event: historyEventOfStep(client, intent.from, intent.began, progress) };
     });
   }
 }
 
 /** The attempt for a call that begins without an operation, or for an error before the next operation. */
-export function callAttempt(client: Client, intent: Intent & { kind: "call" | "broken" }): StepAttempt {
+export function localCallOutcome(
+  client: TheoremClient,
+  intent: NextClientAction & { kind: "call" | "broken" },
+): ClientStepOutcome {
   const { me } = client;
   const { began } = intent;
   const text = () =>
@@ -190,28 +216,31 @@ export function callAttempt(client: Client, intent: Intent & { kind: "call" | "b
   if (intent.kind === "broken") return { kind: "call", text, broken: intent.message };
   const { call, progress } = intent;
   const { procedure } = intent.began;
-  return buildAttempt("call", text, progress, {
-    event: eventOf(client, { call, procedure }, intent.began, progress),
+  return buildClientStepOutcome("call", text, progress, {
+    event: historyEventOfStep(client, { call, procedure }, intent.began, progress),
   });
 }
 
 /** The text of a step up to its answer, such as `c1: set("a", "x"): lk.pull()`. */
-export function stepRequestText(client: Client, { began, request }: Intent & { kind: "operation" }): string {
+export function stepRequestText(
+  client: TheoremClient,
+  { began, request }: NextClientAction & { kind: "operation" },
+): string {
   const start = began === undefined ? "" : `${callText(began.procedure, began.arguments)}: `;
   return `c${client.me}: ${start}${client.operationText(request)}`;
 }
 
 /** The text of a step in which a late request arrives, such as `c1's lk.release() arrives late`. */
-export function arrivalText(client: Client, { request }: LateArrival): string {
+export function lateArrivalText(client: TheoremClient, { request }: LateRequestArrival): string {
   return `c${client.me}'s ${client.operationText(request)} arrives late`;
 }
 
 /** The history's event for a step that leads to `progress`. `began` is the call that begins with the step, if any. */
-export function eventOf(
-  { me }: Client,
+export function historyEventOfStep(
+  { me }: TheoremClient,
   { call, procedure }: Pick<CallEvent, "call" | "procedure">,
   began: CompiledCall | undefined,
-  progress: ClientProgress,
+  progress: LocalComputationResult,
 ): CallEvent {
   const ended = progress.kind === "moved" ? progress.ended : undefined;
   return {
@@ -224,10 +253,10 @@ export function eventOf(
 }
 
 /** Builds the attempt that leads the client to `progress`. It keeps `event` only if a call begins or ends. */
-export function buildAttempt(
+export function buildClientStepOutcome(
   kind: StepOrFaultKind,
   text: () => string,
-  progress: ClientProgress,
+  progress: LocalComputationResult,
   {
     event,
     object,
@@ -237,21 +266,22 @@ export function buildAttempt(
   }: {
     brief?: () => readonly string[];
     event: CallEvent;
-    object?: NonNullable<AttemptEffects["object"]>;
+    object?: NonNullable<ClientStepEffects["object"]>;
     told?: string | undefined;
     /** The events for the object's fields that changed. */
     changes?: readonly string[];
   },
-): StepAttempt {
+): ClientStepOutcome {
   if (progress.kind === "broken") return { kind, text, broken: progress.message };
   const { state, ended } = progress;
   const own = told === undefined ? [] : [told];
-  if (ended !== undefined) own.push(answerEvent("call", event.procedure, ended));
+  if (ended !== undefined) own.push(answerEventName("call", event.procedure, ended));
   return {
     kind,
     text: ended === undefined ? text : () => `${text()}, ${endText(ended)}`,
     brief:
-      brief && (() => ({ answer: brief(), ...(ended !== undefined && { end: endText(ended, briefValue) }) })),
+      brief &&
+      (() => ({ answer: brief(), ...(ended !== undefined && { end: endText(ended, printValueBriefly) }) })),
     client: state,
     object,
     event: ended === undefined && event.began === undefined ? undefined : event,
@@ -265,11 +295,11 @@ function endText(ended: Value, print = printValue): string {
 }
 
 /** Drops each attempt that has the same result as an earlier one. */
-function distinct(attempts: readonly StepAttempt[]): readonly StepAttempt[] {
+function distinct(attempts: readonly ClientStepOutcome[]): readonly ClientStepOutcome[] {
   return attempts.filter((one, i) => !attempts.some((other, j) => j < i && areSame(one, other)));
 }
 
-function areSame(one: StepAttempt, other: StepAttempt): boolean {
+function areSame(one: ClientStepOutcome, other: ClientStepOutcome): boolean {
   if ("broken" in one || "broken" in other)
     return "broken" in one && "broken" in other && one.broken === other.broken;
   if (one.object?.after !== other.object?.after) return false;

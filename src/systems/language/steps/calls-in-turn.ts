@@ -1,11 +1,11 @@
 /** Counts the times that a theorem's calls take if they run one after another and nothing fails. */
 
-import { answerEvent } from "./account.ts";
-import { callText, type Intent } from "./client.ts";
-import { pulledObject, type Rehearsal, type RehearsalState, rehearsalStateKey } from "./rehearsal.ts";
+import { answerEventName } from "./account.ts";
+import { callText, type NextClientAction } from "./client.ts";
+import { type DryRunSimulator, type DryRunState, dryRunStateKey, pulledObjectIndex } from "./rehearsal.ts";
 
 /** Some calls, each of which began after the one before it had ended. */
-export interface CallSequence {
+export interface SerialCallRun {
   /** The calls as warnings show them, such as `c1's set("a", "x")`. */
   readonly calls: readonly string[];
   /** How many of them succeeded. */
@@ -14,14 +14,14 @@ export interface CallSequence {
   readonly times: readonly number[];
 }
 
-interface Reached extends CallSequence {
-  readonly scene: RehearsalState;
+interface Reached extends SerialCallRun {
+  readonly scene: DryRunState;
   /** The latest call of each client. */
-  readonly begun: readonly Intent["began"][];
+  readonly begun: readonly NextClientAction["began"][];
 }
 
 /** The time that a client's pull takes when `latest` is the latest so far. */
-export type NextTime = (latest: number, client: number) => number;
+export type NextPullTime = (latest: number, client: number) => number;
 
 /** A call that has not ended after this many steps counts as waiting for another client. */
 const MAX_CALL_STEPS = 300;
@@ -29,20 +29,20 @@ const MAX_CALL_STEPS = 300;
 const MAX_STEPS = 50_000;
 
 /** A sequence for each way in which calls can end up, and whether these are all. */
-export interface CallSequences {
-  readonly sequences: readonly CallSequence[];
+export interface SerialCallRuns {
+  readonly sequences: readonly SerialCallRun[];
   readonly isComplete: boolean;
 }
 
 /** @param mayWait whether a call that waits for another client lets that one run, and goes on later */
-export function callSequences(
-  rehearsal: Rehearsal,
-  firsts: readonly RehearsalState[],
-  nextTime: NextTime,
+export function enumerateSerialCallRuns(
+  rehearsal: DryRunSimulator,
+  firsts: readonly DryRunState[],
+  nextTime: NextPullTime,
   mayWait = false,
-): CallSequences {
+): SerialCallRuns {
   let steps = 0;
-  const afterCall = (from: Reached, i: number, first: Intent): Reached | undefined => {
+  const afterCall = (from: Reached, i: number, first: NextClientAction): Reached | undefined => {
     const call = first.began ?? from.begun[i]!;
     const begun = from.begun.with(i, call);
     const passed = new Map<string, Reached>();
@@ -50,17 +50,17 @@ export function callSequences(
     for (let intent = first, own = 0; own < MAX_CALL_STEPS; own++, steps++) {
       const step = rehearsal.step(scene, i, intent);
       if (step === undefined) return undefined;
-      const pulled = pulledObject(intent);
+      const pulled = pulledObjectIndex(intent);
       if (pulled !== undefined && mayWait) {
         // The client could have waited where its loop begins, so the loop takes no times.
-        const key = rehearsalStateKey(scene);
+        const key = dryRunStateKey(scene);
         if (passed.has(key)) return passed.get(key);
         passed.set(key, { ...from, scene, times, begun });
       }
       if (pulled !== undefined) times = times.with(pulled, nextTime(times[pulled]!, i));
       scene = step.after;
       if (scene.clients[i]!.kind !== "calling") {
-        const hasSucceeded = step.told.includes(answerEvent("call", call.procedure, null));
+        const hasSucceeded = step.told.includes(answerEventName("call", call.procedure, null));
         const calls = [...from.calls, `c${i + 1}'s ${callText(call.procedure, call.arguments)}`];
         return { scene, times, begun, calls, succeeded: from.succeeded + Number(hasSucceeded) };
       }
@@ -71,7 +71,7 @@ export function callSequences(
   const reached = new Map<string, Reached>();
   // Depth first, so that long sequences are among those found if the steps run out.
   const visit = (from: Reached): void => {
-    const key = `${from.succeeded} ${from.times} ${rehearsalStateKey(from.scene)}`;
+    const key = `${from.succeeded} ${from.times} ${dryRunStateKey(from.scene)}`;
     if (reached.has(key)) return;
     reached.set(key, from);
     for (const i of from.scene.clients.keys())

@@ -1,36 +1,41 @@
 /** The state machine of a client that runs a theorem's workload. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import type { RemainingUse } from "../../../specifications/ado/condensed.ts";
+import type { RemainingClientRights } from "../../../specifications/ado/condensed.ts";
 import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
 import {
   type ControlFlowGraph,
-  partsOfTerm,
+  directSubterms,
   sendsRequest,
   type Term,
 } from "../compile/control-flow-graph.ts";
-import { type ObjectUse, objectUsesOf, unionOfUses, useInSequence } from "../compile/ownership.ts";
+import {
+  analyzeObjectUses,
+  concatenateObjectUses,
+  type PossibleObjectUse,
+  unionOfObjectUses,
+} from "../compile/ownership.ts";
 import {
   beginCall,
+  type InterpreterStopPoint,
+  nextOperationRequest,
   type OperationRequest,
   type RuntimeError,
-  requestAt,
   resumeCall,
-  type StopPoint,
 } from "../compile/run-procedure.ts";
-import { failValue, nothingValue, printValue, type Value } from "../compile/values.ts";
+import { failValue, printValue, unitValue, type Value } from "../compile/values.ts";
 import { errorAt, formatError } from "../syntax/errors.ts";
 import {
   addLateRequests,
   type InvokeRequest,
-  invocationOf,
-  type LateRequestSender,
+  invocationOfLateRequest,
   lateRequestOf,
+  type StateWithLateRequests,
 } from "./late-requests.ts";
-import { changesOf } from "./readings.ts";
+import { valueChangeEventNames } from "./readings.ts";
 
 /** The state of a client, as plain and canonical data. `call` counts the finished calls. */
-export type ClientState = ClientPosition & LateRequestSender;
+export type ClientState = ClientPosition & StateWithLateRequests;
 
 type ClientPosition =
   | { readonly kind: "idle"; readonly call: number; readonly variables: readonly Value[] }
@@ -45,7 +50,7 @@ type ClientPosition =
   | { readonly kind: "crashed"; readonly variables: readonly Value[] };
 
 /** The result of a client's local computation: its new state, with the result if its call ended; or an error. */
-export type ClientProgress =
+export type LocalComputationResult =
   | {
       readonly kind: "moved";
       readonly state: ClientState;
@@ -56,7 +61,7 @@ export type ClientProgress =
   | { readonly kind: "broken"; readonly message: string };
 
 /** What a client can do next: an operation, which may be the first of a new call, or a step that begins a call without one. */
-export type Intent =
+export type NextClientAction =
   | {
       readonly kind: "operation";
       readonly began?: CompiledCall;
@@ -67,13 +72,13 @@ export type Intent =
       readonly kind: "call";
       readonly call: number;
       readonly began: CompiledCall;
-      readonly progress: ClientProgress;
+      readonly progress: LocalComputationResult;
     }
   /** The program has an error before its next operation, in a new call or in the current one. */
   | { readonly kind: "broken"; readonly message: string; readonly began?: CompiledCall };
 
 /** A late request that can arrive. `state` is that of its client afterwards. */
-export interface LateArrival {
+export interface LateRequestArrival {
   readonly kind: "arrival";
   readonly request: InvokeRequest;
   readonly state: ClientState;
@@ -82,12 +87,12 @@ export interface LateArrival {
 /** An attempt whose request stays on its way. It has no request if the program has an error in the arguments. */
 interface Sending {
   readonly request?: InvokeRequest;
-  readonly progress: ClientProgress;
+  readonly progress: LocalComputationResult;
 }
 
-type Waiting = StopPoint & { readonly kind: "waiting" };
+type Waiting = InterpreterStopPoint & { readonly kind: "waiting" };
 
-export interface ClientOptions {
+export interface TheoremClientOptions {
   /** The client's number, from 1. */
   readonly me: number;
   /** Whether a call begins together with its first operation, rather than in a step of its own. */
@@ -99,32 +104,37 @@ export interface ClientOptions {
 }
 
 /** The clients of a theorem. Their states keep only the differences that its claim can observe. */
-export function clientsOf(theorem: CompiledTheorem): Client[] {
+export function createTheoremClients(theorem: CompiledTheorem): TheoremClient[] {
   const { claim, workloads } = theorem;
   const isHistory = claim.kind === "implements";
   const asksStatus = (term: Term): boolean =>
-    term.kind === "client-status" || partsOfTerm(term).some(asksStatus);
+    term.kind === "client-status" || directSubterms(term).some(asksStatus);
   const crashesLate = "predicate" in claim && asksStatus(claim.predicate.term);
   return workloads.map(
     (_, i) =>
-      new Client(theorem, { me: i + 1, beginsLate: isHistory, keepsVariables: !isHistory, crashesLate }),
+      new TheoremClient(theorem, {
+        me: i + 1,
+        beginsLate: isHistory,
+        keepsVariables: !isHistory,
+        crashesLate,
+      }),
   );
 }
 
 /** One client of a theorem. Its methods are functions of a {@link ClientState}. */
-export class Client {
+export class TheoremClient {
   readonly me: number;
   readonly #theorem: CompiledTheorem;
   readonly #workload: CompiledTheorem["workloads"][number];
-  readonly #options: ClientOptions;
+  readonly #options: TheoremClientOptions;
   /** The names of the variables whose changes are counted: those that a predicate may read. */
   readonly #watched: readonly string[];
-  readonly #remainingUses = new WeakMap<ClientState, readonly RemainingUse[]>();
-  readonly #uses = new Map<string, readonly (readonly ObjectUse[])[]>();
+  readonly #remainingUses = new WeakMap<ClientState, readonly RemainingClientRights[]>();
+  readonly #uses = new Map<string, readonly (readonly PossibleObjectUse[])[]>();
   /** For each number of finished calls, how the remaining calls may use each object. */
-  readonly #later: readonly (readonly ObjectUse[])[];
+  readonly #later: readonly (readonly PossibleObjectUse[])[];
 
-  constructor(theorem: CompiledTheorem, options: ClientOptions) {
+  constructor(theorem: CompiledTheorem, options: TheoremClientOptions) {
     this.me = options.me;
     this.#theorem = theorem;
     this.#workload = theorem.workloads[options.me - 1]!;
@@ -132,7 +142,7 @@ export class Client {
     const { procedures, objects, variables } = theorem.application;
     const names = variables.map(({ name }) => name).filter((name) => !name.startsWith("#"));
     this.#watched = "predicate" in theorem.claim ? names : [];
-    for (const [name, code] of procedures) this.#uses.set(name, objectUsesOf(code, objects.length));
+    for (const [name, code] of procedures) this.#uses.set(name, analyzeObjectUses(code, objects.length));
     this.#later = this.#usesByCall();
   }
 
@@ -154,7 +164,7 @@ export class Client {
     return this.#options.crashesLate ? state.kind !== "crashed" : !this.isOver(state);
   }
 
-  intents(state: ClientState): readonly Intent[] {
+  intents(state: ClientState): readonly NextClientAction[] {
     switch (state.kind) {
       case "crashed":
         return [];
@@ -166,22 +176,22 @@ export class Client {
   }
 
   /** The client's progress after its operation returns `answer`. */
-  after({ from }: Intent & { kind: "operation" }, answer: Value): ClientProgress {
+  after({ from }: NextClientAction & { kind: "operation" }, answer: Value): LocalComputationResult {
     const code = this.#code(from.procedure);
     const rest = { kind: "waiting", at: from.at, frame: from.frame } as const;
     return this.#progress(from, from.frame, resumeCall(code, rest, answer, { me: this.me }));
   }
 
   /** The request that the client sends with this pull, and its progress if no answer comes; `undefined` if it sends none. */
-  sending({ from }: Intent & { kind: "operation" }): Sending | undefined {
+  sending({ from }: NextClientAction & { kind: "operation" }): Sending | undefined {
     const code = this.#code(from.procedure);
     if (!sendsRequest(code.instructions[from.at]!)) return undefined;
     // The client goes through the attempt as if only its push failed, so the request has its arguments and its number.
     const context = { me: this.me };
-    const invoking = resumeCall(code, { ...from, kind: "waiting" }, nothingValue, context) as Waiting;
-    const request = requestAt(code, invoking, context) as InvokeRequest | RuntimeError;
+    const invoking = resumeCall(code, { ...from, kind: "waiting" }, unitValue, context) as Waiting;
+    const request = nextOperationRequest(code, invoking, context) as InvokeRequest | RuntimeError;
     if (request.kind === "fault") return { progress: this.#broken(request) };
-    const pushing = resumeCall(code, invoking, nothingValue, context) as Waiting;
+    const pushing = resumeCall(code, invoking, unitValue, context) as Waiting;
     const sent = addLateRequests(from, [lateRequestOf(request)]);
     return {
       request,
@@ -189,11 +199,11 @@ export class Client {
     };
   }
 
-  arrivals(state: ClientState): readonly LateArrival[] {
+  arrivals(state: ClientState): readonly LateRequestArrival[] {
     const { late = [], ...position } = state;
     return late.map((request, i) => ({
       kind: "arrival",
-      request: invocationOf(request, this.me),
+      request: invocationOfLateRequest(request, this.me),
       state: addLateRequests<ClientState>(position, late.toSpliced(i, 1)),
     }));
   }
@@ -208,11 +218,11 @@ export class Client {
   }
 
   /** For each object, what the client may still do with it before its next pull. */
-  remainingUses(state: ClientState): readonly RemainingUse[] {
+  remainingUses(state: ClientState): readonly RemainingClientRights[] {
     return getOrCreate(this.#remainingUses, state, () => this.#remainingUsesAt(state));
   }
 
-  #remainingUsesAt(state: ClientState): readonly RemainingUse[] {
+  #remainingUsesAt(state: ClientState): readonly RemainingClientRights[] {
     if (this.isOver(state)) return this.#theorem.application.objects.map(() => "gone");
     return this.#usesAt(state).map(({ mayInvoke, mayPush }) =>
       mayInvoke ? "invoke" : mayPush ? "push" : "none",
@@ -250,7 +260,7 @@ export class Client {
     return `${name}.${printCall(request.method, request.arguments)}`;
   }
 
-  #begin(state: ClientState & { kind: "idle" }, call: CompiledCall): Intent {
+  #begin(state: ClientState & { kind: "idle" }, call: CompiledCall): NextClientAction {
     const code = this.#code(call.procedure);
     const rest = beginCall(code, state.variables, call.arguments, { me: this.me });
     const from = { ...state, procedure: call.procedure };
@@ -262,21 +272,21 @@ export class Client {
     return { ...intent, began: call };
   }
 
-  #operation(from: ClientState & { kind: "calling" }): Intent & { kind: "operation" | "broken" } {
+  #operation(from: ClientState & { kind: "calling" }): NextClientAction & { kind: "operation" | "broken" } {
     const request = this.#request(from);
     return request.kind === "fault" ? this.#broken(request) : { kind: "operation", request, from };
   }
 
   #request({ procedure, at, frame }: ClientState & { kind: "calling" }): OperationRequest | RuntimeError {
-    return requestAt(this.#code(procedure), { kind: "waiting", at, frame }, { me: this.me });
+    return nextOperationRequest(this.#code(procedure), { kind: "waiting", at, frame }, { me: this.me });
   }
 
   /** Turns the interpreter's result into progress. `before` starts with the earlier values of the client's variables. */
   #progress(
     { call, procedure, late }: Pick<ClientState & { kind: "calling" }, "call" | "procedure" | "late">,
     before: readonly Value[],
-    rest: StopPoint,
-  ): ClientProgress {
+    rest: InterpreterStopPoint,
+  ): LocalComputationResult {
     switch (rest.kind) {
       case "fault":
         return this.#broken(rest);
@@ -294,7 +304,7 @@ export class Client {
   }
 
   #changes(before: readonly Value[], after: readonly Value[]): readonly string[] {
-    return changesOf(this.#watched, before, after);
+    return valueChangeEventNames(this.#watched, before, after);
   }
 
   #broken(fault: RuntimeError): { readonly kind: "broken"; readonly message: string } {
@@ -310,25 +320,25 @@ export class Client {
     return this.#theorem.application.procedures.get(procedure)!;
   }
 
-  #usesAt(state: ClientState): readonly ObjectUse[] {
+  #usesAt(state: ClientState): readonly PossibleObjectUse[] {
     if (state.kind !== "calling")
       return this.#later[state.kind === "idle" ? state.call : this.#workload.length]!;
     const later = this.#later[state.call + 1]!;
     return this.#uses
       .get(state.procedure)!
-      [state.at]!.map((use, object) => useInSequence(use, later[object]!));
+      [state.at]!.map((use, object) => concatenateObjectUses(use, later[object]!));
   }
 
-  #usesByCall(): (readonly ObjectUse[])[] {
-    const none: ObjectUse = { mayInvoke: false, mayPush: false, mayEnd: false };
-    let later: readonly ObjectUse[] = this.#theorem.application.objects.map(() => none);
+  #usesByCall(): (readonly PossibleObjectUse[])[] {
+    const none: PossibleObjectUse = { mayInvoke: false, mayPush: false, mayEnd: false };
+    let later: readonly PossibleObjectUse[] = this.#theorem.application.objects.map(() => none);
     const all = [later];
     for (const alternatives of this.#workload.toReversed()) {
       const next = later;
       later = next.map((use, object) =>
         alternatives
-          .map(({ procedure }) => useInSequence(this.#uses.get(procedure)![0]![object]!, use))
-          .reduce(unionOfUses, none),
+          .map(({ procedure }) => concatenateObjectUses(this.#uses.get(procedure)![0]![object]!, use))
+          .reduce(unionOfObjectUses, none),
       );
       all.unshift(later);
     }

@@ -6,9 +6,9 @@
 
 import { Random } from "../../../base/random.ts";
 import { isSameData } from "../../../modelling/schema/plain/same.ts";
-import { type ControlFlowGraph, successorsOf } from "../compile/control-flow-graph.ts";
-import type { ClientState, Intent } from "./client.ts";
-import { pulledObject, type Rehearsal, type RehearsalState, rehearsalStateKey } from "./rehearsal.ts";
+import { type ControlFlowGraph, successorInstructions } from "../compile/control-flow-graph.ts";
+import type { ClientState, NextClientAction } from "./client.ts";
+import { type DryRunSimulator, type DryRunState, dryRunStateKey, pulledObjectIndex } from "./rehearsal.ts";
 
 /** The most scenes that are visited with the clients at the same places in the code. */
 const VISITS = 3;
@@ -40,22 +40,21 @@ const schedulesOf = (clients: readonly number[]): Schedule[] => [
 export function invokesInLoop({ instructions }: ControlFlowGraph): boolean {
   return instructions.some((instruction, start) => {
     if (instruction.kind !== "invoke") return false;
-    const reachable = new Set(successorsOf(instruction, start));
-    for (const at of reachable) for (const next of successorsOf(instructions[at]!, at)) reachable.add(next);
+    const reachable = new Set(successorInstructions(instruction, start));
+    for (const at of reachable)
+      for (const next of successorInstructions(instructions[at]!, at)) reachable.add(next);
     return reachable.has(start);
   });
 }
 
-export function hasEndlessRetries(rehearsal: Rehearsal, firsts: readonly RehearsalState[]): boolean {
+export function hasEndlessRetries(rehearsal: DryRunSimulator, firsts: readonly DryRunState[]): boolean {
   const random = new Random(0);
   const visited = new Visits();
   const tried = new Visits();
   const waiting = firsts.filter((scene) => visited.admits(scene, [...scene.clients.keys()]));
   for (let scenes = 0; scenes < MAX_SCENES && waiting.length > 0; scenes++) {
     // The latest scene leads deep into the calls, and a random one to other orders.
-    const [scene] = waiting.splice(random.oneIn(2) ? -1 : random.below(waiting.length), 1) as [
-      RehearsalState,
-    ];
+    const [scene] = waiting.splice(random.oneIn(2) ? -1 : random.below(waiting.length), 1) as [DryRunState];
     const all = [...scene.clients.keys()];
     const calling = all.filter((i) => scene.clients[i]!.kind === "calling");
     // A lost answer stands for any failure: the retry may adopt what the failed attempt has left.
@@ -77,20 +76,24 @@ export function hasEndlessRetries(rehearsal: Rehearsal, firsts: readonly Rehears
 class Visits {
   readonly #scenes = new Map<string, Set<string>>();
 
-  admits(scene: RehearsalState, clients: readonly number[]): boolean {
+  admits(scene: DryRunState, clients: readonly number[]): boolean {
     const places = clients.map((i) => `${i} ${placeOf(scene.clients[i]!)}`).join();
     const keys = this.#scenes.get(places) ?? new Set();
     this.#scenes.set(places, keys);
     const { size } = keys;
-    return size < VISITS && keys.add(rehearsalStateKey(scene)).size > size;
+    return size < VISITS && keys.add(dryRunStateKey(scene)).size > size;
   }
 }
 
 /** Whether these clients never repeat a scene while they stay in their calls. */
-function grows(rehearsal: Rehearsal, from: RehearsalState, { clients, losses, attempts }: Schedule): boolean {
+function grows(
+  rehearsal: DryRunSimulator,
+  from: DryRunState,
+  { clients, losses, attempts }: Schedule,
+): boolean {
   const seen = new Set<string>();
   for (let scene = from; seen.size < ROUNDS; ) {
-    const key = rehearsalStateKey(scene);
+    const key = dryRunStateKey(scene);
     if (seen.has(key)) return false;
     seen.add(key);
     for (const i of clients)
@@ -102,10 +105,10 @@ function grows(rehearsal: Rehearsal, from: RehearsalState, { clients, losses, at
 
 /** The scene after the steps of client `i` up to its next pull, or to the end of its call. An error leaves the client where it is. */
 function attempt(
-  rehearsal: Rehearsal,
-  from: RehearsalState,
-  { i, intent: first, losses }: { i: number; intent: Intent; losses: Losses },
-): RehearsalState {
+  rehearsal: DryRunSimulator,
+  from: DryRunState,
+  { i, intent: first, losses }: { i: number; intent: NextClientAction; losses: Losses },
+): DryRunState {
   let scene = from;
   for (let intent = first, steps = 0; steps < ATTEMPT_STEPS; steps++) {
     const answered = rehearsal.step(scene, i, intent)?.after ?? scene;
@@ -113,12 +116,12 @@ function attempt(
     scene = isLost ? (rehearsal.step(scene, i, intent, true)?.after ?? scene) : answered;
     if (scene.clients[i]!.kind !== "calling") break;
     intent = rehearsal.intentsOf(scene, i)[0]!;
-    if (pulledObject(intent) !== undefined) break;
+    if (pulledObjectIndex(intent) !== undefined) break;
   }
   return scene;
 }
 
-const hasSameObjects = (a: RehearsalState, b: RehearsalState): boolean =>
+const hasSameObjects = (a: DryRunState, b: DryRunState): boolean =>
   a.objects.every(({ committed }, i) => isSameData(committed, b.objects[i]!.committed));
 
 const placeOf = (state: ClientState): string =>

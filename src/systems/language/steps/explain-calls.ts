@@ -4,26 +4,30 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import { isSameState, stepsOfTransition } from "../../../modelling/model/plain.ts";
 import type { StepsToViolation } from "../../../modelling/model/violation.ts";
 import {
-  type CallSpelling,
-  explainAnswer,
+  type CallFormatter,
+  explainWrongResult,
 } from "../../../specifications/history/linearizability/explain-answer.ts";
 import type { Operation } from "../../../specifications/history/operations/history.ts";
 import type { Value as HistoryValue } from "../../../specifications/history/operations/value.ts";
 import type { CompiledAdo } from "../compile/flow.ts";
-import { argumentsIn, callOf, specificationOf } from "../compile/specification.ts";
+import {
+  adoAsSequentialObject,
+  decodeCallArguments,
+  encodeSpecificationCall,
+} from "../compile/specification.ts";
 import { isAborted, isFail, printValue, type Value } from "../compile/values.ts";
 import type { CallEvent } from "./attempts.ts";
-import { answerText, type CallObserver, type ClaimState } from "./call-observer.ts";
+import { callResultText, type LinearizabilityObserver, type StateReadByClaim } from "./call-observer.ts";
 
-const SPELLING: CallSpelling = {
-  argumentsOf: ({ args }) => argumentsIn(args).map(printValue),
-  result: (value) => answerText(value as unknown as Value),
+const SPELLING: CallFormatter = {
+  argumentsOf: ({ args }) => decodeCallArguments(args).map(printValue),
+  result: (value) => callResultText(value as unknown as Value),
 };
 
 /** The sentences for the first call on `approach` that `specification` does not explain; `undefined` without all its steps. */
-export function explainCalls(
+export function explainNonlinearizableCall(
   specification: CompiledAdo,
-  observer: CallObserver,
+  observer: LinearizabilityObserver,
   instance: Instance,
   approach: StepsToViolation,
 ): string[] | undefined {
@@ -38,14 +42,14 @@ export function explainCalls(
   const operations = operationsOf(specification, events);
   const wrong = operations.get(keyOf(last));
   if (wrong?.kind !== "complete") return undefined;
-  const object = specificationOf(specification);
+  const object = adoAsSequentialObject(specification);
   const objects = specification.initialStates.map((initial) => ({ ...object, initial }));
-  return explainAnswer({ history: [...operations.values()], wrong, objects }, SPELLING);
+  return explainWrongResult({ history: [...operations.values()], wrong, objects }, SPELLING);
 }
 
 /** A state keeps what the calls so far allow, and not the calls. So each step is taken again while the observer listens. */
 function eventsOn(
-  observer: CallObserver,
+  observer: LinearizabilityObserver,
   instance: Instance,
   { first, steps }: StepsToViolation,
 ): CallEvent[] | undefined {
@@ -60,7 +64,7 @@ function eventsOn(
       if (observer.lastEvent !== undefined) events.push(observer.lastEvent);
       break;
     }
-    if (typeof (after as ClaimState).seen === "string") return events;
+    if (typeof (after as StateReadByClaim).seen === "string") return events;
     before = after;
   }
   return undefined;
@@ -75,7 +79,7 @@ function operationsOf(specification: CompiledAdo, events: readonly CallEvent[]):
     const { me, procedure, began, ended } = event;
     const key = keyOf(event);
     if (began !== undefined) {
-      const call = callOf(specification, procedure, began, event);
+      const call = encodeSpecificationCall(specification, procedure, began, event);
       operations.set(key, { kind: "pending", client: `c${me}`, ...call, invoked: 2 * i });
     }
     if (ended === undefined) continue;

@@ -5,10 +5,10 @@
  */
 
 import type { Method } from "../../../specifications/ado/ado-r.ts";
-import type { CondensedObject } from "../../../specifications/ado/condensed.ts";
-import type { SharedObjects } from "../../../specifications/ado/shared-objects.ts";
+import type { CondensedAdo } from "../../../specifications/ado/condensed.ts";
+import type { InternedAdoOperations } from "../../../specifications/ado/shared-objects.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import { type OperationRequest, type RuntimeError, runRequest } from "../compile/run-procedure.ts";
+import { type OperationRequest, type RuntimeError, runRequestedMethod } from "../compile/run-procedure.ts";
 import type { Value } from "../compile/values.ts";
 
 export type InvokeRequest = OperationRequest & { readonly kind: "invoke" };
@@ -23,13 +23,13 @@ export interface LateRequest {
 }
 
 /** The part that any state of a client may have. */
-export interface LateRequestSender {
+export interface StateWithLateRequests {
   /** Its requests that are still on their way; absent if there are none. */
   readonly late?: readonly LateRequest[];
 }
 
 /** The state of a client with further requests on their way. They are sorted, since they may arrive in any order. */
-export function addLateRequests<State extends LateRequestSender>(
+export function addLateRequests<State extends StateWithLateRequests>(
   state: State,
   added: readonly LateRequest[] = [],
 ): State {
@@ -45,14 +45,14 @@ export function lateRequestOf(invocation: InvokeRequest): LateRequest {
 }
 
 /** The invocation that client `me` has sent as this request. */
-export function invocationOf({ number, ...request }: LateRequest, me: number): InvokeRequest {
+export function invocationOfLateRequest({ number, ...request }: LateRequest, me: number): InvokeRequest {
   return { kind: "invoke", ...request, ...(number !== undefined && { request: [me, number] }) };
 }
 
 /** One way in which a request is carried out. */
-export interface LateDelivery {
+export interface LateRequestOutcome {
   readonly kind: "delivered";
-  readonly after: CondensedObject;
+  readonly after: CondensedAdo;
   readonly answer: Value;
   readonly isCommitted: boolean;
   /** Whether it commits earlier invocations too, which the service's pull has adopted. */
@@ -66,35 +66,37 @@ export interface LateDelivery {
  * The service may also fail before its push. Only bare operations, counted failures and claims that calls return can tell that from
  * a request that arrives at another moment or never, so other theorems omit it.
  */
-export function deliveriesOf(
+export function lateRequestOutcomes(
   { application, bounds, canSkipTimes, spendsTimes }: CompiledTheorem,
-  objects: SharedObjects,
+  objects: InternedAdoOperations,
   { me, invocation }: { readonly me: number; readonly invocation: InvokeRequest },
-  object: CondensedObject,
-): (LateDelivery | RuntimeError)[] {
+  object: CondensedAdo,
+): (LateRequestOutcome | RuntimeError)[] {
   const service = bounds.clients + 1;
   const { type } = application.objects[invocation.object]!;
-  return objects.extraPulls(object, service).flatMap(({ after, seen }): (LateDelivery | RuntimeError)[] => {
-    const done = objects.effectOf(invocation, seen, () =>
-      runRequest(type, seen as readonly Value[], me, invocation),
-    );
-    if (done.kind === "fault") return [done];
-    const invoked = objects.invokes(
-      after("invoke"),
-      service,
-      done.state as Method,
-      done.answer as Method,
-      false,
-    );
-    const [pushed] = objects.pushes(invoked("push"), service);
-    const committed = {
-      kind: "delivered",
-      after: pushed!.after("gone"),
-      answer: done.answer,
-      isCommitted: true,
-      commitsOthers: pushed!.count > 1,
-    } as const;
-    if (!canSkipTimes && !spendsTimes) return [committed];
-    return [committed, { ...committed, after: invoked("gone"), isCommitted: false, commitsOthers: false }];
-  });
+  return objects
+    .extraPulls(object, service)
+    .flatMap(({ after, seen }): (LateRequestOutcome | RuntimeError)[] => {
+      const done = objects.effectOf(invocation, seen, () =>
+        runRequestedMethod(type, seen as readonly Value[], me, invocation),
+      );
+      if (done.kind === "fault") return [done];
+      const invoked = objects.invokes(
+        after("invoke"),
+        service,
+        done.state as Method,
+        done.answer as Method,
+        false,
+      );
+      const [pushed] = objects.pushes(invoked("push"), service);
+      const committed = {
+        kind: "delivered",
+        after: pushed!.after("gone"),
+        answer: done.answer,
+        isCommitted: true,
+        commitsOthers: pushed!.count > 1,
+      } as const;
+      if (!canSkipTimes && !spendsTimes) return [committed];
+      return [committed, { ...committed, after: invoked("gone"), isCommitted: false, commitsOthers: false }];
+    });
 }

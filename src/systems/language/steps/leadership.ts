@@ -1,10 +1,10 @@
 /** What a client that leads a cluster has invoked, and what becomes of that when it stops leading. */
 
 import type { Leadership } from "../../../modelling/model/implementation.ts";
-import { type Ledger, removeLedgerCalls, tenureOf, withTenure } from "./ledger.ts";
+import { type InvocationLedger, leaderTenureOf, removeLedgerCalls, withLeaderTenure } from "./ledger.ts";
 
 /** A cache key for a client's leadership. It omits `nameOf`, which depends only on the round. */
-export function leadershipKey(lead: Leadership | undefined): string {
+export function leadershipCacheKey(lead: Leadership | undefined): string {
   if (lead === undefined) return "follows";
   return `${lead.round} ${lead.log} ${lead.appended} ${lead.most} ${lead.committed}`;
 }
@@ -15,9 +15,13 @@ export function unappendedMethods({ appended, nameOf }: Leadership, invoked: num
 }
 
 /** The ledger after a client stops leading: without its tenure, and without the methods that it has not sent. */
-export function releaseLeadership(ledger: Ledger, me: number, lead: Leadership | undefined): Ledger {
-  const tenure = tenureOf(ledger, me);
+export function releaseLeadership(
+  ledger: InvocationLedger,
+  me: number,
+  lead: Leadership | undefined,
+): InvocationLedger {
+  const tenure = leaderTenureOf(ledger, me);
   if (tenure === undefined) return ledger;
   const unsent = lead === undefined ? [] : unappendedMethods(lead, tenure.invoked);
-  return withTenure(removeLedgerCalls(ledger, unsent), me, undefined);
+  return withLeaderTenure(removeLedgerCalls(ledger, unsent), me, undefined);
 }

@@ -3,7 +3,7 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 
 /** Caches values under two objects, compared by identity, and a string. */
-export class Memo<V> {
+export class ObjectPairCache<V> {
   readonly #known = new Map<object, Map<object, Map<string, V>>>();
 
   /** The cached value for these keys. The first request calls `make`. */

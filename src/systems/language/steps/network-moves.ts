@@ -7,48 +7,54 @@
 import type { Cluster, Leadership } from "../../../modelling/model/implementation.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { CompiledObject } from "../compile/flow.ts";
-import { printState } from "../compile/print-state.ts";
-import { type OperationRequest, runRequest } from "../compile/run-procedure.ts";
+import { printFieldValues } from "../compile/print-state.ts";
+import { type OperationRequest, runRequestedMethod } from "../compile/run-procedure.ts";
 import { failValue, type Value } from "../compile/values.ts";
 import { ProgramError } from "../syntax/errors.ts";
-import { answerEvent, boundUsedUpEvent, methodLimitEvent } from "./account.ts";
-import { answerText, type StepOrFaultKind } from "./answers.ts";
+import { answerEventName, boundExhaustedEventName, methodLimitEventName } from "./account.ts";
+import { operationAnswerText, type StepOrFaultKind } from "./answers.ts";
 import {
-  buildAttempt,
+  buildClientStepOutcome,
   type CallEvent,
-  callAttempt,
-  eventOf,
-  type StepAttempt,
+  type ClientStepOutcome,
+  historyEventOfStep,
+  localCallOutcome,
   stepRequestText,
 } from "./attempts.ts";
-import type { CallObserver, ClaimState } from "./call-observer.ts";
-import { type Client, type ClientState, type Intent, runtimeErrorText } from "./client.ts";
-import { leadershipKey, releaseLeadership, unappendedMethods } from "./leadership.ts";
-import { type Ledger, replayLog, tenureOf, withCall, withTenure } from "./ledger.ts";
-import { Memo } from "./memo.ts";
+import type { LinearizabilityObserver, StateReadByClaim } from "./call-observer.ts";
+import { type ClientState, type NextClientAction, runtimeErrorText, type TheoremClient } from "./client.ts";
+import { leadershipCacheKey, releaseLeadership, unappendedMethods } from "./leadership.ts";
+import {
+  addLedgerCall,
+  type InvocationLedger,
+  leaderTenureOf,
+  replayLog,
+  withLeaderTenure,
+} from "./ledger.ts";
+import { ObjectPairCache } from "./memo.ts";
 
 /** An object of the program, and its cluster. */
-export interface ClusterObject extends CompiledObject {
+export interface ClusterBackedObject extends CompiledObject {
   readonly cluster: Cluster<unknown>;
 }
 
 /** The draft that actions and properties receive. Clusters are mutated in place; the other parts are replaced as a whole. */
-export interface NetworkDraft extends ClaimState {
+export interface NetworkStateDraft extends StateReadByClaim {
   readonly objects: { readonly [name: string]: unknown };
-  readonly ledgers: { [name: string]: Ledger };
+  readonly ledgers: { [name: string]: InvocationLedger };
 }
 
 /** The kind of a step. `answer` ends a push successfully. */
 export type NetworkStepKind = "call" | "pull" | "pullFails" | "invoke" | "push" | "answer" | "pushFails";
 
 /** A step of a client, with its effects on the client and on the object that it operates on. */
-export interface NetworkMove {
+export interface NetworkClientStep {
   readonly text: () => string;
   readonly client: number;
-  readonly attempt: StepAttempt;
+  readonly attempt: ClientStepOutcome;
   readonly object?: {
     readonly index: number;
-    readonly ledger?: Ledger;
+    readonly ledger?: InvocationLedger;
     /** The effect on the cluster. */
     readonly does?:
       | { readonly kind: "starts"; readonly round: number }
@@ -57,16 +63,16 @@ export interface NetworkMove {
   };
 }
 
-type Operation = Intent & { readonly kind: "operation" };
-type Change = NonNullable<NetworkMove["object"]>;
+type Operation = NextClientAction & { readonly kind: "operation" };
+type Change = NonNullable<NetworkClientStep["object"]>;
 
 /** A client's next operation, with the parts of the state that decide its outcomes. */
 interface Situation {
   readonly i: number;
   readonly intent: Operation;
-  readonly site: ClusterObject;
+  readonly site: ClusterBackedObject;
   readonly index: number;
-  readonly ledger: Ledger;
+  readonly ledger: InvocationLedger;
   readonly lead: Leadership | undefined;
   /** For a pull, the rounds that the client may start, or `"candidate"` while it waits for an election. */
   readonly rounds: readonly number[] | "candidate";
@@ -75,7 +81,7 @@ interface Situation {
 }
 
 /** The outcomes of an operation, by kind. */
-type Outcomes = { readonly [K in NetworkStepKind]?: readonly NetworkMove[] };
+type Outcomes = { readonly [K in NetworkStepKind]?: readonly NetworkClientStep[] };
 
 /** The kinds of steps that each operation consists of. */
 const kindsOf: { readonly [K in OperationRequest["kind"]]: readonly NetworkStepKind[] } = {
@@ -85,26 +91,29 @@ const kindsOf: { readonly [K in OperationRequest["kind"]]: readonly NetworkStepK
 };
 
 /** Computes the steps of the clients. It caches them by situation, so successors share their equal parts. */
-export class NetworkMoves {
+export class NetworkStepGenerator {
   readonly #theorem: CompiledTheorem;
-  readonly #clients: readonly Client[];
+  readonly #clients: readonly TheoremClient[];
   /** The clients' field names in a state. */
   readonly #names: readonly string[];
-  readonly #sites: readonly ClusterObject[];
-  readonly #observer: CallObserver | undefined;
-  readonly #intents: readonly Map<ClientState, readonly Intent[]>[];
-  readonly #outcomes = new Memo<Outcomes>();
-  readonly #won = new Memo<{ readonly ledger: Ledger; readonly made: StepAttempt }>();
-  readonly #released = new Memo<Ledger>();
-  readonly #crashed = new Memo<ClientState>();
+  readonly #sites: readonly ClusterBackedObject[];
+  readonly #observer: LinearizabilityObserver | undefined;
+  readonly #intents: readonly Map<ClientState, readonly NextClientAction[]>[];
+  readonly #outcomes = new ObjectPairCache<Outcomes>();
+  readonly #won = new ObjectPairCache<{
+    readonly ledger: InvocationLedger;
+    readonly made: ClientStepOutcome;
+  }>();
+  readonly #released = new ObjectPairCache<InvocationLedger>();
+  readonly #crashed = new ObjectPairCache<ClientState>();
   #toldOfWin: readonly string[] = [];
 
   constructor(
     theorem: CompiledTheorem,
     parts: {
-      clients: readonly Client[];
-      sites: readonly ClusterObject[];
-      observer: CallObserver | undefined;
+      clients: readonly TheoremClient[];
+      sites: readonly ClusterBackedObject[];
+      observer: LinearizabilityObserver | undefined;
     },
   ) {
     this.#theorem = theorem;
@@ -121,8 +130,8 @@ export class NetworkMoves {
   }
 
   /** The steps of the given kinds, ordered by kind and then by client. */
-  of(kinds: readonly NetworkStepKind[], s: NetworkDraft): readonly NetworkMove[] {
-    const moves: NetworkMove[] = [];
+  of(kinds: readonly NetworkStepKind[], s: NetworkStateDraft): readonly NetworkClientStep[] {
+    const moves: NetworkClientStep[] = [];
     for (const kind of kinds) {
       for (let i = 0; i < this.#clients.length; i++) {
         for (const intent of this.#intentsOf(i, s)) {
@@ -138,7 +147,7 @@ export class NetworkMoves {
     return moves;
   }
 
-  take(s: NetworkDraft, { client, attempt: made, object }: NetworkMove): void {
+  take(s: NetworkStateDraft, { client, attempt: made, object }: NetworkClientStep): void {
     if ("broken" in made) throw new ProgramError(made.broken);
     if (object !== undefined) {
       const { name, cluster } = this.#sites[object.index]!;
@@ -154,7 +163,7 @@ export class NetworkMoves {
   }
 
   /** Ends the pull of client `i` if `elect` lets it win. Returns `false` if not, or if `i` is a server or no candidate. */
-  wins(s: NetworkDraft, index: number, i: number, elect: () => boolean | undefined | void): boolean {
+  wins(s: NetworkStateDraft, index: number, i: number, elect: () => boolean | undefined | void): boolean {
     const { name, cluster, type } = this.#sites[index]!;
     if (i >= this.#clients.length || !cluster.isCandidate(s.objects[name], i)) return false;
     const [intent] = this.#intentsOf(i, s);
@@ -163,11 +172,11 @@ export class NetworkMoves {
     const lead = cluster.leadership(s.objects[name], i);
     if (lead === undefined) throw new Error(`${name}: the winner of an election does not lead`);
     const before = s.ledgers[name]!;
-    const { ledger, made } = this.#won.getOrMake(intent, before, leadershipKey(lead), () => {
+    const { ledger, made } = this.#won.getOrMake(intent, before, leadershipCacheKey(lead), () => {
       const { me } = this.#clients[i]!;
-      const after = withTenure(before, me, { round: lead.round, invoked: 0, told: 0 });
+      const after = withLeaderTenure(before, me, { round: lead.round, invoked: 0, told: 0 });
       const { state } = this.#replay({ type }, after, lead.log);
-      const how = `OK (${printState(type.fields, state)})`;
+      const how = `OK (${printFieldValues(type.fields, state)})`;
       return { ledger: after, made: this.#answered({ i, intent }, "pull", state, how) };
     });
     s.ledgers[name] = ledger;
@@ -178,7 +187,7 @@ export class NetworkMoves {
   }
 
   /** Crashes the client, and its nodes lose their volatile state. Returns `false` if it cannot crash. */
-  crashes(s: NetworkDraft, i: number): boolean {
+  crashes(s: NetworkStateDraft, i: number): boolean {
     const client = this.#clients[i]!;
     const state = s.clients[this.#names[i]!]!;
     if (!client.canCrash(state)) return false;
@@ -188,7 +197,7 @@ export class NetworkMoves {
     return true;
   }
 
-  #settle(s: NetworkDraft, i: number, after: ClientState, event: CallEvent | undefined): void {
+  #settle(s: NetworkStateDraft, i: number, after: ClientState, event: CallEvent | undefined): void {
     const client = this.#clients[i]!;
     s.clients[this.#names[i]!] = after;
     if (this.#observer && event !== undefined && this.#observer.sees(event)) {
@@ -199,21 +208,21 @@ export class NetworkMoves {
   }
 
   /** Crashes the nodes of a client that has finished or crashed. No claim can observe that, and it saves states. */
-  #leave(s: NetworkDraft, i: number): void {
+  #leave(s: NetworkStateDraft, i: number): void {
     for (const { name, cluster } of this.#sites) {
       s.ledgers[name] = this.#release(i, s.ledgers[name]!, cluster.leadership(s.objects[name], i));
       cluster.crash(s.objects[name], i);
     }
   }
 
-  #intentsOf(i: number, s: NetworkDraft): readonly Intent[] {
+  #intentsOf(i: number, s: NetworkStateDraft): readonly NextClientAction[] {
     const state = s.clients[this.#names[i]!]!;
     const known = this.#intents[i]!.get(state) ?? this.#clients[i]!.intents(state);
     this.#intents[i]!.set(state, known);
     return known;
   }
 
-  #situation(s: NetworkDraft, i: number, intent: Operation): Situation {
+  #situation(s: NetworkStateDraft, i: number, intent: Operation): Situation {
     const index = intent.request.object;
     const site = this.#sites[index]!;
     const { name, cluster } = site;
@@ -228,7 +237,7 @@ export class NetworkMoves {
 
   #outcomesOf(situation: Situation): Outcomes {
     const { intent, ledger, lead, rounds, lacks } = situation;
-    return this.#outcomes.getOrMake(intent, ledger, `${rounds} ${lacks} ${leadershipKey(lead)}`, () => {
+    return this.#outcomes.getOrMake(intent, ledger, `${rounds} ${lacks} ${leadershipCacheKey(lead)}`, () => {
       const { request } = intent;
       switch (request.kind) {
         case "pull":
@@ -241,15 +250,15 @@ export class NetworkMoves {
     });
   }
 
-  #release(i: number, ledger: Ledger, lead: Leadership | undefined): Ledger {
+  #release(i: number, ledger: InvocationLedger, lead: Leadership | undefined): InvocationLedger {
     const client = this.#clients[i]!;
-    return this.#released.getOrMake(client, ledger, leadershipKey(lead), () =>
+    return this.#released.getOrMake(client, ledger, leadershipCacheKey(lead), () =>
       releaseLeadership(ledger, client.me, lead),
     );
   }
 
-  #call(i: number, intent: Intent & { kind: "call" | "broken" }): NetworkMove {
-    const made = callAttempt(this.#clients[i]!, intent);
+  #call(i: number, intent: NextClientAction & { kind: "call" | "broken" }): NetworkClientStep {
+    const made = localCallOutcome(this.#clients[i]!, intent);
     return { text: made.text, client: i, attempt: made };
   }
 
@@ -262,7 +271,7 @@ export class NetworkMoves {
         ],
       };
     if (rounds.length === 0) {
-      const told = lacks === undefined ? undefined : boundUsedUpEvent(lacks);
+      const told = lacks === undefined ? undefined : boundExhaustedEventName(lacks);
       return { pull: [this.#move(situation, "pull", failValue, "FAIL, no round is left", { index }, told)] };
     }
     const left = this.#release(i, ledger, lead);
@@ -277,20 +286,20 @@ export class NetworkMoves {
     };
   }
 
-  #invoke(situation: Situation, request: OperationRequest & { kind: "invoke" }): NetworkMove {
+  #invoke(situation: Situation, request: OperationRequest & { kind: "invoke" }): NetworkClientStep {
     const { i, site, index, ledger, lead } = situation;
     const { me } = this.#clients[i]!;
-    const tenure = tenureOf(ledger, me);
+    const tenure = leaderTenureOf(ledger, me);
     const most = Math.min(lead?.most ?? 0, this.#theorem.bounds.methods ?? Number.POSITIVE_INFINITY);
     const leads = lead !== undefined && tenure !== undefined;
     if (!leads || tenure.invoked >= most) {
       const told = leads
-        ? methodLimitEvent(request.method)
-        : answerEvent("invocation", request.method, failValue);
+        ? methodLimitEventName(request.method)
+        : answerEventName("invocation", request.method, failValue);
       return this.#move(situation, "invoke", failValue, "FAIL", { index }, told);
     }
     const { state } = this.#replay(site, ledger, [...lead.log, ...unappendedMethods(lead, tenure.invoked)]);
-    const done = runRequest(site.type, state, me, request);
+    const done = runRequestedMethod(site.type, state, me, request);
     if (done.kind === "fault") {
       const text = () => `${stepRequestText(this.#clients[i]!, situation.intent)} = ?`;
       return {
@@ -300,17 +309,17 @@ export class NetworkMoves {
       };
     }
     const invoked = tenure.invoked + 1;
-    const noted = withCall(ledger, lead.nameOf(invoked), { me, request });
-    const after = withTenure(noted, me, { ...tenure, invoked });
-    const told = answerEvent("invocation", request.method, done.answer);
+    const noted = addLedgerCall(ledger, lead.nameOf(invoked), { me, request });
+    const after = withLeaderTenure(noted, me, { ...tenure, invoked });
+    const told = answerEventName("invocation", request.method, done.answer);
     const change = { index, ledger: after };
-    return this.#move(situation, "invoke", done.answer, answerText(done.answer), change, told);
+    return this.#move(situation, "invoke", done.answer, operationAnswerText(done.answer), change, told);
   }
 
   #push(situation: Situation): Outcomes {
     const { i, site, index, ledger, lead } = situation;
     const { me } = this.#clients[i]!;
-    const tenure = tenureOf(ledger, me);
+    const tenure = leaderTenureOf(ledger, me);
     if (lead === undefined || tenure === undefined || tenure.invoked === tenure.told) {
       const how = "FAIL, there is nothing that it may commit";
       return { push: [this.#move(situation, "push", failValue, how, { index })] };
@@ -324,8 +333,8 @@ export class NetworkMoves {
       const told = tenure.told + more + 1;
       const log = lead.log.slice(0, lead.log.length - lead.appended + told);
       const { answer } = this.#replay(site, ledger, log);
-      const after = withTenure(ledger, me, { ...tenure, told });
-      return this.#move(situation, "push", answer, answerText(answer), { index, ledger: after });
+      const after = withLeaderTenure(ledger, me, { ...tenure, told });
+      return this.#move(situation, "push", answer, operationAnswerText(answer), { index, ledger: after });
     });
     return {
       answer: answers,
@@ -334,12 +343,12 @@ export class NetworkMoves {
   }
 
   /** The step that starts an operation, and perhaps a call with it. The client then waits for the answer. */
-  #begins({ i, intent }: Situation, kind: StepOrFaultKind, how: string, object: Change): NetworkMove {
+  #begins({ i, intent }: Situation, kind: StepOrFaultKind, how: string, object: Change): NetworkClientStep {
     const { me } = this.#clients[i]!;
     const { began, from } = intent;
     const text = () => `${stepRequestText(this.#clients[i]!, intent)}${how}`;
     const event = { me, call: from.call, procedure: from.procedure };
-    const made: StepAttempt = {
+    const made: ClientStepOutcome = {
       kind,
       text,
       client: from,
@@ -356,7 +365,7 @@ export class NetworkMoves {
     how: string,
     object: Change,
     told?: string,
-  ): NetworkMove {
+  ): NetworkClientStep {
     const made = this.#answered(situation, kind, answer, how, told);
     return { text: made.text, client: situation.i, attempt: made, object };
   }
@@ -368,15 +377,18 @@ export class NetworkMoves {
     answer: Value,
     how: string,
     told?: string,
-  ): StepAttempt {
+  ): ClientStepOutcome {
     const client = this.#clients[i]!;
     const { began, from } = intent;
     const text = () => `${stepRequestText(client, intent)} = ${how}`;
     const progress = client.after(intent, answer);
-    return buildAttempt(kind, text, progress, { event: eventOf(client, from, began, progress), told });
+    return buildClientStepOutcome(kind, text, progress, {
+      event: historyEventOfStep(client, from, began, progress),
+      told,
+    });
   }
 
-  #replay({ type }: Pick<ClusterObject, "type">, ledger: Ledger, log: readonly string[]) {
+  #replay({ type }: Pick<ClusterBackedObject, "type">, ledger: InvocationLedger, log: readonly string[]) {
     const done = replayLog(type, ledger, log);
     if (done.kind === "fault") throw new ProgramError(runtimeErrorText(this.#theorem, done));
     return done;

@@ -1,8 +1,8 @@
 /** Reads and writes one field of a packed state. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import type { Address, BitPosition } from "../../../modelling/schema/drafts/layout.ts";
-import type { AnyType, Scalar } from "../../../modelling/schema/drafts/type.ts";
+import type { BitPosition, PackedAddress } from "../../../modelling/schema/drafts/layout.ts";
+import type { AnySchemaType, Scalar } from "../../../modelling/schema/drafts/type.ts";
 import type { RecordPlace } from "../../../modelling/schema/types/record.ts";
 import { fieldAddress } from "../../../modelling/schema/types/record.ts";
 
@@ -15,9 +15,9 @@ export class PackedField<V> {
   readonly #mask: number;
 
   constructor({ root, address }: Instance, ...path: string[]) {
-    const inner = (type: AnyType, name: string): AnyType =>
+    const inner = (type: AnySchemaType, name: string): AnySchemaType =>
       new Map((type as RecordPlace<object, unknown>).fields).get(name)!;
-    const { word, shift } = path.reduce<Address>(
+    const { word, shift } = path.reduce<PackedAddress>(
       (at, name) => fieldAddress(at, name),
       address,
     ) as BitPosition;

@@ -6,14 +6,14 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
-import type { CondensedObject, RemainingUse } from "../../../specifications/ado/condensed.ts";
+import type { CondensedAdo, RemainingClientRights } from "../../../specifications/ado/condensed.ts";
 import type { StepOrFaultKind } from "./answers.ts";
 import type { CallEvent } from "./attempts.ts";
-import type { ObserverState } from "./call-observer.ts";
-import type { ClientState, Intent, LateArrival } from "./client.ts";
+import type { CallObserverState } from "./call-observer.ts";
+import type { ClientState, LateRequestArrival, NextClientAction } from "./client.ts";
 import { addLateRequests } from "./late-requests.ts";
 import { PackedField } from "./packed-field.ts";
-import { type LocalMove, MAX_CACHED_OFFERS, type ProgramMoves } from "./program-moves.ts";
+import { type ClientLocalStep, MAX_STEP_CACHE_ENTRIES, type ProgramStepGenerator } from "./program-moves.ts";
 
 /** A function of one field, computed once for each of its values. */
 class Table<R> {
@@ -41,7 +41,7 @@ class Table<R> {
   }
 }
 
-/** An {@link LocalMove} whose values are encoded as numbers. */
+/** An {@link ClientLocalStep} whose values are encoded as numbers. */
 interface PackedLocalMove {
   readonly transition: number;
   readonly broken: string | undefined;
@@ -60,11 +60,11 @@ interface Offer {
   readonly correct: ((clientAfter: number) => number) | undefined;
 }
 
-export class PackedMoves implements PackedSteps {
-  readonly #moves: ProgramMoves;
-  readonly #objects: readonly PackedField<CondensedObject>[];
+export class PackedStepGenerator implements PackedSteps {
+  readonly #moves: ProgramStepGenerator;
+  readonly #objects: readonly PackedField<CondensedAdo>[];
   readonly #clients: readonly PackedField<ClientState>[];
-  readonly #seen: PackedField<ObserverState> | undefined;
+  readonly #seen: PackedField<CallObserverState> | undefined;
   /** The kinds of steps that can happen. */
   readonly #kinds: readonly { readonly kind: StepOrFaultKind; readonly transition: number }[];
   /** The index of the crash transition; −1 if there is none. */
@@ -82,7 +82,7 @@ export class PackedMoves implements PackedSteps {
   /** @param kindsOf the kinds of steps of each action and fault, by its name */
   constructor(
     instance: Instance,
-    moves: ProgramMoves,
+    moves: ProgramStepGenerator,
     objects: readonly string[],
     kindsOf: { readonly [name: string]: readonly StepOrFaultKind[] },
   ) {
@@ -103,7 +103,7 @@ export class PackedMoves implements PackedSteps {
 
   // The loops use indices, because most searches end before V8 has optimized iterators away.
   expand(before: Int32Array, after: Int32Array, take: Parameters<PackedSteps["expand"]>[2]): void {
-    if (this.#kept > MAX_CACHED_OFFERS) this.#forget();
+    if (this.#kept > MAX_STEP_CACHE_ENTRIES) this.#forget();
     for (let i = 0; i < this.#plans.length; i++) {
       const offers = this.#plans[i]!.at(before);
       for (let j = 0; j < offers.length; j++) {
@@ -177,15 +177,15 @@ export class PackedMoves implements PackedSteps {
     ];
   }
 
-  #tableOf(i: number, state: ClientState, intent: Intent | LateArrival): Offer["steps"] {
-    const steps = (object?: CondensedObject): PackedLocalMove[] =>
+  #tableOf(i: number, state: ClientState, intent: NextClientAction | LateRequestArrival): Offer["steps"] {
+    const steps = (object?: CondensedAdo): PackedLocalMove[] =>
       this.#stepsOf(this.#moves.optionsOf(i, state, intent, object));
     return "request" in intent
       ? new Table(this.#objects[intent.request.object]!, steps)
       : new Table(this.#clients[i]!, () => steps());
   }
 
-  #stepsOf(options: (kind: StepOrFaultKind) => readonly LocalMove[]): PackedLocalMove[] {
+  #stepsOf(options: (kind: StepOrFaultKind) => readonly ClientLocalStep[]): PackedLocalMove[] {
     this.#kept++;
     const steps: PackedLocalMove[] = [];
     for (const { kind, transition } of this.#kinds)
@@ -193,7 +193,7 @@ export class PackedMoves implements PackedSteps {
     return steps;
   }
 
-  #step(transition: number, { move, released, event }: LocalMove): PackedLocalMove {
+  #step(transition: number, { move, released, event }: ClientLocalStep): PackedLocalMove {
     const { broken, client, objects, told } = move;
     const i = client[0];
     const object = objects[0];
@@ -210,7 +210,7 @@ export class PackedMoves implements PackedSteps {
     };
   }
 
-  #release(i: number, index: number, use: RemainingUse): Table<number> {
+  #release(i: number, index: number, use: RemainingClientRights): Table<number> {
     const { objects, clients } = this.#moves;
     return this.#change(`${i} ${index} ${use}`, this.#objects[index]!, (object) =>
       objects.condense(object, clients[i]!.me, use),

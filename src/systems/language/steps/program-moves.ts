@@ -1,31 +1,31 @@
 /** Computes and caches the transitions of a theorem's model. */
 
-import type { CondensedObject, RemainingUse } from "../../../specifications/ado/condensed.ts";
-import { SharedObjects } from "../../../specifications/ado/shared-objects.ts";
+import type { CondensedAdo, RemainingClientRights } from "../../../specifications/ado/condensed.ts";
+import { InternedAdoOperations } from "../../../specifications/ado/shared-objects.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { StepOrFaultKind } from "./answers.ts";
-import { type CallEvent, type StepAttempt, StepAttempts } from "./attempts.ts";
-import { CallObserver, type ObserverState } from "./call-observer.ts";
-import type { Client, ClientState, Intent, LateArrival } from "./client.ts";
-import { Memo } from "./memo.ts";
+import { type CallEvent, ClientStepEvaluator, type ClientStepOutcome } from "./attempts.ts";
+import { type CallObserverState, LinearizabilityObserver } from "./call-observer.ts";
+import type { ClientState, LateRequestArrival, NextClientAction, TheoremClient } from "./client.ts";
+import { ObjectPairCache } from "./memo.ts";
 
 /** The parts of a state. Equal parts that come from the same table are the same object. */
-export interface StateParts {
-  readonly objects: readonly CondensedObject[];
+export interface ProgramStateParts {
+  readonly objects: readonly CondensedAdo[];
   readonly clients: readonly ClientState[];
   /** The observer's state, if the theorem compares the calls with a specification. */
-  readonly seen?: ObserverState;
+  readonly seen?: CallObserverState;
 }
 
 /** The changes of one step. Every move has every field, so that V8 gives them one hidden class: each step reads one. */
 export interface ProgramStep {
   readonly text: () => string;
-  readonly brief: StepAttempt["brief"];
+  readonly brief: ClientStepOutcome["brief"];
   /** The error message, if the program has an error in this step. */
   readonly broken: string | undefined;
-  readonly objects: readonly (readonly [index: number, after: CondensedObject])[];
+  readonly objects: readonly (readonly [index: number, after: CondensedAdo])[];
   readonly client: readonly [index: number, after: ClientState];
-  readonly seen: ObserverState | undefined;
+  readonly seen: CallObserverState | undefined;
   /** The beginning or end of a call that has changed `seen`. */
   readonly event: CallEvent | undefined;
   /** The names of the events that the step counts. */
@@ -34,25 +34,25 @@ export interface ProgramStep {
 
 /** One intent of a client in one state, with its cached outcomes for each value of the object. */
 interface IntentOutcomes {
-  readonly intent: Intent | LateArrival;
+  readonly intent: NextClientAction | LateRequestArrival;
   /** The index of the object that the intent needs; −1 for none. */
   readonly object: number;
-  readonly offers: Map<CondensedObject | undefined, Offer>;
+  readonly offers: Map<CondensedAdo | undefined, Offer>;
 }
 
 /** The outcomes of one intent on one value of its object. Those of each kind are computed on demand. */
 interface Offer {
   readonly i: number;
-  readonly make: (kind: StepOrFaultKind) => readonly LocalMove[];
+  readonly make: (kind: StepOrFaultKind) => readonly ClientLocalStep[];
   /** Indexed by the number that {@link KIND_INDEX} gives the kind. */
-  readonly options: (readonly LocalMove[] | undefined)[];
+  readonly options: (readonly ClientLocalStep[] | undefined)[];
 }
 
 /** The part of a move that depends only on the client and its object. */
-export interface LocalMove {
+export interface ClientLocalStep {
   readonly move: ProgramStep;
   /** The other objects for which the move changes the client's remaining use, each with the new use. */
-  readonly released: readonly (readonly [index: number, use: RemainingUse])[];
+  readonly released: readonly (readonly [index: number, use: RemainingClientRights])[];
   /** The event for the observer: the beginning or end of a call, or the number of a client that crashes. */
   readonly event: CallEvent | number | undefined;
 }
@@ -72,34 +72,36 @@ const KIND_INDEX: { readonly [K in StepOrFaultKind]: number } = {
 };
 
 /** The caches are emptied beyond this many offers. The search rarely needs old ones again. */
-export const MAX_CACHED_OFFERS = 2 ** 17;
+export const MAX_STEP_CACHE_ENTRIES = 2 ** 17;
 
 /** Computes the steps of a theorem's system, and caches them by the parts of the state that they depend on. */
-export class ProgramMoves {
-  readonly clients: readonly Client[];
-  readonly objects: SharedObjects;
-  readonly #attempts: StepAttempts;
-  readonly observer: CallObserver | undefined;
+export class ProgramStepGenerator {
+  readonly clients: readonly TheoremClient[];
+  readonly objects: InternedAdoOperations;
+  readonly #attempts: ClientStepEvaluator;
+  readonly observer: LinearizabilityObserver | undefined;
   readonly #plans: readonly Map<ClientState, readonly IntentOutcomes[]>[];
-  #crashed = new Memo<LocalMove>();
+  #crashed = new ObjectPairCache<ClientLocalStep>();
   /** The number of cached offers. */
   #kept = 0;
   /** The offers of the latest state, since each action asks for the steps of that state in turn. */
-  #offers: { readonly parts: StateParts; readonly all: readonly Offer[] } | undefined;
+  #offers: { readonly parts: ProgramStateParts; readonly all: readonly Offer[] } | undefined;
 
   /** @param areCounted whether failures with a budget can happen; a pull that skips times is one of them */
-  constructor(theorem: CompiledTheorem, clients: readonly Client[], areCounted = true) {
+  constructor(theorem: CompiledTheorem, clients: readonly TheoremClient[], areCounted = true) {
     const comesLate = theorem.skipsTimes && (theorem.bounds.fails === undefined || areCounted);
-    this.objects = new SharedObjects(theorem.invokesAsOwner && !comesLate);
-    this.#attempts = new StepAttempts(theorem, this.objects);
+    this.objects = new InternedAdoOperations(theorem.invokesAsOwner && !comesLate);
+    this.#attempts = new ClientStepEvaluator(theorem, this.objects);
     this.clients = clients;
     this.observer =
-      theorem.claim.kind === "implements" ? new CallObserver(theorem.claim.specification) : undefined;
+      theorem.claim.kind === "implements"
+        ? new LinearizabilityObserver(theorem.claim.specification)
+        : undefined;
     this.#plans = clients.map(() => new Map());
   }
 
   /** The steps of the given kinds, ordered by kind and then by client. */
-  of(kinds: readonly StepOrFaultKind[], parts: StateParts): readonly ProgramStep[] {
+  of(kinds: readonly StepOrFaultKind[], parts: ProgramStateParts): readonly ProgramStep[] {
     const moves: ProgramStep[] = [];
     const offers = this.#offersIn(parts);
     for (const kind of kinds) {
@@ -116,15 +118,15 @@ export class ProgramMoves {
   optionsOf(
     i: number,
     state: ClientState,
-    intent: Intent | LateArrival,
-    object: CondensedObject | undefined,
-  ): (kind: StepOrFaultKind) => readonly LocalMove[] {
+    intent: NextClientAction | LateRequestArrival,
+    object: CondensedAdo | undefined,
+  ): (kind: StepOrFaultKind) => readonly ClientLocalStep[] {
     const attempts = this.#attempts.of(this.clients[i]!, intent, object);
     return (kind) => attempts(kind).map((attempt) => this.#option(i, state, attempt));
   }
 
   /** One step for each client that can crash. */
-  crashes(parts: StateParts): readonly ProgramStep[] {
+  crashes(parts: ProgramStateParts): readonly ProgramStep[] {
     const moves: ProgramStep[] = [];
     for (const [i, state] of parts.clients.entries())
       if (this.clients[i]!.canCrash(state)) moves.push(this.#move(i, this.crashOf(i, state), parts));
@@ -132,7 +134,7 @@ export class ProgramMoves {
   }
 
   /** The crash of client `i`. */
-  crashOf(i: number, state: ClientState): LocalMove {
+  crashOf(i: number, state: ClientState): ClientLocalStep {
     const client = this.clients[i]!;
     return this.#crashed.getOrMake(client, state, "", () => ({
       move: {
@@ -150,14 +152,14 @@ export class ProgramMoves {
     }));
   }
 
-  /** The observer's state after an {@link LocalMove.event}. */
-  seenAfter(seen: ObserverState, event: CallEvent | number): ObserverState {
+  /** The observer's state after an {@link ClientLocalStep.event}. */
+  seenAfter(seen: CallObserverState, event: CallEvent | number): CallObserverState {
     return typeof event === "number"
       ? this.observer!.crashed(seen, event)
       : this.observer!.after(seen, event);
   }
 
-  #offersIn(parts: StateParts) {
+  #offersIn(parts: ProgramStateParts) {
     if (this.#offers !== undefined && areSame(parts, this.#offers.parts)) return this.#offers.all;
     const all: Offer[] = [];
     for (const [i, state] of parts.clients.entries()) {
@@ -183,10 +185,10 @@ export class ProgramMoves {
     return plans;
   }
 
-  #offerOf(i: number, state: ClientState, plan: IntentOutcomes, object: CondensedObject | undefined): Offer {
+  #offerOf(i: number, state: ClientState, plan: IntentOutcomes, object: CondensedAdo | undefined): Offer {
     const known = plan.offers.get(object);
     if (known !== undefined) return known;
-    if (++this.#kept > MAX_CACHED_OFFERS) this.forget();
+    if (++this.#kept > MAX_STEP_CACHE_ENTRIES) this.forget();
     const make = this.optionsOf(i, state, plan.intent, object);
     const offer: Offer = { i, make, options: Object.values(KIND_INDEX).map(() => undefined) };
     plan.offers.set(object, offer);
@@ -199,10 +201,10 @@ export class ProgramMoves {
     this.objects.forget();
     this.observer?.forget();
     for (const plans of this.#plans) plans.clear();
-    this.#crashed = new Memo();
+    this.#crashed = new ObjectPairCache();
   }
 
-  #option(i: number, state: ClientState, attempt: StepAttempt): LocalMove {
+  #option(i: number, state: ClientState, attempt: ClientStepOutcome): ClientLocalStep {
     if ("broken" in attempt) {
       const { text, broken } = attempt;
       const move = {
@@ -219,7 +221,7 @@ export class ProgramMoves {
     }
     const client = this.clients[i]!;
     const [before, after] = [client.remainingUses(state), client.remainingUses(attempt.client)];
-    const released: [number, RemainingUse][] = [];
+    const released: [number, RemainingClientRights][] = [];
     for (let index = 0; index < after.length; index++)
       if (after[index] !== before[index] && index !== attempt.object?.index)
         released.push([index, after[index]!]);
@@ -238,7 +240,11 @@ export class ProgramMoves {
   }
 
   /** Completes an option with its effects on the other objects and on the observer. */
-  #move(i: number, { move, released, event }: LocalMove, { objects, seen }: StateParts): ProgramStep {
+  #move(
+    i: number,
+    { move, released, event }: ClientLocalStep,
+    { objects, seen }: ProgramStateParts,
+  ): ProgramStep {
     if (released.length === 0 && event === undefined) return move;
     const client = this.clients[i]!;
     const after = [...move.objects];
@@ -259,14 +265,14 @@ export class ProgramMoves {
   }
 
   /** Condenses an object after the client's remaining use of it has changed. Returns `object` itself if that changes nothing. */
-  #condense(object: CondensedObject, client: Client, use: RemainingUse): CondensedObject {
+  #condense(object: CondensedAdo, client: TheoremClient, use: RemainingClientRights): CondensedAdo {
     const after = this.objects.condense(object, client.me, use);
     return after === this.objects.same(object) ? object : after;
   }
 }
 
 /** Whether the objects and clients of two states are identical. It ignores the observer. */
-function areSame(one: StateParts, other: StateParts): boolean {
+function areSame(one: ProgramStateParts, other: ProgramStateParts): boolean {
   return (
     one.objects.every((object, i) => object === other.objects[i]) &&
     one.clients.every((client, i) => client === other.clients[i])

@@ -4,14 +4,14 @@
  */
 
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import { partsOfTerm, type Term } from "../compile/control-flow-graph.ts";
+import { directSubterms, type Term } from "../compile/control-flow-graph.ts";
 import { sameValue, type Value } from "../compile/values.ts";
 
 /** The name of the event that a step changes a client's variable or a committed field of an object. */
 const changeOf = (name: string): string => `${name} changed`;
 
 /** The events for the values that differ between `before` and `after`. `names` has the name of each value. */
-export function changesOf(
+export function valueChangeEventNames(
   names: readonly string[],
   before: readonly Value[],
   after: readonly Value[],
@@ -40,7 +40,7 @@ export function unchangedVariables(
 
 /** The variables and fields that a term reads. `lists` maps the slot of each enclosing quantifier to the list it ranges over. */
 function readingsOf(theorem: CompiledTheorem, term: Term, lists: ReadonlyMap<number, Term>): Reading[] {
-  const within = (known = lists) => partsOfTerm(term).flatMap((part) => readingsOf(theorem, part, known));
+  const within = (known = lists) => directSubterms(term).flatMap((part) => readingsOf(theorem, part, known));
   switch (term.kind) {
     case "client-variable": {
       const { name } = theorem.application.variables[term.index]!;
@@ -64,7 +64,7 @@ function fieldsRead(
   lists: ReadonlyMap<number, Term>,
 ): Reading[] {
   const list = object.kind === "slot" ? lists.get(object.slot) : undefined;
-  const meant = list === undefined ? [object] : partsOfTerm(list);
+  const meant = list === undefined ? [object] : directSubterms(list);
   const objects = meant.flatMap((one) =>
     one.kind === "literal" ? [application.objects[one.value as number]!] : [],
   );

@@ -3,56 +3,56 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Method } from "../../../specifications/ado/ado-r.ts";
 import {
-  type CondensedObject,
-  initialCondensed,
-  UNLIMITED_TIMES,
+  type CondensedAdo,
+  initialCondensedAdo,
+  UNLIMITED_PULL_TIMES,
 } from "../../../specifications/ado/condensed.ts";
-import { type CompiledTheorem, withoutOpenTimes } from "../compile/compile-theorem.ts";
-import { type ClientState, clientsOf, type Intent } from "./client.ts";
-import { Memo } from "./memo.ts";
-import { ProgramMoves, type ProgramStep } from "./program-moves.ts";
+import { type CompiledTheorem, withoutSkippedTimes } from "../compile/compile-theorem.ts";
+import { type ClientState, createTheoremClients, type NextClientAction } from "./client.ts";
+import { ObjectPairCache } from "./memo.ts";
+import { type ProgramStep, ProgramStepGenerator } from "./program-moves.ts";
 
 /** The objects and clients at a point of a rehearsal. */
-export interface RehearsalState {
-  readonly objects: readonly CondensedObject[];
+export interface DryRunState {
+  readonly objects: readonly CondensedAdo[];
   readonly clients: readonly ClientState[];
 }
 
-export interface RehearsedStep {
-  readonly after: RehearsalState;
+export interface DryRunStep {
+  readonly after: DryRunState;
   /** The names of the events that the step counts. */
   readonly told: readonly string[];
 }
 
 /** The object that an intent pulls, if it pulls. */
-export const pulledObject = (intent: Intent): number | undefined =>
+export const pulledObjectIndex = (intent: NextClientAction): number | undefined =>
   intent.kind === "operation" && intent.request.kind === "pull" ? intent.request.object : undefined;
 
 /** A text that is equal for scenes with equal clients and committed states. */
-export const rehearsalStateKey = ({ objects, clients }: RehearsalState): string =>
+export const dryRunStateKey = ({ objects, clients }: DryRunState): string =>
   JSON.stringify([objects.map(({ committed }) => committed), clients]);
 
-export class Rehearsal {
-  readonly #moves: ProgramMoves;
-  readonly #chosen = new Memo<ProgramStep>();
-  readonly #intents: readonly Map<ClientState | string, readonly Intent[]>[];
+export class DryRunSimulator {
+  readonly #moves: ProgramStepGenerator;
+  readonly #chosen = new ObjectPairCache<ProgramStep>();
+  readonly #intents: readonly Map<ClientState | string, readonly NextClientAction[]>[];
 
   constructor(theorem: CompiledTheorem) {
-    const clients = clientsOf(theorem);
-    this.#moves = new ProgramMoves(withoutOpenTimes(theorem), clients);
+    const clients = createTheoremClients(theorem);
+    this.#moves = new ProgramStepGenerator(withoutSkippedTimes(theorem), clients);
     this.#intents = clients.map(() => new Map());
   }
 
   /** The first scene in which the objects have these states. */
-  sceneWith(states: readonly Method[]): RehearsalState {
+  sceneWith(states: readonly Method[]): DryRunState {
     return {
-      objects: states.map((state) => initialCondensed(state, UNLIMITED_TIMES)),
+      objects: states.map((state) => initialCondensedAdo(state, UNLIMITED_PULL_TIMES)),
       clients: this.#moves.clients.map(({ first }) => first),
     };
   }
 
   /** What client `i` can do next: one intent within a call, one for each alternative between calls, and none after the last. */
-  intentsOf({ clients }: RehearsalState, i: number): readonly Intent[] {
+  intentsOf({ clients }: DryRunState, i: number): readonly NextClientAction[] {
     const state = clients[i]!;
     // Equal states get the same intents, by which steps are cached.
     const intentsOfEqual = () =>
@@ -64,7 +64,7 @@ export class Rehearsal {
    * Carries out an intent of client `i`; `undefined` if the program has an error there. A pull adopts the committed state, and a
    * push commits all that it can. With `losesAnswer`, it answers FAIL all the same.
    */
-  step(scene: RehearsalState, i: number, intent: Intent, losesAnswer = false): RehearsedStep | undefined {
+  step(scene: DryRunState, i: number, intent: NextClientAction, losesAnswer = false): DryRunStep | undefined {
     const request = intent.kind === "operation" ? intent.request : undefined;
     const object = request && scene.objects[request.object];
     const move = this.#chosen.getOrMake(intent, object ?? intent, String(losesAnswer), () => {

@@ -1,10 +1,10 @@
 /** Searches for a path on which a client's pending call returns. */
 
 import { throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
-import type { CondensedObject } from "../../../specifications/ado/condensed.ts";
-import { boundUsedUpEvent } from "./account.ts";
+import type { CondensedAdo } from "../../../specifications/ado/condensed.ts";
+import { boundExhaustedEventName } from "./account.ts";
 import type { StepOrFaultKind } from "./answers.ts";
-import type { ProgramMoves, StateParts } from "./program-moves.ts";
+import type { ProgramStateParts, ProgramStepGenerator } from "./program-moves.ts";
 
 /** The kinds of steps that need no budget. Those that bring a call closer to its return come first. */
 const kinds: readonly StepOrFaultKind[] = [
@@ -17,13 +17,13 @@ const kinds: readonly StepOrFaultKind[] = [
   "pullFails",
 ];
 
-const outOfTimes = boundUsedUpEvent("times");
+const outOfTimes = boundExhaustedEventName("times");
 
 /** The faults that may help a call to return. */
 const FAULTS = ["fails", "lost", "late"] as const;
 
 /** Their remaining budgets. */
-export type RemainingBudgets = { readonly [Fault in (typeof FAULTS)[number]]: number };
+export type RemainingFaultBudgets = { readonly [Fault in (typeof FAULTS)[number]]: number };
 
 /** One way to search for the return of a call. */
 interface Strategy {
@@ -57,7 +57,7 @@ const WITHOUT_CLOCK: readonly Strategy[] = [
 /** Without a clock, a search gives up once a state's JSON has grown by this many characters, since larger states cost more. */
 const MAX_GROWTH = 10_000;
 
-const withOneTime = (object: CondensedObject): CondensedObject => ({ ...object, left: 1 });
+const withOneTime = (object: CondensedAdo): CondensedAdo => ({ ...object, left: 1 });
 
 /** An interned part of a state, with its number and the length of its JSON. */
 interface Entry<P extends object = object> {
@@ -68,8 +68,8 @@ interface Entry<P extends object = object> {
 
 /** A state on a search path, with its predecessor. */
 interface Visit {
-  readonly cells: StateParts;
-  readonly budget: RemainingBudgets;
+  readonly cells: ProgramStateParts;
+  readonly budget: RemainingFaultBudgets;
   readonly key: string;
   readonly size: number;
   readonly before: Visit | undefined;
@@ -79,8 +79,8 @@ interface Visit {
  * Decides whether pending calls can still return, if need be with the help of failures that the budgets allow. That is a
  * reachability question, and one search caches the answer for many states.
  */
-export class ReturnSearch {
-  readonly #moves: ProgramMoves;
+export class ReturnReachabilitySearch {
+  readonly #moves: ProgramStepGenerator;
   readonly #parts = new Map<string, Entry>();
   readonly #known = new WeakMap<object, Entry>();
   /** For each client and state key, whether the client's call can return. */
@@ -90,11 +90,11 @@ export class ReturnSearch {
   /** For each client, the keys of the states from which every strategy has given up. */
   readonly #undecided: readonly Set<string>[];
   /** The same search with unlimited times. It decides the calls that cannot return in the times that are left. */
-  readonly #renewTimes: ReturnSearch | undefined;
+  readonly #renewTimes: ReturnReachabilitySearch | undefined;
 
-  constructor(moves: ProgramMoves, hasClock = true) {
+  constructor(moves: ProgramStepGenerator, hasClock = true) {
     this.#moves = moves;
-    this.#renewTimes = hasClock ? new ReturnSearch(moves, false) : undefined;
+    this.#renewTimes = hasClock ? new ReturnReachabilitySearch(moves, false) : undefined;
     this.#answers = moves.clients.map(() => new Map());
     this.#stuckAlone = moves.clients.map(() => new Set());
     this.#undecided = moves.clients.map(() => new Set());
@@ -104,7 +104,7 @@ export class ReturnSearch {
    * Returns `true`, or a message that names a stuck call. A state passes if one of its objects has no time left.
    * @throws RangeError if the search needs too many states
    */
-  judge(cells: StateParts, budget: RemainingBudgets): true | string {
+  judge(cells: ProgramStateParts, budget: RemainingFaultBudgets): true | string {
     if (cells.objects.some(({ left }) => left === 0)) return true;
     for (const [i, state] of cells.clients.entries()) {
       if (state.kind !== "calling" || this.#canReturn(i, cells, budget, BRIEF)) continue;
@@ -122,8 +122,8 @@ export class ReturnSearch {
   /** Whether the client's call can return; `undefined` if the search gave up. */
   #canReturn(
     client: number,
-    cells: StateParts,
-    budget: RemainingBudgets,
+    cells: ProgramStateParts,
+    budget: RemainingFaultBudgets,
     strategies: readonly Strategy[],
   ): boolean | undefined {
     const start = this.#visit(cells, budget);
@@ -190,7 +190,7 @@ export class ReturnSearch {
     before: Visit,
     isAlone: boolean,
     kinds: readonly StepOrFaultKind[],
-    budget: RemainingBudgets,
+    budget: RemainingFaultBudgets,
   ): Visit[] {
     const visits: Visit[] = [];
     for (const kind of kinds) {
@@ -209,7 +209,7 @@ export class ReturnSearch {
     return visits;
   }
 
-  #visit(cells: StateParts, budget: RemainingBudgets, before?: Visit): Visit {
+  #visit(cells: ProgramStateParts, budget: RemainingFaultBudgets, before?: Visit): Visit {
     const hasClock = this.#renewTimes !== undefined;
     const objects = cells.objects.map((object) => this.#entry(object, hasClock ? undefined : withOneTime));
     const clients = cells.clients.map((client) => this.#entry(client));

@@ -1,17 +1,17 @@
 /** Words a step of a program in one line, and finds its place in the source. */
 
 import { basename, isAbsolute } from "node:path";
-import type { SourceLine, StepSummary, Summarize } from "../../../modelling/model/step-summary.ts";
+import type { SourceLine, StepSummarizer, StepSummary } from "../../../modelling/model/step-summary.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { Value } from "../compile/values.ts";
 import { errorAt } from "../syntax/errors.ts";
-import { arrivalText, callAttempt, type StepAttempt, stepRequestText } from "./attempts.ts";
-import { briefCall, changeWords } from "./brief-values.ts";
-import type { ClaimState } from "./call-observer.ts";
-import type { Client, ClientState, Intent } from "./client.ts";
+import { type ClientStepOutcome, lateArrivalText, localCallOutcome, stepRequestText } from "./attempts.ts";
+import { describeValueChanges, printCallBriefly } from "./brief-values.ts";
+import type { StateReadByClaim } from "./call-observer.ts";
+import type { ClientState, NextClientAction, TheoremClient } from "./client.ts";
 
 /** An object, by its index, in a plain state. A field is absent where it is not known. */
-export type ObjectIn = (
+export type ObjectStateReader = (
   state: object,
   object: number,
 ) => { readonly committed?: readonly Value[]; readonly uncommitted?: number };
@@ -32,20 +32,20 @@ interface Move extends Omit<StepSummary, "actor" | "effects"> {
 }
 
 /** What a trace keeps of the move that a step has chosen. */
-type Taken = Pick<StepAttempt, "text" | "brief">;
+type Taken = Pick<ClientStepOutcome, "text" | "brief">;
 
 /** The search keeps no more of a move than its text, so the move is found again among the intents of the clients. */
-export function programSummarizer(
+export function programStepSummarizer(
   theorem: CompiledTheorem,
-  clients: readonly Client[],
-  objectIn: ObjectIn,
-): Summarize {
+  clients: readonly TheoremClient[],
+  objectIn: ObjectStateReader,
+): StepSummarizer {
   return (before, { label, after }) => {
     const taken = label.choice.move as Taken | undefined;
     const commits = commitWords(theorem, objectIn, [before, after]);
     for (const client of clients) {
       const actor = `c${client.me}`;
-      const [was, is] = [before, after].map((state) => (state as ClaimState).clients[actor]!);
+      const [was, is] = [before, after].map((state) => (state as StateReadByClaim).clients[actor]!);
       const move = moveOf(theorem, client, taken, [was!, is!]);
       if (move === undefined) continue;
       const { place, notes = [], end, ...told } = move;
@@ -67,7 +67,7 @@ export function programSummarizer(
 /** @param taken `undefined` for a step of a protocol  @returns `undefined` if the client takes no part */
 function moveOf(
   theorem: CompiledTheorem,
-  client: Client,
+  client: TheoremClient,
   taken: Taken | undefined,
   [before, after]: readonly [ClientState, ClientState],
 ): Move | undefined {
@@ -76,11 +76,11 @@ function moveOf(
   // A step of the protocol moves a client only by letting it win an election.
   if (taken === undefined) return JSON.stringify(before) === JSON.stringify(after) ? undefined : { place };
   const text = taken.text();
-  const arrival = client.arrivals(before).find((one) => text.startsWith(arrivalText(client, one)));
+  const arrival = client.arrivals(before).find((one) => text.startsWith(lateArrivalText(client, one)));
   if (arrival !== undefined) {
     const { request } = arrival;
     return {
-      cause: client.operationText(request, briefCall),
+      cause: client.operationText(request, printCallBriefly),
       place: undefined,
       notes: taken.brief!().answer,
     };
@@ -90,13 +90,13 @@ function moveOf(
       const asked = stepRequestText(client, intent);
       if (text.startsWith(`${asked} `))
         return operationOf(theorem, client, intent, text.slice(asked.length), taken);
-    } else if (intent.kind === "call" && callAttempt(client, intent).text() === text) {
+    } else if (intent.kind === "call" && localCallOutcome(client, intent).text() === text) {
       const cause = `calls ${text.slice(`c${client.me}: `.length)}`;
       const { procedure, arguments: given } = intent.began;
       return {
         cause,
         place: { procedure, at: 0 },
-        ...(after.kind === "calling" && { call: briefCall(procedure, given) }),
+        ...(after.kind === "calling" && { call: printCallBriefly(procedure, given) }),
       };
     }
   }
@@ -108,14 +108,14 @@ const ANSWERS = " = ";
 /** @param outcome what the move's text says after the operation */
 function operationOf(
   { application }: CompiledTheorem,
-  client: Client,
-  intent: Intent & { kind: "operation" },
+  client: TheoremClient,
+  intent: NextClientAction & { kind: "operation" },
   outcome: string,
   taken: Taken,
 ): Move {
   const { began, request, from } = intent;
-  const asked = client.operationText(request, briefCall);
-  const common = { place: from, ...(began && { call: briefCall(began.procedure, began.arguments) }) };
+  const asked = client.operationText(request, printCallBriefly);
+  const common = { place: from, ...(began && { call: printCallBriefly(began.procedure, began.arguments) }) };
   if (!outcome.startsWith(ANSWERS)) return { ...common, cause: asked + outcome };
   const answer = answerWords(outcome.slice(ANSWERS.length));
   const failed = answer.startsWith("FAIL") ? client.sending(intent)?.request : undefined;
@@ -125,7 +125,7 @@ function operationOf(
     object: application.objects[request.object]!.name,
     answer,
     ...(brief && { brief }),
-    ...(failed && { request: client.operationText(failed, briefCall) }),
+    ...(failed && { request: client.operationText(failed, printCallBriefly) }),
   };
   return { ...common, cause: asked, operation, ...(end && { end }) };
 }
@@ -150,7 +150,7 @@ function sourceAt({ application }: CompiledTheorem, { procedure, at }: CodePosit
 /** The committed fields that change. A field has the name of its object only over a protocol, whose steps name none. */
 function commitWords(
   { application, protocol }: CompiledTheorem,
-  objectIn: ObjectIn,
+  objectIn: ObjectStateReader,
   [before, after]: readonly [object, object],
 ): string[] {
   return application.objects.flatMap(({ name, type }, i) => {
@@ -178,6 +178,8 @@ function changesIn(
 ): string[] {
   return names.flatMap((name, i) => {
     const [was, is] = [before[i], after[i]];
-    return name.startsWith("#") || was === undefined || is === undefined ? [] : changeWords(name, [was, is]);
+    return name.startsWith("#") || was === undefined || is === undefined
+      ? []
+      : describeValueChanges(name, [was, is]);
   });
 }

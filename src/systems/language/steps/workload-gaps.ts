@@ -1,6 +1,6 @@
 /** Finds what a theorem's workload leaves out: the procedures that nobody calls, and the pairs of calls that never overlap. */
 
-import { remarkOn } from "../../../base/explanations/remarks.ts";
+import { verdictRemarkText } from "../../../base/explanations/remarks.ts";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { expressionsIn } from "../syntax/visit.ts";
@@ -30,7 +30,9 @@ export function uncalledProcedures(theorem: CompiledTheorem): string[] {
 }
 
 /** Returns a test of whether two different clients call two procedures, which may be the same one. */
-export function callOverlapTest({ workloads }: CompiledTheorem): (one: string, other: string) => boolean {
+export function concurrentCallPredicate({
+  workloads,
+}: CompiledTheorem): (one: string, other: string) => boolean {
   const callers = new Map<string, Set<number>>();
   for (const [client, calls] of workloads.entries())
     for (const { procedure } of calls.flat()) getOrCreate(callers, procedure, () => new Set()).add(client);
@@ -41,14 +43,14 @@ export function callOverlapTest({ workloads }: CompiledTheorem): (one: string, o
 }
 
 /** The remarks of a pass on what its workload leaves out. */
-export function workloadRemarks(theorem: CompiledTheorem): string[] {
+export function workloadCoverageNotes(theorem: CompiledTheorem): string[] {
   const uncalled = uncalledProcedures(theorem);
   const apart = theorem.bounds.clients > 1 ? pairsApart(theorem) : [];
   const rest = apart.length > MAX_PAIRS ? ` and ${apart.length - MAX_PAIRS} more` : "";
   return [
-    ...(uncalled.length > 0 ? [remarkOn("uncalled", { names: uncalled.join(", ") })] : []),
+    ...(uncalled.length > 0 ? [verdictRemarkText("uncalled", { names: uncalled.join(", ") })] : []),
     ...(apart.length > 0
-      ? [remarkOn("never-overlap", { pairs: apart.slice(0, MAX_PAIRS).join(", ") + rest })]
+      ? [verdictRemarkText("never-overlap", { pairs: apart.slice(0, MAX_PAIRS).join(", ") + rest })]
       : []),
   ];
 }
@@ -58,7 +60,7 @@ const MAX_PAIRS = 100;
 
 function pairsApart(theorem: CompiledTheorem): string[] {
   const called = calledProcedures(theorem);
-  const canOverlap = callOverlapTest(theorem);
+  const canOverlap = concurrentCallPredicate(theorem);
   return called.flatMap((one, i) =>
     called
       .slice(i)

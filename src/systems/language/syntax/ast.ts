@@ -20,59 +20,66 @@ export interface Span {
 }
 
 /** A word of the program and where it stands. */
-export interface Name {
+export interface IdentifierWithSpan {
   readonly text: string;
   readonly span: Span;
 }
 
-export type Declaration = Import | Enumeration | RecordType | Constant | Ado | Dapp | Theorem;
+export type Declaration =
+  | ImportDeclaration
+  | EnumDeclaration
+  | RecordDeclaration
+  | ConstantDeclaration
+  | AdoDeclaration
+  | DappDeclaration
+  | Theorem;
 
 /** `import "locks/lock.ado";` */
-export interface Import {
+export interface ImportDeclaration {
   readonly kind: "import";
   /** The path of the file, from the folder of the one that it stands in. */
-  readonly name: Name;
+  readonly name: IdentifierWithSpan;
   readonly span: Span;
 }
 
 /** `enum Decision { COMMIT, ABORT }` */
-export interface Enumeration {
+export interface EnumDeclaration {
   readonly kind: "enumeration";
-  readonly name: Name;
-  readonly members: readonly Name[];
+  readonly name: IdentifierWithSpan;
+  readonly members: readonly IdentifierWithSpan[];
   readonly span: Span;
 }
 
 /** `record Tx { ts : int; decision : Decision; }` */
-export interface RecordType {
+export interface RecordDeclaration {
   readonly kind: "record-type";
-  readonly name: Name;
-  readonly fields: readonly { readonly name: Name; readonly type: TypeExpression }[];
+  readonly name: IdentifierWithSpan;
+  readonly fields: readonly { readonly name: IdentifierWithSpan; readonly type: TypeExpression }[];
   readonly span: Span;
 }
 
 /** `const MAX_TRY = 2;` */
-export interface Constant {
+export interface ConstantDeclaration {
   readonly kind: "constant";
-  readonly name: Name;
+  readonly name: IdentifierWithSpan;
   readonly value: Expression;
   readonly span: Span;
 }
 
 /** `ADO KV { shared …; method …}`: one replicated object. */
-export interface Ado {
+export interface AdoDeclaration {
   readonly kind: "ado";
-  readonly name: Name;
-  readonly parameters: readonly Name[];
+  readonly name: IdentifierWithSpan;
+  readonly parameters: readonly IdentifierWithSpan[];
   readonly fields: readonly VariableDeclaration[];
   readonly methods: readonly Procedure[];
   readonly span: Span;
 }
 
 /** `DApp KVLock(lk: DLock, …) { var …; proc … }`: what clients run over objects. */
-export interface Dapp {
+export interface DappDeclaration {
   readonly kind: "dapp";
-  readonly name: Name;
+  readonly name: IdentifierWithSpan;
   readonly objects: readonly ObjectParameter[];
   readonly variables: readonly VariableDeclaration[];
   readonly procedures: readonly Procedure[];
@@ -87,7 +94,7 @@ export interface Dapp {
  */
 export interface InvariantDeclaration {
   readonly kind: "invariant";
-  readonly name?: Name;
+  readonly name?: IdentifierWithSpan;
   readonly predicate: Expression;
   readonly span: Span;
 }
@@ -96,30 +103,30 @@ export interface InvariantDeclaration {
 export type ObjectParameter =
   | {
       readonly kind: "object";
-      readonly name: Name;
+      readonly name: IdentifierWithSpan;
       readonly type: TypeExpression;
-      readonly initial?: readonly InitialValue[];
+      readonly initial?: readonly FieldInitializer[];
       readonly span: Span;
     }
   | {
       readonly kind: "family";
-      readonly stem: Name;
-      readonly count: Name;
+      readonly stem: IdentifierWithSpan;
+      readonly count: IdentifierWithSpan;
       readonly type: TypeExpression;
-      readonly initial?: readonly InitialValue[];
+      readonly initial?: readonly FieldInitializer[];
       readonly span: Span;
     };
 
 /** `balance := 5` in `a: Account(balance := 5)`: what a field of this object begins with, rather than what its ADO says. */
-export interface InitialValue {
-  readonly name: Name;
+export interface FieldInitializer {
+  readonly name: IdentifierWithSpan;
   readonly value: Expression;
   readonly span: Span;
 }
 
 /** `shared owner : option N := None;` of an object, or `var ts : int := 0;` of a client. */
 export interface VariableDeclaration {
-  readonly name: Name;
+  readonly name: IdentifierWithSpan;
   readonly type?: TypeExpression;
   readonly initial: Expression;
   readonly span: Span;
@@ -127,9 +134,9 @@ export interface VariableDeclaration {
 
 /** A method of an object or a procedure of an application. */
 export interface Procedure {
-  readonly name: Name;
+  readonly name: IdentifierWithSpan;
   readonly parameters: readonly {
-    readonly name: Name;
+    readonly name: IdentifierWithSpan;
     readonly type?: TypeExpression;
     /** `fresh ts`: no two calls pass the same value. */
     readonly isFresh?: true;
@@ -141,7 +148,7 @@ export interface Procedure {
 export type TypeExpression =
   | {
       readonly kind: "named";
-      readonly name: Name;
+      readonly name: IdentifierWithSpan;
       readonly parameters: readonly TypeExpression[];
       readonly span: Span;
     }
@@ -174,7 +181,7 @@ export type Statement =
     }
   | {
       readonly kind: "for-range";
-      readonly variable: Name;
+      readonly variable: IdentifierWithSpan;
       readonly from: Expression;
       readonly to: Expression;
       readonly body: readonly Statement[];
@@ -182,7 +189,7 @@ export type Statement =
     }
   | {
       readonly kind: "for-each";
-      readonly variable: Name;
+      readonly variable: IdentifierWithSpan;
       readonly list: Expression;
       readonly body: readonly Statement[];
       readonly span: Span;
@@ -199,7 +206,7 @@ export type Statement =
 
 /** How an operation on an object is called: as it stands (`""`), at most once (`?`), at least once (`+`), spinning on
  *  pull and then on push (`!`, as in the talk), or pulled and invoked anew under one request (`!!`, as in the paper). */
-export type CallForm = "" | "?" | "+" | "!" | "!!";
+export type CallRetrySuffix = "" | "?" | "+" | "!" | "!!";
 
 export type BinaryOperator =
   | "==>"
@@ -229,15 +236,20 @@ export type Expression =
   | { readonly kind: "series"; readonly first: Expression; readonly last: Expression; readonly span: Span }
   | {
       readonly kind: "record";
-      readonly name: Name;
-      readonly fields: readonly { readonly name: Name; readonly value: Expression }[];
+      readonly name: IdentifierWithSpan;
+      readonly fields: readonly { readonly name: IdentifierWithSpan; readonly value: Expression }[];
       readonly span: Span;
     }
-  | { readonly kind: "field"; readonly of: Expression; readonly name: Name; readonly span: Span }
+  | {
+      readonly kind: "field";
+      readonly of: Expression;
+      readonly name: IdentifierWithSpan;
+      readonly span: Span;
+    }
   | { readonly kind: "index"; readonly of: Expression; readonly key: Expression; readonly span: Span }
   | {
       readonly kind: "apply";
-      readonly name: Name;
+      readonly name: IdentifierWithSpan;
       readonly isOwn: boolean;
       readonly arguments: readonly Expression[];
       readonly span: Span;
@@ -259,7 +271,7 @@ export type Expression =
   | {
       readonly kind: "quantifier";
       readonly quantifier: "forall" | "exists";
-      readonly bindings: readonly Binding[];
+      readonly bindings: readonly QuantifierBinding[];
       readonly body: Expression;
       readonly span: Span;
     };
@@ -268,15 +280,15 @@ export type Expression =
 export interface OperationCall {
   readonly kind: "call";
   readonly object: Expression;
-  readonly operation: Name;
+  readonly operation: IdentifierWithSpan;
   readonly arguments: readonly Expression[];
-  readonly form: CallForm;
+  readonly form: CallRetrySuffix;
   readonly span: Span;
 }
 
 /** `c` (over the clients), `i in 0..n` or `rm in [rm_1, ..., rm_n]`. */
-export interface Binding {
-  readonly variable: Name;
+export interface QuantifierBinding {
+  readonly variable: IdentifierWithSpan;
   readonly domain?:
     | { readonly kind: "range"; readonly from: Expression; readonly to: Expression }
     | { readonly kind: "members"; readonly list: Expression };
@@ -285,31 +297,38 @@ export interface Binding {
 /** `theorem NAME: claim over protocol given …;`. A `counterexample` is a theorem that must turn out violated. */
 export interface Theorem {
   readonly kind: "theorem";
-  readonly name: Name;
+  readonly name: IdentifierWithSpan;
   readonly expected: "holds" | "violated";
-  readonly claim: Claim;
-  readonly protocol?: { readonly name: Name; readonly bounds: readonly Setting[] };
-  readonly given: readonly CheckItem[];
+  readonly claim: TheoremClaim;
+  readonly protocol?: {
+    readonly name: IdentifierWithSpan;
+    readonly bounds: readonly BoundOrConstantSetting[];
+  };
+  readonly given: readonly GivenClauseItem[];
   readonly span: Span;
 }
 
-export type Claim =
-  | { readonly kind: "implements"; readonly subject: Name; readonly specification: Name }
+export type TheoremClaim =
+  | {
+      readonly kind: "implements";
+      readonly subject: IdentifierWithSpan;
+      readonly specification: IdentifierWithSpan;
+    }
   | {
       readonly kind: "always" | "never" | "sometimes";
-      readonly subject: Name;
+      readonly subject: IdentifierWithSpan;
       readonly predicate: Expression;
     }
-  | { readonly kind: "returns"; readonly subject: Name }
+  | { readonly kind: "returns"; readonly subject: IdentifierWithSpan }
   /** `every App returns`: that calls do return, in every fair run. */
-  | { readonly kind: ReturnClaim; readonly subject: Name };
+  | { readonly kind: LivenessClaimKind; readonly subject: IdentifierWithSpan };
 
 /** Which calls return: all of them, some as long as there are any, or those that nobody else is in the way of. */
-export const RETURN_CLAIMS = ["every", "some", "unopposed"] as const;
-export type ReturnClaim = (typeof RETURN_CLAIMS)[number];
+export const LIVENESS_CLAIM_KINDS = ["every", "some", "unopposed"] as const;
+export type LivenessClaimKind = (typeof LIVENESS_CLAIM_KINDS)[number];
 
-export type CheckItem =
-  | Setting
+export type GivenClauseItem =
+  | BoundOrConstantSetting
   | { readonly kind: "each"; readonly steps: readonly WorkloadStep[]; readonly span: Span }
   | {
       readonly kind: "client";
@@ -319,12 +338,12 @@ export type CheckItem =
     };
 
 /** The largest value of `times = …`. */
-export const MAX_TIMES = 16;
+export const MAX_TIMES_BOUND = 16;
 
 /** `clients = 2`, a bound or a constant of the application. */
-export interface Setting {
+export interface BoundOrConstantSetting {
   readonly kind: "setting";
-  readonly name: Name;
+  readonly name: IdentifierWithSpan;
   readonly value: Expression;
   readonly span: Span;
 }
@@ -333,7 +352,7 @@ export interface Setting {
 export type WorkloadStep = readonly WorkloadCall[];
 
 export interface WorkloadCall {
-  readonly procedure: Name;
+  readonly procedure: IdentifierWithSpan;
   readonly arguments: readonly Expression[];
   readonly span: Span;
 }

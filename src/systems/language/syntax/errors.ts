@@ -26,7 +26,7 @@ export class ProgramError extends Error {
 export type ProgramSource = Pick<Program, "file" | "source" | "imported">;
 
 /** The file in which a place of a program is written. */
-export function fileAt({ file, imported = [] }: ProgramSource, { start }: Span): string {
+export function fileContainingSpan({ file, imported = [] }: ProgramSource, { start }: Span): string {
   return imported.findLast((one) => one.start <= start)?.file ?? file;
 }
 
@@ -81,7 +81,7 @@ export function errorAt(source: ProgramSource, span: Span, message: string, hint
   const newline = rest.search(/\r|\n/);
   const lineEnd = span.start + (newline === -1 ? rest.length : newline);
   return {
-    file: fileAt(source, span),
+    file: fileContainingSpan(source, span),
     line: span.line,
     column: span.column,
     length: Math.max(1, Math.min(span.end, lineEnd) - span.start),

@@ -2,8 +2,8 @@
 
 import type { Span } from "./ast.ts";
 import type { ReportError } from "./errors.ts";
-import { compoundAssignments, foreignQuotes, foreignSigns } from "./foreign-signs.ts";
-import { reservedWords, signs, type Token } from "./tokens.ts";
+import { compoundAssignments, foreignOperatorReplacements, foreignQuotePairs } from "./foreign-signs.ts";
+import { operatorsAndPunctuation, reservedWords, type Token } from "./tokens.ts";
 
 /** The result of tokenizing a text. */
 export interface TokenizeResult {
@@ -19,9 +19,12 @@ export function tokenize(source: string, report: ReportError): TokenizeResult {
 }
 
 const escapeRegExp = (text: string): string => text.replace(/[^\w\s]/g, "\\$&");
-const everySign = [...signs, "…", ...foreignSigns.keys(), ...compoundAssignments].sort(
-  (a, b) => b.length - a.length,
-);
+const everySign = [
+  ...operatorsAndPunctuation,
+  "…",
+  ...foreignOperatorReplacements.keys(),
+  ...compoundAssignments,
+].sort((a, b) => b.length - a.length);
 
 const blanks = /\s+/y;
 const sign = new RegExp(everySign.map(escapeRegExp).join("|"), "y");
@@ -143,7 +146,7 @@ class Lexer {
   #readString(): boolean {
     const source = this.#source;
     const quote = source[this.#at]!;
-    const closing = quote === '"' ? quote : foreignQuotes.get(quote);
+    const closing = quote === '"' ? quote : foreignQuotePairs.get(quote);
     if (closing === undefined || this.#unclosed.get(quote) === this.#line) return false;
     let end = this.#at + 1;
     while (end < source.length && !isLineBreak(source.charCodeAt(end)) && !closing.includes(source[end]!)) {
@@ -192,7 +195,7 @@ class Lexer {
   #readSign(): boolean {
     const text = this.#match(sign);
     if (text === undefined) return false;
-    const meant = foreignSigns.get(text);
+    const meant = foreignOperatorReplacements.get(text);
     if (meant !== undefined) {
       this.#report(this.#spanHere(text.length), `\`${text}\` is no operator`, `write \`${meant}\``);
     }

@@ -1,46 +1,66 @@
 /** Builds the symbol table of top-level declarations and lists the built-in names. */
 
-import type { Ado, Constant, Dapp, Enumeration, Name, Program, RecordType, Theorem } from "./ast.ts";
-import { errorAt, fileAt, type LanguageError } from "./errors.ts";
+import type {
+  AdoDeclaration,
+  ConstantDeclaration,
+  DappDeclaration,
+  EnumDeclaration,
+  IdentifierWithSpan,
+  Program,
+  RecordDeclaration,
+  Theorem,
+} from "./ast.ts";
+import { errorAt, fileContainingSpan, type LanguageError } from "./errors.ts";
 
 /**
  * The declarations of a program by name. Types (ADO, enum, record) and values (enumeration members, constants) have
  * separate namespaces, so `N` may be both.
  */
-export interface Names {
-  readonly ados: ReadonlyMap<string, Ado>;
-  readonly dapps: ReadonlyMap<string, Dapp>;
-  readonly enumerations: ReadonlyMap<string, Enumeration>;
-  readonly records: ReadonlyMap<string, RecordType>;
-  readonly constants: ReadonlyMap<string, Constant>;
+export interface DeclarationsByName {
+  readonly ados: ReadonlyMap<string, AdoDeclaration>;
+  readonly dapps: ReadonlyMap<string, DappDeclaration>;
+  readonly enumerations: ReadonlyMap<string, EnumDeclaration>;
+  readonly records: ReadonlyMap<string, RecordDeclaration>;
+  readonly constants: ReadonlyMap<string, ConstantDeclaration>;
   readonly theorems: ReadonlyMap<string, Theorem>;
   /** The enumeration that each member belongs to. */
-  readonly members: ReadonlyMap<string, Enumeration>;
+  readonly members: ReadonlyMap<string, EnumDeclaration>;
 }
 
 /** Functions that every program has. */
-export const builtIns = ["hash", "len", "the"] as const;
+export const builtInFunctionNames = ["hash", "len", "the"] as const;
 
 /** Operations that every object has. */
 export const builtInOperations: readonly string[] = ["pull", "push"];
 
 /** The flags that every client has besides its variables. */
-export const builtInStatuses: readonly string[] = ["crashed", "idle"];
+export const builtInClientFlags: readonly string[] = ["crashed", "idle"];
 
 /** Collects the names of `program`; a name that is given twice keeps its first meaning and is reported. */
-export function collectNames(program: Program): { names: Names; errors: LanguageError[] } {
+export function collectDeclarations(program: Program): {
+  names: DeclarationsByName;
+  errors: LanguageError[];
+} {
   const errors: LanguageError[] = [];
   const names = {
-    ados: new Map<string, Ado>(),
-    dapps: new Map<string, Dapp>(),
-    enumerations: new Map<string, Enumeration>(),
-    records: new Map<string, RecordType>(),
-    constants: new Map<string, Constant>(),
+    ados: new Map<string, AdoDeclaration>(),
+    dapps: new Map<string, DappDeclaration>(),
+    enumerations: new Map<string, EnumDeclaration>(),
+    records: new Map<string, RecordDeclaration>(),
+    constants: new Map<string, ConstantDeclaration>(),
     theorems: new Map<string, Theorem>(),
-    members: new Map<string, Enumeration>(),
+    members: new Map<string, EnumDeclaration>(),
   };
-  const spaces = { types: new Map<string, Name>(), values: new Map<string, Name>() };
-  const declare = <T>(name: Name, space: Map<string, Name>, meanings: Map<string, T>, meaning: T): void => {
+  const spaces = {
+    types: new Map<string, IdentifierWithSpan>(),
+    values: new Map<string, IdentifierWithSpan>(),
+  };
+  const declare = <T>(
+    name: IdentifierWithSpan,
+    space: Map<string, IdentifierWithSpan>,
+    meanings: Map<string, T>,
+    meaning: T,
+  ): void => {
     const first = space.get(name.text);
     if (first === undefined) {
       space.set(name.text, name);
@@ -48,8 +68,8 @@ export function collectNames(program: Program): { names: Names; errors: Language
       return;
     }
     const message = `\`${name.text}\` is declared twice`;
-    const file = fileAt(program, first.span);
-    const where = file === fileAt(program, name.span) ? "" : ` of ${file}`;
+    const file = fileContainingSpan(program, first.span);
+    const where = file === fileContainingSpan(program, name.span) ? "" : ` of ${file}`;
     errors.push(errorAt(program, name.span, message, `the first is in line ${first.span.line}${where}`));
   };
   for (const declaration of program.declarations) {

@@ -1,6 +1,6 @@
 /** Prints expressions and types as source text. */
 
-import type { BinaryOperator, Binding, Expression, TypeExpression } from "./ast.ts";
+import type { BinaryOperator, Expression, QuantifierBinding, TypeExpression } from "./ast.ts";
 
 /** The expression with no more parentheses than its meaning needs. `least` is the level of what may stand here
  *  without them: -1 anything, 7 only an atom. */
@@ -92,15 +92,16 @@ function printBinary(expression: Expression & { kind: "binary" }): string {
   const leftLeast = operator === "==>" || level === 3 ? level + 1 : level;
   const rightLeast = operator === "==>" ? level : level + 1;
   const leftText = printExpression(left, leftLeast);
-  return `${endsInPlus(left, leftLeast) ? `(${leftText})` : leftText} ${operator} ${printExpression(right, rightLeast)}`;
+  return `${endsInPlusCallSuffix(left, leftLeast) ? `(${leftText})` : leftText} ${operator} ${printExpression(right, rightLeast)}`;
 }
 
 /** `o.m()+ - 1` would read as an addition, so a call in that form stands in parentheses where a name or an operator may follow. */
-export function endsInPlus(expression: Expression, least = -1): boolean {
+export function endsInPlusCallSuffix(expression: Expression, least = -1): boolean {
   if (levelOf(expression) < least) return false;
-  if (expression.kind === "binary") return endsInPlus(expression.right, levels[expression.operator]);
-  if (expression.kind === "unary") return endsInPlus(expression.operand, prefixLevel);
-  if (expression.kind === "quantifier") return endsInPlus(expression.body);
+  if (expression.kind === "binary")
+    return endsInPlusCallSuffix(expression.right, levels[expression.operator]);
+  if (expression.kind === "unary") return endsInPlusCallSuffix(expression.operand, prefixLevel);
+  if (expression.kind === "quantifier") return endsInPlusCallSuffix(expression.body);
   return isAtLeastOnce(expression);
 }
 
@@ -108,7 +109,7 @@ function isAtLeastOnce(expression: Expression): boolean {
   return expression.kind === "call" && expression.form === "+";
 }
 
-function printBinding(binding: Binding): string {
+function printBinding(binding: QuantifierBinding): string {
   const { variable, domain } = binding;
   if (domain === undefined) return variable.text;
   if (domain.kind === "members") return `${variable.text} in ${printExpression(domain.list)}`;

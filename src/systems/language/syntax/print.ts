@@ -1,21 +1,21 @@
 /** Pretty-prints programs and theorems, and compares syntax trees. */
 
 import type {
-  Ado,
-  CheckItem,
-  Claim,
-  Dapp,
+  AdoDeclaration,
+  BoundOrConstantSetting,
+  DappDeclaration,
   Declaration,
+  GivenClauseItem,
   ObjectParameter,
   Procedure,
   Program,
-  Setting,
   Statement,
   Theorem,
+  TheoremClaim,
   VariableDeclaration,
   WorkloadStep,
 } from "./ast.ts";
-import { endsInPlus, printExpression, printType } from "./print-expression.ts";
+import { endsInPlusCallSuffix, printExpression, printType } from "./print-expression.ts";
 
 /** The program in its canonical layout. Parsing it gives the same tree again, spans aside; comments are not kept. */
 export function printProgram(program: Pick<Program, "declarations">): string {
@@ -34,7 +34,7 @@ export function printWithOneTheorem(
 }
 
 /** Whether two trees say the same, wherever they stand. */
-export function sameTree(a: unknown, b: unknown): boolean {
+export function isSameSyntaxTree(a: unknown, b: unknown): boolean {
   return JSON.stringify(a, withoutSpans) === JSON.stringify(b, withoutSpans);
 }
 
@@ -63,7 +63,7 @@ function printDeclaration(declaration: Declaration): string {
   }
 }
 
-function printAdo(ado: Ado): string {
+function printAdo(ado: AdoDeclaration): string {
   const parameters = ado.parameters.length === 0 ? "" : `[${ado.parameters.map((p) => p.text).join(", ")}]`;
   return braces(`ADO ${ado.name.text}${parameters}`, [
     ...ado.fields.map((field) => `shared ${printVariable(field)}`),
@@ -71,7 +71,7 @@ function printAdo(ado: Ado): string {
   ]);
 }
 
-function printDapp(dapp: Dapp): string {
+function printDapp(dapp: DappDeclaration): string {
   return braces(`DApp ${dapp.name.text}(${dapp.objects.map(printObject).join(", ")})`, [
     ...dapp.variables.map((variable) => `var ${printVariable(variable)}`),
     ...dapp.procedures.map((procedure) => `proc ${printProcedure(procedure)}`),
@@ -173,7 +173,7 @@ function theoremParts({ claim, protocol: over, given }: Theorem): string[] {
   ];
 }
 
-function printClaim(claim: Claim): string {
+function printClaim(claim: TheoremClaim): string {
   switch (claim.kind) {
     case "implements":
       return `${claim.subject.text} implements ${claim.specification.text}`;
@@ -184,11 +184,11 @@ function printClaim(claim: Claim): string {
     case "unopposed":
       return `${claim.kind} ${claim.subject.text} returns`;
     default:
-      return `${claim.kind} ${claim.subject.text} ${printExpression(claim.predicate, endsInPlus(claim.predicate) ? 8 : -1)}`;
+      return `${claim.kind} ${claim.subject.text} ${printExpression(claim.predicate, endsInPlusCallSuffix(claim.predicate) ? 8 : -1)}`;
   }
 }
 
-function printGiven(given: CheckItem): string {
+function printGiven(given: GivenClauseItem): string {
   switch (given.kind) {
     case "setting":
       return printSetting(given);
@@ -199,7 +199,7 @@ function printGiven(given: CheckItem): string {
   }
 }
 
-function printSetting(setting: Setting): string {
+function printSetting(setting: BoundOrConstantSetting): string {
   return `${setting.name.text} = ${printExpression(setting.value)}`;
 }
 

@@ -31,13 +31,13 @@ export const reservedWords: ReadonlySet<string> = new Set([
 ]);
 
 /** The signs of the language. */
-export const signs: readonly string[] = [
+export const operatorsAndPunctuation: readonly string[] = [
   ...["{", "}", "(", ")", "[", "]", ";", ",", ":=", ":", "...", "..", "."],
   ...["==>", "==", "!=", "<=", ">=", "<", ">", "=", "||", "&&", "|", "!!", "!", "?", "+", "-", "*", "/", "%"],
 ];
 
 /** The words that begin a declaration. */
-export const declarationWords = ["ADO", "DApp", "enum", "record", "const", "theorem", "counterexample"];
+export const declarationKeywords = ["ADO", "DApp", "enum", "record", "const", "theorem", "counterexample"];
 
 /** A kind of token as messages name it. */
 export function tokenKindLabel(kind: string): string {
@@ -50,4 +50,4 @@ export function retagToken(kind: string, { text, span }: Token): Token {
 }
 
 /** Which numbers there are, written or computed: those of which every one has a value of its own. */
-export const numberRange = `numbers go from -${Number.MAX_SAFE_INTEGER} to ${Number.MAX_SAFE_INTEGER}`;
+export const numberRangeHint = `numbers go from -${Number.MAX_SAFE_INTEGER} to ${Number.MAX_SAFE_INTEGER}`;

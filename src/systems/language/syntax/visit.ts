@@ -1,6 +1,6 @@
 /** Traverses syntax trees to collect expressions, statements and names. */
 
-import type { Expression, Name, Statement } from "./ast.ts";
+import type { Expression, IdentifierWithSpan, Statement } from "./ast.ts";
 
 /** Every expression in `tree`, which may be an expression, a statement, or a list of either; outer ones first. It skips invariants, which never run. */
 export function expressionsIn(
@@ -27,7 +27,7 @@ function bodiesOf(statement: Statement): (readonly Statement[])[] {
 }
 
 /** The bare names that a body assigns, loops included, in the order of the text. */
-export function assignedNames(statements: readonly Statement[]): Name[] {
+export function assignedNames(statements: readonly Statement[]): IdentifierWithSpan[] {
   return statements.flatMap((statement) => {
     const inner = bodiesOf(statement).flatMap(assignedNames);
     if (statement.kind === "for-range" || statement.kind === "for-each")

@@ -4,10 +4,10 @@ import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { judge } from "../../../verdicts/judge/judge.ts";
-import { coloursOf } from "../editor/colours.ts";
+import { semanticTokensOf } from "../editor/colours.ts";
 import { completionsAt } from "../editor/completion.ts";
 import { formatError, theoremsOf } from "../load.ts";
-import { readProgram } from "../read-program.ts";
+import { parseAndCheckProgram } from "../read-program.ts";
 import { printProgram } from "../syntax/print.ts";
 import { SharedLog } from "./fixtures/shared-log.ts";
 import { typedProgram } from "./fixtures/typed-program.ts";
@@ -35,7 +35,7 @@ function run(source: string) {
   return judge(instance, explore(instance), { target: "t", workers: 1, seconds: 0, repeat: "", properties });
 }
 
-const errorsOf = (source: string): string[] => readProgram(source, "a.ado").errors.map(formatError);
+const errorsOf = (source: string): string[] => parseAndCheckProgram(source, "a.ado").errors.map(formatError);
 
 describe("a call whose push has failed", () => {
   const ending = (statement: string) => program(`proc set() { if (c.set()? == FAIL) { ${statement} } }`);
@@ -131,7 +131,7 @@ describe("the name abort", () => {
   });
 
   test("has the colour of a keyword only as a statement", () => {
-    const keywords = coloursOf(source).filter(
+    const keywords = semanticTokensOf(source).filter(
       ({ start, colour }) => colour === "keyword" && source.startsWith("abort", start),
     );
     expect(keywords.map(({ start }) => start)).toEqual([source.lastIndexOf("abort")]);

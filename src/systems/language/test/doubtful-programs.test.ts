@@ -6,7 +6,7 @@ import { instantiate } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { formatErrors, theoremsOf } from "../load.ts";
-import { specificationIn } from "../recorded-specification.ts";
+import { loadAdoSpecification } from "../recorded-specification.ts";
 
 const register = "ADO R { shared v : int := 0; method set(x) { this.v := x; } }";
 const ALONE = "clients = 1, each p(), times = 1";
@@ -100,7 +100,7 @@ describe("an element of a value that is used with one type, and later passed wit
 
   test("is refused in a history's specification, unless both types have the same form in the log", () => {
     const comparing = (value: string) => () =>
-      specificationIn("a.ado", `ADO S { method m(x) { b := x[0] == ${value}; x := [1]; } }`, "S").name;
+      loadAdoSpecification("a.ado", `ADO S { method m(x) { b := x[0] == ${value}; x := [1]; } }`, "S").name;
     expect(comparing('"1"')()).toBe("a.ado:S");
     expect(comparing("None")).toThrow("this entry is int, not option _");
   });

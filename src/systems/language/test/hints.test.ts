@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { exploreInvariants } from "../abstraction/explore.ts";
 import { compileTheorem } from "../compile/compile-theorem.ts";
-import { coloursOf } from "../editor/colours.ts";
+import { semanticTokensOf } from "../editor/colours.ts";
 import { completionsAt } from "../editor/completion.ts";
 import { formatProgram } from "../syntax/format.ts";
 import { printProgram } from "../syntax/print.ts";
@@ -69,7 +69,7 @@ describe("the keywords for proofs", () => {
 
   test("are coloured only where they are keywords, and completed", () => {
     const keywordsIn = (source: string): string[] =>
-      coloursOf(source)
+      semanticTokensOf(source)
         .flatMap(({ start, length, colour }) =>
           colour === "keyword" ? source.slice(start, start + length) : [],
         )

@@ -2,9 +2,9 @@ import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { theoremsOf } from "../load.ts";
-import { readProgram } from "../read-program.ts";
+import { parseAndCheckProgram } from "../read-program.ts";
 import { formatError } from "../syntax/errors.ts";
-import { loadTheorem, type TheoremSource } from "../theorem/load-theorem.ts";
+import { loadTheorem, type TheoremLoadArguments } from "../theorem/load-theorem.ts";
 
 const files: { readonly [path: string]: string } = {
   "lib/counter.ado": `import "step.ado";
@@ -43,7 +43,7 @@ theorem t: ${claim} given clients = 1, each ${call}, times = 1;`;
 describe("a program that imports files", () => {
   test("gets each imported declaration once and no imported theorem, also in a worker thread", async () => {
     const { model, reference } = counting("never Counting c.count == 2");
-    const again = await loadTheorem(structuredClone(reference.argument) as TheoremSource);
+    const again = await loadTheorem(structuredClone(reference.argument) as TheoremLoadArguments);
     expect([model, again].map((one) => explore(instantiate(one)).ending)).toEqual(["violation", "violation"]);
     expect(explore(instantiate(counting("never Counting c.count == 3").model)).ending).toBe("complete");
   });
@@ -84,7 +84,7 @@ describe("a program that imports files", () => {
     ],
     ["is named by no string", "import step;", "main.ado:1:1: expected `ADO`"],
   ])("gets one error, in the right file, if a file %s", (_, source, message) => {
-    const { errors } = readProgram(source, "main.ado", read);
+    const { errors } = parseAndCheckProgram(source, "main.ado", read);
     expect(errors).toHaveLength(1);
     expect(formatError(errors[0]!)).toContain(message);
   });
@@ -92,6 +92,6 @@ describe("a program that imports files", () => {
   test("may still use `import` as an ordinary name", () => {
     const source =
       "ADO import { shared import : int := 0; method m(import) { import := 1; this.import := import; } }";
-    expect(readProgram(source, "x.ado").errors).toEqual([]);
+    expect(parseAndCheckProgram(source, "x.ado").errors).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import { overOf } from "../../../../models/catalog.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { theoremsOf } from "../load.ts";
-import { readProgram } from "../read-program.ts";
+import { parseAndCheckProgram } from "../read-program.ts";
 import { formatError } from "../syntax/errors.ts";
 
 const source = `
@@ -68,7 +68,7 @@ describe("an object whose initial values an application gives", () => {
     ["a: Box[Side](held := [1])", "7:29: the first value is"],
     ["a_1: Account(balance := 1), ..., a_2: Account", "7:36: `...` stands between"],
   ])("is refused if they are wrong: %s", (objects, message) => {
-    const { errors } = readProgram(`${source}DApp A(${objects}) {}`, "a.ado");
+    const { errors } = parseAndCheckProgram(`${source}DApp A(${objects}) {}`, "a.ado");
     expect(errors.map(formatError).join("\n")).toContain(`a.ado:${message}`);
     expect(errors).toHaveLength(1);
   });

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { theoremsOf } from "../load.ts";
-import { readProgram } from "../read-program.ts";
+import { parseAndCheckProgram } from "../read-program.ts";
 import { formatError } from "../syntax/errors.ts";
 
 const objects = `
@@ -73,7 +73,7 @@ describe("a procedure that takes objects", () => {
       "`q` takes an object, which only procedures have",
     ],
   ])("gets an error that says what is wrong with %s", (procedures, message) => {
-    const { errors } = readProgram(appWith(procedures), "a.ado");
+    const { errors } = parseAndCheckProgram(appWith(procedures), "a.ado");
     expect(errors.map(formatError).join("\n")).toContain(message);
     expect(errors).toHaveLength(1);
   });

@@ -3,8 +3,8 @@ import { parseHistory } from "../../../specifications/history/formats/history-fi
 import { explain } from "../../../specifications/history/linearizability/explain.ts";
 import { linearize } from "../../../specifications/history/linearizability/linearize.ts";
 import type { Value } from "../../../specifications/history/operations/value.ts";
-import { NoSpecification, specificationIn } from "../recorded-specification.ts";
-import { recordedForm } from "../recorded-value.ts";
+import { loadAdoSpecification, NoSpecification } from "../recorded-specification.ts";
+import { historyValueCodecOf } from "../recorded-value.ts";
 import { typedProgram } from "./fixtures/typed-program.ts";
 
 const lock = `ADO Lock {
@@ -15,7 +15,7 @@ const lock = `ADO Lock {
 
 /** The verdict on a history of whole operations, one list each: client, method, args, result; they do not overlap. */
 function judged(source: string, calls: readonly (readonly [Value, string, readonly Value[], Value])[]) {
-  const specification = specificationIn("object.ado", source, undefined);
+  const specification = loadAdoSpecification("object.ado", source, undefined);
   const lines = calls.map(([client, method, args, result], i) =>
     JSON.stringify({ client, method, args, result, invoked: 2 * i, returned: 2 * i + 1 }),
   );
@@ -52,7 +52,7 @@ describe("an ADO as a specification of recorded histories", () => {
 
   test("begins with the fields that are given", () => {
     const begun = (source: string, value: Value) =>
-      specificationIn("object.ado", source, undefined).startingAt!(value) as { initial: unknown };
+      loadAdoSpecification("object.ado", source, undefined).startingAt!(value) as { initial: unknown };
     expect(begun(lock, 7).initial).toEqual([{ kind: "some", value: 7 }]);
     expect(begun(lock, { owner: null }).initial).toEqual([null]);
     const two = "ADO Two { shared a : int := 1; shared b : [bool] := []; method get() { return this.a; } }";
@@ -70,7 +70,7 @@ describe("an ADO as a specification of recorded histories", () => {
       method acquire() { if (this.held) { return Some("held"); } this.held := true; return None; }
       method isHeld() { return this.held; }
     }`;
-    const { recording } = specificationIn("object.ado", mutex, undefined);
+    const { recording } = loadAdoSpecification("object.ado", mutex, undefined);
     const read = (f: string, value: string) =>
       parseHistory(`{:type :invoke :f :${f} :process 1} {:type :ok :f :${f} :process 1 ${value}}`, {
         file: "h.edn",
@@ -140,8 +140,8 @@ describe("an ADO as a specification of recorded histories", () => {
       /^any\.ado:2:23: .*`up` of Coin may begin as anything/,
     ],
   ])("cannot be loaded from %s, and the error says why", (file, source, name, message) => {
-    expect(() => specificationIn(file, source, name)).toThrow(NoSpecification);
-    expect(() => specificationIn(file, source, name)).toThrow(message);
+    expect(() => loadAdoSpecification(file, source, name)).toThrow(NoSpecification);
+    expect(() => loadAdoSpecification(file, source, name)).toThrow(message);
   });
 
   test("reports a method's own mistake with its place", () => {
@@ -163,7 +163,7 @@ describe("a value in a recorded history", () => {
     }
     ADO List { shared a : [string] := []; method touch() { this.a[0] := ""; } }`);
   const formOf = (field: string, ado = "Types") =>
-    recordedForm(typed, typed.ados.get(ado)!.fields.get(field)!);
+    historyValueCodecOf(typed, typed.ados.get(ado)!.fields.get(field)!);
 
   test.each<[string, readonly Value[], readonly Value[], string]>([
     ["a", [0, -7], [1.5, "1", null, 9007199254740993n, []], "a whole number"],

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { parseHistory } from "../../../specifications/history/formats/history-file.ts";
 import { linearize } from "../../../specifications/history/linearizability/linearize.ts";
 import { theoremsOf } from "../load.ts";
-import { specificationIn } from "../recorded-specification.ts";
+import { loadAdoSpecification } from "../recorded-specification.ts";
 import type { ReplicatedLog } from "../replicated-object.ts";
 import type { ProgramClient, RunnableProgram } from "../runnable-program.ts";
 import { lehmer, SharedLog } from "./fixtures/shared-log.ts";
@@ -105,7 +105,7 @@ describe("clients whose operations fail but take effect all the same", () => {
   async function firstWrong(file: string, name: string, seeds: number): Promise<number | undefined> {
     const text = readFileSync(fileURLToPath(new URL(file, folder)), "utf8");
     const program = programIn(text, name);
-    const specification = specificationIn(file, text, program.specification!.name);
+    const specification = loadAdoSpecification(file, text, program.specification!.name);
     for (let seed = 1; seed <= seeds; seed++) {
       const events = await runOf(program, lehmer(seed * 7919));
       const lines = events.map((event) => JSON.stringify(event)).join("\n");

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readProgram } from "../read-program.ts";
+import { parseAndCheckProgram } from "../read-program.ts";
 
 const ado = "ADO C { shared n : int := 0; method add(x) { this.n := this.n + x; return this.n; } }\n";
 const dapp = "DApp P(c: C) { proc add(x) { return c.add(x)!; } }\n";
@@ -7,7 +7,7 @@ const theorem = "theorem t: P implements C given clients = 1, each add(1), times
 
 /** The places of all errors, with what was found there and the hint. */
 const errorsOf = (source: string) =>
-  readProgram(source, "wrong.ado").errors.map(({ line, column, message, hint }) => [
+  parseAndCheckProgram(source, "wrong.ado").errors.map(({ line, column, message, hint }) => [
     `${line}:${column}`,
     message.replace(/^expected .* but /, ""),
     hint,

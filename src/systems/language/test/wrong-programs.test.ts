@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readProgram } from "../read-program.ts";
+import { parseAndCheckProgram } from "../read-program.ts";
 import { formatError } from "../syntax/errors.ts";
 
 const objects = [
@@ -343,7 +343,7 @@ const wrongPrograms: readonly (readonly [string, string, readonly Expected[]])[]
 
 describe("a program is refused with its place and a hint where", () => {
   it.each(wrongPrograms)("%s", (_, source, expected) => {
-    const { errors } = readProgram(source, "wrong.ado");
+    const { errors } = parseAndCheckProgram(source, "wrong.ado");
     expect(errors.map((error) => [error.line, error.column, error.hint])).toEqual(expected);
     for (const error of errors) expect(error.sourceLine).toBe(source.split("\n")[error.line - 1]);
   });
@@ -351,7 +351,10 @@ describe("a program is refused with its place and a hint where", () => {
 
 describe("an error is printed", () => {
   it("with its place, its line, a caret and the hint", () => {
-    const { errors } = readProgram("ADO X {\n  shared owner : option int := Non;\n}\n", "locks/mine.ado");
+    const { errors } = parseAndCheckProgram(
+      "ADO X {\n  shared owner : option int := Non;\n}\n",
+      "locks/mine.ado",
+    );
     expect(errors.map(formatError)).toEqual([
       [
         "locks/mine.ado:2:32: there is no name called `Non`",
@@ -363,7 +366,7 @@ describe("an error is printed", () => {
   });
 
   it("correctly in a line with tabs or a carriage return", () => {
-    const { errors } = readProgram("ADO X {\r\n\tshared a : in := 0;\r\n}\r\n", "x.ado");
+    const { errors } = parseAndCheckProgram("ADO X {\r\n\tshared a : in := 0;\r\n}\r\n", "x.ado");
     expect(formatError(errors[0]!).split("\n").slice(1, 3)).toEqual([
       "2 |  shared a : in := 0;",
       "  |             ^^",
@@ -382,11 +385,13 @@ describe("errors are all reported at once", () => {
       "theorem t: X;",
       "const N := 2;",
     ].join("\n");
-    expect(readProgram(source, "x.ado").errors.map((error) => error.line)).toEqual([2, 3, 3, 4, 6, 7]);
+    expect(parseAndCheckProgram(source, "x.ado").errors.map((error) => error.line)).toEqual([
+      2, 3, 3, 4, 6, 7,
+    ]);
   });
 
   it("for names and types, in the order of the text", () => {
     const source = inProcedure("kv.set(1)!;\n    x := unknown;\n    y := 1 + true;\n    break;");
-    expect(readProgram(source, "x.ado").errors.map((error) => error.line)).toEqual([13, 14, 15, 16]);
+    expect(parseAndCheckProgram(source, "x.ado").errors.map((error) => error.line)).toEqual([13, 14, 15, 16]);
   });
 });

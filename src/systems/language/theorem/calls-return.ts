@@ -4,23 +4,23 @@ import type { Action, Fairness, Vocabulary } from "../../../modelling/model/mode
 import type { LivenessProperty } from "../../../modelling/model/property.ts";
 import { node, range } from "../../../modelling/schema/schema.ts";
 import { pushableCaches } from "../../../specifications/ado/ado-21.ts";
-import { type CondensedObject, latestOwner, refillTimes } from "../../../specifications/ado/condensed.ts";
+import { type CondensedAdo, latestOwner, refillPullTimes } from "../../../specifications/ado/condensed.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { StepOrFaultKind } from "../steps/answers.ts";
-import type { ClaimState } from "../steps/call-observer.ts";
-import type { ProgramMoves, ProgramStep, StateParts } from "../steps/program-moves.ts";
-import { RETURN_CLAIMS, type ReturnClaim } from "../syntax/ast.ts";
+import type { StateReadByClaim } from "../steps/call-observer.ts";
+import type { ProgramStateParts, ProgramStep, ProgramStepGenerator } from "../steps/program-moves.ts";
+import { LIVENESS_CLAIM_KINDS, type LivenessClaimKind } from "../syntax/ast.ts";
 
 type Claim = CompiledTheorem["claim"];
 
-export function isLivenessClaim(claim: Claim): claim is Claim & { readonly kind: ReturnClaim } {
-  return (RETURN_CLAIMS as readonly string[]).includes(claim.kind);
+export function isLivenessClaim(claim: Claim): claim is Claim & { readonly kind: LivenessClaimKind } {
+  return (LIVENESS_CLAIM_KINDS as readonly string[]).includes(claim.kind);
 }
 
 /** The properties of a liveness claim: one for each client, or a single one if the claim is that some call returns. */
-export function callsReturn<D extends ClaimState>(
+export function callLivenessProperties<D extends StateReadByClaim>(
   { workloads }: CompiledTheorem,
-  kind: ReturnClaim,
+  kind: LivenessClaimKind,
   { leadsTo, infinitelyOften }: Vocabulary<D>,
 ): { readonly [name: string]: LivenessProperty<D> } {
   const clients = workloads.map((workload, i) => ({ name: `c${i + 1}`, calls: workload.length }));
@@ -53,7 +53,7 @@ interface FairStep {
   readonly name: string;
   readonly kind: StepOrFaultKind;
   readonly fair: Fairness | undefined;
-  readonly isMeant: (move: ProgramStep, parts: StateParts) => boolean;
+  readonly isMeant: (move: ProgramStep, parts: ProgramStateParts) => boolean;
 }
 
 const always = (): boolean => true;
@@ -63,7 +63,7 @@ const becomesOwner = ({ client, objects: [pulled] }: ProgramStep): boolean =>
   latestOwner(pulled![1]) === client[0] + 1;
 
 /** Whether the client of a push has something that it may commit. */
-const canCommit = ({ client, objects: [pushed] }: ProgramStep, { objects }: StateParts): boolean =>
+const canCommit = ({ client, objects: [pushed] }: ProgramStep, { objects }: ProgramStateParts): boolean =>
   pushableCaches(objects[pushed![0]]!.ado, client[0] + 1).length > 0;
 
 /**
@@ -88,8 +88,8 @@ const ARRIVAL: FairStep = { name: "arrive", kind: "arrive", fair: undefined, isM
 export function fairActions<D>(
   { action, chosen }: Vocabulary<D>,
   { application, bounds }: CompiledTheorem,
-  moves: ProgramMoves,
-  read: (s: D) => StateParts,
+  moves: ProgramStepGenerator,
+  read: (s: D) => ProgramStateParts,
   take: (s: D, move: ProgramStep) => void,
 ): { readonly [name: string]: Action<D> } {
   const ids = node(bounds.clients, "c");
@@ -123,10 +123,10 @@ export function fairActions<D>(
 }
 
 /** The move with the times of its objects renewed, so that they never run out. */
-export function renewTimes(move: ProgramStep, times: number): ProgramStep {
-  const objects = move.objects.map(([index, after]): [number, CondensedObject] => [
+export function replenishLogicalTimes(move: ProgramStep, times: number): ProgramStep {
+  const objects = move.objects.map(([index, after]): [number, CondensedAdo] => [
     index,
-    refillTimes(after, times),
+    refillPullTimes(after, times),
   ]);
   return { ...move, objects };
 }

@@ -3,18 +3,18 @@
 import { cartesianProduct } from "../../../base/cartesian-product.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import type { Method } from "../../../specifications/ado/ado-r.ts";
-import { UNLIMITED_TIMES } from "../../../specifications/ado/condensed.ts";
+import { UNLIMITED_PULL_TIMES } from "../../../specifications/ado/condensed.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { ConsumableBound } from "../steps/account.ts";
 import {
-  type CallSequence,
-  type CallSequences,
-  callSequences,
-  type NextTime,
+  enumerateSerialCallRuns,
+  type NextPullTime,
+  type SerialCallRun,
+  type SerialCallRuns,
 } from "../steps/calls-in-turn.ts";
 import { hasEndlessRetries, invokesInLoop } from "../steps/endless-retries.ts";
-import { Rehearsal, type RehearsalState } from "../steps/rehearsal.ts";
-import { MAX_TIMES } from "../syntax/ast.ts";
+import { DryRunSimulator, type DryRunState } from "../steps/rehearsal.ts";
+import { MAX_TIMES_BOUND } from "../syntax/ast.ts";
 import { isLivenessClaim } from "./calls-return.ts";
 
 /**
@@ -24,21 +24,21 @@ import { isLivenessClaim } from "./calls-return.ts";
 const OPEN_TIMES = 2;
 
 /**
- * The bound `times` for a theorem that states none. It is {@link UNLIMITED_TIMES} if the search stays finite without a bound. Otherwise
+ * The bound `times` for a theorem that states none. It is {@link UNLIMITED_PULL_TIMES} if the search stays finite without a bound. Otherwise
  * it is the times that the calls take one after another, plus one for a retry and one for each answer that may be lost.
  * A late request takes no time, and neither does the attempt that sent it.
  */
-export function enoughTimes(theorem: CompiledTheorem, budgets: Assignments = {}): number {
+export function defaultTimesBound(theorem: CompiledTheorem, budgets: Assignments = {}): number {
   const { claim, bounds, showsLatePulls } = theorem;
   if (isLivenessClaim(claim)) return OPEN_TIMES;
   const { fails = bounds.fails, lost = bounds.lost } = budgets;
-  const rehearsal = new Rehearsal(theorem);
+  const rehearsal = new DryRunSimulator(theorem);
   const firsts = firstScenes(theorem, rehearsal);
   // A pull may skip any number of times. If a client can tell, each number leads to other states.
   const leavesTimesOpen =
     claim.kind === "returns" || (bounds.fails === undefined ? showsLatePulls : fails !== 0);
   const mayRetry = [...theorem.application.procedures.values()].some(invokesInLoop);
-  if (!leavesTimesOpen && !(mayRetry && hasEndlessRetries(rehearsal, firsts))) return UNLIMITED_TIMES;
+  if (!leavesTimesOpen && !(mayRetry && hasEndlessRetries(rehearsal, firsts))) return UNLIMITED_PULL_TIMES;
   const { sequences } = sequencesOf(theorem, rehearsal, (latest) => latest + 1);
   // Calls that never end are in no sequence, and may each take a time.
   const isStuck = !hasAllCalls(theorem, sequences);
@@ -46,19 +46,23 @@ export function enoughTimes(theorem: CompiledTheorem, budgets: Assignments = {})
     (most, one) => Math.max(most, timesOf(one)),
     isStuck ? callCount(theorem) : 1,
   );
-  return Math.min(MAX_TIMES, needed + 1 + lost);
+  return Math.min(MAX_TIMES_BOUND, needed + 1 + lost);
 }
 
 /** The ways to run the calls one after another. Calls may overlap only if they cannot all end otherwise, as at a barrier. */
-function sequencesOf(theorem: CompiledTheorem, rehearsal: Rehearsal, nextTime: NextTime): CallSequences {
+function sequencesOf(
+  theorem: CompiledTheorem,
+  rehearsal: DryRunSimulator,
+  nextTime: NextPullTime,
+): SerialCallRuns {
   const firsts = firstScenes(theorem, rehearsal);
-  const inTurn = callSequences(rehearsal, firsts, nextTime);
+  const inTurn = enumerateSerialCallRuns(rehearsal, firsts, nextTime);
   if (hasAllCalls(theorem, inTurn.sequences)) return inTurn;
-  const waiting = callSequences(rehearsal, firsts, nextTime, true);
+  const waiting = enumerateSerialCallRuns(rehearsal, firsts, nextTime, true);
   return hasAllCalls(theorem, waiting.sequences) ? waiting : inTurn;
 }
 
-const hasAllCalls = (theorem: CompiledTheorem, sequences: readonly CallSequence[]): boolean =>
+const hasAllCalls = (theorem: CompiledTheorem, sequences: readonly SerialCallRun[]): boolean =>
   sequences.some(({ calls }) => calls.length === callCount(theorem));
 
 /** A bound on the times or rounds of each object, and the client that may take a round, if only one may. */
@@ -67,11 +71,11 @@ interface Supply extends ConsumableBound {
 }
 
 /** A warning if the calls cannot succeed one after another within `supply`, although they can with more. */
-export function timesShortfallWarnings(theorem: CompiledTheorem, supply: Supply): string[] {
+export function timesBoundTooLowWarnings(theorem: CompiledTheorem, supply: Supply): string[] {
   const { bound, value, ownerOf } = supply;
-  const nextTime: NextTime = (latest, client) =>
+  const nextTime: NextPullTime = (latest, client) =>
     ownerOf === undefined || ownerOf(latest + 1) === client ? latest + 1 : nextTime(latest + 1, client);
-  const { sequences, isComplete } = sequencesOf(theorem, new Rehearsal(theorem), nextTime);
+  const { sequences, isComplete } = sequencesOf(theorem, new DryRunSimulator(theorem), nextTime);
   const [within, best] = [mostSuccessful(sequences, value), mostSuccessful(sequences, Infinity)];
   const tooFew = `since ${bound}=${value} is too few`;
   if (isComplete && within.succeeded < best.succeeded) {
@@ -108,7 +112,7 @@ function remedy({ protocol, bounds }: CompiledTheorem, { bound, max }: Supply, n
 }
 
 /** Among the sequences that take at most `times`, the one with the most successes, and then with the fewest times. */
-function mostSuccessful(sequences: readonly CallSequence[], times: number): CallSequence {
+function mostSuccessful(sequences: readonly SerialCallRun[], times: number): SerialCallRun {
   return sequences
     .filter((one) => timesOf(one) <= times)
     .reduce((best, one) =>
@@ -116,7 +120,7 @@ function mostSuccessful(sequences: readonly CallSequence[], times: number): Call
     );
 }
 
-const timesOf = ({ times }: CallSequence): number => Math.max(0, ...times);
+const timesOf = ({ times }: SerialCallRun): number => Math.max(0, ...times);
 
 const areClientsAlike = ({ workloads }: CompiledTheorem): boolean =>
   new Set(workloads.map((calls) => JSON.stringify(calls.map((one) => one.map(({ procedure }) => procedure)))))
@@ -124,7 +128,7 @@ const areClientsAlike = ({ workloads }: CompiledTheorem): boolean =>
 
 const callCount = ({ workloads }: CompiledTheorem): number => workloads.flat().length;
 
-function firstScenes({ application }: CompiledTheorem, rehearsal: Rehearsal): RehearsalState[] {
+function firstScenes({ application }: CompiledTheorem, rehearsal: DryRunSimulator): DryRunState[] {
   const starts = cartesianProduct(application.objects.map(({ type }) => type.initialStates));
   return starts.map((states) => rehearsal.sceneWith(states as Method[]));
 }

@@ -1,8 +1,13 @@
 /** Explains why a predicate is false, or true where it must never be: which of its parts decide that, and the values that they read. */
 
-import type { CompiledTheorem, Predicate } from "../compile/compile-theorem.ts";
-import { partsOfTerm, type Term, termsWithin } from "../compile/control-flow-graph.ts";
-import { domainOf, EvaluationError, evaluateTerm, type PredicateView } from "../compile/evaluate.ts";
+import type { CompiledPredicate, CompiledTheorem } from "../compile/compile-theorem.ts";
+import { directSubterms, type Term, termAndSubterms } from "../compile/control-flow-graph.ts";
+import {
+  EvaluationError,
+  evaluateTerm,
+  type PredicateStateView,
+  quantifierDomainValues,
+} from "../compile/evaluate.ts";
 import { printValue, unsetValue, type Value } from "../compile/values.ts";
 import { printExpression } from "../syntax/print-expression.ts";
 import { expressionsIn } from "../syntax/visit.ts";
@@ -17,10 +22,10 @@ interface Part {
 }
 
 /** One sentence, such as `seats.held[i] <= 1 is false, where i = 1 and seats.held[i] = 2.` */
-export function explainPredicate(
+export function explainPredicateValue(
   theorem: CompiledTheorem,
-  predicate: Predicate,
-  world: PredicateView,
+  predicate: CompiledPredicate,
+  world: PredicateStateView,
 ): string {
   const whole = {
     term: predicate.term,
@@ -46,7 +51,7 @@ const inWords = (items: readonly string[]): string =>
   items.length < 2 ? items.join("") : `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
 
 /** The value of a part; `undefined` if it has none, as one behind a guard that is false. */
-function valueIn({ term, frame }: Part, world: PredicateView): Value | undefined {
+function valueIn({ term, frame }: Part, world: PredicateStateView): Value | undefined {
   try {
     return evaluateTerm(term, frame, { world });
   } catch (error) {
@@ -56,7 +61,7 @@ function valueIn({ term, frame }: Part, world: PredicateView): Value | undefined
 }
 
 /** The smallest parts whose values suffice to give `part` its value. */
-function decidingParts(part: Part, world: PredicateView): Part[] {
+function decidingParts(part: Part, world: PredicateStateView): Part[] {
   const { term, frame, around } = part;
   const truth = valueIn(part, world);
   const within = (inner: Term): Part[] => decidingParts({ ...part, term: inner }, world);
@@ -68,7 +73,7 @@ function decidingParts(part: Part, world: PredicateView): Part[] {
     return within(doesLeftDecide ? term.left : term.right);
   }
   if (term.kind === "quantifier" && truth === (term.quantifier === "exists")) {
-    const witness = domainOf(term, world, (inner) => evaluateTerm(inner, frame, { world }))
+    const witness = quantifierDomainValues(term, world, (inner) => evaluateTerm(inner, frame, { world }))
       .map((value) => ({ term: term.body, frame: frame.with(term.slot, value), around: [...around, term] }))
       .find((one) => valueIn(one, world) === truth);
     return decidingParts(witness!, world);
@@ -78,21 +83,21 @@ function decidingParts(part: Part, world: PredicateView): Part[] {
 
 /** Whether the part only compares variables, as `c != d` does, whose values are shown for the parts that read the state. */
 function isShownByOthers({ term }: Part, parts: readonly Part[]): boolean {
-  const read = parts.flatMap((part) => (readingsIn(part.term).length > 0 ? termsWithin(part.term) : []));
+  const read = parts.flatMap((part) => (readingsIn(part.term).length > 0 ? termAndSubterms(part.term) : []));
   const isShown = (side: Term): boolean =>
     side.kind === "slot" && read.some((one) => one.kind === "slot" && one.slot === side.slot);
   return term.kind === "binary" && isShown(term.left) && isShown(term.right);
 }
 
 /** The longest beginning of a path that has a value, if any: `seats.held` for `seats.held[i]`, where no single `i` decides. */
-function knownPathsOf(path: Part, world: PredicateView): Term[] {
+function knownPathsOf(path: Part, world: PredicateStateView): Term[] {
   const { term } = path;
   if (valueIn(path, world) !== undefined) return [term];
   return "of" in term ? knownPathsOf({ ...path, term: term.of }, world) : [];
 }
 
 /** Whether the part is a true equation that gives this reading a value, so that it need not be shown again. */
-function isStatedBy(part: Part, reading: Term, world: PredicateView): boolean {
+function isStatedBy(part: Part, reading: Term, world: PredicateStateView): boolean {
   const { term } = part;
   if (term.kind !== "binary" || term.left !== reading || readingsIn(term.right).length > 0) return false;
   return term.operator === (valueIn(part, world) ? "==" : "!=");
@@ -103,18 +108,20 @@ function bindingsOf({ application }: CompiledTheorem, { term, frame, around }: P
   return around.flatMap(({ slot, domain, body }) => {
     const isVariable = (one: Term): one is Term & { kind: "slot" } =>
       one.kind === "slot" && one.slot === slot;
-    const name = termsWithin(term).find(isVariable)?.name;
+    const name = termAndSubterms(term).find(isVariable)?.name;
     if (name === undefined) return [];
     const value = frame[slot]!;
     if (domain.kind === "clients") return `${name} = c${value}`;
-    const isObject = termsWithin(body).some((one) => one.kind === "object-field" && isVariable(one.object));
+    const isObject = termAndSubterms(body).some(
+      (one) => one.kind === "object-field" && isVariable(one.object),
+    );
     return `${name} = ${isObject ? application.objects[value as number]!.name : printValue(value)}`;
   });
 }
 
 /** The longest paths into the state that a term reads, such as `seats.held[i]`. */
 function readingsIn(term: Term): Term[] {
-  if (!isPathIntoState(term)) return partsOfTerm(term).flatMap(readingsIn);
+  if (!isPathIntoState(term)) return directSubterms(term).flatMap(readingsIn);
   return [term, ...(term.kind === "entry" ? readingsIn(term.key) : [])];
 }
 

@@ -5,12 +5,12 @@ import type { ModelReference } from "../../../modelling/model/load.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import { type CompiledTheorem, compileTheorem } from "../compile/compile-theorem.ts";
 import type { Program } from "../syntax/ast.ts";
-import { checkProgram } from "../types/check.ts";
+import { typeCheckProgram } from "../types/check.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import { theoremModel } from "./theorem-model.ts";
 
 /** What it takes to build a theorem's model again. */
-export interface TheoremSource {
+export interface TheoremLoadArguments {
   /** A program without errors. */
   readonly program: Program;
   /** The name of the theorem. */
@@ -20,13 +20,13 @@ export interface TheoremSource {
 }
 
 /** The reference by which another thread loads the model of a theorem. */
-export function theoremReference(argument: TheoremSource): ModelReference {
+export function theoremModelReference(argument: TheoremLoadArguments): ModelReference {
   return { module: import.meta.url, export: "loadTheorem", argument };
 }
 
 /** The model of one theorem.  @throws Error if the program has none with that name */
-export async function loadTheorem({ program, name, over }: TheoremSource): Promise<Model> {
-  const compiled = compileNamedTheorem(checkProgram(program).typed, name);
+export async function loadTheorem({ program, name, over }: TheoremLoadArguments): Promise<Model> {
+  const compiled = compileNamedTheorem(typeCheckProgram(program).typed, name);
   if (over === undefined) return theoremModel(compiled);
   const module = (await import(over.module)) as { readonly [name: string]: AdoImplementation };
   return theoremModel(compiled, {

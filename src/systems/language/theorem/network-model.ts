@@ -14,30 +14,36 @@ import {
 } from "../../../modelling/model/model.ts";
 import { plainDraftOf } from "../../../modelling/model/plain.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
-import { byNode, byObject, interned, range, record } from "../../../modelling/schema/schema.ts";
-import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import { printState } from "../compile/print-state.ts";
-import { theoremAccountOf } from "../steps/account.ts";
-import { CallObserver } from "../steps/call-observer.ts";
-import { clientsOf } from "../steps/client.ts";
-import { emptyLedger, type Ledger, printLedger, replayLog } from "../steps/ledger.ts";
 import {
-  type ClusterObject,
-  type NetworkDraft,
-  type NetworkMove,
-  NetworkMoves,
+  interned,
+  range,
+  record,
+  recordKeyedByNode,
+  recordKeyedBySharedObject,
+} from "../../../modelling/schema/schema.ts";
+import type { CompiledTheorem } from "../compile/compile-theorem.ts";
+import { printFieldValues } from "../compile/print-state.ts";
+import { summarizeTheoremCoverage } from "../steps/account.ts";
+import { LinearizabilityObserver } from "../steps/call-observer.ts";
+import { createTheoremClients } from "../steps/client.ts";
+import { emptyInvocationLedger, type InvocationLedger, printLedger, replayLog } from "../steps/ledger.ts";
+import {
+  type ClusterBackedObject,
+  type NetworkClientStep,
+  type NetworkStateDraft,
+  NetworkStepGenerator,
   type NetworkStepKind,
 } from "../steps/network-moves.ts";
-import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
-import { actionsOf, isUsed, stepKindsOf } from "../steps/workload.ts";
+import { type ObjectStateReader, programStepSummarizer } from "../steps/step-summary.ts";
+import { actionsForStepKinds, isObjectUsedByWorkload, stepKindsOf } from "../steps/workload.ts";
 import { isLivenessClaim } from "./calls-return.ts";
-import { propertiesOf } from "./claim.ts";
+import { theoremProperties } from "./claim.ts";
 import { drawClusterObject } from "./draw-cluster-object.ts";
-import { timesShortfallWarnings } from "./enough-times.ts";
-import { setProgramParts } from "./program-parts.ts";
+import { timesBoundTooLowWarnings } from "./enough-times.ts";
+import { attachGeneratedProgramParts } from "./program-parts.ts";
 
 type Protocol = NonNullable<CompiledTheorem["protocol"]>;
-type Actions = { [name: string]: Action<NetworkDraft> };
+type Actions = { [name: string]: Action<NetworkStateDraft> };
 
 /** The bounds of a protocol, with those that a theorem gives as defaults. */
 export function protocolBounds({ bounds }: Protocol, implementation: AdoImplementation): Model["bounds"] {
@@ -50,7 +56,7 @@ export function protocolBounds({ bounds }: Protocol, implementation: AdoImplemen
 }
 
 /** The system of a theorem over a protocol at given bounds.  @throws BoundsError for what makes no sense there */
-export function networkSystem(
+export function theoremOverProtocolSystem(
   theorem: CompiledTheorem,
   implementation: AdoImplementation,
   bounds: Assignments,
@@ -58,15 +64,15 @@ export function networkSystem(
 ): System<unknown> {
   const { application, claim } = theorem;
   refuse(theorem, implementation);
-  const clients = clientsOf(theorem);
-  const sites: ClusterObject[] = application.objects.map((object) => ({
+  const clients = createTheoremClients(theorem);
+  const sites: ClusterBackedObject[] = application.objects.map((object) => ({
     ...object,
     cluster: clusterOf(theorem, implementation, bounds),
   }));
-  const observer = claim.kind === "implements" ? new CallObserver(claim.specification) : undefined;
-  const moves = new NetworkMoves(theorem, { clients, sites, observer });
+  const observer = claim.kind === "implements" ? new LinearizabilityObserver(claim.specification) : undefined;
+  const moves = new NetworkStepGenerator(theorem, { clients, sites, observer });
   const starts = cartesianProduct(application.objects.map(({ type }) => type.initialStates)).map((states) =>
-    states.map((state) => emptyLedger(state)),
+    states.map((state) => emptyInvocationLedger(state)),
   );
   const supplies = Object.entries(implementation.bounds).map(([bound, { max }]) => ({
     bound,
@@ -75,15 +81,15 @@ export function networkSystem(
   }));
   const fields = {
     objects: record(Object.fromEntries(sites.map(({ name, cluster }) => [name, cluster.state]))),
-    ledgers: byObject(
+    ledgers: recordKeyedBySharedObject(
       Object.fromEntries(
         sites.map(({ name, type }, i) => [
           name,
-          interned(starts[0]![i]!, { print: (ledger: Ledger) => printLedger(type, ledger) }),
+          interned(starts[0]![i]!, { print: (ledger: InvocationLedger) => printLedger(type, ledger) }),
         ]),
       ),
     ),
-    clients: byNode(
+    clients: recordKeyedByNode(
       Object.fromEntries(
         clients.map((client) => [
           `c${client.me}`,
@@ -97,7 +103,7 @@ export function networkSystem(
   };
 
   const made = system(fields, (untyped) => {
-    const words = untyped as unknown as Vocabulary<NetworkDraft>;
+    const words = untyped as unknown as Vocabulary<NetworkStateDraft>;
     const { action, fault, chosen } = words;
     const move = (...kinds: NetworkStepKind[]) => ({
       move: Object.assign(
@@ -105,10 +111,10 @@ export function networkSystem(
           (s) => moves.of(kinds, s),
           ({ text }) => text(),
         ),
-        { nodesIn: ({ client }: NetworkMove) => [`c${client + 1}`] },
+        { nodesIn: ({ client }: NetworkClientStep) => [`c${client + 1}`] },
       ),
     });
-    const tells = ({ move: { attempt } }: { readonly move: NetworkMove }) =>
+    const tells = ({ move: { attempt } }: { readonly move: NetworkClientStep }) =>
       "told" in attempt ? attempt.told : [];
     const step = (...kinds: NetworkStepKind[]) => ({
       ...action(move(...kinds), (s, choice) => moves.take(s, choice.move)),
@@ -125,14 +131,14 @@ export function networkSystem(
     const start = {
       start: chosen(
         () => starts,
-        (ledgers) => ledgers.map(({ first }, i) => printState(sites[i]!.type.fields, first)).join("; "),
+        (ledgers) => ledgers.map(({ first }, i) => printFieldValues(sites[i]!.type.fields, first)).join("; "),
       ),
     };
     return {
       init: action(start, (s, choice) => {
         for (const [i, { name }] of sites.entries()) s.ledgers[name] = choice.start[i]!;
       }),
-      actions: { ...actionsOf(theorem, kinds, step), ...protocolActions(theorem, sites, moves) },
+      actions: { ...actionsForStepKinds(theorem, kinds, step), ...protocolActions(theorem, sites, moves) },
       faults: {
         crash: fault({ client: range(1, clients.length) }, (s, { client }) => moves.crashes(s, client - 1), {
           budget: crashes,
@@ -141,7 +147,7 @@ export function networkSystem(
         ...(fails !== undefined && { fails: timeout(fails + ("lost" in budgets ? 0 : lost)) }),
         ...("lost" in budgets && { lost: timeout(lost) }),
       },
-      properties: propertiesOf(
+      properties: theoremProperties(
         theorem,
         {
           committed(s, object) {
@@ -155,7 +161,7 @@ export function networkSystem(
         },
         words,
       ),
-      objects: (s: NetworkDraft) =>
+      objects: (s: NetworkStateDraft) =>
         sites.map((site) => {
           const { name } = site;
           return drawClusterObject(site, {
@@ -164,22 +170,24 @@ export function networkSystem(
             clients: clients.length,
           });
         }),
-      account: (told) => theoremAccountOf(theorem, supplies, told),
+      account: (told) => summarizeTheoremCoverage(theorem, supplies, told),
       shortfalls() {
         const { supply } = sites[0]?.cluster ?? {};
         const known = supplies.find(({ bound }) => bound === supply?.bound);
-        return known === undefined ? [] : timesShortfallWarnings(theorem, { ...known, ...supply });
+        return known === undefined ? [] : timesBoundTooLowWarnings(theorem, { ...known, ...supply });
       },
       warnings: theorem.warnings,
     };
   }) as System<unknown>;
-  const objectIn: ObjectIn = (state, object) => {
+  const objectIn: ObjectStateReader = (state, object) => {
     const { name, type, cluster } = sites[object]!;
-    const s = plainDraftOf({ root: made.state }, { state }) as NetworkDraft;
+    const s = plainDraftOf({ root: made.state }, { state }) as NetworkStateDraft;
     const done = replayLog(type, s.ledgers[name]!, cluster.committed(s.objects[name]));
     return done.kind === "fault" ? {} : { committed: done.state };
   };
-  setProgramParts(made, theorem, { summarize: programSummarizer(theorem, clients, objectIn) });
+  attachGeneratedProgramParts(made, theorem, {
+    summarize: programStepSummarizer(theorem, clients, objectIn),
+  });
   return made;
 }
 
@@ -225,12 +233,12 @@ function refuse(
 /** The steps of the clusters, each under the name of its object. */
 function protocolActions(
   theorem: CompiledTheorem,
-  sites: readonly ClusterObject[],
-  moves: NetworkMoves,
+  sites: readonly ClusterBackedObject[],
+  moves: NetworkStepGenerator,
 ): Actions {
   const actions: Actions = {};
   for (const [index, { name, cluster }] of sites.entries()) {
-    if (!isUsed(theorem, index)) continue;
+    if (!isObjectUsedByWorkload(theorem, index)) continue;
     const path = ["objects", name];
     for (const [what, step] of Object.entries(cluster.network))
       actions[`${name}.${what}`] = embedAction(step, path);

@@ -3,7 +3,7 @@
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { type Bound, BoundsError, type Model } from "../../../modelling/model/model.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import { MAX_TIMES } from "../syntax/ast.ts";
+import { MAX_TIMES_BOUND } from "../syntax/ast.ts";
 
 /** What a run asks of a theorem beyond its text. Runs with equal settings share a model. */
 export interface TheoremSettings {
@@ -35,7 +35,7 @@ export function theoremSettingsOf(
   theorem: CompiledTheorem,
   { bounds, budgets, protocol }: Asked,
 ): TheoremSettings {
-  const stated = fixedBounds(theorem, { numbers: {} });
+  const stated = compiledInBounds(theorem, { numbers: {} });
   const others = theorem.protocol === undefined ? ["times"] : Object.keys(protocol ?? {});
   const known = [...new Set(["clients", "calls", ...others, ...theorem.adjustable])];
   const changed = Object.entries(bounds).filter(([name, value]) => {
@@ -60,7 +60,7 @@ export function theoremSettingsOf(
  * The bounds that are compiled into a theorem's model. Sweeps and estimates leave them alone, since another number of calls
  * may be another workload. A constant is among them only if the run names it, as stored files expect.
  */
-export function fixedBounds(
+export function compiledInBounds(
   { name, bounds, workloads }: CompiledTheorem,
   { numbers }: TheoremSettings,
 ): Model["bounds"] {
@@ -91,7 +91,7 @@ export function timesBound({ application }: CompiledTheorem, times: number): Bou
   return {
     default: times,
     min: 1,
-    max: MAX_TIMES,
+    max: MAX_TIMES_BOUND,
     about: `logical times of each object of ${application.name}`,
   };
 }

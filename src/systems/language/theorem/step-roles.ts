@@ -5,10 +5,10 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { ClientState } from "../steps/client.ts";
 import { PackedField } from "../steps/packed-field.ts";
-import { theoremOf } from "./theorem-of.ts";
+import { theoremOfInstance } from "./theorem-of.ts";
 
 /** What a step does in the words of its program, without arguments and answers. */
-export interface StepRole {
+export interface ProgramStepDescriptor {
   /** The index of its transition. */
   readonly action: number;
   /** The index of the client that moves on or crashes. Absent if all stay where they are, as in a step of a protocol. */
@@ -26,15 +26,15 @@ export interface StepRole {
 }
 
 /** Reads the roles of steps from packed states. Equal roles are the same object. */
-export class StepRoles {
+export class StepDescriptorReader {
   readonly #transitions: Instance["transitions"];
   readonly #clients: readonly PackedField<ClientState>[];
-  readonly #roles = new Map<string, StepRole>();
+  readonly #roles = new Map<string, ProgramStepDescriptor>();
 
   /** `undefined` if the model is no program. */
-  static of(instance: Instance): StepRoles | undefined {
-    const clients = theoremOf(instance)?.compiled.workloads.length;
-    return clients === undefined ? undefined : new StepRoles(instance, clients);
+  static of(instance: Instance): StepDescriptorReader | undefined {
+    const clients = theoremOfInstance(instance)?.compiled.workloads.length;
+    return clients === undefined ? undefined : new StepDescriptorReader(instance, clients);
   }
 
   private constructor(instance: Instance, clients: number) {
@@ -46,7 +46,12 @@ export class StepRoles {
   }
 
   /** @param told the events that the step counts */
-  roleOf(action: number, before: Int32Array, after: Int32Array, told: readonly string[]): StepRole {
+  roleOf(
+    action: number,
+    before: Int32Array,
+    after: Int32Array,
+    told: readonly string[],
+  ): ProgramStepDescriptor {
     const method = nameIn(told, INVOCATION);
     const { client, procedure, beginsCall = false, endsCall = false } = this.#callOf(before, after, told);
     return getOrCreate(
@@ -68,7 +73,7 @@ export class StepRoles {
     );
   }
 
-  #callOf(before: Int32Array, after: Int32Array, told: readonly string[]): Partial<StepRole> {
+  #callOf(before: Int32Array, after: Int32Array, told: readonly string[]): Partial<ProgramStepDescriptor> {
     for (const [client, field] of this.#clients.entries()) {
       if (field.read(before) === field.read(after)) continue;
       const [from, to] = [field.decode(field.read(before)), field.decode(field.read(after))];
@@ -82,7 +87,7 @@ export class StepRoles {
   }
 }
 
-/** The events that `answerEvent` of `steps/account.ts` words. */
+/** The events that `answerEventName` of `steps/account.ts` words. */
 const INVOCATION = /^invocation of (\S+) /;
 const END_OF_CALL = /^call of (\S+) /;
 

@@ -12,43 +12,52 @@ import {
   type Vocabulary,
 } from "../../../modelling/model/model.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
-import { byNode, byObject, node } from "../../../modelling/schema/schema.ts";
-import { type IdsWithin, InternedType } from "../../../modelling/schema/types/interned.ts";
+import { node, recordKeyedByNode, recordKeyedBySharedObject } from "../../../modelling/schema/schema.ts";
+import { type EmbeddedNodeIds, InternedType } from "../../../modelling/schema/types/interned.ts";
 import type { NodeType } from "../../../modelling/schema/types/values.ts";
 import type { Method } from "../../../specifications/ado/ado-r.ts";
-import { clientHash, unorderedHash } from "../../../specifications/ado/client-signs.ts";
+import { clientSymmetryHash, unorderedHash } from "../../../specifications/ado/client-signs.ts";
 import {
-  type CondensedObject,
-  initialCondensed,
-  UNLIMITED_TIMES,
+  type CondensedAdo,
+  initialCondensedAdo,
+  UNLIMITED_PULL_TIMES,
 } from "../../../specifications/ado/condensed.ts";
-import type { ClientPermutation, SharedObjects } from "../../../specifications/ado/shared-objects.ts";
+import type { ClientPermutation, InternedAdoOperations } from "../../../specifications/ado/shared-objects.ts";
 import type { RenameClients } from "../compile/client-names.ts";
-import { type CompiledTheorem, restoreOmittedSteps, withoutOpenTimes } from "../compile/compile-theorem.ts";
+import {
+  type CompiledTheorem,
+  restoreOmittedSteps,
+  withoutSkippedTimes,
+} from "../compile/compile-theorem.ts";
 import type { CompiledAdo } from "../compile/flow.ts";
 import { toleratesLateAnswers } from "../compile/late-answers.ts";
-import { printObject } from "../compile/print-state.ts";
+import { printAdoState } from "../compile/print-state.ts";
 import type { Value } from "../compile/values.ts";
-import { generateAccess } from "../steps/access.ts";
-import { theoremAccountOf } from "../steps/account.ts";
+import { generateStatePartsAccessor } from "../steps/access.ts";
+import { summarizeTheoremCoverage } from "../steps/account.ts";
 import type { StepOrFaultKind } from "../steps/answers.ts";
-import type { ClaimState } from "../steps/call-observer.ts";
-import { type Client, clientsOf } from "../steps/client.ts";
-import { PackedMoves } from "../steps/packed-moves.ts";
-import { ProgramMoves, type ProgramStep, type StateParts } from "../steps/program-moves.ts";
-import { type RemainingBudgets, ReturnSearch } from "../steps/returning.ts";
-import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
-import { actionsOf, kindsOfAction, sendsRequests, stepKindsOf } from "../steps/workload.ts";
-import { workloadRemarks } from "../steps/workload-gaps.ts";
-import { MAX_TIMES } from "../syntax/ast.ts";
+import type { StateReadByClaim } from "../steps/call-observer.ts";
+import { createTheoremClients, type TheoremClient } from "../steps/client.ts";
+import { PackedStepGenerator } from "../steps/packed-moves.ts";
+import { type ProgramStateParts, type ProgramStep, ProgramStepGenerator } from "../steps/program-moves.ts";
+import { type RemainingFaultBudgets, ReturnReachabilitySearch } from "../steps/returning.ts";
+import { type ObjectStateReader, programStepSummarizer } from "../steps/step-summary.ts";
+import {
+  actionsForStepKinds,
+  stepKindsOf,
+  stepKindsOfAction,
+  workloadSendsRequests,
+} from "../steps/workload.ts";
+import { workloadCoverageNotes } from "../steps/workload-gaps.ts";
+import { MAX_TIMES_BOUND } from "../syntax/ast.ts";
 import { ProgramError } from "../syntax/errors.ts";
-import { fairActions, isLivenessClaim, renewTimes } from "./calls-return.ts";
-import { propertiesOf, type StateQueries } from "./claim.ts";
-import { drawObject } from "./draw-object.ts";
-import { enoughTimes, timesShortfallWarnings } from "./enough-times.ts";
-import { networkSystem, protocolBounds } from "./network-model.ts";
-import { setProgramParts } from "./program-parts.ts";
-import { fixedBounds, type TheoremSettings, theoremSettingsOf, timesBound } from "./settings.ts";
+import { fairActions, isLivenessClaim, replenishLogicalTimes } from "./calls-return.ts";
+import { type ClaimStateQueries, theoremProperties } from "./claim.ts";
+import { drawAdoObject } from "./draw-object.ts";
+import { defaultTimesBound, timesBoundTooLowWarnings } from "./enough-times.ts";
+import { protocolBounds, theoremOverProtocolSystem } from "./network-model.ts";
+import { attachGeneratedProgramParts } from "./program-parts.ts";
+import { compiledInBounds, type TheoremSettings, theoremSettingsOf, timesBound } from "./settings.ts";
 
 /** The most distinct values that one part of the state (an object, a client or the observer) can take in a search. */
 const MAX_VALUES = 2 ** 20;
@@ -57,8 +66,8 @@ const NOTHING_IS_LATE =
   "no request can be late: only calls with `?`, `+` or `!!` send one, and the clients make none";
 
 /** The state as bodies and properties get it. Each part is read and replaced whole. */
-interface Draft extends ClaimState {
-  readonly objects: { [name: string]: CondensedObject };
+interface Draft extends StateReadByClaim {
+  readonly objects: { [name: string]: CondensedAdo };
   /** How much is spent of the budgets of faults that may happen. */
   readonly spent?: { readonly [fault: string]: number };
 }
@@ -96,7 +105,7 @@ function modelWith(stated: CompiledTheorem, settings: TheoremSettings, over: Ove
     about,
     ...(theorem.expected === "holds" ? { theorem: about } : { expected: "violated" as const }),
   };
-  const fixed = fixedBounds(theorem, settings);
+  const fixed = compiledInBounds(theorem, settings);
   if (protocol !== undefined) {
     const implementation = protocolOf(over);
     return model({
@@ -106,28 +115,28 @@ function modelWith(stated: CompiledTheorem, settings: TheoremSettings, over: Ove
         if (implementation === undefined)
           throw new BoundsError(`${name}: ${protocolRefusal(protocol.name, over)}`);
         const given = Object.entries(all).filter(([bound]) => !(bound in fixed));
-        return networkSystem(theorem, implementation, Object.fromEntries(given), budgets);
+        return theoremOverProtocolSystem(theorem, implementation, Object.fromEntries(given), budgets);
       },
     });
   }
   const times =
     theorem.bounds.times ??
-    (settings.times === "chosen" ? enoughTimes(theorem, settings.budgets) : settings.times && 1);
-  const isBounded = times !== undefined && times !== UNLIMITED_TIMES;
+    (settings.times === "chosen" ? defaultTimesBound(theorem, settings.budgets) : settings.times && 1);
+  const isBounded = times !== undefined && times !== UNLIMITED_PULL_TIMES;
   const whole = restoreOmittedSteps(theorem);
   return model<string>({
     ...common,
     // Only files that earlier releases stored have the omitted steps, and those releases always bounded the times.
     ...(whole !== theorem && isBounded && { whole: () => theoremModel(restoreOmittedSteps(stated)) }),
     ...(holdsOverProtocols(theorem) && { composes: "program" }),
-    ...(times === UNLIMITED_TIMES && { unbounded: ["times"] }),
+    ...(times === UNLIMITED_PULL_TIMES && { unbounded: ["times"] }),
     get asymmetry() {
       const names = theorem.clientNames();
       return typeof names === "string" ? names : undefined;
     },
     bounds: { ...fixed, ...(isBounded && { times: timesBound(theorem, times) }) },
     system: (bounds, budgets = {}) =>
-      theoremSystem(theorem, bounds.times ?? times ?? enoughTimes(theorem, budgets), budgets),
+      theoremSystem(theorem, bounds.times ?? times ?? defaultTimesBound(theorem, budgets), budgets),
   });
 }
 
@@ -165,16 +174,16 @@ function theoremSystem(
   budgets: { readonly [fault: string]: number },
 ): System<unknown> {
   const { application, bounds } = theorem;
-  const clients = clientsOf(theorem);
+  const clients = createTheoremClients(theorem);
   const budget = { fails: bounds.fails ?? 0, lost: bounds.lost, late: bounds.late, ...budgets };
-  const moves = new ProgramMoves(
-    times === UNLIMITED_TIMES ? withoutOpenTimes(theorem) : theorem,
+  const moves = new ProgramStepGenerator(
+    times === UNLIMITED_PULL_TIMES ? withoutSkippedTimes(theorem) : theorem,
     clients,
     budget.fails > 0,
   );
   const starts = cartesianProduct(application.objects.map(({ type }) => type.initialStates));
   const firstObjects = starts.map((states) =>
-    states.map((state) => initialCondensed(state as Method, times)),
+    states.map((state) => initialCondensedAdo(state as Method, times)),
   );
 
   const names = theorem.clientNames();
@@ -187,16 +196,20 @@ function theoremSystem(
     }),
   );
   const clientNames = clients.map(({ me }) => `c${me}`);
-  const clientType = (client: Client) => new Part(client.first, { print: (state) => client.print(state) });
+  const clientType = (client: TheoremClient) =>
+    new Part(client.first, { print: (state) => client.print(state) });
   // Clients that are interchangeable print alike.
   const shared = ids && clientType(clients[0]!);
   const clientTypes = clients.map((client) => shared ?? clientType(client));
   const { observer } = moves;
   const fields = {
-    objects: byObject(
+    objects: recordKeyedBySharedObject(
       Object.fromEntries(application.objects.map(({ name, type }) => [name, objectTypes.get(type)!])),
     ),
-    clients: byNode(Object.fromEntries(clientNames.map((name, i) => [name, clientTypes[i]!])), ids),
+    clients: recordKeyedByNode(
+      Object.fromEntries(clientNames.map((name, i) => [name, clientTypes[i]!])),
+      ids,
+    ),
     ...(observer !== undefined && {
       seen: new Part(observer.first, {
         print: (seen) => observer.print(seen),
@@ -211,15 +224,15 @@ function theoremSystem(
     }),
   };
   const objectNames = application.objects.map(({ name }) => name);
-  const { read, write } = generateAccess<Draft>(objectNames, clientNames, observer !== undefined);
+  const { read, write } = generateStatePartsAccessor<Draft>(objectNames, clientNames, observer !== undefined);
   // A pull that wastes times helps no call to return, unless a client can tell that it has pulled late.
-  const returning = new ReturnSearch(
-    theorem.showsLatePulls ? moves : new ProgramMoves(withoutOpenTimes(theorem), clients),
+  const returning = new ReturnReachabilitySearch(
+    theorem.showsLatePulls ? moves : new ProgramStepGenerator(withoutSkippedTimes(theorem), clients),
   );
   // A fault with a budget of 0 has no counter.
-  const left = (s: Draft, fault: keyof RemainingBudgets) =>
+  const left = (s: Draft, fault: keyof RemainingFaultBudgets) =>
     budget[fault] === 0 ? 0 : budget[fault] - s.spent![fault]!;
-  const queries: StateQueries<Draft> = {
+  const queries: ClaimStateQueries<Draft> = {
     observer,
     committed: (s, object) => s.objects[objectNames[object]!]!.committed as readonly Value[],
     returns: (s) =>
@@ -230,14 +243,14 @@ function theoremSystem(
   const take = (s: Draft, move: ProgramStep): void => {
     if (move.broken !== undefined) throw new ProgramError(move.broken);
     observer?.recordEvent(move.event);
-    write(s, isLiveness ? renewTimes(move, times) : move);
+    write(s, isLiveness ? replenishLogicalTimes(move, times) : move);
   };
 
-  const supply = { bound: "times", value: times, max: MAX_TIMES };
+  const supply = { bound: "times", value: times, max: MAX_TIMES_BOUND };
   const possible = stepKindsOf(theorem);
   const made = system(fields, (words) => {
     const { action, fault, chosen } = words as unknown as Vocabulary<Draft>;
-    const move = (find: (parts: StateParts) => readonly ProgramStep[]) => ({
+    const move = (find: (parts: ProgramStateParts) => readonly ProgramStep[]) => ({
       move: chosen(
         (s) => find(read(s)),
         ({ text }) => text(),
@@ -263,7 +276,7 @@ function theoremSystem(
       start: chosen(
         () => firstObjects,
         (objects) =>
-          objects.map((object, i) => printObject(application.objects[i]!.type.fields, object)).join(", "),
+          objects.map((object, i) => printAdoState(application.objects[i]!.type.fields, object)).join(", "),
       ),
     };
     return {
@@ -273,7 +286,7 @@ function theoremSystem(
       actions: isLiveness
         ? fairActions(words as unknown as Vocabulary<Draft>, theorem, moves, read, take)
         : {
-            ...actionsOf(theorem, possible, step),
+            ...actionsForStepKinds(theorem, possible, step),
             ...(bounds.late > 0 && { arrive: { ...step("arrive"), mayBeAbsent: true } }),
           },
       faults: {
@@ -289,22 +302,22 @@ function theoremSystem(
         // Stored files know a run by its budgets, so a run that does not name this fault has none for it.
         ...((bounds.late > 0 || "late" in budgets) && { late: failure("late", bounds.late) }),
       },
-      properties: propertiesOf(theorem, queries, words as unknown as Vocabulary<Draft>),
+      properties: theoremProperties(theorem, queries, words as unknown as Vocabulary<Draft>),
       objects: (s: Draft) =>
-        application.objects.map(({ name, type }) => drawObject(name, type.fields, s.objects[name]!)),
+        application.objects.map(({ name, type }) => drawAdoObject(name, type.fields, s.objects[name]!)),
       isPure: true,
       warnings: [
         ...theorem.warnings,
-        ...(bounds.late > 0 && !sendsRequests(theorem) ? [NOTHING_IS_LATE] : []),
+        ...(bounds.late > 0 && !workloadSendsRequests(theorem) ? [NOTHING_IS_LATE] : []),
       ],
       // The actions of a liveness claim count no events.
       account: (told) =>
         isLiveness
-          ? { vacuous: [], remarks: workloadRemarks(theorem) }
-          : theoremAccountOf(theorem, [supply], told),
+          ? { vacuous: [], remarks: workloadCoverageNotes(theorem) }
+          : summarizeTheoremCoverage(theorem, [supply], told),
       // These warnings are about times that run out, which never happens under a liveness claim.
       ...(!isLiveness && {
-        shortfalls: () => (times === UNLIMITED_TIMES ? [] : timesShortfallWarnings(theorem, supply)),
+        shortfalls: () => (times === UNLIMITED_PULL_TIMES ? [] : timesBoundTooLowWarnings(theorem, supply)),
       }),
       // Prefer traces with few faults and times. One that wastes them would suggest that the violation depends on it.
       cost(state) {
@@ -315,29 +328,31 @@ function theoremSystem(
     };
   }) as System<unknown>;
   const kindsOf: { readonly [name: string]: StepOrFaultKind[] } = {
-    ...Object.fromEntries(possible.map((kind, i) => [kind, kindsOfAction(possible, i)])),
+    ...Object.fromEntries(possible.map((kind, i) => [kind, stepKindsOfAction(possible, i)])),
     lost: ["lost"],
     fails: ["fails"],
     late: ["late"],
     arrive: ["arrive"],
   };
-  const objectIn: ObjectIn = (state, object) => {
+  const objectIn: ObjectStateReader = (state, object) => {
     const { committed, ado } = (state as Draft).objects[objectNames[object]!]!;
     return { committed: committed as readonly Value[], uncommitted: ado.tree.length };
   };
-  setProgramParts(made, theorem, {
-    faultNames: sendsRequests(theorem) ? [...new Set([...Object.keys(made.faults!), "late"])] : undefined,
-    summarize: programSummarizer(theorem, clients, objectIn),
+  attachGeneratedProgramParts(made, theorem, {
+    faultNames: workloadSendsRequests(theorem)
+      ? [...new Set([...Object.keys(made.faults!), "late"])]
+      : undefined,
+    summarize: programStepSummarizer(theorem, clients, objectIn),
     packedSteps: isLiveness
       ? undefined
-      : (instance) => new PackedMoves(instance, moves, objectNames, kindsOf),
+      : (instance) => new PackedStepGenerator(instance, moves, objectNames, kindsOf),
   });
   return made;
 }
 
 /** An interned part of the state. Its values come from this module and are plain and never changed, so they are not checked or frozen. */
 class Part<V> extends InternedType<V> {
-  constructor(first: V, { print, ids }: { print: (value: V) => string; ids?: IdsWithin<V> }) {
+  constructor(first: V, { print, ids }: { print: (value: V) => string; ids?: EmbeddedNodeIds<V> }) {
     super(first, MAX_VALUES, print, ids);
   }
 
@@ -352,8 +367,8 @@ class Part<V> extends InternedType<V> {
  */
 function objectType(
   { fields }: CompiledAdo,
-  first: CondensedObject,
-  objects: SharedObjects,
+  first: CondensedAdo,
+  objects: InternedAdoOperations,
   ids: NodeType | undefined,
   restate: RenameClients | undefined,
 ) {
@@ -362,7 +377,7 @@ function objectType(
     const nameOf = clientRenaming(image);
     return { nameOf, restate: (state) => restate!(state as readonly Value[], nameOf) as Method };
   };
-  const rename = (object: CondensedObject, image: readonly number[]): CondensedObject =>
+  const rename = (object: CondensedAdo, image: readonly number[]): CondensedAdo =>
     objects.renamed(
       object,
       getOrCreate(renamings, image.join(), () => renamingOf(image)),
@@ -374,9 +389,9 @@ function objectType(
       getOrCreate(known, state, () => unorderedHash(restate!(state as readonly Value[], nameOf)));
   });
   return new Part(first, {
-    print: (object) => printObject(fields, object),
+    print: (object) => printAdoState(fields, object),
     ...(ids && {
-      ids: { of: ids, rename, signOf: (object, id) => clientHash(object, id + 1, signs[id]!) },
+      ids: { of: ids, rename, signOf: (object, id) => clientSymmetryHash(object, id + 1, signs[id]!) },
     }),
   });
 }

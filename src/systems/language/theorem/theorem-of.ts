@@ -1,10 +1,13 @@
 /** Leads from a model back to the theorem that it was built from. It loads nothing of the compiler, so any run may ask. */
-import { type GeneratedParts, generatedPartsOf } from "../../../modelling/model/generated-parts.ts";
+import {
+  type GeneratedSystemHooks,
+  generatedSystemHooksOf,
+} from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 
 /** A theorem at the bounds of a run, with what the plan of its proof must know. */
-export interface ModelledTheorem {
+export interface InstantiatedTheorem {
   readonly compiled: CompiledTheorem;
   /** The sizes that a proof can leave open. */
   sizes(): string[];
@@ -13,13 +16,13 @@ export interface ModelledTheorem {
 }
 
 /** What the system of a program hands to the engine. */
-export interface ProgramParts extends GeneratedParts {
-  readonly theorem?: ModelledTheorem;
+export interface GeneratedProgramParts extends GeneratedSystemHooks {
+  readonly theorem?: InstantiatedTheorem;
 }
 
 /** `undefined` if the model is no program. */
-export const theoremOf = (instance: Instance): ModelledTheorem | undefined =>
-  (generatedPartsOf(instance) as ProgramParts).theorem;
+export const theoremOfInstance = (instance: Instance): InstantiatedTheorem | undefined =>
+  (generatedSystemHooksOf(instance) as GeneratedProgramParts).theorem;
 
 /** Why a proof cannot cover a theorem; `undefined` if it can. */
 export function unprovableReason({ claim, protocol, expected }: CompiledTheorem): string | undefined {

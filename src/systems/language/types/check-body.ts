@@ -1,21 +1,27 @@
 /** Type-checks the statements of methods and procedures. */
 
 import { didYouMean } from "../../../base/suggestion.ts";
-import type { Expression, InvariantDeclaration, Name, Procedure, Statement } from "../syntax/ast.ts";
+import type {
+  Expression,
+  IdentifierWithSpan,
+  InvariantDeclaration,
+  Procedure,
+  Statement,
+} from "../syntax/ast.ts";
 import { assignedNames, expressionsIn, statementsIn } from "../syntax/visit.ts";
-import type { CheckerState } from "./checker-state.ts";
-import { conditionHint, inferAs, inferElementType, inferType } from "./infer.ts";
-import { meaningOf, type NameScope } from "./scope.ts";
-import type { Signature } from "./typed.ts";
+import type { TypeCheckerState } from "./checker-state.ts";
+import { conditionHint, expectExpressionType, inferElementType, inferType } from "./infer.ts";
+import { type NameScope, resolveNameInScope } from "./scope.ts";
+import type { CallSignature } from "./typed.ts";
 import { boolType, intType, nothingType, type Type } from "./types.ts";
 
 /** Checks the body of a method or procedure in the scope of its owner. Every name it assigns that is nothing else is a
  *  local, from beginning to end. */
-export function checkBody(
-  checking: CheckerState,
+export function typeCheckProcedureBody(
+  checking: TypeCheckerState,
   outer: NameScope,
   procedure: Procedure,
-  signature: Signature,
+  signature: CallSignature,
 ): void {
   const locals = new Map<string, Type>();
   procedure.parameters.forEach((parameter, i) => {
@@ -41,14 +47,15 @@ export function checkBody(
 }
 
 interface Body {
-  readonly checking: CheckerState;
+  readonly checking: TypeCheckerState;
   readonly scope: NameScope;
   readonly result: Type;
 }
 
-function isTaken(checking: CheckerState, outer: NameScope, name: Name): boolean {
+function isTaken(checking: TypeCheckerState, outer: NameScope, name: IdentifierWithSpan): boolean {
   return (
-    meaningOf(checking, outer, { kind: "name", name: name.text, isOwn: false, span: name.span }) !== undefined
+    resolveNameInScope(checking, outer, { kind: "name", name: name.text, isOwn: false, span: name.span }) !==
+    undefined
   );
 }
 
@@ -67,18 +74,18 @@ function checkStatement(body: Body, statement: Statement, isInLoop: boolean): vo
       return;
     case "if":
       for (const branch of statement.branches) {
-        inferAs(checking, scope, branch.condition, boolType, "a condition", conditionHint);
+        expectExpressionType(checking, scope, branch.condition, boolType, "a condition", conditionHint);
         checkStatements(body, branch.body, isInLoop);
       }
       checkStatements(body, statement.otherwise ?? [], isInLoop);
       return;
     case "while":
-      inferAs(checking, scope, statement.condition, boolType, "a condition", conditionHint);
+      expectExpressionType(checking, scope, statement.condition, boolType, "a condition", conditionHint);
       checkStatements(body, statement.body, true);
       return;
     case "for-range":
-      inferAs(checking, scope, statement.from, intType, "the beginning of a range");
-      inferAs(checking, scope, statement.to, intType, "the end of a range");
+      expectExpressionType(checking, scope, statement.from, intType, "the beginning of a range");
+      expectExpressionType(checking, scope, statement.to, intType, "the end of a range");
       checkLoopVariable(body, statement.variable, intType);
       checkStatements(body, statement.body, true);
       return;
@@ -124,7 +131,7 @@ function checkAssertion({ checking, scope }: Body, condition: Expression): void 
   );
   if (acting !== undefined)
     checking.error(acting.span, "an assertion makes no calls", "assign the answer to a local first");
-  inferAs(checking, scope, condition, boolType, "an assertion", conditionHint);
+  expectExpressionType(checking, scope, condition, boolType, "an assertion", conditionHint);
 }
 
 function checkHint(
@@ -135,18 +142,18 @@ function checkHint(
     const instead = hint.kind === "effect" ? "a method takes effect as a whole" : "write `assert …;`";
     checking.error(hint.span, `\`${hint.kind}\` belongs in a procedure`, instead);
   } else if (hint.kind === "invariant")
-    checkInvariant(checking, { ...scope, clientVariables: scope.own }, hint, result);
+    typeCheckInvariant(checking, { ...scope, clientVariables: scope.own }, hint, result);
 }
 
 /** @param result the type of the procedure's result, if the invariant stands in one */
-export function checkInvariant(
-  checking: CheckerState,
+export function typeCheckInvariant(
+  checking: TypeCheckerState,
   outer: NameScope,
   { predicate }: InvariantDeclaration,
   result?: Type,
 ): void {
   const invariant = { invocations: new Map(), ...(result && { result }) };
-  inferAs(
+  expectExpressionType(
     checking,
     { ...outer, place: "predicate", invariant },
     predicate,
@@ -168,7 +175,7 @@ function checkAssignment(body: Body, statement: Statement & { kind: "assign" }):
 
 /** Whether `target` is a variable, or a part of one; reported if not. */
 function checkPlace(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   target: Expression,
   whole: Expression,
@@ -178,7 +185,7 @@ function checkPlace(
     case "index":
       return checkPlace(checking, scope, target.of, whole);
     case "name": {
-      const meaning = meaningOf(checking, scope, target);
+      const meaning = resolveNameInScope(checking, scope, target);
       if (meaning === undefined || meaning.kind === "local" || meaning.kind === "own") return true;
       const what = { object: "an object", constant: "a constant", member: "a member of an enumeration" };
       const hint =
@@ -214,7 +221,7 @@ function checkEvaluation(body: Body, expression: Expression): void {
   }
 }
 
-function checkLoopVariable(body: Body, variable: Name, type: Type): void {
+function checkLoopVariable(body: Body, variable: IdentifierWithSpan, type: Type): void {
   const { checking, scope } = body;
   const local = scope.locals.get(variable.text);
   if (local === undefined) {
@@ -231,7 +238,7 @@ function checkReturn(body: Body, statement: Statement & { kind: "return" }): voi
 }
 
 /** A local that is never read and looks like a field was meant to be that field. */
-function reportUnread(checking: CheckerState, outer: NameScope, procedure: Procedure): void {
+function reportUnread(checking: TypeCheckerState, outer: NameScope, procedure: Procedure): void {
   const read = namesRead(procedure.body);
   for (const name of assignedNames(procedure.body)) {
     if (read.has(name.text) || isTaken(checking, outer, name)) continue;

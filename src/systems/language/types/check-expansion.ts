@@ -1,8 +1,8 @@
 /** Rejects procedures that are recursive or too large to inline. */
 
-import type { Dapp, Procedure } from "../syntax/ast.ts";
+import type { DappDeclaration, Procedure } from "../syntax/ast.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
-import type { CheckerState } from "./checker-state.ts";
+import type { TypeCheckerState } from "./checker-state.ts";
 
 /** How many statements a procedure may have with those of all procedures that it calls, and how deep such calls may go. */
 const MAX_STATEMENTS = 10_000;
@@ -15,7 +15,7 @@ interface Expanded {
 }
 
 /** Procedures are expanded where they are called: none may lead back to itself, nor grow beyond measure.  */
-export function checkExpansion(checking: CheckerState, dapp: Dapp): void {
+export function checkProcedureInlining(checking: TypeCheckerState, dapp: DappDeclaration): void {
   const byName = new Map(dapp.procedures.map((procedure) => [procedure.name.text, procedure]));
   const callsOf = new Map(
     dapp.procedures.map((procedure) => {
@@ -74,7 +74,7 @@ function reaches(callsOf: Calls, settled: ReadonlyMap<Procedure, Expanded>, proc
   return false;
 }
 
-function reportSize(checking: CheckerState, { name }: Procedure, isLong: boolean): void {
+function reportSize(checking: TypeCheckerState, { name }: Procedure, isLong: boolean): void {
   const message = isLong
     ? `\`${name.text}\` has more than ${MAX_STATEMENTS} statements, those of the procedures it calls included`
     : `\`${name.text}\` begins a row of more than ${MAX_CALLS_DEEP} procedures that call one another`;

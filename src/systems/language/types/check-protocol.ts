@@ -2,7 +2,7 @@
 
 import { didYouMean } from "../../../base/suggestion.ts";
 import type { Over } from "../../../modelling/model/implementation.ts";
-import type { Setting, Theorem } from "../syntax/ast.ts";
+import type { BoundOrConstantSetting, Theorem } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";
 import type { TypedProgram } from "./typed.ts";
 
@@ -10,7 +10,7 @@ import type { TypedProgram } from "./typed.ts";
 export type FindProtocol = (name: string) => Over | undefined;
 
 /** Checks the protocols that theorems run over, and their bounds. `known` lists all protocols. */
-export function protocolErrors(
+export function theoremProtocolErrors(
   { program, names }: TypedProgram,
   find: FindProtocol,
   known: readonly string[],
@@ -36,10 +36,10 @@ type Known = (Over & { kind: "implementation" })["implementation"]["bounds"];
 
 /** Where and how a bound is wrong, and what to write. */
 function boundError(
-  { name, value }: Setting,
+  { name, value }: BoundOrConstantSetting,
   protocol: string,
   bounds: Known,
-): [Setting["span"], string, string?] | undefined {
+): [BoundOrConstantSetting["span"], string, string?] | undefined {
   const known = Object.keys(bounds);
   if (!known.includes(name.text)) {
     const hint = didYouMean(name.text, known) ?? `its bounds are ${known.join(", ")}`;

@@ -2,20 +2,20 @@
 
 import { didYouMean } from "../../../base/suggestion.ts";
 import {
-  type CheckItem,
+  type BoundOrConstantSetting,
   type Expression,
-  MAX_TIMES,
-  type Name,
-  type Setting,
+  type GivenClauseItem,
+  type IdentifierWithSpan,
+  MAX_TIMES_BOUND,
   type Theorem,
   type WorkloadCall,
 } from "../syntax/ast.ts";
-import { type CheckerState, countPhrase } from "./checker-state.ts";
-import { inferAs, inferType } from "./infer.ts";
-import { checkArguments, methodOf } from "./infer-call.ts";
+import { countPhrase, type TypeCheckerState } from "./checker-state.ts";
+import { expectExpressionType, inferType } from "./infer.ts";
+import { instantiateMethodSignature, typeCheckArguments } from "./infer-call.ts";
 import { constantScope, type NameScope } from "./scope.ts";
-import { type Signature, type TypedAdo, type TypedDapp, takesObjects } from "./typed.ts";
-import { boolType, intType, type ObjectInstance, type Type, typeName } from "./types.ts";
+import { type CallSignature, type TypedAdo, type TypedDapp, takesObjects } from "./typed.ts";
+import { type AdoInstantiation, boolType, intType, type Type, typeName } from "./types.ts";
 
 /** The bounds that every theorem may give. */
 const bounds = ["clients", "times", "calls", "methods", "fails", "crashes", "lost", "late"] as const;
@@ -24,15 +24,15 @@ const bounds = ["clients", "times", "calls", "methods", "fails", "crashes", "los
  * Whether a name in `given` sets a bound, in a program that declares these constants. Programs that are older than the fault `late`
  * may have a constant of that name, and their `given` goes on setting it.
  */
-export const isBound = (name: string, constants: { has(name: string): boolean }): boolean =>
+export const isBoundName = (name: string, constants: { has(name: string): boolean }): boolean =>
   (bounds as readonly string[]).includes(name) && !(name === "late" && constants.has(name));
 
 /** Type-checks one theorem. For an `implements` claim, it returns the specification with the types that the calls give to it. */
-export function checkTheorem(
-  checking: CheckerState,
+export function typeCheckTheorem(
+  checking: TypeCheckerState,
   theorem: Theorem,
   dapps: ReadonlyMap<string, TypedDapp>,
-): ObjectInstance | undefined {
+): AdoInstantiation | undefined {
   checking.caller = theorem;
   const subject = subjectOf(checking, theorem, dapps);
   if (subject === undefined) {
@@ -48,16 +48,20 @@ export function checkTheorem(
 }
 
 /** The value of a constant in a theorem, if it is an integer literal. */
-function givenNumber(checking: CheckerState, theorem: Theorem, constant: string): number | undefined {
+function givenNumber(checking: TypeCheckerState, theorem: Theorem, constant: string): number | undefined {
   const settings = theorem.given.filter((given) => given.kind === "setting");
   const setting = settings.find(({ name }) => name.text === constant);
   const declared = checking.names.constants.get(constant);
   const { value } =
-    (isBound(constant, checking.names.constants) ? (declared ?? setting) : (setting ?? declared)) ?? {};
+    (isBoundName(constant, checking.names.constants) ? (declared ?? setting) : (setting ?? declared)) ?? {};
   return value?.kind === "integer" ? value.value : undefined;
 }
 
-function checkClaim(checking: CheckerState, theorem: Theorem, subject: Subject): ObjectInstance | undefined {
+function checkClaim(
+  checking: TypeCheckerState,
+  theorem: Theorem,
+  subject: Subject,
+): AdoInstantiation | undefined {
   const calls = theorem.given.flatMap((given) => (given.kind === "setting" ? [] : given.steps.flat()));
   const signatures = checkCalls(checking, calls, subject);
   if (theorem.expected === "violated" && theorem.claim.kind === "sometimes") {
@@ -74,7 +78,13 @@ function checkClaim(checking: CheckerState, theorem: Theorem, subject: Subject):
     case "unopposed":
       return undefined;
     default:
-      inferAs(checking, predicateScope(subject), theorem.claim.predicate, boolType, "a predicate");
+      expectExpressionType(
+        checking,
+        predicateScope(subject),
+        theorem.claim.predicate,
+        boolType,
+        "a predicate",
+      );
       checking.settle();
       return undefined;
   }
@@ -82,16 +92,16 @@ function checkClaim(checking: CheckerState, theorem: Theorem, subject: Subject):
 
 /** What a theorem is about: an application, or an object whose methods are called directly, each at most once. */
 interface Subject {
-  readonly name: Name;
+  readonly name: IdentifierWithSpan;
   readonly dapp?: TypedDapp;
-  readonly instance?: ObjectInstance;
-  readonly procedures: ReadonlyMap<string, Signature>;
+  readonly instance?: AdoInstantiation;
+  readonly procedures: ReadonlyMap<string, CallSignature>;
   readonly constants: ReadonlySet<string>;
   readonly fields: ReadonlyMap<string, Type>;
 }
 
 function subjectOf(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   theorem: Theorem,
   dapps: ReadonlyMap<string, TypedDapp>,
 ): Subject | undefined {
@@ -107,10 +117,12 @@ function subjectOf(
   return undefined;
 }
 
-function objectSubject(checking: CheckerState, name: Name, ado: TypedAdo): Subject {
+function objectSubject(checking: TypeCheckerState, name: IdentifierWithSpan, ado: TypedAdo): Subject {
   const instance = checking.instantiate(ado);
   const procedures = new Map(
-    [...ado.methods.keys()].map((method) => [method, methodOf(checking, ado, instance, method)!] as const),
+    [...ado.methods.keys()].map(
+      (method) => [method, instantiateMethodSignature(checking, ado, instance, method)!] as const,
+    ),
   );
   const fields = new Map(
     [...ado.fields].map(
@@ -131,13 +143,13 @@ function predicateScope(subject: Subject): NameScope {
   };
 }
 
-function checkSettingValue(checking: CheckerState, given: CheckItem): void {
+function checkSettingValue(checking: TypeCheckerState, given: GivenClauseItem): void {
   if (given.kind === "setting") inferType(checking, constantScope, given.value);
 }
 
 /** Checks that each bound and constant is known, is given once and has the right type, and that no required one is missing. */
-function checkSettings(checking: CheckerState, theorem: Theorem, subject: Subject): void {
-  const settings = new Map<string, Setting>();
+function checkSettings(checking: TypeCheckerState, theorem: Theorem, subject: Subject): void {
+  const settings = new Map<string, BoundOrConstantSetting>();
   for (const given of theorem.given) {
     if (given.kind !== "setting") continue;
     checkSetting(checking, given, subject);
@@ -159,16 +171,16 @@ function checkSettings(checking: CheckerState, theorem: Theorem, subject: Subjec
   checkWorkloads(checking, theorem, clients?.value);
 }
 
-function checkSetting(checking: CheckerState, setting: Setting, subject: Subject): void {
+function checkSetting(checking: TypeCheckerState, setting: BoundOrConstantSetting, subject: Subject): void {
   const { text, span } = setting.name;
   const declared = checking.names.constants.get(text);
-  if (declared !== undefined && isBound(text, checking.names.constants)) {
+  if (declared !== undefined && isBoundName(text, checking.names.constants)) {
     checkBoundAndConstant(checking, setting, declared.value);
   } else if (declared !== undefined) {
     const type = checking.types.get(declared.value) ?? checking.unifier.fresh();
     const scope = { ...constantScope, constants: subject.constants };
-    inferAs(checking, scope, setting.value, type, `the constant \`${text}\``);
-  } else if (isBound(text, checking.names.constants) || subject.constants.has(text)) {
+    expectExpressionType(checking, scope, setting.value, type, `the constant \`${text}\``);
+  } else if (isBoundName(text, checking.names.constants) || subject.constants.has(text)) {
     checkCount(checking, setting);
   } else {
     inferType(checking, constantScope, setting.value);
@@ -178,10 +190,22 @@ function checkSetting(checking: CheckerState, setting: Setting, subject: Subject
 }
 
 /** Checks a setting whose name is both a bound and a declared constant. Its value may be computed; the compiler then checks its range. */
-function checkBoundAndConstant(checking: CheckerState, setting: Setting, declared: Expression): void {
+function checkBoundAndConstant(
+  checking: TypeCheckerState,
+  setting: BoundOrConstantSetting,
+  declared: Expression,
+): void {
   const { name, value } = setting;
   if (value.kind === "integer") checkCount(checking, setting);
-  else inferAs(checking, constantScope, value, intType, `the bound \`${name.text}\``, "a bound is a number");
+  else
+    expectExpressionType(
+      checking,
+      constantScope,
+      value,
+      intType,
+      `the bound \`${name.text}\``,
+      "a bound is a number",
+    );
   const isSame =
     value.kind === "name"
       ? value.name === name.text
@@ -191,23 +215,23 @@ function checkBoundAndConstant(checking: CheckerState, setting: Setting, declare
   checking.warn(name.span, message, "choose another name for the constant");
 }
 
-function checkCount(checking: CheckerState, setting: Setting): void {
+function checkCount(checking: TypeCheckerState, setting: BoundOrConstantSetting): void {
   inferType(checking, constantScope, setting.value);
   const { name, value } = setting;
-  const message = countError(name.text, value.kind === "integer" ? value.value : Number.NaN);
+  const message = boundValueErrorMessage(name.text, value.kind === "integer" ? value.value : Number.NaN);
   if (message !== undefined) checking.error(value.span, message, `write \`${name.text} = 2\``);
 }
 
 /** The error message if a bound or a size cannot have this value, and otherwise `undefined`. */
-export function countError(name: string, value: number): string | undefined {
+export function boundValueErrorMessage(name: string, value: number): string | undefined {
   const least = ["clients", "times", "calls"].includes(name) ? 1 : 0;
-  const most = name === "times" ? MAX_TIMES : Number.POSITIVE_INFINITY;
+  const most = name === "times" ? MAX_TIMES_BOUND : Number.POSITIVE_INFINITY;
   if (value >= least && value <= most) return undefined;
   const range = most < Number.POSITIVE_INFINITY ? `from ${least} to ${most}` : `of at least ${least}`;
   return `\`${name}\` must be a number ${range}`;
 }
 
-function checkWorkloads(checking: CheckerState, theorem: Theorem, clients: Expression | undefined): void {
+function checkWorkloads(checking: TypeCheckerState, theorem: Theorem, clients: Expression | undefined): void {
   const workloads = theorem.given.filter((given) => given.kind !== "setting");
   if (workloads.length === 0) {
     const hint = "add `each p() | q()`, or `client 1 p() then q()`";
@@ -241,10 +265,10 @@ function checkWorkloads(checking: CheckerState, theorem: Theorem, clients: Expre
 
 /** Checks the calls of the workloads. Returns for each call the signature at its types, or `undefined` if no client can make that call. */
 function checkCalls(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   calls: readonly WorkloadCall[],
   subject: Subject,
-): (Signature | undefined)[] {
+): (CallSignature | undefined)[] {
   const { dapp } = subject;
   const shared = new Set<number>();
   for (const type of dapp?.variables.values() ?? []) checking.unifier.variablesOf(type, shared);
@@ -268,7 +292,7 @@ function checkCalls(
       return undefined;
     }
     const seen = dapp === undefined ? signature : checking.freshen(signature, new Map(), shared);
-    checkArguments(checking, span, text, call.arguments, given, seen);
+    typeCheckArguments(checking, span, text, call.arguments, given, seen);
     return seen;
   });
 }
@@ -278,12 +302,12 @@ function checkCalls(
  * without a result needs no such counterpart, and is then left out of the history.
  */
 function checkImplements(
-  checking: CheckerState,
-  name: Name,
+  checking: TypeCheckerState,
+  name: IdentifierWithSpan,
   calls: readonly WorkloadCall[],
-  signatures: readonly (Signature | undefined)[],
+  signatures: readonly (CallSignature | undefined)[],
   subject: Subject,
-): ObjectInstance | undefined {
+): AdoInstantiation | undefined {
   if (subject.dapp === undefined) {
     const hint = "an object is a specification by itself; name the DApp that stands in for it";
     checking.error(subject.name.span, `${subject.name.text} is an object, not an application`, hint);
@@ -315,15 +339,15 @@ function checkImplements(
 }
 
 function checkCounterpart(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   call: WorkloadCall,
-  signature: Signature,
+  signature: CallSignature,
   ado: TypedAdo,
-  instance: ObjectInstance,
+  instance: AdoInstantiation,
 ): boolean {
   const { text, span } = call.procedure;
   const { unifier } = checking;
-  const method = methodOf(checking, ado, instance, text);
+  const method = instantiateMethodSignature(checking, ado, instance, text);
   if (method === undefined) {
     if (unifier.look(signature.result).kind !== "nothing") {
       const hint =

@@ -1,32 +1,37 @@
 /** The entry point of the type checker: checks every declaration of a program. */
 
 import type {
-  Ado,
-  Dapp,
+  AdoDeclaration,
+  DappDeclaration,
   Expression,
-  InitialValue,
-  Name,
+  FieldInitializer,
+  IdentifierWithSpan,
   Procedure,
   Program,
-  RecordType,
+  RecordDeclaration,
   TypeExpression,
   VariableDeclaration,
 } from "../syntax/ast.ts";
 import { errorAt, type LanguageError, sortErrors } from "../syntax/errors.ts";
-import { builtInOperations, builtIns, collectNames, type Names } from "../syntax/names.ts";
+import {
+  builtInFunctionNames,
+  builtInOperations,
+  collectDeclarations,
+  type DeclarationsByName,
+} from "../syntax/names.ts";
 import { statementsIn } from "../syntax/visit.ts";
-import { checkBody, checkInvariant } from "./check-body.ts";
-import { checkExpansion } from "./check-expansion.ts";
-import { checkTheorem } from "./check-theorem.ts";
-import { basicTypes, CheckerState } from "./checker-state.ts";
-import { inOrderOfUse } from "./constants.ts";
-import { mayFail, namesThatMayFail } from "./failing.ts";
-import { inferAs, inferType } from "./infer.ts";
+import { typeCheckInvariant, typeCheckProcedureBody } from "./check-body.ts";
+import { checkProcedureInlining } from "./check-expansion.ts";
+import { typeCheckTheorem } from "./check-theorem.ts";
+import { basicTypes, TypeCheckerState } from "./checker-state.ts";
+import { sortConstantsTopologically } from "./constants.ts";
+import { mayEvaluateToFail, namesThatMayFail } from "./failing.ts";
+import { expectExpressionType, inferType } from "./infer.ts";
 import { harmfulMismatches } from "./late-mismatches.ts";
-import { pushAnswersOf } from "./push-answers.ts";
+import { pushResultTypesOf } from "./push-answers.ts";
 import { constantScope, type NameScope } from "./scope.ts";
-import type { Signature, TypedAdo, TypedDapp, TypedObject, TypedProgram } from "./typed.ts";
-import type { ObjectInstance, Type } from "./types.ts";
+import type { CallSignature, TypedAdo, TypedDapp, TypedObject, TypedProgram } from "./typed.ts";
+import type { AdoInstantiation, Type } from "./types.ts";
 
 export interface TypeCheckResult {
   /** To be compiled only if there are no errors. */
@@ -36,11 +41,11 @@ export interface TypeCheckResult {
 }
 
 /** Resolves the names of `program`, infers its types, and checks its theorems. `client` is the type to give to client numbers. */
-export function checkProgram(program: Program, client?: Type): TypeCheckResult {
-  const { names: declared, errors } = collectNames(program);
-  const { ordered, circular } = inOrderOfUse(declared.constants);
+export function typeCheckProgram(program: Program, client?: Type): TypeCheckResult {
+  const { names: declared, errors } = collectDeclarations(program);
+  const { ordered, circular } = sortConstantsTopologically(declared.constants);
   const names = { ...declared, constants: ordered };
-  const checking = new CheckerState(program, names, client);
+  const checking = new TypeCheckerState(program, names, client);
   for (const { name } of circular)
     checking.error(name.span, `\`${name.text}\` depends on itself`, "give it a value that does not use it");
   for (const record of names.records.values())
@@ -51,7 +56,7 @@ export function checkProgram(program: Program, client?: Type): TypeCheckResult {
   const dapps = new Map([...names.dapps].map(([name, dapp]) => [name, checkDapp(checking, dapp)] as const));
   const specifications = new Map(
     [...names.theorems.values()].flatMap((theorem) => {
-      const specification = checkTheorem(checking, theorem, dapps);
+      const specification = typeCheckTheorem(checking, theorem, dapps);
       return specification === undefined ? [] : [[theorem, specification] as const];
     }),
   );
@@ -85,7 +90,7 @@ export function checkProgram(program: Program, client?: Type): TypeCheckResult {
 }
 
 /** Records and enumerations that no annotation can name, because a built-in type has their name. */
-function hiddenTypeErrors(program: Program, { records, enumerations }: Names): LanguageError[] {
+function hiddenTypeErrors(program: Program, { records, enumerations }: DeclarationsByName): LanguageError[] {
   return [...records.values(), ...enumerations.values()]
     .filter(({ name }) => basicTypes.has(name.text))
     .map(({ name: { text, span } }) => {
@@ -94,7 +99,7 @@ function hiddenTypeErrors(program: Program, { records, enumerations }: Names): L
     });
 }
 
-function checkRecord(checking: CheckerState, record: RecordType): (readonly [string, Type])[] {
+function checkRecord(checking: TypeCheckerState, record: RecordDeclaration): (readonly [string, Type])[] {
   reportDuplicates(
     checking,
     record.fields.map((field) => field.name),
@@ -104,7 +109,7 @@ function checkRecord(checking: CheckerState, record: RecordType): (readonly [str
 }
 
 /** A record that contains itself outside of an option or a map has no value, and so no default. */
-function reportRecursiveRecord(checking: CheckerState, { text, span }: Name): void {
+function reportRecursiveRecord(checking: TypeCheckerState, { text, span }: IdentifierWithSpan): void {
   const recordsIn = (type: Type): string[] =>
     type.kind === "tuple" ? type.elements.flatMap(recordsIn) : type.kind === "record" ? [type.name] : [];
   const partsOf = (record: string) => checking.records.get(record)!.flatMap(([, type]) => recordsIn(type));
@@ -114,7 +119,7 @@ function reportRecursiveRecord(checking: CheckerState, { text, span }: Name): vo
     checking.error(span, `\`${text}\` contains itself`, `write \`option ${text}\` inside it`);
 }
 
-function checkAdo(checking: CheckerState, ado: Ado): TypedAdo {
+function checkAdo(checking: TypeCheckerState, ado: AdoDeclaration): TypedAdo {
   const parameters = ado.parameters.map((parameter) => parameter.text);
   reportDuplicates(checking, ado.parameters, "type parameters");
   reportDuplicates(
@@ -145,7 +150,7 @@ function checkAdo(checking: CheckerState, ado: Ado): TypedAdo {
       checking.error(method.name.span, `a method cannot be called \`${method.name.text}\``, hint);
     }
     const scope: NameScope = { ...constantScope, place: "method", own: fields };
-    checkBody(checking, scope, method, methods.get(method.name.text)!);
+    typeCheckProcedureBody(checking, scope, method, methods.get(method.name.text)!);
   }
   checking.settle();
   const left = new Set<number>();
@@ -155,7 +160,7 @@ function checkAdo(checking: CheckerState, ado: Ado): TypedAdo {
 
 /** The type of a field or of a client's variable, inferred from its annotation and its initial value. */
 function checkVariable(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   variable: VariableDeclaration,
   parameters: readonly string[],
 ): Type {
@@ -165,9 +170,9 @@ function checkVariable(
   return type;
 }
 
-function checkFirstValue(checking: CheckerState, value: Expression, type: Type): void {
+function checkFirstValue(checking: TypeCheckerState, value: Expression, type: Type): void {
   if (value.kind !== "any") {
-    inferAs(checking, constantScope, value, type, "the first value");
+    expectExpressionType(checking, constantScope, value, type, "the first value");
     return;
   }
   checking.types.set(value, type);
@@ -180,9 +185,9 @@ function checkFirstValue(checking: CheckerState, value: Expression, type: Type):
 
 /** Checks the initial values that an application gives to the fields of one object. */
 function checkInitial(
-  checking: CheckerState,
-  initial: readonly InitialValue[],
-  { ado, substitution }: ObjectInstance,
+  checking: TypeCheckerState,
+  initial: readonly FieldInitializer[],
+  { ado, substitution }: AdoInstantiation,
 ): void {
   reportDuplicates(
     checking,
@@ -205,10 +210,10 @@ function checkInitial(
 }
 
 function signatureOf(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   procedure: Procedure,
   typeOf: (written: TypeExpression) => Type,
-): Signature {
+): CallSignature {
   return {
     parameters: procedure.parameters.map(({ type }) =>
       type === undefined ? checking.unifier.fresh() : typeOf(type),
@@ -217,7 +222,7 @@ function signatureOf(
   };
 }
 
-function checkDapp(checking: CheckerState, dapp: Dapp): TypedDapp {
+function checkDapp(checking: TypeCheckerState, dapp: DappDeclaration): TypedDapp {
   checking.caller = dapp;
   const objects = new Map<string, TypedObject>();
   for (const object of dapp.objects) {
@@ -270,14 +275,18 @@ function checkDapp(checking: CheckerState, dapp: Dapp): TypedDapp {
       objects,
       constants,
       procedures,
-      mayFail: (expression: Expression) => mayFail(expression, procedure, dapp, failing),
+      mayFail: (expression: Expression) => mayEvaluateToFail(expression, procedure, dapp, failing),
     };
-    checkBody(checking, scope, procedure, procedures.get(procedure.name.text)!);
+    typeCheckProcedureBody(checking, scope, procedure, procedures.get(procedure.name.text)!);
   }
   for (const invariant of dapp.invariants ?? [])
-    checkInvariant(checking, { ...constantScope, objects, constants, clientVariables: variables }, invariant);
-  checkExpansion(checking, dapp);
-  for (const answer of pushAnswersOf(checking, dapp)) checking.pushes.push(answer);
+    typeCheckInvariant(
+      checking,
+      { ...constantScope, objects, constants, clientVariables: variables },
+      invariant,
+    );
+  checkProcedureInlining(checking, dapp);
+  for (const answer of pushResultTypesOf(checking, dapp)) checking.pushes.push(answer);
   checking.settle();
   const members = checking.members.splice(0);
   checking.reportMissing(members, () => undefined);
@@ -285,7 +294,7 @@ function checkDapp(checking: CheckerState, dapp: Dapp): TypedDapp {
 }
 
 /** The open constants of an application: the sizes of its families, and undeclared capitalised names that bound a `for`. */
-function constantsOf(checking: CheckerState, dapp: Dapp): Set<string> {
+function constantsOf(checking: TypeCheckerState, dapp: DappDeclaration): Set<string> {
   const { constants, members } = checking.names;
   const found = new Set<string>();
   const add = (name: string) => {
@@ -301,13 +310,17 @@ function constantsOf(checking: CheckerState, dapp: Dapp): Set<string> {
   return found;
 }
 
-function reportBuiltIn(checking: CheckerState, name: Name): void {
-  if (!(builtIns as readonly string[]).includes(name.text)) return;
+function reportBuiltIn(checking: TypeCheckerState, name: IdentifierWithSpan): void {
+  if (!(builtInFunctionNames as readonly string[]).includes(name.text)) return;
   checking.error(name.span, `\`${name.text}\` is built in`, "choose another name for the procedure");
 }
 
-function reportDuplicates(checking: CheckerState, names: readonly Name[], what: string): void {
-  const seen = new Map<string, Name>();
+function reportDuplicates(
+  checking: TypeCheckerState,
+  names: readonly IdentifierWithSpan[],
+  what: string,
+): void {
+  const seen = new Map<string, IdentifierWithSpan>();
   for (const name of names) {
     const first = seen.get(name.text);
     if (first === undefined) seen.set(name.text, name);

@@ -3,49 +3,57 @@
 import { didYouMean } from "../../../base/suggestion.ts";
 import type { Expression, Program, Span, Theorem, TypeExpression } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";
-import type { Names } from "../syntax/names.ts";
+import type { DeclarationsByName } from "../syntax/names.ts";
 import type {
-  FamilyMember,
+  CallSignature,
   LateMismatch,
-  PushAnswer,
-  Signature,
+  ObjectFamilyMember,
+  PushResultTypes,
   TypedAdo,
-  VariableUse,
+  TypeVariableUse,
   Warning,
 } from "./typed.ts";
-import { boolType, intType, type ObjectInstance, stringType, type Type, typeName, Unifier } from "./types.ts";
+import {
+  type AdoInstantiation,
+  boolType,
+  intType,
+  stringType,
+  type Type,
+  typeName,
+  Unifier,
+} from "./types.ts";
 
 /** Whether what it asks is known, so that what follows has been done. When asked for the last time it must do without. */
-export type DeferredCheck = (isLast: boolean) => boolean;
+export type DeferredTypeCheck = (isLast: boolean) => boolean;
 
 const ONE_TYPE = "a name has one type throughout";
 
 /** One run of the checker: what it has found out so far, and what is wrong. */
-export class CheckerState {
+export class TypeCheckerState {
   readonly program: Program;
-  readonly names: Names;
+  readonly names: DeclarationsByName;
   readonly unifier = new Unifier();
   readonly types = new Map<Expression, Type>();
   readonly ghosts = new Set<Expression>();
   readonly ados = new Map<string, TypedAdo>();
   /** The fields of each record, in the order of their declaration. */
   readonly records = new Map<string, readonly (readonly [string, Type])[]>();
-  readonly subjects = new Map<Theorem, ObjectInstance>();
-  readonly uses: VariableUse[] = [];
-  readonly pushes: PushAnswer[] = [];
+  readonly subjects = new Map<Theorem, AdoInstantiation>();
+  readonly uses: TypeVariableUse[] = [];
+  readonly pushes: PushResultTypes[] = [];
   /** The declaration whose calls are being checked. */
-  caller: VariableUse["caller"];
+  caller: TypeVariableUse["caller"];
   readonly errors: LanguageError[] = [];
   readonly warnings: Warning[] = [];
   readonly mismatches: LateMismatch[] = [];
   /** The members of families named since they were last taken out. */
-  readonly members: FamilyMember[] = [];
+  readonly members: ObjectFamilyMember[] = [];
   /** The type of the numbers of clients. */
   readonly client: Type;
-  readonly #postponed: DeferredCheck[] = [];
+  readonly #postponed: DeferredTypeCheck[] = [];
 
   /** `client` is a type of its own where it is asked whether clients are numbers to the program, or no more than names. */
-  constructor(program: Program, names: Names, client: Type = intType) {
+  constructor(program: Program, names: DeclarationsByName, client: Type = intType) {
     this.program = program;
     this.names = names;
     this.client = client;
@@ -71,7 +79,10 @@ export class CheckerState {
   }
 
   /** Reports the members that their families do not have; `countOf` knows the constants, as far as they are numbers. */
-  reportMissing(members: readonly FamilyMember[], countOf: (constant: string) => number | undefined): void {
+  reportMissing(
+    members: readonly ObjectFamilyMember[],
+    countOf: (constant: string) => number | undefined,
+  ): void {
     for (const { name, stem, count, number, span } of members) {
       const isNumber = /^[0-9]+$/.test(count);
       const last = isNumber ? Number(count) : countOf(count);
@@ -105,7 +116,7 @@ export class CheckerState {
   }
 
   /** Asks `question` now, and again whenever more may be known, until it is settled. */
-  postpone(question: DeferredCheck): void {
+  postpone(question: DeferredTypeCheck): void {
     if (!question(false)) this.#postponed.push(question);
   }
 
@@ -159,7 +170,7 @@ export class CheckerState {
   }
 
   /** A use of the ADO that `written` names, with its type parameters filled in. */
-  instanceOf(written: TypeExpression): ObjectInstance | undefined {
+  instanceOf(written: TypeExpression): AdoInstantiation | undefined {
     if (written.kind !== "named" || !this.ados.has(written.name.text)) {
       if (written.kind === "named") {
         this.unknown(
@@ -189,7 +200,7 @@ export class CheckerState {
   }
 
   /** A use of `ado`; type arguments that are not given are found out later. */
-  instantiate(ado: TypedAdo, typeArguments: readonly Type[] = []): ObjectInstance {
+  instantiate(ado: TypedAdo, typeArguments: readonly Type[] = []): AdoInstantiation {
     const anew = (name: string) =>
       name.startsWith("#") ? this.#copyOf(Number(name.slice(1))) : this.unifier.fresh();
     const substitution = new Map(ado.open.map((name, i) => [name, typeArguments[i] ?? anew(name)] as const));
@@ -205,10 +216,10 @@ export class CheckerState {
 
   /** `signature` as one call of it sees it: variables that are nobody else's are made anew. */
   freshen(
-    signature: Signature,
+    signature: CallSignature,
     substitution: ReadonlyMap<string, Type>,
     shared: ReadonlySet<number>,
-  ): Signature {
+  ): CallSignature {
     const all = new Map(substitution);
     for (const type of [...signature.parameters, signature.result]) {
       for (const id of this.unifier.variablesOf(type)) {

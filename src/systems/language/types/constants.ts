@@ -1,12 +1,12 @@
 /** Finds out which constants depend on which. */
 
-import type { Constant, Expression } from "../syntax/ast.ts";
+import type { ConstantDeclaration, Expression } from "../syntax/ast.ts";
 import { expressionsIn } from "../syntax/visit.ts";
 
-type Constants = ReadonlyMap<string, Constant>;
+type Constants = ReadonlyMap<string, ConstantDeclaration>;
 
 /** A constant with its value, as the program declares it or as a theorem gives it. */
-export type ConstantDefinition = Pick<Constant, "name" | "value">;
+export type ConstantDefinition = Pick<ConstantDeclaration, "name" | "value">;
 
 /** The constants that an expression names. */
 export function constantsIn<D extends ConstantDefinition>(
@@ -17,7 +17,7 @@ export function constantsIn<D extends ConstantDefinition>(
 }
 
 /** The constants that an expression depends on, directly or through others. */
-export function dependenciesOf(
+export function transitiveConstantsOf(
   value: Expression,
   constants: ReadonlyMap<string, ConstantDefinition>,
 ): ReadonlySet<ConstantDefinition> {
@@ -27,10 +27,13 @@ export function dependenciesOf(
 }
 
 /** The constants, each after those that it uses, and one of each circle where there is no such order. */
-export function inOrderOfUse(constants: Constants): { ordered: Constants; circular: ReadonlySet<Constant> } {
-  const ordered = new Map<string, Constant>();
-  const circular = new Set<Constant>();
-  const begun = new Set<Constant>();
+export function sortConstantsTopologically(constants: Constants): {
+  ordered: Constants;
+  circular: ReadonlySet<ConstantDeclaration>;
+} {
+  const ordered = new Map<string, ConstantDeclaration>();
+  const circular = new Set<ConstantDeclaration>();
+  const begun = new Set<ConstantDeclaration>();
   const waiting = [...constants.values()].reverse();
   for (let constant = waiting.pop(); constant !== undefined; constant = waiting.pop()) {
     if (begun.has(constant)) {

@@ -1,6 +1,6 @@
 /** A fixed-point analysis of which variables and results may be FAIL. */
 
-import type { Dapp, Expression, Procedure } from "../syntax/ast.ts";
+import type { DappDeclaration, Expression, Procedure } from "../syntax/ast.ts";
 import { builtInOperations } from "../syntax/names.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
 
@@ -8,7 +8,7 @@ import { expressionsIn, statementsIn } from "../syntax/visit.ts";
  * The names in an application that may be FAIL: `procedure.local`, `this.variable`, and `procedure` for its result. This
  * is a fixed point. FAIL comes from operations that may fail, from the word itself, and from `return;`.
  */
-export function namesThatMayFail(dapp: Dapp): Set<string> {
+export function namesThatMayFail(dapp: DappDeclaration): Set<string> {
   const failing = new Set<string>();
   const byName = new Map(dapp.procedures.map((procedure) => [procedure.name.text, procedure]));
   // Forth and back, since FAIL goes from procedure to procedure along the calls, whichever stands first.
@@ -21,10 +21,10 @@ export function namesThatMayFail(dapp: Dapp): Set<string> {
 }
 
 /** Whether `expression`, inside `procedure`, may be FAIL. */
-export function mayFail(
+export function mayEvaluateToFail(
   expression: Expression,
   procedure: Procedure,
-  dapp: Dapp,
+  dapp: DappDeclaration,
   failing: ReadonlySet<string>,
 ): boolean {
   switch (expression.kind) {
@@ -45,7 +45,7 @@ export function mayFail(
   }
 }
 
-function placeName(name: Expression & { kind: "name" }, procedure: Procedure, dapp: Dapp): string {
+function placeName(name: Expression & { kind: "name" }, procedure: Procedure, dapp: DappDeclaration): string {
   const isParameter = procedure.parameters.some((parameter) => parameter.name.text === name.name);
   const isVariable = dapp.variables.some((variable) => variable.name.text === name.name);
   return name.isOwn || (isVariable && !isParameter)
@@ -54,12 +54,12 @@ function placeName(name: Expression & { kind: "name" }, procedure: Procedure, da
 }
 
 function addFailing(
-  dapp: Dapp,
+  dapp: DappDeclaration,
   byName: ReadonlyMap<string, Procedure>,
   procedure: Procedure,
   failing: Set<string>,
 ): void {
-  const mayBeFail = (value: Expression): boolean => mayFail(value, procedure, dapp, failing);
+  const mayBeFail = (value: Expression): boolean => mayEvaluateToFail(value, procedure, dapp, failing);
   for (const statement of statementsIn(procedure.body)) {
     if (statement.kind === "assign" && statement.target.kind === "name" && mayBeFail(statement.value))
       failing.add(placeName(statement.target, procedure, dapp));
@@ -75,7 +75,7 @@ function addFailing(
 function linkArguments(
   expression: Expression,
   procedure: Procedure,
-  dapp: Dapp,
+  dapp: DappDeclaration,
   byName: ReadonlyMap<string, Procedure>,
   failing: Set<string>,
 ): void {
@@ -85,7 +85,7 @@ function linkArguments(
     const parameter = callee?.parameters[i];
     if (callee === undefined || parameter === undefined) return;
     const inner = `${callee.name.text}.${parameter.name.text}`;
-    if (mayFail(argument, procedure, dapp, failing)) failing.add(inner);
+    if (mayEvaluateToFail(argument, procedure, dapp, failing)) failing.add(inner);
     if (argument.kind === "name" && failing.has(inner)) failing.add(placeName(argument, procedure, dapp));
   });
 }

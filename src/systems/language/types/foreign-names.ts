@@ -67,4 +67,4 @@ const parts: ReadonlyMap<string, string> = new Map([
 
 export const foreignValueHint = (name: string): string | undefined => values.get(name);
 export const foreignFunctionHint = (name: string): string | undefined => functions.get(name);
-export const foreignPartHint = (name: string): string | undefined => parts.get(name);
+export const foreignMemberHint = (name: string): string | undefined => parts.get(name);

@@ -4,17 +4,17 @@
  */
 
 import type { Expression } from "../syntax/ast.ts";
-import { basicTypes, type CheckerState } from "./checker-state.ts";
-import { checkArguments, methodOf } from "./infer-call.ts";
-import { type InferPart, meaningOf, type NameScope } from "./scope.ts";
+import { basicTypes, type TypeCheckerState } from "./checker-state.ts";
+import { instantiateMethodSignature, typeCheckArguments } from "./infer-call.ts";
+import { type InferSubexpression, type NameScope, resolveNameInScope } from "./scope.ts";
 import { boolType, intType, requestType, type Type } from "./types.ts";
 
 /** The type of `expression` if it is a ghost, which it is then marked as. */
 export function inferGhost(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   expression: Expression,
-  inferPart: InferPart,
+  inferPart: InferSubexpression,
 ): Type | undefined {
   const type = typeOfGhost(checking, scope, expression, inferPart);
   if (type !== undefined) checking.ghosts.add(expression);
@@ -22,10 +22,10 @@ export function inferGhost(
 }
 
 function typeOfGhost(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   expression: Expression,
-  inferPart: InferPart,
+  inferPart: InferSubexpression,
 ): Type | undefined {
   const { result, invocations } = scope.invariant!;
   switch (expression.kind) {
@@ -55,28 +55,28 @@ function typeOfGhost(
 }
 
 const isUndeclared = (
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   name: Expression & { kind: "name" },
-): boolean => !name.isOwn && meaningOf(checking, scope, name) === undefined;
+): boolean => !name.isOwn && resolveNameInScope(checking, scope, name) === undefined;
 
 /** `has(map, key)` and `issued(value)`. */
 function typeOfFunction(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   { name, arguments: given }: Expression & { kind: "apply" },
-  inferPart: InferPart,
+  inferPart: InferSubexpression,
 ): Type | undefined {
   if (name.text !== "has" && name.text !== "issued") return undefined;
   const [key, value] = [checking.unifier.fresh(), checking.unifier.fresh()];
   const parameters: Type[] = name.text === "has" ? [{ kind: "map", key, value }, key] : [key];
   const types = given.map((argument) => inferPart(argument));
-  checkArguments(checking, name.span, name.text, given, types, { parameters, result: boolType });
+  typeCheckArguments(checking, name.span, name.text, given, types, { parameters, result: boolType });
   return boolType;
 }
 
 /** What a quantifier's variable stands for, if it ranges over `int`, `string`, `request`, `pending` or `pending(method)`. */
 export function inferGhostDomain(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   domain: Expression,
 ): { readonly type: Type; readonly parts?: ReadonlyMap<string, Type> } | undefined {
@@ -95,7 +95,7 @@ export function inferGhostDomain(
 }
 
 function partsOfInvocation(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   domain: Expression,
 ): ReadonlyMap<string, Type> {
@@ -112,7 +112,12 @@ function partsOfInvocation(
   for (const instance of instances) {
     const method = methodsOf(instance.ado).find(({ name }) => name.text === wanted);
     if (method === undefined) continue;
-    const { parameters } = methodOf(checking, checking.ados.get(instance.ado)!, instance, wanted)!;
+    const { parameters } = instantiateMethodSignature(
+      checking,
+      checking.ados.get(instance.ado)!,
+      instance,
+      wanted,
+    )!;
     parts.set("object", { kind: "object", instance });
     for (const [i, { name }] of method.parameters.entries()) parts.set(name.text, parameters[i]!);
     return parts;

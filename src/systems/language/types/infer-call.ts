@@ -2,38 +2,38 @@
 
 import { didYouMean } from "../../../base/suggestion.ts";
 import type { Expression, OperationCall, Span } from "../syntax/ast.ts";
-import { builtInOperations, builtIns } from "../syntax/names.ts";
-import { type CheckerState, countPhrase } from "./checker-state.ts";
-import { foreignFunctionHint, foreignPartHint, foreignValueHint } from "./foreign-names.ts";
-import { type InferPart, meaningOf, type NameScope } from "./scope.ts";
-import type { Signature, TypedAdo } from "./typed.ts";
-import { intType, nothingType, type ObjectInstance, type Type, typeName } from "./types.ts";
+import { builtInFunctionNames, builtInOperations } from "../syntax/names.ts";
+import { countPhrase, type TypeCheckerState } from "./checker-state.ts";
+import { foreignFunctionHint, foreignMemberHint, foreignValueHint } from "./foreign-names.ts";
+import { type InferSubexpression, type NameScope, resolveNameInScope } from "./scope.ts";
+import type { CallSignature, TypedAdo } from "./typed.ts";
+import { type AdoInstantiation, intType, nothingType, type Type, typeName } from "./types.ts";
 
 /** `hash(k)`, `len(v)`, `the(x)`, or a procedure of the same application. */
-export function inferApply(
-  checking: CheckerState,
+export function inferFunctionCallType(
+  checking: TypeCheckerState,
   scope: NameScope,
   apply: Expression & { kind: "apply" },
-  inferPart: InferPart,
+  inferPart: InferSubexpression,
 ): Type {
   const { text, span } = apply.name;
-  const isBuiltIn = !apply.isOwn && (builtIns as readonly string[]).includes(text);
+  const isBuiltIn = !apply.isOwn && (builtInFunctionNames as readonly string[]).includes(text);
   const signature = scope.place === "procedure" && !isBuiltIn ? scope.procedures.get(text) : undefined;
   const given = apply.arguments.map((argument, i) =>
     inferPart(argument, signature?.parameters[i]?.kind === "object" ? "object" : "value"),
   );
   if (isBuiltIn) return inferBuiltIn(checking, apply, given);
   if (signature !== undefined) {
-    checkArguments(checking, span, text, apply.arguments, given, signature);
+    typeCheckArguments(checking, span, text, apply.arguments, given, signature);
     return signature.result;
   }
   if (scope.place === "method") {
     const hint =
       "a method is a function of the object's state and its arguments; only hash, len and the are there";
-    const meant = foreignFunctionHint(text) ?? didYouMean(text, builtIns);
+    const meant = foreignFunctionHint(text) ?? didYouMean(text, builtInFunctionNames);
     checking.error(span, `a method cannot call \`${text}\``, meant ?? hint);
   } else {
-    const known = [...builtIns, ...(scope.place === "procedure" ? scope.procedures.keys() : [])];
+    const known = [...builtInFunctionNames, ...(scope.place === "procedure" ? scope.procedures.keys() : [])];
     checking.unknown(
       span,
       "function or procedure",
@@ -45,7 +45,11 @@ export function inferApply(
   return checking.unifier.fresh();
 }
 
-function inferBuiltIn(checking: CheckerState, apply: Expression & { kind: "apply" }, given: Type[]): Type {
+function inferBuiltIn(
+  checking: TypeCheckerState,
+  apply: Expression & { kind: "apply" },
+  given: Type[],
+): Type {
   const { text, span } = apply.name;
   if (given.length !== 1) {
     checking.error(span, `\`${text}\` takes 1 argument, not ${given.length}`);
@@ -68,7 +72,7 @@ function inferBuiltIn(checking: CheckerState, apply: Expression & { kind: "apply
 }
 
 function settleLength(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   apply: Expression & { kind: "apply" },
   argument: Type,
 ): boolean {
@@ -82,11 +86,11 @@ function settleLength(
 }
 
 /** `o.m(args)` in any form, `o.pull()`, `o.push()`. */
-export function inferCall(
-  checking: CheckerState,
+export function inferOperationCallType(
+  checking: TypeCheckerState,
   scope: NameScope,
   call: OperationCall,
-  inferPart: InferPart,
+  inferPart: InferSubexpression,
 ): Type {
   const given = call.arguments.map((argument) => inferPart(argument));
   if (reportPart(checking, scope, call)) return checking.unifier.fresh();
@@ -100,7 +104,8 @@ export function inferCall(
   }
   const type = checking.unifier.look(inferPart(call.object, "object"));
   if (type.kind !== "object") {
-    const isUnknown = call.object.kind === "name" && meaningOf(checking, scope, call.object) === undefined;
+    const isUnknown =
+      call.object.kind === "name" && resolveNameInScope(checking, scope, call.object) === undefined;
     if (!isUnknown) {
       const name = type.kind === "variable" ? "something else" : typeName(checking.unifier, type);
       const isParameter = type.kind === "variable" && call.object.kind === "name";
@@ -115,29 +120,29 @@ export function inferCall(
   if (builtInOperations.includes(call.operation.text)) {
     return inferBuiltInOperation(checking, call, ado, type.instance);
   }
-  const signature = methodOf(checking, ado, type.instance, call.operation.text);
+  const signature = instantiateMethodSignature(checking, ado, type.instance, call.operation.text);
   if (signature === undefined) {
     const known = [...ado.methods.keys(), ...builtInOperations];
     checking.unknown(call.operation.span, `method of ${type.instance.ado}`, call.operation.text, known);
     return checking.unifier.fresh();
   }
-  checkArguments(checking, call.operation.span, call.operation.text, call.arguments, given, signature);
+  typeCheckArguments(checking, call.operation.span, call.operation.text, call.arguments, given, signature);
   return signature.result;
 }
 
 /** Reports `xs.append(x)` and the like of a value, and calls of what other languages have. */
 function reportPart(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   { object, operation, span }: OperationCall,
 ): boolean {
-  if (object.kind === "name" && !object.isOwn && meaningOf(checking, scope, object) === undefined) {
+  if (object.kind === "name" && !object.isOwn && resolveNameInScope(checking, scope, object) === undefined) {
     const foreign = foreignValueHint(object.name);
     if (foreign !== undefined) checking.error(object.span, `there is no \`${object.name}\``, foreign);
     return foreign !== undefined;
   }
-  const hint = foreignPartHint(operation.text);
-  const place = object.kind === "name" ? meaningOf(checking, scope, object)?.type : undefined;
+  const hint = foreignMemberHint(operation.text);
+  const place = object.kind === "name" ? resolveNameInScope(checking, scope, object)?.type : undefined;
   const known = place && checking.unifier.look(place);
   if (hint === undefined || known === undefined || (known.kind !== "map" && known.kind !== "string"))
     return false;
@@ -146,21 +151,21 @@ function reportPart(
 }
 
 /** The method as `instance` has it; the variables that only the method knows are new each time. */
-export function methodOf(
-  checking: CheckerState,
+export function instantiateMethodSignature(
+  checking: TypeCheckerState,
   ado: TypedAdo,
-  instance: ObjectInstance,
+  instance: AdoInstantiation,
   name: string,
-): Signature | undefined {
+): CallSignature | undefined {
   const signature = ado.methods.get(name);
   return signature && checking.freshen(signature, instance.substitution, new Set());
 }
 
 function inferBuiltInOperation(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   call: OperationCall,
   ado: TypedAdo,
-  instance: ObjectInstance,
+  instance: AdoInstantiation,
 ): Type {
   const { text, span } = call.operation;
   if (call.arguments.length > 0) checking.error(span, `\`${text}\` takes no arguments`);
@@ -176,10 +181,10 @@ function inferBuiltInOperation(
  * The type of a push, which returns the result of the last committed method. If the methods have different result types,
  * it is inferred from its use.
  */
-function answerOf(checking: CheckerState, ado: TypedAdo, instance: ObjectInstance): Type {
+function answerOf(checking: TypeCheckerState, ado: TypedAdo, instance: AdoInstantiation): Type {
   const names = new Map<string, Type>();
   for (const method of ado.methods.keys()) {
-    const { result } = methodOf(checking, ado, instance, method)!;
+    const { result } = instantiateMethodSignature(checking, ado, instance, method)!;
     if (checking.unifier.look(result).kind !== "nothing")
       names.set(typeName(checking.unifier, result), result);
   }
@@ -188,13 +193,13 @@ function answerOf(checking: CheckerState, ado: TypedAdo, instance: ObjectInstanc
 }
 
 /** Reports unless `given` fits the parameters of `signature`. */
-export function checkArguments(
-  checking: CheckerState,
+export function typeCheckArguments(
+  checking: TypeCheckerState,
   at: Span,
   name: string,
   written: readonly { readonly span: Span }[],
   given: readonly Type[],
-  signature: Signature,
+  signature: CallSignature,
 ): void {
   const { parameters } = signature;
   if (parameters.length !== given.length) {

@@ -1,19 +1,19 @@
 /** Infers the types of record literals, field accesses and indexing. */
 
 import { didYouMean } from "../../../base/suggestion.ts";
-import type { Expression, Name } from "../syntax/ast.ts";
-import { builtInStatuses } from "../syntax/names.ts";
-import { type CheckerState, countPhrase } from "./checker-state.ts";
-import { foreignPartHint } from "./foreign-names.ts";
-import { pushedTuple } from "./push-answers.ts";
-import type { InferPart, NameScope } from "./scope.ts";
+import type { Expression, IdentifierWithSpan } from "../syntax/ast.ts";
+import { builtInClientFlags } from "../syntax/names.ts";
+import { countPhrase, type TypeCheckerState } from "./checker-state.ts";
+import { foreignMemberHint } from "./foreign-names.ts";
+import { pushResultTupleType } from "./push-answers.ts";
+import type { InferSubexpression, NameScope } from "./scope.ts";
 import { boolType, intType, type Type, typeName } from "./types.ts";
 
 /** `Tx { ts: 1, decision: COMMIT }`: every field, each once. */
 export function inferRecord(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   record: Expression & { kind: "record" },
-  inferPart: InferPart,
+  inferPart: InferSubexpression,
 ): Type {
   const declared = checking.records.get(record.name.text);
   if (declared === undefined) {
@@ -44,10 +44,10 @@ export function inferRecord(
 /** `tx.decision` of a record; `s.owner` of a pulled state; in a predicate also `lk.owner` of an object and `c.ts` of a
  *  client. */
 export function inferField(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   field: Expression & { kind: "field" },
-  inferPart: InferPart,
+  inferPart: InferSubexpression,
 ): Type {
   if (field.of.kind === "name" && !field.of.isOwn && scope.clients.has(field.of.name)) {
     return inferClientField(checking, scope, field.name);
@@ -61,11 +61,11 @@ export function inferField(
   return result;
 }
 
-function inferClientField(checking: CheckerState, scope: NameScope, name: Name): Type {
+function inferClientField(checking: TypeCheckerState, scope: NameScope, name: IdentifierWithSpan): Type {
   const variable = scope.clientVariables.get(name.text);
   if (variable !== undefined) return variable;
-  if (builtInStatuses.includes(name.text)) return boolType;
-  const candidates = [...scope.clientVariables.keys(), ...builtInStatuses];
+  if (builtInClientFlags.includes(name.text)) return boolType;
+  const candidates = [...scope.clientVariables.keys(), ...builtInClientFlags];
   const hint = "a client has its `var`s, `crashed` and `idle`";
   checking.unknown(name.span, "variable of a client", name.text, candidates, hint);
   return checking.unifier.fresh();
@@ -73,10 +73,10 @@ function inferClientField(checking: CheckerState, scope: NameScope, name: Name):
 
 /** Whether it is known what `name` is a field of; then `result` has its type, or the error is reported. */
 function settleField(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   of: Type,
-  name: Name,
+  name: IdentifierWithSpan,
   result: Type,
   isLast = true,
 ): boolean {
@@ -110,7 +110,7 @@ function settleField(
 }
 
 /** The records that have the field. Reports it if none has, and with `isLast` also if several have. */
-function ownersOfField(checking: CheckerState, name: Name, isLast: boolean): string[] {
+function ownersOfField(checking: TypeCheckerState, name: IdentifierWithSpan, isLast: boolean): string[] {
   const owners = [...checking.records].filter(([, fields]) => fields.some(([field]) => field === name.text));
   if (owners.length === 0) {
     const fields = [...checking.records.values()].flatMap((record) => record.map(([field]) => field));
@@ -125,10 +125,10 @@ function ownersOfField(checking: CheckerState, name: Name, isLast: boolean): str
 }
 
 function settleState(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   known: Type & { kind: "object" | "state" },
-  name: Name,
+  name: IdentifierWithSpan,
   result: Type,
 ): void {
   if (known.kind === "object" && scope.place !== "predicate") {
@@ -146,14 +146,14 @@ function settleState(
 
 function fieldHint({ kind }: Type, name: string): string | undefined {
   if (kind === "option") return "take its value with `the(…)`";
-  return kind === "map" || kind === "string" ? foreignPartHint(name) : undefined;
+  return kind === "map" || kind === "string" ? foreignMemberHint(name) : undefined;
 }
 
 /** `pair[0]` of a tuple by a number, `kv[k]` of a map by a key. */
 export function inferIndex(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   index: Expression & { kind: "index" },
-  inferPart: InferPart,
+  inferPart: InferSubexpression,
 ): Type {
   const of = inferPart(index.of);
   const key = inferPart(index.key);
@@ -163,7 +163,7 @@ export function inferIndex(
 }
 
 function settleIndex(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   index: Expression & { kind: "index" },
   of: Type,
   key: Type,
@@ -174,7 +174,7 @@ function settleIndex(
   switch (known.kind) {
     case "variable": {
       if (!isLast) return false;
-      const tuple = pushedTuple(checking, known.id);
+      const tuple = pushResultTupleType(checking, known.id);
       if (tuple !== undefined && checking.unifier.unify(known, tuple))
         return settleIndex(checking, index, of, key, result, isLast);
       const isTyped = checking.unifier.unify(known, { kind: "map", key, value: result });

@@ -1,19 +1,25 @@
 /** Type inference for expressions. */
 
 import type { Expression, Span } from "../syntax/ast.ts";
-import type { CheckerState } from "./checker-state.ts";
+import type { TypeCheckerState } from "./checker-state.ts";
 import { foreignValueHint } from "./foreign-names.ts";
 import { inferGhost, inferGhostDomain } from "./ghosts.ts";
-import { inferApply, inferCall } from "./infer-call.ts";
+import { inferFunctionCallType, inferOperationCallType } from "./infer-call.ts";
 import { inferField, inferIndex, inferRecord } from "./infer-parts.ts";
-import { type AllowedOperand, type InferPart, meaningOf, type NameScope, namesInScope } from "./scope.ts";
+import {
+  type AllowedOperand,
+  type InferSubexpression,
+  type NameScope,
+  namesInScope,
+  resolveNameInScope,
+} from "./scope.ts";
 import { objectNamed } from "./typed.ts";
 import { boolType, intType, requestType, stringType, type Type } from "./types.ts";
 
 /** The type of `expression`; what is wrong with it is reported. A type that cannot be told is a fresh variable, so that one
  *  mistake gives one error. */
 export function inferType(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   expression: Expression,
   allowed: AllowedOperand = "value",
@@ -31,8 +37,8 @@ export function inferType(
 }
 
 /** Infers `expression` and reports unless it is `wanted`. */
-export function inferAs(
-  checking: CheckerState,
+export function expectExpressionType(
+  checking: TypeCheckerState,
   scope: NameScope,
   expression: Expression,
   wanted: Type,
@@ -43,13 +49,13 @@ export function inferAs(
 }
 
 function inferBare(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   expression: Expression,
   allowed: AllowedOperand,
 ): Type {
   const fresh = () => checking.unifier.fresh();
-  const inferPart: InferPart = (part, allowed) => inferType(checking, scope, part, allowed);
+  const inferPart: InferSubexpression = (part, allowed) => inferType(checking, scope, part, allowed);
   const ghost = scope.invariant && inferGhost(checking, scope, expression, inferPart);
   if (ghost !== undefined) return ghost;
   switch (expression.kind) {
@@ -107,9 +113,9 @@ function inferBare(
     case "index":
       return inferIndex(checking, expression, inferPart);
     case "apply":
-      return inferApply(checking, scope, expression, inferPart);
+      return inferFunctionCallType(checking, scope, expression, inferPart);
     case "call":
-      return inferCall(checking, scope, expression, inferPart);
+      return inferOperationCallType(checking, scope, expression, inferPart);
     case "unary":
       return inferUnary(checking, scope, expression);
     case "binary":
@@ -119,7 +125,7 @@ function inferBare(
   }
 }
 
-function reportFail(checking: CheckerState, scope: NameScope, at: Span): void {
+function reportFail(checking: TypeCheckerState, scope: NameScope, at: Span): void {
   const hint =
     scope.place === "method"
       ? "only operations on objects fail; a method answers `None` or a value of its own"
@@ -127,8 +133,8 @@ function reportFail(checking: CheckerState, scope: NameScope, at: Span): void {
   checking.error(at, "FAIL cannot stand here", hint);
 }
 
-function inferName(checking: CheckerState, scope: NameScope, name: Expression & { kind: "name" }): Type {
-  const meaning = meaningOf(checking, scope, name);
+function inferName(checking: TypeCheckerState, scope: NameScope, name: Expression & { kind: "name" }): Type {
+  const meaning = resolveNameInScope(checking, scope, name);
   if (meaning?.kind === "object") noteMember(checking, scope, name);
   if (meaning !== undefined) return meaning.type;
   const what = name.isOwn ? (scope.place === "method" ? "field" : "object or variable") : "name";
@@ -159,7 +165,7 @@ function unknownHint(
 
 /** A family whose count is not known yet may lack the member; even `rm_n`, if it is empty. */
 function noteMember(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   { name, span }: Expression & { kind: "name" },
 ): void {
@@ -178,7 +184,7 @@ const unknownHints: Record<NameScope["place"], string> = {
 };
 
 function inferList(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   list: Expression & { kind: "list" },
   allowed: AllowedOperand,
@@ -193,7 +199,7 @@ function inferList(
 
 /** `[rm_1, ..., rm_n]`: all objects of a family. */
 function inferSeries(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   series: Expression & { kind: "series" },
   allowed: AllowedOperand,
@@ -218,14 +224,18 @@ function inferSeries(
   return { kind: "map", key: intType, value: { kind: "object", instance: object!.instance } };
 }
 
-function inferUnary(checking: CheckerState, scope: NameScope, unary: Expression & { kind: "unary" }): Type {
+function inferUnary(
+  checking: TypeCheckerState,
+  scope: NameScope,
+  unary: Expression & { kind: "unary" },
+): Type {
   const type = unary.operator === "!" ? boolType : intType;
-  inferAs(checking, scope, unary.operand, type, `what \`${unary.operator}\` is applied to`);
+  expectExpressionType(checking, scope, unary.operand, type, `what \`${unary.operator}\` is applied to`);
   return type;
 }
 
 function inferBinary(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   binary: Expression & { kind: "binary" },
 ): Type {
@@ -237,8 +247,8 @@ function inferBinary(
     case "&&":
     case "||":
     case "==>":
-      inferAs(checking, scope, left, boolType, `the left of \`${operator}\``, conditionHint);
-      inferAs(checking, scope, right, boolType, `the right of \`${operator}\``, conditionHint);
+      expectExpressionType(checking, scope, left, boolType, `the left of \`${operator}\``, conditionHint);
+      expectExpressionType(checking, scope, right, boolType, `the right of \`${operator}\``, conditionHint);
       return boolType;
     default:
       return inferArithmetic(checking, scope, binary);
@@ -248,7 +258,7 @@ function inferBinary(
 export const conditionHint = "a condition is true or false, such as `x == 1`";
 
 function inferArithmetic(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   binary: Expression & { kind: "binary" },
 ): Type {
@@ -273,7 +283,7 @@ function inferArithmetic(
 }
 
 function inferEquality(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   binary: Expression & { kind: "binary" },
 ): Type {
@@ -302,7 +312,7 @@ function inferEquality(
 }
 
 function inferQuantifier(
-  checking: CheckerState,
+  checking: TypeCheckerState,
   scope: NameScope,
   quantifier: Expression & { kind: "quantifier" },
 ): Type {
@@ -327,8 +337,8 @@ function inferQuantifier(
     }
     clients.delete(variable.text);
     if (domain.kind === "range") {
-      inferAs(checking, inner, domain.from, intType, "the beginning of a range");
-      inferAs(checking, inner, domain.to, intType, "the end of a range");
+      expectExpressionType(checking, inner, domain.from, intType, "the beginning of a range");
+      expectExpressionType(checking, inner, domain.to, intType, "the end of a range");
       locals.set(variable.text, intType);
       continue;
     }
@@ -336,12 +346,12 @@ function inferQuantifier(
     if (ghost?.parts !== undefined) invocations.set(variable.text, ghost.parts);
     locals.set(variable.text, ghost?.type ?? inferElementType(checking, inner, domain.list));
   }
-  inferAs(checking, inner, quantifier.body, boolType, "the body of a quantifier");
+  expectExpressionType(checking, inner, quantifier.body, boolType, "the body of a quantifier");
   return boolType;
 }
 
 /** The type of the elements of a list, which may be objects. */
-export function inferElementType(checking: CheckerState, scope: NameScope, list: Expression): Type {
+export function inferElementType(checking: TypeCheckerState, scope: NameScope, list: Expression): Type {
   const value = checking.unifier.fresh();
   const type = inferType(checking, scope, list, "object");
   const hint = "write `for i in 0..N` or `for x in [a, b]`";

@@ -18,7 +18,7 @@ export interface ConfusedTypes {
 }
 
 /** Every pair of types that the mismatches may confuse, in both orders. A value may pass through several mismatches. */
-export function confusionsIn(typed: TypedProgram): ConfusedTypes[] {
+export function confusedTypePairs(typed: TypedProgram): ConfusedTypes[] {
   const parts = new Map<string, { type: Type; mismatch: LateMismatch; sides: Set<string> }>();
   for (const [i, mismatch] of typed.mismatches.entries()) {
     for (const side of ["found", "wanted"] as const) {
@@ -40,7 +40,7 @@ export function confusionsIn(typed: TypedProgram): ConfusedTypes[] {
 
 /** The mismatches that could change a verdict unnoticed. */
 export function harmfulMismatches(typed: TypedProgram): Set<LateMismatch> {
-  const harmful = confusionsIn(typed).filter(
+  const harmful = confusedTypePairs(typed).filter(
     ({ one, other }) => passesFor(one, other) || passesFor(other, one),
   );
   return new Set(harmful.map(({ mismatch }) => mismatch));

@@ -1,14 +1,17 @@
 /** Relates the answers of pushes to the methods that a DApp invokes. */
 
-import type { Dapp } from "../syntax/ast.ts";
+import type { DappDeclaration } from "../syntax/ast.ts";
 import { builtInOperations } from "../syntax/names.ts";
 import { expressionsIn } from "../syntax/visit.ts";
-import type { CheckerState } from "./checker-state.ts";
-import type { PushAnswer } from "./typed.ts";
-import { type ObjectInstance, type Type, typeName } from "./types.ts";
+import type { TypeCheckerState } from "./checker-state.ts";
+import type { PushResultTypes } from "./typed.ts";
+import { type AdoInstantiation, type Type, typeName } from "./types.ts";
 
 /** Each push of `dapp` with each invocation that answers something and may be on the same object. */
-export function pushAnswersOf({ types, unifier }: CheckerState, dapp: Dapp): PushAnswer[] {
+export function pushResultTypesOf(
+  { types, unifier }: TypeCheckerState,
+  dapp: DappDeclaration,
+): PushResultTypes[] {
   const calls = expressionsIn(dapp.procedures.flatMap(({ body }) => body)).flatMap((call) => {
     if (call.kind !== "call" || !types.has(call.object)) return [];
     const object = unifier.look(types.get(call.object)!);
@@ -25,13 +28,13 @@ export function pushAnswersOf({ types, unifier }: CheckerState, dapp: Dapp): Pus
         .map(({ answer }) => ({ taken: push.answer, invoked: answer })),
     );
 
-  function nameOf({ ado, substitution }: ObjectInstance): string {
+  function nameOf({ ado, substitution }: AdoInstantiation): string {
     return [ado, ...[...substitution.values()].map((type) => typeName(unifier, type))].join();
   }
 }
 
 /** The tuple type of an indexed answer of a push, if the push can answer with nothing else that has an index. */
-export function pushedTuple({ pushes, unifier }: CheckerState, id: number): Type | undefined {
+export function pushResultTupleType({ pushes, unifier }: TypeCheckerState, id: number): Type | undefined {
   const indexed = pushes
     .filter(({ taken }) => unifier.isVariable(taken, id))
     .map(({ invoked }) => unifier.look(invoked))

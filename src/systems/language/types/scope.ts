@@ -1,8 +1,8 @@
 /** Defines scopes and resolves names in them. */
 
 import type { Expression } from "../syntax/ast.ts";
-import type { CheckerState } from "./checker-state.ts";
-import { objectNamed, type Signature, type TypedObject } from "./typed.ts";
+import type { TypeCheckerState } from "./checker-state.ts";
+import { type CallSignature, objectNamed, type TypedObject } from "./typed.ts";
 import { intType, type Type } from "./types.ts";
 
 /** The names in scope within a body, a predicate or a constant. */
@@ -15,7 +15,7 @@ export interface NameScope {
   readonly objects: ReadonlyMap<string, TypedObject>;
   /** Constants that the application leaves to its theorems. */
   readonly constants: ReadonlySet<string>;
-  readonly procedures: ReadonlyMap<string, Signature>;
+  readonly procedures: ReadonlyMap<string, CallSignature>;
   /** In a predicate: the names that stand for clients, and what each client has. */
   readonly clients: ReadonlySet<string>;
   readonly clientVariables: ReadonlyMap<string, Type>;
@@ -34,7 +34,7 @@ export interface NameScope {
 export type AllowedOperand = "value" | "fail" | "object";
 
 /** Infers the type of a subexpression, in the scope of the expression that contains it. */
-export type InferPart = (part: Expression, allowed?: AllowedOperand) => Type;
+export type InferSubexpression = (part: Expression, allowed?: AllowedOperand) => Type;
 
 /** The scope of a constant: members of enumerations and other constants only. */
 export const constantScope: NameScope = {
@@ -54,8 +54,8 @@ export type NameMeaning =
   | { readonly kind: "local" | "own" | "constant" | "member"; readonly type: Type }
   | { readonly kind: "object"; readonly type: Type };
 
-export function meaningOf(
-  checking: CheckerState,
+export function resolveNameInScope(
+  checking: TypeCheckerState,
   scope: NameScope,
   name: Expression & { kind: "name" },
 ): NameMeaning | undefined {
@@ -78,7 +78,7 @@ export function meaningOf(
 }
 
 /** Every word that could stand where a name stands. */
-export function namesInScope(checking: CheckerState, scope: NameScope, isOwn: boolean): string[] {
+export function namesInScope(checking: TypeCheckerState, scope: NameScope, isOwn: boolean): string[] {
   const own = [...scope.own.keys(), ...objectNames(scope)];
   if (isOwn) return own;
   const shared = [...checking.names.members.keys(), ...checking.names.constants.keys(), ...scope.constants];

@@ -1,14 +1,22 @@
 /** The typed program that the type checker hands to the compiler. */
 
-import type { Ado, Dapp, Expression, InitialValue, Program, Span, Theorem } from "../syntax/ast.ts";
+import type {
+  AdoDeclaration,
+  DappDeclaration,
+  Expression,
+  FieldInitializer,
+  Program,
+  Span,
+  Theorem,
+} from "../syntax/ast.ts";
 import type { LanguageError } from "../syntax/errors.ts";
-import type { Names } from "../syntax/names.ts";
-import type { ObjectInstance, Type, Unifier } from "./types.ts";
+import type { DeclarationsByName } from "../syntax/names.ts";
+import type { AdoInstantiation, Type, Unifier } from "./types.ts";
 
 /** A program whose names are resolved and whose expressions have types. `flow.ts` compiles it. */
 export interface TypedProgram {
   readonly program: Program;
-  readonly names: Names;
+  readonly names: DeclarationsByName;
   readonly unifier: Unifier;
   readonly types: ReadonlyMap<Expression, Type>;
   /** The expressions of invariants that name something which only a proof keeps track of; see `ghosts.ts`. */
@@ -18,11 +26,11 @@ export interface TypedProgram {
   readonly ados: ReadonlyMap<string, TypedAdo>;
   readonly dapps: ReadonlyMap<string, TypedDapp>;
   /** For each theorem whose clients call an ADO directly, that ADO with the types that the theorem's calls give to it. */
-  readonly subjects: ReadonlyMap<Theorem, ObjectInstance>;
+  readonly subjects: ReadonlyMap<Theorem, AdoInstantiation>;
   /** For each `implements` theorem, its specification with the types that the application gives to it. */
-  readonly specifications: ReadonlyMap<Theorem, ObjectInstance>;
-  readonly uses: readonly VariableUse[];
-  readonly pushes: readonly PushAnswer[];
+  readonly specifications: ReadonlyMap<Theorem, AdoInstantiation>;
+  readonly uses: readonly TypeVariableUse[];
+  readonly pushes: readonly PushResultTypes[];
   readonly mismatches: readonly LateMismatch[];
   /** In the order of the text. */
   readonly warnings: readonly Warning[];
@@ -46,48 +54,48 @@ export interface LateMismatch {
  * A push answers with the result of a method that it commits. This pairs the type at which the program uses that answer (`taken`)
  * with the result type of one invocation that the push may commit (`invoked`).
  */
-export interface PushAnswer {
+export interface PushResultTypes {
   readonly taken: Type;
   readonly invoked: Type;
 }
 
 /** One instantiation of the type variable `id`, which a signature or a field leaves open, by a call or an object. */
-export interface VariableUse {
+export interface TypeVariableUse {
   readonly id: number;
   readonly type: Type;
-  readonly caller: Dapp | Theorem | undefined;
+  readonly caller: DappDeclaration | Theorem | undefined;
 }
 
-/** The program with only those {@link VariableUse}s that `theorem` and its application make. */
-export function restrictUsesTo(typed: TypedProgram, theorem: Theorem): TypedProgram {
+/** The program with only those {@link TypeVariableUse}s that `theorem` and its application make. */
+export function restrictTypeUsesToTheorem(typed: TypedProgram, theorem: Theorem): TypedProgram {
   const dapp = typed.names.dapps.get(theorem.claim.subject.text);
   return { ...typed, uses: typed.uses.filter(({ caller }) => caller === theorem || caller === dapp) };
 }
 
 export interface TypedAdo {
-  readonly declaration: Ado;
+  readonly declaration: AdoDeclaration;
   readonly fields: ReadonlyMap<string, Type>;
-  readonly methods: ReadonlyMap<string, Signature>;
+  readonly methods: ReadonlyMap<string, CallSignature>;
   /** The types that each use of the ADO must supply: its type parameters, and the open type variables of its fields, as `#id`. */
   readonly open: readonly string[];
 }
 
 export interface TypedDapp {
-  readonly declaration: Dapp;
+  readonly declaration: DappDeclaration;
   readonly objects: ReadonlyMap<string, TypedObject>;
   /** Constants that every theorem about the application gives: counts of families, and bounds of `for` that are
    *  declared nowhere. */
   readonly constants: ReadonlySet<string>;
   readonly variables: ReadonlyMap<string, Type>;
-  readonly procedures: ReadonlyMap<string, Signature>;
+  readonly procedures: ReadonlyMap<string, CallSignature>;
   /** The places that may hold FAIL, spelt `procedure.local`, `this.variable`, or `procedure` for its result. */
   readonly failing: ReadonlySet<string>;
   /** The single members of families that its procedures name. */
-  readonly members: readonly FamilyMember[];
+  readonly members: readonly ObjectFamilyMember[];
 }
 
 /** A member of a family that is named by its number, such as `rm_2`. It exists only in theorems that make the family that large. */
-export interface FamilyMember {
+export interface ObjectFamilyMember {
   readonly name: string;
   readonly stem: string;
   /** A number, or the name of a constant. */
@@ -98,19 +106,19 @@ export interface FamilyMember {
 
 /** An object or a family of objects that an application takes. Only a family has a `count`: a number, or the name of a constant. */
 export interface TypedObject {
-  readonly instance: ObjectInstance;
+  readonly instance: AdoInstantiation;
   /** Initial values of some fields, which override the ADO's. */
-  readonly initial: readonly InitialValue[];
+  readonly initial: readonly FieldInitializer[];
   readonly count?: string;
 }
 
-export interface Signature {
+export interface CallSignature {
   readonly parameters: readonly Type[];
   readonly result: Type;
 }
 
 /** Whether a procedure has an object as a parameter. Only other procedures can call it then, and no workload. */
-export const takesObjects = ({ parameters }: Signature): boolean =>
+export const takesObjects = ({ parameters }: CallSignature): boolean =>
   parameters.some(({ kind }) => kind === "object");
 
 /**

@@ -6,11 +6,11 @@ export type Type =
   | { readonly kind: "tuple"; readonly elements: readonly Type[] }
   | { readonly kind: "map"; readonly key: Type; readonly value: Type }
   | { readonly kind: "record" | "enumeration" | "parameter"; readonly name: string }
-  | { readonly kind: "object" | "state"; readonly instance: ObjectInstance }
+  | { readonly kind: "object" | "state"; readonly instance: AdoInstantiation }
   | { readonly kind: "variable"; readonly id: number };
 
 /** One use of an ADO: its fields' and methods' types with the type parameters filled in. Members of a family share one. */
-export interface ObjectInstance {
+export interface AdoInstantiation {
   readonly ado: string;
   /** The types for the ADO's type parameters and for the variables that its fields leave open, in order. */
   readonly substitution: ReadonlyMap<string, Type>;
@@ -86,7 +86,7 @@ export class Unifier {
     }
   }
 
-  #unifyInstances(a: ObjectInstance, b: ObjectInstance): boolean {
+  #unifyInstances(a: AdoInstantiation, b: AdoInstantiation): boolean {
     const keys = [...a.substitution.keys()];
     return (
       a.ado === b.ado && keys.every((key) => this.unify(a.substitution.get(key)!, b.substitution.get(key)!))

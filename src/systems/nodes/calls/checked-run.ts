@@ -1,8 +1,8 @@
 /** Runs a host and validates its answer, since a harness may be written in any language and no type checker has seen it. */
 
 import { hash } from "node:crypto";
-import { runUnguarded } from "../../../modelling/model/audit/built-ins/patch.ts";
-import { foreignCalls } from "../../../modelling/model/foreign-code.ts";
+import { runWithoutBuiltInGuards } from "../../../modelling/model/audit/built-ins/patch.ts";
+import { foreignCallHooks } from "../../../modelling/model/foreign-code.ts";
 import { showValue } from "../../../modelling/schema/drafts/errors.ts";
 import { asObservation, type Observation } from "../../../specifications/refine/observation.ts";
 import {
@@ -33,10 +33,10 @@ export type CanonicalOutcome =
 export type ExtraEntryFields = { readonly [name: string]: Json };
 
 /** Has the host replay the inputs, and returns what the last one did.  @throws HostError if the outcome is malformed */
-export function checkedRun(host: Host, inputs: readonly Input[], nodes: number): CanonicalOutcome {
-  const outcome = runUnguarded(() => host.run(inputs));
-  foreignCalls.onReturn();
-  foreignCalls.onCall(inputs.length);
+export function runHostAndValidate(host: Host, inputs: readonly Input[], nodes: number): CanonicalOutcome {
+  const outcome = runWithoutBuiltInGuards(() => host.run(inputs));
+  foreignCallHooks.onReturn();
+  foreignCallHooks.onCall(inputs.length);
   if ("failure" in outcome) return { failure: String(outcome.failure) };
   const { effects, observed, dump, lost, timers, points } = outcome;
   try {

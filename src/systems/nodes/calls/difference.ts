@@ -1,27 +1,27 @@
 /** Says in what two outcomes of one call differ, which usually names the cause. */
 
 import { showValue } from "../../../modelling/schema/drafts/errors.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
-import type { NumberedOutcome } from "./outcome.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
+import type { CallOutcome } from "./outcome.ts";
 
 const MAX_CHARACTERS = 80;
 const SHOWN_AROUND = 20;
 
 /** `effects[0].message.id is "a1" one time and "a2" the other`; `undefined` if at most their dumps differ. */
-export function differenceOf(one: NumberedOutcome, other: NumberedOutcome): string | undefined {
+export function outcomeDifferenceText(one: CallOutcome, other: CallOutcome): string | undefined {
   const [a, b] = [one, other].map(({ effects, points, next: { _host, ...observed } }) => ({
     failure: _host.failure,
     effects,
     observed,
     points,
   }));
-  return isSame(a, b) ? undefined : firstDifference(a, b, "").slice(1);
+  return hasSameJsonText(a, b) ? undefined : firstDifference(a, b, "").slice(1);
 }
 
 function firstDifference(a: unknown, b: unknown, path: string): string {
   if (Object(a) === a && Object(b) === b && Array.isArray(a) === Array.isArray(b)) {
     const [x, y] = [a, b] as [{ [key: string]: unknown }, { [key: string]: unknown }];
-    const key = Object.keys({ ...x, ...y }).find((key) => !isSame(x[key], y[key]));
+    const key = Object.keys({ ...x, ...y }).find((key) => !hasSameJsonText(x[key], y[key]));
     if (key !== undefined)
       return firstDifference(x[key], y[key], Array.isArray(a) ? `${path}[${key}]` : `${path}.${key}`);
   }

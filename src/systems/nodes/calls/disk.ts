@@ -1,6 +1,6 @@
 /** What a node has written, and what of that a crash can lose. Writes reach the disk in order, so a crash loses only the latest ones. */
 
-import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import type { Effect, Stored } from "../hosts/host.ts";
 
 export interface NodeDisk {
@@ -16,9 +16,11 @@ export function diskAfter(
   effects: readonly (Effect | number)[],
 ): NodeDisk {
   for (const effect of effects) {
-    if (typeof effect === "number" || !isOnDisk(effect)) continue;
+    if (typeof effect === "number" || !isDiskEffect(effect)) continue;
     const next = effect.kind === "store" ? withValues(stored, effect.values) : stored;
-    earlier = syncs(effect) ? [] : [stored, ...earlier].filter((one) => !isSame(one, next));
+    earlier = isSyncingEffect(effect)
+      ? []
+      : [stored, ...earlier].filter((one) => !hasSameJsonText(one, next));
     stored = next;
   }
   return { stored, ...(earlier.length > 0 && { earlier }) };
@@ -29,10 +31,10 @@ export const disksAfterCrash = ({ stored, earlier = [] }: NodeDisk): Stored[] =>
 
 type DiskEffect = Extract<Effect, { kind: "store" | "sync" }>;
 
-export const isOnDisk = (effect: { readonly kind: string }): effect is DiskEffect =>
+export const isDiskEffect = (effect: { readonly kind: string }): effect is DiskEffect =>
   effect.kind === "store" || effect.kind === "sync";
 
-export const syncs = (effect: DiskEffect): boolean => effect.kind === "sync" || !effect.unsynced;
+export const isSyncingEffect = (effect: DiskEffect): boolean => effect.kind === "sync" || !effect.unsynced;
 
 function withValues(stored: Stored, values: Stored): Stored {
   const latest = new Map([...Object.entries(stored), ...Object.entries(values)]);

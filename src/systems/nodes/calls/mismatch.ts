@@ -1,24 +1,24 @@
 /** Explains why a call has had two outcomes: the node is no function of its inputs, or its dump leaves something out. */
 
-import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import { type Host, HostError } from "../hosts/host.ts";
-import { checkedRun } from "./checked-run.ts";
-import { differentFields, fieldsAfter } from "./description.ts";
-import { differenceOf } from "./difference.ts";
-import { type CallReport, callReportOf, type NumberedOutcome } from "./outcome.ts";
-import { asInput, type Delivery, type LocalState, printDelivery } from "./values.ts";
+import { runHostAndValidate } from "./checked-run.ts";
+import { fieldDifferenceText, nodeFieldsAfterHistory } from "./description.ts";
+import { outcomeDifferenceText } from "./difference.ts";
+import { type CallOutcome, type CallReport, callReportOf } from "./outcome.ts";
+import { type AddressedInput, type LocalState, printAddressedInput, toHostInput } from "./values.ts";
 
 /** The inputs of a node, from its start. */
-type History = readonly Delivery[];
+type History = readonly AddressedInput[];
 type Pair<T> = readonly [T, T];
 
 /** Two histories that lead to one local state, and what the node then did with one input. */
 export interface OutcomeMismatch {
   readonly local: LocalState;
   readonly histories: Pair<History>;
-  readonly input: Delivery;
-  readonly outcomes: Pair<NumberedOutcome>;
+  readonly input: AddressedInput;
+  readonly outcomes: Pair<CallOutcome>;
 }
 
 interface Runner {
@@ -32,41 +32,48 @@ const REPEATS = 64;
 export function mismatchError(nodes: Runner, mismatch: OutcomeMismatch): HostError {
   const { local, histories, input, outcomes } = mismatch;
   const who = showOwner(local._host.node);
-  const varying = isSame(...histories) ? { history: histories[0], outcomes } : findVariation(nodes, mismatch);
+  const varying = hasSameJsonText(...histories)
+    ? { history: histories[0], outcomes }
+    : findVariation(nodes, mismatch);
   if (varying === undefined) return new HostError(blameDump(nodes, shrunk(nodes, mismatch)));
-  const how = differenceOf(...varying.outcomes) ?? dumpDifference(nodes, [...varying.history, input]);
+  const how =
+    outcomeDifferenceText(...varying.outcomes) ?? dumpDifference(nodes, [...varying.history, input]);
   const when =
     input.kind === "start"
       ? "as it starts"
-      : `with ${printDelivery(input)} after ${printHistory(varying.history)}`;
+      : `with ${printAddressedInput(input)} after ${printHistory(varying.history)}`;
   return new HostError(
     `${who} does not do the same twice ${when}: ${how}. Does it use a variable that outlives the node, the id of its process, a clock, randomness, addresses or the order of a hash map?`,
   );
 }
 
-export const blameEarlierNode = (node: number, failure: string): HostError =>
+export const earlierNodeLeakError = (node: number, failure: string): HostError =>
   new HostError(
     `${showOwner(node)} fails, but not as the first node of a process: ${failure}. Does it use a variable that outlives the node, a clock or randomness?`,
   );
 
 /** What the real node does with an input after a history that leads to `local`. */
-export function reportAfter(
+export function callReportAfterHistory(
   { host, count }: Runner,
   { local, input }: Pick<OutcomeMismatch, "local" | "input">,
   history: History,
 ): CallReport {
-  return callReportOf(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));
+  return callReportOf(
+    local,
+    toHostInput(input),
+    runHostAndValidate(host, [...history, input].map(toHostInput), count),
+  );
 }
 
 function findVariation(
   nodes: Runner,
   mismatch: OutcomeMismatch,
-): { readonly history: History; readonly outcomes: Pair<NumberedOutcome> } | undefined {
+): { readonly history: History; readonly outcomes: Pair<CallOutcome> } | undefined {
   for (const [i, history] of mismatch.histories.entries()) {
     const first = mismatch.outcomes[i]!;
     for (let left = first.next._host.failure === undefined ? REPEATS : 1; left > 0; left--) {
-      const again = reportAfter(nodes, mismatch, history).outcome;
-      if (!isSame(first, again)) return { history, outcomes: [first, again] };
+      const again = callReportAfterHistory(nodes, mismatch, history).outcome;
+      if (!hasSameJsonText(first, again)) return { history, outcomes: [first, again] };
     }
   }
   return undefined;
@@ -74,13 +81,13 @@ function findVariation(
 
 /** Names a field that differs from run to run, if the host can. */
 function dumpDifference({ host }: Runner, history: History): string {
-  const first = fieldsAfter(host, history, "dump");
+  const first = nodeFieldsAfterHistory(host, history, "dump");
   if (first.size === 0)
     return "only its dump differs, so have the harness log what it dumps, and compare that";
   for (let left = REPEATS; left > 0; left--) {
     const isInNewProcess = left === 1 && host.endProcess !== undefined;
     if (isInNewProcess) host.endProcess!();
-    const fields = differentFields(first, fieldsAfter(host, history, "dump"));
+    const fields = fieldDifferenceText(first, nodeFieldsAfterHistory(host, history, "dump"));
     if (fields !== undefined)
       return `in ${isInNewProcess ? "the dumps of two processes" : "its dump"}, ${fields}`;
   }
@@ -90,7 +97,7 @@ function dumpDifference({ host }: Runner, history: History): string {
 /** Leaves out inputs for as long as the histories have one dump and different outcomes. */
 function shrunk(nodes: Runner, mismatch: OutcomeMismatch): OutcomeMismatch {
   const resultOf = (history: History): object => ({
-    ...checkedRun(nodes.host, history.map(asInput), nodes.count),
+    ...runHostAndValidate(nodes.host, history.map(toHostInput), nodes.count),
     effects: [],
     lost: [],
     timers: undefined,
@@ -98,9 +105,12 @@ function shrunk(nodes: Runner, mismatch: OutcomeMismatch): OutcomeMismatch {
   });
   for (const histories of shorter(mismatch.histories)) {
     const [one, other] = [resultOf(histories[0]), resultOf(histories[1])];
-    if (!("digest" in one) || one.digest === undefined || !isSame(one, other)) continue;
-    const [first, second] = histories.map((history) => reportAfter(nodes, mismatch, history).outcome);
-    if (!isSame(first, second)) return shrunk(nodes, { ...mismatch, histories, outcomes: [first!, second!] });
+    if (!("digest" in one) || one.digest === undefined || !hasSameJsonText(one, other)) continue;
+    const [first, second] = histories.map(
+      (history) => callReportAfterHistory(nodes, mismatch, history).outcome,
+    );
+    if (!hasSameJsonText(first, second))
+      return shrunk(nodes, { ...mismatch, histories, outcomes: [first!, second!] });
   }
   return mismatch;
 }
@@ -119,23 +129,25 @@ function* shorter([one, other]: Pair<History>): Generator<Pair<History>> {
 
 function blameDump({ host }: Runner, { local, histories, input, outcomes }: OutcomeMismatch): string {
   const compare = (part: "dump" | "node", more: History): string | undefined => {
-    const [one, other] = histories.map((history) => fieldsAfter(host, [...history, ...more], part));
-    return differentFields(one!, other!);
+    const [one, other] = histories.map((history) =>
+      nodeFieldsAfterHistory(host, [...history, ...more], part),
+    );
+    return fieldDifferenceText(one!, other!);
   };
-  const how = differenceOf(...outcomes) ?? compare("dump", [input]) ?? "only its next dump differs";
+  const how = outcomeDifferenceText(...outcomes) ?? compare("dump", [input]) ?? "only its next dump differs";
   const hidden = compare("node", []);
   return [
     `the dump leaves out state that matters: ${showOwner(local._host.node)} has the same dump after ${histories.map(printHistory).join(" and after ")}, `,
-    `but then does different things with ${printDelivery(input)}: ${how}`,
+    `but then does different things with ${printAddressedInput(input)}: ${how}`,
     hidden === undefined ? "" : `. Before that input, ${hidden}`,
   ].join("");
 }
 
 /** `[tick ×3, n1→n2 alive]`, without the start. */
 function printHistory([, ...inputs]: History): string {
-  const runs: { readonly input: Delivery; times: number }[] = [];
+  const runs: { readonly input: AddressedInput; times: number }[] = [];
   for (const input of inputs)
     if (runs.at(-1)?.input === input) runs.at(-1)!.times++;
     else runs.push({ input, times: 1 });
-  return `[${runs.map(({ input, times }) => printDelivery(input) + (times > 1 ? ` ×${times}` : "")).join(", ")}]`;
+  return `[${runs.map(({ input, times }) => printAddressedInput(input) + (times > 1 ? ` ×${times}` : "")).join(", ")}]`;
 }

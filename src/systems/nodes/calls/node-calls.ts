@@ -8,7 +8,7 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { runUnguarded } from "../../../modelling/model/audit/built-ins/patch.ts";
+import { runWithoutBuiltInGuards } from "../../../modelling/model/audit/built-ins/patch.ts";
 import { DictionaryFull, type InternedType } from "../../../modelling/schema/types/interned.ts";
 import {
   type Effect,
@@ -21,13 +21,19 @@ import {
   type Stored,
   type TimerUses,
 } from "../hosts/host.ts";
-import { checkedRun } from "./checked-run.ts";
-import { blameEarlierNode, mismatchError } from "./mismatch.ts";
-import { areSameOutcome, type CallReport, callReportOf, type NumberedOutcome } from "./outcome.ts";
+import { runHostAndValidate } from "./checked-run.ts";
+import { earlierNodeLeakError, mismatchError } from "./mismatch.ts";
+import { areSameOutcome, type CallOutcome, type CallReport, callReportOf } from "./outcome.ts";
 import type { RecallOrRun } from "./shared-calls.ts";
-import { TimerNames } from "./timer-names.ts";
-import type { UnreadFields } from "./unread-fields.ts";
-import { asInput, type Delivery, type HostState, type LocalState, type LocalType } from "./values.ts";
+import { TimerNameTracker } from "./timer-names.ts";
+import type { UnreadEntryFieldTracker } from "./unread-fields.ts";
+import {
+  type AddressedInput,
+  type HostedNodeState,
+  type LocalState,
+  type LocalStateType,
+  toHostInput,
+} from "./values.ts";
 
 export interface RememberedCall {
   readonly local: number;
@@ -58,13 +64,13 @@ export interface NodeSetup {
   readonly queues: readonly string[];
   /** Those whose budget is above 0. */
   readonly pointFaults: readonly PointFault[];
-  readonly locals: LocalType;
-  readonly inputs: InternedType<Delivery>;
+  readonly locals: LocalStateType;
+  readonly inputs: InternedType<AddressedInput>;
   /** The check of the fields of log entries besides `term` and `value`; absent if no property compares log entries. */
-  readonly unread: UnreadFields | undefined;
+  readonly unread: UnreadEntryFieldTracker | undefined;
 }
 
-export class NodeCalls {
+export class NodeCallCache {
   readonly nodes: NodeSetup;
   /** The known calls, by local state and input. */
   readonly known = new Map<number, Map<number, RememberedCall>>();
@@ -72,7 +78,7 @@ export class NodeCalls {
   readonly lost = new Set<string>();
   /** Whether a call that this thread has run gave a dump. */
   hasDump = false;
-  readonly timerNames = new TimerNames();
+  readonly timerNames = new TimerNameTracker();
   /** Gives the outcome of a call that is new to this instance. */
   recall: RecallOrRun = (_local, _input, run) => run();
   /** The call that first led to each local state. */
@@ -153,19 +159,20 @@ export class NodeCalls {
     if (failure !== undefined) host.endProcess?.();
     this.confirm(history, call);
     if (failure === undefined) return;
-    const given = [...history, call.input].map((input) => asInput(inputs.decode(input)));
-    if (runUnguarded(() => host.succeedsAlone?.(given))) throw blameEarlierNode(node, failure);
+    const given = [...history, call.input].map((input) => toHostInput(inputs.decode(input)));
+    if (runWithoutBuiltInGuards(() => host.succeedsAlone?.(given))) throw earlierNodeLeakError(node, failure);
   }
 
   #downBefore(start: number): number {
-    const { node, stored } = this.nodes.inputs.decode(start) as Extract<Delivery, { kind: "start" }>;
+    const { node, stored } = this.nodes.inputs.decode(start) as Extract<AddressedInput, { kind: "start" }>;
     return this.down(node, stored);
   }
 
   /** The error for a call that has had another outcome after `history`. */
-  #mismatch(call: RememberedCall, history: readonly number[], found: NumberedOutcome): HostError {
+  #mismatch(call: RememberedCall, history: readonly number[], found: CallOutcome): HostError {
     const { locals, inputs } = this.nodes;
-    const decoded = (numbers: readonly number[]): Delivery[] => numbers.map((one) => inputs.decode(one));
+    const decoded = (numbers: readonly number[]): AddressedInput[] =>
+      numbers.map((one) => inputs.decode(one));
     return mismatchError(this.nodes, {
       local: locals.decode(call.local),
       histories: [decoded(this.historyOf(call.local)), decoded(history)],
@@ -174,12 +181,12 @@ export class NodeCalls {
     });
   }
 
-  #outcomeOf({ next, effects, points }: RememberedCall): NumberedOutcome {
+  #outcomeOf({ next, effects, points }: RememberedCall): CallOutcome {
     const { locals, inputs } = this.nodes;
     const values = effects.map((effect) => (typeof effect === "number" ? inputs.decode(effect) : effect));
     return {
       next: locals.decode(next),
-      effects: values as NumberedOutcome["effects"],
+      effects: values as CallOutcome["effects"],
       ...(points && { points }),
     };
   }
@@ -282,9 +289,9 @@ export class NodeCalls {
 
   #run(local: number, history: readonly number[], input: number): CallReport {
     const { host, locals, inputs, count, unread } = this.nodes;
-    const all = [...history, input].map((number) => asInput(inputs.decode(number)));
+    const all = [...history, input].map((number) => toHostInput(inputs.decode(number)));
     const before = locals.decode(local);
-    const result = checkedRun(host, all, count);
+    const result = runHostAndValidate(host, all, count);
     unread?.check(before, all.at(-1)!, result);
     this.hasDump ||= "digest" in result && result.digest !== undefined;
     return this.noteLost(callReportOf(before, all.at(-1)!, result));
@@ -294,7 +301,7 @@ export class NodeCalls {
 /** The input that starts a node from what it has stored. */
 export function startInput(
   { count, settings, pointFaults }: Pick<NodeSetup, "count" | "settings" | "pointFaults">,
-  { node, stored }: Pick<HostState, "node" | "stored">,
+  { node, stored }: Pick<HostedNodeState, "node" | "stored">,
 ): Input {
   return {
     kind: "start",
@@ -307,7 +314,7 @@ export function startInput(
 }
 
 /** Whether a call changes nothing and has no effect, even with a fault. */
-export const isIgnored = ({ local, next, effects, points }: RememberedCall): boolean =>
+export const isNoOpCall = ({ local, next, effects, points }: RememberedCall): boolean =>
   next === local && effects.length === 0 && points === undefined;
 
 /** @throws DictionaryFull, which ends a search at its memory limit */

@@ -1,31 +1,34 @@
 /** What a node does in one call, as values. */
 
-import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { type Effect, type Input, type Points, RESUME, type TimerUses } from "../hosts/host.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
+import { type Effect, type Input, type Points, RESUME_QUEUE, type TimerUses } from "../hosts/host.ts";
 import { type CanonicalOutcome, sha256Of } from "./checked-run.ts";
-import { diskAfter, isOnDisk, type NodeDisk } from "./disk.ts";
-import { firstOpenInput, type OpenInput, openInputsAfter } from "./open-inputs.ts";
-import { type Delivery, type HostState, inputFaultOf, type LocalState } from "./values.ts";
+import { diskAfter, isDiskEffect, type NodeDisk } from "./disk.ts";
+import { firstPendingInput, type PendingInput, pendingInputsAfter } from "./open-inputs.ts";
+import { type AddressedInput, type HostedNodeState, inputFaultOf, type LocalState } from "./values.ts";
 
 /** The next local state and the effects of a call. A send has the form of the input that its receiver will get. */
-export interface NumberedOutcome {
+export interface CallOutcome {
   readonly next: LocalState;
-  readonly effects: readonly (Extract<Delivery, { kind: "message" }> | Exclude<Effect, { kind: "send" }>)[];
+  readonly effects: readonly (
+    | Extract<AddressedInput, { kind: "message" }>
+    | Exclude<Effect, { kind: "send" }>
+  )[];
   /** Where the same input can have a fault; absent if nowhere. */
   readonly points?: Points;
 }
 
 /** All that a real call reports. The timers are no part of the outcome, since they may differ between nodes with equal dumps. */
 export interface CallReport {
-  readonly outcome: NumberedOutcome;
+  readonly outcome: CallOutcome;
   readonly timers: TimerUses | undefined;
   /** What JSON has left out. */
   readonly lost: readonly string[] | undefined;
 }
 
 /** Whether two outcomes count as equal. Any two failures do: their texts may hold times or addresses, and the node does nothing more. */
-export const areSameOutcome = (one: NumberedOutcome, other: NumberedOutcome): boolean =>
-  [one, other].every(({ next }) => next._host.failure !== undefined) || isSame(one, other);
+export const areSameOutcome = (one: CallOutcome, other: CallOutcome): boolean =>
+  [one, other].every(({ next }) => next._host.failure !== undefined) || hasSameJsonText(one, other);
 
 export const callReportOf = (before: LocalState, input: Input, result: CanonicalOutcome): CallReport => ({
   outcome: outcomeOf(before, input, result),
@@ -33,26 +36,26 @@ export const callReportOf = (before: LocalState, input: Input, result: Canonical
   lost: "failure" in result ? undefined : result.lost,
 });
 
-function outcomeOf({ _host: before }: LocalState, input: Input, result: CanonicalOutcome): NumberedOutcome {
+function outcomeOf({ _host: before }: LocalState, input: Input, result: CanonicalOutcome): CallOutcome {
   const { node } = before;
   if ("failure" in result)
     return { next: { _host: { node, stored: {}, failure: result.failure } }, effects: [] };
   const all = [...result.effects, ...resumptionOf(input)];
   let disk: NodeDisk = diskAfter(before, []);
-  const effects = all.flatMap((effect): NumberedOutcome["effects"] => {
+  const effects = all.flatMap((effect): CallOutcome["effects"] => {
     if (effect.kind === "send") {
       const { kind: _kind, canFail: _canFail, ...sent } = effect;
       return [{ kind: "message", from: node, ...sent }];
     }
-    if (!isOnDisk(effect)) return [effect];
+    if (!isDiskEffect(effect)) return [effect];
     const was = disk;
     disk = diskAfter(was, [effect]);
     // Storing what is stored already is no effect, so the input may still count as ignored.
-    if (isSame(was, disk)) return [];
-    return [isSame(was.stored, disk.stored) ? { kind: "sync" } : effect];
+    if (hasSameJsonText(was, disk)) return [];
+    return [hasSameJsonText(was.stored, disk.stored) ? { kind: "sync" } : effect];
   });
   const identity = result.digest ?? sha256Of((before.identity ?? "") + JSON.stringify(input));
-  const open = openInputsAfter(before.open ?? [], input, all);
+  const open = pendingInputsAfter(before.open ?? [], input, all);
   const sincePause = sincePauseAfter(before, input, { identity, open });
   const _host = {
     node,
@@ -67,7 +70,7 @@ function outcomeOf({ _host: before }: LocalState, input: Input, result: Canonica
 /** A paused thread goes on as a job, so schedules, crashes and the test of recovery treat it like any other work that waits. */
 function resumptionOf(input: Input): Effect[] {
   const fault = inputFaultOf(input);
-  return fault?.kind === "pause" ? [{ kind: "job", queue: RESUME, job: fault.point }] : [];
+  return fault?.kind === "pause" ? [{ kind: "job", queue: RESUME_QUEUE, job: fault.point }] : [];
 }
 
 /**
@@ -75,13 +78,14 @@ function resumptionOf(input: Input): Effect[] {
  * known by its state before the pause, and by the inputs that have changed its dump since.
  */
 function sincePauseAfter(
-  before: HostState,
+  before: HostedNodeState,
   input: Input,
-  after: { readonly identity: string; readonly open: readonly OpenInput[] },
+  after: { readonly identity: string; readonly open: readonly PendingInput[] },
 ): string | undefined {
   const pauses = inputFaultOf(input)?.kind === "pause";
-  if (!pauses && (before.sincePause === undefined || !firstOpenInput(after.open, RESUME))) return undefined;
-  const resumes = input.kind === "job" && input.queue === RESUME;
+  if (!pauses && (before.sincePause === undefined || !firstPendingInput(after.open, RESUME_QUEUE)))
+    return undefined;
+  const resumes = input.kind === "job" && input.queue === RESUME_QUEUE;
   if (!pauses && !resumes && after.identity === before.identity) return before.sincePause;
   return sha256Of(JSON.stringify([before.identity, before.sincePause, input]));
 }

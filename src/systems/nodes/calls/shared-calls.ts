@@ -1,10 +1,10 @@
 /** Outcomes that the instances of one thread share, so that a search at other bounds need not repeat the calls of earlier ones. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { foreignCalls } from "../../../modelling/model/foreign-code.ts";
+import { foreignCallHooks } from "../../../modelling/model/foreign-code.ts";
 import type { Host, Json, PointFault } from "../hosts/host.ts";
 import type { CallReport } from "./outcome.ts";
-import { asInput, type Delivery, type LocalState } from "./values.ts";
+import { type AddressedInput, type LocalState, toHostInput } from "./values.ts";
 
 /** When a thread has so many outcomes, it drops them all. */
 const MAX_OUTCOMES = 2 ** 18;
@@ -17,9 +17,9 @@ const outcomes = new Map<Host, Map<string, Map<string, string>>>();
 let size = 0;
 
 /** Returns a known outcome of a call, or else runs it. */
-export type RecallOrRun = (local: LocalState, input: Delivery, run: () => CallReport) => CallReport;
+export type RecallOrRun = (local: LocalState, input: AddressedInput, run: () => CallReport) => CallReport;
 
-export function sharedCalls(nodes: {
+export function sharedCallCache(nodes: {
   readonly host: Host;
   readonly count: number;
   readonly settings: Json;
@@ -33,9 +33,9 @@ export function sharedCalls(nodes: {
     }
     const ofHost = getOrCreate(outcomes, nodes.host, () => new Map());
     const known = getOrCreate(ofHost, setup, () => new Map<string, string>());
-    const key = JSON.stringify([local._host, asInput(input)]);
+    const key = JSON.stringify([local._host, toHostInput(input)]);
     const text = known.get(key);
-    foreignCalls.onCall(0);
+    foreignCallHooks.onCall(0);
     if (text !== undefined) return JSON.parse(text);
     const report = run();
     known.set(key, JSON.stringify(report));

@@ -2,7 +2,7 @@
 
 import type { TimerUses } from "../hosts/host.ts";
 
-export class TimerNames {
+export class TimerNameTracker {
   readonly #fired = new Set<string>();
   readonly #set = new Set<string>();
 

@@ -4,14 +4,14 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { isSame, isSameData } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText, isSameData } from "../../../modelling/schema/plain/same.ts";
 import { logLength } from "../../../specifications/refine/observation.ts";
 import { HostError, type Input, type Json } from "../hosts/host.ts";
 import type { CanonicalOutcome, ExtraEntryFields } from "./checked-run.ts";
 import { printJson } from "./print-json.ts";
 import type { LocalState } from "./values.ts";
 
-export class UnreadFields {
+export class UnreadEntryFieldTracker {
   /** The names of those that this thread has seen. */
   readonly names = new Set<string>();
   readonly #requests: readonly Json[];
@@ -60,7 +60,7 @@ function firstDifferent(
   others: readonly ExtraEntryFields[],
 ): string | undefined {
   return some.flatMap((one, i) =>
-    Object.keys({ ...one, ...others[i] }).filter((name) => !isSame(one[name], others[i]![name])),
+    Object.keys({ ...one, ...others[i] }).filter((name) => !hasSameJsonText(one[name], others[i]![name])),
   )[0];
 }
 

@@ -9,36 +9,36 @@ import type { Observation } from "../../../specifications/refine/observation.ts"
 import { showEntries } from "../../../specifications/refine/observed.ts";
 import type { Input, Json } from "../hosts/host.ts";
 import type { NodeDisk } from "./disk.ts";
-import type { OpenInput } from "./open-inputs.ts";
+import type { PendingInput } from "./open-inputs.ts";
 import { printJson } from "./print-json.ts";
 
 /** How many different values of one kind, such as local states or inputs, a run can number. */
-export const MAX_VALUES = 2 ** 24;
+export const MAX_INTERNED_VALUES = 2 ** 24;
 
 /** The state of one node: its observation, and what identifies it. */
-export type LocalState = Observation & { readonly _host: HostState };
+export type LocalState = Observation & { readonly _host: HostedNodeState };
 
 /** What the host knows of a node. It is up if it has an identity; otherwise it has failed for good, or is down and awaits its start. */
-export interface HostState extends NodeDisk {
+export interface HostedNodeState extends NodeDisk {
   readonly node: number;
   /** SHA-256 of its dump, or of its inputs so far. */
   readonly identity?: string;
   readonly failure?: string;
   /** The jobs and the possible failures of sends that the node has yet to get; absent if there are none. */
-  readonly open?: readonly OpenInput[];
+  readonly open?: readonly PendingInput[];
   /** While a thread is paused, a digest of what the node has done since. */
   readonly sincePause?: string;
 }
 
 /** An input of a node. One that travels through the network names its receiver. */
-export type Delivery = Input & { readonly to?: number; readonly text?: string };
+export type AddressedInput = Input & { readonly to?: number; readonly text?: string };
 
-export class LocalType extends InternedType<LocalState> {
+export class LocalStateType extends InternedType<LocalState> {
   /** The journal of calls is no part of any state. It is kept here because threads share a type's values, and checkpoints save them. */
   readonly journal = new Journal();
 
   constructor() {
-    super({ _host: { node: 0, stored: {} } }, MAX_VALUES, printLocal);
+    super({ _host: { node: 0, stored: {} } }, MAX_INTERNED_VALUES, printLocalState);
   }
 
   override get inner(): readonly Scalar<unknown>[] {
@@ -52,7 +52,7 @@ class Journal extends InternedType<null> {
   generation = 0;
 
   constructor() {
-    super(null, MAX_VALUES, String);
+    super(null, MAX_INTERNED_VALUES, String);
   }
 
   override refill(count: number, length: number): void {
@@ -61,8 +61,8 @@ class Journal extends InternedType<null> {
   }
 }
 
-export const deliveryType = (): InternedType<Delivery> =>
-  new InternedType<Delivery>({ kind: "timer", name: "" }, MAX_VALUES, printDelivery);
+export const addressedInputType = (): InternedType<AddressedInput> =>
+  new InternedType<AddressedInput>({ kind: "timer", name: "" }, MAX_INTERNED_VALUES, printAddressedInput);
 
 /** What the observer sees of a node; `undefined` if it is down or has failed. */
 export function observationOf(local: LocalState): Observation | undefined {
@@ -82,10 +82,10 @@ export function observationOf(local: LocalState): Observation | undefined {
   } as Observation;
 }
 
-const asInputs = new WeakMap<Delivery, Input>();
+const asInputs = new WeakMap<AddressedInput, Input>();
 
 /** The input as its host gets it: the same object each time, so that hosts can cache by it. */
-export function asInput(delivery: Delivery): Input {
+export function toHostInput(delivery: AddressedInput): Input {
   return getOrCreate(asInputs, delivery, () => {
     const { to: _to, text: _text, ...input } = delivery;
     return input as Input;
@@ -93,7 +93,7 @@ export function asInput(delivery: Delivery): Input {
 }
 
 /** Prints a local state, as in `term 2; leads; log [2:no-op]; committed 1`. A trace shows which of these parts a step changes. */
-export function printLocal({ _host, leads, log, ...fields }: LocalState): string {
+export function printLocalState({ _host, leads, log, ...fields }: LocalState): string {
   if (_host.failure !== undefined) return "failed";
   if (_host.identity === undefined) return "down";
   const { term, ...others } = fields as { readonly [name: string]: Json };
@@ -109,13 +109,13 @@ export function printLocal({ _host, leads, log, ...fields }: LocalState): string
           `${name} ${members && name === "members" ? showMembers(members) : printJson(value)}`,
       ),
       ...(_host.earlier ? ["has unsynced writes"] : []),
-      ...(jobs.length === 0 ? [] : [`jobs [${jobs.map(printDelivery).join(", ")}]`]),
+      ...(jobs.length === 0 ? [] : [`jobs [${jobs.map(printAddressedInput).join(", ")}]`]),
     ].join("; ") || "up"
   );
 }
 
 /** Prints an input, as in `n1→n2 vote{term: 1}`. */
-export function printDelivery(delivery: Delivery): string {
+export function printAddressedInput(delivery: AddressedInput): string {
   const fault = inputFaultOf(delivery);
   return printPlainDelivery(delivery) + (fault ? ` with ${fault.kind} at ${fault.point}` : "");
 }
@@ -123,7 +123,7 @@ export function printDelivery(delivery: Delivery): string {
 export const inputFaultOf = (input: Input): Exclude<Input, { kind: "start" }>["fault"] =>
   input.kind === "start" ? undefined : input.fault;
 
-function printPlainDelivery(delivery: Delivery): string {
+function printPlainDelivery(delivery: AddressedInput): string {
   const receiver = delivery.to === undefined ? "" : `→${showOwner(delivery.to)}`;
   switch (delivery.kind) {
     case "message":

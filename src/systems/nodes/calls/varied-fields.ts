@@ -1,14 +1,14 @@
 /** Names the fields that make a search long. Statistics, times and random ids have many values, and seldom matter. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { fieldsAfter } from "./description.ts";
-import type { NodeCalls } from "./node-calls.ts";
+import { nodeFieldsAfterHistory } from "./description.ts";
+import type { NodeCallCache } from "./node-calls.ts";
 
 const SAMPLED_STATES = 150;
 const NAMED_FIELDS = 5;
 
 /** A sentence about a sample of one node's local states; `undefined` if the host names no fields. */
-export function variedFields(calls: NodeCalls): string | undefined {
+export function highCardinalityFieldsText(calls: NodeCallCache): string | undefined {
   const { host, locals, inputs } = calls.nodes;
   const states = [...calls.known.keys()].filter((local) => {
     const { node, identity } = locals.decode(local)._host;
@@ -19,7 +19,7 @@ export function variedFields(calls: NodeCalls): string | undefined {
   const values = new Map<string, Set<string>>();
   for (const local of sample) {
     const history = calls.historyOf(local).map((input) => inputs.decode(input));
-    for (const [path, value] of fieldsAfter(host, history, "dump"))
+    for (const [path, value] of nodeFieldsAfterHistory(host, history, "dump"))
       getOrCreate(values, path, () => new Set()).add(value);
   }
   // The items of a list or a map count as one field, with the values of the item that has most.

@@ -1,2 +1,2 @@
 /** Where the clocks of nodes start, in milliseconds: the year 2000, because code often takes the time 0 for "never". */
-export const EPOCH = Date.UTC(2000, 0, 1);
+export const CLOCK_START_MILLISECONDS = Date.UTC(2000, 0, 1);

@@ -10,7 +10,7 @@ const WRAPPED = /\{"\$integer":"(-?\d+)"\}/g;
 const isRounded = (token: string): boolean => /^-?\d{16,}$/.test(token) && String(Number(token)) !== token;
 
 /** An integer that would change becomes `{ $integer: "its digits" }`.  @throws SyntaxError */
-export function parseExactly(text: string): Json {
+export function parseJsonExactly(text: string): Json {
   const wrap = (token: string): string => (isRounded(token) ? `{"$integer":"${token}"}` : token);
   return JSON.parse(MAY_ROUND.test(text) ? text.replace(TEXT_OR_NUMBER, wrap) : text);
 }
@@ -30,8 +30,8 @@ const isLongFraction = (token: string): boolean =>
   /^-?\d+[.eE]/.test(token) &&
   ![String(+token), (+token).toPrecision(17)].map(digitsOf).includes(digitsOf(token));
 
-/** What other languages can tell in a valid JSON text, and {@link parseExactly} does not keep. */
-export function lostInParsing(text: string): string[] {
+/** What other languages can tell in a valid JSON text, and {@link parseJsonExactly} does not keep. */
+export function jsonParsingLosses(text: string): string[] {
   if (!MAY_CHANGE.test(text)) return [];
   const isReordered = keysIn(text) !== keysIn(JSON.stringify(JSON.parse(text)));
   const tokens = text.match(TEXT_OR_NUMBER)!;
@@ -52,7 +52,7 @@ export const misprintedIntegers = (value: unknown): string[] =>
   );
 
 /** What JSON leaves out of a value without an error. */
-export function lostInPrinting(value: unknown): string[] {
+export function jsonPrintingLosses(value: unknown): string[] {
   const lost = new Set<string>();
   JSON.stringify(value, (name, part) => {
     if (part === undefined) lost.add(`the undefined field ${name}`);
@@ -62,5 +62,5 @@ export function lostInPrinting(value: unknown): string[] {
   return [...lost];
 }
 
-/** The inverse of {@link parseExactly}. */
-export const printExactly = (value: unknown): string => JSON.stringify(value).replace(WRAPPED, "$1");
+/** The inverse of {@link parseJsonExactly}. */
+export const printJsonExactly = (value: unknown): string => JSON.stringify(value).replace(WRAPPED, "$1");

@@ -79,11 +79,11 @@ type LaterInput =
 
 /**
  * The faults that happen at a *point*, a place within a call that the harness has marked. `pause` holds a thread there until the node
- * gets a job of the queue {@link RESUME}. `fail` makes a write return an error.
+ * gets a job of the queue {@link RESUME_QUEUE}. `fail` makes a write return an error.
  */
 export const POINT_FAULTS = ["pause", "fail"] as const;
 export type PointFault = (typeof POINT_FAULTS)[number];
-export const RESUME = "resume";
+export const RESUME_QUEUE = "resume";
 
 /** The names of the points that an input has passed, by fault. No name occurs twice in a list. */
 export type Points = { readonly [fault in PointFault]?: readonly string[] };

@@ -10,9 +10,9 @@ import type { NovelStep } from "../../../modelling/model/black-box.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { actionInputKinds, type Cluster, NETWORK_FAULTS } from "../steps/cluster.ts";
 import { PackedCluster } from "../steps/packed-cluster.ts";
-import { FREE } from "../steps/preparation.ts";
-import { nodeFaultsOf, stepsAt } from "../steps/site-steps.ts";
-import { GRADES, Novelty } from "./novelty.ts";
+import { PHASE_AFTER_SCRIPT } from "../steps/preparation.ts";
+import { enabledStepsAtNode, nodeFaultsOf } from "../steps/site-steps.ts";
+import { NOVELTY_GRADE_COUNT, NoveltyTracker } from "./novelty.ts";
 
 /** An enabled step of the loaded state. */
 interface Change {
@@ -31,7 +31,7 @@ interface Expansion {
 export class NoveltySearch {
   readonly #cluster: Cluster;
   readonly #packed: PackedCluster;
-  readonly #novelty: Novelty;
+  readonly #novelty: NoveltyTracker;
   /** The names of the kinds of input, and the indices of the transitions. */
   readonly #names: ReadonlyMap<number, string>;
   readonly #actions: ReadonlyMap<string, number>;
@@ -41,7 +41,7 @@ export class NoveltySearch {
   constructor(instance: Instance, cluster: Cluster) {
     this.#cluster = cluster;
     this.#packed = new PackedCluster(instance, cluster);
-    this.#novelty = new Novelty(cluster);
+    this.#novelty = new NoveltyTracker(cluster);
     this.#names = new Map(actionInputKinds(cluster.rules).map(([name, kind]) => [kind, name]));
     this.#actions = new Map(instance.transitions.map(({ name }, i) => [name, i]));
   }
@@ -53,7 +53,7 @@ export class NoveltySearch {
 
   #keep(before: Int32Array, usedBefore: number, grade: number): void {
     for (const used of [usedBefore, usedBefore + 1]) {
-      const rank = GRADES * used + grade;
+      const rank = NOVELTY_GRADE_COUNT * used + grade;
       while (this.#queues.length <= rank) this.#queues.push({ waiting: [], taken: 0 });
       this.#queues[rank]!.waiting.push({ before, used, usesBudget: used > usedBefore });
     }
@@ -89,16 +89,16 @@ export class NoveltySearch {
   }
 
   #gradeAfter(action: string): number | undefined {
-    if (action !== "duplicate" && this.#cluster.phase === FREE) return this.#novelty.grade();
+    if (action !== "duplicate" && this.#cluster.phase === PHASE_AFTER_SCRIPT) return this.#novelty.grade();
     // A copy shows nothing new until it arrives. Nor do the last messages of a script, which ends only when all is quiet.
-    return this.#novelty.isUnseen() ? GRADES - 1 : undefined;
+    return this.#novelty.isUnseen() ? NOVELTY_GRADE_COUNT - 1 : undefined;
   }
 
   #movesAt(at: number, usesBudget: boolean): Change[] {
     const cluster = this.#cluster;
     const kinds = [...this.#names.keys()].filter((kind) => usesBudget || kind < 0);
     const faults = nodeFaultsOf(cluster.rules).filter((fault) => usesBudget && this.#packed.isLeft(fault));
-    return stepsAt(cluster, at, kinds, faults)
+    return enabledStepsAtNode(cluster, at, kinds, faults)
       .filter(({ kind, fault }) => usesBudget === (fault !== undefined || kind >= 0))
       .map((step) => ({
         name: step.fault ?? this.#names.get(step.kind)!,

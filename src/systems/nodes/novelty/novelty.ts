@@ -22,10 +22,10 @@ const MESSAGE_IN_CONTEXT = 5;
 const LOCAL_IN_CONTEXT = 6;
 
 /** How many grades of novelty there are. */
-export const GRADES = 3;
+export const NOVELTY_GRADE_COUNT = 3;
 
 /** Each method asks about the cluster's current state, and remembers what it has seen there. */
-export class Novelty {
+export class NoveltyTracker {
   readonly #cluster: Cluster;
   readonly #seen = new Uint8Array(2 ** (HASH_BITS - 3));
   readonly #outlines = new MemoTable((local) => {

@@ -6,7 +6,12 @@
 import type { Random } from "../../../base/random.ts";
 import { majorityOf } from "../../../specifications/refine/members.ts";
 import { type Cluster, RESTART } from "../steps/cluster.ts";
-import { REACHES, type Reach, type Reign, type ScenarioStyle } from "./scenario-style.ts";
+import {
+  type LeaderTermPlan,
+  REACHABLE_GROUP_KINDS,
+  type ReachableGroupKind,
+  type ScenarioStyle,
+} from "./scenario-style.ts";
 
 /** An input that a node can get now. */
 export interface AvailableInput {
@@ -23,7 +28,7 @@ export interface Partition {
   readonly waits: (at: number, kind: number) => boolean;
 }
 
-export interface Episode {
+export interface ScenarioEpisode {
   readonly offer: AvailableInput;
   readonly partition: Partition;
   /** The partition from the moment at which the node is elected or commits. */
@@ -33,7 +38,7 @@ export interface Episode {
   readonly endsInCrash?: boolean;
 }
 
-export const ELECTION = 0;
+export const ELECTION_TIMER_KIND = 0;
 const SILENCE: Partition = { group: [], waits: (_at, kind) => kind !== RESTART };
 const MAX_CAMPAIGNS = 3;
 const SHORT_CHAINS = [0, 1, 1, 1, 2, 3];
@@ -43,7 +48,7 @@ const IGNORED_ONCE_IN = 32;
 const OTHER_NODE_ONCE_IN = 8;
 const ANY_CHOICE_ONCE_IN = 4;
 
-export class Episodes {
+export class EpisodeGenerator {
   readonly #cluster: Cluster;
   readonly #random: Random;
   readonly #style: ScenarioStyle;
@@ -73,7 +78,7 @@ export class Episodes {
   }
 
   /** The caller plays each episode before it asks for the next. */
-  *all(): Generator<Episode> {
+  *all(): Generator<ScenarioEpisode> {
     const { reigns, isWild } = this.#style;
     let before: number;
     do {
@@ -83,7 +88,7 @@ export class Episodes {
     } while (isWild && this.#taken > before);
   }
 
-  *#reign(reign: Reign): Generator<Episode> {
+  *#reign(reign: LeaderTermPlan): Generator<ScenarioEpisode> {
     const { episodes, staleEpisodes = 0, silentAfter, endsInCrash = false } = reign;
     const former = this.#leader;
     this.#former = former;
@@ -97,9 +102,17 @@ export class Episodes {
   }
 
   /** @returns the partition of the reign */
-  *#elect({ electorate, campaignHops, reach, silentAfter }: Reign): Generator<Episode, Partition> {
+  *#elect({
+    electorate,
+    campaignHops,
+    reach,
+    silentAfter,
+  }: LeaderTermPlan): Generator<ScenarioEpisode, Partition> {
     for (let campaign = 0; electorate !== undefined && campaign < MAX_CAMPAIGNS; campaign++) {
-      const offer = this.#offer([ELECTION], this.#candidates(campaignHops === undefined ? campaign : 0));
+      const offer = this.#offer(
+        [ELECTION_TIMER_KIND],
+        this.#candidates(campaignHops === undefined ? campaign : 0),
+      );
       if (offer === undefined) break;
       this.#leader = offer.at;
       const partition = this.#partition(offer.at, reach);
@@ -112,12 +125,17 @@ export class Episodes {
   }
 
   /** @param last what is special about the last episode */
-  *#work(leader: number, first: Partition, episodes: number, last?: Partial<Episode>): Generator<Episode> {
+  *#work(
+    leader: number,
+    first: Partition,
+    episodes: number,
+    last?: Partial<ScenarioEpisode>,
+  ): Generator<ScenarioEpisode> {
     const random = this.#random;
     const { straying, unrest } = this.#style;
     let partition = first;
     for (let episode = 1; episode <= episodes; episode++) {
-      if (random.chance(unrest)) partition = this.#partition(leader, random.pick(REACHES));
+      if (random.chance(unrest)) partition = this.#partition(leader, random.pick(REACHABLE_GROUP_KINDS));
       const others = partition.group.filter((at) => at !== leader);
       const nodes = random.chance(straying) ? [...others, leader] : [leader, ...others];
       const offer = this.#offer(this.#kindsOfWork(), nodes);
@@ -134,7 +152,7 @@ export class Episodes {
     return [...this.#timers, ...this.#requests];
   }
 
-  #episode(offer: AvailableInput, partition: Partition, afterSuccess: Partition): Episode {
+  #episode(offer: AvailableInput, partition: Partition, afterSuccess: Partition): ScenarioEpisode {
     const whole = { offer, partition, afterSuccess, hops: Infinity };
     this.#taken++;
     if (!this.#random.chance(this.#style.haste)) return whole;
@@ -180,7 +198,7 @@ export class Episodes {
     return choices.toSorted((a, b) => Number(a === last) - Number(b === last));
   }
 
-  #partition(at: number, reach: Reach): Partition {
+  #partition(at: number, reach: ReachableGroupKind): Partition {
     const all = this.#nodes.length;
     const majority = majorityOf(this.#nodes.length);
     const size = { all, majority, minority: Math.max(1, majority - 1), handover: Math.max(2, majority - 1) }[

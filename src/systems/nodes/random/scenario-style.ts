@@ -6,15 +6,15 @@
 import type { Random } from "../../../base/random.ts";
 
 /** Whom a node reaches. A `handover` is a minority with the former leader, or those two. Other groups leave that leader out. */
-export type Reach = "all" | "majority" | "minority" | "handover";
+export type ReachableGroupKind = "all" | "majority" | "minority" | "handover";
 
 /** An election, and the episodes until the next one. */
-export interface Reign {
+export interface LeaderTermPlan {
   /** Without one, the leader of the last reign goes on. */
-  readonly electorate?: Reach;
+  readonly electorate?: ReachableGroupKind;
   /** How long a chain of messages may get in a campaign. With 2, a pre-vote is won and no vote is asked for. */
   readonly campaignHops?: number;
-  readonly reach: Reach;
+  readonly reach: ReachableGroupKind;
   readonly episodes: number;
   /** How many episodes the former leader gets afterwards, if it still leads. */
   readonly staleEpisodes?: number;
@@ -24,7 +24,7 @@ export interface Reign {
 }
 
 export interface ScenarioStyle {
-  readonly reigns: readonly Reign[];
+  readonly reigns: readonly LeaderTermPlan[];
   /** A wild run repeats its reigns until the budgets are used up, and prefers no nodes. */
   readonly isWild: boolean;
   /** The chance that an episode within a reign is a timer and no request, and the chance that it is the same timer as last time. */
@@ -56,9 +56,18 @@ export interface ScenarioStyle {
 /** What is special about a kind of scenario. */
 type Kind = (random: Random) => Partial<ScenarioStyle> & Pick<ScenarioStyle, "reigns">;
 
-export const REACHES: readonly Reach[] = ["all", "majority", "minority", "handover"];
+export const REACHABLE_GROUP_KINDS: readonly ReachableGroupKind[] = [
+  "all",
+  "majority",
+  "minority",
+  "handover",
+];
 
-const reign = (reach: Reach, episodes: number): Reign => ({ electorate: "all", reach, episodes });
+const reign = (reach: ReachableGroupKind, episodes: number): LeaderTermPlan => ({
+  electorate: "all",
+  reach,
+  episodes,
+});
 
 const some = <T>(count: number, draw: () => T): T[] => Array.from({ length: count }, draw);
 
@@ -66,7 +75,7 @@ const some = <T>(count: number, draw: () => T): T[] => Array.from({ length: coun
 const rivalry: Kind = (random) => ({
   reigns: [
     reign("minority", random.pick([1, 2])),
-    reign(random.pick([...REACHES, "handover"]), random.pick([1, 1, 2])),
+    reign(random.pick([...REACHABLE_GROUP_KINDS, "handover"]), random.pick([1, 1, 2])),
     reign(random.pick(["all", "all", "majority", "handover"]), 1),
     ...some(Number(random.oneIn(4)), () => reign("all", 1)),
   ],
@@ -146,7 +155,7 @@ const wild: Kind = (random) => {
   return {
     reigns: some(4, () => ({
       electorate: random.pick(["all", "majority"]),
-      reach: random.pick(["all", ...REACHES]),
+      reach: random.pick(["all", ...REACHABLE_GROUP_KINDS]),
       episodes: random.below(5),
       staleEpisodes: random.below(2),
     })),

@@ -11,11 +11,17 @@ import type { Random } from "../../../base/random.ts";
 import type { StepLabel } from "../../../modelling/model/plain.ts";
 import { committedCount } from "../../../specifications/refine/observation.ts";
 import type { RememberedCall } from "../calls/node-calls.ts";
-import { POINT_FAULTS, type PointFault, RESUME } from "../hosts/host.ts";
+import { POINT_FAULTS, type PointFault, RESUME_QUEUE } from "../hosts/host.ts";
 import { actionInputKinds, type Cluster, type NetworkFault, RECEIVE, RESTART } from "../steps/cluster.ts";
-import { choiceOf, crashPointBetween, crashPointOf } from "../steps/cluster-actions.ts";
+import { crashPointBetween, crashPointWithinCall, stepChoiceForInput } from "../steps/cluster-actions.ts";
 import type { NodeMove } from "../steps/node-moves.ts";
-import { type AvailableInput, ELECTION, type Episode, Episodes, type Partition } from "./episodes.ts";
+import {
+  type AvailableInput,
+  ELECTION_TIMER_KIND,
+  EpisodeGenerator,
+  type Partition,
+  type ScenarioEpisode,
+} from "./episodes.ts";
 import { drawScenarioStyle, type ScenarioStyle } from "./scenario-style.ts";
 
 type ScenarioStep = Pick<StepLabel, "action" | "choice">;
@@ -37,7 +43,7 @@ const MAX_LATE = 4;
 /** The chance that a call with points has a fault at one. Many calls have points, and a budget should last beyond the first election. */
 const POINT_FAULT_CHANCE = 0.1;
 
-export class Scenario {
+export class RandomScenario {
   readonly #cluster: Cluster;
   readonly #random: Random;
   readonly #isLeft: (fault: string) => boolean;
@@ -48,7 +54,7 @@ export class Scenario {
   readonly #due: Sent[] = [];
   readonly #held = new Set<Sent>();
   #partition: Partition;
-  #episode: Episode | undefined;
+  #episode: ScenarioEpisode | undefined;
   /** By node, how many more episodes begin before its paused threads go on. */
   readonly #pausedFor: number[];
 
@@ -78,7 +84,7 @@ export class Scenario {
     }
     yield* this.#settle();
     const someNode = (actor: number): number => (random.oneIn(3) ? random.pick(this.#nodes) : actor);
-    for (const episode of new Episodes(cluster, random, style).all()) {
+    for (const episode of new EpisodeGenerator(cluster, random, style).all()) {
       this.#episode = episode;
       for (const at of this.#nodes) this.#pausedFor[at]!--;
       this.#partition = episode.partition;
@@ -122,7 +128,7 @@ export class Scenario {
     for (let kind = RESTART; this.#actions.has(kind); kind--)
       for (const at of this.#nodes) {
         const [input] = this.#cluster.offers(at, kind);
-        const isPaused = this.#pausedFor[at]! > 0 && this.#actions.get(kind) === RESUME;
+        const isPaused = this.#pausedFor[at]! > 0 && this.#actions.get(kind) === RESUME_QUEUE;
         if (input !== undefined && !isPaused && !waits(at, kind)) return { at, kind, input };
       }
     return undefined;
@@ -163,7 +169,7 @@ export class Scenario {
   *#copy(sent: Sent): Steps {
     const cluster = this.#cluster;
     const random = this.#random;
-    const isToLeader = this.#episode?.offer.kind !== ELECTION && cluster.leads(sent.to);
+    const isToLeader = this.#episode?.offer.kind !== ELECTION_TIMER_KIND && cluster.leads(sent.to);
     const isEcho = isToLeader && random.chance(this.#style.echo);
     if (!isEcho && !random.chance(this.#style.copying)) return;
     if (this.#isLeft("duplicate")) yield this.#fault("duplicate", sent.message);
@@ -187,12 +193,12 @@ export class Scenario {
     } else if (options.cuts.length > 0 && this.#isLeft("crash") && this.#random.chance(this.#style.tearing)) {
       const cut = this.#random.below(options.cuts.length);
       this.#send(moves.crashWithin(options, cut).sends, hop + 1);
-      yield { action: "crash", choice: { point: crashPointOf(at, { action, input, options, cut }) } };
+      yield { action: "crash", choice: { point: crashPointWithinCall(at, { action, input, options, cut }) } };
     } else {
       if (at === this.#episode?.offer.at && this.#isSuccess(options.call))
         this.#partition = this.#episode.afterSuccess;
       this.#send(options.whole.sends, hop + 1);
-      yield { action, choice: choiceOf(at, kind, input) };
+      yield { action, choice: stepChoiceForInput(at, kind, input) };
     }
   }
 

@@ -1,13 +1,13 @@
 /** One attempt to recover: leaders keep alive and get a request, and the others time out in a given order. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { membersOf } from "../../../specifications/refine/members.ts";
 import { committedCount, logLength } from "../../../specifications/refine/observation.ts";
 import type { LocalState } from "../calls/values.ts";
 import type { RecoveryStart } from "./calm-cluster.ts";
-import { CalmRun, HEARTBEATS_PER_ROUND, type RecoveryContext, type RecoveryTurn } from "./calm-run.ts";
-import { mayDecide } from "./spared-nodes.ts";
+import { FaultFreeRun, HEARTBEATS_PER_ROUND, type RecoveryContext, type RecoveryTurn } from "./calm-run.ts";
+import { mayConfigurationDecide } from "./spared-nodes.ts";
 
 /** A leader that all its members hear gets so many rounds in a row. */
 const MAX_STEADY = 20;
@@ -25,15 +25,15 @@ interface Asked {
  *
  * Rounds that are alike except for a growing number are no cycle: a term may catch up with another, and a count may reach its limit.
  */
-export interface Cycle {
+export interface RecoveryLivelock {
   /** The index of its first round. */
   readonly from: number;
   /** The key of the cluster before that round. */
   readonly key: string;
 }
 
-export class RecoveryAttempt extends CalmRun {
-  cycle: Cycle | undefined;
+export class RecoveryAttempt extends FaultFreeRun {
+  cycle: RecoveryLivelock | undefined;
   /** A member that is still in a joint configuration, if nothing else has kept the latest round from succeeding. */
   stillJoint: number | undefined;
   /** How many rounds in a row have had a leader that all its members hear. */
@@ -96,7 +96,9 @@ export class RecoveryAttempt extends CalmRun {
     if (!cluster.localOf(at).leads || !this.followersOf(at).every((node) => cluster.led.has(node)))
       return false;
     // A stale leader may lack a member that is ahead of it, and that will time out.
-    return this.followersOf(at).length === cluster.up.length - 1 || mayDecide(cluster.locals, at);
+    return (
+      this.followersOf(at).length === cluster.up.length - 1 || mayConfigurationDecide(cluster.locals, at)
+    );
   }
 
   #timeOutUnlessLed(at: number): void {
@@ -163,7 +165,7 @@ export class RecoveryAttempt extends CalmRun {
   }
 }
 
-export const showsCommits = ({ committed, applied }: LocalState): boolean =>
+export const reportsCommitProgress = ({ committed, applied }: LocalState): boolean =>
   (committed ?? applied) !== undefined;
 
 const appliedListLength = ({ applied }: LocalState): number => (Array.isArray(applied) ? applied.length : 0);
@@ -175,7 +177,7 @@ const reportedCount = ({ committed = 0, applied }: LocalState): number =>
 function lacksEntry({ log, compacted = 0 }: LocalState, { leader, index }: Goal): boolean {
   const wanted = leader.log?.[index - 1 - (leader.compacted ?? 0)];
   if (log === undefined || wanted === undefined || compacted >= index) return false;
-  return !isSame(log[index - 1 - compacted], wanted);
+  return !hasSameJsonText(log[index - 1 - compacted], wanted);
 }
 
 /** A request in a leader's log. */
@@ -190,7 +192,7 @@ interface Goal {
 function hasReached(node: LocalState, goal: Goal): boolean {
   const { leader, index, appliedBefore } = goal;
   if (lacksEntry(node, goal)) return false;
-  if (!showsCommits(leader)) return committedCount(node) >= index;
+  if (!reportsCommitProgress(leader)) return committedCount(node) >= index;
   const { committed, applied } = node;
   // A count that the leader shows and this node does not is 0.
   if ((committed ?? (leader.committed === undefined ? index : 0)) < index) return false;
@@ -201,5 +203,5 @@ function hasReached(node: LocalState, goal: Goal): boolean {
   const values = log.slice(0, index - compacted).filter(({ value = null }) => value !== null);
   // A snapshot hides how many values came before, so the list must also have grown, and hold the last one.
   const isLong = applied.length >= Math.max(values.length, appliedListLength(leader), appliedBefore + 1);
-  return isLong && values.slice(-1).every(({ value }) => applied.some((one) => isSame(one, value)));
+  return isLong && values.slice(-1).every(({ value }) => applied.some((one) => hasSameJsonText(one, value)));
 }

@@ -1,9 +1,9 @@
 /** A cluster after its last fault: the nodes that are up get all messages in order, and finish all jobs. */
 
-import { isSame } from "../../../modelling/schema/plain/same.ts";
-import { firstOpenInput } from "../calls/open-inputs.ts";
-import type { Delivery, LocalState } from "../calls/values.ts";
-import type { TrialNode, TrialNodes } from "./trial-nodes.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
+import { firstPendingInput } from "../calls/open-inputs.ts";
+import type { AddressedInput, LocalState } from "../calls/values.ts";
+import type { RecoveryCallCache, RecoveryNodeState } from "./trial-nodes.ts";
 
 /** So many inputs for each node may follow from one timer or request. The others wait, for some nodes never fall silent. */
 const MAX_FOLLOWING = 100;
@@ -11,32 +11,32 @@ const MAX_FOLLOWING = 100;
 /** Where a recovery begins. */
 export interface RecoveryStart {
   /** By node; `undefined` if it is down for good. */
-  readonly nodes: readonly (TrialNode | undefined)[];
+  readonly nodes: readonly (RecoveryNodeState | undefined)[];
   /** The messages under way; `undefined` if they are lost. */
-  readonly messages: readonly Delivery[] | undefined;
+  readonly messages: readonly AddressedInput[] | undefined;
 }
 
-export interface CalmInput {
+export interface FaultFreeInput {
   readonly at: number;
-  readonly input: Delivery;
+  readonly input: AddressedInput;
 }
 
-export class CalmCluster {
+export class FaultFreeCluster {
   readonly up: readonly number[];
   /** The nodes that have heard a leader of their term: its message has changed them, or they have answered it. */
   readonly led = new Set<number>();
   /** The nodes that have got a message from a leader of their term, whatever they have done with it. */
   readonly reached = new Set<number>();
   /** The leaders that have lost their office, in order, each with the input at which it did. */
-  readonly deposed: (CalmInput & { readonly term: number })[] = [];
+  readonly deposed: (FaultFreeInput & { readonly term: number })[] = [];
   readonly answered = new Set<number>();
   /** A node that has failed. No input is given after that. */
   failed: number | undefined;
-  readonly #known: TrialNodes;
-  readonly #nodes: (TrialNode | undefined)[];
-  #due: CalmInput[] = [];
+  readonly #known: RecoveryCallCache;
+  readonly #nodes: (RecoveryNodeState | undefined)[];
+  #due: FaultFreeInput[] = [];
 
-  constructor(known: TrialNodes, { nodes, messages }: RecoveryStart) {
+  constructor(known: RecoveryCallCache, { nodes, messages }: RecoveryStart) {
     this.#known = known;
     this.#nodes = [...nodes];
     this.up = nodes.flatMap((node, at) => (node === undefined ? [] : at));
@@ -70,11 +70,11 @@ export class CalmCluster {
   }
 
   /** Gives the inputs that are due, and those that follow from them.  @returns all that it has given */
-  settle(...more: CalmInput[]): CalmInput[] {
+  settle(...more: FaultFreeInput[]): FaultFreeInput[] {
     const due = this.#due;
     const most = MAX_FOLLOWING * this.up.length;
     due.push(...more);
-    const given: CalmInput[] = [];
+    const given: FaultFreeInput[] = [];
     let next = 0;
     while (next < due.length && given.length < most && this.failed === undefined) {
       const one = due[next++]!;
@@ -87,14 +87,15 @@ export class CalmCluster {
   }
 
   /** A node that is down gets nothing, and only its latest send to a peer can fail. */
-  #isStill({ at, input }: CalmInput): boolean {
+  #isStill({ at, input }: FaultFreeInput): boolean {
     if (this.#nodes[at] === undefined) return false;
     return (
-      input.kind !== "sendFailed" || isSame(firstOpenInput(this.localOf(at)._host.open, input.peer), input)
+      input.kind !== "sendFailed" ||
+      hasSameJsonText(firstPendingInput(this.localOf(at)._host.open, input.peer), input)
     );
   }
 
-  #give({ at, input }: CalmInput): void {
+  #give({ at, input }: FaultFreeInput): void {
     const before = this.#nodes[at]!;
     const { next, caused, answered } = this.#known.call(before, input);
     this.#nodes[at] = next;
@@ -109,7 +110,7 @@ export class CalmCluster {
     for (const id of answered) this.answered.add(id);
     for (const one of caused) {
       const to = one.to ?? at;
-      const failure = this.#nodes[to] === undefined && firstOpenInput(_host.open, to);
+      const failure = this.#nodes[to] === undefined && firstPendingInput(_host.open, to);
       this.#due.push(failure ? { at, input: this.#known.inputOf(failure) } : { at: to, input: one });
     }
   }

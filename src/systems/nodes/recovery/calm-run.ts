@@ -1,52 +1,52 @@
 /** A run of a cluster after its last fault, with a record of all inputs. The tests that `recovers` makes are such runs. */
 
 import { membersOf, votersOf } from "../../../specifications/refine/members.ts";
-import { type Delivery, observationOf } from "../calls/values.ts";
-import { CalmCluster, type CalmInput, type RecoveryStart } from "./calm-cluster.ts";
+import { type AddressedInput, observationOf } from "../calls/values.ts";
+import { FaultFreeCluster, type FaultFreeInput, type RecoveryStart } from "./calm-cluster.ts";
 import type { RecoveryPlan } from "./plan.ts";
 import { hasLiveQuorums } from "./spared-nodes.ts";
-import type { TrialNodes } from "./trial-nodes.ts";
+import type { RecoveryCallCache } from "./trial-nodes.ts";
 
 /** How often a leader's timers fire in a round, before another node times out. */
 export const HEARTBEATS_PER_ROUND = 3;
 
 /** The timers and requests of the tests, each as one object. */
-export interface Stimuli {
-  readonly elects: readonly Delivery[];
-  readonly keepsAlive: readonly Delivery[];
-  readonly leavesJoint: readonly Delivery[] | undefined;
-  request(id: number): Delivery;
+export interface RecoveryStimuli {
+  readonly elects: readonly AddressedInput[];
+  readonly keepsAlive: readonly AddressedInput[];
+  readonly leavesJoint: readonly AddressedInput[] | undefined;
+  request(id: number): AddressedInput;
 }
 
 /** What all runs of a model share. */
 export interface RecoveryContext {
-  readonly known: TrialNodes;
+  readonly known: RecoveryCallCache;
   readonly plan: RecoveryPlan;
-  readonly stimuli: Stimuli;
+  readonly stimuli: RecoveryStimuli;
 }
 
 /** A timer or a request, and all inputs that the nodes got until the next one. Among them is the stimulus itself. */
 export interface RecoveryTurn {
-  readonly stimulus: CalmInput;
-  readonly given: readonly CalmInput[];
+  readonly stimulus: FaultFreeInput;
+  readonly given: readonly FaultFreeInput[];
 }
 
-export class CalmRun {
-  readonly cluster: CalmCluster;
+export class FaultFreeRun {
+  readonly cluster: FaultFreeCluster;
   /** The inputs that were due at the start, and those that followed from them. */
-  readonly opening: CalmInput[] = [];
+  readonly opening: FaultFreeInput[] = [];
   readonly rounds: RecoveryTurn[][] = [];
   protected readonly plan: RecoveryPlan;
-  protected readonly stimuli: Stimuli;
+  protected readonly stimuli: RecoveryStimuli;
 
   constructor({ known, plan, stimuli }: RecoveryContext, start: RecoveryStart) {
-    this.cluster = new CalmCluster(known, start);
+    this.cluster = new FaultFreeCluster(known, start);
     this.plan = plan;
     this.stimuli = stimuli;
   }
 
   /** All inputs that a node has got, and those that it would get in some further rounds. */
-  inputsOf(node: number, further: readonly RecoveryTurn[][]): Delivery[] {
+  inputsOf(node: number, further: readonly RecoveryTurn[][]): AddressedInput[] {
     const later = [...this.rounds, ...further].flat().flatMap(({ given }) => given);
     return [...this.opening, ...later].flatMap(({ at, input }) => (at === node ? input : []));
   }
@@ -76,7 +76,7 @@ export class CalmRun {
   }
 
   /** Gives a node a timer or a request in the current round.  @returns all inputs that the nodes have got */
-  protected give(at: number, input: Delivery): CalmInput[] {
+  protected give(at: number, input: AddressedInput): FaultFreeInput[] {
     const stimulus = { at, input };
     const given = this.cluster.settle(stimulus);
     if (given.length > 0) this.rounds.at(-1)!.push({ stimulus, given });

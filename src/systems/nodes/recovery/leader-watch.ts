@@ -3,7 +3,7 @@
  * term that deposes every leader. Here all timers run equally fast: the node that has waited longest times out next.
  */
 
-import { CalmRun, HEARTBEATS_PER_ROUND } from "./calm-run.ts";
+import { FaultFreeRun, HEARTBEATS_PER_ROUND } from "./calm-run.ts";
 
 /** So many lost leaders are a violation, unless they are catching up with the highest term. */
 const MAX_LOST = 10;
@@ -12,7 +12,7 @@ const MAX_CATCHING_UP = 100;
 /** It also does after so many timeouts for each node in which no leader is lost. Equal timers may well elect nobody. */
 const PATIENCE = 20;
 
-export class LeaderWatch extends CalmRun {
+export class LeaderStabilityRun extends FaultFreeRun {
   /** The nodes that are up, the one that has waited longest first. */
   #waiting: readonly number[] = [];
 

@@ -10,27 +10,27 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Answer } from "../../../modelling/model/property.ts";
-import type { NodeCalls } from "../calls/node-calls.ts";
-import type { Delivery } from "../calls/values.ts";
+import type { NodeCallCache } from "../calls/node-calls.ts";
+import type { AddressedInput } from "../calls/values.ts";
 import { HostError } from "../hosts/host.ts";
 import type { ClusterDraft } from "../steps/state.ts";
-import { RecoveryAttempt, showsCommits } from "./attempt.ts";
-import type { CalmCluster, RecoveryStart } from "./calm-cluster.ts";
-import type { CalmRun, RecoveryTurn, Stimuli } from "./calm-run.ts";
-import { LeaderWatch } from "./leader-watch.ts";
+import { RecoveryAttempt, reportsCommitProgress } from "./attempt.ts";
+import type { FaultFreeCluster, RecoveryStart } from "./calm-cluster.ts";
+import type { FaultFreeRun, RecoveryStimuli, RecoveryTurn } from "./calm-run.ts";
+import { LeaderStabilityRun } from "./leader-watch.ts";
 import type { RecoveryPlan } from "./plan.ts";
-import { failureText, lostLeadersText, stuckText } from "./stuck-text.ts";
-import { TrialNodes } from "./trial-nodes.ts";
+import { lostLeadersText, recoveryNodeFailureText, stuckRecoveryText } from "./stuck-text.ts";
+import { RecoveryCallCache } from "./trial-nodes.ts";
 
 /** When so many local states or answers are remembered, all are dropped. */
 const [MAX_NODES, MAX_ANSWERS] = [2 ** 18, 2 ** 22];
 
 export class RecoveryTest {
-  readonly #calls: () => NodeCalls;
+  readonly #calls: () => NodeCallCache;
   readonly #plan: RecoveryPlan;
   #memory: Memory | undefined;
 
-  constructor(calls: () => NodeCalls, plan: RecoveryPlan) {
+  constructor(calls: () => NodeCallCache, plan: RecoveryPlan) {
     this.#calls = calls;
     this.#plan = plan;
   }
@@ -48,10 +48,10 @@ export class RecoveryTest {
 }
 
 class Memory {
-  readonly calls: NodeCalls;
-  readonly known: TrialNodes;
+  readonly calls: NodeCallCache;
+  readonly known: RecoveryCallCache;
   readonly plan: RecoveryPlan;
-  readonly stimuli: Stimuli;
+  readonly stimuli: RecoveryStimuli;
   /** The sets of nodes that may be down, the small ones first. */
   readonly #downs: readonly (readonly number[])[];
   /** By the local states, with a gap for each node that is down. */
@@ -59,10 +59,10 @@ class Memory {
   /** The keys of the cycles that the real nodes have gone round at length. */
   readonly #confirmedCycles = new Set<string>();
 
-  constructor(calls: NodeCalls, plan: RecoveryPlan) {
-    const known = new TrialNodes(calls);
-    const timer = (name: string): Delivery => known.inputOf({ kind: "timer", name });
-    const requests = new Map<number, Delivery>();
+  constructor(calls: NodeCallCache, plan: RecoveryPlan) {
+    const known = new RecoveryCallCache(calls);
+    const timer = (name: string): AddressedInput => known.inputOf({ kind: "timer", name });
+    const requests = new Map<number, AddressedInput>();
     this.calls = calls;
     this.known = known;
     this.plan = plan;
@@ -79,7 +79,7 @@ class Memory {
     return this.known.size > MAX_NODES || this.#answers.size > MAX_ANSWERS;
   }
 
-  answerFor(locals: readonly number[], messages: readonly Delivery[] | undefined): Answer {
+  answerFor(locals: readonly number[], messages: readonly AddressedInput[] | undefined): Answer {
     const network = messages?.map((message) => this.calls.nodes.inputs.numberOf(message)).join() ?? "";
     return getOrCreate(this.#answers, `all ${locals.join()} ${network}`, () => {
       const all = locals.map((local) => this.known.nodeOf(local));
@@ -107,15 +107,15 @@ class Memory {
 
   /** The cluster passes if it keeps a leader with any node's timer due first. */
   #watchLeaders(start: RecoveryStart, down: readonly number[]): Answer {
-    let shown: LeaderWatch | undefined;
+    let shown: LeaderStabilityRun | undefined;
     for (const order of rotationsOf(upIn(start))) {
-      const watch = new LeaderWatch(this, start);
+      const watch = new LeaderStabilityRun(this, start);
       if (watch.passes(order)) return true;
       shown = watch;
       if (watch.cluster.failed !== undefined) break;
     }
     this.#confirm(shown!, start, []);
-    return failureText(shown!, down) ?? lostLeadersText(shown!, down);
+    return recoveryNodeFailureText(shown!, down) ?? lostLeadersText(shown!, down);
   }
 
   #testFrom(first: number, start: RecoveryStart, down: readonly number[]): Answer {
@@ -132,19 +132,23 @@ class Memory {
     this.#confirm(shown, start, cycle && !this.#confirmedCycles.has(cycle.key) ? shown.savedRounds : []);
     if (cycle) this.#confirmedCycles.add(cycle.key);
     requireCommitsShown(shown.cluster);
-    return failureText(shown, down) ?? stuckText(shown, down);
+    return recoveryNodeFailureText(shown, down) ?? stuckRecoveryText(shown, down);
   }
 
   /** Repeats a run on the real nodes. */
-  #confirm(run: CalmRun, { nodes }: RecoveryStart, further: readonly RecoveryTurn[][]): void {
+  #confirm(run: FaultFreeRun, { nodes }: RecoveryStart, further: readonly RecoveryTurn[][]): void {
     for (const at of run.cluster.up) this.known.confirm(nodes[at]!, run.inputsOf(at, further));
   }
 }
 
 /** @throws HostError if the nodes may seem stuck only because they show their logs, and not what is committed */
-function requireCommitsShown(cluster: CalmCluster): void {
+function requireCommitsShown(cluster: FaultFreeCluster): void {
   const locals = cluster.up.map((at) => cluster.localOf(at));
-  if (cluster.failed === undefined && locals.some(({ log }) => log?.length) && !locals.some(showsCommits))
+  if (
+    cluster.failed === undefined &&
+    locals.some(({ log }) => log?.length) &&
+    !locals.some(reportsCommitProgress)
+  )
     throw new HostError(
       "recovers cannot tell whether a request is committed: observe `committed` or `applied`, also while it is 0",
     );

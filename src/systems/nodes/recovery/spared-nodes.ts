@@ -24,7 +24,7 @@ export function hasLiveQuorums(nodes: Nodes, needed: (voters: number) => number)
 }
 
 /** Whether the configuration of a node may still decide. */
-export const mayDecide = (nodes: Nodes, node: number): boolean =>
+export const mayConfigurationDecide = (nodes: Nodes, node: number): boolean =>
   decidingViews(nodes).some(({ at }) => at === node);
 
 /** The view of a node that lags behind a voter decides nothing, since the voter can win an election and bring it up to date. */

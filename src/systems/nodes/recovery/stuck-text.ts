@@ -2,10 +2,10 @@
 
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import { membersOf, showMembers } from "../../../specifications/refine/members.ts";
-import { printDelivery, printLocal } from "../calls/values.ts";
+import { printAddressedInput, printLocalState } from "../calls/values.ts";
 import type { RecoveryAttempt } from "./attempt.ts";
-import type { CalmCluster, CalmInput } from "./calm-cluster.ts";
-import type { CalmRun, RecoveryTurn } from "./calm-run.ts";
+import type { FaultFreeCluster, FaultFreeInput } from "./calm-cluster.ts";
+import type { FaultFreeRun, RecoveryTurn } from "./calm-run.ts";
 
 /** The most inputs that a line lists. */
 const MAX_LISTED = 6;
@@ -15,8 +15,8 @@ const MAX_LOOP = 24;
 const LAST_LEADERS = 3;
 
 /** A sentence and the last inputs; `undefined` unless a node has failed. */
-export function failureText(
-  { cluster, opening, rounds }: CalmRun,
+export function recoveryNodeFailureText(
+  { cluster, opening, rounds }: FaultFreeRun,
   down: readonly number[],
 ): string | undefined {
   const { failed } = cluster;
@@ -32,7 +32,7 @@ export function failureText(
  * A sentence, a line for each timer and request of the cycle, and a line for each node. Without a cycle, the later half of the attempt
  * takes its place.
  */
-export function stuckText(attempt: RecoveryAttempt, down: readonly number[]): string {
+export function stuckRecoveryText(attempt: RecoveryAttempt, down: readonly number[]): string {
   const { cluster, opening, rounds, cycle } = attempt;
   const late = rounds.slice(cycle?.from ?? rounds.length >> 1).flat();
   const latest = new Map(late.map((turn) => [nameOf(turn.stimulus), turn]));
@@ -52,7 +52,7 @@ export function stuckText(attempt: RecoveryAttempt, down: readonly number[]): st
 }
 
 /** A sentence, the last rounds, a line for each leader that they lose, and a line for each node. */
-export function lostLeadersText({ cluster, rounds }: CalmRun, down: readonly number[]): string {
+export function lostLeadersText({ cluster, rounds }: FaultFreeRun, down: readonly number[]): string {
   const { deposed } = cluster;
   return [
     `${whenWith(down)}, the cluster keeps no leader: it loses ${deposed.length} in a row while all timers run equally fast`,
@@ -80,33 +80,33 @@ function whatLacks({ cluster, stillJoint }: RecoveryAttempt): string {
   return `a new request is committed, but the change of members does not end: ${showOwner(stillJoint!)} stays in ${showMembers(members)}`;
 }
 
-const nodeLines = (cluster: CalmCluster): string[] =>
-  cluster.up.map((at) => `  ${showOwner(at)}: ${printLocal(cluster.localOf(at))}`);
+const nodeLines = (cluster: FaultFreeCluster): string[] =>
+  cluster.up.map((at) => `  ${showOwner(at)}: ${printLocalState(cluster.localOf(at))}`);
 
-const areEqual = (one: CalmInput, other: CalmInput): boolean =>
+const areEqual = (one: FaultFreeInput, other: FaultFreeInput): boolean =>
   one.at === other.at && one.input === other.input;
 
 /** The inputs that come again and again in the later half of these, each once. */
-function loopAtEndOf(given: readonly CalmInput[]): readonly CalmInput[] {
+function loopAtEndOf(given: readonly FaultFreeInput[]): readonly FaultFreeInput[] {
   const late = given.slice(given.length >> 1);
   const firsts = late.filter((one) => late.find((other) => areEqual(one, other)) === one);
   const loop = firsts.filter((one) => late.filter((other) => areEqual(one, other)).length > 2);
   return loop.length <= MAX_LOOP ? loop : [];
 }
 
-const nameOf = ({ at, input }: CalmInput): string =>
+const nameOf = ({ at, input }: FaultFreeInput): string =>
   `${showOwner(at)} ${input.kind === "timer" ? input.name : input.kind}`;
 
 /** `n1 heartbeat: n1→n2 ping; n2→n1 pong`, without the inputs of the loop. */
-function lineOf({ stimulus, given }: RecoveryTurn, loop: readonly CalmInput[] = []): string {
+function lineOf({ stimulus, given }: RecoveryTurn, loop: readonly FaultFreeInput[] = []): string {
   const following = given.filter((one) => one !== stimulus && !loop.some((other) => areEqual(one, other)));
   return `  ${nameOf(stimulus)}: ${listOf(following) || (loop.length > 0 ? "nothing new" : "reaches nobody")}`;
 }
 
-const printInput = ({ at, input }: CalmInput): string =>
-  `${input.kind === "message" ? "" : `${showOwner(at)} `}${printDelivery(input)}`;
+const printInput = ({ at, input }: FaultFreeInput): string =>
+  `${input.kind === "message" ? "" : `${showOwner(at)} `}${printAddressedInput(input)}`;
 
-function listOf(inputs: readonly CalmInput[]): string {
+function listOf(inputs: readonly FaultFreeInput[]): string {
   const more = inputs.length > MAX_LISTED ? [`${inputs.length - MAX_LISTED} more`] : [];
   return [...inputs.slice(0, MAX_LISTED).map(printInput), ...more].join("; ");
 }

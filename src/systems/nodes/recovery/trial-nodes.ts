@@ -5,47 +5,47 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
-import { mismatchError, reportAfter } from "../calls/mismatch.ts";
-import { type NodeCalls, startInput } from "../calls/node-calls.ts";
-import { areSameOutcome, type CallReport, type NumberedOutcome } from "../calls/outcome.ts";
-import { type Delivery, type LocalState, printDelivery } from "../calls/values.ts";
+import { callReportAfterHistory, mismatchError } from "../calls/mismatch.ts";
+import { type NodeCallCache, startInput } from "../calls/node-calls.ts";
+import { areSameOutcome, type CallOutcome, type CallReport } from "../calls/outcome.ts";
+import { type AddressedInput, type LocalState, printAddressedInput } from "../calls/values.ts";
 import { HostError } from "../hosts/host.ts";
 
 /** Each comparison sends a whole history to the host. Nodes that never fall silent get thousands of inputs, and repeat a few calls. */
 const MAX_COMPARED = 500;
 
 /** A local state. Equal ones are one object. */
-export interface TrialNode {
+export interface RecoveryNodeState {
   readonly id: number;
   readonly local: LocalState;
   /** The last of the inputs that first led here. */
   readonly history: Link | undefined;
-  readonly calls: Map<Delivery, TrialCall>;
+  readonly calls: Map<AddressedInput, RecoveryCall>;
 }
 
 interface Link {
-  readonly input: Delivery;
+  readonly input: AddressedInput;
   readonly before: Link | undefined;
 }
 
-export interface TrialCall {
-  readonly next: TrialNode;
+export interface RecoveryCall {
+  readonly next: RecoveryNodeState;
   /** The messages that it sends, and the jobs that it hands out. */
-  readonly caused: readonly Delivery[];
+  readonly caused: readonly AddressedInput[];
   /** The ids of the requests that it answers. */
   readonly answered: readonly number[];
 }
 
-export class TrialNodes {
-  readonly #calls: NodeCalls;
-  readonly #nodes = new Map<string, TrialNode>();
-  readonly #ofSearch = new Map<number, TrialNode>();
-  readonly #inputs = new Map<string, Delivery>();
-  readonly #sameInputs = new WeakMap<Delivery, Delivery>();
+export class RecoveryCallCache {
+  readonly #calls: NodeCallCache;
+  readonly #nodes = new Map<string, RecoveryNodeState>();
+  readonly #ofSearch = new Map<number, RecoveryNodeState>();
+  readonly #inputs = new Map<string, AddressedInput>();
+  readonly #sameInputs = new WeakMap<AddressedInput, AddressedInput>();
 
-  constructor(calls: NodeCalls) {
+  constructor(calls: NodeCallCache) {
     this.#calls = calls;
   }
 
@@ -54,7 +54,7 @@ export class TrialNodes {
   }
 
   /** A local state of the search. */
-  nodeOf(number: number): TrialNode {
+  nodeOf(number: number): RecoveryNodeState {
     return getOrCreate(this.#ofSearch, number, () => {
       const calls = this.#calls;
       const { locals, inputs } = calls.nodes;
@@ -66,18 +66,18 @@ export class TrialNodes {
   }
 
   /** The one object for all inputs that equal this. */
-  inputOf(input: Delivery): Delivery {
+  inputOf(input: AddressedInput): AddressedInput {
     return getOrCreate(this.#sameInputs, input, () =>
       getOrCreate(this.#inputs, JSON.stringify(input), () => input),
     );
   }
 
-  startOf({ local }: TrialNode): Delivery {
+  startOf({ local }: RecoveryNodeState): AddressedInput {
     return this.inputOf(startInput(this.#calls.nodes, local._host));
   }
 
   /** @param input a result of {@link inputOf} */
-  call(node: TrialNode, input: Delivery): TrialCall {
+  call(node: RecoveryNodeState, input: AddressedInput): RecoveryCall {
     return node.calls.get(input) ?? this.#make(node, input);
   }
 
@@ -86,10 +86,10 @@ export class TrialNodes {
    * inputs, only the last repeat of each call is compared. Each history extends the one before, so a host can keep its node running.
    * @throws HostError if it does something else than what is remembered
    */
-  confirm(start: TrialNode, inputs: readonly Delivery[]): void {
+  confirm(start: RecoveryNodeState, inputs: readonly AddressedInput[]): void {
     let node = start;
     let history = start.history;
-    const lastRepeats = new Map<TrialCall, [TrialNode, Link]>();
+    const lastRepeats = new Map<RecoveryCall, [RecoveryNodeState, Link]>();
     for (const [i, input] of inputs.entries()) {
       const call = this.call(node, input);
       if (history !== node.history) {
@@ -108,15 +108,15 @@ export class TrialNodes {
     for (const repeat of lastRepeats.values()) this.#requireRemembered(...repeat);
   }
 
-  #requireRemembered(node: TrialNode, last: Link): void {
+  #requireRemembered(node: RecoveryNodeState, last: Link): void {
     const { next, caused, answered } = this.call(node, last.input);
     const { outcome } = this.#run(node, listOf(last.before), last.input);
-    if (isSame([outcome.next, effectsOf(outcome)], [next.local, { caused, answered }])) return;
+    if (hasSameJsonText([outcome.next, effectsOf(outcome)], [next.local, { caused, answered }])) return;
     this.#requireSame(node, last);
   }
 
   /** Runs both the first history of a node and another one, since an error must show what each of them leads to. */
-  #requireSame(node: TrialNode, { input, before }: Link): void {
+  #requireSame(node: RecoveryNodeState, { input, before }: Link): void {
     const history = listOf(before);
     const histories = [listOf(node.history), history] as const;
     const outcomes = [
@@ -128,16 +128,16 @@ export class TrialNodes {
       throw mismatchError(this.#calls.nodes, { local: node.local, histories, input, outcomes });
     // To shorten such a history would take minutes.
     throw new HostError(
-      `the dump leaves out state that matters, or a node does not do the same twice: ${showOwner(node.local._host.node)} has the same dump after ${histories[0].length} and ${history.length} inputs, but then does different things with ${printDelivery(input)}`,
+      `the dump leaves out state that matters, or a node does not do the same twice: ${showOwner(node.local._host.node)} has the same dump after ${histories[0].length} and ${history.length} inputs, but then does different things with ${printAddressedInput(input)}`,
     );
   }
 
-  #run({ local }: TrialNode, history: readonly Delivery[], input: Delivery): CallReport {
+  #run({ local }: RecoveryNodeState, history: readonly AddressedInput[], input: AddressedInput): CallReport {
     throwIfAbandoned();
-    return this.#calls.noteLost(reportAfter(this.#calls.nodes, { local, input }, history));
+    return this.#calls.noteLost(callReportAfterHistory(this.#calls.nodes, { local, input }, history));
   }
 
-  #make(node: TrialNode, input: Delivery): TrialCall {
+  #make(node: RecoveryNodeState, input: AddressedInput): RecoveryCall {
     const run = (): CallReport => this.#run(node, listOf(node.history), input);
     const { outcome } = this.#calls.recall(node.local, input, run);
     const { caused, answered } = effectsOf(outcome);
@@ -150,7 +150,7 @@ export class TrialNodes {
     return call;
   }
 
-  #intern(local: LocalState, history: Link | undefined): TrialNode {
+  #intern(local: LocalState, history: Link | undefined): RecoveryNodeState {
     const id = this.#nodes.size;
     return getOrCreate(this.#nodes, JSON.stringify(local._host), () => ({
       id,
@@ -161,15 +161,15 @@ export class TrialNodes {
   }
 }
 
-function effectsOf({ effects }: NumberedOutcome): Omit<TrialCall, "next"> {
+function effectsOf({ effects }: CallOutcome): Omit<RecoveryCall, "next"> {
   return {
     caused: effects.flatMap((one) => (one.kind === "message" || one.kind === "job" ? one : [])),
     answered: effects.flatMap((one) => (one.kind === "answer" ? one.id : [])),
   };
 }
 
-function listOf(history: Link | undefined): Delivery[] {
-  const inputs: Delivery[] = [];
+function listOf(history: Link | undefined): AddressedInput[] {
+  const inputs: AddressedInput[] = [];
   for (let link = history; link; link = link.before) inputs.push(link.input);
   return inputs.reverse();
 }

@@ -3,11 +3,11 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Action, Parameters } from "../../../modelling/model/model.ts";
 import type { StepLabel } from "../../../modelling/model/plain.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { ComputedDomain } from "../../../modelling/schema/received.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import { printJson } from "../calls/print-json.ts";
-import { type Delivery, printDelivery } from "../calls/values.ts";
+import { type AddressedInput, printAddressedInput } from "../calls/values.ts";
 import { type Json, POINT_FAULTS, type PointFault } from "../hosts/host.ts";
 import {
   actionInputKinds,
@@ -19,11 +19,16 @@ import {
   RECEIVE,
   RESTART,
 } from "./cluster.ts";
-import { Deviations } from "./deviations.ts";
-import type { MoveOptions, NodeMove } from "./node-moves.ts";
-import { offeredDomain } from "./offered.ts";
-import { BUSY, FREE } from "./preparation.ts";
-import { type ClusterDraft, type clusterFieldsOf, loadDraft, storeDraft } from "./state.ts";
+import { DeviationBoundedScheduler } from "./deviations.ts";
+import type { NodeMove, PossibleNodeMoves } from "./node-moves.ts";
+import { clusterParameterDomain } from "./offered.ts";
+import { PHASE_AFTER_SCRIPT, PHASE_AWAITING_QUIET } from "./preparation.ts";
+import {
+  type ClusterDraft,
+  type clusterFieldsOf,
+  loadDraftIntoCluster,
+  storeClusterInDraft,
+} from "./state.ts";
 import { lostWritesText } from "./step-summary.ts";
 
 /** Where a node crashes: between two calls, or within one. */
@@ -31,7 +36,7 @@ interface CrashPoint {
   readonly at: number;
   readonly within?: {
     readonly action: string;
-    readonly input: Delivery;
+    readonly input: AddressedInput;
     readonly effects: number;
     readonly of: number;
   };
@@ -43,7 +48,7 @@ interface CrashPoint {
 interface FaultPlace {
   readonly at: number;
   readonly action: string;
-  readonly input: Delivery;
+  readonly input: AddressedInput;
   readonly point: string;
 }
 
@@ -56,7 +61,7 @@ type Deviation = "delay" | "isolate" | "heal";
 type Choice = {
   at: number;
   peer: number;
-  message: Delivery;
+  message: AddressedInput;
   request: Json;
   point: CrashPoint;
   place: FaultPlace;
@@ -68,7 +73,7 @@ export class ClusterActions {
   readonly #fields: ReturnType<typeof clusterFieldsOf>;
   /** The kind of input of each action. */
   readonly #kinds: ReadonlyMap<string, number>;
-  readonly #deviations = new WeakMap<Cluster, Deviations>();
+  readonly #deviations = new WeakMap<Cluster, DeviationBoundedScheduler>();
 
   constructor(cluster: () => Cluster, rules: ClusterRules, fields: ReturnType<typeof clusterFieldsOf>) {
     this.#cluster = cluster;
@@ -79,9 +84,12 @@ export class ClusterActions {
   }
 
   /** The rules for the steps of a cluster; `undefined` if it has no schedule to keep to. */
-  deviationsOf(cluster: Cluster): Deviations | undefined {
+  deviationsOf(cluster: Cluster): DeviationBoundedScheduler | undefined {
     const { schedule } = this.#rules.types;
-    return schedule && getOrCreate(this.#deviations, cluster, () => new Deviations(cluster, schedule));
+    return (
+      schedule &&
+      getOrCreate(this.#deviations, cluster, () => new DeviationBoundedScheduler(cluster, schedule))
+    );
   }
 
   get init(): Action<ClusterDraft> {
@@ -89,9 +97,9 @@ export class ClusterActions {
       const cluster = this.#cluster();
       const moves = cluster.start();
       this.deviationsOf(cluster)?.start(moves);
-      // With this phase, `storeDraft` does not mark the first state as prepared.
-      cluster.phase = BUSY;
-      storeDraft(cluster, draft);
+      // With this phase, `storeClusterInDraft` does not mark the first state as prepared.
+      cluster.phase = PHASE_AWAITING_QUIET;
+      storeClusterInDraft(cluster, draft);
     };
     return { parameters: {}, body };
   }
@@ -118,7 +126,7 @@ export class ClusterActions {
   }
 
   get faults(): { readonly [name: string]: Action<ClusterDraft> } {
-    const point = offeredDomain({
+    const point = clusterParameterDomain({
       choose: (s: ClusterDraft) => this.#atEachNode(s, (cluster, at) => this.#crashPoints(cluster, at)),
       print: printCrashPoint,
       nodeOf: ({ at }) => at,
@@ -138,10 +146,10 @@ export class ClusterActions {
   /** The faults `pause` and `fail`. The verdict explains why one is absent, which the name of the fault alone would not. */
   get pointFaults(): { readonly [name: string]: Action<ClusterDraft> } {
     const faults = POINT_FAULTS.map((fault) => {
-      const place = offeredDomain({
+      const place = clusterParameterDomain({
         choose: (s: ClusterDraft) =>
           this.#atEachNode(s, (cluster, at) => this.#faultPlaces(cluster, at, fault)),
-        print: ({ at, input, point }) => `${showOwner(at)} in ${printDelivery(input)} at ${point}`,
+        print: ({ at, input, point }) => `${showOwner(at)} in ${printAddressedInput(input)} at ${point}`,
         nodeOf: ({ at }) => at,
       });
       return [fault, { ...this.#action(fault, { place }), mayBeAbsent: true }];
@@ -162,7 +170,7 @@ export class ClusterActions {
     if (fault === undefined) return deviations![action as Deviation](choice.at);
     const at = choice.message.to!;
     const message = cluster.calls.nodes.inputs.numberOf(choice.message);
-    const isEnabled = cluster.phase === FREE && cluster.exposedTo(fault, at).includes(message);
+    const isEnabled = cluster.phase === PHASE_AFTER_SCRIPT && cluster.exposedTo(fault, at).includes(message);
     return isEnabled && (deviations ?? cluster).disturb(fault, at, message);
   }
 
@@ -172,7 +180,7 @@ export class ClusterActions {
     { action, choice }: Pick<StepLabel, "action" | "choice">,
   ): NodeStep | undefined {
     return this.#movesNode(action)
-      ? this.#find(loadDraft(this.#cluster(), draft), action, choice as Choice)
+      ? this.#find(loadDraftIntoCluster(this.#cluster(), draft), action, choice as Choice)
       : undefined;
   }
 
@@ -200,9 +208,9 @@ export class ClusterActions {
     return {
       parameters,
       body: (draft, choice: Choice) => {
-        const cluster = loadDraft(this.#cluster(), draft);
+        const cluster = loadDraftIntoCluster(this.#cluster(), draft);
         if (!this.take(cluster, name, choice)) return false;
-        storeDraft(cluster, draft);
+        storeClusterInDraft(cluster, draft);
         return true;
       },
     };
@@ -210,9 +218,11 @@ export class ClusterActions {
 
   #find(cluster: Cluster, action: string, choice: Choice): NodeStep | undefined {
     if (action === "crash")
-      return cluster.phase === FREE ? this.#findCrash(cluster, choice.point) : undefined;
+      return cluster.phase === PHASE_AFTER_SCRIPT ? this.#findCrash(cluster, choice.point) : undefined;
     if (this.#isPointFault(action))
-      return cluster.phase === FREE ? this.#findFault(cluster, action, choice.place) : undefined;
+      return cluster.phase === PHASE_AFTER_SCRIPT
+        ? this.#findFault(cluster, action, choice.place)
+        : undefined;
     const { inputs } = cluster.calls.nodes;
     const kind = this.#kinds.get(action)!;
     const at = kind === RECEIVE ? choice.message.to! : choice.at;
@@ -221,7 +231,7 @@ export class ClusterActions {
       if (kind === RECEIVE) return number === message;
       const input = inputs.decode(number);
       if (input.kind === "sendFailed") return input.peer === choice.peer;
-      return input.kind !== "request" || isSame(input.request, choice.request);
+      return input.kind !== "request" || hasSameJsonText(input.request, choice.request);
     });
     const move = input === undefined ? undefined : cluster.moveFor(at, kind, input);
     return move && { at, move, kind, input: input! };
@@ -253,7 +263,7 @@ export class ClusterActions {
   #findWithin(
     cluster: Cluster,
     { at, action, input: given }: Omit<FaultPlace, "point">,
-    choose: (options: MoveOptions) => NodeMove | undefined,
+    choose: (options: PossibleNodeMoves) => NodeMove | undefined,
   ): NodeStep | undefined {
     const kind = this.#kinds.get(action)!;
     const input = cluster.calls.nodes.inputs.numberOf(given);
@@ -264,7 +274,7 @@ export class ClusterActions {
 
   #crashPoints(cluster: Cluster, at: number): CrashPoint[] {
     const within = this.#callsAt(cluster, at).flatMap((call) =>
-      call.options.cuts.map((_, cut) => crashPointOf(at, { ...call, cut })),
+      call.options.cuts.map((_, cut) => crashPointWithinCall(at, { ...call, cut })),
     );
     return [...cluster.crashesAt(at).map((move) => crashPointBetween(at, move)), ...within];
   }
@@ -276,7 +286,10 @@ export class ClusterActions {
   }
 
   /** The inputs that a node can get. */
-  #callsAt(cluster: Cluster, at: number): { action: string; input: Delivery; options: MoveOptions }[] {
+  #callsAt(
+    cluster: Cluster,
+    at: number,
+  ): { action: string; input: AddressedInput; options: PossibleNodeMoves }[] {
     return [...this.#kinds].flatMap(([action, kind]) =>
       cluster.offers(at, kind).map((number) => ({
         action,
@@ -292,30 +305,35 @@ export class ClusterActions {
 
   #messageParameter(numbersAt: (cluster: Cluster, at: number) => readonly number[]): Parameters[string] {
     const { message } = this.#rules.types.inbox;
-    return offeredDomain({
+    return clusterParameterDomain({
       choose: (s: ClusterDraft) => this.#atEachNode(s, numbersAt).map((number) => message.decode(number)),
-      print: printDelivery,
+      print: printAddressedInput,
       nodeOf: ({ to }) => to!,
       within: this.#fields.network,
     });
   }
 
   #atEachNode<V>(draft: ClusterDraft, list: (cluster: Cluster, at: number) => readonly V[]): V[] {
-    const cluster = loadDraft(this.#cluster(), draft);
+    const cluster = loadDraftIntoCluster(this.#cluster(), draft);
     return Array.from({ length: cluster.nodes }, (_, at) => list(cluster, at)).flat() as V[];
   }
 }
 
 /** The choice of the step in which a node gets an input. */
-export function choiceOf(at: number, kind: number, input: Delivery): Partial<Choice> {
+export function stepChoiceForInput(at: number, kind: number, input: AddressedInput): Partial<Choice> {
   if (kind === RECEIVE) return { message: input };
   if (input.kind === "request") return { at, request: input.request };
   return input.kind === "sendFailed" ? { at, peer: input.peer } : { at };
 }
 
-export function crashPointOf(
+export function crashPointWithinCall(
   at: number,
-  { action, input, options, cut }: { action: string; input: Delivery; options: MoveOptions; cut: number },
+  {
+    action,
+    input,
+    options,
+    cut,
+  }: { action: string; input: AddressedInput; options: PossibleNodeMoves; cut: number },
 ): CrashPoint {
   const { effects, lostWrites } = options.cuts[cut]!;
   const within = { action, input, effects, of: options.call.effects.length };
@@ -329,6 +347,7 @@ export const crashPointBetween = (at: number, { lostWrites }: NodeMove): CrashPo
 
 /** Prints where a node crashes, as in `n2 in n1→n2 vote{term: 1} after 1 of 2 effects`. */
 function printCrashPoint({ at, within, lostWrites }: CrashPoint): string {
-  const when = within && ` in ${printDelivery(within.input)} after ${within.effects} of ${within.of} effects`;
+  const when =
+    within && ` in ${printAddressedInput(within.input)} after ${within.effects} of ${within.of} effects`;
   return `${showOwner(at)}${when ?? ""}${lostWrites ? ` without ${lostWritesText(lostWrites)}` : ""}`;
 }

@@ -11,17 +11,17 @@ import type { InboxType } from "../../../modelling/schema/types/inbox.ts";
 import type { InternedType } from "../../../modelling/schema/types/interned.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import type { Observed } from "../../../specifications/refine/observed.ts";
-import { internValue, type NodeCalls } from "../calls/node-calls.ts";
-import { firstOpenInput } from "../calls/open-inputs.ts";
-import type { Delivery } from "../calls/values.ts";
+import { internValue, type NodeCallCache } from "../calls/node-calls.ts";
+import { firstPendingInput } from "../calls/open-inputs.ts";
+import type { AddressedInput } from "../calls/values.ts";
 import type { Json, PointFault } from "../hosts/host.ts";
 import { MemoTable } from "./memo-table.ts";
 import { Network, type NetworkKind } from "./network.ts";
-import { NO_ANSWERS, type NodeMove, NodeMoves } from "./node-moves.ts";
-import { NO_OBSERVATION, type ObserverRules, ObserverTable } from "./observer-table.ts";
-import { FREE, phaseOf, type Script } from "./preparation.ts";
-import { type Requests, withAnswers, withRequest } from "./requests.ts";
-import type { ScheduleType } from "./schedule.ts";
+import { EMPTY_ANSWER_LIST_ID, type NodeMove, NodeMoveTable } from "./node-moves.ts";
+import { EMPTY_OBSERVATION_ID, MemoizedObserver, type ObserverRules } from "./observer-table.ts";
+import { PHASE_AFTER_SCRIPT, type StartupScript, startupScriptPhase } from "./preparation.ts";
+import { appendClientRequest, type ClientRequests, recordRequestAnswers } from "./requests.ts";
+import type { DeliveryScheduleType } from "./schedule.ts";
 
 /** The environment of the nodes at given bounds. */
 export interface ClusterRules extends ObserverRules {
@@ -46,7 +46,7 @@ export interface ClusterRules extends ObserverRules {
   /** How many inputs with a budget a run may have in all; 0 for any number. */
   readonly inputs: number;
   /** The inputs with which all runs begin; empty without a prepared start. */
-  readonly script: Script;
+  readonly script: StartupScript;
   /**
    * Whether it matters that a message does not arrive, as on channels, with deviations, and for properties of progress or of the
    * network. Otherwise a message that stays in its inbox also stands for one that is never sent, or is received and ignored.
@@ -57,16 +57,16 @@ export interface ClusterRules extends ObserverRules {
   /** Whether a property reads how many inputs or faults there were. Even those that change nothing are then steps. */
   readonly isEveryStepCounted: boolean;
   readonly types: {
-    readonly inbox: InboxType<Delivery>;
+    readonly inbox: InboxType<AddressedInput>;
     readonly ado: InternedType<Observed>;
-    readonly requests: InternedType<Requests>;
+    readonly requests: InternedType<ClientRequests>;
     /** Absent without deviations. */
-    readonly schedule?: ScheduleType;
+    readonly schedule?: DeliveryScheduleType;
   };
 }
 
 /** Whether deviations, a total of inputs or a script leave out runs that the budgets allow. */
-export const isRestricted = ({ deviations, inputs, script }: ClusterRules): boolean =>
+export const hasRunRestrictions = ({ deviations, inputs, script }: ClusterRules): boolean =>
   deviations > 0 || inputs > 0 || script.length > 0;
 
 /** Two kinds of input without a budget. A crash between calls counts as a restart. Kinds from 0 on are indices of budgets. */
@@ -106,11 +106,11 @@ export class Cluster {
   readonly inboxes: number;
   readonly used: number;
   readonly schedule: number;
-  readonly calls: NodeCalls;
-  readonly moves: NodeMoves;
+  readonly calls: NodeCallCache;
+  readonly moves: NodeMoveTable;
   readonly rules: ClusterRules;
   /** How far the current state has got in the script of a prepared start; see {@link enter}. */
-  phase = FREE;
+  phase = PHASE_AFTER_SCRIPT;
   readonly #network: Network;
   readonly #drops: boolean;
   readonly #isSymmetric: boolean;
@@ -120,7 +120,7 @@ export class Cluster {
   readonly #request: number;
   /** The index of `sendFailed` among the budgets, if sends can fail. */
   readonly #sendFailed: number | undefined;
-  readonly #observer: ObserverTable;
+  readonly #observer: MemoizedObserver;
   readonly #requested: MemoTable;
   readonly #answered: MemoTable;
   readonly #dropped = new MemoTable((local, message) => Number(this.#isDropped(local, message)));
@@ -129,7 +129,7 @@ export class Cluster {
   );
 
   /** @param drops whether steps drop the messages that their receivers ignore */
-  constructor(calls: NodeCalls, rules: ClusterRules, drops: boolean) {
+  constructor(calls: NodeCallCache, rules: ClusterRules, drops: boolean) {
     const { count, inputs } = calls.nodes;
     const { budgets, types } = rules;
     this.calls = calls;
@@ -139,8 +139,8 @@ export class Cluster {
     this.schedule = this.used + budgets.length;
     this.state = new Int32Array(this.schedule + (types.schedule ? 1 : 0));
     this.locals = this.state.subarray(LOCALS, this.inboxes);
-    this.#observer = new ObserverTable(types.ado, calls.nodes.locals, rules);
-    this.moves = new NodeMoves(calls, this.#observer, rules);
+    this.#observer = new MemoizedObserver(types.ado, calls.nodes.locals, rules);
+    this.moves = new NodeMoveTable(calls, this.#observer, rules);
     this.rules = rules;
     this.#network = new Network(rules.network, types.inbox);
     this.#drops = drops;
@@ -149,7 +149,7 @@ export class Cluster {
     this.#sendFailed = actionInputKinds(rules).find(
       ([name]) => rules.hasFailingSends && name === "sendFailed",
     )?.[1];
-    const offered = (name: string, used: number): Delivery[] =>
+    const offered = (name: string, used: number): AddressedInput[] =>
       name === "request"
         ? rules.requests[used]!.map((request) => ({ kind: "request", id: used + 1, request }))
         : [{ kind: "timer", name }];
@@ -160,11 +160,11 @@ export class Cluster {
     );
     this.#requested = new MemoTable((requests, input) => {
       const { request } = inputs.decode(input) as { readonly request: Json };
-      return internValue(types.requests, withRequest(types.requests.decode(requests), request));
+      return internValue(types.requests, appendClientRequest(types.requests.decode(requests), request));
     });
     this.#answered = new MemoTable((requests, answers) => {
       const [before, given] = [types.requests.decode(requests), this.moves.answers[answers]!];
-      const after = internValue(types.requests, withAnswers(before, given));
+      const after = internValue(types.requests, recordRequestAnswers(before, given));
       return given.every(({ id }) => before[id - 1] !== undefined) ? after : ~after;
     });
   }
@@ -185,22 +185,26 @@ export class Cluster {
       this.give(at, {
         kind: RESTART,
         input: 0,
-        move: { ...move, sight: at === this.nodes - 1 ? sight : NO_OBSERVATION },
+        move: { ...move, sight: at === this.nodes - 1 ? sight : EMPTY_OBSERVATION_ID },
       });
-    const early = moves.findIndex(({ answers }) => answers !== NO_ANSWERS);
+    const early = moves.findIndex(({ answers }) => answers !== EMPTY_ANSWER_LIST_ID);
     if (early >= 0) this.state[ADO] = this.withStrayAnswer(this.state[ADO]!, early);
     return moves;
   }
 
-  /** Sets {@link phase} for a state that was just loaded. If it is `FREE`, the caller must mark each successor as prepared. */
+  /** Sets {@link phase} for a state that was just loaded. If it is `PHASE_AFTER_SCRIPT`, the caller must mark each successor as prepared. */
   enter(isPrepared: boolean): void {
-    this.phase = FREE;
+    this.phase = PHASE_AFTER_SCRIPT;
     if (isPrepared) return;
     const kinds = actionInputKinds(this.rules).filter(([, kind]) => kind < 0);
     const isBusy = (at: number): boolean =>
       kinds.some(([, kind]) => this.offers(at, kind).some((input) => this.#changesState(at, kind, input)));
-    this.phase = phaseOf(this.rules.script, this.#usedInAll(), ![...this.locals.keys()].some(isBusy));
-    if (this.phase === FREE) this.calls.notePrepared();
+    this.phase = startupScriptPhase(
+      this.rules.script,
+      this.#usedInAll(),
+      ![...this.locals.keys()].some(isBusy),
+    );
+    if (this.phase === PHASE_AFTER_SCRIPT) this.calls.notePrepared();
   }
 
   /** The inputs of one kind that a node can get now. */
@@ -231,7 +235,7 @@ export class Cluster {
     if (!isIgnored) return whole;
     const { isEveryMessageDue, isEveryRequestSeen, isEveryStepCounted, requests } = this.rules;
     // Even an ignored input uses up its budget, which matters if a property counts it or a script waits for it.
-    if (kind >= 0 && (isEveryStepCounted || this.phase !== FREE)) return whole;
+    if (kind >= 0 && (isEveryStepCounted || this.phase !== PHASE_AFTER_SCRIPT)) return whole;
     // An ignored request is still a step if a property can see it, or if a later request, which may differ, waits behind it.
     if (kind === this.#request)
       return isEveryMessageDue || isEveryRequestSeen || this.state[this.used + kind]! + 1 < requests.length
@@ -246,7 +250,7 @@ export class Cluster {
     if (!this.moves.isUp(local)) return [];
     const moves = this.moves.crashes(local);
     const move = moves[0]!;
-    const isUnseen = move.local === local && move.sends.length === 0 && move.answers === NO_ANSWERS;
+    const isUnseen = move.local === local && move.sends.length === 0 && move.answers === EMPTY_ANSWER_LIST_ID;
     // A restart that hands out a job again gives it another place in the schedule, so the crash makes a difference.
     const movesJob = this.rules.deviations > 0 && move.parts.some((part) => part?.effects);
     return isUnseen && !movesJob && !this.rules.isEveryStepCounted ? moves.slice(1) : moves;
@@ -258,7 +262,11 @@ export class Cluster {
     let left = 2 * (state[used + this.#request] ?? 0) + Number(this.#hasTimerFired());
     for (let timer = 0; timer < this.#request; timer++)
       left = 2 * left + Number(state[used + timer]! < this.#offers[timer]!.length);
-    return (this.rules.script.length - FREE) * (this.#isInputLeft() ? left + 1 : 0) + this.phase - FREE;
+    return (
+      (this.rules.script.length - PHASE_AFTER_SCRIPT) * (this.#isInputLeft() ? left + 1 : 0) +
+      this.phase -
+      PHASE_AFTER_SCRIPT
+    );
   }
 
   /** Lets a node consume an input and make its move.  @returns always true, unlike `Deviations.give`, which may refuse */
@@ -295,7 +303,7 @@ export class Cluster {
   requestsAfter(kind: number, input: number, answers: number): number {
     const before = this.state[REQUESTS]!;
     const asked = kind === this.#request ? this.#requested.at(before, input) : before;
-    return answers === NO_ANSWERS ? asked : this.#answered.at(asked, answers);
+    return answers === EMPTY_ANSWER_LIST_ID ? asked : this.#answered.at(asked, answers);
   }
 
   withStrayAnswer(ado: number, at: number): number {
@@ -364,7 +372,7 @@ export class Cluster {
     const { locals, inputs } = this.calls.nodes;
     const { open } = locals.decode(local)._host;
     return lines
-      .flatMap((line) => firstOpenInput(open, line) ?? [])
+      .flatMap((line) => firstPendingInput(open, line) ?? [])
       .map((input) => internValue(inputs, input));
   }
 
@@ -376,7 +384,7 @@ export class Cluster {
 
   /** Whether the script and `symmetric` allow a node an input with a budget. */
   #isAllowed(at: number, kind: number): boolean {
-    if (this.phase === FREE)
+    if (this.phase === PHASE_AFTER_SCRIPT)
       return at === 0 || kind >= this.#request || !this.#isSymmetric || this.#hasTimerFired();
     const [name, node] = this.rules.script[this.phase] ?? [];
     return node === at && name === this.rules.budgets[kind]![0];

@@ -1,19 +1,19 @@
-/** Takes all steps of a packed state that {@link Deviations} allow. Most states have one, so the lists of `site-steps.ts` would not pay. */
+/** Takes all steps of a packed state that {@link DeviationBoundedScheduler} allow. Most states have one, so the lists of `site-steps.ts` would not pay. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
 import { actionInputKinds, type Cluster, type ConsumedInput, NETWORK_FAULTS, RESTART } from "./cluster.ts";
-import type { Deviations } from "./deviations.ts";
+import type { DeviationBoundedScheduler } from "./deviations.ts";
 import { PackedCluster } from "./packed-cluster.ts";
-import { faultyMoves, type NodeFault, nodeFaultsOf } from "./site-steps.ts";
+import { movesWithMidCallFault, type NodeFault, nodeFaultsOf } from "./site-steps.ts";
 
 type Take = Parameters<PackedSteps["expand"]>[2];
 
 const UNTOLD: readonly string[] = [];
 
-export class DeviatingSteps implements PackedSteps {
+export class DeviationBoundedSteps implements PackedSteps {
   readonly #cluster: Cluster;
-  readonly #deviations: Deviations;
+  readonly #deviations: DeviationBoundedScheduler;
   readonly #kinds: ReturnType<typeof actionInputKinds>;
   readonly #transitions: ReadonlyMap<string, number>;
   readonly #packed: PackedCluster;
@@ -22,7 +22,7 @@ export class DeviatingSteps implements PackedSteps {
   #after!: Int32Array;
   #take!: Take;
 
-  constructor(instance: Instance, cluster: Cluster, deviations: Deviations) {
+  constructor(instance: Instance, cluster: Cluster, deviations: DeviationBoundedScheduler) {
     this.#cluster = cluster;
     this.#deviations = deviations;
     this.#kinds = actionInputKinds(cluster.rules);
@@ -71,7 +71,7 @@ export class DeviatingSteps implements PackedSteps {
 
   #takeFaulty(at: number, { kind, input }: Omit<ConsumedInput, "move">, fault: NodeFault): void {
     if (!this.#deviations.allows(at, kind, input, fault === "crash")) return;
-    for (const move of faultyMoves(this.#cluster, at, input, fault))
+    for (const move of movesWithMidCallFault(this.#cluster, at, input, fault))
       if (this.#deviations.give(at, { kind, input, move })) this.#finish(fault);
   }
 

@@ -4,12 +4,12 @@
  * cluster.
  */
 
-import { remarkOn } from "../../../base/explanations/remarks.ts";
+import { verdictRemarkText } from "../../../base/explanations/remarks.ts";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { BoundsError } from "../../../modelling/model/model.ts";
 import { internValue } from "../calls/node-calls.ts";
-import type { OpenInput } from "../calls/open-inputs.ts";
-import { RESUME } from "../hosts/host.ts";
+import type { PendingInput } from "../calls/open-inputs.ts";
+import { RESUME_QUEUE } from "../hosts/host.ts";
 import {
   actionInputKinds,
   type Cluster,
@@ -21,15 +21,15 @@ import {
 } from "./cluster.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { NodeMove } from "./node-moves.ts";
-import { FREE } from "./preparation.ts";
-import type { Schedule, ScheduleType } from "./schedule.ts";
+import { PHASE_AFTER_SCRIPT } from "./preparation.ts";
+import type { DeliverySchedule, DeliveryScheduleType } from "./schedule.ts";
 
 /** The actions that only change the schedule. */
-export const DEVIATIONS: readonly string[] = ["delay", "isolate", "heal"];
+export const SCHEDULE_DEVIATION_ACTIONS: readonly string[] = ["delay", "isolate", "heal"];
 
 /** @throws BoundsError if the harness has taken the name of a deviation */
-export function requireFreeNames(model: string, rules: ClusterRules): void {
-  const [taken] = actionInputKinds(rules).find(([name]) => DEVIATIONS.includes(name)) ?? [];
+export function refuseDeviationNameClash(model: string, rules: ClusterRules): void {
+  const [taken] = actionInputKinds(rules).find(([name]) => SCHEDULE_DEVIATION_ACTIONS.includes(name)) ?? [];
   if (taken !== undefined)
     throw new BoundsError(`${model}: deviations has an action ${taken}: rename the harness's`);
 }
@@ -39,7 +39,7 @@ export function deviationsRemark(
   isSymmetric: boolean,
 ): string {
   const times = deviations === 1 ? "once" : `${deviations} times`;
-  return remarkOn("deviations", { times, hasJobs: queues.length > 0, canCrash, isSymmetric });
+  return verdictRemarkText("deviations", { times, hasJobs: queues.length > 0, canCrash, isSymmetric });
 }
 
 /** What a step adds to what is due, and what becomes of the jobs there. */
@@ -54,10 +54,10 @@ const NOTHING = 0;
 const NO_CHANGE = 0;
 
 /** Its steps change the state of the cluster, and return false if the schedule forbids them. {@link enter} comes first. */
-export class Deviations {
+export class DeviationBoundedScheduler {
   readonly #cluster: Cluster;
-  readonly #type: ScheduleType;
-  readonly #schedules = new Map<number, Schedule<number>>();
+  readonly #type: DeliveryScheduleType;
+  readonly #schedules = new Map<number, DeliverySchedule<number>>();
   readonly #changes: Change[] = [{ caused: [] }];
   readonly #changeNumbers = new Map([[JSON.stringify(this.#changes[NO_CHANGE]), NO_CHANGE]]);
   readonly #ofMoves = new Map<NodeMove, number>();
@@ -86,11 +86,11 @@ export class Deviations {
     const list = before.blocking.includes(copy) ? "blocking" : "copies";
     return this.#type.numberOfNumbered({ ...before, [list]: this.#inOrder([...before[list], copy]) });
   });
-  #schedule!: Schedule<number>;
+  #schedule!: DeliverySchedule<number>;
   /** The first of what is due that can arrive now. */
   #next = NOTHING;
 
-  constructor(cluster: Cluster, type: ScheduleType) {
+  constructor(cluster: Cluster, type: DeliveryScheduleType) {
     this.#cluster = cluster;
     this.#type = type;
   }
@@ -159,7 +159,7 @@ export class Deviations {
   }
 
   get #mayDeviate(): boolean {
-    return this.#cluster.phase === FREE && this.#canPay(1);
+    return this.#cluster.phase === PHASE_AFTER_SCRIPT && this.#canPay(1);
   }
 
   #canPay(price: number): boolean {
@@ -217,7 +217,7 @@ export class Deviations {
   }
 
   /** A schedule without the first message or job of this number. */
-  #without(before: Schedule<number>, taken: number): Schedule<number> {
+  #without(before: DeliverySchedule<number>, taken: number): DeliverySchedule<number> {
     const { due, blocking, copies } = before;
     if (blocking.includes(taken)) return { ...before, blocking: without(blocking, [taken]) };
     const own = copies.filter((one) => one === taken);
@@ -250,11 +250,11 @@ export class Deviations {
       const { inputs, locals } = this.#cluster.calls.nodes;
       const { pointFaults } = this.#cluster.rules;
       const effects = move.parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? []);
-      const numbersOf = (list: readonly ((typeof effects)[number] | OpenInput)[]): number[] =>
+      const numbersOf = (list: readonly ((typeof effects)[number] | PendingInput)[]): number[] =>
         list.flatMap((one) => {
           if (typeof one === "number") return one;
           // A paused thread is held back from the beginning, or every pause would need a deviation to have an effect.
-          const isHeld = one.kind === "job" && one.queue === RESUME && pointFaults.includes("pause");
+          const isHeld = one.kind === "job" && one.queue === RESUME_QUEUE && pointFaults.includes("pause");
           return one.kind === "job" && !isHeld ? this.#placed.at(at, internValue(inputs, one)) : [];
         });
       const jobs = { at, open: numbersOf(locals.decode(move.local)._host.open ?? []) };
@@ -269,7 +269,7 @@ export class Deviations {
     return getOrCreate(this.#changeNumbers, JSON.stringify(change), () => this.#changes.push(change) - 1);
   }
 
-  #decode(schedule: number): Schedule<number> {
+  #decode(schedule: number): DeliverySchedule<number> {
     return getOrCreate(this.#schedules, schedule, () => this.#type.numbered(schedule));
   }
 }

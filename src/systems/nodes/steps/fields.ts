@@ -3,7 +3,7 @@
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
 import type { Scalar } from "../../../modelling/schema/drafts/type.ts";
-import type { CellsPlace } from "../../../modelling/schema/types/array.ts";
+import type { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
 import { fieldAddress, type RecordPlace } from "../../../modelling/schema/types/record.ts";
 import type { Cluster } from "./cluster.ts";
 
@@ -15,7 +15,11 @@ export interface BitLocation<Word = number> {
 }
 
 /** A field of the state; or, with `inner`, an element of that array or a field of that record. */
-export function fieldAt({ root, address }: Instance, name: string, inner?: number | string): BitLocation {
+export function fieldBitLocation(
+  { root, address }: Instance,
+  name: string,
+  inner?: number | string,
+): BitLocation {
   const type = new Map(root.fields).get(name)!;
   const at = fieldAddress(address, name);
   const field = ({ word, shift }: BitPosition, { bits }: Scalar<unknown>): BitLocation => ({
@@ -25,7 +29,7 @@ export function fieldAt({ root, address }: Instance, name: string, inner?: numbe
   });
   if (inner === undefined) return field(at as BitPosition, type as Scalar<unknown>);
   if (typeof inner === "number") {
-    const cells = type as CellsPlace<unknown>;
+    const cells = type as ScalarArrayPlace<unknown>;
     return field(cells.positionOf(at, inner), cells.item);
   }
   const fields = new Map((type as RecordPlace<object, unknown>).fields);
@@ -34,20 +38,25 @@ export function fieldAt({ root, address }: Instance, name: string, inner?: numbe
 
 /** Where each slot of a cluster's state lies. */
 export function slotLocationsOf(instance: Instance, { locals, rules }: Cluster): BitLocation[] {
-  const cells = (name: string): BitLocation[] => [...locals.keys()].map((at) => fieldAt(instance, name, at));
+  const cells = (name: string): BitLocation[] =>
+    [...locals.keys()].map((at) => fieldBitLocation(instance, name, at));
   return [
-    fieldAt(instance, "ado"),
-    fieldAt(instance, "requests"),
+    fieldBitLocation(instance, "ado"),
+    fieldBitLocation(instance, "requests"),
     ...cells("nodes"),
     ...cells("network"),
-    ...rules.budgets.map(([name]) => fieldAt(instance, "used", name)),
-    ...(rules.types.schedule ? [fieldAt(instance, "schedule")] : []),
+    ...rules.budgets.map(([name]) => fieldBitLocation(instance, "used", name)),
+    ...(rules.types.schedule ? [fieldBitLocation(instance, "schedule")] : []),
   ];
 }
 
-export const readField = (words: Int32Array, { word, shift, mask }: BitLocation): number =>
+export const readPackedField = (words: Int32Array, { word, shift, mask }: BitLocation): number =>
   (words[word]! >>> shift) & mask;
 
-export function writeField(words: Int32Array, { word, shift, mask }: BitLocation, number: number): void {
+export function writePackedField(
+  words: Int32Array,
+  { word, shift, mask }: BitLocation,
+  number: number,
+): void {
   words[word] = (words[word]! & ~(mask << shift)) | (number << shift);
 }

@@ -2,14 +2,14 @@
 
 import type { InboxType } from "../../../modelling/schema/types/inbox.ts";
 import { DictionaryFull } from "../../../modelling/schema/types/interned.ts";
-import type { Delivery } from "../calls/values.ts";
+import type { AddressedInput } from "../calls/values.ts";
 import { MemoTable } from "./memo-table.ts";
 
 export type NetworkKind = "bags" | "messages" | "channels";
 
 export class Network {
   readonly kind: NetworkKind;
-  readonly #type: InboxType<Delivery>;
+  readonly #type: InboxType<AddressedInput>;
   readonly #arrivals: (readonly number[] | undefined)[] = [];
   readonly #added = new MemoTable((inbox, message) => this.#add(inbox, message));
   readonly #removed = new MemoTable((inbox, message) => {
@@ -17,7 +17,7 @@ export class Network {
     return this.#numberOf(messages.toSpliced(messages.indexOf(message), 1));
   });
 
-  constructor(kind: NetworkKind, type: InboxType<Delivery>) {
+  constructor(kind: NetworkKind, type: InboxType<AddressedInput>) {
     this.kind = kind;
     this.#type = type;
   }
@@ -73,7 +73,7 @@ export class Network {
   /** The order in an inbox, which does not depend on the numbers. The messages of one channel count as equal. */
   #compare(a: number, b: number): number {
     const { message } = this.#type;
-    const senderOf = (delivery: Delivery): number => (delivery.kind === "message" ? delivery.from : -1);
+    const senderOf = (delivery: AddressedInput): number => (delivery.kind === "message" ? delivery.from : -1);
     const bySender = senderOf(message.decode(a)) - senderOf(message.decode(b));
     return bySender || (this.kind === "channels" ? 0 : message.compare(a, b));
   }

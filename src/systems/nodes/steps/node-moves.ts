@@ -1,22 +1,22 @@
 /** Turns calls into moves: what a step does to its node, the network, the clients and the observer, with or without a fault. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { diskAfter, disksAfterCrash, isOnDisk } from "../calls/disk.ts";
-import { internValue, isIgnored, type NodeCalls, type RememberedCall } from "../calls/node-calls.ts";
-import type { Delivery } from "../calls/values.ts";
+import { diskAfter, disksAfterCrash, isDiskEffect } from "../calls/disk.ts";
+import { internValue, isNoOpCall, type NodeCallCache, type RememberedCall } from "../calls/node-calls.ts";
+import type { AddressedInput } from "../calls/values.ts";
 import type { PointFault, Stored } from "../hosts/host.ts";
 import { MemoTable } from "./memo-table.ts";
 import { observeStep, type PartialCall } from "./observe-step.ts";
-import type { ObserverTable } from "./observer-table.ts";
+import type { MemoizedObserver } from "./observer-table.ts";
 import type { RequestAnswer } from "./requests.ts";
 
 export interface NodeMove {
   /** The node's next local state. */
   readonly local: number;
   readonly sends: readonly { readonly to: number; readonly message: number }[];
-  /** An index into {@link NodeMoves.answers}. */
+  /** An index into {@link NodeMoveTable.answers}. */
   readonly answers: number;
-  /** What the observer sees of the move, as a number of the `ObserverTable`. */
+  /** What the observer sees of the move, as a number of the `MemoizedObserver`. */
   readonly sight: number;
   /** The calls within the move, each with the number of its effects that happen. `undefined` stands for a crash. */
   readonly parts: readonly (PartialCall | undefined)[];
@@ -25,18 +25,18 @@ export interface NodeMove {
 }
 
 /** A crash within a call: how many of the call's effects happen, and how many unsynced writes are then lost. */
-export interface CrashCut {
+export interface MidCallCrash {
   readonly effects: number;
   readonly lostWrites: number;
 }
 
 /** What a node can do with one input. */
-export interface MoveOptions {
+export interface PossibleNodeMoves {
   readonly call: RememberedCall;
   readonly isIgnored: boolean;
   readonly whole: NodeMove;
   /** The crashes within the call that are worth trying. */
-  readonly cuts: readonly CrashCut[];
+  readonly cuts: readonly MidCallCrash[];
   /** For each cut, the move that crashes there. It is computed on first use. */
   readonly crashes: (NodeMove | undefined)[];
 }
@@ -49,22 +49,22 @@ interface CutRules {
   readonly isEveryStepCounted: boolean;
 }
 
-export const NO_ANSWERS = 0;
+export const EMPTY_ANSWER_LIST_ID = 0;
 
-export class NodeMoves {
+export class NodeMoveTable {
   /** The different lists of answers that moves give. */
   readonly answers: (readonly RequestAnswer[])[] = [[]];
-  readonly #answerNumbers = new Map([["[]", NO_ANSWERS]]);
-  readonly #observer: ObserverTable;
-  readonly #calls: NodeCalls;
+  readonly #answerNumbers = new Map([["[]", EMPTY_ANSWER_LIST_ID]]);
+  readonly #observer: MemoizedObserver;
+  readonly #calls: NodeCallCache;
   readonly #rules: CutRules;
-  readonly #options: MoveOptions[] = [];
+  readonly #options: PossibleNodeMoves[] = [];
   readonly #index = new MemoTable((local, input) => this.#options.push(this.#optionsOf(local, input)) - 1);
   /** The number of an input with a fault, by the plain input, the fault and its point. */
   readonly #faultyInputs = new Map<string, number>();
   readonly #crashes = new Map<number, readonly NodeMove[]>();
 
-  constructor(calls: NodeCalls, observer: ObserverTable, rules: CutRules) {
+  constructor(calls: NodeCallCache, observer: MemoizedObserver, rules: CutRules) {
     this.#calls = calls;
     this.#observer = observer;
     this.#rules = rules;
@@ -74,7 +74,7 @@ export class NodeMoves {
     return this.#calls.nodes.locals.decode(local)._host.identity !== undefined;
   }
 
-  of(local: number, input: number): MoveOptions {
+  of(local: number, input: number): PossibleNodeMoves {
     return this.#options[this.#index.at(local, input)]!;
   }
 
@@ -97,7 +97,7 @@ export class NodeMoves {
   }
 
   /** The move in which the node crashes at the i-th cut of a call. */
-  crashWithin({ call, cuts, crashes }: MoveOptions, i: number): NodeMove {
+  crashWithin({ call, cuts, crashes }: PossibleNodeMoves, i: number): NodeMove {
     const { effects, lostWrites } = cuts[i]!;
     crashes[i] ??= this.#crashAfter(call.local, { call, effects }, lostWrites);
     return crashes[i];
@@ -111,10 +111,10 @@ export class NodeMoves {
   }
 
   /** The move in which a fault happens at a point of a call. Unlike a crash, it takes a real call of its own. */
-  withFault({ call }: MoveOptions, kind: PointFault, point: string): NodeMove {
+  withFault({ call }: PossibleNodeMoves, kind: PointFault, point: string): NodeMove {
     const { inputs } = this.#calls.nodes;
     const faulty = getOrCreate(this.#faultyInputs, `${call.input} ${kind} ${point}`, () =>
-      internValue(inputs, { ...inputs.decode(call.input), fault: { kind, point } } as Delivery),
+      internValue(inputs, { ...inputs.decode(call.input), fault: { kind, point } } as AddressedInput),
     );
     return this.of(call.local, faulty).whole;
   }
@@ -124,23 +124,23 @@ export class NodeMoves {
    * before a send or a job is like one after it. Then only those before stores and syncs count, and those before answers if a
    * property can notice a missing answer.
    */
-  cutsOf(call: RememberedCall): CrashCut[] {
+  cutsOf(call: RememberedCall): MidCallCrash[] {
     const { isEveryMessageDue, isEveryRequestSeen, isEveryStepCounted } = this.#rules;
     return call.effects.flatMap((effect, i) => {
       const { kind } = typeof effect === "number" ? { kind: "send" } : effect;
       const isWorthTrying =
         isEveryMessageDue || (isEveryRequestSeen && kind === "answer")
           ? i > 0 || isEveryStepCounted || this.isUp(call.local)
-          : i > 0 && isOnDisk({ kind });
+          : i > 0 && isDiskEffect({ kind });
       const remains = isWorthTrying ? remainsAfter(this.#calls, call.local, { call, effects: i }) : [];
       return remains.map((_, lostWrites) => ({ effects: i, lostWrites }));
     });
   }
 
-  #optionsOf(local: number, input: number): MoveOptions {
+  #optionsOf(local: number, input: number): PossibleNodeMoves {
     const call = this.#calls.call(local, input);
     const whole = this.#moveOf(call.next, [{ call, effects: call.effects.length }]);
-    return { call, isIgnored: isIgnored(call), whole, cuts: this.cutsOf(call), crashes: [] };
+    return { call, isIgnored: isNoOpCall(call), whole, cuts: this.cutsOf(call), crashes: [] };
   }
 
   #crashAfter(local: number, part: PartialCall | undefined, lostWrites: number): NodeMove {
@@ -178,7 +178,7 @@ export class NodeMoves {
 
 /** The local state of a node that has crashed in `local`, perhaps within a call. */
 export function stateAfterCrash(
-  calls: NodeCalls,
+  calls: NodeCallCache,
   local: number,
   part: PartialCall | undefined,
   lostWrites = 0,
@@ -190,13 +190,13 @@ export function stateAfterCrash(
 }
 
 /** The local states of a node that has crashed between two calls. */
-export const crashStatesBetweenCalls = (calls: NodeCalls, local: number): number[] =>
+export const crashStatesBetweenCalls = (calls: NodeCallCache, local: number): number[] =>
   remainsAfter(calls, local, undefined).map((stored) =>
     calls.down(calls.nodes.locals.decode(local)._host.node, stored),
   );
 
 /** What can be stored after a crash, by the number of lost writes. */
-function remainsAfter(calls: NodeCalls, local: number, part: PartialCall | undefined): Stored[] {
+function remainsAfter(calls: NodeCallCache, local: number, part: PartialCall | undefined): Stored[] {
   const { _host } = calls.nodes.locals.decode(local);
   return disksAfterCrash(diskAfter(_host, part?.call.effects.slice(0, part.effects) ?? []));
 }

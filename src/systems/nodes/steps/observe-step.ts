@@ -1,13 +1,13 @@
 /** What the observer sees of the calls that a node makes in one step. */
 
-import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import { membersOf } from "../../../specifications/refine/members.ts";
 import { committedCount, type Observation } from "../../../specifications/refine/observation.ts";
-import type { LeftConfiguration } from "../../../specifications/refine/observed.ts";
+import type { FormerConfiguration } from "../../../specifications/refine/observed.ts";
 import type { StepObservation } from "../../../specifications/refine/observer.ts";
 import type { RememberedCall } from "../calls/node-calls.ts";
-import { type LocalType, observationOf } from "../calls/values.ts";
+import { type LocalStateType, observationOf } from "../calls/values.ts";
 
 /** A call, and how many of its effects happen. */
 export interface PartialCall {
@@ -16,7 +16,7 @@ export interface PartialCall {
 }
 
 /** @param parts a call; or what there is of an interrupted call, and of the start after the crash */
-export function observeStep(locals: LocalType, parts: readonly PartialCall[]): StepObservation {
+export function observeStep(locals: LocalStateType, parts: readonly PartialCall[]): StepObservation {
   const nodes: [number, Observation][] = [];
   const wrong: { [property: string]: string } = {};
   for (const [i, { call, effects }] of parts.entries()) {
@@ -24,7 +24,7 @@ export function observeStep(locals: LocalType, parts: readonly PartialCall[]): S
     const { node, failure } = after._host;
     const seen = observationOf(after);
     if (failure !== undefined) wrong["no-trap"] = `${showOwner(node)} failed: ${failure}`;
-    if (seen === undefined || isSame(seen, observationOf(before))) continue;
+    if (seen === undefined || hasSameJsonText(seen, observationOf(before))) continue;
     const { term, leads, log, compacted, acceptedIn, proposedIn, proposedLog } = seen;
     if ((term ?? Infinity) < (before.term ?? 0))
       wrong["term-grows"] = `the term of ${showOwner(node)} falls from ${before.term} to ${term}`;
@@ -61,7 +61,7 @@ const appliedCount = ({ applied = 0 }: Observation): number =>
   typeof applied === "number" ? applied : applied.length;
 
 /** The configurations of a leader before and after a call that commits, if only some of its effects happen. */
-function interruptedCommit(locals: LocalType, { call, effects }: PartialCall): LeftConfiguration[] {
+function interruptedCommit(locals: LocalStateType, { call, effects }: PartialCall): FormerConfiguration[] {
   if (effects === 0 || effects === call.effects.length) return [];
   const [before, after] = [locals.decode(call.local), locals.decode(call.next)];
   const count = committedCount(after);
@@ -73,12 +73,12 @@ function interruptedCommit(locals: LocalType, { call, effects }: PartialCall): L
 
 /** Whether the entries of an interrupted call may be on their way to others, or in the log after the restart. */
 function mayHaveLasted(
-  locals: LocalType,
+  locals: LocalStateType,
   { call, effects }: PartialCall,
   restart: PartialCall | undefined,
 ): boolean {
   if (call.effects.slice(0, effects).some((effect) => typeof effect === "number")) return true;
   if (restart === undefined) return effects > 0;
   const [before, after] = [locals.decode(call.local), locals.decode(restart.call.next)];
-  return !isSame(after.log, before.log) || !isSame(after.acceptedIn, before.acceptedIn);
+  return !hasSameJsonText(after.log, before.log) || !hasSameJsonText(after.acceptedIn, before.acceptedIn);
 }

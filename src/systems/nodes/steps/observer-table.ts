@@ -5,23 +5,23 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { InternedType } from "../../../modelling/schema/types/interned.ts";
-import { type Observed, withObjection } from "../../../specifications/refine/observed.ts";
+import { type Observed, withPropertyViolation } from "../../../specifications/refine/observed.ts";
 import {
   checkCommitQuorum,
-  holdsLog,
+  hasCommittedEntries,
   isHeldByQuorum,
 } from "../../../specifications/refine/observed-commits.ts";
 import {
   advanceObserver,
-  mayBeExcused,
+  isRefusedCommitStep,
   type StepObservation,
 } from "../../../specifications/refine/observer.ts";
 import { internValue } from "../calls/node-calls.ts";
-import { type LocalType, observationOf } from "../calls/values.ts";
+import { type LocalStateType, observationOf } from "../calls/values.ts";
 import { MemoTable } from "./memo-table.ts";
 
 /** The number of the sight of a step that changes no observation. */
-export const NO_OBSERVATION = 0;
+export const EMPTY_OBSERVATION_ID = 0;
 
 /** Fewer nodes than before may hold what is committed. */
 const IN_DOUBT = 1;
@@ -34,9 +34,9 @@ export interface ObserverRules {
   readonly reaccepts: boolean;
 }
 
-export class ObserverTable {
+export class MemoizedObserver {
   readonly #type: InternedType<Observed>;
-  readonly #locals: LocalType;
+  readonly #locals: LocalStateType;
   readonly #rules: ObserverRules;
   readonly #sights: StepObservation[] = [];
   readonly #numbers = new Map<string, number>();
@@ -47,19 +47,19 @@ export class ObserverTable {
     const after = advanceObserver(before, sight, { ...this.#rules, isHeldByAll: heldByAll === 1 });
     const { committed } = after;
     const isInDoubt =
-      committed !== before.committed || sight.nodes.some(([, seen]) => !holdsLog(seen, committed));
-    const flags = (isInDoubt ? IN_DOUBT : 0) | (mayBeExcused(before, after) ? EXCUSABLE : 0);
+      committed !== before.committed || sight.nodes.some(([, seen]) => !hasCommittedEntries(seen, committed));
+    const flags = (isInDoubt ? IN_DOUBT : 0) | (isRefusedCommitStep(before, after) ? EXCUSABLE : 0);
     return 4 * internValue(this.#type, after) + flags;
   });
   readonly #holds = new MemoTable((ado, local) =>
-    Number(holdsLog(observationOf(this.#locals.decode(local)), this.#type.decode(ado).committed)),
+    Number(hasCommittedEntries(observationOf(this.#locals.decode(local)), this.#type.decode(ado).committed)),
   );
   readonly #isHeld = new MemoTable((ado, holders, nodes) => {
     const holds = Array.from({ length: nodes }, (_, at) => ((holders >> at) & 1) === 1);
     return Number(isHeldByQuorum(this.#type.decode(ado), holds, this.#rules.quorum));
   });
 
-  constructor(type: InternedType<Observed>, locals: LocalType, { quorum, reaccepts }: ObserverRules) {
+  constructor(type: InternedType<Observed>, locals: LocalStateType, { quorum, reaccepts }: ObserverRules) {
     this.#type = type;
     this.#locals = locals;
     this.#rules = { quorum, reaccepts };
@@ -101,6 +101,6 @@ export class ObserverTable {
   }
 
   objecting(ado: number, property: string, why: string): number {
-    return internValue(this.#type, withObjection(this.#type.decode(ado), property, why));
+    return internValue(this.#type, withPropertyViolation(this.#type.decode(ado), property, why));
   }
 }

@@ -1,16 +1,16 @@
 /** The domain of a parameter whose values a cluster offers. Traces need to know the node and the network of each. */
 
 import type { Domain } from "../../../modelling/schema/domain.ts";
-import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
+import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
 import { ComputedDomain } from "../../../modelling/schema/received.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 
-export function offeredDomain<D, V>(parts: {
+export function clusterParameterDomain<D, V>(parts: {
   choose(state: D): readonly V[];
   print(value: V): string;
   nodeOf(value: V): number;
   /** The network, if the values are messages in it. */
-  readonly within?: AnyType;
+  readonly within?: AnySchemaType;
 }): Domain<V> {
   const chosen = new ComputedDomain(parts.choose, parts.print);
   return {

@@ -2,8 +2,14 @@
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Cluster } from "./cluster.ts";
-import { type BitLocation, fieldAt, readField, slotLocationsOf, writeField } from "./fields.ts";
-import { FREE } from "./preparation.ts";
+import {
+  type BitLocation,
+  fieldBitLocation,
+  readPackedField,
+  slotLocationsOf,
+  writePackedField,
+} from "./fields.ts";
+import { PHASE_AFTER_SCRIPT } from "./preparation.ts";
 
 export class PackedCluster {
   readonly #budgets: Instance["budgets"];
@@ -18,31 +24,32 @@ export class PackedCluster {
     this.#budgets = instance.budgets;
     this.#cluster = cluster;
     this.#slots = slotLocationsOf(instance, cluster);
-    this.#prepared = cluster.rules.script.length > 0 ? fieldAt(instance, "prepared") : undefined;
+    this.#prepared = cluster.rules.script.length > 0 ? fieldBitLocation(instance, "prepared") : undefined;
     const faults = Object.keys(instance.budgets).filter((name) => instance.budgets[name]! > 0);
-    this.#spent = new Map(faults.map((name) => [name, fieldAt(instance, "spent", name)]));
+    this.#spent = new Map(faults.map((name) => [name, fieldBitLocation(instance, "spent", name)]));
   }
 
   load(words: Int32Array): void {
     const { state } = this.#cluster;
     this.#loaded = words;
-    for (let slot = 0; slot < state.length; slot++) state[slot] = readField(words, this.#slots[slot]!);
-    this.#cluster.enter(this.#prepared === undefined || readField(words, this.#prepared) === 1);
+    for (let slot = 0; slot < state.length; slot++) state[slot] = readPackedField(words, this.#slots[slot]!);
+    this.#cluster.enter(this.#prepared === undefined || readPackedField(words, this.#prepared) === 1);
   }
 
   /** Whether a fault can happen in the loaded state. */
   isLeft(fault: string): boolean {
     const spent = this.#spent.get(fault);
-    if (spent === undefined || this.#cluster.phase !== FREE) return false;
-    return readField(this.#loaded, spent) < this.#budgets[fault]!;
+    if (spent === undefined || this.#cluster.phase !== PHASE_AFTER_SCRIPT) return false;
+    return readPackedField(this.#loaded, spent) < this.#budgets[fault]!;
   }
 
   /** Writes the cluster's state after a step into a copy of the loaded state. */
   store(words: Int32Array, action: string): void {
     const { state, phase } = this.#cluster;
     const spent = this.#spent.get(action);
-    for (let slot = 0; slot < state.length; slot++) writeField(words, this.#slots[slot]!, state[slot]!);
-    if (spent !== undefined) writeField(words, spent, readField(words, spent) + 1);
-    if (this.#prepared !== undefined && phase === FREE) writeField(words, this.#prepared, 1);
+    for (let slot = 0; slot < state.length; slot++) writePackedField(words, this.#slots[slot]!, state[slot]!);
+    if (spent !== undefined) writePackedField(words, spent, readPackedField(words, spent) + 1);
+    if (this.#prepared !== undefined && phase === PHASE_AFTER_SCRIPT)
+      writePackedField(words, this.#prepared, 1);
   }
 }

@@ -6,15 +6,19 @@
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
 import { ADO, actionInputKinds, type Cluster, NETWORK_FAULTS, RESTART } from "./cluster.ts";
-import { type BitLocation, fieldAt, slotLocationsOf } from "./fields.ts";
-import { NO_ANSWERS } from "./node-moves.ts";
-import { NO_OBSERVATION } from "./observer-table.ts";
-import { FREE } from "./preparation.ts";
-import { nodeFaultsOf, type SiteSteps } from "./site-steps.ts";
+import { type BitLocation, fieldBitLocation, slotLocationsOf } from "./fields.ts";
+import { EMPTY_ANSWER_LIST_ID } from "./node-moves.ts";
+import { EMPTY_OBSERVATION_ID } from "./observer-table.ts";
+import { PHASE_AFTER_SCRIPT } from "./preparation.ts";
+import { type NodeStepListCache, nodeFaultsOf } from "./site-steps.ts";
 
 type SourceField = BitLocation<number | string>;
 
-export function generateSteps(instance: Instance, cluster: Cluster, lists: SiteSteps): PackedSteps {
+export function compilePackedClusterSteps(
+  instance: Instance,
+  cluster: Cluster,
+  lists: NodeStepListCache,
+): PackedSteps {
   const source = new StepsSource(instance, cluster).all();
   const { state, locals } = cluster;
   return {
@@ -45,7 +49,7 @@ class StepsSource {
       return (before, after, take) => {
         ${slots.map((field, slot) => `state[${slot}] = ${read("before", field)};`).join("\n")}
         cluster.enter(${this.#hasScript ? `${read("before", this.#field("prepared"))} === 1` : true});
-        const budgets = ${2 ** faultsLeft.length} * cluster.budgetsLeft() + ${faultsLeft.join(" + ")}, unseen = cluster.observed(${NO_OBSERVATION});
+        const budgets = ${2 ** faultsLeft.length} * cluster.budgetsLeft() + ${faultsLeft.join(" + ")}, unseen = cluster.observed(${EMPTY_OBSERVATION_ID});
         for (let at = 0; at < ${this.#nodes.length}; at++)
           takeListed(at, lists.startOf(locals[at], state[${this.#cluster.inboxes} + at], budgets), unseen, after, take);
         ${NETWORK_FAULTS.map((fault) => this.#sourceOfFault(fault)).join("\n")}
@@ -73,9 +77,9 @@ class StepsSource {
           ${write(inbox, `cluster.inboxWith(locals[to], ${read("after", inbox)}, list[next++])`)}
         }
         const sight = list[next++], input = list[next++], answers = list[next++];
-        let ado = sight === ${NO_OBSERVATION} ? unseen : cluster.observed(sight);
+        let ado = sight === ${EMPTY_OBSERVATION_ID} ? unseen : cluster.observed(sight);
         locals[at] = local;
-        if (kind >= 0 || answers !== ${NO_ANSWERS}) {
+        if (kind >= 0 || answers !== ${EMPTY_ANSWER_LIST_ID}) {
           let requests = cluster.requestsAfter(kind, input, answers);
           if (requests < 0) [ado, requests] = [cluster.withStrayAnswer(ado, at), ~requests];
           ${write(this.#field("requests"), "requests")}
@@ -105,7 +109,7 @@ class StepsSource {
   #sourceOfIsLeft(fault: string): string {
     const budget = this.#instance.budgets[fault];
     if (!budget) return "false";
-    return `cluster.phase === ${FREE} && ${read("before", this.#field("spent", fault))} < ${budget}`;
+    return `cluster.phase === ${PHASE_AFTER_SCRIPT} && ${read("before", this.#field("spent", fault))} < ${budget}`;
   }
 
   get #hasScript(): boolean {
@@ -113,7 +117,9 @@ class StepsSource {
   }
 
   #sourceOfMarkPrepared(): string {
-    return this.#hasScript ? `if (cluster.phase === ${FREE}) ${write(this.#field("prepared"), "1")}` : "";
+    return this.#hasScript
+      ? `if (cluster.phase === ${PHASE_AFTER_SCRIPT}) ${write(this.#field("prepared"), "1")}`
+      : "";
   }
 
   #sourceOfSpend(fault: string): string {
@@ -125,7 +131,7 @@ class StepsSource {
   }
 
   #field(name: string, inner?: number | string): BitLocation {
-    return fieldAt(this.#instance, name, inner);
+    return fieldBitLocation(this.#instance, name, inner);
   }
 
   /** The field of an array's element, whose index is in the variable `index`. Elements are so wide that each has its own word. */

@@ -3,35 +3,35 @@
  * quiet again, they are free.
  */
 
-import { remarkOn } from "../../../base/explanations/remarks.ts";
+import { verdictRemarkText } from "../../../base/explanations/remarks.ts";
 import { BoundsError } from "../../../modelling/model/model.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 
 /** Timers or `request`, each with the node that gets it. */
-export type Script = readonly (readonly [input: string, node: number])[];
+export type StartupScript = readonly (readonly [input: string, node: number])[];
 
 /** Where a state is in the preparation. From 0 on, it is quiet and waits for that line of the script. */
-export const FREE = -2;
-export const BUSY = -1;
+export const PHASE_AFTER_SCRIPT = -2;
+export const PHASE_AWAITING_QUIET = -1;
 
 /** @param used how many inputs with a budget a run has had, which are all the script's while it is not free */
-export function phaseOf(script: Script, used: number, isQuiet: boolean): number {
-  if (!isQuiet) return BUSY;
-  return used < script.length ? used : FREE;
+export function startupScriptPhase(script: StartupScript, used: number, isQuiet: boolean): number {
+  if (!isQuiet) return PHASE_AWAITING_QUIET;
+  return used < script.length ? used : PHASE_AFTER_SCRIPT;
 }
 
-export const scriptRemark = (script: Script): string =>
-  remarkOn("prepared", {
+export const startupScriptRemark = (script: StartupScript): string =>
+  verdictRemarkText("prepared", {
     script: script.map(([input, node]) => `${input} at ${showOwner(node)}`).join(", then "),
   });
 
-export const NEVER_PREPARED_MESSAGE =
+export const SCRIPT_NEVER_ENDS_MESSAGE =
   "no run gets through the script of prepared=1, because the nodes never get quiet or its node is down: leave out prepared";
 
 /** @param inputs the total of a run, or 0  @throws BoundsError if the bounds leave no room for the script */
-export function requireRoomFor(
+export function requireBoundsFitScript(
   model: string,
-  script: Script,
+  script: StartupScript,
   bounds: { readonly [name: string]: number },
   inputs: number,
 ): void {

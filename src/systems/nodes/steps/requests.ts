@@ -1,19 +1,19 @@
 /** The requests of clients and their answers, as a part of the state. Each request has a client of its own. */
 
 import type { Answer } from "../../../modelling/model/property.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { InternedType } from "../../../modelling/schema/types/interned.ts";
 import {
-  type CallSpelling,
+  type CallFormatter,
   clientCallText,
-  explainAnswer,
+  explainWrongResult,
 } from "../../../specifications/history/linearizability/explain-answer.ts";
 import { linearize } from "../../../specifications/history/linearizability/linearize.ts";
 import type { CompleteOperation, Operation } from "../../../specifications/history/operations/history.ts";
 import type { SequentialObject } from "../../../specifications/history/operations/sequential-object.ts";
 import { canonicalText } from "../../../specifications/history/operations/value.ts";
 import { printJson } from "../calls/print-json.ts";
-import { MAX_VALUES } from "../calls/values.ts";
+import { MAX_INTERNED_VALUES } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 
 /** A client's request, with the results that it has received. */
@@ -25,13 +25,13 @@ export interface Request {
   readonly results: readonly Json[];
 }
 
-export type Requests = readonly Request[];
+export type ClientRequests = readonly Request[];
 
-export const requestsType = (): InternedType<Requests> =>
-  new InternedType<Requests>([], MAX_VALUES, printRequests);
+export const clientRequestsType = (): InternedType<ClientRequests> =>
+  new InternedType<ClientRequests>([], MAX_INTERNED_VALUES, printRequests);
 
 /** `c1 [swap, 1] = 0; c2 [swap, 2]` */
-function printRequests(requests: Requests): string {
+function printRequests(requests: ClientRequests): string {
   return requests
     .map(({ request, results }, i) =>
       [`c${i + 1} ${printJson(request)}`, ...results.map(printJson)].join(" = "),
@@ -39,7 +39,7 @@ function printRequests(requests: Requests): string {
     .join("; ");
 }
 
-export function withRequest(requests: Requests, request: Json): Requests {
+export function appendClientRequest(requests: ClientRequests, request: Json): ClientRequests {
   const after = requests.flatMap(({ results }, i) => (results.length > 0 ? i + 1 : []));
   return [...requests, { request, after, results: [] }];
 }
@@ -50,20 +50,23 @@ export interface RequestAnswer {
 }
 
 /** It passes over the answers to requests that no client has made. Only the first two different results of each are kept. */
-export function withAnswers(before: Requests, answers: readonly RequestAnswer[]): Requests {
+export function recordRequestAnswers(
+  before: ClientRequests,
+  answers: readonly RequestAnswer[],
+): ClientRequests {
   const requests = [...before];
   for (const { id, result } of answers) {
     const asked = requests[id - 1];
     if (asked === undefined) continue;
     const { results } = asked;
-    if (results.length < 2 && !results.some((known) => isSame(known, result)))
+    if (results.length < 2 && !results.some((known) => hasSameJsonText(known, result)))
       requests[id - 1] = { ...asked, results: [...results, result] };
   }
   return requests;
 }
 
 /** @throws TypeError if a request is not `[method, ...arguments]` */
-export function areLinearizable(requests: Requests, object: SequentialObject<unknown>): Answer {
+export function areLinearizable(requests: ClientRequests, object: SequentialObject<unknown>): Answer {
   const twice = requests.findIndex(({ results }) => results.length > 1);
   if (twice >= 0)
     return `c${twice + 1} gets two different answers: ${requests[twice]!.results.map(printJson).join(" and ")}`;
@@ -78,11 +81,11 @@ export function areLinearizable(requests: Requests, object: SequentialObject<unk
   );
 }
 
-const SPELLING: CallSpelling = { argumentsOf: ({ args }) => args.map(canonicalText), result: canonicalText };
+const SPELLING: CallFormatter = { argumentsOf: ({ args }) => args.map(canonicalText), result: canonicalText };
 
 /** The sentences for the first answer that is not linearizable. `states` are the requests in each state of a run that ends so. */
-export function explainRequests(
-  states: readonly Requests[],
+export function explainNonLinearizability(
+  states: readonly ClientRequests[],
   object: SequentialObject<unknown>,
 ): string[] | undefined {
   const good = states.findLastIndex((requests) => areLinearizable(requests, object) === true);
@@ -102,13 +105,16 @@ export function explainRequests(
     requests = requests.with(i, request);
     if (areLinearizable(requests, object) === true) continue;
     const history = requests.map((_, index) => operationOf(requests, index + 1));
-    return explainAnswer({ history, wrong: history[i] as CompleteOperation, objects: [object] }, SPELLING);
+    return explainWrongResult(
+      { history, wrong: history[i] as CompleteOperation, objects: [object] },
+      SPELLING,
+    );
   }
   return undefined;
 }
 
 /** A request returns just before the first one that was made after its answer. */
-function operationOf(requests: Requests, id: number): Operation {
+function operationOf(requests: ClientRequests, id: number): Operation {
   const { request, results } = requests[id - 1]!;
   const [method, ...args] = Array.isArray(request) ? (request as readonly Json[]) : [];
   if (typeof method !== "string")

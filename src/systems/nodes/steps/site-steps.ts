@@ -19,7 +19,7 @@ import type { NodeMove } from "./node-moves.ts";
 /** The lists are only a cache. To limit its memory, all are dropped when they hold more numbers than this. */
 const MAX_NUMBERS = 2 ** 25;
 
-export class SiteSteps {
+export class NodeStepListCache {
   /**
    * All lists, one after another. A list is the number of its steps, and then for each: the kind of its input; the node's next local
    * state and inbox; the number of sends to other nodes, each a receiver and a message; the sight; the input; the answers; and the
@@ -63,7 +63,7 @@ export class SiteSteps {
 function listOf(cluster: Cluster, at: number, faults: readonly NodeFault[]): number[] {
   const inbox = cluster.state[cluster.inboxes + at]!;
   const kinds = actionInputKinds(cluster.rules).map(([, kind]) => kind);
-  const steps = stepsAt(cluster, at, kinds, faults);
+  const steps = enabledStepsAtNode(cluster, at, kinds, faults);
   const numbers = [steps.length];
   for (const step of steps) {
     const { kind, input, move, fault } = step;
@@ -85,7 +85,7 @@ interface SiteStep extends ConsumedInput {
 }
 
 /** Each input of some kinds that a node can get, each of these faults within each call, and a crash between calls. */
-export function stepsAt(
+export function enabledStepsAtNode(
   cluster: Cluster,
   at: number,
   kinds: readonly number[],
@@ -97,7 +97,8 @@ export function stepsAt(
       const move = cluster.moveFor(at, kind, input);
       if (move !== undefined) steps.push({ kind, input, move });
       for (const fault of faults)
-        for (const move of faultyMoves(cluster, at, input, fault)) steps.push({ kind, input, move, fault });
+        for (const move of movesWithMidCallFault(cluster, at, input, fault))
+          steps.push({ kind, input, move, fault });
     }
   }
   const between = faults.includes("crash") ? cluster.crashesAt(at) : [];
@@ -106,7 +107,7 @@ export function stepsAt(
 }
 
 /** The moves of a node that gets an input, and has a fault within that call. */
-export function faultyMoves(
+export function movesWithMidCallFault(
   { moves, state }: Cluster,
   at: number,
   input: number,

@@ -2,29 +2,29 @@
 
 import { array, flag, node } from "../../../modelling/schema/schema.ts";
 import type { Cells } from "../../../modelling/schema/types/array.ts";
-import { counters } from "../../../modelling/schema/types/counters.ts";
+import { budgetCountersType } from "../../../modelling/schema/types/counters.ts";
 import { RangeType } from "../../../modelling/schema/types/values.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import type { Observed } from "../../../specifications/refine/observed.ts";
 import type { NodeSetup } from "../calls/node-calls.ts";
-import type { Delivery, LocalState } from "../calls/values.ts";
+import type { AddressedInput, LocalState } from "../calls/values.ts";
 import { ADO, type Cluster, type ClusterRules, LOCALS, REQUESTS } from "./cluster.ts";
-import { FREE } from "./preparation.ts";
-import type { Requests } from "./requests.ts";
-import type { Schedule } from "./schedule.ts";
+import { PHASE_AFTER_SCRIPT } from "./preparation.ts";
+import type { ClientRequests } from "./requests.ts";
+import type { DeliverySchedule } from "./schedule.ts";
 
 export interface ClusterDraft {
   readonly nodes: Cells<LocalState>;
   /** The messages on their way to each node. */
-  readonly network: Cells<readonly Delivery[]>;
-  requests: Requests;
+  readonly network: Cells<readonly AddressedInput[]>;
+  requests: ClientRequests;
   ado: Observed;
   /** How often each timer has fired, and how many requests were made. */
   readonly used: { [name: string]: number };
   /** Whether the run has left its prepared start; absent without one. */
   prepared?: boolean;
   /** Absent without deviations. */
-  schedule?: Schedule;
+  schedule?: DeliverySchedule;
 }
 
 /** The index of the inboxes. It prints as a node but is no node type, because a node does not act when it is sent a message. */
@@ -40,14 +40,14 @@ export function clusterFieldsOf({ count, locals }: NodeSetup, { types, allBudget
     network: array(new Receivers(0, count - 1), types.inbox),
     requests: types.requests,
     ado: types.ado,
-    used: counters(allBudgets),
+    used: budgetCountersType(allBudgets),
     ...(script.length > 0 && { prepared: flag() }),
     ...(types.schedule && { schedule: types.schedule }),
   };
 }
 
 /** Puts the state of a draft into a cluster.  @returns the cluster */
-export function loadDraft(cluster: Cluster, draft: ClusterDraft): Cluster {
+export function loadDraftIntoCluster(cluster: Cluster, draft: ClusterDraft): Cluster {
   const { state, rules, calls } = cluster;
   state[ADO] = rules.types.ado.numberOf(draft.ado);
   state[REQUESTS] = rules.types.requests.numberOf(draft.requests);
@@ -61,11 +61,11 @@ export function loadDraft(cluster: Cluster, draft: ClusterDraft): Cluster {
   return cluster;
 }
 
-export function storeDraft(
+export function storeClusterInDraft(
   { state, rules, calls, nodes, inboxes, used, schedule, phase }: Cluster,
   draft: ClusterDraft,
 ): void {
-  if (rules.script.length > 0 && phase === FREE) draft.prepared = true;
+  if (rules.script.length > 0 && phase === PHASE_AFTER_SCRIPT) draft.prepared = true;
   draft.ado = rules.types.ado.decode(state[ADO]!);
   draft.requests = rules.types.requests.decode(state[REQUESTS]!);
   for (let at = 0; at < nodes; at++) {

@@ -2,7 +2,7 @@
 
 import type { StepLabel } from "../../../modelling/model/plain.ts";
 import type { StepSummary } from "../../../modelling/model/step-summary.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import { NO_TERM } from "../../../specifications/refine/ballot-report.ts";
 import { membersOf, showMembers } from "../../../specifications/refine/members.ts";
@@ -10,12 +10,12 @@ import { type Entry, logLength } from "../../../specifications/refine/observatio
 import { methodOfEntry, showEntry } from "../../../specifications/refine/observed.ts";
 import type { NodeSetup, RememberedCall } from "../calls/node-calls.ts";
 import { printJson } from "../calls/print-json.ts";
-import { type Delivery, inputFaultOf, type LocalState } from "../calls/values.ts";
-import { type Json, RESUME } from "../hosts/host.ts";
+import { type AddressedInput, inputFaultOf, type LocalState } from "../calls/values.ts";
+import { type Json, RESUME_QUEUE } from "../hosts/host.ts";
 import type { NodeMove } from "./node-moves.ts";
 
 /** A node before and after its move. */
-export interface MovedNode {
+export interface NodeMoveWithStates {
   readonly at: number;
   readonly move: NodeMove;
   readonly before: LocalState;
@@ -24,13 +24,13 @@ export interface MovedNode {
 
 export function summaryOfMove(
   nodes: NodeSetup,
-  { at, move, before, after }: MovedNode,
+  { at, move, before, after }: NodeMoveWithStates,
   canCrash: boolean,
 ): StepSummary {
   const [first] = move.parts;
   const given = first && nodes.inputs.decode(first.call.input);
   const isResumption = (one: { readonly kind: string }): boolean =>
-    nodes.pointFaults.includes("pause") && "queue" in one && one.queue === RESUME;
+    nodes.pointFaults.includes("pause") && "queue" in one && one.queue === RESUME_QUEUE;
   const input =
     given?.kind === "job" && isResumption(given) ? `resume at ${given.job}` : given && inputWords(given);
   const fault = given && inputFaultOf(given);
@@ -72,11 +72,11 @@ const NETWORK_EFFECTS: { readonly [fault: string]: string } = {
 export function summaryOfNetwork({ action, choice }: StepLabel): StepSummary {
   const effect = NETWORK_EFFECTS[action];
   if (effect === undefined) return { effects: [] };
-  const message = choice.message as Delivery;
+  const message = choice.message as AddressedInput;
   return { actor: showOwner(message.to!), cause: inputWords(message), effects: [effect] };
 }
 
-function inputWords(input: Delivery): string {
+function inputWords(input: AddressedInput): string {
   switch (input.kind) {
     case "message":
       return `${input.text ?? messageWords(input.message)} from ${showOwner(input.from)}`;
@@ -124,7 +124,7 @@ function changeWords(before: LocalState, after: LocalState): string[] {
   const members = membersOf(others);
   const isNewTerm = term !== before.term;
   const changed = Object.entries(others as { readonly [name: string]: Json }).filter(
-    ([name, value]) => !isSame(value, Reflect.get(before, name)),
+    ([name, value]) => !hasSameJsonText(value, Reflect.get(before, name)),
   );
   return [
     ...(leads && (isNewTerm || !before.leads) ? [term === undefined ? "leads" : `leads term ${term}`] : []),
@@ -150,7 +150,7 @@ function logWords(before: LocalState, after: LocalState): string[] {
   const [was, is] = [before, after].map((node) => node.compacted ?? 0) as [number, number];
   const start = Math.min(Math.max(was, is), logLength(after));
   const [old, now] = [from(before, start), from(after, start)];
-  const differsAt = old.findIndex((entry, i) => !isSame(entry, now[i]));
+  const differsAt = old.findIndex((entry, i) => !hasSameJsonText(entry, now[i]));
   const kept = differsAt < 0 ? old.length : differsAt;
   const words = (verb: string, entries: readonly Entry[], first: number): string[] => {
     if (entries.length === 0) return [];
@@ -206,15 +206,15 @@ const verbWithNames = (verb: string, names: ReadonlySet<string>): string[] =>
 const LEADING_WORDS = /^[a-z_][\w.-]*(?: [a-z_][\w.-]*(?= |$))*/i;
 
 /** The kind of a message that is sent. The step that receives it tells more. */
-function nameOf(sent: Delivery): string {
-  const { message } = sent as Delivery & { readonly kind: "message" };
+function nameOf(sent: AddressedInput): string {
+  const { message } = sent as AddressedInput & { readonly kind: "message" };
   const text = sent.text ?? typeOf(message) ?? (typeof message === "string" ? message : "");
   return LEADING_WORDS.exec(text)?.[0] ?? "a message";
 }
 
 /** The kind of message or request in the choice of a step, without its values. */
 export function inputKindOf(choice: StepLabel["choice"]): string | undefined {
-  const { message, request } = choice as { readonly message?: Delivery; readonly request?: Json };
+  const { message, request } = choice as { readonly message?: AddressedInput; readonly request?: Json };
   if (message?.kind === "message") return nameOf(message);
   const asked = message?.kind === "request" ? message.request : (request ?? null);
   return Array.isArray(asked) && typeof asked[0] === "string" ? asked[0] : typeOf(asked);

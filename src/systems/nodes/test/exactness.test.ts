@@ -5,9 +5,9 @@ import { check } from "../../../app/embed/check.ts";
 import { assumptionText } from "../../../base/explanations/assumptions.ts";
 import { sha256Of } from "../calls/checked-run.ts";
 import { differenceText } from "../calls/difference.ts";
-import { lostInParsing, parseExactly, printExactly } from "../hosts/exact-json.ts";
+import { jsonParsingLosses, parseJsonExactly, printJsonExactly } from "../hosts/exact-json.ts";
 import { WireCodec } from "../hosts/javascript/wire.ts";
-import { textValue, ValueHandles } from "../hosts/wasm/value-handles.ts";
+import { decodeTextLosslessly, ValueHandles } from "../hosts/wasm/value-handles.ts";
 import { type Effect, type Host, type NodeOptions, nodeModel } from "../nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
 
@@ -26,8 +26,8 @@ const run = (host: Host, options: Partial<NodeOptions> = {}) =>
 
 test("reading JSON keeps the digits of 64-bit integers, and reads all else as usual", () => {
   const text = '[1152921504606846977,{"a":-9007199254740993},"\\" 9007199254740993",0.12345678901234568]';
-  expect(printExactly(parseExactly(text))).toBe(text);
-  expect(parseExactly("[9007199254740992]")).toEqual([2 ** 53]);
+  expect(printJsonExactly(parseJsonExactly(text))).toBe(text);
+  expect(parseJsonExactly("[9007199254740992]")).toEqual([2 ** 53]);
 });
 
 test.for<[string, string[]]>([
@@ -42,7 +42,7 @@ test.for<[string, string[]]>([
   [String(Buffer.from('["\xffkey"]', "latin1")), ["bytes that are not UTF-8, which all become U+FFFD"]],
   ['{"1": "1.0", "2": 1.05, "\\u00e9": 1e+300}', []],
 ])("parsing the JSON %s reports any data that is lost", ([text, lost]) => {
-  expect(lostInParsing(text)).toEqual(lost);
+  expect(jsonParsingLosses(text)).toEqual(lost);
 });
 
 test("dumps that differ in a lone surrogate have different digests", () => {
@@ -72,7 +72,7 @@ test("the verdict names a field that a property has misspelt", async () => {
 test("a string from C keeps bytes that are not UTF-8", () => {
   const values = new ValueHandles();
   for (const bytes of [Buffer.of(97, 200), Buffer.of(201), Buffer.from("é💀")])
-    expect(values.bytes(values.add(textValue(bytes)))).toEqual(bytes);
+    expect(values.bytes(values.add(decodeTextLosslessly(bytes)))).toEqual(bytes);
 });
 
 test("encoding a message reports dropped getters, array properties, causes and undefined fields", () => {
@@ -191,7 +191,7 @@ test.for([
 test("the verdict lists values, such as Sets, that custom properties see only in encoded form", async () => {
   const host = hostOf({
     step: (_, __, effects) =>
-      void effects.push({ kind: "answer", id: 1, result: parseExactly("[9007199254740993]") }),
+      void effects.push({ kind: "answer", id: 1, result: parseJsonExactly("[9007199254740993]") }),
     observe: () => new WireCodec().display({ holders: new Set([1, 2]) }, "it") as object,
   });
   const { remarks } = await run(host, {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { vocabulary } from "../../../modelling/model/vocabulary.ts";
+import { modelBuilderFunctions } from "../../../modelling/model/vocabulary.ts";
 import { fieldsReadBy } from "../fields-read.ts";
 
 test.each([
@@ -17,13 +17,15 @@ test.each([
   ["step((was, now) => was.nodes === now.requests)", "nodes requests"],
   ["leadsTo((s) => s.requests.length > 0, (s) => s.nodes.length > 0)", "nodes requests"],
 ])("the property %s reads the fields %s", (code, names) => {
-  const own = new Function(...Object.keys(vocabulary), `return ${code};`)(...Object.values(vocabulary));
+  const own = new Function(...Object.keys(modelBuilderFunctions), `return ${code};`)(
+    ...Object.values(modelBuilderFunctions),
+  );
   expect(fieldsReadBy({ own })).toEqual(new Set(names.split(" ")));
 });
 
 test("the fields that a property reads are found even if its functions are inherited", () => {
   const own = Object.create(
-    vocabulary.leadsTo(
+    modelBuilderFunctions.leadsTo(
       (s) => (s as { requests: boolean }).requests,
       (s) => (s as { network: boolean }).network,
     ),

@@ -3,7 +3,7 @@ import { check } from "../../../app/embed/check.ts";
 import type { CheckResult } from "../../../app/embed/check-result.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
-import { inputsText } from "../../../reports/exports/export-inputs.ts";
+import { traceInputsJson } from "../../../reports/exports/export-inputs.ts";
 import { findingsOf } from "../../../verdicts/judge/run.ts";
 import { documentTrace } from "../../../verdicts/trace/document-trace.ts";
 import { replay } from "../../../verdicts/trace/replay.ts";
@@ -80,7 +80,7 @@ describe("a small Raft as a black box", () => {
       ],
     });
     expect(voted!.transfers.map(({ kind }) => kind)).toEqual(["received", "sent"]);
-    const { nodes } = JSON.parse(inputsText(document)!) as {
+    const { nodes } = JSON.parse(traceInputsJson(document)!) as {
       nodes: { input: Input | { kind: "crash" }; effects: Effect[] }[][];
     };
     expect(nodes.flat().filter(({ input }) => input.kind === "crash")).toHaveLength(1);

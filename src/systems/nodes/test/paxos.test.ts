@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { check } from "../../../app/embed/check.ts";
 import { asObservation } from "../../../specifications/refine/observation.ts";
-import { NOTHING_OBSERVED, type Observed } from "../../../specifications/refine/observed.ts";
+import { INITIAL_OBSERVER_STATE, type Observed } from "../../../specifications/refine/observed.ts";
 import { checkCommitQuorum } from "../../../specifications/refine/observed-commits.ts";
 import { advanceObserver } from "../../../specifications/refine/observer.ts";
 import { type Effect, type Input, nodeModel } from "../nodes.ts";
@@ -21,7 +21,7 @@ function observerAfter(kind: Kind, choices: readonly number[]): Observed {
   );
   const seen = nodes.map((node) => asObservation(library.observe(node), 3));
   const network: [number, Exclude<Input, { kind: "start" }>][] = [];
-  let observed = NOTHING_OBSERVED;
+  let observed = INITIAL_OBSERVER_STATE;
   for (const choice of choices) {
     const what = choice % 16;
     const which = choice >> 4;

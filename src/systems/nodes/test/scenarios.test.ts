@@ -4,7 +4,7 @@ import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { instantiate, packState } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import { initialStates, stepsOfTransition } from "../../../modelling/model/plain.ts";
-import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { simulate } from "../../../search/simulate/simulate.ts";
 import { defaultStrategy } from "../../../search/simulate/strategy.ts";
 import { randomNodes } from "./fixtures/random-nodes.ts";
@@ -26,7 +26,7 @@ test("each step of a scenario is a step of the model, and leads to the same stat
     const after = new Int32Array(instance.words);
     for (const step of stepper.scenario(state, seed)) {
       const enabled = [...stepsOfTransition(instance, instance.transitions[step.action]!, plain)];
-      const same = enabled.find(({ label }) => isSame(label.choice, step.choice));
+      const same = enabled.find(({ label }) => hasSameJsonText(label.choice, step.choice));
       expect(stepper.take(step, state, after)).toBe(same !== undefined);
       if (same === undefined) continue;
       plain = same.after;

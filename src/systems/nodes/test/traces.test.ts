@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { check } from "../../../app/embed/check.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
-import { showText } from "../../../reports/runs/show-text.ts";
-import { painter } from "../../../reports/text/paint.ts";
+import { showTraceText } from "../../../reports/runs/show-text.ts";
+import { createTerminalStyler } from "../../../reports/text/paint.ts";
 import { findingsOf } from "../../../verdicts/judge/run.ts";
 import { documentTrace } from "../../../verdicts/trace/document-trace.ts";
 import { replay } from "../../../verdicts/trace/replay.ts";
@@ -21,10 +21,10 @@ async function violationOf(model: Model, property: string): Promise<TraceDocumen
 }
 
 const shown = (document: TraceDocument, width?: number, isVerbose = false): string =>
-  showText(document, {
+  showTraceText(document, {
     file: "t",
     width,
-    paint: painter(false),
+    paint: createTerminalStyler(false),
     isVerbose,
     isFull: false,
     only: undefined,

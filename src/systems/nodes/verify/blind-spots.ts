@@ -1,12 +1,12 @@
 /** Finds behaviour in the calls of a search that the properties cannot judge. The verdict lists each such blind spot as an assumption. */
 
-import { assumptionsAbout, assumptionText } from "../../../base/explanations/assumptions.ts";
+import { assumptionText, assumptionTextsAbout } from "../../../base/explanations/assumptions.ts";
 import { isSameData } from "../../../modelling/schema/plain/same.ts";
 import { membersOf } from "../../../specifications/refine/members.ts";
 import { committedCount, logLength } from "../../../specifications/refine/observation.ts";
 import { NO_OP } from "../../../specifications/refine/observed.ts";
-import { isOnDisk } from "../calls/disk.ts";
-import type { NodeCalls, RememberedCall } from "../calls/node-calls.ts";
+import { isDiskEffect } from "../calls/disk.ts";
+import type { NodeCallCache, RememberedCall } from "../calls/node-calls.ts";
 import type { LocalState } from "../calls/values.ts";
 import type { ClusterRules } from "../steps/cluster.ts";
 import { unansweredMethods } from "./unanswered-methods.ts";
@@ -20,7 +20,7 @@ interface Readers {
 
 /** The assumptions for the blind spots of a search, each as a clause. */
 export function blindSpots(
-  calls: NodeCalls,
+  calls: NodeCallCache,
   reached: readonly LocalState[],
   rules: ClusterRules,
   readers: Readers,
@@ -39,7 +39,7 @@ export function blindSpots(
   const changes = (doMembersDiffer ? all : []).map(stepOf).filter(changesMembers);
   return [
     ...(doMembersDiffer ? [assumptionText("former-leaders")] : []),
-    ...assumptionsAbout(
+    ...assumptionTextsAbout(
       "unanswered-methods",
       readers.hasObject ? unansweredMethods(calls, rules.requests) : [],
     ),
@@ -61,7 +61,7 @@ export function blindSpots(
       : []),
     ...(!canCrash && hasStore ? [assumptionText("reading-back")] : []),
     ...(!hasFailingSends && reached.some(awaitsFailure) ? [assumptionText("failing-sends")] : []),
-    ...assumptionsAbout("stand-ins", standInsOf(calls, reached, allEffects, readers)),
+    ...assumptionTextsAbout("stand-ins", standInsOf(calls, reached, allEffects, readers)),
   ];
 }
 
@@ -151,7 +151,7 @@ function tellsEarly({ before, after, effects }: DecodedCall, { isEveryMessageDue
   const told = kinds.findIndex((kind) => kind === "answer" || (commits && kind === "send"));
   const later = told < 0 ? [] : kinds.slice(told + 1);
   // Where a message may stay undelivered, the whole call stands in for one that lacks its later sends.
-  return later.some((kind) => isOnDisk({ kind }) || (isEveryMessageDue && kind !== "answer"));
+  return later.some((kind) => isDiskEffect({ kind }) || (isEveryMessageDue && kind !== "answer"));
 }
 
 /**
@@ -159,7 +159,7 @@ function tellsEarly({ before, after, effects }: DecodedCall, { isEveryMessageDue
  * whose key begins with `$`.
  */
 function standInsOf(
-  calls: NodeCalls,
+  calls: NodeCallCache,
   reached: readonly LocalState[],
   effects: RememberedCall["effects"],
   readers: Readers,

@@ -8,14 +8,14 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { multisetDifference } from "../../../base/without.ts";
-import { randomBelow } from "../../../search/explore/steps/sample.ts";
+import { makeFixedSeedRandom } from "../../../search/explore/steps/sample.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
-import { internValue, type NodeCalls, type RememberedCall } from "../calls/node-calls.ts";
-import { firstOpenInput, isOpenInput } from "../calls/open-inputs.ts";
-import { type LocalState, printDelivery } from "../calls/values.ts";
+import { internValue, type NodeCallCache, type RememberedCall } from "../calls/node-calls.ts";
+import { firstPendingInput, isPendingInput } from "../calls/open-inputs.ts";
+import { type LocalState, printAddressedInput } from "../calls/values.ts";
 import { stateAfterCrash } from "../steps/node-moves.ts";
-import { RotationComparer, type RotationOptions } from "./rotation-comparer.ts";
-import { FEW_CALLS } from "./verify-calls.ts";
+import { RotatedCallComparer, type RotationOptions } from "./rotation-comparer.ts";
+import { MAX_CALLS_FOR_FULL_TESTS } from "./verify-calls.ts";
 
 /** These limit the cost of the test: the calls that it adds to the search's, and the pairs that it compares. Early calls come first. */
 const MAX_NEW_CALLS = { few: 10_000, many: 1500 };
@@ -35,14 +35,14 @@ export interface SymmetryRules extends Pick<RotationOptions, "canCrash" | "order
  * @param all the calls of a complete search
  */
 export function* findAsymmetry(
-  calls: NodeCalls,
+  calls: NodeCallCache,
   all: readonly RememberedCall[],
   rules: SymmetryRules,
 ): Generator<void, string | undefined> {
   const departures = new Map<number, RememberedCall[]>();
   for (const call of all) getOrCreate(departures, call.local, () => []).push(call);
   const { count } = calls.nodes;
-  const most = all.length <= FEW_CALLS ? MAX_NEW_CALLS.few : MAX_NEW_CALLS.many;
+  const most = all.length <= MAX_CALLS_FOR_FULL_TESTS ? MAX_NEW_CALLS.few : MAX_NEW_CALLS.many;
   for (let by = 1; by < count; by++) {
     const rotation = new Rotation(calls, departures, by, rules);
     const found = (yield* rotation.compareCalls(most / (count - 1))) ?? rotation.compareProperties();
@@ -55,10 +55,10 @@ export function* findAsymmetry(
 const PROPERTY_TESTS = 2000;
 
 class Rotation {
-  readonly #calls: NodeCalls;
+  readonly #calls: NodeCallCache;
   readonly #departures: ReadonlyMap<number, readonly RememberedCall[]>;
   readonly #rules: SymmetryRules;
-  readonly #likeness: RotationComparer;
+  readonly #likeness: RotatedCallComparer;
   /** The images of each local state. A dump may tell apart what behaves alike, so there can be several. */
   readonly #locals = new Map<number, Set<number>>();
   readonly #messages = new Map<number, number>();
@@ -68,7 +68,7 @@ class Rotation {
   readonly #waiting = new Map<number, (readonly [RememberedCall, number])[]>();
 
   constructor(
-    calls: NodeCalls,
+    calls: NodeCallCache,
     departures: ReadonlyMap<number, readonly RememberedCall[]>,
     by: number,
     rules: SymmetryRules,
@@ -77,7 +77,7 @@ class Rotation {
     this.#departures = departures;
     this.#rules = rules;
     const readsAll = rules.satisfiedBy !== undefined;
-    this.#likeness = new RotationComparer(calls.nodes, { ...rules, by, readsAll });
+    this.#likeness = new RotatedCallComparer(calls.nodes, { ...rules, by, readsAll });
     for (let node = 0; node < calls.nodes.count; node++)
       this.#pair(calls.down(node, {}), calls.down(this.#likeness.imageOf(node), {}));
   }
@@ -114,7 +114,7 @@ class Rotation {
       [...this.#locals.keys()].filter((local) => original(local)._host.node === at),
     );
     const inOrder = (nodes: LocalState[]): LocalState[] => nodes.sort((a, b) => a._host.node - b._host.node);
-    const below = randomBelow();
+    const below = makeFixedSeedRandom();
     for (let left = PROPERTY_TESTS; left > 0; left--) {
       const before = byNode.map((some) => some[below(some.length)]!);
       const node = below(count);
@@ -134,9 +134,9 @@ class Rotation {
     const given = inputs.decode(input);
     if (given.kind === "start") return this.#calls.startOf(local);
     if (given.kind === "message") return this.#messages.get(input);
-    if (isOpenInput(given)) {
+    if (isPendingInput(given)) {
       const line = given.kind === "job" ? given.queue : this.#likeness.imageOf(given.peer);
-      const image = firstOpenInput(this.#calls.nodes.locals.decode(local)._host.open, line);
+      const image = firstPendingInput(this.#calls.nodes.locals.decode(local)._host.open, line);
       return image && internValue(inputs, image);
     }
     return given.to === undefined
@@ -173,7 +173,7 @@ class Rotation {
   #print({ local, input }: RememberedCall): string {
     const { locals, inputs } = this.#calls.nodes;
     const given = [...this.#calls.historyOf(local), input].slice(1);
-    const list = given.map((one) => printDelivery(inputs.decode(one))).join(", ");
+    const list = given.map((one) => printAddressedInput(inputs.decode(one))).join(", ");
     return `${showOwner(locals.decode(local)._host.node)} ${list ? `gets [${list}]` : "starts"}`;
   }
 }

@@ -4,11 +4,11 @@ import type { Property } from "../../../modelling/model/property.ts";
 import type { LocalState } from "../calls/values.ts";
 import type { ClusterDraft } from "../steps/state.ts";
 
-export type Properties = { readonly [name: string]: Property<ClusterDraft> };
+export type ClusterProperties = { readonly [name: string]: Property<ClusterDraft> };
 
 /** The tests of these properties that a step between some local states passes. It is made up, so a test may well throw. */
-export function passedTests(
-  properties: Properties,
+export function passedPropertyTests(
+  properties: ClusterProperties,
   before: readonly LocalState[],
   after: readonly LocalState[],
 ): string[] {

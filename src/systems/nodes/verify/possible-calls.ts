@@ -1,14 +1,14 @@
 /** Which calls of a search remain if clients make fewer requests. */
 
-import type { NodeCalls, RememberedCall } from "../calls/node-calls.ts";
-import { isOpenInput } from "../calls/open-inputs.ts";
+import type { NodeCallCache, RememberedCall } from "../calls/node-calls.ts";
+import { isPendingInput } from "../calls/open-inputs.ts";
 import type { Input } from "../hosts/host.ts";
 
 type RequestInput = Extract<Input, { kind: "request" }>;
 
 /** The calls that can happen before any crash, with only the requests that are allowed. */
-export function possibleCalls(
-  calls: NodeCalls,
+export function callsReachableWithoutCrash(
+  calls: NodeCallCache,
   isAllowed: (request: RequestInput) => boolean,
 ): RememberedCall[] {
   const locals = new Set<number>();
@@ -19,7 +19,7 @@ export function possibleCalls(
     if (given.kind === "start") return Object.keys(given.stored).length === 0;
     if (!locals.has(local)) return false;
     if (given.kind === "request") return isAllowed(given);
-    return given.kind === "timer" || isOpenInput(given) || sent.has(input);
+    return given.kind === "timer" || isPendingInput(given) || sent.has(input);
   };
   const all = [...calls.all()];
   for (let size = -1; size < found.size; ) {

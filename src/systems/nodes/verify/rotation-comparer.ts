@@ -1,9 +1,9 @@
 /** Compares a call with its image under a rotation of the nodes. Messages and stored values are opaque, and only counted. */
 
-import { isSame, isSameData } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText, isSameData } from "../../../modelling/schema/plain/same.ts";
 import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import { membersOf } from "../../../specifications/refine/members.ts";
-import { syncs } from "../calls/disk.ts";
+import { isSyncingEffect } from "../calls/disk.ts";
 import type { NodeSetup, RememberedCall } from "../calls/node-calls.ts";
 import { printJson } from "../calls/print-json.ts";
 import { isDistinctive } from "../calls/unread-fields.ts";
@@ -24,7 +24,7 @@ export interface RotationOptions {
 
 type Fields = { readonly [name: string]: Json | undefined };
 
-export class RotationComparer {
+export class RotatedCallComparer {
   readonly #nodes: NodeSetup;
   readonly #options: RotationOptions;
 
@@ -44,7 +44,7 @@ export class RotationComparer {
     if ((one._host.failure === undefined) !== (other._host.failure === undefined))
       return "only one of them fails";
     const [seen, seenInImage] = [this.#fieldsOf(one), this.#fieldsOf(other)];
-    if (!isSame(this.#membersOf(one, this.#options.by), this.#membersOf(other, 0)))
+    if (!hasSameJsonText(this.#membersOf(one, this.#options.by), this.#membersOf(other, 0)))
       return "their members are not renamed with them";
     const name = Object.keys({ ...seen, ...seenInImage }).find(
       (name) => !this.#isAlike(name, seen[name], seenInImage[name]),
@@ -55,7 +55,7 @@ export class RotationComparer {
       if (this.#effectsSeenBy(call, to) !== this.#effectsSeenBy(image, this.imageOf(to)))
         return `they differ in what they store, answer, or send to ${showOwner(to)} and ${showOwner(this.imageOf(to))}`;
     const rotated = this.#receiversOf(call).map((to) => this.imageOf(to));
-    if (this.#options.ordersSends && !isSame(rotated, this.#receiversOf(image)))
+    if (this.#options.ordersSends && !hasSameJsonText(rotated, this.#receiversOf(image)))
       return "they send to their peers in different orders, and a crash can come in between";
     return this.#areRenamed(resultsOf(call), resultsOf(image)) ? undefined : "they give different answers";
   }
@@ -100,14 +100,14 @@ export class RotationComparer {
       if (typeof effect === "number") return this.#receiverOf(effect) === to ? "send" : [];
       if (effect.kind === "answer") return effect.id;
       if (effect.kind === "job") return `job ${effect.queue}`;
-      return this.#options.canCrash ? `${effect.kind} ${syncs(effect)}` : [];
+      return this.#options.canCrash ? `${effect.kind} ${isSyncingEffect(effect)}` : [];
     });
     // Only a crash can tell the order.
     return (this.#options.canCrash ? words : words.sort()).join();
   }
 
   #isAlike(field: string, one: Json | undefined, other: Json | undefined): boolean {
-    if (COUNTS.includes(field)) return isSame(one, other);
+    if (COUNTS.includes(field)) return hasSameJsonText(one, other);
     const areOrdered = SEQUENCES.includes(field) && Array.isArray(one) && Array.isArray(other);
     return areOrdered ? this.#areRenamed(one, other) : this.#isRenamed(one, other);
   }
@@ -118,7 +118,7 @@ export class RotationComparer {
 
   /** Whether a value may be another with the nodes renamed. They may count from 0 or 1, be part of a text, or index a list. */
   #isRenamed(one: Json | undefined, other: Json | undefined): boolean {
-    if (isSame(one, other)) return true;
+    if (hasSameJsonText(one, other)) return true;
     if (this.#options.requests.some((request) => isDistinctive(request) && isSameData(request, one)))
       return false;
     if (typeof one === "number")

@@ -2,12 +2,12 @@
 
 import { membersOf } from "../../../specifications/refine/members.ts";
 import { committedCount } from "../../../specifications/refine/observation.ts";
-import type { NodeCalls } from "../calls/node-calls.ts";
+import type { NodeCallCache } from "../calls/node-calls.ts";
 import { type LocalState, observationOf } from "../calls/values.ts";
 
 /** Their names, after a search.  @param properties the names of the model's built-in properties */
 export function unobservedFields(
-  calls: NodeCalls,
+  calls: NodeCallCache,
   reached: readonly LocalState[],
   properties: readonly string[],
 ): string[] {

@@ -1,16 +1,19 @@
 /** Finds out whether the observations ever show what a client has asked. If not, all logs are equal for lack of content. */
 
-import type { NodeCalls, RememberedCall } from "../calls/node-calls.ts";
+import type { NodeCallCache, RememberedCall } from "../calls/node-calls.ts";
 import { isEmpty } from "../calls/unread-fields.ts";
 import type { LocalState } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
-import { possibleCalls } from "./possible-calls.ts";
+import { callsReachableWithoutCrash } from "./possible-calls.ts";
 
 /** Why a complete search with requests is vacuous; `undefined` if it is not, or if the nodes show no entries. */
-export function whyRequestsAreUnseen(calls: NodeCalls, reached: readonly LocalState[]): string | undefined {
+export function unobservedRequestsReason(
+  calls: NodeCallCache,
+  reached: readonly LocalState[],
+): string | undefined {
   const values = reached.flatMap(valuesOf);
   if (values.length === 0) return reached.some(listsOnlyApplied) ? NOTHING_APPLIED : undefined;
-  const unasked = calls.localsAfter(possibleCalls(calls, () => false));
+  const unasked = calls.localsAfter(callsReachableWithoutCrash(calls, () => false));
   const ofNodes = new Set(unasked.flatMap(valuesOf).map((one) => JSON.stringify(one)));
   const ofClients = new Set(
     values.flatMap((one) => (isEmpty(one) ? [] : JSON.stringify(one))).filter((text) => !ofNodes.has(text)),
@@ -22,7 +25,7 @@ export function whyRequestsAreUnseen(calls: NodeCalls, reached: readonly LocalSt
 }
 
 /** Whether nodes have entries, and none with a value. */
-export function showsOnlyNoOps(reached: readonly LocalState[]): boolean {
+export function logsHaveOnlyNoOps(reached: readonly LocalState[]): boolean {
   const values = reached.flatMap(valuesOf);
   return values.length > 0 && values.every((value) => value === null);
 }
@@ -38,7 +41,7 @@ function valuesOf({ log = [], applied }: LocalState): Json[] {
 }
 
 /** Whether different requests each add an entry with a value. If there is only one value, it then does not show the request. */
-function appendAlike({ nodes: { inputs, locals } }: NodeCalls, all: readonly RememberedCall[]): boolean {
+function appendAlike({ nodes: { inputs, locals } }: NodeCallCache, all: readonly RememberedCall[]): boolean {
   const count = (local: number): number =>
     locals.decode(local).log?.filter(({ value = null }) => value !== null).length ?? 0;
   const requests = all.flatMap(({ local, input, next }) => {

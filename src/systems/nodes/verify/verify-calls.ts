@@ -8,12 +8,12 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { randomBelow } from "../../../search/explore/steps/sample.ts";
-import type { NodeCalls, RememberedCall } from "../calls/node-calls.ts";
+import { makeFixedSeedRandom } from "../../../search/explore/steps/sample.ts";
+import type { NodeCallCache, RememberedCall } from "../calls/node-calls.ts";
 import type { Json } from "../hosts/host.ts";
 
 /** A search with at most this many calls gets the thorough tests. With more, these would take longer than the search. */
-export const FEW_CALLS = 5000;
+export const MAX_CALLS_FOR_FULL_TESTS = 5000;
 
 /** For each history that a call is tested after, how often it repeats each idle input. With many calls, only the first is used. */
 const IDLE_TIMES = [3, 1, 2];
@@ -48,13 +48,13 @@ interface Repeats {
  * @param all the calls of the search
  * @throws HostError if a call has another outcome
  */
-export function* verifyCalls(
-  calls: NodeCalls,
+export function* verifyCallDeterminism(
+  calls: NodeCallCache,
   all: readonly RememberedCall[],
   { maxTimes, keepsMessages }: Repeats,
 ): Generator<void, void> {
   const graph = new CallGraph(calls, all);
-  const isFew = all.length <= FEW_CALLS;
+  const isFew = all.length <= MAX_CALLS_FOR_FULL_TESTS;
   const { idling, walking, repeating } = isFew ? RUNS.few : RUNS.many;
   const times = Math.max(maxTimes, ...IDLE_TIMES);
   const { isDeterministic } = calls.nodes.host;
@@ -87,12 +87,12 @@ function* withoutRepeats(tests: Iterable<Test>): Generator<Test> {
  * that state. Idle inputs are suspect, because an input that only changes a field missing from the dump looks idle.
  */
 class CallGraph {
-  readonly #calls: NodeCalls;
+  readonly #calls: NodeCallCache;
   readonly #all: readonly RememberedCall[];
   readonly #departures = new Map<number, RememberedCall[]>();
   readonly #arrivals = new Map<number, RememberedCall[]>();
 
-  constructor(calls: NodeCalls, all: readonly RememberedCall[]) {
+  constructor(calls: NodeCallCache, all: readonly RememberedCall[]) {
     this.#calls = calls;
     this.#all = all;
     for (const call of all) {
@@ -143,7 +143,7 @@ class CallGraph {
    * @param times how often a walk may give one input. A counter that acts only far beyond the bounds may be left out of a dump.
    */
   *walking(times: number, runs: number): Generator<Test> {
-    const below = randomBelow();
+    const below = makeFixedSeedRandom();
     const starts = this.#all.filter(({ input }) => this.#calls.nodes.inputs.decode(input).kind === "start");
     let [history, choices]: [number[], readonly RememberedCall[]] = [[], starts];
     for (let left = runs; left > 0; left--) {
@@ -165,7 +165,7 @@ class CallGraph {
       const { kind } = this.#calls.nodes.inputs.decode(input);
       return kind === "job" || (kind === "message" && keepsMessages);
     };
-    const below = randomBelow();
+    const below = makeFixedSeedRandom();
     const endless = endlessAmong(this.#all, isAtHand);
     for (let call of this.#spread([...endless], 1, runs / EXCHANGE_LENGTH)) {
       const history = this.#calls.historyOf(call.local);

@@ -2,11 +2,11 @@
 
 import { addAncestors } from "../../../base/ancestors.ts";
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { isIgnored, type NodeCalls } from "../calls/node-calls.ts";
+import { isNoOpCall, type NodeCallCache } from "../calls/node-calls.ts";
 import { inputFaultOf } from "../calls/values.ts";
 
 /** The local states that a node can reach from one in a step, crashes included. */
-export type Successors = (local: number) => readonly number[];
+export type LocalStateSuccessors = (local: number) => readonly number[];
 
 /**
  * A message was rightly dropped in a local state if the node ignores it in every local state that the search has reached from
@@ -15,9 +15,9 @@ export type Successors = (local: number) => readonly number[];
  * @param ignoring remembers, from search to search, whether a local state ignores a message
  * @returns whether all messages were rightly dropped
  */
-export function* verifyDrops(
-  calls: NodeCalls,
-  successors: Successors,
+export function* verifyDroppedMessages(
+  calls: NodeCallCache,
+  successors: LocalStateSuccessors,
   ignoring: Map<string, boolean>,
 ): Generator<void, boolean> {
   const edges = new Map<number, readonly number[]>();
@@ -43,23 +43,23 @@ export function* verifyDrops(
   return isSound;
 }
 
-function droppersByMessage(calls: NodeCalls): Map<number, number[]> {
+function droppersByMessage(calls: NodeCallCache): Map<number, number[]> {
   const droppers = new Map<number, number[]>();
   for (const call of calls.all()) {
     const { local, input } = call;
     const given = calls.nodes.inputs.decode(input);
     const isMessage = given.to !== undefined && inputFaultOf(given) === undefined;
-    if (isMessage && isIgnored(call) && !calls.isKept(local, input))
+    if (isMessage && isNoOpCall(call) && !calls.isKept(local, input))
       getOrCreate(droppers, input, () => []).push(local);
   }
   return droppers;
 }
 
 /** Whether a local state ignores an input. A new call is not remembered, since it would add a successor for the next check to cover. */
-function ignores(calls: NodeCalls, local: number, input: number): boolean {
+function ignores(calls: NodeCallCache, local: number, input: number): boolean {
   if (calls.nodes.locals.decode(local)._host.identity === undefined) return true;
   const known = calls.known.get(local)?.get(input);
   return known
-    ? isIgnored(known)
+    ? isNoOpCall(known)
     : calls.agrees(calls.historyOf(local), { local, input, next: local, effects: [] });
 }

@@ -3,11 +3,11 @@ import { describe, expect, test } from "vitest";
 import { testForAll } from "../../../test/fixtures/for-all.ts";
 import { gravestExitCode } from "../../judge/exit-codes.ts";
 import { blankProof } from "../../judge/proof.ts";
-import { bareFailure, type Run } from "../../judge/run.ts";
+import { failureFromMessage, type Run } from "../../judge/run.ts";
 import { bareRun } from "../../judge/test/fixtures/run.ts";
 import { certificateDifference, certify, isSameRun } from "../certificate.ts";
-import { complaintsOf } from "../complaints.ts";
-import { applyGates, type GateFailure } from "../gates.ts";
+import { suiteDiagnosticsOf } from "../complaints.ts";
+import { applyQualityGates, type GateFailure } from "../gates.ts";
 import { unexpectedResults } from "../mutants.ts";
 import { outcomeExitCode } from "../outcome.ts";
 
@@ -32,7 +32,7 @@ const violated: Run = {
 const refuted: Run = { ...violated, expected: "violated" };
 const cut: Run = { ...holding, verdict: "inconclusive", limit: "time" };
 const vacuous: Run = { ...holding, vacuous: ["action idle never happened"] };
-const failed: Run = { ...cut, limit: null, failure: bareFailure("broke") };
+const failed: Run = { ...cut, limit: null, failure: failureFromMessage("broke") };
 const gate: GateFailure = { gate: "counts", run: null, message: "" };
 const mutant = (run: Run) => ({
   mutant: { of: "lamp", model: { name: "m" } as never, at: {} },
@@ -90,14 +90,14 @@ describe("the exit code of an outcome", () => {
       } as const;
       const isVacuous = some.some(({ vacuous: missing }) => missing.length > 0);
       // What is vacuous is a gate that failed, and the gates are asked before.
-      if (!isVacuous) expect(complaintsOf(outcome).length === 0).toBe(isFair);
+      if (!isVacuous) expect(suiteDiagnosticsOf(outcome).length === 0).toBe(isFair);
     },
   );
 });
 
 describe("gates", () => {
-  const messages = (run: Run, demands: Parameters<typeof applyGates>[1]): string[] =>
-    applyGates(run, demands).failures.map(({ gate: name, message }) => `${name}: ${message}`);
+  const messages = (run: Run, demands: Parameters<typeof applyQualityGates>[1]): string[] =>
+    applyQualityGates(run, demands).failures.map(({ gate: name, message }) => `${name}: ${message}`);
 
   test("let a run pass if nothing is required of it", () => {
     expect(messages(holding, {})).toEqual([]);
@@ -105,7 +105,7 @@ describe("gates", () => {
 
   test("fail a run in which an action never happens, unless the action is listed in `absent`", () => {
     expect(messages(vacuous, {})).toEqual(["vacuity: action idle never happened"]);
-    expect(applyGates(vacuous, { absent: ["idle"] })).toEqual({ run: holding, failures: [] });
+    expect(applyQualityGates(vacuous, { absent: ["idle"] })).toEqual({ run: holding, failures: [] });
     expect(messages(vacuous, { absent: ["idl"] })).toEqual(["vacuity: action idle never happened"]);
     expect(messages(holding, { absent: ["use", "Push", "seen"] })).toHaveLength(3);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type Config, defineConfig } from "../config.ts";
-import { findConfigProblem, pathText } from "../validate.ts";
+import { findConfigProblem, jsonPathText } from "../validate.ts";
 
 /** Everything that the types allow. */
 const full = defineConfig({
@@ -56,7 +56,7 @@ const full = defineConfig({
 
 const told = (config: unknown): string => {
   const problem = findConfigProblem(config);
-  return problem === undefined ? "" : `${pathText(problem.path)}: ${problem.message}`;
+  return problem === undefined ? "" : `${jsonPathText(problem.path)}: ${problem.message}`;
 };
 
 describe("a configuration", () => {

@@ -5,7 +5,7 @@ import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, flag, oneOf, range } from "../../../modelling/schema/schema.ts";
 import { itfText } from "../../../reports/exports/export-itf.ts";
 import { mermaidText } from "../../../reports/exports/export-mermaid.ts";
-import { statusOf } from "../../../reports/runs/run-text.ts";
+import { runStatusOf } from "../../../reports/runs/run-text.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { findIndependence } from "../../../search/explore/order.ts";
 import { findSymmetry } from "../../../search/explore/reduce/interchangeable.ts";
@@ -166,7 +166,7 @@ describe("a liveness property", () => {
       vacuous: ["served never began: no reachable state passes its first test"],
       properties: [{ verdict: "vacuous" }],
     });
-    expect(statusOf(never)).toBe("vacuous");
+    expect(runStatusOf(never)).toBe("vacuous");
     // That the state which begins it is also its end is enough.
     for (const asked of [0, 1, 2])
       expect(judged(served(asked))).toMatchObject({ vacuous: [], properties: [{ verdict: "holds" }] });

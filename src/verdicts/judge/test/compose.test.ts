@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { type ComposedRun, composedTheorems } from "../compose.ts";
+import { type ComposableRun, composedTheorems } from "../compose.ts";
 import { blankProof } from "../proof.ts";
-import { bareFailure, type PropertyResult, type Run } from "../run.ts";
+import { failureFromMessage, type PropertyResult, type Run } from "../run.ts";
 import { bareRun } from "./fixtures/run.ts";
 
 const refined: PropertyResult = {
@@ -11,7 +11,7 @@ const refined: PropertyResult = {
   why: null,
   trace: null,
 };
-const program = (changes: Partial<Run> = {}): ComposedRun => ({
+const program = (changes: Partial<Run> = {}): ComposableRun => ({
   composes: "program",
   refinements: [],
   run: {
@@ -23,7 +23,7 @@ const program = (changes: Partial<Run> = {}): ComposedRun => ({
     ...changes,
   },
 });
-const protocol = (changes: Partial<Run> = {}): ComposedRun => ({
+const protocol = (changes: Partial<Run> = {}): ComposableRun => ({
   composes: "protocol",
   refinements: ["refines-ado"],
   run: {
@@ -85,13 +85,13 @@ describe("a composed theorem", () => {
     ]);
   });
 
-  test.each<[string, ComposedRun[]]>([
+  test.each<[string, ComposableRun[]]>([
     ["one of them alone", [program()]],
     ["a model that is neither", [{ ...program(), composes: undefined }, protocol()]],
     ["a program that was violated", [program({ verdict: "violated" }), protocol()]],
     ["a run that was cut", [program(), protocol({ verdict: "inconclusive", limit: "time" })]],
     ["a vacuous run", [program({ vacuous: ["action pull never happened"] }), protocol()]],
-    ["a run that failed", [program(), protocol({ failure: bareFailure("boom") })]],
+    ["a run that failed", [program(), protocol({ failure: failureFromMessage("boom") })]],
     ["a protocol whose refinement was not checked", [program(), protocol({ properties: [] })]],
     ["a protocol that refines something else", [program(), { ...protocol(), refinements: ["refines-smr"] }]],
   ])("does not follow from %s", (_, parts) => {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { parseWithImports } from "../../../systems/language/parser/join-imports.ts";
 import { printProgram } from "../../../systems/language/syntax/print.ts";
 import { mutatedText, showMutation } from "../mutation.ts";
-import { programMutations, withSpecificationsOf } from "../program-mutations.ts";
+import { programMutations, restoreSpecifications } from "../program-mutations.ts";
 
 const CELL = "ADO Cell { shared x : int := 0;\n  method write(v) { this.x := v; } }";
 
@@ -64,7 +64,7 @@ test("an ADO that is only a specification is not mutated", () => {
 
 test("an ADO that is both an object and the specification is mutated only as the object", () => {
   const text = `${CELL} DApp App(c: Cell) { proc write(v) {} } theorem t: App implements Cell given clients = 1, each write(1);`;
-  const mutant = withSpecificationsOf(parsed(text), parsed(mutatedText(mutationsOf(text)[0]!)));
+  const mutant = restoreSpecifications(parsed(text), parsed(mutatedText(mutationsOf(text)[0]!)));
   expect(printProgram(mutant)).toMatch(
     /^ADO Cell as specified \{[^}]*this.x := v;[\s\S]*ADO Cell \{[^}]*\{\}[\s\S]*implements Cell as specified/,
   );

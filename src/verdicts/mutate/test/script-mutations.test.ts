@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { parseFile } from "../../../base/javascript/parse.ts";
+import { parseJavaScriptFile } from "../../../base/javascript/parse.ts";
 import { showMutation } from "../mutation.ts";
 import { scriptMutations } from "../script-mutations.ts";
 
 function shownOf(files: { readonly [file: string]: string }, steps = ["go"]) {
   const scripts = Object.entries(files).map(([file, text]) => ({
     source: { file, text },
-    tree: parseFile(file, text)!,
+    tree: parseJavaScriptFile(file, text)!,
   }));
   return scriptMutations(scripts, { names: steps, functions: new Set() }).map(showMutation);
 }

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
 import { Random } from "../../../base/random.ts";
-import { assignmentsOf, type SweepSpace } from "../axes.ts";
-import { Scheduler } from "../scheduler.ts";
-import { Swarm } from "../swarm.ts";
-import type { SearchMethod, SweepTurn } from "../turn.ts";
+import { assignmentsOfSweepPoint, type SweepSpace } from "../axes.ts";
+import { SweepScheduler } from "../scheduler.ts";
+import { SwarmScheduler } from "../swarm.ts";
+import type { SearchMethod, SweepSearchTask } from "../turn.ts";
 import { axis, LIBRARY, modelSpace } from "./fixtures/spaces.ts";
 
 /** The turns of so much work, if each uses up its slice. */
-function turnsOf(space: SweepSpace, { seed = 1, work = 300, recalled = "" } = {}): SweepTurn[] {
-  const scheduler = new Scheduler(space, seed);
-  const turns = [] as SweepTurn[];
+function turnsOf(space: SweepSpace, { seed = 1, work = 300, recalled = "" } = {}): SweepSearchTask[] {
+  const scheduler = new SweepScheduler(space, seed);
+  const turns = [] as SweepSearchTask[];
   while (scheduler.spent < work) {
     const turn = scheduler.next()!;
     turns.push(turn);
@@ -18,11 +18,11 @@ function turnsOf(space: SweepSpace, { seed = 1, work = 300, recalled = "" } = {}
   return turns;
 }
 
-const workOf = (turns: readonly SweepTurn[], method: SearchMethod): number =>
+const workOf = (turns: readonly SweepSearchTask[], method: SearchMethod): number =>
   turns.reduce((sum, turn) => sum + (turn.method === method ? turn.work : 0), 0);
 
-function valuesOf({ choice }: SweepTurn): { readonly [name: string]: number } {
-  const { bounds, faults } = assignmentsOf(LIBRARY.axes, choice);
+function valuesOf({ choice }: SweepSearchTask): { readonly [name: string]: number } {
+  const { bounds, faults } = assignmentsOfSweepPoint(LIBRARY.axes, choice);
   return { ...bounds, ...faults };
 }
 
@@ -63,7 +63,7 @@ test("a sweep tries each option alone at the default size, with all inputs and t
 test("a sweep spends more work on clusters with a special node role than on any single option", () => {
   const workWith = (name: string): number => {
     const others = [...LIBRARY.options, ...LIBRARY.roles].filter((axis) => axis.name !== name);
-    const isAlone = (turn: SweepTurn) =>
+    const isAlone = (turn: SweepSearchTask) =>
       valuesOf(turn)[name] && others.every((axis) => !valuesOf(turn)[axis.name]);
     return workOf(turnsOf(LIBRARY).filter(isAlone), "novelty");
   };
@@ -91,7 +91,7 @@ test("after a novelty search reaches the maximum length, a sweep goes on with di
 
 test("a novelty search that overruns its time slice is scheduled again later than a punctual search", () => {
   const repeatsAfter = (work: number): number => {
-    const swarm = new Swarm(LIBRARY, "novelty", new Random(1));
+    const swarm = new SwarmScheduler(LIBRARY, "novelty", new Random(1));
     const first = swarm.next();
     swarm.settle(first, { ending: "cut", states: 1, work });
     return Array.from({ length: 30 }, () => swarm.next()).filter(
@@ -103,7 +103,7 @@ test("a novelty search that overruns its time slice is scheduled again later tha
 });
 
 test("most novelty searches turn off one input that a known violation needs, and keep the other inputs", () => {
-  const swarm = new Swarm(LIBRARY, "novelty", new Random(1));
+  const swarm = new SwarmScheduler(LIBRARY, "novelty", new Random(1));
   const known = [["crash", "election", "transfer"], ["election", "transfer"], ["election"]];
   const all = Array.from({ length: 400 }, () => valuesOf(swarm.next(known))).filter(
     (at) => at.prepared && at.recovers,
@@ -116,7 +116,7 @@ test("most novelty searches turn off one input that a known violation needs, and
 
 test("a sweep spends less work on an expensive property once a violation of it is known", () => {
   const partWith = (known: string[][]): number => {
-    const swarm = new Swarm(LIBRARY, "novelty", new Random(1));
+    const swarm = new SwarmScheduler(LIBRARY, "novelty", new Random(1));
     const turns = Array.from({ length: 1000 }, () => swarm.next(known));
     return (
       workOf(
@@ -133,7 +133,7 @@ test("every turn of a sweep keeps within the ranges of the bounds", () => {
   const axes = LIBRARY.axes.map((one) =>
     one.kind === "variant" ? one : { ...one, min: one.usual, max: one.usual + 1 },
   );
-  const isOutside = ({ choice }: SweepTurn): boolean =>
+  const isOutside = ({ choice }: SweepSearchTask): boolean =>
     axes.some(({ min, max }, i) => choice[i]! < min || choice[i]! > max);
   expect(turnsOf({ ...LIBRARY, axes }, { work: 20 }).filter(isOutside)).toEqual([]);
 });

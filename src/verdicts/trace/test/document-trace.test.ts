@@ -3,7 +3,7 @@ import { model } from "../../../modelling/model/model.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, flag, messages, node, range, record } from "../../../modelling/schema/schema.ts";
 import type { Elements } from "../../../modelling/schema/types/set-drafts.ts";
-import { nodesOf } from "../acting-nodes.ts";
+import { nodeNamesInStateType } from "../acting-nodes.ts";
 import { documentsOf, motley, pinging, stepTexts, unreliable } from "./fixtures/documents.ts";
 
 describe("the document of a trace", () => {
@@ -61,7 +61,7 @@ test("a trace's nodes are the node types that index arrays of the state, even in
     sent: messages({ ping: { from: client } }),
     clients: array(client, peer),
   });
-  expect(nodesOf(state)).toEqual(["n1", "n2", "c1", "c2"]);
+  expect(nodeNamesInStateType(state)).toEqual(["n1", "n2", "c1", "c2"]);
 });
 
 describe("a message that a step counts", () => {

@@ -5,9 +5,9 @@ import { enabledSteps, initialStates, isSameState, type PlainStep } from "../../
 import { runToCompletion } from "../../../search/explore/paths/interruptible.ts";
 import { theoremIn } from "../../../systems/language/test/fixtures/client-symmetry.ts";
 import { formedProgram, program, withLateRequest } from "../../../systems/language/test/fixtures/programs.ts";
-import { callRows, type SummarizedStep } from "../call-rows.ts";
+import { groupStepsIntoRows, type SummarizedStep } from "../call-rows.ts";
 import { describePath } from "../describe-path.ts";
-import { gatherCalls } from "../gather-calls.ts";
+import { makeCallStepsContiguous } from "../gather-calls.ts";
 
 /** The path that takes the step which each of `choices` picks, as long as it picks one. */
 function pathOf<Choice>(
@@ -38,9 +38,9 @@ function rowsAfterGathering(objectOfSecond: string, labels: readonly string[]): 
   expect(path.steps).toHaveLength(labels.length);
   const trace = describePath(
     instance,
-    runToCompletion(gatherCalls(instance, path, instance.properties[0]![1])),
+    runToCompletion(makeCallStepsContiguous(instance, path, instance.properties[0]![1])),
   );
-  return callRows(trace.steps as readonly SummarizedStep[], { endsRow: () => false }).map(
+  return groupStepsIntoRows(trace.steps as readonly SummarizedStep[], { endsRow: () => false }).map(
     ({ first, last, cause }) => `${first}–${last} ${cause}`,
   );
 }
@@ -85,7 +85,7 @@ test("regrouping a random run's steps by call gives a valid run with the same le
     (text, numbers) => {
       const instance = instantiate(theoremIn(text));
       const path = pathOf(instance, numbers, (enabled, number) => enabled[number % enabled.length]);
-      const gathered = runToCompletion(gatherCalls(instance, path, instance.properties[0]![1]));
+      const gathered = runToCompletion(makeCallStepsContiguous(instance, path, instance.properties[0]![1]));
       expect(gathered.steps).toHaveLength(path.steps.length);
       expect(gathered.steps.at(-1)?.after).toEqual(path.steps.at(-1)?.after);
       for (const [i, { label, after }] of gathered.steps.entries()) {

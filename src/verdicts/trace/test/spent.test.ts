@@ -7,7 +7,7 @@ import { equal } from "../../../modelling/schema/equal.ts";
 import { range, record } from "../../../modelling/schema/schema.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { PackedView } from "../../../search/explore/steps/packed-view.ts";
-import { watchedDraft } from "../watched-draft.ts";
+import { readTrackingDraft } from "../watched-draft.ts";
 
 const idle = { initial: () => undefined, explain: () => ({ why: "it moved" }), events: [], print: () => [] };
 const harmless = model({
@@ -30,7 +30,7 @@ const DRAFTS: [string, (of: Instance) => unknown][] = [
   ["packed", (of) => new PackedView(of).draft],
   ["plain", (of) => plainDraftOf(of, { state: of.root.initial })],
   ["strict", (of) => new ReusableDraft(of, {}).show(of.root.initial)],
-  ["watched", (of) => watchedDraft(of, { state: of.root.initial }, {})],
+  ["watched", (of) => readTrackingDraft(of, { state: of.root.initial }, {})],
 ];
 
 test.each(DRAFTS)("In a %s draft, a fault with a budget of 0 counts 0, and takes no room", (_, make) => {

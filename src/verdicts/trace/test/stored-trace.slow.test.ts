@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { Packr } from "msgpackr";
 import { describe, expect, test } from "vitest";
 import { longWay } from "../../../search/explore/test/fixtures/long-way.ts";
-import { type LongTrace, toStoredTrace } from "../stored-trace.ts";
+import { type PatchedTraceDocument, toStoredTrace } from "../stored-trace.ts";
 import { decodeTrace, encodeTrace } from "../trace-bytes.ts";
 import { documentsOf } from "./fixtures/documents.ts";
 
@@ -22,7 +22,7 @@ describe("the file of a trace", () => {
   });
 
   test("stores changes instead of whole states if it is long", () => {
-    const { version, trace } = toStoredTrace(long!) as LongTrace;
+    const { version, trace } = toStoredTrace(long!) as PatchedTraceDocument;
     expect(version).toBe(2);
     expect(trace.steps[1]).toEqual({
       action: "send",
@@ -43,7 +43,7 @@ describe("the file of a trace", () => {
   });
 
   test("is refused where a change does not fit", () => {
-    const file = structuredClone(toStoredTrace(long!)) as LongTrace;
+    const file = structuredClone(toStoredTrace(long!)) as PatchedTraceDocument;
     (file.trace.steps[7]!.patch[0] as { path: string }).path = "/state/counts";
     expect(() => decodeTrace(new Packr({ useRecords: false }).pack(file))).toThrow(
       "a damaged trace: there is no /state/counts",

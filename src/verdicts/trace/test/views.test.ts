@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { model, type State } from "../../../modelling/model/model.ts";
 import { plainDraftOf } from "../../../modelling/model/plain.ts";
-import { type Refines, type Specification, viewIn } from "../../../modelling/model/property.ts";
+import { abstractViewAsJson, type Refines, type Specification } from "../../../modelling/model/property.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { equal } from "../../../modelling/schema/equal.ts";
 import { array, flag, list, node, range, record, set } from "../../../modelling/schema/schema.ts";
@@ -52,7 +52,7 @@ function firstViews(view: (s: Draft) => unknown): (() => unknown)[] {
   const instance = instantiate(viewed(view));
   const property = instance.properties[0]![1] as Refines<unknown, unknown>;
   const drafts = [new PackedView(instance).draft, plainDraftOf(instance, { state: instance.root.initial })];
-  return drafts.map((draft) => () => viewIn(property, draft));
+  return drafts.map((draft) => () => abstractViewAsJson(property, draft));
 }
 
 describe("a step", () => {

@@ -17,7 +17,7 @@ import {
 import { outcome } from "../../../modelling/schema/test/fixtures/operations.ts";
 import { kindsOfStates } from "../../../modelling/schema/test/fixtures/states.ts";
 import { scaled } from "../../../test/fixtures/tiers.ts";
-import { watchedDraft } from "../watched-draft.ts";
+import { readTrackingDraft } from "../watched-draft.ts";
 
 describe("a watched draft", () => {
   test.each(kindsOfStates)("%s behaves like the draft that it watches", (_, states) => {
@@ -28,7 +28,7 @@ describe("a watched draft", () => {
       const instance = { root: type } as unknown as Instance;
       const [plain, watched] = [{ state: type.initial }, { state: type.initial }];
       const draft = plainDraftOf(instance, plain);
-      const watching = watchedDraft(instance, watched, {});
+      const watching = readTrackingDraft(instance, watched, {});
       for (const operation of operations) {
         const { result, error } = { result: undefined, error: undefined, ...outcome(operation, watching) };
         const expected = { result: undefined, error: undefined, ...outcome(operation, draft) };
@@ -52,7 +52,7 @@ describe("a watched draft", () => {
     const state = { ...root.initial, leader: 1, known: [0], mail: { note: [{ type: "note", to: 1 }] } };
     const read: string[] = [];
     const found: unknown[] = [];
-    const s = watchedDraft(
+    const s = readTrackingDraft(
       { root } as unknown as Instance,
       { state },
       {

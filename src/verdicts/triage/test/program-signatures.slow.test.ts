@@ -6,23 +6,27 @@ import { type CheckOptions, check } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { runToCompletion } from "../../../search/explore/paths/interruptible.ts";
 import { theoremIn } from "../../../systems/language/test/fixtures/client-symmetry.ts";
-import { isAmong, type Signature } from "../signature.ts";
-import { trailOf } from "../trail.ts";
+import { matchesAnySignature, type ViolationSignature } from "../signature.ts";
+import { trailOfPlainStates } from "../trail.ts";
 import { Triage } from "../triage.ts";
 import { BUY_UNGUARDED, type Edit, edited, ORDERS, RACE_FIXED, SHOP } from "./fixtures/programs.ts";
 
-async function signaturesOf(source: string, options: CheckOptions = {}): Promise<Signature[]> {
+async function signaturesOf(source: string, options: CheckOptions = {}): Promise<ViolationSignature[]> {
   const { violations, limit, failure } = await check(theoremIn(source), { ...options, all: true });
   expect([limit, failure]).toEqual([null, null]);
   return violations!.map(({ signature }) => signature);
 }
 
 /** The signatures of a program that are new to someone who has accepted those of an earlier one. */
-async function newSince(before: string, after: string, options?: CheckOptions): Promise<Signature[]> {
+async function newSince(
+  before: string,
+  after: string,
+  options?: CheckOptions,
+): Promise<ViolationSignature[]> {
   const known = await signaturesOf(before);
   const found = await signaturesOf(after, options);
   expect(found).not.toEqual([]);
-  return found.filter((signature) => !isAmong(signature, known));
+  return found.filter((signature) => !matchesAnySignature(signature, known));
 }
 
 const withProcedure = (name: string, body: string): Edit[] => [
@@ -57,7 +61,7 @@ describe("a race in one procedure of a program", () => {
     expect(await newSince(SHOP, edited(SHOP, ...edits))).toEqual([]);
   });
 
-  test.for<[string, Edit[], Partial<Signature>]>([
+  test.for<[string, Edit[], Partial<ViolationSignature>]>([
     [
       "a bug that replaces it",
       [RACE_FIXED, BUY_UNGUARDED],
@@ -86,7 +90,8 @@ describe("a race in one procedure of a program", () => {
       const states = [trace!.first, ...trace!.steps].map(({ state }) => state);
       const actions = trace!.steps.map(({ action }) => action);
       const triage = new Triage(instance, ["always"], []);
-      return runToCompletion(triage.addRun(trailOf(instance, states, actions), "always"))?.signature;
+      return runToCompletion(triage.addRun(trailOfPlainStates(instance, states, actions), "always"))
+        ?.signature;
     });
     expect(signed).toEqual(signatures);
   });

@@ -1,7 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { testForAll } from "../../../test/fixtures/for-all.ts";
-import { exceptionIn, isAmong, propertyOfId, reasonIn, violationId } from "../signature.ts";
+import {
+  matchesAnySignature,
+  normalizeExceptionText,
+  normalizeViolationReason,
+  propertyOfId,
+  violationId,
+} from "../signature.ts";
 
 test.for([
   ["n1 failed: Error: no entry 7 at log.ts:12", "n3 failed: Error: no entry 19 at log.ts:40"],
@@ -14,8 +20,8 @@ test.for([
     "n2 failed: bad pointer 0x1f from n1 at src/a.rs:4:1",
   ],
 ] as const)("an exception keeps its signature with other nodes, values and lines: %s", ([one, other]) => {
-  expect(exceptionIn(one).exception).toBe(exceptionIn(other).exception);
-  expect(exceptionIn(one).lines).not.toBe(exceptionIn(other).lines);
+  expect(normalizeExceptionText(one).exception).toBe(normalizeExceptionText(other).exception);
+  expect(normalizeExceptionText(one).lines).not.toBe(normalizeExceptionText(other).lines);
 });
 
 test.for([
@@ -23,14 +29,22 @@ test.for([
   ["Error: broken at v1.go:1", "Error: broken at v2.go:1"],
   ["TypeError: no (reading 'term') at a.js:1", "TypeError: no (reading 'index') at a.js:1"],
 ] as const)("signatures of exceptions differ by their files and words: %s", ([one, other]) => {
-  expect(exceptionIn(one).exception).not.toBe(exceptionIn(other).exception);
+  expect(normalizeExceptionText(one).exception).not.toBe(normalizeExceptionText(other).exception);
 });
 
 test("a violation's signature keeps the words of its reason, and drops the values and node names", () => {
-  expect(reasonIn('[1:["write",2]] is held only by n1')).toEqual({ reason: "is held only by" });
-  expect(reasonIn("[1:r1, 2:r2] is held only by n1, n2 and n4")).toEqual({ reason: "is held only by" });
-  expect(reasonIn("PullPre: parent (0,0) < committed (1,1)")).toEqual({ reason: "PullPre parent committed" });
-  expect(reasonIn("no order explains it: c1 [read] = null")).toEqual({ reason: "no order explains it" });
+  expect(normalizeViolationReason('[1:["write",2]] is held only by n1')).toEqual({
+    reason: "is held only by",
+  });
+  expect(normalizeViolationReason("[1:r1, 2:r2] is held only by n1, n2 and n4")).toEqual({
+    reason: "is held only by",
+  });
+  expect(normalizeViolationReason("PullPre: parent (0,0) < committed (1,1)")).toEqual({
+    reason: "PullPre parent committed",
+  });
+  expect(normalizeViolationReason("no order explains it: c1 [read] = null")).toEqual({
+    reason: "no order explains it",
+  });
 });
 
 test.for([
@@ -40,22 +54,30 @@ test.for([
   ["commit_index went back", "last_applied went back"],
   ["log.length is too large", "queue.length is too large"],
 ] as const)("signatures differ if reasons differ after a label, or by any word: %s", ([one, other]) => {
-  expect(reasonIn(one)).not.toEqual(reasonIn(other));
+  expect(normalizeViolationReason(one)).not.toEqual(normalizeViolationReason(other));
 });
 
 test("a violation matches a known violation if it costs at least as much, or by property if it has no signature", () => {
   const known = { property: "safe", needs: ["crash"], cost: 2 };
-  expect([1, 2, 3].map((cost) => isAmong({ ...known, cost }, [known]))).toEqual([false, true, true]);
-  expect([isAmong({ property: "safe" }, [known]), isAmong(known, [{ property: "safe" }])]).toEqual([
-    true,
+  expect([1, 2, 3].map((cost) => matchesAnySignature({ ...known, cost }, [known]))).toEqual([
     false,
+    true,
+    true,
   ]);
+  expect([
+    matchesAnySignature({ property: "safe" }, [known]),
+    matchesAnySignature(known, [{ property: "safe" }]),
+  ]).toEqual([true, false]);
 });
 
 const anyText = fc.string({ unit: fc.constantFrom(...'[]{}()":;., \n-0xn1aé') });
 
 testForAll([anyText, anyText], { seed: 1 })("any text gives a signature of one line", (property, why) => {
-  const signature = { property, ...reasonIn(why), exception: exceptionIn(why).exception };
+  const signature = {
+    property,
+    ...normalizeViolationReason(why),
+    exception: normalizeExceptionText(why).exception,
+  };
   expect(`${signature.reason}${signature.exception}`).not.toContain("\n");
   expect(propertyOfId(violationId(signature))).toBe(property);
 });

@@ -6,10 +6,11 @@ import { runToCompletion } from "../../../search/explore/paths/interruptible.ts"
 import { smallRaft } from "../../../systems/nodes/test/fixtures/small-raft.ts";
 import { judge } from "../../judge/judge.ts";
 import { exitCodeOf, type Run } from "../../judge/run.ts";
-import { sortViolations } from "../../judge/sort-violations.ts";
-import type { Signature } from "../signature.ts";
+import { triageRunViolations } from "../../judge/sort-violations.ts";
+import type { ViolationSignature } from "../signature.ts";
 
-const signaturesOf = ({ violations }: Run): Signature[] => violations!.map(({ signature }) => signature);
+const signaturesOf = ({ violations }: Run): ViolationSignature[] =>
+  violations!.map(({ signature }) => signature);
 
 /** `spoil` and `ruin` lead to the same state, from which `use` breaks `sound`. Then `worsen` breaks `tolerable`. */
 const machine = model({
@@ -35,13 +36,15 @@ const machine = model({
 /** A run of an instance in which these signatures pass. */
 function sorted(
   instance: ReturnType<typeof instantiate>,
-  signatures: readonly Signature[],
+  signatures: readonly ViolationSignature[],
   maxBytes = 2 ** 28,
 ): Run {
   const exploration = explore(instance, { pastViolations: true, maxBytes: 2 ** 28 });
   const circumstances = { target: "", repeat: "", workers: 1, seconds: 0 };
   const run = judge(instance, exploration, { ...circumstances, properties: instance.defaultProperties });
-  return runToCompletion(sortViolations({ instance, exploration }, run, { known: { signatures }, maxBytes }));
+  return runToCompletion(
+    triageRunViolations({ instance, exploration }, run, { known: { signatures }, maxBytes }),
+  );
 }
 
 describe("the violations of a model", () => {

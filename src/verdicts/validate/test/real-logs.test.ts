@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { flag, type Mapping, messages, model, node, range, received, set, system } from "../../../index.ts";
-import { refusalText } from "../../../reports/runs/validation.ts";
+import { logRejectionText } from "../../../reports/runs/validation.ts";
 import { type ValidateOptions, validate } from "../validate.ts";
 import { logOf } from "./fixtures/cluster.ts";
 
@@ -78,14 +78,14 @@ describe("an event of several steps", () => {
 
   test("is refused at the step that fails", () => {
     const validation = validated([{ steps: [work, rest, rest, work] }]);
-    expect(refusalText(validation)).toMatch(
+    expect(logRejectionText(validation)).toMatch(
       /^log:1 cannot come next.*\n {2}step 3 of 4: rest\(\) cannot be taken.*\n {4}count: 0\n/,
     );
   });
 
   test("is rejected if its `after` test fails, and the report shows the fields that the test read", () => {
     const validation = validated([{ steps: [work, work], after: (s: { count: number }) => s.count === 3 }]);
-    expect(refusalText(validation)).toContain(
+    expect(logRejectionText(validation)).toContain(
       "work() leads to another state than the event says, which has\n    count: 2\n",
     );
   });
@@ -178,7 +178,7 @@ describe("events that name no sender", () => {
   });
 
   test("get the furthest run and only advice not yet followed if the log is not explained", () => {
-    const text = refusalText(validated(log(15), {}, options));
+    const text = logRejectionText(validated(log(15), {}, options));
     expect(text).toMatch(/n15.*too many ways.*says more of each event/s);
     expect(text).not.toContain("`logged`");
   });
@@ -192,6 +192,6 @@ describe("a choice that lies beyond --back", () => {
   test("makes the verdict `not explained` non-exhaustive, with advice to raise --back", () => {
     const validation = validated(["pick", ...times(900, ["work", "work", "rest"]).flat(), tell(3)]);
     expect(validation).toMatchObject({ verdict: "not explained", isExhaustive: false });
-    expect(refusalText(validation)).toContain("raise --back");
+    expect(logRejectionText(validation)).toContain("raise --back");
   });
 });

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { isLong } from "../../../../test/fixtures/tiers.ts";
-import type { GeneratedMutants } from "../../../../verdicts/gate/generated-mutants.ts";
+import type { MutationTestResult } from "../../../../verdicts/gate/generated-mutants.ts";
 import { expectRefused, folder, muchado } from "../fixtures/command.ts";
 
 /** With three times, no read can follow a write. */
@@ -126,7 +126,7 @@ const cwd = folder({
 });
 const run = (line: string) => muchado(line.split(" "), { cwd });
 
-async function generated(line: string): Promise<GeneratedMutants & { exitCode: number | null }> {
+async function generated(line: string): Promise<MutationTestResult & { exitCode: number | null }> {
   const { stdout, exitCode } = await run(`mutants ${line} --generate --json`);
   return { ...JSON.parse(stdout).targets[0], exitCode };
 }

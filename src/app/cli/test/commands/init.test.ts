@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, realpathSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect, test } from "vitest";
 import { packageFolder } from "../../../../modelling/model/stack.ts";
-import { TEMPLATES, templateFiles, writeTemplate } from "../../../runner/init.ts";
+import { PROJECT_TEMPLATES, templateFiles, writeTemplate } from "../../../runner/init.ts";
 import { expectRefused, folder, muchado, project } from "../fixtures/command.ts";
 
 const read = (cwd: string, path: string): string => readFileSync(join(cwd, path), "utf8");
@@ -11,7 +11,7 @@ test("without a kind, init lists the kinds and writes nothing", async () => {
   const cwd = folder();
   const { exitCode, stdout } = await muchado(["init"], { cwd });
   const listed = [...stdout.matchAll(/^ {2}(\w+) /gm)].map(([, kind]) => kind);
-  expect([exitCode, listed, readdirSync(cwd)]).toEqual([0, Object.keys(TEMPLATES), []]);
+  expect([exitCode, listed, readdirSync(cwd)]).toEqual([0, Object.keys(PROJECT_TEMPLATES), []]);
 });
 
 test("init writes a template's files, and names them and the next command", async () => {

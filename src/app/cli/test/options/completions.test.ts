@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { model, system } from "../../../../index.ts";
-import { completions } from "../../options/completions.ts";
+import { shellCompletions } from "../../options/completions.ts";
 import { folder, launcher, muchado } from "../fixtures/command.ts";
 
 const lamp = model({
@@ -22,7 +22,7 @@ describe("a shell completes", () => {
     ["check --json ", ["lamp"]],
     ["show ", []],
   ])("%j with the words that are valid at that position", async (line, expected) => {
-    expect(await completions(line.split(" "), load)).toEqual(expected);
+    expect(await shellCompletions(line.split(" "), load)).toEqual(expected);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { CommandDeclaration } from "../../options/command-declaration.ts";
-import { type Command, commands } from "../../options/flags.ts";
+import { type CommandName, commandDeclarations } from "../../options/flags.ts";
 import { helpText, requestedHelp } from "../../options/help.ts";
 
 describe("the help", () => {
@@ -20,12 +20,12 @@ describe("the help", () => {
     expect(requestedHelp(words.split(" ").filter((word) => word !== ""))).toBe(asked);
   });
 
-  test.each(Object.entries<CommandDeclaration>(commands))(
+  test.each(Object.entries<CommandDeclaration>(commandDeclarations))(
     "describes %s, however narrow the terminal",
     (name, { options }) => {
       expect(helpText("all", 100)).toContain(`\n  ${name} `);
       for (const width of [30, 60, 100]) {
-        const text = helpText(name as Command, width);
+        const text = helpText(name as CommandName, width);
         for (const option of Object.keys(options)) expect(text).toContain(`\n  --${option}`);
         const tooLong = text.split("\n").filter((line) => line.length > width);
         expect(tooLong).toEqual([]);

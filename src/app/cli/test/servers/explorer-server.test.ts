@@ -1,7 +1,7 @@
 import { request } from "node:http";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { instantiate } from "../../../../modelling/model/instance.ts";
-import { Explorer } from "../../../../reports/page/explorer.ts";
+import { ExplorerBackend } from "../../../../reports/page/explorer.ts";
 import { documentsOf, pinging } from "../../../../verdicts/trace/test/fixtures/documents.ts";
 import { encodeTrace } from "../../../../verdicts/trace/trace-bytes.ts";
 import { type ExplorerServer, isSameOrigin, serveExplorer } from "../../servers/explorer-server.ts";
@@ -10,7 +10,7 @@ const origin = { tool: { name: "muchado", version: "0" }, target: "pinging", rep
 let server: ExplorerServer;
 
 beforeAll(async () => {
-  server = await serveExplorer(new Explorer(instantiate(pinging), origin), "<p>the page", 0);
+  server = await serveExplorer(new ExplorerBackend(instantiate(pinging), origin), "<p>the page", 0);
 });
 afterAll(() => server.close());
 

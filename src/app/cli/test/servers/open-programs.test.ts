@@ -1,6 +1,6 @@
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { OpenPrograms } from "../../servers/open-programs.ts";
+import { EditorProgramAnalyzer } from "../../servers/open-programs.ts";
 import { folder, muchado } from "../fixtures/command.ts";
 
 const source = `enum bool { NO, YES }
@@ -11,7 +11,7 @@ const cwd = folder({ "counter.ado": source });
 
 function diagnosticsOf(text: string): object[] {
   const open = { uri: pathToFileURL(`${cwd}/new.ado`).href, getText: () => text };
-  return new OpenPrograms({ all: () => [open] }).diagnosticsOf(open);
+  return new EditorProgramAnalyzer({ all: () => [open] }).diagnosticsOf(open);
 }
 
 test("an editor shows a warning at its place, or at the import of its file", () => {

@@ -4,12 +4,12 @@ import { hasBlackBoxes } from "../../../../modelling/model/black-box.ts";
 import { blackBoxOf } from "../../../../modelling/model/generated-parts.ts";
 import { exploreInterruptibly } from "../../../../search/explore/explore.ts";
 import { exploreBriefly } from "../../../../search/explore/explore-briefly.ts";
-import type { Engine } from "./engine.ts";
+import type { SearchEngine } from "./engine.ts";
 
 /** The limits of a brief search of a library. A worker would take about this long to start its own harness. */
 const LIBRARY_LIMITS = { states: 2000, milliseconds: 1000, bytes: 2 ** 26 };
 
-export const searchBriefly: Engine = (context, options) => {
+export const searchBriefly: SearchEngine = (context, options) => {
   const { plan, settings, hasTimeForBriefSearch } = context;
   const { canBeBrief = true, limits, checkpoints } = settings;
   if (!canBeBrief || !hasTimeForBriefSearch) return undefined;
@@ -28,7 +28,7 @@ export const searchBriefly: Engine = (context, options) => {
  * Searches a library briefly. No call of a host may be cut off, so this search stops only between two states. It uses the run's own
  * instance, so that the workers inherit the calls that it has remembered.
  */
-const searchLibrary: Engine = async (context, options) => {
+const searchLibrary: SearchEngine = async (context, options) => {
   const { instance } = context.plan;
   const search = exploreInterruptibly(instance, {
     ...options,

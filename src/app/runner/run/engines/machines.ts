@@ -1,8 +1,8 @@
 /** Searches on several machines, if the run has a queue; see `queue/lead-search.ts`. */
 
-import type { Engine } from "./engine.ts";
+import type { SearchEngine } from "./engine.ts";
 
-export const searchOnMachines: Engine = async (context, options) => {
+export const searchOnMachines: SearchEngine = async (context, options) => {
   const { machines } = context.settings;
   if (machines === undefined) return undefined;
   const exploration = await machines({

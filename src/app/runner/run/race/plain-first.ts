@@ -9,19 +9,19 @@
 import type { Progress } from "../../../../search/explore/explore.ts";
 import type { Run } from "../../../../verdicts/judge/run.ts";
 import { releaseMemory } from "../../process/release-memory.ts";
-import { NO_PROGRESS } from "../progress.ts";
-import type { Resources } from "../run-context.ts";
+import { SILENT_PROGRESS_DISPLAY } from "../progress.ts";
+import type { RunResources } from "../run-context.ts";
 
 /** The processor time that the plain search has alone. Preparing the reductions of a small protocol takes about as long. */
-export const HEAD_START_SECONDS = 5;
+export const UNREDUCED_HEAD_START_SECONDS = 5;
 /** A plain search that gives way still works in one of so many time slices, since it may be nearer to a violation. */
-export const SLICES_PER_TURN = 10;
+export const SLICES_PER_UNREDUCED_TURN = 10;
 
-export interface RaceOptions {
-  searchPlainly(resources: Resources): Promise<Run>;
+export interface SearchRaceOptions {
+  searchPlainly(resources: RunResources): Promise<Run>;
   /** Prepares the reductions and searches.  @returns `undefined` if none suits the run, or if it is stopped before the search */
-  searchReduced(resources: Resources): Promise<Run | undefined>;
-  readonly resources: Resources;
+  searchReduced(resources: RunResources): Promise<Run | undefined>;
+  readonly resources: RunResources;
   /** The memory for both searches together. */
   readonly maxBytes: number;
   /** The processor time since the race began. */
@@ -31,7 +31,7 @@ export interface RaceOptions {
 }
 
 /** The result of the search that ends first, unless that has run out of states or memory. Both have ended when it resolves. */
-export function raceSearches(options: RaceOptions): Promise<Run> {
+export function raceSearches(options: SearchRaceOptions): Promise<Run> {
   return new Race(options).run();
 }
 
@@ -43,7 +43,7 @@ interface Side {
 }
 
 class Race {
-  readonly #options: RaceOptions;
+  readonly #options: SearchRaceOptions;
   readonly #plain: Side = { stopped: new AbortController() };
   readonly #reduced: Side = { stopped: new AbortController() };
   #startReduced = (): void => {};
@@ -55,7 +55,7 @@ class Race {
   /** The first result that settles the run. */
   #winner: Run | undefined;
 
-  constructor(options: RaceOptions) {
+  constructor(options: SearchRaceOptions) {
     this.#options = options;
   }
 
@@ -93,7 +93,7 @@ class Race {
 
   async #searchPlainly(): Promise<Run> {
     const own = this.#resourcesOf(this.#plain);
-    const isHeld = (): boolean => this.#givesWay && ++this.#slices % SLICES_PER_TURN !== 0;
+    const isHeld = (): boolean => this.#givesWay && ++this.#slices % SLICES_PER_UNREDUCED_TURN !== 0;
     const run = await this.#options.searchPlainly({ ...own, isHeld });
     this.#finish(this.#plain, run);
     const goesOn = this.#winner === undefined && !this.#options.resources.signal.aborted;
@@ -112,19 +112,19 @@ class Race {
     return run;
   }
 
-  #resourcesOf(side: Side): Resources {
+  #resourcesOf(side: Side): RunResources {
     const { resources } = this.#options;
     return {
       ...resources,
       signal: AbortSignal.any([resources.signal, side.stopped.signal]),
-      line: { ...NO_PROGRESS.begin(""), show: (progress) => this.#look(side, progress) },
+      line: { ...SILENT_PROGRESS_DISPLAY.begin(""), show: (progress) => this.#look(side, progress) },
     };
   }
 
   #look(side: Side, progress: Progress): void {
     const { spentSeconds, maxBytes, onProgress } = this.#options;
     side.progress = progress;
-    if (spentSeconds() >= HEAD_START_SECONDS) this.#startReduced();
+    if (spentSeconds() >= UNREDUCED_HEAD_START_SECONDS) this.#startReduced();
     const [plain, reduced] = [this.#plain.progress, this.#reduced.progress];
     if (plain && reduced && plain.bytes + reduced.bytes > maxBytes) this.#plain.stopped.abort();
     if (side === (this.#isReducedAhead ? this.#reduced : this.#plain)) onProgress(progress);
@@ -132,7 +132,8 @@ class Race {
 
   /** Whether the plain search should leave the processor to the other side. */
   get #givesWay(): boolean {
-    const isMakingUp = this.#isReducedRunning && this.#options.spentSeconds() < 2 * HEAD_START_SECONDS;
+    const isMakingUp =
+      this.#isReducedRunning && this.#options.spentSeconds() < 2 * UNREDUCED_HEAD_START_SECONDS;
     return isMakingUp || this.#isReducedAhead;
   }
 

@@ -1,16 +1,18 @@
 /** A thread that prepares the reductions of `--reduce all`. See `reduced-plan.ts`. */
 
-import { guarded } from "../../../../modelling/model/audit/audit.ts";
-import { buildModel } from "../../../../search/explore/threads/model-task.ts";
-import { worthwhileReducers } from "../../plan/paying-reductions.ts";
-import { serveTask } from "../../process/task-thread.ts";
-import type { PreparationReply, PreparationTask } from "./reduced-plan.ts";
+import { runWithPatchedBuiltIns } from "../../../../modelling/model/audit/audit.ts";
+import { rebuildModelInstance } from "../../../../search/explore/threads/model-task.ts";
+import { worthwhileReductionSetup } from "../../plan/paying-reductions.ts";
+import { serveThreadTask } from "../../process/task-thread.ts";
+import type { ReductionPreparationReply, ReductionPreparationTask } from "./reduced-plan.ts";
 
-void serveTask(async function* (task: PreparationTask): AsyncGenerator<PreparationReply> {
+void serveThreadTask(async function* (
+  task: ReductionPreparationTask,
+): AsyncGenerator<ReductionPreparationReply> {
   // The obstacles to dead values name lines of the model file, and not of its bundle.
   process.setSourceMapsEnabled(true);
-  const instance = await buildModel(task);
+  const instance = await rebuildModelInstance(task);
   yield { kind: "loaded" };
-  const reducers = guarded(() => worthwhileReducers(instance, task.properties));
+  const reducers = runWithPatchedBuiltIns(() => worthwhileReductionSetup(instance, task.properties));
   yield { kind: "prepared", reducers, accessPatterns: instance.accessPatterns };
 });

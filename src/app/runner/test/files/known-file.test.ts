@@ -7,7 +7,7 @@ import { describe, expect, test } from "vitest";
 import type { KnownViolation } from "../../../../verdicts/gate/known-violations.ts";
 import { violationId } from "../../../../verdicts/triage/signature.ts";
 import { project } from "../../../cli/test/fixtures/command.ts";
-import { KnownFile } from "../../files/known-file.ts";
+import { KnownViolationsFile } from "../../files/known-file.ts";
 import { UsageError } from "../../process/usage-error.ts";
 
 function entryOf(action: string, target = "paxos"): KnownViolation {
@@ -21,13 +21,13 @@ const c = entryOf("c");
 const textOf = (...violations: KnownViolation[]): string =>
   `${JSON.stringify({ format: "muchado-known", version: 1, violations }, null, 2)}\n`;
 const fileWith = (text: string): string => join(project({ "known.json": text }), "known.json");
-const open = async (path: string, accepts = false): Promise<KnownFile> =>
-  (await KnownFile.open({ path, accepts }))!;
+const open = async (path: string, accepts = false): Promise<KnownViolationsFile> =>
+  (await KnownViolationsFile.open({ path, accepts }))!;
 const entriesIn = async (path: string) => new Set((await open(path)).entriesOf("paxos"));
 
 test("a file of known violations may be missing, unless it is named explicitly", async () => {
   const folder = project({});
-  expect(await KnownFile.open({ folder })).toBeUndefined();
+  expect(await KnownViolationsFile.open({ folder })).toBeUndefined();
   await expect(open(join(folder, "known.json"))).rejects.toThrow("--accept writes it");
 });
 
@@ -74,7 +74,7 @@ describe("a file of known violations behind a link", () => {
     symlinkSync("deep/er/known.json", join(cwd, "link.json"));
     return cwd;
   }
-  const nameIn = (file: KnownFile, cwd: string, name: string): string =>
+  const nameIn = (file: KnownViolationsFile, cwd: string, name: string): string =>
     file.nameOf({ name, file: join(cwd, name), export: "default" });
   const PATHS = ["state/known.json", "link.json", "below/../known.json", "deep/er/known.json"];
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { painter } from "../../../../reports/text/paint.ts";
+import { createTerminalStyler } from "../../../../reports/text/paint.ts";
 import { parseHistory } from "../../../../specifications/history/formats/history-file.ts";
-import { type ConsistencyCriterion, judgeOf } from "../../histories/history-judge.ts";
+import { type ConsistencyCriterion, createHistoryChecker } from "../../histories/history-judge.ts";
 
 /** The report on a history, in one line. */
 async function reportOn(
@@ -9,7 +9,7 @@ async function reportOn(
   lines: readonly string[],
   maxConfigurations = 5000,
 ): Promise<string> {
-  const judge = await judgeOf(comparison, undefined);
+  const judge = await createHistoryChecker(comparison, undefined);
   const limits = { maxConfigurations, maxBytes: 2 ** 30, keepGoing: () => true };
   const judged = judge((options) => parseHistory(lines.join("\n"), { ...options, file: "h" }), limits);
   const about = {
@@ -20,7 +20,7 @@ async function reportOn(
     repeat: "",
     isInterrupted: false,
   };
-  return judged.print(about, { width: 80, paint: painter(false) }).replace(/\s+/g, " ");
+  return judged.print(about, { width: 80, paint: createTerminalStyler(false) }).replace(/\s+/g, " ");
 }
 
 const builtIn = (name: string): ConsistencyCriterion => ({

@@ -6,7 +6,7 @@ import { beforeAll, expect, test } from "vitest";
 import { loadCatalog } from "../../../../../models/catalog.ts";
 import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
 import { RELEASED_DIGEST_SCHEME } from "../../old-formats/old-digests.ts";
-import { withReleasedTimes } from "../../old-formats/released-times.ts";
+import { modelWithLegacyTimeBound } from "../../old-formats/released-times.ts";
 import { moduleDigest } from "../../targets/model-digest.ts";
 
 const cwd = folder();
@@ -74,7 +74,7 @@ test("every built-in target keeps its digest from release 25724b7", async () => 
   const digests: Record<string, string> = JSON.parse(readFileSync(join(cwd, "digests.json"), "utf8"));
   const now: Record<string, string> = {};
   for (const { model, reference } of await loadCatalog())
-    now[model.name] = await moduleDigest(withReleasedTimes(reference), RELEASED_DIGEST_SCHEME);
+    now[model.name] = await moduleDigest(modelWithLegacyTimeBound(reference), RELEASED_DIGEST_SCHEME);
   expect(now).toMatchObject(digests);
 });
 

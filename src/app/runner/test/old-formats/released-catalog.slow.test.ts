@@ -4,8 +4,8 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { loadCatalog } from "../../../../../models/catalog.ts";
 import { muchado } from "../../../cli/test/fixtures/command.ts";
-import { isFirstDigest } from "../../old-formats/old-digests.ts";
-import { withReleasedTimes } from "../../old-formats/released-times.ts";
+import { isFirstReleaseDigest } from "../../old-formats/old-digests.ts";
+import { modelWithLegacyTimeBound } from "../../old-formats/released-times.ts";
 
 const cwd = fileURLToPath(new URL("../../../../../../results/released/catalog/", import.meta.url));
 
@@ -47,8 +47,8 @@ test("the first release's digests still match all bundled models except the rewr
   const unknown: string[] = [];
   for (const [name, digest] of Object.entries(digests)) {
     const { reference } = catalog.find(({ model }) => model.name === name)!;
-    if (!(await isFirstDigest(withReleasedTimes(reference), digest))) unknown.push(name);
-    expect(await isFirstDigest(reference, "0".repeat(64))).toBe(false);
+    if (!(await isFirstReleaseDigest(modelWithLegacyTimeBound(reference), digest))) unknown.push(name);
+    expect(await isFirstReleaseDigest(reference, "0".repeat(64))).toBe(false);
   }
   expect(unknown).toEqual(["KV_preempted"]);
 });

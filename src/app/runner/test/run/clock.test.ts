@@ -1,6 +1,6 @@
 import { getEventListeners } from "node:events";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { delayAbort, startTraceClock } from "../../run/clock.ts";
+import { delayAbort, startTraceBuildingTimer } from "../../run/clock.ts";
 
 test("a signal has one listener, however many runs wait for it with a grace period", () => {
   vi.useFakeTimers({ toFake: ["setTimeout"] });
@@ -21,7 +21,7 @@ test.each([
 ])("After a limit of %i s, the trace of a violation gets %i s", (maxSeconds, seconds) => {
   vi.useFakeTimers({ toFake: ["setTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
-  const { signal } = startTraceClock([AbortSignal.abort("time")], { maxSeconds });
+  const { signal } = startTraceBuildingTimer([AbortSignal.abort("time")], { maxSeconds });
   vi.advanceTimersByTime(1000 * seconds - 1);
   expect(signal.aborted).toBe(false);
   vi.advanceTimersByTime(1);
@@ -32,7 +32,9 @@ test("An interrupt after the time limit ends the trace of a violation within a s
   vi.useFakeTimers({ toFake: ["setTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
   const interrupt = new AbortController();
-  const { signal } = startTraceClock([AbortSignal.abort("time"), interrupt.signal], { maxSeconds: 40 });
+  const { signal } = startTraceBuildingTimer([AbortSignal.abort("time"), interrupt.signal], {
+    maxSeconds: 40,
+  });
   interrupt.abort("interrupted");
   vi.advanceTimersByTime(1000);
   expect(signal.reason).toBe("interrupted");

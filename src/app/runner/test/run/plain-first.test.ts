@@ -2,9 +2,13 @@ import { setImmediate } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
 import type { Progress } from "../../../../search/explore/explore.ts";
 import type { Run } from "../../../../verdicts/judge/run.ts";
-import { NO_PROGRESS } from "../../run/progress.ts";
-import { HEAD_START_SECONDS, raceSearches, SLICES_PER_TURN } from "../../run/race/plain-first.ts";
-import { type Resources, wholeMachine } from "../../run/run-context.ts";
+import { SILENT_PROGRESS_DISPLAY } from "../../run/progress.ts";
+import {
+  raceSearches,
+  SLICES_PER_UNREDUCED_TURN,
+  UNREDUCED_HEAD_START_SECONDS,
+} from "../../run/race/plain-first.ts";
+import { type RunResources, wholeMachineResources } from "../../run/run-context.ts";
 
 const MAX_BYTES = 100;
 
@@ -16,7 +20,7 @@ async function settled(): Promise<void> {
 /** A search that goes on until it is told how it ends, or until its signal stops it. */
 class Search {
   starts = 0;
-  resources!: Resources;
+  resources!: RunResources;
   fail = (_: Error): void => {};
   readonly #target: string;
   #resolve = (_: Run | undefined): void => {};
@@ -26,7 +30,7 @@ class Search {
     this.#target = target;
   }
 
-  readonly start = (resources: Resources): Promise<Run | undefined> =>
+  readonly start = (resources: RunResources): Promise<Run | undefined> =>
     new Promise((resolve, reject) => {
       this.starts++;
       this.resources = resources;
@@ -68,21 +72,21 @@ function startRace() {
   const result = raceSearches({
     searchPlainly: (resources) => plain.start(resources) as Promise<Run>,
     searchReduced: reduced.start,
-    resources: wholeMachine(ending.signal, NO_PROGRESS.begin("")),
+    resources: wholeMachineResources(ending.signal, SILENT_PROGRESS_DISPLAY.begin("")),
     maxBytes: MAX_BYTES,
     spentSeconds: () => clock.seconds,
     onProgress: ({ depth }) => shownDepths.push(depth),
   });
   /** In how many time slices of a turn the plain search works. */
   const plainSlices = (): number =>
-    Array.from({ length: SLICES_PER_TURN }).filter(() => !plain.resources.isHeld!()).length;
+    Array.from({ length: SLICES_PER_UNREDUCED_TURN }).filter(() => !plain.resources.isHeld!()).length;
   return { plain, reduced, clock, ending, shownDepths, result, plainSlices };
 }
 
 /** A race in which both sides have had the time of the head start. The plain search is at depth 10. */
 async function evenRace() {
   const race = startRace();
-  race.clock.seconds = 2 * HEAD_START_SECONDS;
+  race.clock.seconds = 2 * UNREDUCED_HEAD_START_SECONDS;
   await race.plain.reach(10);
   return race;
 }
@@ -90,9 +94,9 @@ async function evenRace() {
 describe("in the race of a plain and a reduced search, the time", () => {
   test("goes to the plain search alone until its head start is over", async () => {
     const { plain, reduced, clock, result, plainSlices } = startRace();
-    clock.seconds = HEAD_START_SECONDS - 0.1;
+    clock.seconds = UNREDUCED_HEAD_START_SECONDS - 0.1;
     await plain.reach(5);
-    expect(plainSlices()).toBe(SLICES_PER_TURN);
+    expect(plainSlices()).toBe(SLICES_PER_UNREDUCED_TURN);
     await plain.end();
     expect(await result).toMatchObject({
       target: "plain",
@@ -103,39 +107,39 @@ describe("in the race of a plain and a reduced search, the time", () => {
 
   test("goes to the reduced search alone for as long as the plain search's head start, and then to both", async () => {
     const { plain, reduced, clock, plainSlices } = startRace();
-    clock.seconds = HEAD_START_SECONDS;
+    clock.seconds = UNREDUCED_HEAD_START_SECONDS;
     await plain.reach(5);
     expect([reduced.starts, plainSlices()]).toEqual([1, 1]);
-    clock.seconds = 2 * HEAD_START_SECONDS;
+    clock.seconds = 2 * UNREDUCED_HEAD_START_SECONDS;
     await plain.reach(6);
     expect([plain.starts, reduced.starts, plain.isStopped, plainSlices()]).toEqual([
       1,
       1,
       false,
-      SLICES_PER_TURN,
+      SLICES_PER_UNREDUCED_TURN,
     ]);
   });
 
   test("goes to the reduced search while it is deeper, as does the progress line", async () => {
     const { plain, reduced, plainSlices, shownDepths } = await evenRace();
     await reduced.reach(10);
-    expect(plainSlices()).toBe(SLICES_PER_TURN);
+    expect(plainSlices()).toBe(SLICES_PER_UNREDUCED_TURN);
     await reduced.reach(11);
     await plain.reach(10);
     expect(plainSlices()).toBe(1);
     // It has begun again with other rules.
     await reduced.reach(2);
     await plain.reach(12);
-    expect(plainSlices()).toBe(SLICES_PER_TURN);
+    expect(plainSlices()).toBe(SLICES_PER_UNREDUCED_TURN);
     expect(shownDepths).toEqual([10, 11, 12]);
   });
 
   test("goes back to the plain search at once if no reduction suits the run", async () => {
     const { plain, reduced, clock, result, plainSlices } = startRace();
-    clock.seconds = HEAD_START_SECONDS;
+    clock.seconds = UNREDUCED_HEAD_START_SECONDS;
     await plain.reach(5);
     await reduced.findNoReduction();
-    expect(plainSlices()).toBe(SLICES_PER_TURN);
+    expect(plainSlices()).toBe(SLICES_PER_UNREDUCED_TURN);
     await plain.end();
     expect((await result).reductionAdvice).toBe("not reduced: no reduction suits this run");
   });
@@ -166,7 +170,7 @@ describe("the result of the race of a plain and a reduced search", () => {
       const late = await evenRace();
       await late.reduced.reach(11);
       await late.reduced.end({ verdict: "inconclusive", limit });
-      expect(late.plainSlices()).toBe(SLICES_PER_TURN);
+      expect(late.plainSlices()).toBe(SLICES_PER_UNREDUCED_TURN);
       await late.plain.end();
       expect(await late.result).toMatchObject({ target: "plain", verdict: "holds" });
     },

@@ -3,13 +3,13 @@ import { beforeEach, describe, expect, test } from "vitest";
 import type { Run } from "../../../../verdicts/judge/run.ts";
 import { TerminalProgress } from "../../../cli/output/terminal-progress.ts";
 import type { PlannedRun } from "../../plan/plan.ts";
-import type { Resources } from "../../run/run-context.ts";
-import { type Job, type ScheduleOptions, schedule } from "../../run/scheduler.ts";
+import type { RunResources } from "../../run/run-context.ts";
+import { type RunJob, type ScheduleOptions, scheduleJobs } from "../../run/scheduler.ts";
 
 /** A job that goes on until it is told what it came to. */
 interface Held {
   readonly title: string;
-  readonly turn: Resources;
+  readonly turn: RunResources;
   hasOthers: boolean;
   readonly come: (limit: Run["limit"]) => Promise<void>;
   readonly fail: (error: Error) => Promise<void>;
@@ -28,7 +28,7 @@ async function settled(): Promise<void> {
   for (let turns = 0; turns < 10; turns++) await setImmediate();
 }
 
-function held(title: string): Job {
+function held(title: string): RunJob {
   return {
     plan: { target: title } as PlannedRun,
     carryOut: (turn) =>
@@ -58,7 +58,7 @@ function start(names: string, options: Partial<ScheduleOptions> = {}) {
   const answers: string[] = [];
   const display = new TerminalProgress(process.stderr, true);
   const { signal } = new AbortController();
-  const runs = schedule([...names].map(held), {
+  const runs = scheduleJobs([...names].map(held), {
     workers: 2,
     isSequential: false,
     maxBytes: 1000,

@@ -1,19 +1,19 @@
 import { expect, test } from "vitest";
-import type { BlackBox } from "../../../../modelling/model/black-box.ts";
+import type { BlackBoxNodes } from "../../../../modelling/model/black-box.ts";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { explore } from "../../../../search/explore/explore.ts";
 import { type Interruptible, runToCompletion } from "../../../../search/explore/paths/interruptible.ts";
 import { counters } from "../../../../search/explore/test/fixtures/counters.ts";
 import { judge } from "../../../../verdicts/judge/judge.ts";
-import { NO_PROGRESS } from "../../run/progress.ts";
+import { SILENT_PROGRESS_DISPLAY } from "../../run/progress.ts";
 import type { RunContext } from "../../run/run-context.ts";
-import { searchNodes } from "../../run/search-nodes.ts";
+import { searchBlackBoxNodes } from "../../run/search-nodes.ts";
 
 test("A restarted search that hits a limit warns how many states its first attempt had reached", async () => {
   const instance = instantiate(counters());
   const context = {
     plan: { instance },
-    resources: { line: NO_PROGRESS.begin("") },
+    resources: { line: SILENT_PROGRESS_DISPLAY.begin("") },
     finish: async (work: Interruptible<unknown>) => runToCompletion(work),
   };
   const refuting = {
@@ -22,9 +22,9 @@ test("A restarted search that hits a limit warns how many states its first attem
       return false;
     },
   };
-  const { exploration } = await searchNodes(
+  const { exploration } = await searchBlackBoxNodes(
     context as unknown as RunContext,
-    [refuting as unknown as BlackBox],
+    [refuting as unknown as BlackBoxNodes],
     async (isRepeated) => ({
       instance,
       exploration: explore(instance, { maxBytes: 2 ** 24, ...(isRepeated && { maxStates: 100 }) }),

@@ -4,13 +4,13 @@ import { checkOptions } from "../../../cli/options/check-options.ts";
 import { readCommandLine } from "../../../cli/options/command-line.ts";
 import { folder } from "../../../cli/test/fixtures/command.ts";
 import { planRuns } from "../../plan/plan.ts";
-import { KeptResults } from "../../sweep/kept-results.ts";
+import { SweepResultCache } from "../../sweep/kept-results.ts";
 
 test("a sweep saves and reloads the results of a novelty search and a full search separately", async () => {
   const [plan] = await planRuns(checkOptions(readCommandLine(["check", "paxos"]).typed), loadCatalog);
   const kept = folder();
   const entries = async () => {
-    const results = await KeptResults.open(kept, plan!);
+    const results = await SweepResultCache.open(kept, plan!);
     return [(await results.entryFor(plan!))!, (await results.entryFor(plan!, true))!] as const;
   };
   const [full, novelty] = await entries();

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import type { Mistake } from "../../../../systems/nodes/test/fixtures/small-raft.ts";
 import type { SearchMethod } from "../../../../verdicts/sweep/turn.ts";
-import scout from "../../sweep/scout-worker.ts";
+import runSweepScout from "../../sweep/scout-worker.ts";
 
 const module = new URL("../../../../search/explore/test/fixtures/crowd.js", import.meta.url).href;
 
 const scouted = (bounds: { counters: number; bad?: number }, method: SearchMethod, work = 600) =>
-  scout({
+  runSweepScout({
     reference: { module, export: "default" },
     bounds,
     faults: {},
@@ -36,7 +36,7 @@ test("a sweep's trial search that finds a violation under symmetry marks its res
 });
 
 const searchedForNovelty = (mistake: Mistake | undefined) =>
-  scout({
+  runSweepScout({
     reference: {
       module: new URL("../../../../systems/nodes/test/fixtures/small-raft.js", import.meta.url).href,
       ...(mistake === undefined ? { export: "default" } : { export: "smallRaft", argument: mistake }),

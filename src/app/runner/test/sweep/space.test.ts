@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { model, range, system } from "../../../../index.ts";
-import { noteForeignCode } from "../../../../modelling/model/foreign-code.ts";
+import { attachForeignCodeDigest } from "../../../../modelling/model/foreign-code.ts";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { smallRaft } from "../../../../systems/nodes/test/fixtures/small-raft.ts";
-import { assignmentsOf, type Choice } from "../../../../verdicts/sweep/axes.ts";
-import { axesOf } from "../../plan/sweep-plan.ts";
-import { spaceOf } from "../../sweep/space.ts";
+import { assignmentsOfSweepPoint, type SweepPoint } from "../../../../verdicts/sweep/axes.ts";
+import { sweepAxesOf } from "../../plan/sweep-plan.ts";
+import { sweepSpaceOf } from "../../sweep/space.ts";
 
 test("a sweep classifies each feature of a library as an input, an option or a role of some nodes", () => {
   const flag = { default: 0, min: 0, max: 1, isOptional: true, about: "a flag" };
@@ -22,15 +22,15 @@ test("a sweep classifies each feature of a library as an input, an option or a r
     queues: ({ slow }) => (slow ? ["disk"] : []),
     recovery: ({ recovers }) => (recovers ? { elects: "election", keepsAlive: "heartbeat" } : undefined),
   });
-  const axes = axesOf(instantiate(raft), { bounds: {}, faults: {}, folder: undefined });
-  const build = (choice: Choice) => {
-    const { bounds } = assignmentsOf(axes, choice);
+  const axes = sweepAxesOf(instantiate(raft), { bounds: {}, faults: {}, folder: undefined });
+  const build = (choice: SweepPoint) => {
+    const { bounds } = assignmentsOfSweepPoint(axes, choice);
     if (bounds.witnesses! >= bounds.nodes!) return undefined;
     const instance = instantiate(raft, bounds);
     return { instance, properties: instance.defaultProperties };
   };
   const usual = { ...build(axes.map(({ usual }) => usual))!, reductions: [], isChosen: false };
-  const { options, roles, properties } = spaceOf(usual, axes, build);
+  const { options, roles, properties } = sweepSpaceOf(usual, axes, build);
   expect([options, roles, properties].map((some) => some.map(({ name }) => name))).toEqual([
     ["preVote", "slow", "window"],
     ["witnesses"],
@@ -49,12 +49,12 @@ test("a sweep classifies the bounds of a model with compiled code without buildi
     },
     system({ nodes }) {
       const count = range(0, nodes);
-      noteForeignCode(count, `build ${++builds}`);
+      attachForeignCodeDigest(count, `build ${++builds}`);
       return system({ count }, ({ always }) => ({ actions: {}, properties: { any: always(() => true) } }));
     },
   });
   const instance = instantiate(compiled);
   builds = 0;
-  const axes = axesOf(instance, { bounds: {}, faults: {}, folder: undefined });
+  const axes = sweepAxesOf(instance, { bounds: {}, faults: {}, folder: undefined });
   expect([axes.map(({ kind }) => kind), builds]).toEqual([["size", "variant"], 0]);
 });

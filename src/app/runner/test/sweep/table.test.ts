@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import type { Axis, Choice } from "../../../../verdicts/sweep/axes.ts";
+import type { SweepAxis, SweepPoint } from "../../../../verdicts/sweep/axes.ts";
 import { SweepTable } from "../../sweep/table.ts";
 
-const AXES: Axis[] = [
+const AXES: SweepAxis[] = [
   { name: "nodes", kind: "size", isFault: false, min: 1, max: 5, usual: 3 },
   { name: "election", kind: "budget", isFault: false, min: 0, max: 9, usual: 2 },
   { name: "transfer", kind: "feature", isFault: false, min: 0, max: 9, usual: 0 },
 ];
 
-type Entries = readonly (readonly [choice: Choice, states: number])[];
+type Entries = readonly (readonly [choice: SweepPoint, states: number])[];
 
 /** A check takes a second for each thousand states. */
 function tableOf(rows: Entries, scouted: Entries): SweepTable {
@@ -35,7 +35,8 @@ test("a sweep checks the default size before a smaller size with more states, if
 });
 
 test("a sweep skips a small check only if a much larger completed check has at least as many nodes", () => {
-  const bestAfter = (row: Choice) => tableOf([[row, 10 ** 6]], [[[3, 2, 0], 100]]).bestScouted(100, 1 / 20);
+  const bestAfter = (row: SweepPoint) =>
+    tableOf([[row, 10 ** 6]], [[[3, 2, 0], 100]]).bestScouted(100, 1 / 20);
   expect([bestAfter([2, 3, 3])?.choice, bestAfter([3, 3, 3])]).toEqual([[3, 2, 0], undefined]);
 });
 

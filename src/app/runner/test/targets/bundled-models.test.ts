@@ -4,9 +4,12 @@ import { basename, join } from "node:path";
 import { expect, test } from "vitest";
 import { catalog } from "../../../../../models/catalog.ts";
 import revisions from "../../../../../models/revisions.json" with { type: "json" };
-import { NAMED_MODELS_FOLDER, specifierOf } from "../../../../modelling/model/bundling/bundled-models.ts";
+import {
+  bundledModelSpecifier,
+  NAMED_MODELS_FOLDER,
+} from "../../../../modelling/model/bundling/bundled-models.ts";
 import { folder, project } from "../../../cli/test/fixtures/command.ts";
-import { openModule } from "../../targets/model-file.ts";
+import { loadExportedModels } from "../../targets/model-file.ts";
 import { readModuleCode } from "../../targets/module-code.ts";
 
 const names = readdirSync(NAMED_MODELS_FOLDER).flatMap((file) =>
@@ -16,7 +19,7 @@ const names = readdirSync(NAMED_MODELS_FOLDER).flatMap((file) =>
 test("A model file imports each bundled protocol by its name, and its digest has the revision", async () => {
   expect(names).toEqual(expect.arrayContaining(["two-phase-commit", "raft", "raft-etcd", "ado"]));
   const lines = names.map((name, i) => `export { default as m${i} } from "muchado/models/${name}";`);
-  const found = await openModule(join(folder({ "all.ts": lines.join("\n") }), "all.ts"));
+  const found = await loadExportedModels(join(folder({ "all.ts": lines.join("\n") }), "all.ts"));
   expect(found.map(({ model }) => model.name).sort()).toEqual(names.toSorted());
   const { externals } = await readModuleCode(found[0]!.origin.module);
   expect(externals).toContain(`muchado/models/raft@${revisions.raft.revision}`);
@@ -25,5 +28,5 @@ test("A model file imports each bundled protocol by its name, and its digest has
 test("Node finds the import that inference writes, in a project that has the package", () => {
   const { resolve } = createRequire(join(project({}), "model.js"));
   for (const { model, reference } of catalog.filter(({ mutant }) => mutant === undefined))
-    expect(resolve(specifierOf(reference)!)).toBe(join(NAMED_MODELS_FOLDER, `${model.name}.js`));
+    expect(resolve(bundledModelSpecifier(reference)!)).toBe(join(NAMED_MODELS_FOLDER, `${model.name}.js`));
 });

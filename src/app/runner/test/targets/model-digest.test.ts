@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { noteForeignCode } from "../../../../modelling/model/foreign-code.ts";
+import { attachForeignCodeDigest } from "../../../../modelling/model/foreign-code.ts";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { loadModel } from "../../../../modelling/model/load.ts";
 import { theoremsOf } from "../../../../systems/language/load.ts";
@@ -54,7 +54,7 @@ test("a digest covers compiled code, and a model without any has the digest of i
   const instance = instantiate(await loadModel(origin));
   const digests = [await modelDigest(origin, instance)];
   for (const code of ["one", "another"]) {
-    noteForeignCode(instance.root, code);
+    attachForeignCodeDigest(instance.root, code);
     digests.push(await modelDigest(origin, instance));
   }
   expect(digests[0]).toBe(await moduleDigest(origin));

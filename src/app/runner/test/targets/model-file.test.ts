@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { loadModel } from "../../../../modelling/model/load.ts";
 import { folder } from "../../../cli/test/fixtures/command.ts";
-import { openModule } from "../../targets/model-file.ts";
+import { loadExportedModels } from "../../targets/model-file.ts";
 import { readModuleCode } from "../../targets/module-code.ts";
 
 /** A model file and what it imports, in a folder of their own. */
@@ -32,7 +32,7 @@ export default { ...${lamp}, name, about: about + existsSync("/") };`,
     "node_modules/beside/package.json": '{ "name": "beside", "type": "module", "exports": "./main.js" }',
     "node_modules/beside/main.js": 'export const about = "there: ";',
   });
-  const [found] = await openModule(path);
+  const [found] = await loadExportedModels(path);
   expect([found!.model.name, found!.model.about]).toEqual(["near", "there: true"]);
 });
 
@@ -48,7 +48,7 @@ export default { ...${lamp}, name: manifest.name, about };`,
     "node_modules/beside/package.json": '{ "name": "beside" }',
     "node_modules/beside/index.js": 'module.exports = "required, ";',
   });
-  const [found] = await openModule(path);
+  const [found] = await loadExportedModels(path);
   expect([found!.model.name, found!.model.about]).toEqual(["beside", "required, read"]);
 });
 
@@ -62,7 +62,7 @@ import { options } from "./options.js";
 import "./plugin.js";
 export default { ...${lamp}, ...options };`,
   });
-  expect((await openModule(path))[0]!.model.name).toBe("plugged");
+  expect((await loadExportedModels(path))[0]!.model.name).toBe("plugged");
   const { files } = await readModuleCode(pathToFileURL(path).href);
   expect([...files.keys()]).toContainEqual(expect.stringMatching(/plugin\.js$/));
 });
@@ -75,21 +75,21 @@ class Base { name = "inherited"; }
 class Derived extends Base { name!: string; }
 export default { ...${lamp}, name: String(new Derived().name), about: import.meta.url };`,
   });
-  expect((await openModule(path))[0]!.model.name).toBe("inherited");
+  expect((await loadExportedModels(path))[0]!.model.name).toBe("inherited");
 });
 
 test("all models of a file are found, each once, with the default export first", async () => {
   const path = place({
     "model.ts": `${words}\nexport const other = ${lamp};\nconst main = ${lamp};\nexport { main, main as again, main as default };`,
   });
-  expect((await openModule(path)).map((found) => found.export)).toEqual(["default", "other"]);
+  expect((await loadExportedModels(path)).map((found) => found.export)).toEqual(["default", "other"]);
 });
 
 test("a model file that imports muchado gets the running engine, and can be reloaded by its reference", async () => {
   const path = place({
     "model.ts": `import * as muchado from "muchado";\nconst { flag, model, system } = muchado;\nexport default ${lamp};`,
   });
-  const [found] = await openModule(path);
+  const [found] = await loadExportedModels(path);
   expect(instantiate(await loadModel(found!.reference)).words).toBe(1);
 });
 
@@ -101,7 +101,7 @@ const about = readFileSync(new URL("about.txt", import.meta.url), "utf8");
 export default model({ name: "lamp", about, bounds: {}, system: () => system({ on: flag() }, () => ({ actions: {} })) });`,
     "about.txt": "a lamp that stays off",
   });
-  const [found] = await openModule(path);
+  const [found] = await loadExportedModels(path);
   expect(found!.model.about).toBe("a lamp that stays off");
 });
 
@@ -114,7 +114,7 @@ theorem small: always Register value < 2 given clients = 1, each write(1), times
 \`);
 export default read.entries[0].model;`,
   });
-  const [found] = await openModule(path);
+  const [found] = await loadExportedModels(path);
   expect(found!.model.name).toBe("small");
 });
 
@@ -142,7 +142,7 @@ test.for([
     /model\.ts:1:8: Could not resolve "nowhere-to-be-found"$/,
   ],
 ] as const)("%s is refused", async ([, text, message]) => {
-  await expect(openModule(place({ "model.ts": text }))).rejects.toThrow(
+  await expect(loadExportedModels(place({ "model.ts": text }))).rejects.toThrow(
     expect.objectContaining({ name: "UsageError", message: expect.stringMatching(message) }),
   );
 });

@@ -3,9 +3,9 @@
  * packed record is a trap for unknown names. The latter cannot copy the proxies of an audit.
  */
 
-import { elementsOf } from "../../../schema/drafts/collection.ts";
+import { iterableToArray } from "../../../schema/drafts/collection.ts";
 import { isHashConsed } from "../../../schema/plain/hash-consing.ts";
-import { type AnyFunction, guardSwitch, loadedModule, type Patch } from "./patch.ts";
+import { type AnyFunction, builtInGuardSwitch, type FunctionPatch, nodeModuleIfLoaded } from "./patch.ts";
 
 /** `value`, with the parts of a state in it as plain objects and arrays. */
 function plain(value: unknown, opensCollections: boolean, seen = new Map<object, unknown>()): unknown {
@@ -18,33 +18,33 @@ function plain(value: unknown, opensCollections: boolean, seen = new Map<object,
   const copy = isList ? [] : {};
   // Equal values are one object, but each occurrence needs its own copy, which code may change.
   if (!isPart && !isHashConsed(value)) seen.set(value, copy);
-  const entries = isList ? elementsOf(value as Iterable<unknown>).entries() : Object.entries(value);
+  const entries = isList ? iterableToArray(value as Iterable<unknown>).entries() : Object.entries(value);
   for (const [name, part] of entries) Object.assign(copy, { [name]: plain(part, opensCollections, seen) });
   return copy;
 }
 
 const comparingPlainly = (compare: AnyFunction): AnyFunction =>
   function (a: unknown, b: unknown, ...others: unknown[]) {
-    const pair = guardSwitch.isOn ? [plain(a, true), plain(b, true)] : [a, b];
+    const pair = builtInGuardSwitch.isOn ? [plain(a, true), plain(b, true)] : [a, b];
     return compare.call(this, ...pair, ...others);
   };
 
-export const clonePatches = (): Patch[] => [
+export const structuredClonePatches = (): FunctionPatch[] => [
   [
     globalThis,
     "structuredClone",
     // A collection refuses to be cloned, with a message of its own.
-    (clone) => (value, options) => clone(guardSwitch.isOn ? plain(value, false) : value, options),
+    (clone) => (value, options) => clone(builtInGuardSwitch.isOn ? plain(value, false) : value, options),
   ],
 ];
 
-export function deepEqualPatches(): Patch[] {
-  const assert = loadedModule("assert") as typeof import("node:assert") | undefined;
+export function deepEqualPatches(): FunctionPatch[] {
+  const assert = nodeModuleIfLoaded("assert") as typeof import("node:assert") | undefined;
   const strict = ["deepStrictEqual", "notDeepStrictEqual"];
-  const of = (owner: object | undefined, names: readonly string[]): Patch[] =>
+  const of = (owner: object | undefined, names: readonly string[]): FunctionPatch[] =>
     owner === undefined ? [] : names.map((name) => [owner, name, comparingPlainly]);
   return [
-    ...of(loadedModule("util"), ["isDeepStrictEqual"]),
+    ...of(nodeModuleIfLoaded("util"), ["isDeepStrictEqual"]),
     ...of(assert, strict),
     ...of(assert?.strict, [...strict, "deepEqual", "notDeepEqual"]),
   ];

@@ -3,26 +3,26 @@
  * a model runs.
  */
 
-import { alarm } from "../../../schema/drafts/alarm.ts";
-import { clonePatches, deepEqualPatches } from "./deep-copies.ts";
+import { modelCodeSignals } from "../../../schema/drafts/alarm.ts";
+import { deepEqualPatches, structuredClonePatches } from "./deep-copies.ts";
 import {
+  detectPromiseCreation,
   impureExportPatches,
   impureGlobalPatches,
   libraryCapturedPatches,
-  notePromises,
   refuseGlobalCrypto,
 } from "./impure-calls.ts";
-import { lostResultPatches } from "./lost-results.ts";
-import { applyPatches, guardSwitch } from "./patch.ts";
+import { discardedResultCheckPatches } from "./lost-results.ts";
+import { applyPatches, builtInGuardSwitch } from "./patch.ts";
 
 let isGuarded = false;
 
 /**
- * Runs `code` with built-in functions replaced, and restores them. They refuse nothing outside of {@link watching}. A time limit
+ * Runs `code` with built-in functions replaced, and restores them. They refuse nothing outside of {@link runWithPurityGuards}. A time limit
  * of `node:vm` skips `finally` blocks, so it belongs inside of `code`.
  */
-export function guarded<T>(code: () => T): T {
-  const before = { isGuarded, isOn: guardSwitch.isOn, isMuted: alarm.isMuted };
+export function runWithPatchedBuiltIns<T>(code: () => T): T {
+  const before = { isGuarded, isOn: builtInGuardSwitch.isOn, isMuted: modelCodeSignals.isMuted };
   const undoings = isGuarded ? [] : installGuards();
   isGuarded = true;
   try {
@@ -30,8 +30,8 @@ export function guarded<T>(code: () => T): T {
   } finally {
     for (const undo of undoings) undo();
     isGuarded = before.isGuarded;
-    guardSwitch.isOn = before.isOn;
-    alarm.isMuted = before.isMuted;
+    builtInGuardSwitch.isOn = before.isOn;
+    modelCodeSignals.isMuted = before.isMuted;
   }
 }
 
@@ -40,34 +40,34 @@ function installGuards(): (() => void)[] {
   const patches = [
     impureGlobalPatches,
     impureExportPatches,
-    lostResultPatches,
-    clonePatches,
+    discardedResultCheckPatches,
+    structuredClonePatches,
     deepEqualPatches,
   ].flatMap((of) => of());
-  return [applyPatches(patches, true), refuseGlobalCrypto(), notePromises()];
+  return [applyPatches(patches, true), refuseGlobalCrypto(), detectPromiseCreation()];
 }
 
 /** Runs code that calls the model.  @throws what the model threw, or the error that it swallowed */
-export function watching<T>(code: () => T): T {
-  if (!isGuarded) return guarded(() => watching(code));
-  const wasOn = guardSwitch.isOn;
-  const earlier = alarm.error;
-  guardSwitch.isOn = true;
-  alarm.error = undefined;
+export function runWithPurityGuards<T>(code: () => T): T {
+  if (!isGuarded) return runWithPatchedBuiltIns(() => runWithPurityGuards(code));
+  const wasOn = builtInGuardSwitch.isOn;
+  const earlier = modelCodeSignals.error;
+  builtInGuardSwitch.isOn = true;
+  modelCodeSignals.error = undefined;
   try {
     const answer = code();
-    if (alarm.error !== undefined) throw alarm.error;
+    if (modelCodeSignals.error !== undefined) throw modelCodeSignals.error;
     return answer;
   } finally {
-    guardSwitch.isOn = wasOn;
-    alarm.error = earlier;
+    builtInGuardSwitch.isOn = wasOn;
+    modelCodeSignals.error = earlier;
   }
 }
 
 let hasPrepared = false;
 
 /** Call this on one of Muchado's own threads before a model file loads, so that its libraries capture the guarded functions. */
-export function prepareLibraries(): void {
+export function patchBuiltInsForLibraries(): void {
   if (!hasPrepared) applyPatches(libraryCapturedPatches(), false);
   hasPrepared = true;
 }

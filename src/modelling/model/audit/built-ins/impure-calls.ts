@@ -1,9 +1,9 @@
 /** Detects calls whose results do not depend on the state: clocks, random numbers, timers and promises. */
 
 import { promiseHooks } from "node:v8";
-import { alarm } from "../../../schema/drafts/alarm.ts";
+import { modelCodeSignals } from "../../../schema/drafts/alarm.ts";
 import { StateMisuse } from "../../../schema/drafts/errors.ts";
-import { type AnyFunction, guardSwitch, loadedModule, type Patch } from "./patch.ts";
+import { type AnyFunction, builtInGuardSwitch, type FunctionPatch, nodeModuleIfLoaded } from "./patch.ts";
 
 const CLOCK = "reads a clock: keep the time in a field, and let an action advance it";
 const CHANCE = "draws at random: make the choice a parameter of the action, so that every value is tried";
@@ -12,37 +12,37 @@ const PROMISE =
   "an async function was called, but nothing awaits it: its promise counts as true; leave out async and await";
 
 /** Milliseconds on a clock that the engine may read while it watches model code. */
-export function now(): number {
-  const { isOn } = guardSwitch;
-  guardSwitch.isOn = false;
+export function unguardedNowMilliseconds(): number {
+  const { isOn } = builtInGuardSwitch;
+  builtInGuardSwitch.isOn = false;
   const time = performance.now();
-  guardSwitch.isOn = isOn;
+  builtInGuardSwitch.isOn = isOn;
   return time;
 }
 
 /** @param owner how the model's author names the object that has the function */
-function refusing(object: object, owner: string, name: string, why: string): Patch {
+function refusing(object: object, owner: string, name: string, why: string): FunctionPatch {
   const apply = (original: AnyFunction, self: unknown, given: unknown[]): unknown => {
-    if (guardSwitch.isOn) throw new StateMisuse(`${owner}${name}() ${why}`);
+    if (builtInGuardSwitch.isOn) throw new StateMisuse(`${owner}${name}() ${why}`);
     return original.apply(self, given);
   };
   return [object, name, (original) => new Proxy(original, { apply })];
 }
 
 /** The functions that libraries such as lodash capture when they load. */
-export const libraryCapturedPatches = (): Patch[] => [
+export const libraryCapturedPatches = (): FunctionPatch[] => [
   refusing(Math, "Math.", "random", CHANCE),
   refusing(Date, "Date.", "now", CLOCK),
 ];
 
-export function impureGlobalPatches(): Patch[] {
+export function impureGlobalPatches(): FunctionPatch[] {
   const clock = (): never => {
     throw new StateMisuse(`new Date() ${CLOCK}`);
   };
   const date: ProxyHandler<AnyFunction> = {
-    apply: (original) => (guardSwitch.isOn ? clock() : original()),
+    apply: (original) => (builtInGuardSwitch.isOn ? clock() : original()),
     construct: (original, given, target) =>
-      guardSwitch.isOn && given.length === 0 ? clock() : Reflect.construct(original, given, target),
+      builtInGuardSwitch.isOn && given.length === 0 ? clock() : Reflect.construct(original, given, target),
   };
   return [
     ...libraryCapturedPatches(),
@@ -56,8 +56,8 @@ export function impureGlobalPatches(): Patch[] {
   ];
 }
 
-export function impureExportPatches(): Patch[] {
-  const crypto = loadedModule("crypto") as typeof import("node:crypto") | undefined;
+export function impureExportPatches(): FunctionPatch[] {
+  const crypto = nodeModuleIfLoaded("crypto") as typeof import("node:crypto") | undefined;
   if (crypto === undefined) return [];
   return [
     ...["randomBytes", "randomInt", "randomUUID", "randomFillSync"].map((name) =>
@@ -72,7 +72,7 @@ export function refuseGlobalCrypto(): () => void {
   const own = Object.getOwnPropertyDescriptor(globalThis, "crypto");
   if (own?.get === undefined) return () => {};
   const get = (): unknown => {
-    if (guardSwitch.isOn) throw new StateMisuse(`crypto ${CHANCE}`);
+    if (builtInGuardSwitch.isOn) throw new StateMisuse(`crypto ${CHANCE}`);
     return own.get!.call(globalThis);
   };
   Reflect.defineProperty(globalThis, "crypto", { ...own, get });
@@ -80,9 +80,9 @@ export function refuseGlobalCrypto(): () => void {
 }
 
 /** Notes an error for each promise that model code creates.  @returns the function that stops this */
-export function notePromises(): () => void {
+export function detectPromiseCreation(): () => void {
   return promiseHooks.onInit(() => {
     // The hook cannot throw, so the caller of the model code does.
-    if (guardSwitch.isOn) alarm.error ??= new StateMisuse(PROMISE);
+    if (builtInGuardSwitch.isOn) modelCodeSignals.error ??= new StateMisuse(PROMISE);
   }) as () => void;
 }

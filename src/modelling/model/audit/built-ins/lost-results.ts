@@ -1,5 +1,5 @@
 /**
- * Detects results that JavaScript drops silently. `forEach` ignores what its callback returns, so a guard in there always
+ * Detects results that JavaScript drops silently. `forEachInArray` ignores what its callback returns, so a guard in there always
  * passes. `flat` and `flatMap` open only arrays, and keep a whole list or set as one element.
  */
 
@@ -7,20 +7,20 @@ import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { hasBlockBody } from "../../../../base/javascript/function-source.ts";
 import { flatteningError } from "../../../schema/drafts/collection.ts";
 import { StateMisuse } from "../../../schema/drafts/errors.ts";
-import { type AnyFunction, guardSwitch, type Patch } from "./patch.ts";
+import { type AnyFunction, builtInGuardSwitch, type FunctionPatch } from "./patch.ts";
 
 const FOR_EACH =
   "forEach does nothing with what its function returns: write every(…) or some(…), or a loop, for (const … of …)";
 
-export const lostResultPatches = (): Patch[] => [
-  ...[Array, Set, Map].map(({ prototype }): Patch => [prototype, "forEach", heedingAnswers]),
+export const discardedResultCheckPatches = (): FunctionPatch[] => [
+  ...[Array, Set, Map].map(({ prototype }): FunctionPatch => [prototype, "forEach", heedingAnswers]),
   [Array.prototype, "flat", refusingCollections],
   [Array.prototype, "flatMap", refusingMappedCollections],
 ];
 
 function heedingAnswers(forEach: AnyFunction): AnyFunction {
   return function (call: AnyFunction, self: unknown) {
-    if (!guardSwitch.isOn || typeof call !== "function") return forEach.call(this, call, self);
+    if (!builtInGuardSwitch.isOn || typeof call !== "function") return forEach.call(this, call, self);
     return forEach.call(this, (value: unknown, key: unknown, all: unknown) => {
       const answer: unknown = call.call(self, value, key, all);
       if ((typeof answer === "boolean" || typeof answer === "string") && hasStatements(call))
@@ -39,14 +39,14 @@ function hasStatements(call: AnyFunction): boolean {
 
 function refusingCollections(flat: AnyFunction): AnyFunction {
   return function (depth = 1) {
-    if (guardSwitch.isOn) requireOpens(this, depth + 1);
+    if (builtInGuardSwitch.isOn) requireOpens(this, depth + 1);
     return flat.call(this, depth);
   };
 }
 
 function refusingMappedCollections(flatMap: AnyFunction): AnyFunction {
   return function (map: AnyFunction, self: unknown) {
-    if (!guardSwitch.isOn || typeof map !== "function") return flatMap.call(this, map, self);
+    if (!builtInGuardSwitch.isOn || typeof map !== "function") return flatMap.call(this, map, self);
     const checked = (value: unknown, index: number, all: unknown): unknown => {
       const mapped: unknown = map.call(self, value, index, all);
       requireOpens(mapped, 1);

@@ -6,13 +6,17 @@ import { syncBuiltinESMExports } from "node:module";
 export type AnyFunction = (this: any, ...given: any[]) => any;
 
 /** The function `name` of `owner`, and how to make its replacement from it. */
-export type Patch = readonly [owner: object, name: string, replace: (original: AnyFunction) => AnyFunction];
+export type FunctionPatch = readonly [
+  owner: object,
+  name: string,
+  replace: (original: AnyFunction) => AnyFunction,
+];
 
 /** Whether model code may be running. Replacements behave like their originals at all other times. */
-export const guardSwitch = { isOn: false };
+export const builtInGuardSwitch = { isOn: false };
 
 /** Applies patches.  @returns the function that undoes them */
-export function applyPatches(patches: readonly Patch[], areOfModules: boolean): () => void {
+export function applyPatches(patches: readonly FunctionPatch[], areOfModules: boolean): () => void {
   const undoings = patches.map(([owner, name, replace]) => {
     const own = Object.getOwnPropertyDescriptor(owner, name);
     const value = replace(owner[name as never]);
@@ -28,7 +32,7 @@ export function applyPatches(patches: readonly Patch[], areOfModules: boolean): 
 }
 
 /** One of Node's modules, if something has loaded it. Code that has not loaded it cannot call it, and loading takes time. */
-export function loadedModule(name: string): object | undefined {
+export function nodeModuleIfLoaded(name: string): object | undefined {
   const { moduleLoadList } = process as { moduleLoadList?: readonly string[] };
   return moduleLoadList?.includes(`NativeModule ${name}`) === false
     ? undefined
@@ -36,12 +40,12 @@ export function loadedModule(name: string): object | undefined {
 }
 
 /** Runs code that is not the model's, such as a host of foreign code, with the traps off. */
-export function runUnguarded<T>(code: () => T): T {
-  const { isOn } = guardSwitch;
-  guardSwitch.isOn = false;
+export function runWithoutBuiltInGuards<T>(code: () => T): T {
+  const { isOn } = builtInGuardSwitch;
+  builtInGuardSwitch.isOn = false;
   try {
     return code();
   } finally {
-    guardSwitch.isOn = isOn;
+    builtInGuardSwitch.isOn = isOn;
   }
 }

@@ -1,14 +1,14 @@
 /** The callbacks through which a strict draft reports what model code does with it. */
 
 import type { OutOfRange } from "../../../schema/drafts/errors.ts";
-import type { AnyType } from "../../../schema/drafts/type.ts";
+import type { AnySchemaType } from "../../../schema/drafts/type.ts";
 
 /** A mutable part of the state, as a strict draft shows it. */
 export interface MutablePart {
   readonly view: object;
   /** The draft behind the view, without its checks. */
   readonly draft: object;
-  readonly type: AnyType;
+  readonly type: AnySchemaType;
   readonly path: string;
   /** The path of the record or array that holds it. */
   readonly parent: string;

@@ -1,13 +1,13 @@
 /** The strict view of a set, list or network; see `strict-draft.ts`. */
 
 import { inspect } from "node:util";
-import { requireTest } from "../../../schema/drafts/callbacks.ts";
+import { requireElementPredicate } from "../../../schema/drafts/callbacks.ts";
 import { type CollectionDraft, fieldwiseUseError } from "../../../schema/drafts/collection.ts";
 import { StateMisuse } from "../../../schema/drafts/errors.ts";
-import type { AnyType } from "../../../schema/drafts/type.ts";
+import type { AnySchemaType } from "../../../schema/drafts/type.ts";
 import { SetPlace } from "../../../schema/types/set.ts";
 import type { DraftObserver } from "./draft-observer.ts";
-import type { AnyMethod, StrictValues } from "./strict-values.ts";
+import type { AnyMethod, StrictValueViews } from "./strict-values.ts";
 
 const WRITING = new Set(["add", "send", "push", "set", "delete", "take", "clear", "shift", "truncate"]);
 /** Methods that take a predicate, with the result that ends their loop. */
@@ -18,10 +18,10 @@ const ASKING = new Map([
   ["count", undefined],
 ]);
 
-export function strictCollection(
-  type: AnyType,
+export function strictCollectionView(
+  type: AnySchemaType,
   draft: CollectionDraft,
-  values: StrictValues,
+  values: StrictValueViews,
   observer: DraftObserver,
 ): object {
   const path = draft.$path;
@@ -42,7 +42,7 @@ export function strictCollection(
     if (!(type instanceof SetPlace && ASKING.has(name))) return method;
     return (test: AnyMethod, ...further: unknown[]) => {
       // The draft gets a wrapper of the test, which hides its parameters.
-      requireTest(test, path);
+      requireElementPredicate(test, path);
       return method(type.isReadAtOnce ? test : unchanging(draft, test, ASKING.get(name)), ...further);
     };
   };

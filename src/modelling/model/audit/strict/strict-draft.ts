@@ -3,18 +3,18 @@
  * writes that sloppy-mode code would lose. It is slow, so only the audit uses it.
  */
 
-import { runMuted } from "../../../schema/drafts/alarm.ts";
+import { runWithSignalsMuted } from "../../../schema/drafts/alarm.ts";
 import type { CollectionDraft } from "../../../schema/drafts/collection.ts";
-import { join, OutOfRange, StateMisuse } from "../../../schema/drafts/errors.ts";
-import { type AnyType, Scalar } from "../../../schema/drafts/type.ts";
-import { isAskedByLibraries, unknownField } from "../../../schema/drafts/unknown-names.ts";
-import { CellsPlace } from "../../../schema/types/array.ts";
+import { joinFieldPath, OutOfRange, StateMisuse } from "../../../schema/drafts/errors.ts";
+import { type AnySchemaType, Scalar } from "../../../schema/drafts/type.ts";
+import { isNameProbedByLibraries, unknownFieldError } from "../../../schema/drafts/unknown-names.ts";
+import { ScalarArrayPlace } from "../../../schema/types/array.ts";
 import { elementPath, noElementZeroMessage } from "../../../schema/types/array-elements.ts";
 import { RecordPlace } from "../../../schema/types/record.ts";
-import { RowsPlace } from "../../../schema/types/rows.ts";
+import { NestedArrayPlace } from "../../../schema/types/rows.ts";
 import type { DraftObserver, MutablePart } from "./draft-observer.ts";
-import { strictCollection } from "./strict-collection.ts";
-import { type AnyMethod, StrictValues } from "./strict-values.ts";
+import { strictCollectionView } from "./strict-collection.ts";
+import { type AnyMethod, StrictValueViews } from "./strict-values.ts";
 
 /** An index, or what a faulty calculation of one gives. */
 const INDEX = /^(-?\d.*|NaN|null|undefined)$/;
@@ -23,30 +23,30 @@ const INDEX = /^(-?\d.*|NaN|null|undefined)$/;
 export class WrongIndex extends StateMisuse {}
 
 /** A strict view of the plain `draft` of a whole state.  @throws Misread from code that misuses the view */
-export function strictDraft<D>(root: AnyType, draft: D, observer: DraftObserver = {}): D {
-  return new StrictViews(new StrictValues(root, observer), observer).of(root, draft as object, "") as D;
+export function strictDraft<D>(root: AnySchemaType, draft: D, observer: DraftObserver = {}): D {
+  return new StrictViews(new StrictValueViews(root, observer), observer).of(root, draft as object, "") as D;
 }
 
 class StrictViews {
-  readonly #values: StrictValues;
+  readonly #values: StrictValueViews;
   readonly #observer: DraftObserver;
   /** By their drafts, so that a part is one object however often it is read. */
   readonly #parts = new WeakMap<object, MutablePart>();
 
-  constructor(values: StrictValues, observer: DraftObserver) {
+  constructor(values: StrictValueViews, observer: DraftObserver) {
     this.#values = values;
     this.#observer = observer;
   }
 
-  of(type: AnyType, draft: object, path: string): object {
+  of(type: AnySchemaType, draft: object, path: string): object {
     if (type instanceof RecordPlace) return this.#record(type, draft, path);
-    if (type instanceof RowsPlace || (type instanceof CellsPlace && type.index.low >= 0))
+    if (type instanceof NestedArrayPlace || (type instanceof ScalarArrayPlace && type.index.low >= 0))
       return this.#array(type, draft, path);
-    return strictCollection(type, draft as CollectionDraft, this.#values, this.#observer);
+    return strictCollectionView(type, draft as CollectionDraft, this.#values, this.#observer);
   }
 
   /** The view that code gets when it reads a field or an element. */
-  #inner(type: AnyType, draft: unknown, parent: string, isElement: boolean): unknown {
+  #inner(type: AnySchemaType, draft: unknown, parent: string, isElement: boolean): unknown {
     this.#observer.reading?.();
     if (type instanceof Scalar) return this.#values.of(draft);
     let part = this.#parts.get(draft as object);
@@ -78,8 +78,8 @@ class StrictViews {
     const fields = new Map(type.fields);
     const unknown = (name: string): Error =>
       name === "undefined"
-        ? new WrongIndex(runMuted(() => unknownField(path, name, type.keys)).message)
-        : unknownField(path, name, type.keys);
+        ? new WrongIndex(runWithSignalsMuted(() => unknownFieldError(path, name, type.keys)).message)
+        : unknownFieldError(path, name, type.keys);
     return new Proxy(draft, {
       get: (target, name) => {
         const value: unknown = target[name as never];
@@ -87,16 +87,16 @@ class StrictViews {
         const field = fields.get(name);
         if (field !== undefined) return this.#inner(field, value, path, false);
         if (name === "$forget") this.#observer.writing?.(path);
-        if (name in target || isAskedByLibraries(name)) return value;
+        if (name in target || isNameProbedByLibraries(name)) return value;
         throw unknown(name);
       },
       set: (target, name, value) => {
         if (typeof name === "string" && !fields.has(name)) throw unknown(name);
-        return this.#assign(target, name, value, join(path, String(name)));
+        return this.#assign(target, name, value, joinFieldPath(path, String(name)));
       },
       deleteProperty(_, name) {
         throw new StateMisuse(
-          `${join(path, String(name))} cannot be deleted: make it an option, and assign null`,
+          `${joinFieldPath(path, String(name))} cannot be deleted: make it an option, and assign null`,
         );
       },
       ownKeys: (target) => {
@@ -106,11 +106,16 @@ class StrictViews {
     });
   }
 
-  #array(type: RowsPlace<unknown, unknown> | CellsPlace<unknown>, draft: object, path: string): object {
+  #array(
+    type: NestedArrayPlace<unknown, unknown> | ScalarArrayPlace<unknown>,
+    draft: object,
+    path: string,
+  ): object {
     const { index } = type;
-    const element = type instanceof RowsPlace ? type.row : type.item;
+    const element = type instanceof NestedArrayPlace ? type.row : type.item;
     const fromZero = (): void => {
-      if (type instanceof CellsPlace && index.low > 0) throw new StateMisuse(noElementZeroMessage(path));
+      if (type instanceof ScalarArrayPlace && index.low > 0)
+        throw new StateMisuse(noElementZeroMessage(path));
     };
     const outside = (name: string): OutOfRange =>
       new OutOfRange(`${path}.index`, name === "null" ? null : Number(name), index.domain);
@@ -127,7 +132,7 @@ class StrictViews {
         if (INDEX.test(name)) this.#observer.missing?.(() => outside(name));
         else if (typeof value === "function" && Object.hasOwn(target, name))
           return this.#values.method(target, value as AnyMethod, name === "set" ? path : undefined);
-        else if (!(name in target) && !isAskedByLibraries(name))
+        else if (!(name in target) && !isNameProbedByLibraries(name))
           throw new StateMisuse(
             `${name} is not a field of ${path}, which is an array${name === "get" ? `: write ${path}[i]` : ""}`,
           );
@@ -137,7 +142,7 @@ class StrictViews {
         if (name === "length") return value === (target as unknown[]).length || resized();
         if (typeof name === "string" && !Object.hasOwn(target, name))
           throw INDEX.test(name)
-            ? new WrongIndex(runMuted(() => outside(name)).message)
+            ? new WrongIndex(runWithSignalsMuted(() => outside(name)).message)
             : new StateMisuse(`${path}.${name} is no element of the array`);
         return this.#assign(target, name, value, elementPath(path, index, Number(name) - index.low));
       },

@@ -4,8 +4,8 @@
  */
 
 import { noSuchFieldError, StateMisuse } from "../../../schema/drafts/errors.ts";
-import type { AnyType } from "../../../schema/drafts/type.ts";
-import { isAskedByLibraries } from "../../../schema/drafts/unknown-names.ts";
+import type { AnySchemaType } from "../../../schema/drafts/type.ts";
+import { isNameProbedByLibraries } from "../../../schema/drafts/unknown-names.ts";
 import { typesIn } from "../../../schema/parts.ts";
 import { hasOptionalFields, isHashConsed } from "../../../schema/plain/hash-consing.ts";
 import { RecordValueType } from "../../../schema/types/record-values.ts";
@@ -20,13 +20,13 @@ interface Views {
   readonly ofMessages: ReadonlySet<string>;
 }
 
-const viewsByRoot = new WeakMap<AnyType, Views>();
+const viewsByRoot = new WeakMap<AnySchemaType, Views>();
 const shownBy = new WeakMap<object, object>();
 
 /** The value that `view` shows; anything else as it is. */
-export const valueBehind = (view: object): object => shownBy.get(view) ?? view;
+export const unwrapStrictView = (view: object): object => shownBy.get(view) ?? view;
 
-function viewsOf(root: AnyType): Views {
+function viewsOf(root: AnySchemaType): Views {
   const known = viewsByRoot.get(root);
   if (known !== undefined) return known;
   const names = typesIn(root).flatMap((type) =>
@@ -38,13 +38,13 @@ function viewsOf(root: AnyType): Views {
 }
 
 /** The observer of the code that runs now. Views outlive it, since equal values must stay one object. */
-let current: StrictValues | undefined;
+let current: StrictValueViews | undefined;
 
-export class StrictValues {
+export class StrictValueViews {
   readonly #shared: Views;
   readonly #observer: DraftObserver;
 
-  constructor(root: AnyType, observer: DraftObserver = {}) {
+  constructor(root: AnySchemaType, observer: DraftObserver = {}) {
     this.#shared = viewsOf(root);
     this.#observer = observer;
   }
@@ -60,7 +60,7 @@ export class StrictValues {
   /** A list or an object, with views of all values in it. */
   within<V>(value: V): V {
     if (typeof value !== "object" || value === null || isHashConsed(value)) return this.of(value);
-    if ("$path" in value) return this.of(valueBehind(value) as V);
+    if ("$path" in value) return this.of(unwrapStrictView(value) as V);
     if (Array.isArray(value)) return value.map((part) => this.within(part)) as V;
     if (Object.getPrototypeOf(value) !== Object.prototype) return value;
     return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, this.within(part)])) as V;
@@ -115,13 +115,13 @@ export class StrictValues {
   /** @throws Misread unless code may legitimately read `name`, which `value` lacks */
   #requireOptional(value: object, name: string): void {
     if (Array.isArray(value)) {
-      if (isAskedByLibraries(name) || /^(\d|NaN$|null$|undefined$)/.test(name)) return;
+      if (isNameProbedByLibraries(name) || /^(\d|NaN$|null$|undefined$)/.test(name)) return;
       throw new StateMisuse(
         `${name} is not a field of a sequence or subset, which is an array: it has length and the methods of arrays`,
       );
     }
     // A map from the `values()` of a type finds no name for a view.
-    if (name === "undefined" || isAskedByLibraries(name) || hasOptionalFields(value)) return;
+    if (name === "undefined" || isNameProbedByLibraries(name) || hasOptionalFields(value)) return;
     const isMessage = "type" in value;
     if (isMessage && this.#shared.ofMessages.has(name)) return;
     const fields = Object.keys(value).filter((field) => !isMessage || field !== "type");

@@ -3,19 +3,21 @@
 import { expect, test } from "vitest";
 import * as muchado from "../../../../index.ts";
 import { compiledSystem } from "../../../../systems/compiled/compiled-system.ts";
-import { runMuted } from "../../../schema/drafts/alarm.ts";
+import { runWithSignalsMuted } from "../../../schema/drafts/alarm.ts";
 import { auditStates } from "../../audit/audit.ts";
-import { vocabulary } from "../../vocabulary.ts";
+import { modelBuilderFunctions } from "../../vocabulary.ts";
 
 /** Evaluates code that the types would not allow. */
 function evaluate<T>(code: string): T {
-  const words = { ...muchado, ...vocabulary, compiledSystem, compiled, parts };
-  return runMuted(() => new Function(...Object.keys(words), `return ${code};`)(...Object.values(words)));
+  const words = { ...muchado, ...modelBuilderFunctions, compiledSystem, compiled, parts };
+  return runWithSignalsMuted(() =>
+    new Function(...Object.keys(words), `return ${code};`)(...Object.values(words)),
+  );
 }
 
 /** Instantiates a system with the action `go`, and these parts. */
 function parts(given: object): unknown {
-  const actions = { go: vocabulary.action({}, () => {}) };
+  const actions = { go: modelBuilderFunctions.action({}, () => {}) };
   const system = () => muchado.system({ x: muchado.flag() }, () => ({ actions, ...given }));
   return muchado.instantiate({ name: "idiom", about: "one idiom", bounds: {}, system });
 }
@@ -33,7 +35,7 @@ function audit(parts: string): void {
     `() => system(${fields}, () => ({ actions: {}, ${parts} }))`,
   );
   const instance = muchado.instantiate({ name: "idiom", about: "one idiom", bounds: {}, system });
-  runMuted(() => auditStates(instance, [instance.root.initial], instance.properties));
+  runWithSignalsMuted(() => auditStates(instance, [instance.root.initial], instance.properties));
 }
 
 test.each([

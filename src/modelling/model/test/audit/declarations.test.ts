@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { explore } from "../../../../search/explore/explore.ts";
 import { equal } from "../../../schema/equal.ts";
-import type { Fields } from "../../../schema/schema.ts";
+import type { RecordFieldTypes } from "../../../schema/schema.ts";
 import {
   array,
   flag,
@@ -28,7 +28,7 @@ import { system } from "../../vocabulary.ts";
 /** Calls a function with arguments that its type does not allow. */
 const loosely = <R>(call: (...given: never[]) => R, ...given: unknown[]): R => call(...(given as never[]));
 
-const built = <const F extends Fields>(
+const built = <const F extends RecordFieldTypes>(
   fields: F,
   parts: (words: Vocabulary<State<F>>) => Partial<Parts<State<F>>>,
 ) =>

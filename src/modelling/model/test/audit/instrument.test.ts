@@ -2,22 +2,22 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { parse } from "acorn";
 import { expect, test } from "vitest";
-import { alarm } from "../../../schema/drafts/alarm.ts";
-import { instrument } from "../../audit/instrument.ts";
-import { probesOfFile, resetSensors, sourceOf } from "../../audit/sensors.ts";
+import { modelCodeSignals } from "../../../schema/drafts/alarm.ts";
+import { instrumentModule } from "../../audit/instrument.ts";
+import { createFileSensors, originalFunctionText, resetSensors } from "../../audit/sensors.ts";
 
 /** The value of an expression with sensors. */
 function probed<T>(expression: string): T {
-  const { code } = instrument({ code: `const value = ${expression};`, mappings: "" });
+  const { code } = instrumentModule({ code: `const value = ${expression};`, mappings: "" });
   const body = code.replace(/import .*? from ".*?";/, "");
-  return new Function("$probesOfFile", `${body} return value;`)(probesOfFile);
+  return new Function("$probesOfFile", `${body} return value;`)(createFileSensors);
 }
 
 /** Whether a call asks for an audit. */
 function asks(call: () => unknown): boolean {
-  alarm.wantsAudit = false;
+  modelCodeSignals.wantsAudit = false;
   call();
-  return alarm.wantsAudit;
+  return modelCodeSignals.wantsAudit;
 }
 
 test.each([
@@ -43,7 +43,7 @@ test.each([
   ]);
   resetSensors();
   expect(asks(() => code(2))).toBe(true);
-  expect(sourceOf(code)).toBe(source);
+  expect(originalFunctionText(code)).toBe(source);
 });
 
 test("Instrumented code keeps the meaning of optional chains, `this` and directives", () => {
@@ -68,7 +68,7 @@ test.each([
     const elements = Object.assign(new Set([1, 2, 3]), { values: () => [1, 2, 3] });
     expect(String(code).includes("$probeQuery")).toBe(has);
     expect(code(elements)).toEqual(new Function(`return ${source}`)()(elements));
-    expect(sourceOf(code)).toBe(source);
+    expect(originalFunctionText(code)).toBe(source);
   },
 );
 
@@ -82,7 +82,7 @@ test("A large library still works when it is instrumented", () => {
   const library = readFileSync(createRequire(import.meta.url).resolve("lodash"), "utf8");
   const source = `(module) => { const exports = module.exports; ${library} }`;
   expect(() =>
-    parse(instrument({ code: `${source};`, mappings: "" }).code, {
+    parse(instrumentModule({ code: `${source};`, mappings: "" }).code, {
       ecmaVersion: "latest",
       sourceType: "module",
     }),

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testForAll } from "../../../../test/fixtures/for-all.ts";
-import { applyPatch, patchOf } from "../../plain/json-patch.ts";
+import { applyPatch, jsonPatchBetween } from "../../plain/json-patch.ts";
 
 const name = fc.constantFrom("a", "b", "a/b", "~1", "__proto__", "0");
 const { value } = fc.letrec((tie) => ({
@@ -19,7 +19,7 @@ describe("a JSON patch", () => {
     "turns one value into another, and leaves the original as it was",
     (before, after) => {
       const text = JSON.stringify(before);
-      expect(JSON.stringify(applyPatch(before, patchOf(before, after)))).toBe(JSON.stringify(after));
+      expect(JSON.stringify(applyPatch(before, jsonPatchBetween(before, after)))).toBe(JSON.stringify(after));
       expect(JSON.stringify(before)).toBe(text);
     },
   );
@@ -27,7 +27,7 @@ describe("a JSON patch", () => {
   test("is as small as what changed", () => {
     const before = { sent: [1, 2, 4], at: { n1: "idle", n2: "idle" } };
     const after = { sent: [1, 2, 3, 4], at: { n1: "idle", n2: "busy" } };
-    expect(patchOf(before, after)).toEqual([
+    expect(jsonPatchBetween(before, after)).toEqual([
       { op: "add", path: "/sent/2", value: 3 },
       { op: "replace", path: "/at/n2", value: "busy" },
     ]);

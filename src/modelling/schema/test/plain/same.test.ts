@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testForAll } from "../../../../test/fixtures/for-all.ts";
 import { equal } from "../../equal.ts";
-import { isSame, isSameData } from "../../plain/same.ts";
+import { hasSameJsonText, isSameData } from "../../plain/same.ts";
 
 const values = fc.oneof(
   fc.anything({ maxDepth: 3, maxKeys: 2, withDate: true, withMap: true }),
@@ -11,8 +11,8 @@ const values = fc.oneof(
 
 describe("isSame", () => {
   testForAll([values, values])("takes two values for the same exactly if their JSON is the same", (a, b) => {
-    expect(isSame(a, b)).toBe(JSON.stringify([a]) === JSON.stringify([b]));
-    expect(isSame(a, structuredClone(a))).toBe(true);
+    expect(hasSameJsonText(a, b)).toBe(JSON.stringify([a]) === JSON.stringify([b]));
+    expect(hasSameJsonText(a, structuredClone(a))).toBe(true);
   });
 });
 

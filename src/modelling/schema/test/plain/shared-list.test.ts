@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testForAll } from "../../../../test/fixtures/for-all.ts";
-import { SharedLists, sharedPart, sharedPrefixLength } from "../../plain/shared-list.ts";
+import { SharedListFactory, sharedListBacking, sharedPrefixLength } from "../../plain/shared-list.ts";
 
 /** Makes a list of one that was there before, in ways that models have. */
 const changes: readonly ((list: readonly number[], item: number) => readonly number[])[] = [
@@ -17,7 +17,7 @@ const changes: readonly ((list: readonly number[], item: number) => readonly num
 describe("a list that shares its items", () => {
   const steps = fc.array(fc.tuple(fc.nat(), fc.nat(changes.length - 1), fc.nat(3)), { maxLength: 30 });
   testForAll([steps])("behaves like an array, whatever happens to the lists that it shares with", (steps) => {
-    const lists = new SharedLists<number>((item) => item);
+    const lists = new SharedListFactory<number>((item) => item);
     const versions: [shared: readonly number[], plain: readonly number[]][] = [[lists.of([]), []]];
     for (const [which, change, item] of steps) {
       const [shared, plain] = versions[which % versions.length]!;
@@ -36,16 +36,18 @@ describe("a list that shares its items", () => {
   });
 
   test("takes memory only for the items that it adds to another list", () => {
-    const lists = new SharedLists<string>((item) => item);
+    const lists = new SharedListFactory<string>((item) => item);
     const versions = [lists.of(["a"])];
     for (let i = 0; i < 100; i++) versions.push(lists.of(versions.at(-1)!.concat(`m${i}`)));
-    expect(new Set(versions.map((list) => sharedPart(list)!.trunk)).size).toBe(1);
+    expect(new Set(versions.map((list) => sharedListBacking(list)!.trunk)).size).toBe(1);
     expect(sharedPrefixLength(versions[50]!, versions[80]!)).toBe(51);
-    expect(sharedPart(lists.of([...versions[50]!, "m50"]))!.trunk).toBe(sharedPart(versions[50]!)!.trunk);
+    expect(sharedListBacking(lists.of([...versions[50]!, "m50"]))!.trunk).toBe(
+      sharedListBacking(versions[50]!)!.trunk,
+    );
   });
 
   test("shares its prefix with a list that continues differently", () => {
-    const lists = new SharedLists<number>((item) => item);
+    const lists = new SharedListFactory<number>((item) => item);
     const long = lists.of(Array.from({ length: 1000 }, (_, i) => i));
     const other = lists.of(long.slice(0, 700)).concat(-1);
     expect([other.length, other.at(-1), long[700]]).toEqual([701, -1, 700]);
@@ -54,7 +56,7 @@ describe("a list that shares its items", () => {
   });
 
   test("cannot be changed", () => {
-    const list = new SharedLists<number>((item) => item).of([1, 2]) as number[];
+    const list = new SharedListFactory<number>((item) => item).of([1, 2]) as number[];
     expect(() => list.push(3)).toThrow(TypeError);
     expect(() => {
       list[0] = 3;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { record } from "../../schema.ts";
-import { Dictionary, DictionaryFull, InternedType } from "../../types/interned.ts";
+import { DictionaryFull, InternedType, SharedInternTable } from "../../types/interned.ts";
 import { Packed, Plain } from "../fixtures/packed.ts";
 
 type Log = readonly (readonly [number, string])[];
@@ -15,8 +15,8 @@ const character = fc
 describe("a dictionary", () => {
   test("gives equal texts the same number, also across dictionaries that share a buffer", () => {
     const property = fc.property(fc.array(fc.string({ unit: character })), (texts) => {
-      const here = new Dictionary(64);
-      const there = new Dictionary(64, here.buffer);
+      const here = new SharedInternTable(64);
+      const there = new SharedInternTable(64, here.buffer);
       const numbers = new Map<string, number>();
       for (const [i, text] of texts.entries()) {
         if (!numbers.has(text)) numbers.set(text, numbers.size);
@@ -31,14 +31,14 @@ describe("a dictionary", () => {
 
 describe("a dictionary of texts", () => {
   test("says when there is no room for more of them", () => {
-    const dictionary = new Dictionary(64, undefined, 10);
+    const dictionary = new SharedInternTable(64, undefined, 10);
     expect([dictionary.numberOf("12345"), dictionary.numberOf("6789")]).toEqual([0, 1]);
     expect(() => dictionary.numberOf("00")).toThrow(DictionaryFull);
     expect([dictionary.numberOf("6789"), dictionary.numberOf("0"), dictionary.size]).toEqual([1, 2, 3]);
   });
 
   test("is restored from its written form", () => {
-    const [here, there] = [new Dictionary(64), new Dictionary(64)];
+    const [here, there] = [new SharedInternTable(64), new SharedInternTable(64)];
     for (const text of ["", "one", "two", "ein Bär"]) here.numberOf(text);
     const { size, length } = here;
     here.numberOf("later");

@@ -1,26 +1,26 @@
 /** `new Array(length)`. Most methods skip its holes, so it must be filled first: with `fill`, or item by item. */
 
 import { type Term, ZERO } from "../../logic/term.ts";
-import { assignItem, withoutHoles } from "../../loops/item-writes.ts";
-import { BuiltInFunction, builtInMethods, receiverOfClass } from "../../values/built-in.ts";
+import { assignArrayItem, requireHoleFreeSegments } from "../../loops/item-writes.ts";
+import { BuiltInFunction, builtInMethods, instanceReceiverGuard } from "../../values/built-in.ts";
 import type { SymbolicFunction } from "../../values/callable.ts";
-import { noteExtent, refuseToProve } from "../../values/execution.ts";
-import { HOLE, holeToUndefined, type IterableObject, SymbolicArray } from "../../values/list.ts";
-import { interval } from "../../values/segment.ts";
-import { SingleUse } from "../../values/single-use.ts";
-import { casesOf, integerTermOf, Opaque, type Value } from "../../values/value.ts";
-import { arrayMethod, readArray } from "../array-methods.ts";
+import { noteWorkSize, refuseToProve } from "../../values/execution.ts";
+import { ARRAY_HOLE, holeToUndefined, type IterableObject, SymbolicArray } from "../../values/list.ts";
+import { integerSpanSegments } from "../../values/segment.ts";
+import { SingleUseGuard } from "../../values/single-use.ts";
+import { integerTermOf, OpaqueValue, unionCasesOf, type Value } from "../../values/value.ts";
+import { readArrayMember, symbolicArrayMethod } from "../array-methods.ts";
 
-export function indexList(length: Term): SymbolicArray {
-  noteExtent(length);
-  return new SymbolicArray(interval({ low: ZERO, high: length }));
+export function symbolicIndexRange(length: Term): SymbolicArray {
+  noteWorkSize(length);
+  return new SymbolicArray(integerSpanSegments({ low: ZERO, high: length }));
 }
 
-export class SparseArray extends Opaque implements IterableObject {
+export class SymbolicSparseArray extends OpaqueValue implements IterableObject {
   readonly isArray = true;
   readonly #length: Term;
   readonly #list: SymbolicArray;
-  readonly #use = new SingleUse(
+  readonly #use = new SingleUseGuard(
     "a proof needs new Array(…) to be filled in one way: with fill, or item by item",
   );
   #way: "whole" | "by items" | undefined;
@@ -28,7 +28,7 @@ export class SparseArray extends Opaque implements IterableObject {
   constructor(length: Term) {
     super("an array with holes");
     this.#length = length;
-    this.#list = indexList(length).positioned(() => HOLE);
+    this.#list = symbolicIndexRange(length).positioned(() => ARRAY_HOLE);
     this.#list.isSparse = true;
   }
 
@@ -41,15 +41,15 @@ export class SparseArray extends Opaque implements IterableObject {
   override read(key: Term): Value {
     const own = OF_HOLES.get(key.literal as string);
     if (own !== undefined) return own;
-    if (key.sort !== "Int" && key.literal !== "length") withoutHoles(this.#byItems());
-    return readArray(this.#byItems(), key);
+    if (key.sort !== "Int" && key.literal !== "length") requireHoleFreeSegments(this.#byItems());
+    return readArrayMember(this.#byItems(), key);
   }
 
   override write(key: Term, value: Value): void {
     // As an item, a method could be called on the holes without being asked for by name.
-    if (casesOf(value).some((one) => one.value instanceof BuiltInFunction))
+    if (unionCasesOf(value).some((one) => one.value instanceof BuiltInFunction))
       refuseToProve("a proof cannot follow a built-in function in new Array(…)");
-    assignItem(this.#byItems(), integerTermOf(key), value);
+    assignArrayItem(this.#byItems(), integerTermOf(key), value);
   }
 
   /** A loop takes a hole for `undefined`. */
@@ -65,7 +65,7 @@ export class SparseArray extends Opaque implements IterableObject {
 
   override contents(): SymbolicArray {
     this.#list.noteCopy();
-    return new SymbolicArray(withoutHoles(this.#byItems())).contents();
+    return new SymbolicArray(requireHoleFreeSegments(this.#byItems())).contents();
   }
 
   override replaced(): never {
@@ -77,14 +77,15 @@ export class SparseArray extends Opaque implements IterableObject {
     if (this.#way === "by items") this.#use.refuse();
     this.#way = "whole";
     this.#use.take();
-    return indexList(this.#length);
+    return symbolicIndexRange(this.#length);
   }
 }
 
-const OF_HOLES = builtInMethods("new Array(…)", receiverOfClass(SparseArray), {
+const OF_HOLES = builtInMethods("new Array(…)", instanceReceiverGuard(SymbolicSparseArray), {
   fill: ["value", (holes, value) => holes.positions().positioned(() => value)],
   keys: [
     "",
-    (holes) => (arrayMethod("keys") as SymbolicFunction).call(holes.positions(), SymbolicArray.of([])),
+    (holes) =>
+      (symbolicArrayMethod("keys") as SymbolicFunction).call(holes.positions(), SymbolicArray.of([])),
   ],
 });

@@ -1,7 +1,7 @@
 /** What `keys`, `values` and `entries` return. */
 
 import type { IterableObject, SymbolicArray } from "../../values/list.ts";
-import { SingleUse } from "../../values/single-use.ts";
+import { SingleUseGuard } from "../../values/single-use.ts";
 import { SymbolicObject } from "../../values/value.ts";
 import { concatLists } from "../lists.ts";
 
@@ -10,7 +10,7 @@ export class ItemIterator extends SymbolicObject implements IterableObject {
   readonly noun = "an iterator";
   readonly #source: IterableObject;
   readonly #make: (list: SymbolicArray) => SymbolicArray;
-  readonly #use = new SingleUse(
+  readonly #use = new SingleUseGuard(
     "a proof can go through an iterator only once, and at once: write [...it] to keep its items",
   );
 

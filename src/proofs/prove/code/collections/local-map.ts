@@ -2,23 +2,23 @@
 
 import { not } from "../../logic/formulas.ts";
 import type { Term } from "../../logic/term.ts";
-import { iterate } from "../../loops/iterate.ts";
-import { builtInMethods, lookUpBuiltIn, receiverOfClass } from "../../values/built-in.ts";
+import { iterateSymbolicArray } from "../../loops/iterate.ts";
+import { builtInMethods, instanceReceiverGuard, lookUpBuiltIn } from "../../values/built-in.ts";
 import { strictEquals } from "../../values/equality.ts";
 import { refuseToProve } from "../../values/execution.ts";
 import { type IterableObject, SymbolicArray } from "../../values/list.ts";
 import { SymbolicRecord } from "../../values/record.ts";
 import { singleItemSegment } from "../../values/segment.ts";
 import { mergeValues, SymbolicObject, type Value } from "../../values/value.ts";
-import { forEach } from "../array-methods.ts";
+import { forEachInArray } from "../array-methods.ts";
 import { concatLists, filterList, mapList, someItemPasses } from "../lists.ts";
 import { readNamedMember } from "../members.ts";
 import { ItemIterator } from "./iterator.ts";
-import { LocalSet } from "./local-set.ts";
+import { SymbolicLocalSet } from "./local-set.ts";
 
 const hasKey = (key: Value) => (entry: Value) => strictEquals(readNamedMember(entry, "key"), key);
 
-export class LocalMap extends SymbolicObject implements IterableObject {
+export class SymbolicLocalMap extends SymbolicObject implements IterableObject {
   readonly noun = "a Map";
   /** All that was set, as records of a key and a value. The first with a key gives its position, and the last its value. */
   readonly #entries: SymbolicArray;
@@ -38,8 +38,8 @@ export class LocalMap extends SymbolicObject implements IterableObject {
     return refuseToProve("a proof cannot use a Map whole: write [...it]");
   }
 
-  get #keys(): LocalSet {
-    return new LocalSet(mapList(this.#entries, (entry) => readNamedMember(entry, "key")));
+  get #keys(): SymbolicLocalSet {
+    return new SymbolicLocalSet(mapList(this.#entries, (entry) => readNamedMember(entry, "key")));
   }
 
   items(): SymbolicArray {
@@ -49,7 +49,7 @@ export class LocalMap extends SymbolicObject implements IterableObject {
   }
 
   get(key: Value): Value {
-    const last = iterate(this.#entries.reversed(), (entry) => ({
+    const last = iterateSymbolicArray(this.#entries.reversed(), (entry) => ({
       when: hasKey(key)(entry),
       value: readNamedMember(entry, "value"),
     }));
@@ -61,7 +61,7 @@ export class LocalMap extends SymbolicObject implements IterableObject {
   }
 
   set(key: Value, value: Value): this {
-    this.#entries.append([singleItemSegment(LocalMap.entry(key, value))]);
+    this.#entries.append([singleItemSegment(SymbolicLocalMap.entry(key, value))]);
     return this;
   }
 
@@ -80,17 +80,17 @@ export class LocalMap extends SymbolicObject implements IterableObject {
   }
 }
 
-const column = (at: number) => (map: LocalMap) =>
+const column = (at: number) => (map: SymbolicLocalMap) =>
   new ItemIterator(map, (pairs) => mapList(pairs, (pair) => (pair as SymbolicArray).fixedItems()[at]));
 
-const METHODS = builtInMethods("a Map", receiverOfClass(LocalMap), {
+const METHODS = builtInMethods("a Map", instanceReceiverGuard(SymbolicLocalMap), {
   clear: ["...ignored", (map) => map.clear()],
   delete: ["value ...ignored", (map, key) => map.delete(key)],
   entries: ["", (map) => new ItemIterator(map, concatLists)],
   forEach: [
     "callback",
     (map, code) =>
-      forEach(map.items(), code, (pair) => [...(pair as SymbolicArray).fixedItems().reverse(), map]),
+      forEachInArray(map.items(), code, (pair) => [...(pair as SymbolicArray).fixedItems().reverse(), map]),
   ],
   get: ["value ...ignored", (map, key) => map.get(key)],
   has: ["value ...ignored", (map, key) => map.has(key)],

@@ -4,19 +4,19 @@ import { and, ite, lessThan, not } from "../../logic/formulas.ts";
 import { setComprehension, setSize } from "../../logic/sizes.ts";
 import { plus } from "../../logic/sums.ts";
 import { freshVariable, ONE, Term, ZERO } from "../../logic/term.ts";
-import { builtInMethods, lookUpBuiltIn, receiverOfClass } from "../../values/built-in.ts";
-import { Collection } from "../../values/collection.ts";
+import { builtInMethods, instanceReceiverGuard, lookUpBuiltIn } from "../../values/built-in.ts";
+import { SymbolicCollection } from "../../values/collection.ts";
 import { strictEquals } from "../../values/equality.ts";
 import { refuseToProve } from "../../values/execution.ts";
 import { SymbolicArray } from "../../values/list.ts";
 import { singleItemSegment } from "../../values/segment.ts";
-import { casesOf, SymbolicObject, type Value, valueKindOf } from "../../values/value.ts";
-import { forEach } from "../array-methods.ts";
+import { SymbolicObject, unionCasesOf, type Value, valueKindOf } from "../../values/value.ts";
+import { forEachInArray } from "../array-methods.ts";
 import { concatLists, filterList, listIncludes, someItemPasses } from "../lists.ts";
 import { countDistinct } from "./distinct.ts";
 import { ItemIterator } from "./iterator.ts";
 
-export class LocalSet extends SymbolicObject {
+export class SymbolicLocalSet extends SymbolicObject {
   readonly noun = "a Set";
   /** With repeats. */
   readonly #added: SymbolicArray;
@@ -43,13 +43,13 @@ export class LocalSet extends SymbolicObject {
     return new SymbolicArray(segments).showing(this.#added);
   }
 
-  override contents(): Collection {
-    const items = this.#added.segments.flatMap(({ item }) => casesOf(item));
+  override contents(): SymbolicCollection {
+    const items = this.#added.segments.flatMap(({ item }) => unionCasesOf(item));
     if (items.some(({ value }) => value instanceof SymbolicObject && value.isDraft))
       refuseToProve(
         "a Set keeps equal parts of the state apart, and a proof cannot use it whole: use an array",
       );
-    return new Collection("set", this.items().contents());
+    return new SymbolicCollection("set", this.items().contents());
   }
 
   add(item: Value): this {
@@ -79,7 +79,7 @@ export class LocalSet extends SymbolicObject {
     const { segments } = this.#added;
     if (segments.every(({ binders }) => binders.length === 0)) return this.items().length;
     const samples = new Map(
-      segments.flatMap(({ item }) => casesOf(item).map(({ value }) => [valueKindOf(value), value])),
+      segments.flatMap(({ item }) => unionCasesOf(item).map(({ value }) => [valueKindOf(value), value])),
     );
     const kinds = [...samples.values()];
     if (kinds.some((sample) => sample instanceof SymbolicObject || valueKindOf(sample) === "Bool"))
@@ -96,11 +96,11 @@ export class LocalSet extends SymbolicObject {
   }
 }
 
-const METHODS = builtInMethods("a Set", receiverOfClass(LocalSet), {
+const METHODS = builtInMethods("a Set", instanceReceiverGuard(SymbolicLocalSet), {
   add: ["value ...ignored", (set, item) => set.add(item)],
   clear: ["...ignored", (set) => set.clear()],
   delete: ["value ...ignored", (set, item) => set.delete(item)],
-  forEach: ["callback", (set, code) => forEach(set.items(), code, (item) => [item, item, set])],
+  forEach: ["callback", (set, code) => forEachInArray(set.items(), code, (item) => [item, item, set])],
   has: ["value ...ignored", (set, item) => set.has(item)],
   values: ["", (set) => new ItemIterator(set, concatLists)],
 });

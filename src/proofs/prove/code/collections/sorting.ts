@@ -1,37 +1,57 @@
 /** `toSorted`. JavaScript's sort is stable, and its result is only defined if the comparison is consistent. */
 
-import { allEqual, and, atMost, equals, ite, lessThan, not, or, precedes } from "../../logic/formulas.ts";
+import {
+  and,
+  atMost,
+  equals,
+  ite,
+  lessThan,
+  lexicographicallyLess,
+  not,
+  or,
+  tuplesEqual,
+} from "../../logic/formulas.ts";
 import { substitution } from "../../logic/quantifiers.ts";
 import { linearForm, minus, plus, times, weightedSum } from "../../logic/sums.ts";
 import { FALSE, literal, ONE, type Term, ZERO } from "../../logic/term.ts";
 import { mergeSegments } from "../../loops/effects.ts";
-import { call, SymbolicFunction } from "../../values/callable.ts";
-import { noteUnwatched, operationsIn } from "../../values/concrete.ts";
+import { callSymbolicFunction, SymbolicFunction } from "../../values/callable.ts";
+import { noteUnwatchedOperations, operationLocationsIn } from "../../values/concrete.ts";
 import {
-  captureNotes,
-  execution,
-  noteDifficulty,
+  captureExecutionNotes,
   noteHazard,
+  noteSolverDifficulty,
   refuseToProve,
-  runWhere,
+  runUnderCondition,
+  symbolicExecution,
 } from "../../values/execution.ts";
-import { withoutEffects } from "../../values/journal.ts";
+import { runWithoutSideEffects } from "../../values/journal.ts";
 import { SymbolicArray } from "../../values/list.ts";
-import { existsFor, renamed, type Segment, singleItemSegment, variablesOf } from "../../values/segment.ts";
-import { allItems } from "../../values/shapes.ts";
-import { firstMatchingValue, holdsForCase, integerTermOf, type Value } from "../../values/value.ts";
-import { comparisonOfTexts } from "./text-order.ts";
+import {
+  type ArraySegment,
+  binderVariablesOf,
+  existsSatisfyingValues,
+  singleItemSegment,
+  withFreshBinders,
+} from "../../values/segment.ts";
+import { allItemsSatisfy } from "../../values/shapes.ts";
+import { activeCaseSatisfies, firstMatchingValue, integerTermOf, type Value } from "../../values/value.ts";
+import { defaultSortComparator } from "./text-order.ts";
 
 const INCONSISTENT =
   "a proof needs a comparison here that orders by some numbers, as in a.term - b.term || a.id - b.id";
 
 export function sortList(list: SymbolicArray, comparison?: Value): SymbolicArray {
-  const compare = comparison === undefined ? comparisonOfTexts(list) : comparison;
-  if (holdsForCase(compare, (one) => literal(!(one instanceof SymbolicFunction))) !== FALSE)
+  const compare = comparison === undefined ? defaultSortComparator(list) : comparison;
+  if (activeCaseSatisfies(compare, (one) => literal(!(one instanceof SymbolicFunction))) !== FALSE)
     refuseToProve(INCONSISTENT);
   const { segments } = list;
-  const isDefined = (item: Value): Term => holdsForCase(item, (one) => literal(one !== undefined));
-  noteHazard("limit", not(allItems(list, isDefined)), "a proof cannot sort an array with undefined in it");
+  const isDefined = (item: Value): Term => activeCaseSatisfies(item, (one) => literal(one !== undefined));
+  noteHazard(
+    "limit",
+    not(allItemsSatisfy(list, isDefined)),
+    "a proof cannot sort an array with undefined in it",
+  );
   return new SymbolicArray(
     segments.every(({ binders }) => binders.length === 0)
       ? sortByRanks(segments, compare)
@@ -40,27 +60,39 @@ export function sortList(list: SymbolicArray, comparison?: Value): SymbolicArray
 }
 
 /** The answer for two items, of which `are` says that they exist. JavaScript need not ask for it, so an error is only a limit. */
-function compareItems(compare: Value, [a, b]: readonly [Segment, Segment], are: Term): Term {
-  const { place } = execution;
-  const ask = (): Term => integerTermOf(call(compare, a.item, b.item));
-  const { result, hazards, watchpoints } = captureNotes(() =>
-    runWhere(are, () => withoutEffects(ask, "a proof needs a comparison that changes nothing"), ZERO),
+function compareItems(compare: Value, [a, b]: readonly [ArraySegment, ArraySegment], are: Term): Term {
+  const { place } = symbolicExecution;
+  const ask = (): Term => integerTermOf(callSymbolicFunction(compare, a.item, b.item));
+  const { result, hazards, watchpoints } = captureExecutionNotes(() =>
+    runUnderCondition(
+      are,
+      () => runWithoutSideEffects(ask, "a proof needs a comparison that changes nothing"),
+      ZERO,
+    ),
   );
-  const forSomePair = (condition: Term): Term => existsFor([a, b].flatMap(variablesOf), condition);
-  noteUnwatched(operationsIn(watchpoints));
+  const forSomePair = (condition: Term): Term =>
+    existsSatisfyingValues([a, b].flatMap(binderVariablesOf), condition);
+  noteUnwatchedOperations(operationLocationsIn(watchpoints));
   for (const one of watchpoints)
     if (one.kind === "branch" && one.of !== "error")
-      execution.watchpoints.push({ ...one, when: () => forSomePair(one.when()) });
+      symbolicExecution.watchpoints.push({ ...one, when: () => forSomePair(one.when()) });
   for (const one of hazards) {
     const when = forSomePair(one.when);
-    execution.hazards.push({ ...one, kind: "limit", isOfValues: false, happens: when, when, surely: when });
+    symbolicExecution.hazards.push({
+      ...one,
+      kind: "limit",
+      isOfValues: false,
+      happens: when,
+      when,
+      surely: when,
+    });
   }
-  execution.place = place;
+  symbolicExecution.place = place;
   return result;
 }
 
 /** Each single item goes to the position that says how many come before it. */
-function sortByRanks(items: readonly Segment[], compare: Value): Segment[] {
+function sortByRanks(items: readonly ArraySegment[], compare: Value): ArraySegment[] {
   const areTwo = (i: number, j: number): Term => and(literal(i !== j), items[i]!.when, items[j]!.when);
   const answers = items.map((a, i) => items.map((b, j) => compareItems(compare, [a, b], areTwo(i, j))));
   const isBefore = (i: number, j: number): Term =>
@@ -84,19 +116,19 @@ function sortByRanks(items: readonly Segment[], compare: Value): Segment[] {
 }
 
 /** A family gets the numbers that the comparison seems to look at as its order. It is a hazard if it disagrees with them. */
-function sortByKeys(items: Segment, compare: Value): Segment {
-  noteDifficulty("sort");
-  const other = renamed(items);
-  const [ours, theirs] = [variablesOf(items), variablesOf(other)];
-  const areTwo = and(items.when, items.guard, other.guard, not(allEqual(ours, theirs)));
+function sortByKeys(items: ArraySegment, compare: Value): ArraySegment {
+  noteSolverDifficulty("sort");
+  const other = withFreshBinders(items);
+  const [ours, theirs] = [binderVariablesOf(items), binderVariablesOf(other)];
+  const areTwo = and(items.when, items.guard, other.guard, not(tuplesEqual(ours, theirs)));
   const answer = compareItems(compare, [items, other], areTwo);
   const keys = [...new Set(keysIn(answer, (part) => part.mentions(ours) && !part.mentions(theirs)))];
   const others = keys.map(substitution(ours, theirs));
   const agrees = and(
-    equals(lessThan(answer, ZERO), precedes(keys, others)),
-    equals(lessThan(ZERO, answer), precedes(others, keys)),
+    equals(lessThan(answer, ZERO), lexicographicallyLess(keys, others)),
+    equals(lessThan(ZERO, answer), lexicographicallyLess(others, keys)),
   );
-  noteHazard("limit", existsFor([...ours, ...theirs], and(areTwo, not(agrees))), INCONSISTENT);
+  noteHazard("limit", existsSatisfyingValues([...ours, ...theirs], and(areTwo, not(agrees))), INCONSISTENT);
   return { ...items, order: [...keys, ...items.order], whole: undefined };
 }
 

@@ -5,11 +5,17 @@ import { forall } from "../../logic/quantifiers.ts";
 import { minus, possibleValues } from "../../logic/sums.ts";
 import { freshVariable, literal, type Sort, Term, ZERO } from "../../logic/term.ts";
 import { nativeFunction, type SymbolicFunction } from "../../values/callable.ts";
-import { execution, noteDifficulty, refuseToProve } from "../../values/execution.ts";
+import { noteSolverDifficulty, refuseToProve, symbolicExecution } from "../../values/execution.ts";
 import type { SymbolicArray } from "../../values/list.ts";
-import { splitByValue } from "../../values/numbers.ts";
-import { positionFunction } from "../../values/positions.ts";
-import { casesOf, integerTermOf, mapCases, type SingleValue, type Value } from "../../values/value.ts";
+import { caseSplitOnTerm } from "../../values/numbers.ts";
+import { uninterpretedRankFunction } from "../../values/positions.ts";
+import {
+  integerTermOf,
+  mapUnionCases,
+  type NonUnionValue,
+  unionCasesOf,
+  type Value,
+} from "../../values/value.ts";
 
 /** The least whole number that is out of order as a text. */
 const TEN = 10;
@@ -18,26 +24,26 @@ const UNORDERED =
   "a proof can follow sort() only on numbers alone, on strings alone, or on items with few values: give it a comparison, as in a.term - b.term";
 
 /** A comparison that orders the items of `list` as `sort()` does. */
-export function comparisonOfTexts(list: SymbolicArray): SymbolicFunction {
-  const items = list.segments.flatMap(({ item }) => casesOf(item).map(({ value }) => value));
+export function defaultSortComparator(list: SymbolicArray): SymbolicFunction {
+  const items = list.segments.flatMap(({ item }) => unionCasesOf(item).map(({ value }) => value));
   const defined = items.filter((one) => one !== undefined);
   const keyOf = keyAmongFew(defined) ?? keyBySort(defined);
   // Another hazard excludes `undefined`.
   const key = (item: Value): Term =>
-    integerTermOf(mapCases(item, (one) => (one === undefined ? ZERO : keyOf(one))));
+    integerTermOf(mapUnionCases(item, (one) => (one === undefined ? ZERO : keyOf(one))));
   return nativeFunction((a, b) => minus(key(a), key(b)));
 }
 
-type Key = (item: SingleValue) => Value;
+type Key = (item: NonUnionValue) => Value;
 
 /** The texts that an item can have, if they are few. */
-function textsOf(item: SingleValue): string[] | undefined {
+function textsOf(item: NonUnionValue): string[] | undefined {
   if (!(item instanceof Term)) return item === null ? ["null"] : undefined;
   return item.sort === "Bool" ? ["false", "true"] : possibleValues(item)?.map((one) => String(one.literal));
 }
 
 /** The rank of an item among all texts that the items can have; `undefined` unless those are few. */
-function keyAmongFew(items: readonly SingleValue[]): Key | undefined {
+function keyAmongFew(items: readonly NonUnionValue[]): Key | undefined {
   const all = items.map(textsOf);
   if (all.includes(undefined)) return undefined;
   const texts = [...new Set(all.flat())].sort();
@@ -45,22 +51,22 @@ function keyAmongFew(items: readonly SingleValue[]): Key | undefined {
   return (item) => {
     if (!(item instanceof Term)) return rankOf(item);
     if (item.sort === "Bool") return ite(item, rankOf(true), rankOf(false));
-    return splitByValue(item, (value) => rankOf(value.literal)) ?? refuseToProve(UNORDERED);
+    return caseSplitOnTerm(item, (value) => rankOf(value.literal)) ?? refuseToProve(UNORDERED);
   };
 }
 
-function keyBySort(items: readonly SingleValue[]): Key {
+function keyBySort(items: readonly NonUnionValue[]): Key {
   const [sort, ...others] = new Set(items.map((item) => (item instanceof Term ? item.sort : "")));
   const positionOf = (others.length === 0 && POSITIONS.get(sort!)) || refuseToProve(UNORDERED);
-  noteDifficulty("sort");
+  noteSolverDifficulty("sort");
   // The check of the translation, and the search for a counterexample, then try a size with numbers of two digits.
-  if (sort === "Int") execution.constants.add(TEN);
+  if (sort === "Int") symbolicExecution.constants.add(TEN);
   return (item) => positionOf(item as Term);
 }
 
 /** The position of a value in the order of texts. The solver knows that no two have the same, and that single digits are in order. */
 function positionsOfTexts(sort: Sort): (value: Term) => Term {
-  const positionOf = positionFunction(sort, (_, value) =>
+  const positionOf = uninterpretedRankFunction(sort, (_, value) =>
     String(value)
       .split("")
       .map((unit) => unit.charCodeAt(0)),

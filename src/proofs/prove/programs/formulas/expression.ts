@@ -1,36 +1,36 @@
 /** Evaluates a program's expressions on symbolic values. It mirrors `systems/language/compile/evaluate.ts`. */
-import { TENTATIVE } from "../../../../systems/language/abstraction/tables.ts";
+import { TENTATIVE_ANSWER } from "../../../../systems/language/abstraction/tables.ts";
 import type {
+  AccessPathSegment,
   Term as Expression,
-  PathStep,
-  WorldTerm,
+  GlobalStateTerm,
 } from "../../../../systems/language/compile/control-flow-graph.ts";
-import { hashOf, isFail, isKind, type Value } from "../../../../systems/language/compile/values.ts";
+import { hashOf, isFail, isValueOfKind, type Value } from "../../../../systems/language/compile/values.ts";
 import type { Span } from "../../../../systems/language/syntax/ast.ts";
 import { and, atMost, equals, implies, lessThan, not, or } from "../../logic/formulas.ts";
 import { forall } from "../../logic/quantifiers.ts";
 import { minus, plus, quotient, times } from "../../logic/sums.ts";
 import { compareTerms, FALSE, freshVariable, literal, type Term, TRUE, ZERO } from "../../logic/term.ts";
-import type { ProgramSetting } from "./setting.ts";
-import { formNameOf, hasMap, shapeWith } from "./shape.ts";
+import type { ProgramFormulaContext } from "./setting.ts";
+import { shapeContainsMap, singleVariantShape, variantNameOf } from "./shape.ts";
 import {
-  chooseAmong,
   compoundValue,
   EMPTY_MAP,
-  type FormCase,
-  hasForm,
+  type GuardedVariant,
+  hasVariant,
   ifThenElse,
   isTrue,
-  lacksForm,
-  mapIn,
-  mapValue,
+  lacksVariant,
   NO_VALUE,
   numberTermOf,
   type SymbolicValue,
   scalarValue,
+  selectByFirstCondition,
   shapeOfSymbolic,
+  symbolicBoolean,
   symbolicConstant,
-  truthValue,
+  symbolicMapOf,
+  symbolicMapValue,
   tupleValue,
   valuesEqual,
   withMapEntry,
@@ -63,11 +63,11 @@ export class Refusal extends Error {
 }
 
 export interface ExpressionContext {
-  readonly setting: ProgramSetting;
+  readonly setting: ProgramFormulaContext;
   readonly me: Term;
   readonly request?: SymbolicValue | undefined;
   /** Evaluates the parts of a predicate that look at the whole system. */
-  readonly world?: (evaluation: Evaluation, expression: Expression & WorldTerm) => SymbolicValue;
+  readonly world?: (evaluation: SymbolicEvaluator, expression: Expression & GlobalStateTerm) => SymbolicValue;
   /** Collects them. */
   readonly hazards: ProgramHazard[];
 }
@@ -75,7 +75,7 @@ export interface ExpressionContext {
 type Of<Kind> = Expression & { readonly kind: Kind };
 
 /** Evaluates expressions in one frame, on one path through the code. */
-export class Evaluation {
+export class SymbolicEvaluator {
   readonly context: ExpressionContext;
   readonly frame: readonly SymbolicValue[];
   readonly #path: Term;
@@ -86,8 +86,8 @@ export class Evaluation {
     this.#path = path;
   }
 
-  under(condition: Term): Evaluation {
-    return new Evaluation(this.context, this.frame, and(this.#path, condition));
+  under(condition: Term): SymbolicEvaluator {
+    return new SymbolicEvaluator(this.context, this.frame, and(this.#path, condition));
   }
 
   failIf(condition: Term, span: Span, message: string, remedy?: string): void {
@@ -98,7 +98,7 @@ export class Evaluation {
   /** @throws Refusal */
   value(expression: Expression): SymbolicValue {
     const value = this.copy(expression);
-    if (and(this.#path, hasForm(value, formNameOf(TENTATIVE))) === FALSE) return value;
+    if (and(this.#path, hasVariant(value, variantNameOf(TENTATIVE_ANSWER))) === FALSE) return value;
     throw new Refusal(
       expression.span,
       "a proof cannot follow the answer of a pull or an invocation, which is tentative",
@@ -145,7 +145,7 @@ export class Evaluation {
         return this.#nth(expression);
       case "unary":
         return expression.operator === "!"
-          ? truthValue(not(this.truth(expression.operand)))
+          ? symbolicBoolean(not(this.truth(expression.operand)))
           : scalarValue(times(this.number(expression.operand), -1));
       case "binary":
         return this.#binary(expression);
@@ -158,13 +158,13 @@ export class Evaluation {
 
   truth(expression: Expression): Term {
     const value = this.value(expression);
-    this.failIf(lacksForm(value, "true", "false"), expression.span, "this is not true or false");
+    this.failIf(lacksVariant(value, "true", "false"), expression.span, "this is not true or false");
     return isTrue(value);
   }
 
   number(expression: Expression): Term {
     const value = this.value(expression);
-    this.failIf(lacksForm(value, "number"), expression.span, "this is not a number");
+    this.failIf(lacksVariant(value, "number"), expression.span, "this is not a number");
     return numberTermOf(value);
   }
 
@@ -180,7 +180,7 @@ export class Evaluation {
   /** A value that must not have some form. */
   without(value: SymbolicValue, form: string, span: Span, message: string): SymbolicValue {
     if (!value.has(form)) return value;
-    this.failIf(hasForm(value, form), span, message);
+    this.failIf(hasVariant(value, form), span, message);
     const others = [...value].filter(([name]) => name !== form);
     return new Map(others.map(([name, one]) => [name, others.length === 1 ? { ...one, when: TRUE } : one]));
   }
@@ -188,16 +188,16 @@ export class Evaluation {
   /** `whole` with the part at `path` replaced. */
   replace(
     whole: SymbolicValue,
-    [step, ...rest]: readonly PathStep[],
+    [step, ...rest]: readonly AccessPathSegment[],
     value: SymbolicValue,
     span: Span,
   ): SymbolicValue {
     if (step === undefined) return value;
     const isWritten = step.kind === "entry" && rest.length === 0;
-    if (isWritten) this.failIf(lacksForm(whole, "map"), span, NO_PART);
+    if (isWritten) this.failIf(lacksVariant(whole, "map"), span, NO_PART);
     const part = isWritten ? value : this.replace(this.#part(whole, step, span), rest, value, span);
-    if (step.kind === "entry") return withMapEntry(mapIn(whole), this.#key(step.key), part);
-    const cases = [...whole].flatMap(([form, one]): [string, FormCase][] => {
+    if (step.kind === "entry") return withMapEntry(symbolicMapOf(whole), this.#key(step.key), part);
+    const cases = [...whole].flatMap(([form, one]): [string, GuardedVariant][] => {
       const at = positionOf(step, one.example);
       return at < 0 ? [] : [[form, { ...one, parts: one.parts.with(at, part) }]];
     });
@@ -206,7 +206,7 @@ export class Evaluation {
 
   #key(expression: Expression): SymbolicValue {
     const key = this.plain(expression);
-    if (!hasMap(shapeOfSymbolic(key))) return key;
+    if (!shapeContainsMap(shapeOfSymbolic(key))) return key;
     throw new Refusal(
       expression.span,
       "a proof cannot follow a key that has a list or a map",
@@ -214,18 +214,18 @@ export class Evaluation {
     );
   }
 
-  #part(whole: SymbolicValue, step: PathStep, span: Span): SymbolicValue {
+  #part(whole: SymbolicValue, step: AccessPathSegment, span: Span): SymbolicValue {
     if (step.kind !== "entry") {
       const fitting = [...whole].filter(([, { example }]) => positionOf(step, example) >= 0);
-      this.failIf(lacksForm(whole, ...fitting.map(([form]) => form)), span, NO_PART);
-      return chooseAmong(
+      this.failIf(lacksVariant(whole, ...fitting.map(([form]) => form)), span, NO_PART);
+      return selectByFirstCondition(
         fitting.map(([, { when, example, parts }]) => [when, parts[positionOf(step, example)]!]),
       );
     }
-    const map = mapIn(whole);
+    const map = symbolicMapOf(whole);
     const key = this.#key(step.key);
-    this.failIf(lacksForm(whole, "map"), span, NO_PART);
-    if (!isKind(step.absent, "unset"))
+    this.failIf(lacksVariant(whole, "map"), span, NO_PART);
+    if (!isValueOfKind(step.absent, "unset"))
       return ifThenElse(map.has(key), map.get(key), symbolicConstant(step.absent));
     this.failIf(not(map.has(key)), span, "this entry was never written, and has no default");
     return map.get(key);
@@ -234,15 +234,15 @@ export class Evaluation {
   #list({ elements, family }: Of<"tuple" | "list">): SymbolicValue {
     if (family === undefined)
       return elements.reduce(
-        (list, one, i) => withMapEntry(mapIn(list), symbolicConstant(i), this.plain(one)),
-        mapValue(EMPTY_MAP),
+        (list, one, i) => withMapEntry(symbolicMapOf(list), symbolicConstant(i), this.plain(one)),
+        symbolicMapValue(EMPTY_MAP),
       );
     const { first, size } = this.context.setting.extentOf(family);
-    return mapValue({
-      keys: shapeWith(0),
-      entries: shapeWith(0),
+    return symbolicMapValue({
+      keys: singleVariantShape(0),
+      entries: singleVariantShape(0),
       size,
-      has: (key) => and(hasForm(key, "number"), isInRange(numberTermOf(key), ZERO, size)),
+      has: (key) => and(hasVariant(key, "number"), isInRange(numberTermOf(key), ZERO, size)),
       get: (key) => scalarValue(plus(first, numberTermOf(key))),
     });
   }
@@ -251,9 +251,9 @@ export class Evaluation {
   #nth({ of, position, span }: Of<"nth">): SymbolicValue {
     const list = this.value(of);
     const at = this.number(position);
-    const map = mapIn(list);
+    const map = symbolicMapOf(list);
     this.failIf(
-      or(lacksForm(list, "map"), not(isInRange(at, ZERO, map.size))),
+      or(lacksVariant(list, "map"), not(isInRange(at, ZERO, map.size))),
       span,
       "this is no list to go through",
     );
@@ -275,24 +275,24 @@ export class Evaluation {
     if (operator === "==" || operator === "!=") {
       const isFailTest = [left, right].some((side) => side.kind === "literal" && isFail(side.value));
       const [a, b] = [left, right].map((side) => (isFailTest ? this.copy(side) : this.value(side)));
-      return truthValue(operator === "==" ? valuesEqual(a!, b!) : not(valuesEqual(a!, b!)));
+      return symbolicBoolean(operator === "==" ? valuesEqual(a!, b!) : not(valuesEqual(a!, b!)));
     }
     if (operator === "&&" || operator === "||" || operator === "==>") {
       const first = this.truth(left);
       const goesOn = operator === "||" ? not(first) : first;
       const second = goesOn === FALSE ? FALSE : this.under(goesOn).truth(right);
-      return truthValue(operator === "&&" ? and(first, second) : implies(goesOn, second));
+      return symbolicBoolean(operator === "&&" ? and(first, second) : implies(goesOn, second));
     }
     const [a, b] = [this.number(left), this.number(right)];
     switch (operator) {
       case "<":
-        return truthValue(lessThan(a, b));
+        return symbolicBoolean(lessThan(a, b));
       case "<=":
-        return truthValue(atMost(a, b));
+        return symbolicBoolean(atMost(a, b));
       case ">":
-        return truthValue(lessThan(b, a));
+        return symbolicBoolean(lessThan(b, a));
       case ">=":
-        return truthValue(atMost(b, a));
+        return symbolicBoolean(atMost(b, a));
       case "+":
         return scalarValue(plus(a, b));
       case "-":
@@ -359,16 +359,16 @@ export class Evaluation {
     }
     const value = this.plain(argument);
     if (builtIn === "the") {
-      this.failIf(lacksForm(value, "some"), span, "None has no value to take");
+      this.failIf(lacksVariant(value, "some"), span, "None has no value to take");
       return value.get("some")?.parts[0] ?? NO_VALUE;
     }
-    if (builtIn === "len") this.failIf(lacksForm(value, "string", "map"), span, "this has no length");
-    return chooseAmong(
+    if (builtIn === "len") this.failIf(lacksVariant(value, "string", "map"), span, "this has no length");
+    return selectByFirstCondition(
       [...value.values()].map((one) => [one.when, scalarValue(this.#measure(builtIn, one, span))]),
     );
   }
 
-  #measure(builtIn: "hash" | "len", { example, parts, scalar: term, map }: FormCase, span: Span): Term {
+  #measure(builtIn: "hash" | "len", { example, parts, scalar: term, map }: GuardedVariant, span: Span): Term {
     if (typeof example === "string") return this.context.setting.vocabulary.ofString(builtIn, term!);
     if (builtIn === "len") return map?.size ?? ZERO;
     if (map === undefined && parts.length === 0) return term ?? literal(hashOf(example));
@@ -386,8 +386,8 @@ export const isInRange = (number: Term, from: Term, to: Term): Term =>
   and(atMost(from, number), lessThan(number, to));
 
 /** Where a field or a component lies among the parts of a value; -1 if it has none. */
-function positionOf(step: Exclude<PathStep, { kind: "entry" }>, example: Value): number {
+function positionOf(step: Exclude<AccessPathSegment, { kind: "entry" }>, example: Value): number {
   if (step.kind === "field")
-    return isKind(example, "record") ? Object.keys(example.fields).indexOf(step.name) : -1;
+    return isValueOfKind(example, "record") ? Object.keys(example.fields).indexOf(step.name) : -1;
   return Array.isArray(example) && step.index < example.length ? step.index : -1;
 }

@@ -1,52 +1,63 @@
 /** Claims and invariants as formulas. This mirrors `systems/language/abstraction/conjuncts.ts`: a predicate that runs into an error is false. */
-import type { Conjunct } from "../../../../systems/language/abstraction/abstract-program.ts";
+import type { InvariantConjunct } from "../../../../systems/language/abstraction/abstract-program.ts";
 import * as tables from "../../../../systems/language/abstraction/tables.ts";
 import type {
   Term as Expression,
-  WorldTerm,
+  GlobalStateTerm,
 } from "../../../../systems/language/compile/control-flow-graph.ts";
 import { and, implies, not, or } from "../../logic/formulas.ts";
 import { exists, forall } from "../../logic/quantifiers.ts";
 import { FALSE, freshVariable, type Term, TRUE, ZERO } from "../../logic/term.ts";
-import { Evaluation, isInRange, noHazardHappens, type ProgramHazard } from "./expression.ts";
+import { isInRange, noHazardHappens, type ProgramHazard, SymbolicEvaluator } from "./expression.ts";
 import {
-  chooseAmong,
-  hasForm,
+  hasVariant,
   isTrue,
-  lacksForm,
-  mapIn,
+  lacksVariant,
   NO_VALUE,
   numberTermOf,
-  patternsOf,
   type SymbolicValue,
   scalarValue,
+  selectByFirstCondition,
+  symbolicBoolean,
   symbolicConstant,
-  truthValue,
+  symbolicMapOf,
   tupleValue,
   type ValuePattern,
+  valuePatternsOfShape,
 } from "./symbolic.ts";
 import type { SymbolicCall, SymbolicState } from "./symbolic-state.ts";
 
 type Of<Kind> = Expression & { readonly kind: Kind };
 
 /** Whether a conjunct is about the client or the invocation with this number. */
-export function conjunctConcerns({ holder, place }: Conjunct, state: SymbolicState, index: Term): Term {
+export function conjunctAppliesTo(
+  { holder, place }: InvariantConjunct,
+  state: SymbolicState,
+  index: Term,
+): Term {
   if (holder === undefined) return TRUE;
   const isThere = state.isAt(holder, index, place);
   const isStuck =
-    holder === "client" && place?.form === "!" ? isTrue(state.get(tables.unheardTable(place), index)) : FALSE;
+    holder === "client" && place?.form === "!"
+      ? isTrue(state.get(tables.lostAnswerTableName(place), index))
+      : FALSE;
   return and(isThere, not(isStuck));
 }
 
-/** Whether a conjunct holds for the client or the invocation with this number, where it {@link conjunctConcerns} that.  @throws Refusal */
-export function conjunctHoldsFor({ term, holder, place }: Conjunct, state: SymbolicState, index: Term): Term {
+/** Whether a conjunct holds for the client or the invocation with this number, where it {@link conjunctAppliesTo} that.  @throws Refusal */
+export function conjunctHoldsFor(
+  { term, holder, place }: InvariantConjunct,
+  state: SymbolicState,
+  index: Term,
+): Term {
   const { setting } = state;
   const call = holder && place && state.waiting(holder, index, place);
-  const frame = call?.frame ?? (holder ? state.getAll(tables.variableTables(setting.program), index) : []);
+  const frame =
+    call?.frame ?? (holder ? state.getAll(tables.clientVariableTableNames(setting.program), index) : []);
   const view = new View(state, call);
   const hazards: ProgramHazard[] = [];
   const context = { setting, me: call?.me ?? index, hazards, world: view.value.bind(view) };
-  return and(new Evaluation(context, frame).truth(term), noHazardHappens(hazards));
+  return and(new SymbolicEvaluator(context, frame).truth(term), noHazardHappens(hazards));
 }
 
 /** Some of the values that a quantifier ranges over. */
@@ -64,28 +75,28 @@ class View {
     this.#call = call;
   }
 
-  value(evaluation: Evaluation, expression: Expression & WorldTerm): SymbolicValue {
+  value(evaluation: SymbolicEvaluator, expression: Expression & GlobalStateTerm): SymbolicValue {
     const state = this.#state;
     const { setting } = state;
     switch (expression.kind) {
       case "object-field": {
         const groups = setting.groupsOf(expression.ado, evaluation.number(expression.object));
-        return chooseAmong(
+        return selectByFirstCondition(
           groups.map(({ group, when, index }) => [
             when,
-            state.get(tables.fieldTables(group)[expression.index], index),
+            state.get(tables.objectFieldTableNames(group)[expression.index], index),
           ]),
         );
       }
       case "client-variable":
         return state.get(
-          tables.variableTables(setting.program)[expression.index],
+          tables.clientVariableTableNames(setting.program)[expression.index],
           evaluation.number(expression.client),
         );
       case "client-status": {
         const client = evaluation.number(expression.client);
-        const isCrashed = isTrue(state.get(tables.CRASHED, client));
-        return truthValue(
+        const isCrashed = isTrue(state.get(tables.CLIENT_CRASHED_TABLE, client));
+        return symbolicBoolean(
           expression.status === "crashed"
             ? isCrashed
             : and(not(isCrashed), state.hasPlace("client", client, undefined)),
@@ -98,30 +109,30 @@ class View {
     }
   }
 
-  #ghost(evaluation: Evaluation, { name, label, operands, span }: Of<"ghost">): SymbolicValue {
+  #ghost(evaluation: SymbolicEvaluator, { name, label, operands, span }: Of<"ghost">): SymbolicValue {
     const state = this.#state;
     const call = this.#call!;
     const { program } = state.setting;
     const { me } = evaluation.context;
     const [first = NO_VALUE, second = NO_VALUE] = operands.map((operand) => evaluation.value(operand));
-    const issued = mapIn(state.get(tables.ISSUED, ZERO));
+    const issued = symbolicMapOf(state.get(tables.FRESH_ARGUMENTS_TABLE, ZERO));
     switch (name) {
       case "done":
-        return truthValue(lacksForm(call.answer, "unset"));
+        return symbolicBoolean(lacksVariant(call.answer, "unset"));
       case "answer":
         return evaluation.without(call.answer, "unset", span, "the call has no answer yet");
       case "unheard":
-        return state.get(tables.unheardTable(call.place), me);
+        return state.get(tables.lostAnswerTableName(call.place), me);
       case "request":
         return tupleValue([scalarValue(me), evaluation.frame[program.requestSlot] ?? symbolicConstant(0)]);
       case "calls":
-        return call?.calls ?? state.get(tables.callsTable("client"), me);
+        return call?.calls ?? state.get(tables.callCountTableName("client"), me);
       case "specification":
-        return tupleValue(state.getAll(tables.specificationTables(program), ZERO));
+        return tupleValue(state.getAll(tables.specificationTableNames(program), ZERO));
       case "has":
-        return truthValue(and(hasForm(first, "map"), mapIn(first).has(second)));
+        return symbolicBoolean(and(hasVariant(first, "map"), symbolicMapOf(first).has(second)));
       case "issued":
-        return truthValue(issued.has(first));
+        return symbolicBoolean(issued.has(first));
       case "issuer":
         evaluation.failIf(not(issued.has(first)), span, "this was never issued");
         return issued.get(first);
@@ -141,7 +152,7 @@ class View {
         ["object", scalarValue(object)],
         ["by", scalarValue(call.me)],
         ["request", request],
-        ["pushable", state.get(tables.IS_PUSHABLE, invocation)],
+        ["pushable", state.get(tables.INVOCATION_PUSHABLE_TABLE, invocation)],
       ]);
       return given[slots.indexOf(name, owned) - owned] ?? builtIn.get(name);
     });
@@ -151,11 +162,14 @@ class View {
    * In a range or a list, the interpreter stops at the first member that decides. Here an error at a later member counts too, so such a
    * predicate may be false although it holds, but never the reverse.
    */
-  #quantified(outer: Evaluation, { quantifier, slot, domain, body, span }: Of<"quantifier">): SymbolicValue {
+  #quantified(
+    outer: SymbolicEvaluator,
+    { quantifier, slot, domain, body, span }: Of<"quantifier">,
+  ): SymbolicValue {
     const parts = this.#membersOf(outer, domain).map(({ variables, value, when }) => {
       const hazards: ProgramHazard[] = [];
       const frame = Object.assign([...outer.frame], { [slot]: value });
-      const truth = new Evaluation({ ...outer.context, hazards }, frame, when).truth(body);
+      const truth = new SymbolicEvaluator({ ...outer.context, hazards }, frame, when).truth(body);
       const decides = and(when, quantifier === "exists" ? truth : not(truth), noHazardHappens(hazards));
       return {
         isDecided: exists(variables, decides),
@@ -169,10 +183,10 @@ class View {
       span,
       "this has an error",
     );
-    return truthValue(quantifier === "exists" ? isDecided : not(isDecided));
+    return symbolicBoolean(quantifier === "exists" ? isDecided : not(isDecided));
   }
 
-  #membersOf(evaluation: Evaluation, domain: Of<"quantifier">["domain"]): Members[] {
+  #membersOf(evaluation: SymbolicEvaluator, domain: Of<"quantifier">["domain"]): Members[] {
     const state = this.#state;
     const unknown = freshVariable(domain.kind === "string" ? "Name" : "Int");
     const where = (when: Term): Members[] => [{ variables: [unknown], value: scalarValue(unknown), when }];
@@ -185,11 +199,11 @@ class View {
         const { list } = domain;
         if (list.kind !== "list") {
           const whole = evaluation.value(list);
-          const map = mapIn(whole);
-          return patternsOf(map.keys).map(({ variables, value }) => ({
+          const map = symbolicMapOf(whole);
+          return valuePatternsOfShape(map.keys).map(({ variables, value }) => ({
             variables,
             value: map.get(value),
-            when: and(hasForm(whole, "map"), map.has(value)),
+            when: and(hasVariant(whole, "map"), map.has(value)),
           }));
         }
         if (list.family === undefined)

@@ -2,27 +2,30 @@
  * Runs compiled code on symbolic values, along all paths at once. It mirrors `systems/language/compile/run-procedure.ts`. Paths that reach the
  * same instruction are merged, and the earliest instruction runs first, so a loop ends before the code behind it runs.
  */
-import { TENTATIVE } from "../../../../systems/language/abstraction/tables.ts";
+import { TENTATIVE_ANSWER } from "../../../../systems/language/abstraction/tables.ts";
 import type {
   ControlFlowGraph,
   Instruction,
 } from "../../../../systems/language/compile/control-flow-graph.ts";
-import { MAX_INSTRUCTIONS, spanNear } from "../../../../systems/language/compile/run-procedure.ts";
+import {
+  MAX_INSTRUCTIONS_PER_STEP,
+  spanNearInstruction,
+} from "../../../../systems/language/compile/run-procedure.ts";
 import { unsetValue } from "../../../../systems/language/compile/values.ts";
 import { and, conjunctsOf, not, or } from "../../logic/formulas.ts";
 import { FALSE, type Term, TRUE } from "../../logic/term.ts";
-import { Evaluation, type ExpressionContext } from "./expression.ts";
+import { type ExpressionContext, SymbolicEvaluator } from "./expression.ts";
 import { ifThenElse, type SymbolicValue, simplifyAssuming, symbolicConstant } from "./symbolic.ts";
 
-export interface CodePath {
+export interface SymbolicCodePath {
   readonly when: Term;
   readonly frame: readonly SymbolicValue[];
 }
 
-export interface CodeStops {
+export interface WaitAndReturnPaths {
   /** By the index of the operation at which the code waits. */
-  readonly waiting: ReadonlyMap<number, CodePath>;
-  readonly returned: (CodePath & { readonly value: SymbolicValue }) | undefined;
+  readonly waiting: ReadonlyMap<number, SymbolicCodePath>;
+  readonly returned: (SymbolicCodePath & { readonly value: SymbolicValue }) | undefined;
 }
 
 /** How often a loop is followed whose end depends on the state. */
@@ -31,7 +34,7 @@ const MAX_ROUNDS = 8;
 const TOO_LONG = `a proof follows a loop that calls no object for ${MAX_ROUNDS} rounds at most, and this one may take more`;
 
 /** The frame with which a call of some code begins. */
-export function firstFrame(
+export function initialCallFrame(
   { slots }: ControlFlowGraph,
   owned: readonly SymbolicValue[],
   given: readonly SymbolicValue[],
@@ -41,12 +44,12 @@ export function firstFrame(
 }
 
 /** Runs from an instruction to the next operations and returns. In an atomic program, pulls succeed at once. */
-export function runCode(
+export function executeUntilWaitOrReturn(
   code: ControlFlowGraph,
   from: number,
-  start: CodePath,
+  start: SymbolicCodePath,
   context: ExpressionContext,
-): CodeStops {
+): WaitAndReturnPaths {
   const running = new Running(code, context);
   running.arrive(from, start);
   return running.finish();
@@ -55,35 +58,35 @@ export function runCode(
 class Running {
   readonly #code: ControlFlowGraph;
   readonly #context: ExpressionContext;
-  readonly #ready = new Map<number, CodePath>();
-  readonly #waiting = new Map<number, CodePath>();
+  readonly #ready = new Map<number, SymbolicCodePath>();
+  readonly #waiting = new Map<number, SymbolicCodePath>();
   /** For the first instruction of each loop: the condition of its latest round, and how many rounds had a new one. */
   readonly #loops = new Map<number, { readonly when: Term; readonly rounds: number }>();
-  #returned: CodeStops["returned"];
+  #returned: WaitAndReturnPaths["returned"];
 
   constructor(code: ControlFlowGraph, context: ExpressionContext) {
     this.#code = code;
     this.#context = context;
   }
 
-  arrive(at: number, path: CodePath, paths = this.#ready): void {
+  arrive(at: number, path: SymbolicCodePath, paths = this.#ready): void {
     if (path.when !== FALSE) paths.set(at, merged(path, paths.get(at)));
   }
 
-  finish(): CodeStops {
+  finish(): WaitAndReturnPaths {
     for (let count = 1; this.#ready.size > 0; count++) {
       const at = Math.min(...this.#ready.keys());
       const path = this.#ready.get(at)!;
       this.#ready.delete(at);
-      if (count < MAX_INSTRUCTIONS) this.#run(at, this.#code.instructions[at]!, path);
+      if (count < MAX_INSTRUCTIONS_PER_STEP) this.#run(at, this.#code.instructions[at]!, path);
       else this.#giveUp(at, path, "this loop is too long for a proof");
     }
     return { waiting: this.#waiting, returned: this.#returned };
   }
 
-  #run(at: number, instruction: Instruction, path: CodePath): void {
+  #run(at: number, instruction: Instruction, path: SymbolicCodePath): void {
     const { when, frame } = path;
-    const evaluation = new Evaluation(this.#context, frame, when);
+    const evaluation = new SymbolicEvaluator(this.#context, frame, when);
     switch (instruction.kind) {
       case "set": {
         const { slot, path: steps, span } = instruction;
@@ -116,12 +119,15 @@ class Running {
       }
       default:
         if (instruction.kind === "pull" && this.#context.setting.program.isAtomic)
-          this.arrive(at + 1, { when, frame: frame.with(instruction.result, symbolicConstant(TENTATIVE)) });
+          this.arrive(at + 1, {
+            when,
+            frame: frame.with(instruction.result, symbolicConstant(TENTATIVE_ANSWER)),
+          });
         else this.arrive(at, path, this.#waiting);
     }
   }
 
-  #jump(from: number, to: number, path: CodePath): void {
+  #jump(from: number, to: number, path: SymbolicCodePath): void {
     if (to <= from && path.when !== FALSE) {
       const latest = this.#loops.get(to);
       const rounds = (latest?.rounds ?? 0) + Number(latest?.when !== path.when);
@@ -134,23 +140,23 @@ class Running {
     this.arrive(to, path);
   }
 
-  #giveUp(at: number, { when }: CodePath, message: string): void {
+  #giveUp(at: number, { when }: SymbolicCodePath, message: string): void {
     this.#context.hazards.push({
       when,
-      span: spanNear(this.#code, at),
+      span: spanNearInstruction(this.#code, at),
       message,
       remedy: "let it count up to a small number, or state an invariant that bounds it",
     });
   }
 }
 
-function narrowed(path: CodePath, condition: Term): CodePath {
+function narrowed(path: SymbolicCodePath, condition: Term): SymbolicCodePath {
   if (condition === TRUE) return path;
   const when = and(path.when, condition);
   return { when, frame: when === FALSE ? [] : path.frame.map((value) => simplifyAssuming(when, value)) };
 }
 
-function merged(path: CodePath, other: CodePath | undefined): CodePath {
+function merged(path: SymbolicCodePath, other: SymbolicCodePath | undefined): SymbolicCodePath {
   if (other === undefined) return path;
   return {
     when: either(path.when, other.when),

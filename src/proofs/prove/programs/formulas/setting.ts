@@ -2,7 +2,7 @@
 
 import type {
   AbstractProgram,
-  ObjectGroup,
+  ObjectOrFamily,
   WaiterKind,
 } from "../../../../systems/language/abstraction/abstract-program.ts";
 import type { ProgramSizes } from "../../../../systems/language/abstraction/sizes.ts";
@@ -10,17 +10,17 @@ import type { LiteralOrigin } from "../../../../systems/language/compile/control
 import { and, atMost, lessThan, not } from "../../logic/formulas.ts";
 import { plus, plusConstant } from "../../logic/sums.ts";
 import { freshConstant, literal, ONE, type Term, TRUE, ZERO } from "../../logic/term.ts";
-import { type ConcreteSituation, SymbolTable } from "./vocabulary.ts";
+import { type ConcreteStateAndMove, SymbolTable } from "./vocabulary.ts";
 
 /** The objects of a group have the numbers from `first` to before `end`. */
-export interface GroupExtent {
-  readonly group: ObjectGroup;
+export interface ObjectGroupIndexRange {
+  readonly group: ObjectOrFamily;
   readonly first: Term;
   readonly size: Term;
   readonly end: Term;
 }
 
-export class ProgramSetting {
+export class ProgramFormulaContext {
   readonly program: AbstractProgram;
   readonly vocabulary = new SymbolTable();
   readonly clients: Term;
@@ -28,7 +28,7 @@ export class ProgramSetting {
   readonly open: ReadonlyMap<string, Term>;
   /** That each of those is at least its least. */
   readonly premise: Term;
-  readonly #extents: GroupExtent[] = [];
+  readonly #extents: ObjectGroupIndexRange[] = [];
 
   /** The client that takes a step, and the invocation that the step commits. */
   readonly me = this.number("me", ({ move }) => move!.me);
@@ -43,7 +43,7 @@ export class ProgramSetting {
     this.program = program;
     const sizeIn =
       (name: string) =>
-      ({ state }: ConcreteSituation) =>
+      ({ state }: ConcreteStateAndMove) =>
         name === "clients" ? state.clients.length : (state.program.sources.constants.get(name) as number);
     this.open = new Map([...least.keys()].map((name) => [name, this.number(`size ${name}`, sizeIn(name))]));
     this.premise = and(...[...least].map(([name, value]) => atMost(literal(value), this.open.get(name)!)));
@@ -55,7 +55,7 @@ export class ProgramSetting {
     }
   }
 
-  number(name: string, meaning: (situation: ConcreteSituation) => number): Term {
+  number(name: string, meaning: (situation: ConcreteStateAndMove) => number): Term {
     return this.vocabulary.apply(name, "Int", [], { roles: [], meaning });
   }
 
@@ -63,7 +63,7 @@ export class ProgramSetting {
     return and(atMost(ONE, number), atMost(number, this.clients));
   }
 
-  extentOf(name: string): GroupExtent {
+  extentOf(name: string): ObjectGroupIndexRange {
     return this.#extents.find(({ group }) => group.name === name)!;
   }
 
@@ -76,7 +76,7 @@ export class ProgramSetting {
   }
 
   /** The groups to which an object of some ADO may belong, each with its condition, and the object's index in the group's tables. */
-  groupsOf(ado: string | undefined, object: Term): { group: ObjectGroup; when: Term; index: Term }[] {
+  groupsOf(ado: string | undefined, object: Term): { group: ObjectOrFamily; when: Term; index: Term }[] {
     const own = this.#extents.filter(({ group }) => ado === undefined || group.type.name === ado);
     const isBefore = own.map(({ end }, i) => (i === own.length - 1 ? TRUE : lessThan(object, end)));
     return own.map(({ group, first }, i) => ({

@@ -7,24 +7,24 @@ import type { AdoInstruction } from "../../../../systems/language/compile/contro
 import { emptyMap, unsetValue, type Value } from "../../../../systems/language/compile/values.ts";
 import { and, atMost, equals } from "../../logic/formulas.ts";
 import { FALSE, ONE, type Term, TRUE, ZERO } from "../../logic/term.ts";
-import { Evaluation, type ProgramHazard } from "./expression.ts";
-import type { ProgramSetting } from "./setting.ts";
-import { formNameOf, NO_SHAPE, shapeUnion, type ValueShape } from "./shape.ts";
+import { type ProgramHazard, SymbolicEvaluator } from "./expression.ts";
+import type { ProgramFormulaContext } from "./setting.ts";
+import { EMPTY_SHAPE, shapeUnion, type ValueShape, variantNameOf } from "./shape.ts";
 import {
-  chooseAmong,
-  hasForm,
+  hasVariant,
   ifThenElse,
   isTrue,
   NO_VALUE,
   numberTermOf,
   type SymbolicValue,
   scalarValue,
+  selectByFirstCondition,
   shapeOfSymbolic,
+  symbolicBoolean,
   symbolicConstant,
-  truthValue,
 } from "./symbolic.ts";
 
-type Table = tables.Table;
+type Table = tables.StateTableName;
 
 /** The value of a table at each index. */
 type Column = (index: Term) => SymbolicValue;
@@ -41,33 +41,37 @@ export interface SymbolicRequest {
 const UNSET = symbolicConstant(unsetValue);
 
 export class SymbolicState {
-  readonly setting: ProgramSetting;
+  readonly setting: ProgramFormulaContext;
   /** The shapes of what has been written to each table. */
   readonly written: [Table, ValueShape][] = [];
   readonly #columns = new Map<Table, Column>();
   readonly #earlier: (table: Table, index: Term) => SymbolicValue;
 
-  private constructor(setting: ProgramSetting, earlier: (table: Table, index: Term) => SymbolicValue) {
+  private constructor(setting: ProgramFormulaContext, earlier: (table: Table, index: Term) => SymbolicValue) {
     this.setting = setting;
     this.#earlier = earlier;
   }
 
   /** Stands for every state whose tables have these shapes. */
-  static arbitrary(setting: ProgramSetting, shapes: ReadonlyMap<Table, ValueShape>): SymbolicState {
+  static arbitrary(setting: ProgramFormulaContext, shapes: ReadonlyMap<Table, ValueShape>): SymbolicState {
     const state = new SymbolicState(setting, (table, index) =>
-      unknownAt(setting, table, index, shapes.get(table) ?? NO_SHAPE),
+      unknownAt(setting, table, index, shapes.get(table) ?? EMPTY_SHAPE),
     );
-    state.#update(tables.IS_PENDING, (index, isPending) => {
+    state.#update(tables.INVOCATION_PENDING_TABLE, (index, isPending) => {
       const isSent = and(atMost(ONE, index), atMost(index, state.count));
-      return truthValue(
-        and(isTrue(isPending), isSent, setting.isClient(numberTermOf(state.get(tables.SENDER, index)))),
+      return symbolicBoolean(
+        and(
+          isTrue(isPending),
+          isSent,
+          setting.isClient(numberTermOf(state.get(tables.INVOCATION_SENDER_TABLE, index))),
+        ),
       );
     });
     return state;
   }
 
   /** Stands for every first state. */
-  static first(setting: ProgramSetting): SymbolicState {
+  static first(setting: ProgramFormulaContext): SymbolicState {
     const { program } = setting;
     const state = new SymbolicState(setting, () => NO_VALUE);
     const fill = (table: Table, values: readonly Value[]): void => {
@@ -79,19 +83,20 @@ export class SymbolicState {
       );
     };
     for (const group of program.groups)
-      for (const [i, table] of tables.fieldTables(group).entries())
+      for (const [i, table] of tables.objectFieldTableNames(group).entries())
         fill(
           table,
           group.type.initialStates.map((fields) => fields[i]!),
         );
-    for (const [i, table] of tables.specificationTables(program).entries())
+    for (const [i, table] of tables.specificationTableNames(program).entries())
       fill(table, [program.specification!.initialStates[0]![i]!]);
-    for (const [i, table] of tables.variableTables(program).entries())
+    for (const [i, table] of tables.clientVariableTableNames(program).entries())
       fill(table, [program.application.variables[i]!.initial]);
-    fill(tables.placeTable("client"), [tables.IDLE]);
-    fill(tables.ISSUED, [emptyMap]);
-    for (const table of [tables.SENT, tables.callsTable("client")]) fill(table, [0]);
-    for (const table of [tables.CRASHED, tables.IS_PENDING]) fill(table, [false]);
+    fill(tables.waitPointTableName("client"), [tables.IDLE_CLIENT_VALUE]);
+    fill(tables.FRESH_ARGUMENTS_TABLE, [emptyMap]);
+    for (const table of [tables.INVOCATION_COUNT_TABLE, tables.callCountTableName("client")])
+      fill(table, [0]);
+    for (const table of [tables.CLIENT_CRASHED_TABLE, tables.INVOCATION_PENDING_TABLE]) fill(table, [false]);
     return state;
   }
 
@@ -148,19 +153,22 @@ export class SymbolicState {
 
   /** How many invocations there have been. */
   get count(): Term {
-    return numberTermOf(this.get(tables.SENT, ZERO));
+    return numberTermOf(this.get(tables.INVOCATION_COUNT_TABLE, ZERO));
   }
 
   isPending(invocation: Term): Term {
-    return isTrue(this.get(tables.IS_PENDING, invocation));
+    return isTrue(this.get(tables.INVOCATION_PENDING_TABLE, invocation));
   }
 
   isLate(invocation: Term): Term {
-    return isTrue(this.get(tables.IS_LATE, invocation));
+    return isTrue(this.get(tables.INVOCATION_LATE_TABLE, invocation));
   }
 
   isAlive(client: Term): Term {
-    return and(this.setting.isClient(client), hasForm(this.get(tables.CRASHED, client), "false"));
+    return and(
+      this.setting.isClient(client),
+      hasVariant(this.get(tables.CLIENT_CRASHED_TABLE, client), "false"),
+    );
   }
 
   /** Whether a client waits at a place, or a pending invocation was made there. Without a place: whether a client is in no call. */
@@ -170,9 +178,9 @@ export class SymbolicState {
   }
 
   hasPlace(holder: WaiterKind, index: Term, place: WaitPoint | undefined): Term {
-    return hasForm(
-      this.get(tables.placeTable(holder), index),
-      formNameOf(place ? tables.placeValue(place) : tables.IDLE),
+    return hasVariant(
+      this.get(tables.waitPointTableName(holder), index),
+      variantNameOf(place ? tables.waitPointValue(place) : tables.IDLE_CLIENT_VALUE),
     );
   }
 
@@ -180,16 +188,16 @@ export class SymbolicState {
   waiting(holder: WaiterKind, index: Term, place: WaitPoint): SymbolicCall {
     return {
       place,
-      me: holder === "client" ? index : numberTermOf(this.get(tables.SENDER, index)),
-      frame: this.getAll(tables.frameTables(holder, place), index),
-      calls: this.get(tables.callsTable(holder), index),
-      answer: this.get(tables.answerTable(holder, place), index),
+      me: holder === "client" ? index : numberTermOf(this.get(tables.INVOCATION_SENDER_TABLE, index)),
+      frame: this.getAll(tables.frameSlotTableNames(holder, place), index),
+      calls: this.get(tables.callCountTableName(holder), index),
+      answer: this.get(tables.specifiedAnswerTableName(holder, place), index),
     };
   }
 
   /** The operands of a pending invocation have been evaluated without an error before, so its hazards are not collected. */
   requestOf({ place, me, frame }: SymbolicCall, hazards: ProgramHazard[] = []): SymbolicRequest {
-    const evaluation = new Evaluation({ setting: this.setting, me, hazards }, frame);
+    const evaluation = new SymbolicEvaluator({ setting: this.setting, me, hazards }, frame);
     const operation: AdoInstruction = place.operation;
     const object = evaluation.number(operation.object);
     if (operation.kind !== "invoke") return { object, given: [], request: undefined };
@@ -203,7 +211,7 @@ export class SymbolicState {
       const when = this.hasPlace("sent", invocation, place);
       return [when, (when !== FALSE && take(this.waiting("sent", invocation, place))) || NO_VALUE] as const;
     });
-    return chooseAmong(options);
+    return selectByFirstCondition(options);
   }
 
   objectOf(invocation: Term): Term {
@@ -218,14 +226,14 @@ function remembering(column: Column): Column {
 
 /** A holder is at one place at a time, so the tables of all places share their symbols. */
 function unknownAt(
-  { vocabulary }: ProgramSetting,
+  { vocabulary }: ProgramFormulaContext,
   table: Table,
   index: Term,
   shape: ValueShape,
 ): SymbolicValue {
-  const [name, role] = [tables.withoutPlace(table), tables.subjectOf(table)];
+  const [name, role] = [tables.stripWaitPointSuffix(table), tables.tableIndexDomain(table)];
   const find = (state: AbstractState, at: number): Value | undefined =>
-    state.cells.find(([other, i]) => i === at && tables.withoutPlace(other) === name)?.[2];
+    state.cells.find(([other, i]) => i === at && tables.stripWaitPointSuffix(other) === name)?.[2];
   return vocabulary.read(
     { name, indices: [index], roles: [role], find: ({ state }, [at]) => find(state, at as number) },
     shape,

@@ -2,17 +2,17 @@
 
 import { cartesianProduct } from "../../../../base/cartesian-product.ts";
 import { getOrCreate } from "../../../../base/get-or-create.ts";
-import { emptyMap, isKind, type Value } from "../../../../systems/language/compile/values.ts";
+import { emptyMap, isValueOfKind, type Value } from "../../../../systems/language/compile/values.ts";
 import { and, equals, implies, ite, or } from "../../logic/formulas.ts";
 import { forall } from "../../logic/quantifiers.ts";
 import { plus } from "../../logic/sums.ts";
 import { FALSE, freshVariable, literal, ONE, type Term, TRUE, ZERO } from "../../logic/term.ts";
-import { componentsOfValue, formNameOf, NO_SHAPE, shapeUnion, type ValueShape } from "./shape.ts";
+import { componentsOfValue, EMPTY_SHAPE, shapeUnion, type ValueShape, variantNameOf } from "./shape.ts";
 
 /** A case for each form that the value can have, by the form's name. Wherever the value is used, exactly one case applies. */
-export type SymbolicValue = ReadonlyMap<string, FormCase>;
+export type SymbolicValue = ReadonlyMap<string, GuardedVariant>;
 
-export interface FormCase {
+export interface GuardedVariant {
   readonly when: Term;
   /** Any value of this form. */
   readonly example: Value;
@@ -34,8 +34,8 @@ export interface SymbolicMap {
 /** Stands where no value is ever used. */
 export const NO_VALUE: SymbolicValue = new Map();
 
-const only = (one: Omit<FormCase, "when">): SymbolicValue =>
-  new Map([[formNameOf(one.example), { when: TRUE, ...one }]]);
+const only = (one: Omit<GuardedVariant, "when">): SymbolicValue =>
+  new Map([[variantNameOf(one.example), { when: TRUE, ...one }]]);
 
 export const compoundValue = (example: Value, parts: readonly SymbolicValue[]): SymbolicValue =>
   only({ example, parts });
@@ -49,11 +49,11 @@ export const tupleValue = (parts: readonly SymbolicValue[]): SymbolicValue =>
 export const scalarValue = (term: Term): SymbolicValue =>
   only({ example: term.sort === "Int" ? 0 : "", parts: [], scalar: term });
 
-export const truthValue = (formula: Term): SymbolicValue =>
+export const symbolicBoolean = (formula: Term): SymbolicValue =>
   ifThenElse(formula, symbolicConstant(true), symbolicConstant(false));
 
 /** A map is built from earlier ones, which several branches share. So each remembers its answers. */
-export function mapValue({ has, get, ...rest }: SymbolicMap): SymbolicValue {
+export function symbolicMapValue({ has, get, ...rest }: SymbolicMap): SymbolicValue {
   const [present, found] = [new WeakMap<SymbolicValue, Term>(), new WeakMap<SymbolicValue, SymbolicValue>()];
   const map: SymbolicMap = {
     ...rest,
@@ -64,8 +64,8 @@ export function mapValue({ has, get, ...rest }: SymbolicMap): SymbolicValue {
 }
 
 export const EMPTY_MAP: SymbolicMap = {
-  keys: NO_SHAPE,
-  entries: NO_SHAPE,
+  keys: EMPTY_SHAPE,
+  entries: EMPTY_SHAPE,
   size: ZERO,
   has: () => FALSE,
   get: () => NO_VALUE,
@@ -73,29 +73,30 @@ export const EMPTY_MAP: SymbolicMap = {
 
 export function symbolicConstant(value: Value): SymbolicValue {
   if (typeof value === "number" || typeof value === "string") return scalarValue(literal(value));
-  if (!isKind(value, "map")) return compoundValue(value, componentsOfValue(value).map(symbolicConstant));
+  if (!isValueOfKind(value, "map"))
+    return compoundValue(value, componentsOfValue(value).map(symbolicConstant));
   return value.entries.reduce(
-    (map, [key, one]) => withMapEntry(mapIn(map), symbolicConstant(key), symbolicConstant(one)),
-    mapValue(EMPTY_MAP),
+    (map, [key, one]) => withMapEntry(symbolicMapOf(map), symbolicConstant(key), symbolicConstant(one)),
+    symbolicMapValue(EMPTY_MAP),
   );
 }
 
 /** The condition under which a value has one of some forms. */
-export const hasForm = (value: SymbolicValue, ...forms: readonly string[]): Term =>
+export const hasVariant = (value: SymbolicValue, ...forms: readonly string[]): Term =>
   or(...forms.map((form) => value.get(form)?.when ?? FALSE));
 
 /** The condition under which it has another form. */
-export const lacksForm = (value: SymbolicValue, ...forms: readonly string[]): Term =>
-  hasForm(value, ...[...value.keys()].filter((form) => !forms.includes(form)));
+export const lacksVariant = (value: SymbolicValue, ...forms: readonly string[]): Term =>
+  hasVariant(value, ...[...value.keys()].filter((form) => !forms.includes(form)));
 
-export const isTrue = (value: SymbolicValue): Term => hasForm(value, "true");
+export const isTrue = (value: SymbolicValue): Term => hasVariant(value, "true");
 
 /** These two mean something only where the value has that form. */
 export const numberTermOf = (value: SymbolicValue): Term => value.get("number")?.scalar ?? ZERO;
-export const mapIn = (value: SymbolicValue): SymbolicMap => value.get("map")?.map ?? EMPTY_MAP;
+export const symbolicMapOf = (value: SymbolicValue): SymbolicMap => value.get("map")?.map ?? EMPTY_MAP;
 
 export function withMapEntry(map: SymbolicMap, key: SymbolicValue, value: SymbolicValue): SymbolicValue {
-  return mapValue({
+  return symbolicMapValue({
     keys: shapeUnion([map.keys, shapeOfSymbolic(key)]),
     entries: shapeUnion([map.entries, shapeOfSymbolic(value)]),
     size: plus(map.size, ite(map.has(key), ZERO, ONE)),
@@ -108,7 +109,7 @@ export function withMapEntry(map: SymbolicMap, key: SymbolicValue, value: Symbol
 export function ifThenElse(condition: Term, yes: SymbolicValue, no: SymbolicValue): SymbolicValue {
   if (condition === FALSE || yes.size === 0) return no;
   if (condition === TRUE || no.size === 0 || yes === no) return yes;
-  const cases = [...new Set([...yes.keys(), ...no.keys()])].map((form): [string, FormCase] => {
+  const cases = [...new Set([...yes.keys(), ...no.keys()])].map((form): [string, GuardedVariant] => {
     const [one, other] = [yes.get(form), no.get(form)];
     const when = ite(condition, one?.when ?? FALSE, other?.when ?? FALSE);
     return [form, { ...(one && other ? chooseCase(condition, one, other) : (one ?? other)!), when }];
@@ -116,13 +117,13 @@ export function ifThenElse(condition: Term, yes: SymbolicValue, no: SymbolicValu
   return new Map(cases.filter(([, { when }]) => when !== FALSE));
 }
 
-function chooseCase(condition: Term, yes: FormCase, no: FormCase): FormCase {
+function chooseCase(condition: Term, yes: GuardedVariant, no: GuardedVariant): GuardedVariant {
   if (yes.scalar) return { ...yes, scalar: ite(condition, yes.scalar, no.scalar!) };
   if (!yes.map)
     return { ...yes, parts: yes.parts.map((part, i) => ifThenElse(condition, part, no.parts[i]!)) };
   const [one, other] = [yes.map, no.map!];
   if (one === other) return yes;
-  return mapValue({
+  return symbolicMapValue({
     keys: shapeUnion([one.keys, other.keys]),
     entries: shapeUnion([one.entries, other.entries]),
     size: ite(condition, one.size, other.size),
@@ -132,7 +133,7 @@ function chooseCase(condition: Term, yes: FormCase, no: FormCase): FormCase {
 }
 
 /** The first of some values whose condition holds. One of them must. */
-export const chooseAmong = (
+export const selectByFirstCondition = (
   options: readonly (readonly [when: Term, value: SymbolicValue])[],
 ): SymbolicValue =>
   options.reduceRight(
@@ -143,7 +144,7 @@ export const chooseAmong = (
 /** The same value for where `premise` holds, without the cases that plainly contradict that. */
 export function simplifyAssuming(premise: Term, value: SymbolicValue): SymbolicValue {
   const possible = [...value].filter(([, { when }]) => and(premise, when) !== FALSE);
-  const cases = possible.map(([form, one]): [string, FormCase] => {
+  const cases = possible.map(([form, one]): [string, GuardedVariant] => {
     const parts = one.parts.map((part) => simplifyAssuming(premise, part));
     const when = possible.length === 1 ? TRUE : one.when;
     const isSame = when === one.when && parts.every((part, i) => part === one.parts[i]);
@@ -164,13 +165,13 @@ export function valuesEqual(a: SymbolicValue, b: SymbolicValue): Term {
   return or(...common);
 }
 
-function sameContent(one: FormCase, other: FormCase): Term {
+function sameContent(one: GuardedVariant, other: GuardedVariant): Term {
   if (one.scalar) return equals(one.scalar, other.scalar!);
   if (!one.map) return and(...one.parts.map((part, i) => valuesEqual(part, other.parts[i]!)));
   const [a, b] = [one.map, other.map!];
   const agreesAt = (key: SymbolicValue): Term =>
     and(equals(a.has(key), b.has(key)), implies(a.has(key), valuesEqual(a.get(key), b.get(key))));
-  const keys = patternsOf(shapeUnion([a.keys, b.keys]));
+  const keys = valuePatternsOfShape(shapeUnion([a.keys, b.keys]));
   return and(
     equals(a.size, b.size),
     ...keys.map(({ variables, value }) => forall(variables, agreesAt(value))),
@@ -184,13 +185,13 @@ export interface ValuePattern {
 }
 
 /** Each value of a shape that has no map matches one of these. */
-export function patternsOf(shape: ValueShape): ValuePattern[] {
+export function valuePatternsOfShape(shape: ValueShape): ValuePattern[] {
   return [...shape].flatMap(([form, { example, parts }]) => {
     if (form === "number" || form === "string") {
       const unknown = freshVariable(form === "number" ? "Int" : "Name");
       return { variables: [unknown], value: scalarValue(unknown) };
     }
-    return cartesianProduct(parts.map(patternsOf)).map((some) => ({
+    return cartesianProduct(parts.map(valuePatternsOfShape)).map((some) => ({
       variables: some.flatMap(({ variables }) => variables),
       value: compoundValue(
         example,

@@ -5,31 +5,36 @@ import type {
 } from "../../../../systems/language/abstraction/abstract-program.ts";
 import {
   type AbstractStep,
-  leavesCopies,
-  restOfAttempt,
+  leavesLateRequestCopies,
+  waitPointsAfterPull,
 } from "../../../../systems/language/abstraction/steps.ts";
 import * as tables from "../../../../systems/language/abstraction/tables.ts";
-import { writeProbe } from "../../../../systems/language/abstraction/write-probe.ts";
+import { instrumentToDetectWrites } from "../../../../systems/language/abstraction/write-probe.ts";
 import { writesFields } from "../../../../systems/language/compile/specification.ts";
 import { failValue, unsetValue } from "../../../../systems/language/compile/values.ts";
 import { and, atMost, equals, ite, not, or } from "../../logic/formulas.ts";
 import { plusConstant } from "../../logic/sums.ts";
 import { FALSE, literal, type Term, TRUE, ZERO } from "../../logic/term.ts";
-import { argumentsOf, isAllowed, isPushable } from "./enabling.ts";
+import { pushEnablingCondition, stepEnablingCondition, symbolicArgumentsOf } from "./enabling.ts";
 import { noHazardHappens, type ProgramHazard } from "./expression.ts";
-import { type CodePath, type CodeStops, firstFrame, runCode } from "./run-code.ts";
 import {
-  chooseAmong,
-  hasForm,
+  executeUntilWaitOrReturn,
+  initialCallFrame,
+  type SymbolicCodePath,
+  type WaitAndReturnPaths,
+} from "./run-code.ts";
+import {
+  hasVariant,
   ifThenElse,
   isTrue,
-  mapIn,
   NO_VALUE,
   numberTermOf,
   type SymbolicValue,
   scalarValue,
+  selectByFirstCondition,
   simplifyAssuming,
   symbolicConstant,
+  symbolicMapOf,
   tupleValue,
   valuesEqual,
   withMapEntry,
@@ -46,11 +51,11 @@ export interface SymbolicTransition {
   readonly given: readonly SymbolicValue[];
   /** What the method answers, if the step commits one. */
   readonly answer: SymbolicValue | undefined;
-  readonly ending: CallEnding | undefined;
+  readonly ending: SymbolicCallReturn | undefined;
 }
 
 /** The end of the client's call. */
-export interface CallEnding {
+export interface SymbolicCallReturn {
   readonly when: Term;
   readonly value: SymbolicValue;
   readonly specified: SymbolicValue;
@@ -59,9 +64,12 @@ export interface CallEnding {
 }
 
 /** `undefined` if the step is plainly never enabled.  @throws Refusal */
-export function transitionOf(before: SymbolicState, step: AbstractStep): SymbolicTransition | undefined {
-  const given = step.kind === "begin" ? argumentsOf(before, step.procedure) : [];
-  const isEnabled = isAllowed(before, step, given);
+export function symbolicTransitionOf(
+  before: SymbolicState,
+  step: AbstractStep,
+): SymbolicTransition | undefined {
+  const given = step.kind === "begin" ? symbolicArgumentsOf(before, step.procedure) : [];
+  const isEnabled = stepEnablingCondition(before, step, given);
   if (isEnabled === FALSE) return undefined;
   const stepping = new Stepping(before);
   stepping.take(step, given);
@@ -78,7 +86,7 @@ const [YES, NO, FAIL] = [true, false, failValue].map(symbolicConstant) as [
 const counted = (count: SymbolicValue, change: number): SymbolicValue =>
   scalarValue(plusConstant(numberTermOf(count), change));
 
-const pathsOf = ({ waiting, returned }: CodeStops): CodePath[] => [
+const pathsOf = ({ waiting, returned }: WaitAndReturnPaths): SymbolicCodePath[] => [
   ...waiting.values(),
   ...(returned ? [returned] : []),
 ];
@@ -87,7 +95,7 @@ class Stepping {
   readonly after: SymbolicState;
   readonly hazards: ProgramHazard[] = [];
   answer: SymbolicValue | undefined;
-  ending: CallEnding | undefined;
+  ending: SymbolicCallReturn | undefined;
   readonly #before: SymbolicState;
 
   constructor(before: SymbolicState) {
@@ -97,7 +105,7 @@ class Stepping {
 
   take(step: AbstractStep, given: readonly SymbolicValue[]): void {
     const { me } = this.after.setting;
-    if (step.kind === "crash") this.after.set(tables.CRASHED, me, YES);
+    if (step.kind === "crash") this.after.set(tables.CLIENT_CRASHED_TABLE, me, YES);
     else if (step.kind === "begin") this.#begin(step.procedure, given);
     else if (step.kind === "commit") this.#commitPending(step.sent);
     else this.#takeWaiting(step, this.#before.waiting("client", me, step.place));
@@ -117,11 +125,16 @@ class Stepping {
           and(not(before.isLate(one)), equals(before.objectOf(one), request.object)),
         );
         this.#goOn(call, this.#commit(call, request));
-        if (leavesCopies(program, place)) this.#leavePending(call, { isLate: true });
+        if (leavesLateRequestCopies(program, place)) this.#leavePending(call, { isLate: true });
         break;
       case "unheard":
-        this.after.set(tables.answerTable("client", place), me, this.#commitUnheard(call, request));
-        if (place.form === "!" || place.form === "?") this.after.set(tables.unheardTable(place), me, YES);
+        this.after.set(
+          tables.specifiedAnswerTableName("client", place),
+          me,
+          this.#commitUnheard(call, request),
+        );
+        if (place.form === "!" || place.form === "?")
+          this.after.set(tables.lostAnswerTableName(place), me, YES);
         else if (place.form === "+" && "request" in place.operation) this.#countRequests(call, 1);
         break;
       case "retry":
@@ -129,10 +142,12 @@ class Stepping {
         if (program.hasLateRequests) this.#leavePending(call, { isLate: true });
         break;
       case "delay": {
-        const { invoke, push } = restOfAttempt(program, place);
-        const { frame } = this.#resume(call, symbolicConstant(tables.TENTATIVE), this.hazards).waiting.get(
-          invoke.at,
-        )!;
+        const { invoke, push } = waitPointsAfterPull(program, place);
+        const { frame } = this.#resume(
+          call,
+          symbolicConstant(tables.TENTATIVE_ANSWER),
+          this.hazards,
+        ).waiting.get(invoke.at)!;
         before.requestOf({ ...call, place: invoke, frame }, this.hazards);
         this.#goOn({ ...call, place: push, frame }, FAIL);
         this.#leavePending({ ...call, place: invoke, frame }, { isLate: true });
@@ -147,10 +162,14 @@ class Stepping {
         break;
       default:
         if (place.operation.kind === "invoke")
-          this.#send(call, step.kind === "abandon" ? FAIL : symbolicConstant(tables.TENTATIVE));
+          this.#send(call, step.kind === "abandon" ? FAIL : symbolicConstant(tables.TENTATIVE_ANSWER));
         else {
-          this.after.setWhere(tables.IS_PUSHABLE, (one) => isPushable(before, place, one), NO);
-          this.#goOn(call, symbolicConstant(tables.TENTATIVE));
+          this.after.setWhere(
+            tables.INVOCATION_PUSHABLE_TABLE,
+            (one) => pushEnablingCondition(before, place, one),
+            NO,
+          );
+          this.#goOn(call, symbolicConstant(tables.TENTATIVE_ANSWER));
         }
     }
   }
@@ -161,28 +180,32 @@ class Stepping {
     const { me } = setting;
     for (const value of given.filter((_, i) => procedure.parameters[i]!.isFresh))
       after.set(
-        tables.ISSUED,
+        tables.FRESH_ARGUMENTS_TABLE,
         ZERO,
-        withMapEntry(mapIn(after.get(tables.ISSUED, ZERO)), value, scalarValue(me)),
+        withMapEntry(symbolicMapOf(after.get(tables.FRESH_ARGUMENTS_TABLE, ZERO)), value, scalarValue(me)),
       );
-    const frame = firstFrame(procedure.code, after.getAll(tables.variableTables(setting.program), me), given);
+    const frame = initialCallFrame(
+      procedure.code,
+      after.getAll(tables.clientVariableTableNames(setting.program), me),
+      given,
+    );
     const call = {
       me,
       frame,
-      calls: after.get(tables.callsTable("client"), me),
+      calls: after.get(tables.callCountTableName("client"), me),
       answer: symbolicConstant(unsetValue),
     };
     this.#settle(
       procedure,
       call,
-      runCode(procedure.code, 0, { when: TRUE, frame }, { setting, me, hazards }),
+      executeUntilWaitOrReturn(procedure.code, 0, { when: TRUE, frame }, { setting, me, hazards }),
     );
   }
 
   #countRequests({ me, frame }: SymbolicCall, change: number): void {
     const { program } = this.after.setting;
     this.after.set(
-      tables.variableTables(program)[program.requestSlot]!,
+      tables.clientVariableTableNames(program)[program.requestSlot]!,
       me,
       counted(frame[program.requestSlot]!, change),
     );
@@ -192,7 +215,7 @@ class Stepping {
     const { isAtomic, hasLateRequests } = this.after.setting.program;
     this.#goOn(call, answer);
     const { when = FALSE, value = NO_VALUE, specified = NO_VALUE } = this.ending ?? {};
-    const isOpen = and(literal(isAtomic), when, hasForm(value, "FAIL"), hasForm(specified, "unset"));
+    const isOpen = and(literal(isAtomic), when, hasVariant(value, "FAIL"), hasVariant(specified, "unset"));
     this.#leavePending(call, { isLate: isAtomic && hasLateRequests, isOpen });
   }
 
@@ -203,31 +226,31 @@ class Stepping {
     const { after } = this;
     const { isAtomic, hasLateRequests } = after.setting.program;
     const number = plusConstant(after.count, 1);
-    after.set(tables.SENT, ZERO, scalarValue(number));
-    after.setAll(tables.frameTables("sent", place), number, frame);
+    after.set(tables.INVOCATION_COUNT_TABLE, ZERO, scalarValue(number));
+    after.setAll(tables.frameSlotTableNames("sent", place), number, frame);
     after.setAll(
       [
-        tables.IS_PENDING,
-        tables.IS_PUSHABLE,
-        tables.SENDER,
-        tables.placeTable("sent"),
-        tables.callsTable("sent"),
+        tables.INVOCATION_PENDING_TABLE,
+        tables.INVOCATION_PUSHABLE_TABLE,
+        tables.INVOCATION_SENDER_TABLE,
+        tables.waitPointTableName("sent"),
+        tables.callCountTableName("sent"),
       ],
       number,
       [
         YES,
         symbolicConstant(!isAtomic && !isLate),
         scalarValue(me),
-        symbolicConstant(tables.placeValue(place)),
+        symbolicConstant(tables.waitPointValue(place)),
         calls,
       ],
     );
     after.set(
-      tables.answerTable("sent", place),
+      tables.specifiedAnswerTableName("sent", place),
       number,
       ifThenElse(isOpen, symbolicConstant(unsetValue), FAIL),
     );
-    if (hasLateRequests) after.set(tables.IS_LATE, number, symbolicConstant(isLate));
+    if (hasLateRequests) after.set(tables.INVOCATION_LATE_TABLE, number, symbolicConstant(isLate));
   }
 
   #commitPending(sent: WaitPoint): SymbolicValue {
@@ -237,7 +260,7 @@ class Stepping {
     const request = before.requestOf(call);
     if (program.isAtomic) {
       this.#commitUnheard(call, request);
-      if (!leavesCopies(program, sent)) this.#dropPending((one) => equals(one, invocation));
+      if (!leavesLateRequestCopies(program, sent)) this.#dropPending((one) => equals(one, invocation));
     } else {
       this.#commit(call, request);
       const isOvertaken = (one: Term): Term =>
@@ -248,7 +271,7 @@ class Stepping {
   }
 
   #dropPending(isDropped: (invocation: Term) => Term): void {
-    this.after.setWhere(tables.IS_PENDING, isDropped, NO);
+    this.after.setWhere(tables.INVOCATION_PENDING_TABLE, isDropped, NO);
   }
 
   #commit(
@@ -259,13 +282,18 @@ class Stepping {
     const { setting } = after;
     const answers = setting.groupsOf(ado, object).map(({ group, when, index }) => {
       const code = group.type.methods.get((operation as { method: string }).method)!;
-      const fields = tables.fieldTables(group);
-      const frame = firstFrame(code, after.getAll(fields, index), given);
-      const { returned } = runCode(code, 0, { when, frame }, { setting, me, request, hazards });
+      const fields = tables.objectFieldTableNames(group);
+      const frame = initialCallFrame(code, after.getAll(fields, index), given);
+      const { returned } = executeUntilWaitOrReturn(
+        code,
+        0,
+        { when, frame },
+        { setting, me, request, hazards },
+      );
       if (returned) after.setAll(fields, index, returned.frame, when);
       return [when, returned?.value ?? NO_VALUE] as const;
     });
-    this.answer = chooseAmong(answers);
+    this.answer = selectByFirstCondition(answers);
     return this.answer;
   }
 
@@ -292,9 +320,20 @@ class Stepping {
   ): Term {
     const { setting } = this.#before;
     const writes = setting.groupsOf(ado, object).map(({ group, when, index }) => {
-      const probe = writeProbe(group.type.methods.get((operation as { method: string }).method)!);
-      const frame = firstFrame(probe, this.#before.getAll(tables.fieldTables(group), index), given);
-      const { returned } = runCode(probe, 0, { when, frame }, { setting, me, request, hazards: [] });
+      const probe = instrumentToDetectWrites(
+        group.type.methods.get((operation as { method: string }).method)!,
+      );
+      const frame = initialCallFrame(
+        probe,
+        this.#before.getAll(tables.objectFieldTableNames(group), index),
+        given,
+      );
+      const { returned } = executeUntilWaitOrReturn(
+        probe,
+        0,
+        { when, frame },
+        { setting, me, request, hazards: [] },
+      );
       return and(when, isTrue(returned?.value ?? NO));
     });
     return or(...writes);
@@ -304,12 +343,16 @@ class Stepping {
     this.#settle(call.place.procedure, call, this.#resume(call, answer, this.hazards));
   }
 
-  #resume({ place, me, frame }: SymbolicCall, answer: SymbolicValue, hazards: ProgramHazard[]): CodeStops {
+  #resume(
+    { place, me, frame }: SymbolicCall,
+    answer: SymbolicValue,
+    hazards: ProgramHazard[],
+  ): WaitAndReturnPaths {
     const { setting } = this.after;
     const { code } = place.procedure;
     const at = setting.program.isAtomic ? place.at + 1 : place.at;
     const { result } = code.instructions[at] as WaitPoint["operation"];
-    return runCode(
+    return executeUntilWaitOrReturn(
       code,
       at + 1,
       { when: TRUE, frame: result < 0 ? frame : frame.with(result, answer) },
@@ -317,7 +360,7 @@ class Stepping {
     );
   }
 
-  #settle(procedure: CallableProcedure, call: Omit<SymbolicCall, "place">, stops: CodeStops): void {
+  #settle(procedure: CallableProcedure, call: Omit<SymbolicCall, "place">, stops: WaitAndReturnPaths): void {
     const { after } = this;
     const { program } = after.setting;
     const { me, calls } = call;
@@ -325,26 +368,27 @@ class Stepping {
     const places = [...stops.waiting].map(([at, { when, frame }]) => {
       const place = program.places.find((one) => one.procedure === procedure && one.at === at)!;
       const { owned } = procedure.code;
-      after.setAll(tables.frameTables("client", place).slice(owned), me, frame.slice(owned));
-      after.setAll([tables.answerTable("client", place), tables.unheardTable(place)], me, [
-        simplifyAssuming(when, answer),
-        NO,
-      ]);
-      return [when, symbolicConstant(tables.placeValue(place))] as const;
+      after.setAll(tables.frameSlotTableNames("client", place).slice(owned), me, frame.slice(owned));
+      after.setAll(
+        [tables.specifiedAnswerTableName("client", place), tables.lostAnswerTableName(place)],
+        me,
+        [simplifyAssuming(when, answer), NO],
+      );
+      return [when, symbolicConstant(tables.waitPointValue(place))] as const;
     });
     const variables = program.application.variables.map((_, slot) =>
       slot === program.effectSlot
         ? NO
-        : chooseAmong(pathsOf(stops).map(({ when, frame }) => [when, frame[slot]!])),
+        : selectByFirstCondition(pathsOf(stops).map(({ when, frame }) => [when, frame[slot]!])),
     );
     const { when = FALSE, value = NO_VALUE } = stops.returned ?? {};
-    after.setAll(tables.variableTables(program), me, variables);
+    after.setAll(tables.clientVariableTableNames(program), me, variables);
     after.set(
-      tables.placeTable("client"),
+      tables.waitPointTableName("client"),
       me,
-      chooseAmong([...places, [when, symbolicConstant(tables.IDLE)]]),
+      selectByFirstCondition([...places, [when, symbolicConstant(tables.IDLE_CLIENT_VALUE)]]),
     );
-    after.setAll([tables.callsTable("client")], me, [counted(calls, 1)], when);
+    after.setAll([tables.callCountTableName("client")], me, [counted(calls, 1)], when);
     if (when === FALSE) return;
     const isWrong = procedure.method
       ? and(when, not(isExplained(value, answer, writesFields(procedure.method))))
@@ -355,7 +399,7 @@ class Stepping {
   #takeEffectIfDue(
     { code, method }: CallableProcedure,
     call: Omit<SymbolicCall, "place">,
-    stops: CodeStops,
+    stops: WaitAndReturnPaths,
     mayBe: Term,
   ): SymbolicValue {
     if (method === undefined) return call.answer;
@@ -365,17 +409,24 @@ class Stepping {
     const marks = pathsOf(stops).map(({ when, frame }) =>
       and(when, isTrue(frame[setting.program.effectSlot] ?? NO)),
     );
-    const succeeds = returned ? and(returned.when, not(hasForm(returned.value, "FAIL", "aborted"))) : FALSE;
+    const succeeds = returned
+      ? and(returned.when, not(hasVariant(returned.value, "FAIL", "aborted")))
+      : FALSE;
     const isDueAgain = writesFields(method) ? FALSE : or(...marks);
-    const when = and(mayBe, ite(hasForm(call.answer, "unset"), or(...marks, succeeds), isDueAgain));
-    const fields = tables.specificationTables(setting.program);
-    const frame = firstFrame(
+    const when = and(mayBe, ite(hasVariant(call.answer, "unset"), or(...marks, succeeds), isDueAgain));
+    const fields = tables.specificationTableNames(setting.program);
+    const frame = initialCallFrame(
       method,
       after.getAll(fields, ZERO),
       call.frame.slice(code.owned, code.owned + code.parameters),
     );
     const request = tupleValue([scalarValue(call.me), call.calls]);
-    const done = runCode(method, 0, { when, frame }, { setting, me: call.me, request, hazards }).returned;
+    const done = executeUntilWaitOrReturn(
+      method,
+      0,
+      { when, frame },
+      { setting, me: call.me, request, hazards },
+    ).returned;
     if (done === undefined) return call.answer;
     after.setAll(fields, ZERO, done.frame, when);
     return ifThenElse(when, done.value, call.answer);
@@ -383,10 +434,10 @@ class Stepping {
 }
 
 function isExplained(value: SymbolicValue, answer: SymbolicValue, changesState: boolean): Term {
-  const hasLeftNoTrace = changesState ? hasForm(answer, "unset") : TRUE;
+  const hasLeftNoTrace = changesState ? hasVariant(answer, "unset") : TRUE;
   return ite(
-    hasForm(value, "aborted"),
+    hasVariant(value, "aborted"),
     hasLeftNoTrace,
-    or(hasForm(value, "FAIL"), valuesEqual(value, answer)),
+    or(hasVariant(value, "FAIL"), valuesEqual(value, answer)),
   );
 }

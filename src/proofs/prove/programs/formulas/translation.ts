@@ -3,30 +3,30 @@ import { getOrCreate } from "../../../../base/get-or-create.ts";
 import {
   type AbstractProgram,
   assignsToSlot,
-  type Conjunct,
+  type InvariantConjunct,
 } from "../../../../systems/language/abstraction/abstract-program.ts";
 import type { ProgramSizes } from "../../../../systems/language/abstraction/sizes.ts";
-import { abstractStepsOf, spanOf } from "../../../../systems/language/abstraction/steps.ts";
-import type { Table } from "../../../../systems/language/abstraction/tables.ts";
+import { abstractStepsOf, sourceSpanOfStep } from "../../../../systems/language/abstraction/steps.ts";
+import type { StateTableName } from "../../../../systems/language/abstraction/tables.ts";
 import { and, atMost, equals, implies, not } from "../../logic/formulas.ts";
 import { forall } from "../../logic/quantifiers.ts";
 import { plusConstant } from "../../logic/sums.ts";
 import { FALSE, freshVariable, type Term, TRUE, ZERO } from "../../logic/term.ts";
 import { Refusal } from "./expression.ts";
-import { conjunctConcerns, conjunctHoldsFor } from "./predicate.ts";
-import { ProgramSetting } from "./setting.ts";
+import { conjunctAppliesTo, conjunctHoldsFor } from "./predicate.ts";
+import { ProgramFormulaContext } from "./setting.ts";
 import {
-  hasGap,
-  hasMap,
-  NO_SHAPE,
+  EMPTY_SHAPE,
+  hasUninhabitedPart,
+  shapeContainsMap,
   shapeDepth,
+  shapeKey,
   shapesOfParameters,
-  shapeText,
   shapeUnion,
   type ValueShape,
 } from "./shape.ts";
 import { SymbolicState } from "./symbolic-state.ts";
-import { type SymbolicTransition, transitionOf } from "./transition.ts";
+import { type SymbolicTransition, symbolicTransitionOf } from "./transition.ts";
 
 /** A value that is nested more deeply is taken to grow without end. */
 const MAX_DEPTH = 12;
@@ -38,13 +38,13 @@ export interface ConjunctGoal {
 }
 
 export class ProgramTranslation {
-  readonly setting: ProgramSetting;
+  readonly setting: ProgramFormulaContext;
   readonly first: SymbolicState;
   /** The state before each step. */
   readonly before: SymbolicState;
   readonly transitions: readonly SymbolicTransition[];
-  readonly #hypotheses = new Map<Conjunct, Term>();
-  readonly #goals = new Map<SymbolicTransition | undefined, Map<Conjunct, ConjunctGoal[]>>();
+  readonly #hypotheses = new Map<InvariantConjunct, Term>();
+  readonly #goals = new Map<SymbolicTransition | undefined, Map<InvariantConjunct, ConjunctGoal[]>>();
 
   /**
    * The shapes begin as those of the first states, and grow by what steps write, until no step adds to them. So they cover every
@@ -53,14 +53,14 @@ export class ProgramTranslation {
    */
   constructor(program: AbstractProgram, sizes: ProgramSizes) {
     requirePlainParameters(program);
-    this.setting = new ProgramSetting(program, sizes);
+    this.setting = new ProgramFormulaContext(program, sizes);
     this.first = SymbolicState.first(this.setting);
-    const shapes = new Map<Table, ValueShape>(this.first.written);
+    const shapes = new Map<StateTableName, ValueShape>(this.first.written);
     const steps = abstractStepsOf(program);
     do {
       const before = SymbolicState.arbitrary(this.setting, new Map(shapes));
       this.before = before;
-      this.transitions = steps.flatMap((step) => transitionOf(before, step) ?? []);
+      this.transitions = steps.flatMap((step) => symbolicTransitionOf(before, step) ?? []);
     } while (this.transitions.filter((one) => widen(shapes, one)).length > 0);
   }
 
@@ -83,12 +83,12 @@ export class ProgramTranslation {
   }
 
   /** The client that takes a step, and the invocation that it may add. */
-  get #actors(): ProgramSetting["bystanders"] {
+  get #actors(): ProgramFormulaContext["bystanders"] {
     return { client: this.setting.me, sent: plusConstant(this.before.count, 1) };
   }
 
   /** That a conjunct holds before a step.  @throws Refusal */
-  hypothesis(conjunct: Conjunct): Term {
+  hypothesis(conjunct: InvariantConjunct): Term {
     return getOrCreate(this.#hypotheses, conjunct, () => {
       const index = freshVariable("Int");
       return forall([index], formulaFor(conjunct, this.before, index));
@@ -96,13 +96,13 @@ export class ProgramTranslation {
   }
 
   /** What shows that a step keeps a conjunct, or that the first states have it. It leaves out what is evident.  @throws Refusal */
-  goals(transition: SymbolicTransition | undefined, conjunct: Conjunct): readonly ConjunctGoal[] {
+  goals(transition: SymbolicTransition | undefined, conjunct: InvariantConjunct): readonly ConjunctGoal[] {
     const { before, setting } = this;
     const { holder } = conjunct;
     const after = transition?.after ?? this.first;
     const isUnchanged = (index: Term): boolean =>
       transition !== undefined &&
-      and(conjunctConcerns(conjunct, after, index), not(conjunctConcerns(conjunct, before, index))) ===
+      and(conjunctAppliesTo(conjunct, after, index), not(conjunctAppliesTo(conjunct, before, index))) ===
         FALSE &&
       conjunctHoldsFor(conjunct, after, index) === conjunctHoldsFor(conjunct, before, index);
     return getOrCreate(
@@ -110,28 +110,28 @@ export class ProgramTranslation {
       conjunct,
       () =>
         (holder === undefined ? [ZERO] : [this.#actors[holder], setting.bystanders[holder]])
-          .filter((index) => conjunctConcerns(conjunct, after, index) !== FALSE && !isUnchanged(index))
+          .filter((index) => conjunctAppliesTo(conjunct, after, index) !== FALSE && !isUnchanged(index))
           .map((index) => ({ index, formula: formulaFor(conjunct, after, index) }))
           .filter(({ formula }) => formula !== TRUE),
     );
   }
 }
 
-function formulaFor(conjunct: Conjunct, state: SymbolicState, index: Term): Term {
-  const isConcerned = conjunctConcerns(conjunct, state, index);
+function formulaFor(conjunct: InvariantConjunct, state: SymbolicState, index: Term): Term {
+  const isConcerned = conjunctAppliesTo(conjunct, state, index);
   return isConcerned === FALSE ? TRUE : implies(isConcerned, conjunctHoldsFor(conjunct, state, index));
 }
 
 /** Adds what a step writes to the shapes.  @returns whether they have grown */
-function widen(shapes: Map<Table, ValueShape>, { step, after }: SymbolicTransition): boolean {
+function widen(shapes: Map<StateTableName, ValueShape>, { step, after }: SymbolicTransition): boolean {
   const grown = after.written.filter(([table, written]) => {
-    const old = shapes.get(table) ?? NO_SHAPE;
+    const old = shapes.get(table) ?? EMPTY_SHAPE;
     shapes.set(table, shapeUnion([old, written]));
-    return shapeText(shapes.get(table)!) !== shapeText(old);
+    return shapeKey(shapes.get(table)!) !== shapeKey(old);
   });
   if (grown.some(([, shape]) => shapeDepth(shape) > MAX_DEPTH))
     throw new Refusal(
-      spanOf(step)!,
+      sourceSpanOfStep(step)!,
       "a proof cannot follow values that are nested ever more deeply",
       "keep them in a list",
     );
@@ -143,13 +143,13 @@ function requirePlainParameters(program: AbstractProgram): void {
     const { code, span, parameters, method } = procedure;
     for (const [i, shape] of shapesOfParameters(program, procedure).entries()) {
       const name = `\`${code.slots[code.owned + i]}\``;
-      if (hasGap(shape))
+      if (hasUninhabitedPart(shape))
         throw new Refusal(
           span,
           `a proof cannot tell which values ${name} takes`,
           "pass it more than None or [] in the workload, and no record that may hold one of its own kind",
         );
-      if (parameters[i]!.isFresh && hasMap(shape))
+      if (parameters[i]!.isFresh && shapeContainsMap(shape))
         throw new Refusal(
           span,
           `${name} has a list or a map, so it cannot be fresh`,

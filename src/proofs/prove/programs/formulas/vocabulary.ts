@@ -3,32 +3,32 @@
  * number or string in it. Their arguments say whose value it is, and under which keys it lies in maps.
  */
 import { getOrCreate } from "../../../../base/get-or-create.ts";
-import type { ConcreteMove } from "../../../../systems/language/abstraction/machine.ts";
+import type { ConcreteStep } from "../../../../systems/language/abstraction/machine.ts";
 import type { AbstractState } from "../../../../systems/language/abstraction/state.ts";
-import { hashOf, isKind, type Value } from "../../../../systems/language/compile/values.ts";
+import { hashOf, isValueOfKind, type Value } from "../../../../systems/language/compile/values.ts";
 import type { Literal } from "../../logic/data.ts";
 import { and, atMost, equals, ite, not, or } from "../../logic/formulas.ts";
 import { FALSE, FunctionSymbol, literal, type Sort, type Term, TRUE, ZERO } from "../../logic/term.ts";
-import { componentsOfValue, formNameOf, shapeText, type ValueForm, type ValueShape } from "./shape.ts";
+import { componentsOfValue, type ShapeVariant, shapeKey, type ValueShape, variantNameOf } from "./shape.ts";
 import {
-  type FormCase,
-  hasForm,
-  mapValue,
+  type GuardedVariant,
+  hasVariant,
   NO_VALUE,
   type SymbolicValue,
   symbolicConstant,
+  symbolicMapValue,
 } from "./symbolic.ts";
 
 /** What gives each symbol a value: a concrete state, and perhaps a move from it. */
-export interface ConcreteSituation {
+export interface ConcreteStateAndMove {
   readonly state: AbstractState;
-  readonly move?: ConcreteMove;
+  readonly move?: ConcreteStep;
 }
 
-export interface SymbolSense {
+export interface SymbolInterpretation {
   /** For each argument, a name for what it stands for, such as `client`. A quantifier is tried at the arguments with the same name. */
   readonly roles: readonly string[];
-  meaning(situation: ConcreteSituation, given: readonly Literal[]): Literal;
+  meaning(situation: ConcreteStateAndMove, given: readonly Literal[]): Literal;
   /** Set if its value is the number of a form, and no number of the program. */
   readonly isForm?: boolean;
   /** What is true of each application. */
@@ -38,12 +38,12 @@ export interface SymbolSense {
 }
 
 /** An unknown value. */
-export interface UnknownValue {
+export interface UnknownValueDeclaration {
   readonly name: string;
   readonly indices: readonly Term[];
   readonly roles: readonly string[];
   /** Its value in a situation, if it has one there. */
-  find(situation: ConcreteSituation, given: readonly Literal[]): Value | undefined;
+  find(situation: ConcreteStateAndMove, given: readonly Literal[]): Value | undefined;
 }
 
 const blankOf = (sort: Sort): Term => (sort === "Int" ? ZERO : literal(""));
@@ -62,11 +62,11 @@ const OF_STRINGS = {
 
 export class SymbolTable {
   readonly #symbols = new Map<string, FunctionSymbol>();
-  readonly #senses = new Map<FunctionSymbol, SymbolSense>();
+  readonly #senses = new Map<FunctionSymbol, SymbolInterpretation>();
   readonly #formNumbers = new Map<string, number>();
 
   /** Applies the symbol of that name, which is made when it is first needed. */
-  apply(name: string, range: Sort, operands: readonly Term[], sense: SymbolSense): Term {
+  apply(name: string, range: Sort, operands: readonly Term[], sense: SymbolInterpretation): Term {
     const symbol = getOrCreate(
       this.#symbols,
       name,
@@ -82,7 +82,7 @@ export class SymbolTable {
   }
 
   /** `undefined` for the constants that a query makes for itself. */
-  senseOf(symbol: FunctionSymbol): SymbolSense | undefined {
+  senseOf(symbol: FunctionSymbol): SymbolInterpretation | undefined {
     return this.#senses.get(symbol);
   }
 
@@ -110,7 +110,7 @@ export class SymbolTable {
   }
 
   /** Stands for any value of a shape. */
-  read(unknown: UnknownValue, shape: ValueShape): SymbolicValue {
+  read(unknown: UnknownValueDeclaration, shape: ValueShape): SymbolicValue {
     const conditions = [...shape.keys()]
       .slice(0, -1)
       .map((form) => this.#isOfForm(unknown, form, shape.size));
@@ -120,10 +120,10 @@ export class SymbolTable {
     );
   }
 
-  #isOfForm(unknown: UnknownValue, form: string, forms: number): Term {
+  #isOfForm(unknown: UnknownValueDeclaration, form: string, forms: number): Term {
     const numberOf = (one: string): number =>
       getOrCreate(this.#formNumbers, one, () => this.#formNumbers.size);
-    const formIn = (value: Value | undefined): string => (value === undefined ? "" : formNameOf(value));
+    const formIn = (value: Value | undefined): string => (value === undefined ? "" : variantNameOf(value));
     return forms === 2
       ? this.#about(unknown, `is ${form}`, "Bool", (value) => formIn(value) === form)
       : equals(
@@ -133,11 +133,11 @@ export class SymbolTable {
   }
 
   #about(
-    unknown: UnknownValue,
+    unknown: UnknownValueDeclaration,
     aspect: string,
     range: Sort,
     take: (value: Value | undefined) => Literal,
-    more: Partial<SymbolSense> = {},
+    more: Partial<SymbolInterpretation> = {},
   ): Term {
     const { name, indices, roles, find } = unknown;
     return this.apply(`${name} ${aspect}`, range, indices, {
@@ -147,11 +147,11 @@ export class SymbolTable {
     });
   }
 
-  #content(unknown: UnknownValue, { example, parts }: ValueForm): Omit<FormCase, "when"> {
-    const form = formNameOf(example);
+  #content(unknown: UnknownValueDeclaration, { example, parts }: ShapeVariant): Omit<GuardedVariant, "when"> {
+    const form = variantNameOf(example);
     if (form === "map") return this.#map(unknown, parts[0]!, parts[1]!).get("map")!;
     const fits = (value: Value | undefined): value is Value =>
-      value !== undefined && formNameOf(value) === form;
+      value !== undefined && variantNameOf(value) === form;
     if (form === "number" || form === "string") {
       const take = (value: Value | undefined) => (fits(value) ? value : example) as Literal;
       return {
@@ -160,7 +160,7 @@ export class SymbolTable {
         scalar: this.#about(unknown, form, form === "number" ? "Int" : "Name", take),
       };
     }
-    const partAt = (i: number): UnknownValue => ({
+    const partAt = (i: number): UnknownValueDeclaration => ({
       ...unknown,
       name: `${unknown.name} ${form}.${i}`,
       find(...at) {
@@ -171,12 +171,12 @@ export class SymbolTable {
     return { example, parts: parts.map((part, i) => this.read(partAt(i), part)) };
   }
 
-  #map(unknown: UnknownValue, keys: ValueShape, entries: ValueShape): SymbolicValue {
-    const name = `${unknown.name} [${shapeText(keys)}]`;
+  #map(unknown: UnknownValueDeclaration, keys: ValueShape, entries: ValueShape): SymbolicValue {
+    const name = `${unknown.name} [${shapeKey(keys)}]`;
     const own = unknown.indices.length;
     const entriesIn = (value: Value | undefined) =>
-      value !== undefined && isKind(value, "map") ? value.entries : [];
-    const entryAt = (terms: readonly Term[]): UnknownValue => ({
+      value !== undefined && isValueOfKind(value, "map") ? value.entries : [];
+    const entryAt = (terms: readonly Term[]): UnknownValueDeclaration => ({
       name,
       indices: [...unknown.indices, ...terms],
       roles: [...unknown.roles, ...terms.map((_, i) => `key ${i} of ${name}`)],
@@ -186,7 +186,7 @@ export class SymbolTable {
         )?.[1],
     });
     const size = { fact: isNatural, print: () => `len(${unknown.name.replace(/^(object|specified) /, "")})` };
-    return mapValue({
+    return symbolicMapValue({
       keys,
       entries,
       size:
@@ -214,7 +214,7 @@ function flatten(
 ): { readonly fits: Term; readonly terms: readonly Term[] } {
   const forms = [...shape].map(([form, { example, parts }]) => {
     const own = key.get(form);
-    const when = hasForm(key, form);
+    const when = hasVariant(key, form);
     const inner = parts.map((part, i) => flatten(own?.parts[i] ?? NO_VALUE, part));
     const isScalar = form === "number" || form === "string";
     const terms = isScalar

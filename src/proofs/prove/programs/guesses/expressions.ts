@@ -2,23 +2,28 @@
 
 import type {
   AbstractProgram,
-  ObjectGroup,
+  ObjectOrFamily,
 } from "../../../../systems/language/abstraction/abstract-program.ts";
 import {
   type Term as Expression,
-  type Ghost,
-  termsWithin,
+  type GhostTermKind,
+  termAndSubterms,
 } from "../../../../systems/language/compile/control-flow-graph.ts";
 import { printValue, type Value } from "../../../../systems/language/compile/values.ts";
 import type { BinaryOperator } from "../../../../systems/language/syntax/ast.ts";
 
 const span = { start: 0, end: 0, line: 1, column: 1 };
 
-export const literalOf = (value: Value): Expression => ({ kind: "literal", value, span });
+export const literalExpression = (value: Value): Expression => ({ kind: "literal", value, span });
 
-export const slotOf = (slot: number, name: string): Expression => ({ kind: "slot", slot, name, span });
+export const slotExpression = (slot: number, name: string): Expression => ({
+  kind: "slot",
+  slot,
+  name,
+  span,
+});
 
-export const ME: Expression = { kind: "me", span };
+export const SELF_CLIENT_EXPRESSION: Expression = { kind: "me", span };
 
 export const binaryExpression = (
   left: Expression,
@@ -32,7 +37,7 @@ export const binaryExpression = (
   span,
 });
 
-export const ghostExpression = (name: Ghost, ...operands: Expression[]): Expression => ({
+export const ghostExpression = (name: GhostTermKind, ...operands: Expression[]): Expression => ({
   kind: "ghost",
   name,
   operands,
@@ -46,14 +51,19 @@ export const builtInCall = (name: "len" | "the", argument: Expression): Expressi
   span,
 });
 
-export const componentOf = (of: Expression, index: number): Expression => ({
+export const componentExpression = (of: Expression, index: number): Expression => ({
   kind: "component",
   of,
   index,
   span,
 });
 
-export const fieldOf = (of: Expression, name: string): Expression => ({ kind: "field", of, name, span });
+export const fieldExpression = (of: Expression, name: string): Expression => ({
+  kind: "field",
+  of,
+  name,
+  span,
+});
 
 export const mapEntryExpression = (of: Expression, key: Expression, absent: Value): Expression => ({
   kind: "entry",
@@ -63,9 +73,9 @@ export const mapEntryExpression = (of: Expression, key: Expression, absent: Valu
   span,
 });
 
-export const tupleOf = (...elements: Expression[]): Expression => ({ kind: "tuple", elements, span });
+export const tupleExpression = (...elements: Expression[]): Expression => ({ kind: "tuple", elements, span });
 
-export const objectField = (object: Expression, ado: string, index: number): Expression => ({
+export const objectFieldExpression = (object: Expression, ado: string, index: number): Expression => ({
   kind: "object-field",
   object,
   ado,
@@ -73,37 +83,40 @@ export const objectField = (object: Expression, ado: string, index: number): Exp
   span,
 });
 
-export const objectLiteral = ({ name, first }: ObjectGroup): Expression => ({
+export const objectReferenceExpression = ({ name, first }: ObjectOrFamily): Expression => ({
   kind: "literal",
   value: first,
   origin: { kind: "object", name, member: 1 },
   span,
 });
 
-export const specifiedField = (label: string, index: number): Expression =>
-  componentOf({ kind: "ghost", name: "specification", label, operands: [], span }, index);
+export const specificationFieldExpression = (label: string, index: number): Expression =>
+  componentExpression({ kind: "ghost", name: "specification", label, operands: [], span }, index);
 
 /** No frame is so long. */
 const KEY_SLOT = 1000;
 
 /** `forall key in int: body(key)` */
-export function forEvery(kind: "int" | "string", body: (key: Expression) => Expression): Expression {
+export function forallKeysExpression(
+  kind: "int" | "string",
+  body: (key: Expression) => Expression,
+): Expression {
   return {
     kind: "quantifier",
     quantifier: "forall",
     slot: KEY_SLOT,
     domain: { kind },
-    body: body(slotOf(KEY_SLOT, "key")),
+    body: body(slotExpression(KEY_SLOT, "key")),
     span,
   };
 }
 
 /** `forall p in pending(method): body(part)`, where `part("by")` is `p.by`. */
-export function forEveryPending(
+export function forallPendingExpression(
   method: string,
   body: (part: (label: string) => Expression) => Expression,
 ): Expression {
-  const operands = [slotOf(KEY_SLOT, "p")];
+  const operands = [slotExpression(KEY_SLOT, "p")];
   return {
     kind: "quantifier",
     quantifier: "forall",
@@ -206,7 +219,7 @@ export function expressionText(expression: Expression, program: AbstractProgram)
       return `${text(expression.client)}.${expression.status}`;
     case "quantifier": {
       const { quantifier, slot, domain, body } = expression;
-      const used = termsWithin(body).find((part) => part.kind === "slot" && part.slot === slot);
+      const used = termAndSubterms(body).find((part) => part.kind === "slot" && part.slot === slot);
       return `${quantifier} ${used ? text(used) : "_"}${domainText(domain, text)}: ${text(body)}`;
     }
   }

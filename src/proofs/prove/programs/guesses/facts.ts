@@ -1,29 +1,34 @@
 /** Lists what may be true in a scene, from the values that its expressions have in samples. */
-import type { Viewpoint } from "../../../../systems/language/abstraction/conjuncts.ts";
-import { TENTATIVE } from "../../../../systems/language/abstraction/tables.ts";
+import type { ConjunctEvaluationContext } from "../../../../systems/language/abstraction/conjuncts.ts";
+import { TENTATIVE_ANSWER } from "../../../../systems/language/abstraction/tables.ts";
 import {
+  directSubterms,
   type Term as Expression,
-  partsOfTerm,
-  termsWithin,
+  termAndSubterms,
 } from "../../../../systems/language/compile/control-flow-graph.ts";
-import { isKind, type MapValue, sameValue, type Value } from "../../../../systems/language/compile/values.ts";
-import { componentsOfValue, formNameOf } from "../formulas/shape.ts";
+import {
+  isValueOfKind,
+  type MapValue,
+  sameValue,
+  type Value,
+} from "../../../../systems/language/compile/values.ts";
+import { componentsOfValue, variantNameOf } from "../formulas/shape.ts";
 import {
   binaryExpression,
   builtInCall,
-  componentOf,
+  componentExpression,
   distinctExpressions,
   expressionKey,
-  fieldOf,
-  forEvery,
+  fieldExpression,
+  forallKeysExpression,
   ghostExpression,
-  literalOf,
-  ME,
+  literalExpression,
   mapEntryExpression,
   negationOf,
-  tupleOf,
+  SELF_CLIENT_EXPRESSION,
+  tupleExpression,
 } from "./expressions.ts";
-import type { GuessMaterial } from "./material.ts";
+import type { GuessSubexpressions } from "./material.ts";
 
 /** An expression with its value in each sample; `undefined` where it has an error. */
 export interface SampledExpression {
@@ -42,22 +47,23 @@ const bitsWhere = <T>(items: readonly T[], holds: (item: T, i: number) => boolea
 
 /** The parts of a value that an expression may take. */
 function stepsInto(expression: Expression, example: Value): Expression[] {
-  if (isKind(example, "some")) return [builtInCall("the", expression)];
-  if (isKind(example, "record")) return Object.keys(example.fields).map((name) => fieldOf(expression, name));
-  return componentsOfValue(example).map((_, i) => componentOf(expression, i));
+  if (isValueOfKind(example, "some")) return [builtInCall("the", expression)];
+  if (isValueOfKind(example, "record"))
+    return Object.keys(example.fields).map((name) => fieldExpression(expression, name));
+  return componentsOfValue(example).map((_, i) => componentExpression(expression, i));
 }
 
 export class SampledPredicates {
   readonly everywhere: bigint;
   /** The facts that may be conditions of others. */
   readonly tests: SampledPredicate[] = [];
-  readonly #samples: readonly Viewpoint[];
-  readonly #material: GuessMaterial;
+  readonly #samples: readonly ConjunctEvaluationContext[];
+  readonly #material: GuessSubexpressions;
   readonly #quantities = new Map<string, SampledExpression>();
   /** Of those, the ones that have a sort. */
   readonly #scalars: SampledExpression[];
 
-  constructor(samples: readonly Viewpoint[], material: GuessMaterial) {
+  constructor(samples: readonly ConjunctEvaluationContext[], material: GuessSubexpressions) {
     this.#samples = samples;
     this.#material = material;
     this.everywhere = bitsWhere(samples, () => true);
@@ -72,7 +78,7 @@ export class SampledPredicates {
       material.expressions.flatMap((one) => (one.kind === "entry" ? one.key : [])),
     );
     const isFixed = (key: Expression): boolean =>
-      termsWithin(key).every(({ kind }) => kind === "literal" || kind === "apply");
+      termAndSubterms(key).every(({ kind }) => kind === "literal" || kind === "apply");
     for (const key of keys.filter((one) => !isFixed(one)))
       for (const fixed of keys.filter(isFixed))
         this.tests.push(...this.#both(binaryExpression(key, "==", fixed)));
@@ -82,7 +88,7 @@ export class SampledPredicates {
     const identity = expressionKey(expression);
     if (this.#quantities.has(identity)) return;
     const values = this.#samples.map((sample) => sample.value(expression));
-    if (values.some((value) => value !== undefined && sameValue(value, TENTATIVE))) return;
+    if (values.some((value) => value !== undefined && sameValue(value, TENTATIVE_ANSWER))) return;
     this.#quantities.set(identity, { expression, values });
     if (["some", "tuple", "list", "record", "literal"].includes(expression.kind)) return;
     for (const example of examplesIn(values))
@@ -103,16 +109,16 @@ export class SampledPredicates {
     if (examples.length > 0 && examples.every((value) => typeof value === "boolean"))
       return this.#both(expression);
     const atoms = examples.flatMap((value) =>
-      isKind(value, "some")
+      isValueOfKind(value, "some")
         ? [null]
-        : value === null || isKind(value, "member") || isKind(value, "fail")
+        : value === null || isValueOfKind(value, "member") || isValueOfKind(value, "fail")
           ? [value]
           : [],
     );
     const isBuilt = expression.kind === "some";
     const tests = isBuilt
       ? []
-      : distinctExpressions(atoms.map((atom) => binaryExpression(expression, "==", literalOf(atom))));
+      : distinctExpressions(atoms.map((atom) => binaryExpression(expression, "==", literalExpression(atom))));
     // A map that is read by request remembers which requests it has served.
     const isByRequest = expression.kind === "entry" && isRequest(expression.key) && atoms.length === 0;
     return [
@@ -169,7 +175,7 @@ export class SampledPredicates {
       if (expression.kind !== "apply") return !["me", "nth", "binary", "unary"].includes(expression.kind);
       const isOfMap = this.#quantities
         .get(expressionKey(expression.argument))
-        ?.values.some((value) => isKind(value ?? null, "map"));
+        ?.values.some((value) => isValueOfKind(value ?? null, "map"));
       return expression.builtIn === "the" || (expression.builtIn === "len" && isOfMap);
     });
   }
@@ -190,7 +196,7 @@ export class SampledPredicates {
       return pairs.flatMap(([a, b]) => {
         const agree = (key: Expression): Expression =>
           guarded([a, b], key, binaryExpression(b.at(key), "==", a.at(key)));
-        const all = this.#fact(forEvery(one.kind, agree));
+        const all = this.#fact(forallKeysExpression(one.kind, agree));
         const own =
           all.samples === this.everywhere
             ? []
@@ -199,7 +205,7 @@ export class SampledPredicates {
           all,
           ...own.map((except) =>
             this.#fact(
-              forEvery(one.kind, (key) =>
+              forallKeysExpression(one.kind, (key) =>
                 binaryExpression(binaryExpression(key, "!=", except), "==>", agree(key)),
               ),
             ),
@@ -220,7 +226,7 @@ export class SampledPredicates {
       const bodies = (key: Expression): Expression[] => {
         const has = ghostExpression("has", map, key);
         const isListed = binaryExpression(
-          binaryExpression(literalOf(0), "<=", key),
+          binaryExpression(literalExpression(0), "<=", key),
           "&&",
           binaryExpression(key, "<", builtInCall("len", map)),
         );
@@ -238,7 +244,9 @@ export class SampledPredicates {
           );
         return [...ofKeys, ...ofEntries];
       };
-      return bodies(ME).map((_, i) => this.#fact(forEvery(kind, (key) => bodies(key)[i]!)));
+      return bodies(SELF_CLIENT_EXPRESSION).map((_, i) =>
+        this.#fact(forallKeysExpression(kind, (key) => bodies(key)[i]!)),
+      );
     });
   }
 
@@ -247,11 +255,11 @@ export class SampledPredicates {
     const reads = this.#material.reads.filter(({ key }) => isRequest(key));
     const facts = reads.flatMap(({ of, key }) =>
       ([">", ">="] as const).map((operator) =>
-        forEvery("int", (count) =>
+        forallKeysExpression("int", (count) =>
           binaryExpression(
-            binaryExpression(count, operator, partsOfTerm(key)[1]!),
+            binaryExpression(count, operator, directSubterms(key)[1]!),
             "==>",
-            negationOf(ghostExpression("has", of, tupleOf(ME, count))),
+            negationOf(ghostExpression("has", of, tupleExpression(SELF_CLIENT_EXPRESSION, count))),
           ),
         ),
       ),
@@ -275,7 +283,7 @@ export class SampledPredicates {
     return [...reads.values()].flatMap(({ of: map, absent }) => {
       const entries = this.#samples.flatMap((sample) => (sample.value(map) as MapValue).entries ?? []);
       const kind = (["int", "string"] as const).find(
-        (one) => entries.length > 0 && entries.every(([key]) => formNameOf(key) === FORMS[one]),
+        (one) => entries.length > 0 && entries.every(([key]) => variantNameOf(key) === FORMS[one]),
       );
       const whole: Leaf = { sort: "", at: (key) => mapEntryExpression(map, key, absent), needs: () => [] };
       return kind
@@ -307,12 +315,12 @@ function leavesOf(whole: Leaf, values: readonly Value[]): Leaf[] {
   const sort = sortOf({ values });
   if (sort !== undefined) return [{ ...whole, sort }];
   return examples.flatMap((example) => {
-    const isOption = isKind(example, "some");
-    const own = values.filter((value) => formNameOf(value) === formNameOf(example));
+    const isOption = isValueOfKind(example, "some");
+    const own = values.filter((value) => variantNameOf(value) === variantNameOf(example));
     const parts = componentsOfValue(example).flatMap((_, i) => {
       const needs = (key: Expression): Expression[] => [
         ...whole.needs(key),
-        ...(isOption ? [binaryExpression(whole.at(key), "!=", literalOf(null))] : []),
+        ...(isOption ? [binaryExpression(whole.at(key), "!=", literalExpression(null))] : []),
       ];
       return leavesOf(
         { sort: "", at: (key) => stepsInto(whole.at(key), example)[i]!, needs },
@@ -331,14 +339,16 @@ const guarded = (leaves: readonly Leaf[], key: Expression, body: Expression): Ex
 /** One value of each form. */
 const examplesIn = (values: readonly (Value | undefined)[]): Value[] => [
   ...new Map(
-    values.flatMap((value) => (value === undefined ? [] : [[formNameOf(value), value] as const])),
+    values.flatMap((value) => (value === undefined ? [] : [[variantNameOf(value), value] as const])),
   ).values(),
 ];
 
 /** Whether a quantity only has numbers, strings, truth values, or members of enumerations. */
 function sortOf(quantity: Pick<SampledExpression, "values"> | undefined): string | undefined {
   const sorts = new Set(
-    examplesIn(quantity?.values ?? []).map((value) => (isKind(value, "member") ? "member" : typeof value)),
+    examplesIn(quantity?.values ?? []).map((value) =>
+      isValueOfKind(value, "member") ? "member" : typeof value,
+    ),
   );
   return sorts.size === 1 && !sorts.has("object") ? [...sorts][0] : undefined;
 }

@@ -5,25 +5,28 @@
 
 import { getOrCreate } from "../../../../base/get-or-create.ts";
 import type { Random } from "../../../../base/random.ts";
-import type { AbstractProgram, Conjunct } from "../../../../systems/language/abstraction/abstract-program.ts";
-import { Viewpoint } from "../../../../systems/language/abstraction/conjuncts.ts";
+import type {
+  AbstractProgram,
+  InvariantConjunct,
+} from "../../../../systems/language/abstraction/abstract-program.ts";
+import { ConjunctEvaluationContext } from "../../../../systems/language/abstraction/conjuncts.ts";
 import { waitPointText } from "../../../../systems/language/abstraction/describe.ts";
 import type { AbstractState } from "../../../../systems/language/abstraction/state.ts";
 import {
   type Term as Expression,
-  termsWithin,
+  termAndSubterms,
 } from "../../../../systems/language/compile/control-flow-graph.ts";
 import {
   binaryExpression,
   distinctExpressions,
   expressionKey,
   expressionText,
-  literalOf,
+  literalExpression,
   negationOf,
 } from "./expressions.ts";
 import { type SampledPredicate, SampledPredicates } from "./facts.ts";
-import { type GuessScope, materialFor } from "./material.ts";
-import { claimsAboutPending } from "./pending.ts";
+import { collectGuessSubexpressions, type InvariantGuessScope } from "./material.ts";
+import { pendingInvocationGuesses } from "./pending.ts";
 
 /** The most samples of a scene. */
 const MAX_SAMPLES = 250;
@@ -34,10 +37,10 @@ const MIN_SUPPORT = 4;
 /** The most tests under which one fact is guessed, and the most guesses of a scene. */
 const MAX = { tests: 2, guesses: 150 };
 
-export class Guesser {
+export class InvariantGuesser {
   readonly #program: AbstractProgram;
   readonly #random: Random;
-  readonly #samples = new Map<string, { readonly some: Viewpoint[]; seen: number }>();
+  readonly #samples = new Map<string, { readonly some: ConjunctEvaluationContext[]; seen: number }>();
 
   constructor(program: AbstractProgram, random: Random) {
     this.#program = program;
@@ -46,7 +49,7 @@ export class Guesser {
 
   /** Each scene keeps a uniform sample of what it has seen. */
   note(state: AbstractState): void {
-    for (const viewpoint of Viewpoint.allOf(state)) {
+    for (const viewpoint of ConjunctEvaluationContext.allOf(state)) {
       const samples = getOrCreate(this.#samples, keyOf(viewpoint), () => ({ some: [], seen: 0 }));
       const at = samples.seen < MAX_SAMPLES ? samples.seen : this.#random.below(samples.seen + 1);
       if (at < MAX_SAMPLES) samples.some[at] = viewpoint;
@@ -54,7 +57,7 @@ export class Guesser {
     }
   }
 
-  guesses(): Conjunct[] {
+  guesses(): InvariantConjunct[] {
     const { places, invariants } = this.#program;
     const global = this.#guessesIn({}, new Set());
     const known = new Set(global.map(({ term }) => expressionKey(term)));
@@ -72,21 +75,21 @@ export class Guesser {
 
   /** @param known what is guessed of every state  @param suggested is guessed too, if it holds in all samples */
   #guessesIn(
-    scene: GuessScope,
+    scene: InvariantGuessScope,
     known: ReadonlySet<string>,
     suggested: readonly Expression[] = [],
-  ): Conjunct[] {
+  ): InvariantConjunct[] {
     const samples = this.#samples.get(keyOf(scene))?.some ?? [];
-    const conjunct = (term: Expression): Conjunct => ({
+    const conjunct = (term: Expression): InvariantConjunct => ({
       ...scene,
       term,
       name: `${this.#sceneText(scene)}${expressionText(term, this.#program)}`,
     });
-    const material = materialFor(this.#program, scene);
+    const material = collectGuessSubexpressions(this.#program, scene);
     if (samples.length === 0)
-      return [literalOf(false), ...material.expressions.filter(isEquation)].map(conjunct);
+      return [literalExpression(false), ...material.expressions.filter(isEquation)].map(conjunct);
     const facts = new SampledPredicates(samples, material);
-    const ofPending = facts.measured(scene.holder ? claimsAboutPending(this.#program, scene) : []);
+    const ofPending = facts.measured(scene.holder ? pendingInvocationGuesses(this.#program, scene) : []);
     const quantified =
       scene.holder === "sent"
         ? ofPending
@@ -118,14 +121,14 @@ export class Guesser {
     return distinctExpressions([...withoutRepeats(terms).slice(0, MAX.guesses), ...confirmed]).map(conjunct);
   }
 
-  #sceneText({ holder, place }: GuessScope): string {
+  #sceneText({ holder, place }: InvariantGuessScope): string {
     if (holder === undefined) return "";
     if (place === undefined) return "between calls: ";
     return `${holder === "sent" ? "pending from" : "at"} ${waitPointText(this.#program, place)}: `;
   }
 }
 
-const keyOf = ({ holder, place }: GuessScope): string => `${holder} ${place?.id}`;
+const keyOf = ({ holder, place }: InvariantGuessScope): string => `${holder} ${place?.id}`;
 
 const countOf = (bits: bigint): number => bits.toString(2).replaceAll("0", "").length;
 
@@ -133,7 +136,7 @@ const isEquation = (expression: Expression): boolean =>
   expression.kind === "binary" && expression.operator === "==";
 
 const relatesClientToObject = (expression: Expression): boolean =>
-  ["slot", "object-field"].every((kind) => termsWithin(expression).some((part) => part.kind === kind));
+  ["slot", "object-field"].every((kind) => termAndSubterms(expression).some((part) => part.kind === kind));
 
 const isSubset = (some: SampledPredicate, others: SampledPredicate): boolean =>
   (some.samples & ~others.samples) === 0n;

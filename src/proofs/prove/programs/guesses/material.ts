@@ -6,39 +6,39 @@
 import type {
   AbstractProgram,
   CallableProcedure,
-  Conjunct,
+  InvariantConjunct,
   WaitPoint,
 } from "../../../../systems/language/abstraction/abstract-program.ts";
 import { requiredConjuncts } from "../../../../systems/language/abstraction/mistakes.ts";
 import {
   type ControlFlowGraph,
+  directSubterms,
   type Term as Expression,
   type Instruction,
-  partsOfTerm,
-  termsOf,
-  termsWithin,
+  termAndSubterms,
+  termsOfInstruction,
 } from "../../../../systems/language/compile/control-flow-graph.ts";
 import {
   binaryExpression,
-  componentOf,
+  componentExpression,
   distinctExpressions,
   expressionKey,
-  fieldOf,
+  fieldExpression,
   ghostExpression,
-  literalOf,
-  ME,
+  literalExpression,
   mapEntryExpression,
-  objectField,
-  objectLiteral,
-  slotOf,
-  specifiedField,
-  tupleOf,
+  objectFieldExpression,
+  objectReferenceExpression,
+  SELF_CLIENT_EXPRESSION,
+  slotExpression,
+  specificationFieldExpression,
+  tupleExpression,
 } from "./expressions.ts";
 
 /** Where a guess is to hold. */
-export type GuessScope = Pick<Conjunct, "holder" | "place">;
+export type InvariantGuessScope = Pick<InvariantConjunct, "holder" | "place">;
 
-export interface GuessMaterial {
+export interface GuessSubexpressions {
   /** The expressions that have a meaning in the scene, with all their parts. */
   readonly expressions: readonly Expression[];
   /** Every read of a map that is a field of a single object or of the specification, in any scene. */
@@ -47,7 +47,10 @@ export interface GuessMaterial {
   readonly conclusions: readonly Expression[];
 }
 
-export function materialFor(program: AbstractProgram, { holder, place }: GuessScope): GuessMaterial {
+export function collectGuessSubexpressions(
+  program: AbstractProgram,
+  { holder, place }: InvariantGuessScope,
+): GuessSubexpressions {
   const procedures = place ? [place.procedure] : program.procedures;
   const hasValue = (slot: number): boolean =>
     holder !== undefined &&
@@ -56,20 +59,20 @@ export function materialFor(program: AbstractProgram, { holder, place }: GuessSc
   const isOwn = (part: Expression): boolean => {
     if (part.kind === "slot") return hasValue(part.slot);
     if (part.kind === "me") return holder !== undefined;
-    return part.kind !== "quantifier" && partsOfTerm(part).every(isOwn);
+    return part.kind !== "quantifier" && directSubterms(part).every(isOwn);
   };
   // The slots of a claim are the variables of its quantifiers.
-  const claimed = (program.claim ? termsWithin(program.claim.term) : []).filter((part) =>
-    termsWithin(part).every(({ kind }) => kind !== "slot"),
+  const claimed = (program.claim ? termAndSubterms(program.claim.term) : []).filter((part) =>
+    termAndSubterms(part).every(({ kind }) => kind !== "slot"),
   );
   const names = place?.procedure.code.slots ?? program.application.variables.map(({ name }) => name);
   const fields = new Set(fieldsOf(program).map(expressionKey));
   const everywhere = program.procedures
     .flatMap((procedure) => computedIn(program, procedure))
-    .flatMap(termsWithin);
+    .flatMap(termAndSubterms);
   const all = [
-    ...names.map((name, slot) => slotOf(slot, name)),
-    ME,
+    ...names.map((name, slot) => slotExpression(slot, name)),
+    SELF_CLIENT_EXPRESSION,
     ...ghostsAt(program, place),
     ...fieldsOf(program),
     ...claimed,
@@ -77,11 +80,11 @@ export function materialFor(program: AbstractProgram, { holder, place }: GuessSc
     ...everywhere.filter(
       (one) => one.kind === "apply" && one.builtIn === "len" && fields.has(expressionKey(one.argument)),
     ),
-    literalOf(0),
+    literalExpression(0),
     ...procedures.flatMap((procedure) => computedIn(program, procedure)),
   ];
   return {
-    expressions: distinctExpressions(all.flatMap(termsWithin).filter(isOwn)).filter(
+    expressions: distinctExpressions(all.flatMap(termAndSubterms).filter(isOwn)).filter(
       (one) => one.kind !== "ghost" || one.name !== "specification",
     ),
     conclusions: requiredConjuncts(program).flatMap(({ holder, term }) =>
@@ -95,7 +98,7 @@ function conclusionsOf(predicate: Expression, isConditional = false): Expression
   if (predicate.kind === "binary" && predicate.operator === "==>")
     return conclusionsOf(predicate.right, true);
   if (predicate.kind === "binary" && predicate.operator === "&&")
-    return partsOfTerm(predicate).flatMap((part) => conclusionsOf(part, isConditional));
+    return directSubterms(predicate).flatMap((part) => conclusionsOf(part, isConditional));
   if (isConditional) return [predicate];
   if (predicate.kind !== "quantifier" || predicate.quantifier !== "forall") return [];
   return conclusionsOf(predicate.body).map((body) => ({ ...predicate, body }));
@@ -106,7 +109,9 @@ function ghostsAt({ specification, isAtomic }: AbstractProgram, place: WaitPoint
   return [
     ...(specification ? [ghostExpression("done"), ghostExpression("answer")] : []),
     ...(isAtomic && place.form === "?" ? [ghostExpression("unheard")] : []),
-    ...freshParametersAt(place).map((value) => binaryExpression(ghostExpression("issuer", value), "==", ME)),
+    ...freshParametersAt(place).map((value) =>
+      binaryExpression(ghostExpression("issuer", value), "==", SELF_CLIENT_EXPRESSION),
+    ),
   ];
 }
 
@@ -114,7 +119,7 @@ export function freshParametersAt(place: WaitPoint | undefined): Expression[] {
   if (place === undefined) return [];
   const { code, parameters } = place.procedure;
   return parameters.flatMap(({ isFresh }, i) =>
-    isFresh ? slotOf(code.owned + i, code.slots[code.owned + i]!) : [],
+    isFresh ? slotExpression(code.owned + i, code.slots[code.owned + i]!) : [],
   );
 }
 
@@ -122,9 +127,11 @@ function fieldsOf({ groups, specification }: AbstractProgram): Expression[] {
   const singles = groups.filter(({ count }) => count === undefined);
   return [
     ...singles.flatMap((group) =>
-      group.type.fields.map((_, i) => objectField(objectLiteral(group), group.type.name, i)),
+      group.type.fields.map((_, i) =>
+        objectFieldExpression(objectReferenceExpression(group), group.type.name, i),
+      ),
     ),
-    ...(specification?.fields.map((_, i) => specifiedField(specification.name, i)) ?? []),
+    ...(specification?.fields.map((_, i) => specificationFieldExpression(specification.name, i)) ?? []),
   ];
 }
 
@@ -142,15 +149,19 @@ function computedIn(program: AbstractProgram, procedure: CallableProcedure): Exp
         : type.name === ado,
     );
     return groups.flatMap((group) => {
-      const own = group.count === undefined && isNamed ? objectLiteral(group) : object;
-      const fields = group.type.fields.map((_, i) => objectField(own, ado, i));
+      const own = group.count === undefined && isNamed ? objectReferenceExpression(group) : object;
+      const fields = group.type.fields.map((_, i) => objectFieldExpression(own, ado, i));
       const method = group.type.methods.get(operation.method)!;
       return [...fields, ...asSeenByCaller(method, [...fields, ...operation.arguments], operation.request)];
     });
   });
-  const parameters = procedure.parameters.map((_, i) => slotOf(code.owned + i, code.slots[code.owned + i]!));
+  const parameters = procedure.parameters.map((_, i) =>
+    slotExpression(code.owned + i, code.slots[code.owned + i]!),
+  );
   const specified =
-    program.specification?.fields.map((_, i) => specifiedField(program.specification!.name, i)) ?? [];
+    program.specification?.fields.map((_, i) =>
+      specificationFieldExpression(program.specification!.name, i),
+    ) ?? [];
   return [
     ...code.instructions.flatMap((instruction) => [
       ...expressionsOf(instruction, code),
@@ -158,20 +169,26 @@ function computedIn(program: AbstractProgram, procedure: CallableProcedure): Exp
     ]),
     ...invoked,
     ...(method
-      ? asSeenByCaller(method, [...specified, ...parameters], tupleOf(ME, ghostExpression("calls")))
+      ? asSeenByCaller(
+          method,
+          [...specified, ...parameters],
+          tupleExpression(SELF_CLIENT_EXPRESSION, ghostExpression("calls")),
+        )
       : []),
   ];
 }
 
 /** What an instruction reads, and the part that it writes. */
 function expressionsOf(instruction: Instruction, { slots }: ControlFlowGraph): readonly Expression[] {
-  if (instruction.kind !== "set") return termsOf(instruction);
+  if (instruction.kind !== "set") return termsOfInstruction(instruction);
   const target = instruction.path.reduce(
     (whole, step) => {
       if (step.kind === "entry") return mapEntryExpression(whole, step.key, step.absent);
-      return step.kind === "field" ? fieldOf(whole, step.name) : componentOf(whole, step.index);
+      return step.kind === "field"
+        ? fieldExpression(whole, step.name)
+        : componentExpression(whole, step.index);
     },
-    slotOf(instruction.slot, slots[instruction.slot]!),
+    slotExpression(instruction.slot, slots[instruction.slot]!),
   );
   return [target, instruction.value];
 }
@@ -193,12 +210,12 @@ function asSeenByCaller(
   const translate = (part: Expression): Expression | undefined => {
     if (part.kind === "slot") return meanings.get(part.slot);
     if (part.kind === "request") return request;
-    const parts = partsOfTerm(part).map(translate);
+    const parts = directSubterms(part).map(translate);
     return parts.includes(undefined) ? undefined : withPartsOfTerm(part, parts as Expression[]);
   };
   return method.instructions.flatMap((instruction) => {
     const own = expressionsOf(instruction, method)
-      .flatMap(termsWithin)
+      .flatMap(termAndSubterms)
       .flatMap((part) => translate(part) ?? []);
     const value = instruction.kind === "set" && instruction.path.length === 0 && translate(instruction.value);
     if (value && !meanings.has(instruction.slot)) meanings.set(instruction.slot, value);
@@ -206,7 +223,7 @@ function asSeenByCaller(
   });
 }
 
-/** An expression of a method with other parts, in the order of `partsOfTerm`. */
+/** An expression of a method with other parts, in the order of `directSubterms`. */
 function withPartsOfTerm(whole: Expression, parts: readonly Expression[]): Expression {
   const [first, second] = parts as [Expression, Expression];
   switch (whole.kind) {

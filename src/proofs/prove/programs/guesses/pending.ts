@@ -5,13 +5,13 @@ import type { Term as Expression } from "../../../../systems/language/compile/co
 import { writesFields } from "../../../../systems/language/compile/specification.ts";
 import {
   binaryExpression,
-  componentOf,
+  componentExpression,
   distinctExpressions,
-  forEveryPending,
-  ME,
-  slotOf,
+  forallPendingExpression,
+  SELF_CLIENT_EXPRESSION,
+  slotExpression,
 } from "./expressions.ts";
-import { freshParametersAt, type GuessScope } from "./material.ts";
+import { freshParametersAt, type InvariantGuessScope } from "./material.ts";
 
 /** A method whose invocations can stay pending. */
 interface SentMethod {
@@ -21,11 +21,11 @@ interface SentMethod {
   readonly isWriting: boolean;
 }
 
-export function claimsAboutPending(program: AbstractProgram, scene: GuessScope): Expression[] {
+export function pendingInvocationGuesses(program: AbstractProgram, scene: InvariantGuessScope): Expression[] {
   const methods = sentMethods(program);
   const isOfClient = scene.holder === "client";
   const nonePending = methods.map(({ name }) =>
-    forEveryPending(name, (part) => binaryExpression(part("by"), "!=", ME)),
+    forallPendingExpression(name, (part) => binaryExpression(part("by"), "!=", SELF_CLIENT_EXPRESSION)),
   );
   // With bare operations, places and invocations are too many for these.
   const writing = methods.filter(({ isWriting }) => isWriting && program.isAtomic);
@@ -37,10 +37,10 @@ export function claimsAboutPending(program: AbstractProgram, scene: GuessScope):
 }
 
 /** That no pending invocation has one of the call's fresh arguments. */
-const withOtherArguments = ({ name, parameters }: SentMethod, { place }: GuessScope): Expression[] =>
+const withOtherArguments = ({ name, parameters }: SentMethod, { place }: InvariantGuessScope): Expression[] =>
   freshParametersAt(place).flatMap((fresh) =>
     parameters.map((parameter) =>
-      forEveryPending(name, (part) => binaryExpression(part(parameter), "!=", fresh)),
+      forallPendingExpression(name, (part) => binaryExpression(part(parameter), "!=", fresh)),
     ),
   );
 
@@ -55,12 +55,12 @@ function withOlderNumbers(
     const labels = isOfRequests ? (readsRequest ? ["request"] : []) : parameters;
     return labels.flatMap((label) =>
       (["<", "<="] as const).map((operator) =>
-        forEveryPending(name, (part) => {
-          const number = isOfRequests ? componentOf(part(label), 1) : part(label);
+        forallPendingExpression(name, (part) => {
+          const number = isOfRequests ? componentExpression(part(label), 1) : part(label);
           return binaryExpression(
-            binaryExpression(part("by"), "==", ME),
+            binaryExpression(part("by"), "==", SELF_CLIENT_EXPRESSION),
             "==>",
-            binaryExpression(number, operator, slotOf(slot, variable.name)),
+            binaryExpression(number, operator, slotExpression(slot, variable.name)),
           );
         }),
       ),

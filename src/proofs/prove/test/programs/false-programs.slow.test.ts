@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { readProgram } from "../../../../systems/language/read-program.ts";
+import { parseAndCheckProgram } from "../../../../systems/language/read-program.ts";
 import {
   abortingProgram,
   asWritten,
@@ -130,7 +130,7 @@ test.for([
   );
   const refuted = programMutations(parsed, stated)
     .map(mutatedText)
-    .filter((text) => readProgram(text, file!).errors.length === 0)
+    .filter((text) => parseAndCheckProgram(text, file!).errors.length === 0)
     .map((text) => theoremIn(text, name));
   let tried = 0;
   await withQueries(async (queries) => {

@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from "vitest";
 import { isLong } from "../../../../test/fixtures/tiers.ts";
 import { plusConstant } from "../../logic/sums.ts";
 import { Misreading } from "../../programs/comparison.ts";
-import { Evaluation } from "../../programs/formulas/expression.ts";
+import { SymbolicEvaluator } from "../../programs/formulas/expression.ts";
 import { bundledTheorem, bySolverAlone, proofOf, theoremIn } from "../fixtures/programs.ts";
 import { withQueries } from "../fixtures/solver.ts";
 
@@ -126,9 +126,9 @@ describe("a proof that fails", () => {
 });
 
 test("formulas that differ from the interpreter prove nothing", async () => {
-  const { number } = Evaluation.prototype;
-  const wrong = vi.spyOn(Evaluation.prototype, "number").mockImplementation(function (
-    this: Evaluation,
+  const { number } = SymbolicEvaluator.prototype;
+  const wrong = vi.spyOn(SymbolicEvaluator.prototype, "number").mockImplementation(function (
+    this: SymbolicEvaluator,
     expression,
   ) {
     return plusConstant(

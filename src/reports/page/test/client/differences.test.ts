@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changedPart } from "../../client/differences.ts";
+import { textDifference } from "../../client/differences.ts";
 
 test.each([
   ["in enter(), inside = false", "in enter(), inside = true", "in enter(), inside = [false|true]"],
@@ -13,6 +13,6 @@ test.each([
   ["f(a), b", "f(a, c), b", "f(a[|, c]), b"],
   ["x = (1", "x = 1)", "x = [(1|1)]"],
 ])("the difference between %j and %j is marked in whole words", (before, after, expected) => {
-  const { start, end, ...part } = changedPart(before, after);
+  const { start, end, ...part } = textDifference(before, after);
   expect(`${start}[${part.before}|${part.after}]${end}`).toBe(expected);
 });

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeAll, expect, test } from "vitest";
 import { folder, muchado, project } from "../../../../app/cli/test/fixtures/command.ts";
-import { PageFile } from "../../../../app/runner/files/page-file.ts";
+import { HtmlTraceFile } from "../../../../app/runner/files/page-file.ts";
 import type { Mistake } from "../../../../systems/nodes/test/fixtures/small-raft.ts";
 import type { TraceDocument } from "../../../../verdicts/trace/trace-document.ts";
 import { accessibilityProblems, describeInBrowser, expectSilence, openPage } from "../fixtures/browser.ts";
@@ -30,7 +30,7 @@ export default nodeModel({ name: "raft", about: "Raft", host, timers: { election
 
 beforeAll(async () => {
   const path = join(folder(), "nodes.html");
-  const file = new PageFile(path);
+  const file = new HtmlTraceFile(path);
   file.add(await violationOf("commits-alone", "agreement"));
   const crashed = await violationOf("sends-first", "committed-on-quorum", "--faults", "crash=1");
   const why = ["no request is committed", ...SEQUEL].join("\n");

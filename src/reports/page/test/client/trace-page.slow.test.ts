@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeAll, expect, test } from "vitest";
 import { folder, muchado } from "../../../../app/cli/test/fixtures/command.ts";
-import { PageFile } from "../../../../app/runner/files/page-file.ts";
+import { HtmlTraceFile } from "../../../../app/runner/files/page-file.ts";
 import { isLong, sampleOf } from "../../../../test/fixtures/tiers.ts";
 import { documentsOf, pinging, unreliable } from "../../../../verdicts/trace/test/fixtures/documents.ts";
 import type { TraceDocument } from "../../../../verdicts/trace/trace-document.ts";
@@ -24,7 +24,7 @@ let place: string;
 const urlOf = (name: string): string => pathToFileURL(join(place, name)).href;
 
 async function write(name: string, traces: readonly TraceDocument[]): Promise<void> {
-  const file = new PageFile(join(place, name));
+  const file = new HtmlTraceFile(join(place, name));
   for (const trace of traces) file.add(trace);
   await file.write();
 }

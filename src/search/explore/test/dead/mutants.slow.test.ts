@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { loadCatalog } from "../../../../../models/catalog.ts";
-import { worthwhileReducers } from "../../../../app/runner/plan/paying-reductions.ts";
-import { allowedReducers, type Reducers } from "../../../../app/runner/plan/reductions.ts";
+import { worthwhileReductionSetup } from "../../../../app/runner/plan/paying-reductions.ts";
+import { allowedReductionSetup, type ReductionSetup } from "../../../../app/runner/plan/reductions.ts";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../../test/fixtures/tiers.ts";
 import { explore } from "../../explore.ts";
@@ -26,12 +26,15 @@ test.each(tried)(
   ({ model, mutant }) => {
     const instance = instantiate(model, mutant!.at.bounds, mutant!.at.faults);
     const properties = instance.defaultProperties;
-    const { groups } = allowedReducers(instance, properties, mutant!.at.reduce ? ["symmetry"] : []);
+    const { groups } = allowedReductionSetup(instance, properties, mutant!.at.reduce ? ["symmetry"] : []);
     const expected = essence(runOf(instance, explore(instance, { groups, auditWork: 0 })));
-    const alone = allowedReducers(instance, properties, ["dead"], { earlier: { groups, order: undefined } });
-    const runWith = (reducers: Reducers) => runOf(instance, explore(instance, { ...reducers, auditWork: 0 }));
+    const alone = allowedReductionSetup(instance, properties, ["dead"], {
+      earlier: { groups, order: undefined },
+    });
+    const runWith = (reducers: ReductionSetup) =>
+      runOf(instance, explore(instance, { ...reducers, auditWork: 0 }));
     expect(essence(runWith(alone))).toEqual(expected);
-    const paying = runWith(worthwhileReducers(instance, properties, { hasCheckpoints: true }));
+    const paying = runWith(worthwhileReductionSetup(instance, properties, { hasCheckpoints: true }));
     if (model.name === ASYMMETRIC)
       expect(paying.failure?.message).toMatch(/not interchangeable: becomeLeader/);
     else expect(essence(paying)).toEqual(expected);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BlockQueue } from "../../kernel/block-queue.ts";
-import { ControlIndex, reserveMemory, type SearchMemory } from "../../kernel/search-memory.ts";
+import { reserveMemory, SearchControlIndex, type SearchMemory } from "../../kernel/search-memory.ts";
 
 const WORKERS = 3;
 const EARLIER = 2;
@@ -10,9 +10,9 @@ const EARLIER = 2;
 function levelOf(origins: readonly number[]): SearchMemory {
   const memory = reserveMemory({ words: 1, isTiny: true }, 0, WORKERS);
   const { control, levels, origin } = memory;
-  control[ControlIndex.depth] = 1;
+  control[SearchControlIndex.depth] = 1;
   levels[1] = EARLIER;
-  levels[2] = control[ControlIndex.levelEnd] = EARLIER + origins.length;
+  levels[2] = control[SearchControlIndex.levelEnd] = EARLIER + origins.length;
   for (const [block, worker] of origins.entries()) origin[EARLIER + block] = worker + 1;
   return memory;
 }
@@ -27,7 +27,7 @@ describe("the blocks of a level", () => {
         const queues = Array.from({ length: WORKERS }, (_, worker) => new BlockQueue(memory, worker));
         const taken = origins.map(() => queues[turns.next().value!]!.take());
         expect(taken.toSorted((a, b) => a - b)).toEqual(origins.map((_, block) => EARLIER + block));
-        expect(memory.control[ControlIndex.taken]).toBe(origins.length);
+        expect(memory.control[SearchControlIndex.taken]).toBe(origins.length);
         for (const queue of queues) expect(queue.take()).toBe(-1);
       }),
     );

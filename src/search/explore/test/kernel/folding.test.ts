@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
-import { fold, reserveFolding, unfold } from "../../kernel/folding.ts";
+import { compressState, decompressState, reserveTreeCompression } from "../../kernel/folding.ts";
 import { countTuples, growTupleSlots, type TupleDictionary } from "../../kernel/tuple-dictionary.ts";
 
 const never = (): boolean => false;
@@ -28,13 +28,13 @@ const alike = fc.integer({ min: 1, max: 70 }).chain((words) => {
 describe("folding states into numbers", () => {
   test("gives equal numbers only to equal states, and can be undone", () => {
     const property = fc.property(alike, (states) => {
-      const tuples = reserveFolding(states[0]!.length, 2 ** 16);
-      const folded = states.map((state) => fold(tuples, state, never)!);
+      const tuples = reserveTreeCompression(states[0]!.length, 2 ** 16);
+      const folded = states.map((state) => compressState(tuples, state, never)!);
       const distinct = (all: readonly object[]): number => new Set(all.map((each) => String(each))).size;
       expect(distinct(folded)).toBe(distinct(states));
       for (const [i, state] of states.entries()) {
         const found = new Int32Array(state.length).fill(7);
-        unfold(tuples, folded[i]!, found);
+        decompressState(tuples, folded[i]!, found);
         expect(found).toEqual(state);
       }
     });
@@ -42,16 +42,17 @@ describe("folding states into numbers", () => {
   });
 
   test("keeps all numbers while the dictionaries grow, and ends where there is no room", () => {
-    const tuples = reserveFolding(20, 2 ** 19);
+    const tuples = reserveTreeCompression(20, 2 ** 19);
     const stateAt = (i: number): Int32Array => new Int32Array(20).fill(i, i % 19);
     const folded: (readonly [number, number])[] = [];
     for (;;) {
-      const numbers = fold(tuples, stateAt(folded.length), growing(tuples));
+      const numbers = compressState(tuples, stateAt(folded.length), growing(tuples));
       if (numbers === undefined) break;
       folded.push(numbers);
     }
     expect(folded.length).toBeGreaterThan(2000);
-    for (const [i, numbers] of folded.entries()) expect(fold(tuples, stateAt(i), never)).toEqual(numbers);
+    for (const [i, numbers] of folded.entries())
+      expect(compressState(tuples, stateAt(i), never)).toEqual(numbers);
     expect(countTuples(tuples[0]!)).toBeGreaterThan(folded.length);
   });
 });

@@ -3,8 +3,8 @@ import { instantiate } from "../../../../modelling/model/instance.ts";
 import { model } from "../../../../modelling/model/model.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
 import { array, node, range } from "../../../../modelling/schema/schema.ts";
-import { Representatives } from "../../kernel/representatives.ts";
-import { allGroups } from "../../reduce/symmetry.ts";
+import { SnapshotCanonicalizer } from "../../kernel/representatives.ts";
+import { fullSymmetryGroups } from "../../reduce/symmetry.ts";
 
 const counters = model({
   name: "counters",
@@ -27,6 +27,6 @@ test("symmetry applies the same renaming to both states of a step", () => {
     state: packed(before),
     step: { action: 0, after: packed(after) },
   });
-  const representatives = new Representatives(instance, allGroups(instance));
+  const representatives = new SnapshotCanonicalizer(instance, fullSymmetryGroups(instance));
   expect(representatives.of(finding([3, 1, 2], [3, 9, 2]))).toEqual(finding([1, 2, 3], [9, 2, 3]));
 });

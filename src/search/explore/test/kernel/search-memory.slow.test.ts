@@ -1,19 +1,19 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { growShare } from "../../kernel/grow-table.ts";
-import { indexStates } from "../../kernel/index-states.ts";
+import { growVisitedTableShare } from "../../kernel/grow-table.ts";
+import { rebuildVisitedTable } from "../../kernel/index-states.ts";
 import {
+  advanceVisitedTableSize,
   attachMemory,
-  BLOCK_STATES,
   buffersOf,
   bytesUsed,
-  ControlIndex,
-  canGrow,
-  isCrowded,
+  canGrowVisitedTable,
+  isAnyHashTableCrowded,
   reserveMemory,
+  SearchControlIndex,
   type SearchMemory,
-  setNextSize,
-  shareWords,
+  STATES_PER_BLOCK,
+  wordsPerTableShare,
 } from "../../kernel/search-memory.ts";
 import { homeSlotSource, slotTagSource, TABLE_SIZE_SOURCE } from "../../kernel/visited-table-source.ts";
 
@@ -21,13 +21,13 @@ const MEBIBYTE = 2 ** 20;
 
 /** The last worker's share of the table. */
 function lastShare(memory: SearchMemory): Int32Array {
-  return memory.table.subarray((memory.workers - 1) * shareWords(memory));
+  return memory.table.subarray((memory.workers - 1) * wordsPerTableShare(memory));
 }
 
 /** The slot that holds an entry, found as the kernel does it; −1 where an empty one comes first. */
 function find(memory: SearchMemory, tag: number, rest: number): number {
   const share = lastShare(memory);
-  let slot = tag >>> (32 - memory.control[ControlIndex.tableBits]!);
+  let slot = tag >>> (32 - memory.control[SearchControlIndex.tableBits]!);
   while (share[slot * 2] !== 0) {
     if (share[slot * 2] === tag && share[slot * 2 + 1] === rest) return slot;
     slot++;
@@ -37,18 +37,18 @@ function find(memory: SearchMemory, tag: number, rest: number): number {
 
 function insert(memory: SearchMemory, tag: number, rest: number): void {
   const share = lastShare(memory);
-  let slot = tag >>> (32 - memory.control[ControlIndex.tableBits]!);
+  let slot = tag >>> (32 - memory.control[SearchControlIndex.tableBits]!);
   while (share[slot * 2] !== 0) slot++;
   share[slot * 2] = tag;
   share[slot * 2 + 1] = rest;
-  memory.control[ControlIndex.states]!++;
+  memory.control[SearchControlIndex.states]!++;
 }
 
 /** Doubles the table, of which only the last worker has anything.  @returns whether there was room. */
 function grow(memory: SearchMemory): boolean {
-  if (!canGrow(memory)) return false;
-  growShare(memory, memory.workers - 1);
-  memory.control[ControlIndex.tableBits]!++;
+  if (!canGrowVisitedTable(memory)) return false;
+  growVisitedTableShare(memory, memory.workers - 1);
+  memory.control[SearchControlIndex.tableBits]!++;
   return true;
 }
 
@@ -81,12 +81,12 @@ describe("growing the table of visited states", () => {
   test.each([1, 3])("loses no entry, wherever the tags cluster, with %i workers", (workers) => {
     const property = fc.property(tags, (all) => {
       const memory = reserveMemory({ words: 1, isTiny: true }, 3 * MEBIBYTE * workers, workers);
-      const tags = all.slice(0, 2 ** memory.control[ControlIndex.tableBits]! * 0.7);
+      const tags = all.slice(0, 2 ** memory.control[SearchControlIndex.tableBits]! * 0.7);
       for (const [i, tag] of tags.entries()) insert(memory, tag, i + 1);
       while (grow(memory)) {
         expect(tags.findIndex((tag, i) => find(memory, tag, i + 1) < 0)).toBe(-1);
       }
-      expect(memory.control[ControlIndex.tableBits]).toBe(18);
+      expect(memory.control[SearchControlIndex.tableBits]).toBe(18);
       expect(occupied(memory)).toBe(tags.length);
     });
     fc.assert(property, { numRuns: 12 });
@@ -96,29 +96,33 @@ describe("growing the table of visited states", () => {
     const memory = reserveMemory({ words: 12, isTiny: false }, 2 ** 21, workers);
     const { control, arena, fill, table, kept } = memory;
     const count = 30_000;
-    control[ControlIndex.states] = count;
-    control[ControlIndex.blocks] = Math.ceil(count / BLOCK_STATES);
+    control[SearchControlIndex.states] = count;
+    control[SearchControlIndex.blocks] = Math.ceil(count / STATES_PER_BLOCK);
     fill
-      .fill(BLOCK_STATES, 0, Math.floor(count / BLOCK_STATES))
-      .fill(count % BLOCK_STATES, Math.floor(count / BLOCK_STATES), control[ControlIndex.blocks]);
+      .fill(STATES_PER_BLOCK, 0, Math.floor(count / STATES_PER_BLOCK))
+      .fill(
+        count % STATES_PER_BLOCK,
+        Math.floor(count / STATES_PER_BLOCK),
+        control[SearchControlIndex.blocks],
+      );
     for (let index = 0; index < count; index++) arena.set([index, index % 7], index * kept);
-    expect(indexStates(memory, Infinity)).toBe(true);
+    expect(rebuildVisitedTable(memory, Infinity)).toBe(true);
     const text = `const { arena, control } = memory; ${TABLE_SIZE_SOURCE} ${slotTagSource(memory, "entry")} return ${homeSlotSource(memory, "tag")};`;
     const home = new Function("memory", "entry", text) as (memory: SearchMemory, entry: number) => number;
     const isFound = (entry: number, at: number): boolean => {
-      const start = at - (at % shareWords(memory));
+      const start = at - (at % wordsPerTableShare(memory));
       const from = start + home(memory, entry);
       return from <= at && !table.subarray(from, at).includes(0);
     };
-    for (let times = 0; canGrow(memory); times++) {
-      for (let worker = 0; worker < workers; worker++) growShare(memory, worker);
-      setNextSize(memory);
+    for (let times = 0; canGrowVisitedTable(memory); times++) {
+      for (let worker = 0; worker < workers; worker++) growVisitedTableShare(memory, worker);
+      advanceVisitedTableSize(memory);
       const entries = [...table.entries()].filter(([, entry]) => entry !== 0);
       expect(entries.length).toBe(count);
       expect(entries.findIndex(([at, entry]) => !isFound(entry, at))).toBe(-1);
       expect(times).toBeLessThan(9);
     }
-    expect(control[ControlIndex.tableBits]! * workers).toBeGreaterThan(16);
+    expect(control[SearchControlIndex.tableBits]! * workers).toBeGreaterThan(16);
   });
 
   test("reports if tags cluster so much that an entry could be lost", () => {
@@ -130,7 +134,7 @@ describe("growing the table of visited states", () => {
   test("can go on between insertions until the table has its greatest size", () => {
     const memory = reserveMemory({ words: 1, isTiny: true }, 3 * MEBIBYTE, 1);
     const tags: number[] = [];
-    for (let i = 0; !isCrowded(memory) || grow(memory); i++) {
+    for (let i = 0; !isAnyHashTableCrowded(memory) || grow(memory); i++) {
       tags.push(Math.imul(i, 0x85ebca6b) | 1);
       insert(memory, tags[i]!, i + 1);
     }
@@ -150,7 +154,7 @@ describe("reserving memory", () => {
     const memory = reserveMemory({ words: 2, isTiny: true }, 64 * MEBIBYTE, 1);
     const before = bytesUsed(memory);
     expect(before).toBeLessThan(MEBIBYTE);
-    memory.control[ControlIndex.blocks]! += 10;
+    memory.control[SearchControlIndex.blocks]! += 10;
     expect(bytesUsed(memory) - before).toBe(10 * (64 * 2 * 4 + 8));
   });
 

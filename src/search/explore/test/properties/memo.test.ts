@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { instantiate, packState } from "../../../../modelling/model/instance.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { searchPlainly } from "../../plain-search.ts";
-import { PairMemo, StateMemo } from "../../steps/memo.ts";
+import { StateMemo, StatePairMemo } from "../../steps/memo.ts";
 import { holds, planned } from "../fixtures/models.ts";
 import { type GuardPlan, modelPlans } from "../fixtures/plans.ts";
 import { look } from "../fixtures/searched-states.ts";
@@ -44,7 +44,7 @@ describe("a memoized answer of a property", () => {
         const first = ask(plan, plan.bad, after);
         return first === 1 ? first : 10 * first + ask(plan, plan.bad, before);
       };
-      const memo = new PairMemo(instance, both);
+      const memo = new StatePairMemo(instance, both);
       for (const { before, after } of searchPlainly(instance).edges.slice(0, 500)) {
         const ours = before.state;
         const theirs = after;
@@ -61,7 +61,11 @@ describe("a memoized answer of a property", () => {
       const instance = instantiate(planned(plan));
       const asked = (state: unknown): number => ask(plan, plan.bad, state);
       const single = new StateMemo(instance, asked, undefined, maxBytes);
-      const pair = new PairMemo(instance, (before, after) => 10 * asked(before) + asked(after), maxBytes);
+      const pair = new StatePairMemo(
+        instance,
+        (before, after) => 10 * asked(before) + asked(after),
+        maxBytes,
+      );
       for (const { before, after } of searchPlainly(instance).edges.slice(0, 300)) {
         const [was, is] = [before.state, after];
         const answers = [asked(look(instance, was)), asked(look(instance, is))] as const;

@@ -10,7 +10,7 @@ import {
   type Vocabulary,
 } from "../../../../modelling/model/model.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
-import { alarm } from "../../../../modelling/schema/drafts/alarm.ts";
+import { modelCodeSignals } from "../../../../modelling/schema/drafts/alarm.ts";
 import {
   array,
   flag,
@@ -172,7 +172,7 @@ describe("a reduced search", () => {
     const hiding = counters(({ action, always }) => ({
       actions: {
         count: action({ at: id }, ({ counts }, { at }) => {
-          const mayPass = alarm.isMuted || at === 0 || counts.get(at) === 0;
+          const mayPass = modelCodeSignals.isMuted || at === 0 || counts.get(at) === 0;
           if (counts.get(at) === 3 || (!mayPass && at === 1)) return false;
           counts.set(at, counts.get(at) + 1);
         }),

@@ -17,7 +17,7 @@ import {
 import { findDeadValues } from "../../dead/find-dead-values.ts";
 import { explore } from "../../explore.ts";
 import { findIndependence } from "../../order.ts";
-import { allGroups } from "../../reduce/symmetry.ts";
+import { fullSymmetryGroups } from "../../reduce/symmetry.ts";
 import { runOf } from "../fixtures/symmetry.ts";
 
 const instanceOf = (made: ReturnType<Model["system"]>) =>
@@ -42,7 +42,7 @@ test("partial order with symmetry knows that a loop which stops early depends on
       };
     }),
   );
-  const groups = allGroups(instance);
+  const groups = fullSymmetryGroups(instance);
   const order = findIndependence(instance, ["available"], groups, 1);
   expect(explore(instance, { groups, order, auditWork: 0 }).ending).toBe("violation");
 });
@@ -60,7 +60,9 @@ test.each([0, 1, 2])(
       })),
     );
     expect(explore(instance, { auditWork: 0 }).ending).toBe("violation");
-    expect(explore(instance, { groups: allGroups(instance), auditWork: 0 }).ending).not.toBe("complete");
+    expect(explore(instance, { groups: fullSymmetryGroups(instance), auditWork: 0 }).ending).not.toBe(
+      "complete",
+    );
   },
 );
 

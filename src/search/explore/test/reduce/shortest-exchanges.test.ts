@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect } from "vitest";
 import { testForAll } from "../../../../test/fixtures/for-all.ts";
-import { shortestExchanges } from "../../reduce/shortest-exchanges.ts";
+import { shortestEquivalentSwaps } from "../../reduce/shortest-exchanges.ts";
 
 const groups = [
   { sort: "a", first: 0, size: 4 },
@@ -22,7 +22,7 @@ function orderAfter(all: readonly number[]): string {
 
 describe("swaps of neighbouring ids", () => {
   testForAll([exchanges])("are shortened to a few swaps that give the same order", (all) => {
-    const few = shortestExchanges(all, groups);
+    const few = shortestEquivalentSwaps(all, groups);
     expect(orderAfter(few)).toBe(orderAfter(all));
     expect(few.length).toBeLessThanOrEqual(Math.min(all.length, 6 + 3));
   });

@@ -6,7 +6,6 @@ import { type Model, model } from "../../../../modelling/model/model.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
 import {
   array,
-  byNode,
   flag,
   interned,
   list,
@@ -14,6 +13,7 @@ import {
   option,
   range,
   record,
+  recordKeyedByNode,
   set,
 } from "../../../../modelling/schema/schema.ts";
 import { explore } from "../../explore.ts";
@@ -277,7 +277,7 @@ describe("a search reduced by symmetry", () => {
             log,
             logs: array(id, record({ last: option(log), told: list(log, 2) })),
             seen: set(record({ by: id, log }), { capacity: 3 }),
-            places: byNode(Object.fromEntries(id.values().map((i) => [id.print(i), place])), id),
+            places: recordKeyedByNode(Object.fromEntries(id.values().map((i) => [id.print(i), place])), id),
           },
           ({ action, always }) => ({
             actions: {

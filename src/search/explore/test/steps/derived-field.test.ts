@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { model, type State } from "../../../../modelling/model/model.ts";
-import { type StagedBody, stagedBody } from "../../../../modelling/model/stages.ts";
+import { type TwoStageActionBody, twoStageActionBody } from "../../../../modelling/model/stages.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
 import { array, range, record } from "../../../../modelling/schema/schema.ts";
 import { explore } from "../../explore.ts";
@@ -32,7 +32,7 @@ function stagedModel([first, second]: typeof STEPS, next: (s: Draft) => number) 
   const derived = { name: "derived", type: digit, next };
   const staged = (step: (typeof STEPS)[number]) => {
     const body = (s: Draft, { at }: { at: number }) => step(s, at) !== false && undefined;
-    return stagedBody({ first: body as StagedBody, derived });
+    return twoStageActionBody({ first: body as TwoStageActionBody, derived });
   };
   const at = range(0, 1);
   const build = () =>

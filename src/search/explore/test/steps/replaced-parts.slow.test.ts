@@ -2,7 +2,11 @@
 
 import { describe, expect, test } from "vitest";
 import { checkOnThisThread } from "../../../../app/runner/check-on-this-thread.ts";
-import { type Instance, instantiate, instantiateInHand } from "../../../../modelling/model/instance.ts";
+import {
+  type Instance,
+  instantiate,
+  instantiateUninstrumented,
+} from "../../../../modelling/model/instance.ts";
 import { model, type State } from "../../../../modelling/model/model.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
 import { array, list, option, range, record, set } from "../../../../modelling/schema/schema.ts";
@@ -277,7 +281,9 @@ test("a write to a row does not change the constant that was assigned to it", ()
         }),
       },
     }));
-  const instance = instantiateInHand(model({ name: "reset", about: "two rows", bounds: {}, system: build }));
+  const instance = instantiateUninstrumented(
+    model({ name: "reset", about: "two rows", bounds: {}, system: build }),
+  );
   expect([explore(instance, { maxBytes }).ending, fresh]).toEqual(["complete", { x: 1 }]);
 });
 

@@ -2,14 +2,14 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { explain } from "../../linearizability/explain.ts";
 import { linearize } from "../../linearizability/linearize.ts";
-import { refutationOf } from "../../linearizability/replay.ts";
-import { register } from "../../objects/register.ts";
-import { endOf, type History, type Operation } from "../../operations/history.ts";
+import { whyNotLinearization } from "../../linearizability/replay.ts";
+import { registerObject } from "../../objects/register.ts";
+import { type History, type Operation, operationEndPosition } from "../../operations/history.ts";
 import { HistoryRecorder } from "../../operations/history-recorder.ts";
 import { canonicalText } from "../../operations/value.ts";
 import { choicesOf, randomHistory } from "../fixtures/random-history.ts";
 
-const object = register(0);
+const object = registerObject(0);
 
 function explanationOf(history: History) {
   const verdict = linearize(history, object);
@@ -20,7 +20,7 @@ function explanationOf(history: History) {
 function until(position: number, history: History): Operation[] {
   return history
     .filter((operation) => operation.invoked <= position)
-    .map((operation) => (endOf(operation) <= position ? operation : pending(operation)));
+    .map((operation) => (operationEndPosition(operation) <= position ? operation : pending(operation)));
 }
 
 function pending({ client, method, args, invoked }: Operation): Operation {
@@ -101,11 +101,11 @@ describe("the explanation of a history that is not linearizable", () => {
           expect(canonicalText(answer)).not.toBe(canonicalText(stuckOperation.result));
           const order = steps.map((step) => step.operation);
           const reached = until(explanation.position, history).map((operation, index) =>
-            order.includes(index) || endOf(operation) < stuckOperation.returned
+            order.includes(index) || operationEndPosition(operation) < stuckOperation.returned
               ? operation
               : pending(operation),
           );
-          expect(refutationOf(order, reached, object)).toBeUndefined();
+          expect(whyNotLinearization(order, reached, object)).toBeUndefined();
         }
       }),
       { numRuns: 300 },

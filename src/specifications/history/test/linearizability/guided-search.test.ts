@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { guidedSearch } from "../../linearizability/guided-search.ts";
+import { guidedLinearizationSearch } from "../../linearizability/guided-search.ts";
 import { defaultLinearizeLimits, linearize } from "../../linearizability/linearize.ts";
-import { refutationOf } from "../../linearizability/replay.ts";
-import { compareForSearch } from "../../linearizability/search.ts";
+import { whyNotLinearization } from "../../linearizability/replay.ts";
+import { compareCompleteCallsFirst } from "../../linearizability/search.ts";
 import type { Operation } from "../../operations/history.ts";
 import type { SequentialObject } from "../../operations/sequential-object.ts";
 import { isLinearizableByForce, objects, plain } from "../fixtures/agreement.ts";
@@ -13,10 +13,15 @@ test("the guided search finds only orders that brute force allows, also for the 
   const { object, histories } = objects[0]!;
   const seen = { found: 0, cut: 0, none: 0 };
   const agrees = fc.property(histories, (history) => {
-    const operations = history.toSorted(compareForSearch);
-    const outcome = guidedSearch(operations, object as SequentialObject<unknown>, defaultLinearizeLimits);
+    const operations = history.toSorted(compareCompleteCallsFirst);
+    const outcome = guidedLinearizationSearch(
+      operations,
+      object as SequentialObject<unknown>,
+      defaultLinearizeLimits,
+    );
     seen[outcome.kind]++;
-    if (outcome.kind === "found") expect(refutationOf(outcome.order, operations, object)).toBeUndefined();
+    if (outcome.kind === "found")
+      expect(whyNotLinearization(outcome.order, operations, object)).toBeUndefined();
     const end = outcome.kind === "found" ? Number.POSITIVE_INFINITY : outcome.furthest;
     const prefix = operations.map(
       (one): Operation =>

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { LinearizedSet, scramble } from "../../linearizability/linearized-set.ts";
-import { StepTable, UNKNOWN_STEP } from "../../linearizability/step-table.ts";
-import { stateFactor, VisitedConfigurations } from "../../linearizability/visited-configurations.ts";
+import { LinearizedSet, murmurFinalize } from "../../linearizability/linearized-set.ts";
+import { AutomatonTransitionCache, UNKNOWN_STEP } from "../../linearizability/step-table.ts";
+import { stateHashMultiplier, VisitedConfigurations } from "../../linearizability/visited-configurations.ts";
 
 const completeCount = 70;
 const pendingCount = 40;
@@ -86,8 +86,9 @@ describe("the visited configurations", () => {
   test("are told apart when their hashes coincide", () => {
     // States are mixed into the hash by an odd factor; this is the state that the factor turns into the hash of operation 0.
     let inverse = 1;
-    for (let round = 0; round < 5; round++) inverse = Math.imul(inverse, 2 - Math.imul(stateFactor, inverse));
-    const state = Math.imul(scramble(1), inverse);
+    for (let round = 0; round < 5; round++)
+      inverse = Math.imul(inverse, 2 - Math.imul(stateHashMultiplier, inverse));
+    const state = Math.imul(murmurFinalize(1), inverse);
     const visited = new VisitedConfigurations();
     expect(visited.add(linearizedSetOf([0]), 0)).toBe(true);
     expect(visited.add(linearizedSetOf([]), state)).toBe(true);
@@ -112,7 +113,7 @@ describe("the visited configurations", () => {
 
 describe("the table of steps", () => {
   test("returns every step that was stored, however many there are", () => {
-    const steps = new StepTable();
+    const steps = new AutomatonTransitionCache();
     for (let state = 0; state < 3000; state++) steps.add(state, state % 7, state - 1);
     for (let state = 0; state < 3000; state++) {
       expect(steps.get(state, state % 7)).toBe(state - 1);

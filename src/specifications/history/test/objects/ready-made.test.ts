@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { parseHistory } from "../../formats/history-file.ts";
-import { valueOfWord } from "../../formats/value-text.ts";
+import { parseJsonEdnOrText } from "../../formats/value-text.ts";
 import { linearize } from "../../linearizability/linearize.ts";
 import { InternedMaps } from "../../objects/interned-maps.ts";
 import { builtInSpecifications, withInitialValue } from "../../objects/specifications.ts";
@@ -12,7 +12,7 @@ import { choicesOf, randomHistory } from "../fixtures/random-history.ts";
 /** The verdict on events written `process type f value`, one after another. */
 function judged(name: string, events: readonly string[], initial?: string): string {
   const known = builtInSpecifications.find((specification) => specification.name === name)!;
-  const specification = initial === undefined ? known : withInitialValue(known, valueOfWord(initial));
+  const specification = initial === undefined ? known : withInitialValue(known, parseJsonEdnOrText(initial));
   const lines = events.map((event) => {
     const [process, type, f, ...value] = event.split(" ");
     return `{:process ${process}, :type :${type}, :f :${f}, :value ${value.join(" ") || "nil"}}`;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type CompleteOperation, requireWellFormed } from "../../operations/history.ts";
+import { type CompleteOperation, requireWellFormedHistory } from "../../operations/history.ts";
 import { HistoryRecorder } from "../../operations/history-recorder.ts";
 
 function read(client: string, invoked: number, returned: number): CompleteOperation {
@@ -8,11 +8,11 @@ function read(client: string, invoked: number, returned: number): CompleteOperat
 
 describe("a history", () => {
   test("may list its operations in any order", () => {
-    expect(() => requireWellFormed([read("a", 4, 6), read("b", 0, 5), read("a", 1, 2)])).not.toThrow();
+    expect(() => requireWellFormedHistory([read("a", 4, 6), read("b", 0, 5), read("a", 1, 2)])).not.toThrow();
   });
 
   test("is refused if a client has two operations in flight, naming client and positions", () => {
-    expect(() => requireWellFormed([read("a", 0, 3), read("a", 2, 5)])).toThrow(
+    expect(() => requireWellFormedHistory([read("a", 0, 3), read("a", 2, 5)])).toThrow(
       new RangeError(
         "client a has two operations in flight: it called read at 2, while read, called at 0, had not returned",
       ),
@@ -21,15 +21,15 @@ describe("a history", () => {
 
   test("is refused if a client calls while an earlier call is pending", () => {
     const pending = { kind: "pending", client: "a", method: "write", args: [1], invoked: 0 } as const;
-    expect(() => requireWellFormed([pending, read("a", 2, 5)])).toThrow("client a has two operations");
-    expect(() => requireWellFormed([{ ...pending, abandoned: 1 }, read("a", 2, 5)])).not.toThrow();
+    expect(() => requireWellFormedHistory([pending, read("a", 2, 5)])).toThrow("client a has two operations");
+    expect(() => requireWellFormedHistory([{ ...pending, abandoned: 1 }, read("a", 2, 5)])).not.toThrow();
   });
 
   test("is refused if two events share a position or a return precedes its call", () => {
-    expect(() => requireWellFormed([read("a", 0, 2), read("b", 1, 2)])).toThrow(
+    expect(() => requireWellFormedHistory([read("a", 0, 2), read("b", 1, 2)])).toThrow(
       new RangeError("clients a and b both have an event at position 2"),
     );
-    expect(() => requireWellFormed([read("a", 3, 2)])).toThrow(
+    expect(() => requireWellFormedHistory([read("a", 3, 2)])).toThrow(
       new RangeError("client a has a return at 2 before its call at 3"),
     );
   });

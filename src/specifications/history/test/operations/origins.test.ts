@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { linearize } from "../../linearizability/linearize.ts";
 import { keyValueStore } from "../../objects/key-value-store.ts";
-import { register } from "../../objects/register.ts";
+import { registerObject } from "../../objects/register.ts";
 import type { History } from "../../operations/history.ts";
-import { firstUnwrittenAnswer } from "../../operations/origins.ts";
+import { firstUnwrittenValueRead } from "../../operations/origins.ts";
 import type { Value } from "../../operations/value.ts";
 import { type Choose, choicesOf, randomHistory } from "../fixtures/random-history.ts";
 
@@ -24,7 +24,7 @@ const ofStore = (choose: Choose) =>
 test("a read is blamed for a value that nobody wrote only if the object could not have answered it", () => {
   let found = 0;
   for (const [object, call] of [
-    [register(0), ofRegister],
+    [registerObject(0), ofRegister],
     [keyValueStore(), ofStore],
   ] as const) {
     for (let seed = 1; seed <= 200; seed++) {
@@ -37,9 +37,9 @@ test("a read is blamed for a value that nobody wrote only if the object could no
         choose,
         call,
       });
-      expect(firstUnwrittenAnswer(made, object as never)).toBeUndefined();
+      expect(firstUnwrittenValueRead(made, object as never)).toBeUndefined();
       const wrong = withAnother(made, choose(made.length), choose(12));
-      if (firstUnwrittenAnswer(wrong, object as never) === undefined) continue;
+      if (firstUnwrittenValueRead(wrong, object as never) === undefined) continue;
       found++;
       expect(linearize(wrong, object as never).kind).toBe("not-linearizable");
     }

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { check } from "../../../../app/embed/check.ts";
 import { array, bags, messages, model, node, oneOf, range, subset, volatile } from "../../../../index.ts";
 import type { Parts } from "../../../../modelling/model/model.ts";
-import type { Fields, MessageTypes } from "../../../../modelling/schema/schema.ts";
+import type { MessageTypes, RecordFieldTypes } from "../../../../modelling/schema/schema.ts";
 import { compiledSystem } from "../../compiled-system.ts";
 import { type Actions, calls, counter, type Nodes } from "../fixtures/cases/cases.ts";
 import { outcomeOf } from "../fixtures/cases/outcome.ts";
@@ -68,7 +68,7 @@ describe("crash points at the ends of a call", () => {
       network: network!,
     };
     const system = () =>
-      compiledSystem<Fields, MessageTypes>(nodes, (words) => ({
+      compiledSystem<RecordFieldTypes, MessageTypes>(nodes, (words) => ({
         actions: { decide: words.called(), on_note: words.receives("note") },
         faults: { crash: words.crash("restart") },
         properties: properties(words) as never,

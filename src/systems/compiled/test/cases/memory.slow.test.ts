@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { check } from "../../../../app/embed/check.ts";
 import { messages, range } from "../../../../modelling/schema/schema.ts";
 import { isSkippedUnless } from "../../../../test/fixtures/tools.ts";
-import { sectionsOf } from "../../wasm/wasm-sections.ts";
+import { wasmSectionsOf } from "../../wasm/wasm-sections.ts";
 import { type Actions, built, calls, counter, election, sources } from "../fixtures/cases/cases.ts";
 import { outcomeOf } from "../fixtures/cases/outcome.ts";
 
@@ -102,7 +102,7 @@ describe.skipIf(isSkippedUnless(hasRust))(
 /** The module with a section of names that nobody knows as one. */
 function withoutNames(name: string): Uint8Array {
   const module = Uint8Array.from(built(name));
-  module[sectionsOf(module).find((section) => section.name === "name")!.start - 1]!++;
+  module[wasmSectionsOf(module).find((section) => section.name === "name")!.start - 1]!++;
   return module;
 }
 

@@ -4,9 +4,9 @@ import { instantiate } from "../../../../modelling/model/instance.ts";
 import { model } from "../../../../modelling/model/model.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
 import { array, range } from "../../../../modelling/schema/schema.ts";
-import { compile } from "../../compile.ts";
-import type { WidthFinding } from "../../widths/width-analysis.ts";
-import { sourceWarnings } from "../../widths/width-warnings.ts";
+import { compileAndAnalyzeSources } from "../../compile.ts";
+import type { PortabilityFinding } from "../../widths/width-analysis.ts";
+import { sourcePortabilityWarnings } from "../../widths/width-warnings.ts";
 import { built, calls, counter, long, sources } from "../fixtures/cases/cases.ts";
 
 const lines = readFileSync(
@@ -14,20 +14,22 @@ const lines = readFileSync(
   "utf8",
 ).split("\n");
 const marked = (mark: string): string[] => lines.filter((line) => line.endsWith(`// ${mark}`)).sort();
-const found = (findings: readonly WidthFinding[], kind: WidthFinding["kind"]): string[] =>
+const found = (findings: readonly PortabilityFinding[], kind: PortabilityFinding["kind"]): string[] =>
   findings.flatMap((one) => (one.kind === kind ? lines[Number(one.place.split(":")[1]) - 1]! : [])).sort();
 
 test.each(["width", "sign"] as const)(
   "exactly the lines of C that depend on a %s of a type are found",
   (kind) => {
-    expect(found(compile(sources("widths")).findings.forSmallInputs, kind)).toEqual(marked(kind));
+    expect(found(compileAndAnalyzeSources(sources("widths")).findings.forSmallInputs, kind)).toEqual(
+      marked(kind),
+    );
   },
 );
 
 test("the overflow warnings for C cover more lines if the model has large numbers", () => {
-  const { findings } = compile(sources("widths"));
+  const { findings } = compileAndAnalyzeSources(sources("widths"));
   expect(found(findings.forAnyInputs, "width")).toEqual(expect.arrayContaining(marked("with large inputs")));
-  expect(sourceWarnings(findings, 2 ** 20)).not.toEqual(sourceWarnings(findings, 3));
+  expect(sourcePortabilityWarnings(findings, 2 ** 20)).not.toEqual(sourcePortabilityWarnings(findings, 3));
 });
 
 test("a warning about compiled code appears once when the code is part of a larger system", () => {

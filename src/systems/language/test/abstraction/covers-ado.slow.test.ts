@@ -8,14 +8,14 @@ import { cartesianProduct } from "../../../../base/cartesian-product.ts";
 import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { sampleOf } from "../../../../test/fixtures/tiers.ts";
 import { abstractProgram } from "../../abstraction/abstract-program.ts";
-import { predicateViewOf } from "../../abstraction/conjuncts.ts";
-import { callsOfWorkload } from "../../abstraction/explore.ts";
-import { movesIn, takeMove } from "../../abstraction/machine.ts";
+import { predicateStateViewOf } from "../../abstraction/conjuncts.ts";
+import { workloadArgumentProvider } from "../../abstraction/explore.ts";
+import { applyConcreteStep, candidateStepsIn } from "../../abstraction/machine.ts";
 import { AbstractState } from "../../abstraction/state.ts";
 import { type AbstractStep, abstractStepsOf } from "../../abstraction/steps.ts";
 import * as tables from "../../abstraction/tables.ts";
 import { type CompiledTheorem, compileTheorem } from "../../compile/compile-theorem.ts";
-import type { PredicateView } from "../../compile/evaluate.ts";
+import type { PredicateStateView } from "../../compile/evaluate.ts";
 import type { MapValue } from "../../compile/values.ts";
 import { worldsByForce } from "../fixtures/reference.ts";
 import { typedProgram } from "../fixtures/typed-program.ts";
@@ -44,19 +44,19 @@ function theoremOf(
 }
 
 /** The first variable is the program's own. The others count requests, which a call may do at another moment. */
-const textOf = ({ objects, clients }: PredicateView): string =>
+const textOf = ({ objects, clients }: PredicateStateView): string =>
   JSON.stringify([
     objects,
     clients.map(({ variables, isCrashed, isIdle }) => [variables[0], isCrashed, isIdle]),
   ]);
 
 /** The log, and what each client has heard. They only grow. */
-const listsOf = ({ objects, clients }: PredicateView): string[] =>
+const listsOf = ({ objects, clients }: PredicateStateView): string[] =>
   [objects[0]![0], ...clients.map(({ variables }) => variables[0])].map((list) =>
     JSON.stringify((list as MapValue).entries).slice(0, -1),
   );
 
-const canLeadTo = (earlier: PredicateView, later: PredicateView): boolean =>
+const canLeadTo = (earlier: PredicateStateView, later: PredicateStateView): boolean =>
   listsOf(earlier).every((list, i) => listsOf(later)[i]!.startsWith(list)) &&
   earlier.clients.every(({ isCrashed }, i) => !isCrashed || later.clients[i]!.isCrashed);
 
@@ -71,15 +71,15 @@ function isCovered(
   const limit = theorem.bounds.times! + 1 + Math.max(1, theorem.bounds.late);
   const isSmall = (state: AbstractState): boolean =>
     [
-      state.get(tables.SENT, 0),
-      ...predicateViewOf(state).clients.map(({ variables }) => variables[program.requestSlot]),
+      state.get(tables.INVOCATION_COUNT_TABLE, 0),
+      ...predicateStateViewOf(state).clients.map(({ variables }) => variables[program.requestSlot]),
     ].every((count) => (count as number) <= limit);
   const interned = new Map<string, AbstractState>();
   const successors = new Map<AbstractState, AbstractState[]>();
   const successorsOf = (state: AbstractState): AbstractState[] =>
     getOrCreate(successors, state, () =>
-      movesIn(state, steps, callsOfWorkload(theorem, state))
-        .flatMap((move) => takeMove(state, move)?.state ?? [])
+      candidateStepsIn(state, steps, workloadArgumentProvider(theorem, state))
+        .flatMap((move) => applyConcreteStep(state, move)?.state ?? [])
         .filter(isSmall)
         .map((after) => getOrCreate(interned, after.key, () => after)),
     );
@@ -89,13 +89,13 @@ function isCovered(
     readonly next: Map<string, Belief>;
   }
   const beliefs = new Map<string, Belief>();
-  const follow = ({ states, next }: Belief, world: PredicateView): Belief =>
+  const follow = ({ states, next }: Belief, world: PredicateStateView): Belief =>
     getOrCreate(next, textOf(world), () => {
       const reached = new Set(states);
       for (const state of reached)
         for (const after of successorsOf(state))
-          if (canLeadTo(predicateViewOf(after), world)) reached.add(after);
-      const fitting = [...reached].filter((state) => textOf(predicateViewOf(state)) === textOf(world));
+          if (canLeadTo(predicateStateViewOf(after), world)) reached.add(after);
+      const fitting = [...reached].filter((state) => textOf(predicateStateViewOf(state)) === textOf(world));
       return getOrCreate(
         beliefs,
         fitting

@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
-import { objectLines } from "../../../../reports/traces/tree-text.ts";
-import { initialCondensed } from "../../../../specifications/ado/condensed.ts";
+import { adoObjectLines } from "../../../../reports/traces/tree-text.ts";
+import { initialCondensedAdo } from "../../../../specifications/ado/condensed.ts";
 import {
   condense,
   invokes,
   pulls,
   pushes,
 } from "../../../../specifications/ado/test/fixtures/plain-operations.ts";
-import { drawObject } from "../../theorem/draw-object.ts";
+import { drawAdoObject } from "../../theorem/draw-object.ts";
 
 test("the drawing of an ADO shows its owner, its committed state and its uncommitted methods", () => {
-  const lines = (object: Parameters<typeof drawObject>[2]): string[] =>
-    objectLines(drawObject("counter", ["count"], object));
-  const first = initialCondensed([0], 4);
+  const lines = (object: Parameters<typeof drawAdoObject>[2]): string[] =>
+    adoObjectLines(drawAdoObject("counter", ["count"], object));
+  const first = initialCondensedAdo([0], 4);
   expect(lines(first)).toEqual(["counter: count = 0"]);
 
   const pulled = condense(pulls(first, 1)[0]!.after, 1, "invoke");

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { compileProcedures } from "../../compile/flow.ts";
-import { hidesLateInvocations, hidesLatePulls } from "../../compile/pre-empted.ts";
+import { areLateInvokesUnobservable, areLatePullsUnobservable } from "../../compile/pre-empted.ts";
 import { typedProgram } from "../fixtures/typed-program.ts";
 
 /** What a client with this procedure cannot tell. */
@@ -9,8 +9,8 @@ function hidden(body: string): { pulls: boolean; invocations: boolean } {
   const dapp = `DApp A(x: X, y: X) { var n : int := 0; proc p() { ${body} } }`;
   const { procedures, objects } = compileProcedures(typedProgram(`${ado} ${dapp}`), "A");
   return {
-    pulls: hidesLatePulls(procedures.values(), objects.length),
-    invocations: hidesLateInvocations(procedures.values()),
+    pulls: areLatePullsUnobservable(procedures.values(), objects.length),
+    invocations: areLateInvokesUnobservable(procedures.values()),
   };
 }
 

@@ -3,21 +3,21 @@ import { describe, expect, it } from "vitest";
 import { compileProcedures } from "../../compile/flow.ts";
 import {
   beginCall,
+  type InterpreterStopPoint,
+  nextOperationRequest,
   type OperationRequest,
-  requestAt,
   resumeCall,
   runMethod,
-  type StopPoint,
 } from "../../compile/run-procedure.ts";
 import {
   compareValues,
   failValue,
+  mapValueWithEntry,
   printValue,
   sameValue,
   type Value,
-  withEntry,
 } from "../../compile/values.ts";
-import { readProgram } from "../../read-program.ts";
+import { parseAndCheckProgram } from "../../read-program.ts";
 import { typedProgram } from "../fixtures/typed-program.ts";
 
 const source = `
@@ -106,7 +106,7 @@ describe("a method", () => {
     expect(answer("twice", [(most + 1) / 2])).toBe("this number is too large");
     expect(answer("half", [0])).toBe("this is divided by 0");
     expect(answer("rest", [0])).toBe("this is divided by 0");
-    const written = (number: string) => readProgram(`const N = ${number};`, "x.ado").errors;
+    const written = (number: string) => parseAndCheckProgram(`const N = ${number};`, "x.ado").errors;
     expect(written(`${most}`)).toEqual([]);
     expect(written(`${most + 1}`)).toMatchObject([{ message: "this number is too large" }]);
   });
@@ -128,7 +128,7 @@ describe("a method", () => {
 
 describe("a client that runs a procedure", () => {
   const code = (name: string) => application.procedures.get(name)!;
-  const waiting = (rest: StopPoint) => {
+  const waiting = (rest: InterpreterStopPoint) => {
     if (rest.kind !== "waiting") throw new Error(`the client ${rest.kind}`);
     return rest;
   };
@@ -137,7 +137,7 @@ describe("a client that runs a procedure", () => {
     const asked: (OperationRequest | { kind: "fault" })[] = [];
     let rest = beginCall(code("p"), variables, ["a"], { me: 2 });
     for (const given of [null, [], 3]) {
-      asked.push(requestAt(code("p"), waiting(rest), { me: 2 }));
+      asked.push(nextOperationRequest(code("p"), waiting(rest), { me: 2 }));
       rest = resumeCall(code("p"), waiting(rest), given, { me: 2 });
     }
     expect(asked.map((one) => one.kind)).toEqual(["pull", "invoke", "push"]);
@@ -170,7 +170,7 @@ const { value } = fc.letrec<{ value: Value }>((tie) => ({
     fc.array(tie("value"), { maxLength: 2 }),
     tie("value").map((inner): Value => ({ kind: "some", value: inner })),
     fc.array(fc.tuple(tie("value"), tie("value")), { maxLength: 3 }).map((entries) =>
-      entries.reduce<Value>((map, [key, entry]) => withEntry(map as never, key, entry), {
+      entries.reduce<Value>((map, [key, entry]) => mapValueWithEntry(map as never, key, entry), {
         kind: "map",
         entries: [],
       }),
@@ -203,7 +203,10 @@ describe("the values of a program", () => {
     fc.assert(
       fc.property(fc.uniqueArray(value, { comparator: sameValue, maxLength: 4 }), (keys) => {
         const write = (order: readonly Value[]) =>
-          order.reduce<Value>((map, key) => withEntry(map as never, key, 1), { kind: "map", entries: [] });
+          order.reduce<Value>((map, key) => mapValueWithEntry(map as never, key, 1), {
+            kind: "map",
+            entries: [],
+          });
         expect(write([...keys].reverse())).toEqual(write(keys));
       }),
     );

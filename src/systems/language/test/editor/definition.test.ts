@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { coloursOf } from "../../editor/colours.ts";
+import { semanticTokensOf } from "../../editor/colours.ts";
 import { completionsAt } from "../../editor/completion.ts";
 import { definitionAt } from "../../editor/definition.ts";
 import { hoverAt } from "../../editor/hover.ts";
 import { parseProgram } from "../../parser/parse.ts";
-import { checkProgram } from "../../types/check.ts";
+import { typeCheckProgram } from "../../types/check.ts";
 
 const source = `enum Vote { YES, NO }
 ADO Box[T] { shared held : T := any; method put(x) { this.held := x; } }
@@ -23,7 +23,7 @@ DApp Other(box: Box[Vote], t_1: Tally, ..., t_2: Tally) {
 theorem u: always Other forall c: c.idle given clients = 1, client 1 vote(Pair { left: 1, held: true }), times = 2;
 `;
 
-const read = (text: string) => checkProgram(parseProgram(text, "").program).typed;
+const read = (text: string) => typeCheckProgram(parseProgram(text, "").program).typed;
 const endOf = (before: string): number => source.indexOf(before) + before.length - 1;
 
 /** The line of what the word at the end of \`before\` stands for. */
@@ -90,7 +90,7 @@ test("the editor offers keywords and names in a program that is not complete yet
 test("the editor colours comments, types, calls and the keywords of theorems", () => {
   const text = "/* a\n b */ ADO A { method m(each) {} } // c\ntheorem t: never A";
   expect(
-    coloursOf(text).map(
+    semanticTokensOf(text).map(
       ({ start, length, colour }) => `${colour} ${text.slice(start, start + length).trim()}`,
     ),
   ).toEqual([

@@ -1,11 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { readProgram } from "../../read-program.ts";
+import { parseAndCheckProgram } from "../../read-program.ts";
 
 /** What is wrong with a method whose body, from column 3 of line 4 on, is `body`. */
 function errorsOf(body: string) {
   const fields = 'shared count : int := 0; shared log : [int] := []; shared name : string := "";';
   const source = `ADO X {\n  ${fields}\n  method m(a) {\n  ${body}\n  }\n}\n`;
-  return readProgram(source, "x.ado").errors.map(({ column, message, hint }) => [column, message, hint]);
+  return parseAndCheckProgram(source, "x.ado").errors.map(({ column, message, hint }) => [
+    column,
+    message,
+    hint,
+  ]);
 }
 
 describe("the syntax of other languages gets one error that says what to write instead", () => {

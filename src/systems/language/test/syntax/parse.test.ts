@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { parseProgram } from "../../parser/parse.ts";
-import { readProgram } from "../../read-program.ts";
+import { parseAndCheckProgram } from "../../read-program.ts";
 import { formatError } from "../../syntax/errors.ts";
-import { reservedWords, signs } from "../../syntax/tokens.ts";
+import { operatorsAndPunctuation, reservedWords } from "../../syntax/tokens.ts";
 
 /** The programs of the talk, letter by letter where the talk prints them; what it leaves out is filled in. */
 const talk = `
@@ -52,7 +52,7 @@ theorem end_to_end: KVLock implements KV over multi-paxos(nodes = 3, ballots = 2
 
 describe("a program is accepted", () => {
   it("if it is the example from the ADO talk, unchanged", () => {
-    expect(readProgram(talk, "talk.ado").errors.map(formatError)).toEqual([]);
+    expect(parseAndCheckProgram(talk, "talk.ado").errors.map(formatError)).toEqual([]);
   });
 
   it("with nothing in it, or only comments", () => {
@@ -64,7 +64,7 @@ describe("a program is accepted", () => {
   it("with `this.` and without, in objects and in applications", () => {
     const source = `ADO X { shared a : int := 0; method m() { a := this.a + 1; return a; } }
 DApp A(x: X) { var seen : int := 0; proc p() { seen := this.x.m()!; this.seen := x.m()!; q(); } proc q() {} }`;
-    expect(readProgram(source, "x.ado").errors.map(formatError)).toEqual([]);
+    expect(parseAndCheckProgram(source, "x.ado").errors.map(formatError)).toEqual([]);
   });
 
   it("with many quantifiers side by side, none within another", () => {
@@ -73,13 +73,13 @@ DApp A(x: X) { var seen : int := 0; proc p() { seen := this.x.m()!; this.seen :=
     const source = `ADO X { shared a : int := 0; method m() { a := 1; } }
 DApp A(x: X) { var done : bool := true; proc p() { x.m()!; } }
 theorem t: always A ${some(128)} given clients = 1, each p(), times = 1;`;
-    expect(readProgram(source, "x.ado").errors.map(formatError)).toEqual([]);
+    expect(parseAndCheckProgram(source, "x.ado").errors.map(formatError)).toEqual([]);
   });
 
   it("with the words of theorems as names", () => {
     const source =
       "ADO X { shared given : int := 0; method each(client) { over := client; this.given := over; } }";
-    expect(readProgram(source, "x.ado").errors.map(formatError)).toEqual([]);
+    expect(parseAndCheckProgram(source, "x.ado").errors.map(formatError)).toEqual([]);
   });
 
   it("with `+` after a call, which is a retry suffix unless an operand follows", () => {
@@ -101,7 +101,7 @@ describe("the parser survives", () => {
   it("any text", () => {
     fc.assert(
       fc.property(fc.string({ unit: "grapheme", maxLength: 200 }), (source) => {
-        const { errors } = readProgram(source, "x.ado");
+        const { errors } = parseAndCheckProgram(source, "x.ado");
         for (const error of errors) expect(formatError(error)).toContain("x.ado:");
       }),
       { numRuns: scaled(75), seed: 1 },
@@ -112,7 +112,7 @@ describe("the parser survives", () => {
     const inTheorems = ["implements", "returns", "always", "over", "given", "each", "client", "then"];
     const word = fc.constantFrom(
       ...reservedWords,
-      ...signs,
+      ...operatorsAndPunctuation,
       ...inTheorems,
       "x",
       "rm_1",
@@ -125,7 +125,7 @@ describe("the parser survives", () => {
     );
     fc.assert(
       fc.property(fc.array(word, { maxLength: 60 }), (list) => {
-        const { errors } = readProgram(list.join(" "), "x.ado");
+        const { errors } = parseAndCheckProgram(list.join(" "), "x.ado");
         for (const error of errors) expect(error.line).toBe(1);
       }),
       { numRuns: scaled(250), seed: 2 },
@@ -136,7 +136,7 @@ describe("the parser survives", () => {
     fc.assert(
       fc.property(fc.nat(talk.length), fc.nat(40), (start, length) => {
         const source = talk.slice(0, start) + talk.slice(start + length);
-        for (const error of readProgram(source, "x.ado").errors) {
+        for (const error of parseAndCheckProgram(source, "x.ado").errors) {
           expect(error.sourceLine).toBe(source.split("\n")[error.line - 1]);
         }
       }),
@@ -154,7 +154,7 @@ describe("the parser survives", () => {
 
 describe("the limits of a program's size", () => {
   const told = (source: string) =>
-    readProgram(source, "x.ado").errors.map(({ line, column, message }) => [line, column, message]);
+    parseAndCheckProgram(source, "x.ado").errors.map(({ line, column, message }) => [line, column, message]);
 
   it("a program that is too long is refused with the place", () => {
     expect(told(`const A = ${"1 + ".repeat(1_250_000)}1;`)).toEqual([

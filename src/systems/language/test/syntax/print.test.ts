@@ -3,23 +3,23 @@ import { expect, it } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { parseProgram } from "../../parser/parse.ts";
 import type {
-  Binding,
-  CheckItem,
   Declaration,
   Expression,
-  Name,
+  GivenClauseItem,
+  IdentifierWithSpan,
   Procedure,
+  QuantifierBinding,
   Span,
   Statement,
   TypeExpression,
 } from "../../syntax/ast.ts";
-import { RETURN_CLAIMS } from "../../syntax/ast.ts";
+import { LIVENESS_CLAIM_KINDS } from "../../syntax/ast.ts";
 import { formatError } from "../../syntax/errors.ts";
-import { printProgram, sameTree } from "../../syntax/print.ts";
+import { isSameSyntaxTree, printProgram } from "../../syntax/print.ts";
 
 const span: Span = { start: 0, end: 0, line: 1, column: 1 };
 const word = fc.constantFrom("x", "y", "kv", "rm_1", "rm_n", "owner", "given", "each", "MAX_TRY", "client");
-const name = word.map((text): Name => ({ text, span }));
+const name = word.map((text): IdentifierWithSpan => ({ text, span }));
 const some = <T>(of: fc.Arbitrary<T>, minLength = 0) => fc.array(of, { minLength, maxLength: 3 });
 const optional = <K extends string, T>(key: K, of: fc.Arbitrary<T>) =>
   fc.option(of).map((value) => (value === null ? {} : { [key]: value }) as { [P in K]?: T });
@@ -55,7 +55,7 @@ const text = fc.string({ unit: fc.constantFrom("a", "ü", " ", '"', "\\", "\n", 
 const operator = fc.constantFrom(
   ...(["==>", "||", "&&", "==", "!=", "<", "<=", ">", ">=", "+", "-", "*", "/", "%"] as const),
 );
-const { expression } = fc.letrec<{ expression: Expression; binding: Binding }>((tie) => {
+const { expression } = fc.letrec<{ expression: Expression; binding: QuantifierBinding }>((tie) => {
   const inner = tie("expression");
   const node = <K extends Expression["kind"], T>(kind: K, parts: T) => ({ kind, ...parts, span });
   return {
@@ -159,14 +159,14 @@ const steps = some(
   some(fc.record({ procedure: name, arguments: some(expression), span: fc.constant(span) }), 1),
   1,
 );
-const given: fc.Arbitrary<CheckItem> = fc.oneof(
+const given: fc.Arbitrary<GivenClauseItem> = fc.oneof(
   setting,
   steps.map((list) => ({ kind: "each" as const, steps: list, span })),
   fc
     .tuple(fc.nat(9), steps)
     .map(([client, list]) => ({ kind: "client" as const, client, steps: list, span })),
 );
-const subject = fc.constantFrom("X", "App").map((called): Name => ({ text: called, span }));
+const subject = fc.constantFrom("X", "App").map((called): IdentifierWithSpan => ({ text: called, span }));
 const declaration: fc.Arbitrary<Declaration> = fc.oneof(
   fc
     .constantFrom("counter.ado", "../two words/é.ado")
@@ -229,7 +229,7 @@ const declaration: fc.Arbitrary<Declaration> = fc.oneof(
       fc.constantFrom("holds" as const, "violated" as const),
       fc.oneof(
         fc.record({ kind: fc.constant("implements" as const), subject, specification: name }),
-        fc.record({ kind: fc.constantFrom("returns" as const, ...RETURN_CLAIMS), subject }),
+        fc.record({ kind: fc.constantFrom("returns" as const, ...LIVENESS_CLAIM_KINDS), subject }),
         fc.record({
           kind: fc.constantFrom("always" as const, "never" as const, "sometimes" as const),
           subject,
@@ -259,7 +259,7 @@ it("a program that is printed and read again is the same program", () => {
       const printed = printProgram({ declarations });
       const { program, errors } = parseProgram(printed, "printed.ado");
       expect(errors.map(formatError)).toEqual([]);
-      expect(sameTree(program.declarations, declarations)).toBe(true);
+      expect(isSameSyntaxTree(program.declarations, declarations)).toBe(true);
     }),
     { numRuns: scaled(125) },
   );

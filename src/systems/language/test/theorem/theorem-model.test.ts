@@ -5,7 +5,7 @@ import { BoundsError } from "../../../../modelling/model/model.ts";
 import { explore, exploreParallel } from "../../../../search/explore/explore.ts";
 import { judge } from "../../../../verdicts/judge/judge.ts";
 import { type FindProtocol, theoremsOf } from "../../load.ts";
-import { loadTheorem, type TheoremSource } from "../../theorem/load-theorem.ts";
+import { loadTheorem, type TheoremLoadArguments } from "../../theorem/load-theorem.ts";
 
 const source = `
 ADO Register {
@@ -155,7 +155,7 @@ describe("a theorem", () => {
 
   it("has the same number of states when it is reloaded as in a worker thread", async () => {
     const { model, reference } = entry("theorem t: Direct returns given clients = 1, each get(), times = 2;");
-    const again = await loadTheorem(reference.argument as TheoremSource);
+    const again = await loadTheorem(reference.argument as TheoremLoadArguments);
     expect(explore(instantiate(again)).states).toBe(explore(instantiate(model)).states);
   });
 });

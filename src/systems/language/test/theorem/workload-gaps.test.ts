@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { compileTheorem } from "../../compile/compile-theorem.ts";
-import { workloadRemarks } from "../../steps/workload-gaps.ts";
+import { workloadCoverageNotes } from "../../steps/workload-gaps.ts";
 import { typedProgram } from "../fixtures/typed-program.ts";
 
 function remarksOn(theorem: string): string[] {
@@ -13,7 +13,7 @@ function remarksOn(theorem: string): string[] {
       proc report() { read(); }
     }
     theorem t: ${theorem};`);
-  return workloadRemarks(compileTheorem(typed, typed.names.theorems.get("t")!));
+  return workloadCoverageNotes(compileTheorem(typed, typed.names.theorems.get("t")!));
 }
 
 test("a workload gets no remark if all procedures can overlap, even if a helper is never called directly", () => {

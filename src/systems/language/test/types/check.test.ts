@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readProgram } from "../../read-program.ts";
+import { parseAndCheckProgram } from "../../read-program.ts";
 import { typeName } from "../../types/types.ts";
 import { typedProgram } from "../fixtures/typed-program.ts";
 
@@ -11,7 +11,8 @@ function signatureOf(source: string, owner: string, name: string): string {
   return `(${parameters.join(", ")}) ${typeName(unifier, signature!.result)}`;
 }
 
-const messages = (source: string) => readProgram(source, "x.ado").errors.map((error) => error.message);
+const messages = (source: string) =>
+  parseAndCheckProgram(source, "x.ado").errors.map((error) => error.message);
 
 const vector = `ADO DVec[T] { shared data : [T] := []; method insert(idx, x) { this.data[idx] := x; }
   method get(idx) { return this.data[idx]; } method first() { return this.data[0]; } }

@@ -5,9 +5,15 @@
 
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { isStrayFile, portableDigest } from "../../../../base/toolchain/source-digest.ts";
-import { digestOf } from "../process/toolchain.ts";
-import { type GoModule, type GoPackage, goFilesOf, isEditable, OWN_MODULE } from "./go-packages.ts";
+import { isEditorOrOsJunkFile, portableFilesDigest } from "../../../../base/toolchain/source-digest.ts";
+import { digestOfBuildInputs } from "../process/toolchain.ts";
+import {
+  type GoModule,
+  type GoPackage,
+  goFilesOf,
+  isUserGoPackage,
+  MUCHADO_GO_MODULE,
+} from "./go-packages.ts";
 import type { GoTool } from "./go-tool.ts";
 
 type Lookup = Pick<GoTool, "find" | "manifest">;
@@ -24,15 +30,19 @@ export function digestOfPackages(go: Lookup, built: readonly GoPackage[]): strin
     .filter((version) => !required.some((one) => one.version === version));
   const modules = required.map(({ version, sum }) => `${version} ${sum}`);
   const main = built.at(-1)!.ImportPath;
-  return portableDigest("", [], [main, sources, [...new Set(modules)].sort(), [...new Set(unlisted)].sort()]);
+  return portableFilesDigest(
+    "",
+    [],
+    [main, sources, [...new Set(modules)].sort(), [...new Set(unlisted)].sort()],
+  );
 }
 
 /** Muchado's own package is part of the engine, which digests do not cover. */
-const isOwn = (one: GoPackage): boolean => one.Module?.Path === OWN_MODULE;
+const isOwn = (one: GoPackage): boolean => one.Module?.Path === MUCHADO_GO_MODULE;
 
 /** Whether its files are in the user's checkout: it is editable, in `vendor`, or outside of any module. */
 const isLocal = (one: GoPackage): boolean =>
-  !isOwn(one) && (isEditable(one) || one.Module?.Dir === undefined);
+  !isOwn(one) && (isUserGoPackage(one) || one.Module?.Dir === undefined);
 
 /** The local packages that the harness imports on any platform. */
 function localPackages(go: Lookup, built: readonly GoPackage[]): GoPackage[] {
@@ -51,9 +61,9 @@ function localPackages(go: Lookup, built: readonly GoPackage[]): GoPackage[] {
 
 function digestOfPackage(one: GoPackage): string {
   const embedded = new Set(one.EmbedFiles?.map((name) => join(one.Dir, name)));
-  const files = [...goFilesOf(one), ...sourcesOf(one)].filter((file) => !isStrayFile(file));
+  const files = [...goFilesOf(one), ...sourcesOf(one)].filter((file) => !isEditorOrOsJunkFile(file));
   const language = /^\d+\.\d+/.exec(one.Module?.GoVersion ?? "")?.[0];
-  return portableDigest(one.Dir, files, language ?? null, { embedded });
+  return portableFilesDigest(one.Dir, files, language ?? null, { embedded });
 }
 
 const SOURCE =
@@ -115,8 +125,8 @@ const KEPT_DIGESTS = new Map([
  */
 export function formerDigestsOfPackages(built: readonly GoPackage[]): string[][] {
   const digestWith = (one: GoPackage, version: string | undefined): string => {
-    if (one.ImportPath === OWN_MODULE) return RELEASED_OWN_DIGEST;
-    const digest = digestOf(one.Dir, goFilesOf(one), [one.ImportPath, version]);
+    if (one.ImportPath === MUCHADO_GO_MODULE) return RELEASED_OWN_DIGEST;
+    const digest = digestOfBuildInputs(one.Dir, goFilesOf(one), [one.ImportPath, version]);
     return KEPT_DIGESTS.get(digest) ?? digest;
   };
   const shortVersionOf = ({ Module: module }: GoPackage): string | undefined =>

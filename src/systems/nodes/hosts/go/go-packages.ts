@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { HostError } from "../host.ts";
-import { isLibrary, librariesIn } from "../process/executables.ts";
+import { findLinkerLibraries, isLibrary } from "../process/executables.ts";
 
 const FILE_LISTS = [
   ...["GoFiles", "CgoFiles", "CFiles", "CXXFiles", "HFiles", "SFiles", "EmbedFiles"],
@@ -11,7 +11,7 @@ const FILE_LISTS = [
 ] as const;
 
 /** What to ask of `go list`. */
-export const PACKAGE_FIELDS = [
+export const GO_LIST_FIELDS = [
   "ImportPath",
   "Name",
   "Dir",
@@ -42,7 +42,7 @@ export interface GoModule {
   readonly Replace?: { readonly Path: string; readonly Version?: string };
 }
 
-export const OWN_MODULE = "muchado/node";
+export const MUCHADO_GO_MODULE = "muchado/node";
 
 export const goFilesOf = (one: GoPackage): string[] =>
   FILE_LISTS.flatMap((list) => one[list] ?? []).map((file) => join(one.Dir, file));
@@ -51,19 +51,19 @@ export const usesC = (one: GoPackage): boolean =>
   [one.CgoFiles, one.SwigFiles, one.SwigCXXFiles].some((files) => files !== undefined);
 
 /** Whether it is the user's own code, and not a downloaded module. */
-export function isEditable({ Module: module }: GoPackage): boolean {
-  if (module === undefined || module.Path === OWN_MODULE) return false;
+export function isUserGoPackage({ Module: module }: GoPackage): boolean {
+  if (module === undefined || module.Path === MUCHADO_GO_MODULE) return false;
   return module.Main === true || (module.Replace !== undefined && module.Replace.Version === undefined);
 }
 
 /** The libraries of C that a package links, as far as it says where they are. */
-export function librariesOf({ CgoLDFLAGS: flags = [], Dir: folder }: GoPackage): string[] {
+export function cgoLibrariesOf({ CgoLDFLAGS: flags = [], Dir: folder }: GoPackage): string[] {
   const after = (option: string): string[] =>
     flags.flatMap((flag, i) => (flag.startsWith(option) ? [flag.slice(2) || (flags[i + 1] ?? "")] : []));
   const paths = flags.filter(isLibrary).map((path) => resolve(folder, path));
   const folders = after("-L").map((path) => resolve(folder, path));
   const names = after("-l").map((name) => name.replace(/^:/, ""));
-  return [...paths.filter(existsSync), ...librariesIn(folders, names)];
+  return [...paths.filter(existsSync), ...findLinkerLibraries(folders, names)];
 }
 
 /** @param root the folder that the paths of `replace` start from */

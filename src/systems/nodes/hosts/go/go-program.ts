@@ -2,7 +2,7 @@
  * Builds and runs a harness in Go that uses the package in `harness/go`.
  *
  * `go-tool.ts` runs the toolchain, `go-packages.ts` finds the sources, `go-digest.ts` digests them, and `go-runtime.ts` changes the
- * runtime for a harness with goroutines. A `ProgramHost` runs the executable.
+ * runtime for a harness with goroutines. A `ChildProcessHost` runs the executable.
  */
 
 import { randomUUID } from "node:crypto";
@@ -10,26 +10,31 @@ import { copyFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { cacheFolder, readCached, writeCached } from "../../../../base/toolchain/cache.ts";
-import { portableDigest } from "../../../../base/toolchain/source-digest.ts";
+import { portableFilesDigest } from "../../../../base/toolchain/source-digest.ts";
 import type { Replacement } from "../../../../base/toolchain/sources.ts";
-import { offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
+import { registerLegacyDigests } from "../../../../modelling/model/foreign-code.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import type { Host } from "../host.ts";
 import { cachedExecutablePath, cacheExecutable, type Executable } from "../process/executables.ts";
-import { type BuiltProgram, ProgramHost } from "../process/program-host.ts";
-import { digestOf, folderAt, oncePerRun, textsAfterReplacements } from "../process/toolchain.ts";
+import { type BuiltProgram, ChildProcessHost } from "../process/program-host.ts";
+import {
+  digestOfBuildInputs,
+  oncePerRun,
+  requireFolderPath,
+  textsAfterReplacements,
+} from "../process/toolchain.ts";
 import { digestOfPackages, formerDigestsOfPackages } from "./go-digest.ts";
 import {
+  cgoLibrariesOf,
   type GoPackage,
   goFilesOf,
-  isEditable,
-  librariesOf,
+  isUserGoPackage,
   refuseStaleVendor,
   usesC,
   watchedFilesOf,
 } from "./go-packages.ts";
-import { GOROUTINES_TAG, runtimeTexts } from "./go-runtime.ts";
-import { GoTool, writeOverlay } from "./go-tool.ts";
+import { GOROUTINES_TAG, patchedGoRuntimeFiles } from "./go-runtime.ts";
+import { GoTool, writeGoBuildOverlay } from "./go-tool.ts";
 
 /** The options of `goProgram`. */
 export interface GoProgramOptions {
@@ -58,7 +63,7 @@ export function goProgram(options: GoProgramOptions): Host {
     "assumptions",
   ]);
   requireFlags(options.flags ?? []);
-  return new ProgramHost(
+  return new ChildProcessHost(
     () => oncePerRun(["go", options], () => buildExecutable(options)),
     options.callSeconds,
   );
@@ -93,21 +98,26 @@ const ASSUMPTIONS_OF_GOROUTINES = [
 
 function buildExecutable(options: GoProgramOptions): BuiltProgram {
   const { replace = [], assumptions = [], flags = [], goroutines = false } = options;
-  const folder = folderAt(options.folder);
+  const folder = requireFolderPath(options.folder);
   const go = new GoTool(folder, { flags, tags: goroutines ? [GOROUTINES_TAG] : [] });
   const packages = go.packages();
   refuseStaleVendor(packages, go.moduleFolder);
-  const editable = packages.filter(isEditable);
-  const libraries = packages.flatMap(librariesOf);
+  const editable = packages.filter(isUserGoPackage);
+  const libraries = packages.flatMap(cgoLibrariesOf);
   const replaced = [...textsAfterReplacements(editable.flatMap(goFilesOf), replace)];
   const changesOtherCode = replaced.some(([file]) => !file.endsWith(".go"));
-  const texts = [...replaced, ...(goroutines ? runtimeTexts(go) : [])];
+  const texts = [...replaced, ...(goroutines ? patchedGoRuntimeFiles(go) : [])];
   const { path, digest: executableDigest } = build(go, packages, new Map(texts));
-  const digest = portableDigest(folder, libraries, [digestOfPackages(go, packages), replace, flags, go.tags]);
-  offerFormerDigests(digest, () => {
+  const digest = portableFilesDigest(folder, libraries, [
+    digestOfPackages(go, packages),
+    replace,
+    flags,
+    go.tags,
+  ]);
+  registerLegacyDigests(digest, () => {
     const choices = goroutines || flags.length > 0 ? [{ goroutines, flags }] : [];
     return formerDigestsOfPackages(packages).map((list) =>
-      digestOf(folder, libraries, [list, replace, ...choices]),
+      digestOfBuildInputs(folder, libraries, [list, replace, ...choices]),
     );
   });
   const watched = editable.flatMap((one) => watchedFilesOf(one, go.moduleFolder));
@@ -136,12 +146,12 @@ function build(go: GoTool, packages: readonly GoPackage[], texts: ReadonlyMap<st
   const scratch = mkdtempSync(join(cacheFolder(), "go-"));
   try {
     const made = join(scratch, "harness");
-    const latest = `go-${digestOf(go.folder, [], [go.folder, [...texts], ...go.flags])}.txt`;
-    const unsure = packages.filter((one) => isEditable(one) && (usesC(one) || one.SFiles !== undefined));
+    const latest = `go-${digestOfBuildInputs(go.folder, [], [go.folder, [...texts], ...go.flags])}.txt`;
+    const unsure = packages.filter((one) => isUserGoPackage(one) && (usesC(one) || one.SFiles !== undefined));
     const mustLink = unsure.length > 0 || packages.some(usesC);
     // Go does not link again if it finds its output up to date.
     if (!mustLink) restore(latest, made);
-    const overlay = writeOverlay([...texts, ...unsure.map(freshFileOf)], scratch);
+    const overlay = writeGoBuildOverlay([...texts, ...unsure.map(freshFileOf)], scratch);
     // The build id would tell the fresh files apart.
     const linking = mustLink ? [`-ldflags=${go.linkerFlags} -buildid=`] : [];
     go.run("build", "-buildvcs=false", ...go.flags, "-overlay", overlay, ...linking, "-o", made, ".");

@@ -2,11 +2,11 @@
 
 import { existsSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
-import { canWrite, toolCache } from "../../../../base/toolchain/cache.ts";
+import { ensureWritableFolder, toolchainCacheFolder } from "../../../../base/toolchain/cache.ts";
 import { packageFolder } from "../../../../modelling/model/stack.ts";
 import { HostError } from "../host.ts";
-import { digestOf, isDeniedAccess, runTool } from "../process/toolchain.ts";
-import { type GoModule, type GoPackage, isEditable, PACKAGE_FIELDS } from "./go-packages.ts";
+import { digestOfBuildInputs, isDeniedAccess, runTool } from "../process/toolchain.ts";
+import { GO_LIST_FIELDS, type GoModule, type GoPackage, isUserGoPackage } from "./go-packages.ts";
 
 const SETTINGS = ["GOMOD", "GOWORK", "GOFLAGS", "GOCACHE", "GOHOSTOS", "GOHOSTARCH"] as const;
 type Settings = { readonly [name in (typeof SETTINGS)[number]]: string };
@@ -71,7 +71,8 @@ export class GoTool {
     const settings = this.#settings();
     const { GOMOD: module, GOWORK: work, GOFLAGS: flags } = settings;
     if (isBundled) Object.assign(this.#env, { GOOS: settings.GOHOSTOS, GOARCH: settings.GOHOSTARCH });
-    if (settings.GOCACHE === "off" || !canWrite(settings.GOCACHE)) this.#env.GOCACHE = toolCache("go-build");
+    if (settings.GOCACHE === "off" || !ensureWritableFolder(settings.GOCACHE))
+      this.#env.GOCACHE = toolchainCacheFolder("go-build");
 
     const hasWorkspace = work !== "" && work !== "off";
     const isMember = hasWorkspace && this.#foldersOf(work).includes(realPathOf(dirname(module)));
@@ -129,7 +130,7 @@ export class GoTool {
   /** All that the harness imports, except the standard library, and then the harness. Downloads what is missing. */
   packages(): GoPackage[] {
     const list = (): string =>
-      this.run("list", ...this.flags, "-deps", `-json=${PACKAGE_FIELDS.join()}`, ".");
+      this.run("list", ...this.flags, "-deps", `-json=${GO_LIST_FIELDS.join()}`, ".");
     let printed: string;
     try {
       printed = list();
@@ -138,7 +139,7 @@ export class GoTool {
       if (!isDeniedAccess(error) && !/module cache not found/.test(String(error)))
         throw withoutListing(error);
       const flags = `${this.run("env", "GOFLAGS").trim()} -modcacherw`;
-      const path = toolCache("go-path");
+      const path = toolchainCacheFolder("go-path");
       Object.assign(this.#env, { GOPATH: path, GOMODCACHE: join(path, "pkg", "mod"), GOFLAGS: flags });
       printed = list();
     }
@@ -155,7 +156,7 @@ export class GoTool {
       ...this.flags,
       "-e",
       "-find",
-      `-json=${PACKAGE_FIELDS.join()}`,
+      `-json=${GO_LIST_FIELDS.join()}`,
       ...paths,
     ];
     const env = { ...this.#env, GOPROXY: "off", GONOPROXY: "none" };
@@ -165,7 +166,7 @@ export class GoTool {
 
   /** The modules that a library replaces and its harness does not. Go heeds only the `replace` lines of a main module. */
   lostReplacements(packages: readonly GoPackage[]): string[] {
-    const libraries = packages.filter((one) => isEditable(one) && !one.Module!.Main);
+    const libraries = packages.filter((one) => isUserGoPackage(one) && !one.Module!.Main);
     const originals = packages.flatMap(({ Module: one }) => (one && !one.Main && !one.Replace ? one : []));
     const isBuilt = ({ Old }: ReplaceLine): boolean =>
       originals.some(({ Path, Version }) => Path === Old.Path && Version === (Old.Version ?? Version));
@@ -218,7 +219,7 @@ const withoutListing = (error: unknown): unknown =>
 
 /** A link in Muchado's cache that leads to a folder. */
 function linkTo(folder: string): string {
-  const link = join(toolCache("go-roots"), digestOf(folder, [], folder).slice(0, 16));
+  const link = join(toolchainCacheFolder("go-roots"), digestOfBuildInputs(folder, [], folder).slice(0, 16));
   try {
     symlinkSync(folder, link, "junction");
   } catch (error) {
@@ -233,7 +234,7 @@ const objectsIn = <Value>(printed: string): Value[] =>
   printed.split(/^(?=\{)/m).map((text) => JSON.parse(text));
 
 /** Writes the file that makes `go build` read these texts in place of their files, and returns its path. */
-export function writeOverlay(texts: readonly (readonly [string, string])[], folder: string): string {
+export function writeGoBuildOverlay(texts: readonly (readonly [string, string])[], folder: string): string {
   const copies = texts.map(([file, text], i) => {
     const copy = join(folder, `replaced-${i}`);
     writeFileSync(copy, text);

@@ -4,8 +4,8 @@ import { cpSync, existsSync, readdirSync, realpathSync, statSync } from "node:fs
 import { basename, delimiter, dirname, join, resolve } from "node:path";
 import { sourcePathOf } from "../../../../base/toolchain/sources.ts";
 import { HostError } from "../host.ts";
-import { buildOnce, digestOf } from "../process/toolchain.ts";
-import { classPathOf } from "./jar.ts";
+import { buildOnce, digestOfBuildInputs } from "../process/toolchain.ts";
+import { manifestClassPathOf } from "./jar.ts";
 
 export interface CachedClassPathEntry {
   readonly path: string;
@@ -16,7 +16,7 @@ export interface CachedClassPathEntry {
 /** Copies a jar or a folder of classes into the cache. */
 export function cacheClassPathEntry(entry: string): CachedClassPathEntry {
   const isJar = statSync(entry).isFile();
-  const digest = digestOf(dirname(entry), filesBelow(entry), "class path");
+  const digest = digestOfBuildInputs(dirname(entry), filesBelow(entry), "class path");
   const name = basename(entry);
   const copy = (out: string): void => cpSync(entry, join(out, name), { recursive: true, dereference: true });
   return { path: join(buildOnce(digest, copy), name), digest, isJar };
@@ -32,11 +32,11 @@ export function classPathEntries(classPath: readonly (string | URL)[], folder: s
     if (found.has(entry) || !existsSync(entry)) return;
     found.add(entry);
     // The copy in the cache has no neighbours.
-    if (statSync(entry).isFile()) classPathOf(realpathSync(entry)).forEach(add);
+    if (statSync(entry).isFile()) manifestClassPathOf(realpathSync(entry)).forEach(add);
   };
   for (const given of classPath) {
     const parts = partsOf(given, folder);
-    for (const path of parts.map((part) => pathOf(part, folder))) {
+    for (const path of parts.map((part) => resolvePathOrUrl(part, folder))) {
       const isWildcard = /^\*(\.jar)?$/.test(basename(path));
       const place = isWildcard ? dirname(path) : path;
       if (existsSync(place)) (isWildcard ? jarsIn(place) : [place]).forEach(add);
@@ -49,7 +49,7 @@ export function classPathEntries(classPath: readonly (string | URL)[], folder: s
 
 /** The name of a folder can contain the delimiter too. */
 function partsOf(given: string | URL, folder: string): (string | URL)[] {
-  const isOne = isUrl(given) || existsSync(pathOf(given, folder).replace(/\*$/, ""));
+  const isOne = isUrl(given) || existsSync(resolvePathOrUrl(given, folder).replace(/\*$/, ""));
   return isOne ? [given] : String(given).trim().split(delimiter).filter(Boolean);
 }
 
@@ -60,7 +60,7 @@ function jarsIn(folder: string): string[] {
 
 const isUrl = (given: string | URL): boolean => String(given).startsWith("file:");
 
-export const pathOf = (given: string | URL, folder: string): string =>
+export const resolvePathOrUrl = (given: string | URL, folder: string): string =>
   isUrl(given) ? sourcePathOf(given) : resolve(folder, String(given));
 
 /** A file, or all files below a folder, sorted. No name is left out by itself, since a package may be called `target`. */

@@ -1,12 +1,12 @@
 /** Computes the digest that version 0.2.0 gave to a harness. It covered the kit, so that kit's digest and options are frozen here. */
 
-import { digestOf } from "../process/toolchain.ts";
-import type { HarnessParts } from "./harness-digest.ts";
+import { digestOfBuildInputs } from "../process/toolchain.ts";
+import type { JavaHarnessInputs } from "./harness-digest.ts";
 
-export function formerDigest(parts: HarnessParts): string {
+export function formerJavaHarnessDigest(parts: JavaHarnessInputs): string {
   const { folder, sources, given, published, main, jvmOptions, replace } = parts;
   const jars = [...given, ...published].map(({ digest }) => digest);
-  return digestOf(folder, sources, [KIT_DIGEST, jars, [KIT_OPTIONS, jvmOptions, main], replace]);
+  return digestOfBuildInputs(folder, sources, [KIT_DIGEST, jars, [KIT_OPTIONS, jvmOptions, main], replace]);
 }
 
 const KIT_DIGEST = "5f2169f9603f15aaa43ab846f5c7cfaa3177a51d685fcae71b717fa6e09195b5";

@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { inflateRawSync } from "node:zlib";
 
 /** The paths in the `Class-Path` of a jar's manifest. They need not exist. */
-export function classPathOf(jar: string): string[] {
+export function manifestClassPathOf(jar: string): string[] {
   const [mainSection] = manifestIn(readFileSync(jar)).split(/\r?\n\r?\n/);
   // A line that begins with a space goes on with the previous one.
   const lines = mainSection!.replaceAll(/\r?\n /g, "");

@@ -2,26 +2,32 @@
  * Builds and runs a harness on the JVM that uses the kit in `harness/java`.
  *
  * `jdk.ts` and `maven.ts` run the tools, and `class-path.ts` keeps the classes where no later build can change them.
- * `harness-digest.ts` says what a certificate is about. A `ProgramHost` runs the JVM.
+ * `harness-digest.ts` says what a certificate is about. A `ChildProcessHost` runs the JVM.
  */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, delimiter, join } from "node:path";
 import { assumptionText } from "../../../../base/explanations/assumptions.ts";
-import { isStrayFile } from "../../../../base/toolchain/source-digest.ts";
+import { isEditorOrOsJunkFile } from "../../../../base/toolchain/source-digest.ts";
 import type { Replacement } from "../../../../base/toolchain/sources.ts";
-import { offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
+import { registerLegacyDigests } from "../../../../modelling/model/foreign-code.ts";
 import { packageFolder } from "../../../../modelling/model/stack.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError } from "../host.ts";
 import { requireCommand } from "../process/program.ts";
-import { type BuiltProgram, ProgramHost } from "../process/program-host.ts";
-import { digestOf, folderAt, oncePerRun, runTool, textsAfterReplacements } from "../process/toolchain.ts";
-import { cacheClassPathEntry, classPathEntries, filesBelow, pathOf } from "./class-path.ts";
-import { formerDigest } from "./former-digest.ts";
+import { type BuiltProgram, ChildProcessHost } from "../process/program-host.ts";
+import {
+  digestOfBuildInputs,
+  oncePerRun,
+  requireFolderPath,
+  runTool,
+  textsAfterReplacements,
+} from "../process/toolchain.ts";
+import { cacheClassPathEntry, classPathEntries, filesBelow, resolvePathOrUrl } from "./class-path.ts";
+import { formerJavaHarnessDigest } from "./former-digest.ts";
 import { harnessDigest } from "./harness-digest.ts";
 import { Jdk } from "./jdk.ts";
-import { environmentForJvm, optionsAfterKit } from "./jvm-options.ts";
+import { environmentForJvm, jvmOptionsWithGcOverride } from "./jvm-options.ts";
 import { MavenProject } from "./maven.ts";
 
 /** The options of `javaProgram`. Paths are relative to `folder`. */
@@ -64,7 +70,7 @@ export function javaProgram(options: JavaProgramOptions): Host {
   ]);
   if (typeof options.main !== "string") throw new TypeError('main must name a class, such as "check.Main"');
   if (options.build !== undefined) requireCommand(options.build, "build");
-  return new ProgramHost(
+  return new ChildProcessHost(
     () => oncePerRun(["java", options], () => buildProgram(options)),
     options.callSeconds,
   );
@@ -89,7 +95,7 @@ const ASSUMPTIONS = [
 
 function buildProgram(options: JavaProgramOptions): BuiltProgram {
   const { main, build, replace = [], jvmOptions = [], assumptions = [] } = options;
-  const folder = folderAt(options.folder);
+  const folder = requireFolderPath(options.folder);
   const jdk = new Jdk(folder);
   if (build !== undefined) runTool({ command: build, folder });
 
@@ -116,28 +122,28 @@ function buildProgram(options: JavaProgramOptions): BuiltProgram {
   const parts = { folder, sources: files, given: ofUser, published, main, jvmOptions, replace };
   const digest = harnessDigest(parts, kit);
   const formerSources = [...sources, ...(project?.formerSources ?? [])];
-  offerFormerDigests(digest, () => [formerDigest({ ...parts, sources: formerSources })]);
+  registerLegacyDigests(digest, () => [formerJavaHarnessDigest({ ...parts, sources: formerSources })]);
   const settings = [readFileSync(KIT_OPTIONS, "utf8"), jvmOptions, main];
   return {
-    command: [jdk.java, `@${KIT_OPTIONS}`, patch, ...optionsAfterKit(jvmOptions), ...launch],
+    command: [jdk.java, `@${KIT_OPTIONS}`, patch, ...jvmOptionsWithGcOverride(jvmOptions), ...launch],
     env: environmentForJvm(),
     name: main,
     folder,
     digest,
-    executableDigest: digestOf(folder, [], [jdk.version, classPath, patch, settings]),
+    executableDigest: digestOfBuildInputs(folder, [], [jdk.version, classPath, patch, settings]),
     // Watching what the build writes would start it again and again.
     files: [...files, ...(build === undefined ? given.flatMap((entry) => filesBelow(entry)) : [])],
     assumptions: [...ASSUMPTIONS, ...assumptions],
   };
 }
 
-const isJava = (file: string): boolean => file.endsWith(".java") && !isStrayFile(file);
+const isJava = (file: string): boolean => file.endsWith(".java") && !isEditorOrOsJunkFile(file);
 const isSource = (file: string): boolean => /\.(java|kt|scala)$/.test(file);
 
 function sourcesOf(folder: string, further: readonly (string | URL)[]): string[] {
   const own = readdirSync(folder).map((name) => join(folder, name));
   const others = further.flatMap((source) => {
-    const path = pathOf(source, folder);
+    const path = resolvePathOrUrl(source, folder);
     if (!existsSync(path)) throw new HostError(`${path} is among the harness's sources, and does not exist`);
     return filesBelow(path);
   });
@@ -149,7 +155,7 @@ function projectOf(
   pom: string | URL | undefined,
   sources: readonly string[],
 ): MavenProject | undefined {
-  const path = pathOf(pom ?? "pom.xml", folder);
+  const path = resolvePathOrUrl(pom ?? "pom.xml", folder);
   if (existsSync(path)) return new MavenProject(path, sources);
   if (pom !== undefined) throw new HostError(`the harness's pom, ${path}, does not exist`);
   return undefined;

@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, delimiter, join } from "node:path";
 import { HostError } from "../host.ts";
-import { buildOnce, digestOf, filesAt, runTool } from "../process/toolchain.ts";
+import { buildOnce, digestOfBuildInputs, runTool, sourceFilesBelow } from "../process/toolchain.ts";
 import { environmentForJvm } from "./jvm-options.ts";
 
 const OLDEST = 17;
@@ -35,7 +35,7 @@ export class Jdk {
     texts: ReadonlyMap<string, string>,
   ): string {
     const contents = files.map((file) => [basename(file), texts.get(file) ?? readFileSync(file, "utf8")]);
-    return buildOnce(digestOf(this.#folder, [], [this.version, contents, classPath]), (out) => {
+    return buildOnce(digestOfBuildInputs(this.#folder, [], [this.version, contents, classPath]), (out) => {
       const scratch = join(out, ".sources");
       mkdirSync(scratch);
       const paths = files.map((file, i) => {
@@ -54,8 +54,8 @@ export class Jdk {
 
   /** The cached folder for `--patch-module java.base`, with the classes of the sources below a folder. */
   compilePatch(folder: string): string {
-    const files = filesAt(folder);
-    return buildOnce(digestOf(folder, files, this.version), (out) => {
+    const files = sourceFilesBelow(folder);
+    return buildOnce(digestOfBuildInputs(folder, files, this.version), (out) => {
       this.#javac("--patch-module", `java.base=${folder}`, "-d", out, ...files);
     });
   }

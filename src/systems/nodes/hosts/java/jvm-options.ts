@@ -17,6 +17,6 @@ export function environmentForJvm(env: NodeJS.ProcessEnv = process.env): NodeJS.
 }
 
 /** A harness's `jvmOptions`, as they can follow those of the kit. A collector among them replaces the kit's. */
-export function optionsAfterKit(options: readonly string[]): readonly string[] {
+export function jvmOptionsWithGcOverride(options: readonly string[]): readonly string[] {
   return options.some((option) => OTHER_COLLECTOR.test(option)) ? ["-XX:-UseSerialGC", ...options] : options;
 }

@@ -3,9 +3,9 @@
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, delimiter, dirname, join, relative, resolve, sep } from "node:path";
 import { cacheFolder, readCached, writeCached } from "../../../../base/toolchain/cache.ts";
-import { isStrayFile } from "../../../../base/toolchain/source-digest.ts";
+import { isEditorOrOsJunkFile } from "../../../../base/toolchain/source-digest.ts";
 import { HostError } from "../host.ts";
-import { digestOf, runTool } from "../process/toolchain.ts";
+import { digestOfBuildInputs, runTool } from "../process/toolchain.ts";
 import { cacheClassPathEntry, filesBelow } from "./class-path.ts";
 import { cloneHistory, ENV_WITHOUT_GIT_HOOK, workTreeOf } from "./git-history.ts";
 import type { Jdk } from "./jdk.ts";
@@ -43,10 +43,10 @@ export class MavenProject {
     const isLeftOut = (path: string): boolean =>
       path !== this.#root && (isForeign(path) || harness.includes(path));
     const found = filesBelow(this.#root, isLeftOut);
-    const own = found.filter((file) => !isStrayFile(file));
+    const own = found.filter((file) => !isEditorOrOsJunkFile(file));
     this.#files = [...new Set([...own, ...own.filter(isPom).flatMap(parentsOf)])];
     this.formerSources = found.filter((file) => SOURCE.test(relative(this.#root, file)));
-    this.sources = this.formerSources.filter((file) => !isStrayFile(file) && !UNREAD.test(file));
+    this.sources = this.formerSources.filter((file) => !isEditorOrOsJunkFile(file) && !UNREAD.test(file));
   }
 
   /**
@@ -56,7 +56,7 @@ export class MavenProject {
   build(jdk: Jdk, texts: ReadonlyMap<string, string>): string[] {
     const replaced = this.#files.map((file) => texts.get(file) ?? null);
     const settings = [this.#pom, jdk.version, process.env.MAVEN_ARGS, process.env.MAVEN_OPTS];
-    const name = `maven-build-${digestOf(this.#root, this.#files, [replaced, settings])}.json`;
+    const name = `maven-build-${digestOfBuildInputs(this.#root, this.#files, [replaced, settings])}.json`;
     const known: Listed | undefined = JSON.parse(readCached(name)?.toString() ?? "null") ?? undefined;
     // Only Maven knows whether a snapshot has a successor.
     const isFixed = known?.entries.every((entry) => existsSync(entry) && !entry.includes("-SNAPSHOT"));
@@ -122,7 +122,7 @@ export class MavenProject {
 function digestOfJars(entries: readonly string[]): string {
   const jars = entries.filter((entry) => entry.endsWith(".jar"));
   const poms = jars.map((jar) => jar.replace(/jar$/, "pom")).filter((pom) => existsSync(pom));
-  return digestOf("/", [...jars, ...poms], null);
+  return digestOfBuildInputs("/", [...jars, ...poms], null);
 }
 
 /** The poms that this one inherits from, as far as they lie where `relativePath` says. Maven prefers those to installed ones. */

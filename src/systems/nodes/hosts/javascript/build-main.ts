@@ -4,15 +4,15 @@ import { createHash } from "node:crypto";
 import { statSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import { writeAtomically } from "../../../../base/atomic-write.ts";
-import { portableBytes, portableDigest } from "../../../../base/toolchain/source-digest.ts";
+import { portableFilesDigest, readNormalizedFileBytes } from "../../../../base/toolchain/source-digest.ts";
 import { WriteError } from "../../../../base/write-error.ts";
-import { bundleModule, bundleProblem } from "../../../../modelling/model/bundling/bundle-module.ts";
-import { manifestIn } from "../../../../modelling/model/bundling/manifest.ts";
+import { bundleModule, explainBundleError } from "../../../../modelling/model/bundling/bundle-module.ts";
+import { readPackageManifest } from "../../../../modelling/model/bundling/manifest.ts";
 import { HostError } from "../host.ts";
-import { digestOf } from "../process/toolchain.ts";
+import { digestOfBuildInputs } from "../process/toolchain.ts";
 import { insertIntrospection } from "./graph/insert-introspection.ts";
 import { loadHarness } from "./load-harness.ts";
-import { type BuildOutput, bundleOf, HARNESS_FILE, type ProcessSetup } from "./setup.ts";
+import { type BuildOutput, HARNESS_BUNDLE_ID, harnessBundlePath, type ProcessSetup } from "./setup.ts";
 
 /** The real function is saved here, because loading the harness replaces it. */
 const write = writeSync;
@@ -30,21 +30,21 @@ async function build(): Promise<BuildOutput> {
   const packages = [...new Set(installed.map((file) => packageOf(file)!))].map(versionOf).sort();
   const choices = [packages, setup.random ?? null];
   const replaced = withReleasedEnginePath(files);
-  const digest = portableDigest(dirname(setup.harness), files, choices, { replaced });
+  const digest = portableFilesDigest(dirname(setup.harness), files, choices, { replaced });
   const hashes = new Map(
     [...replaced].map(([file, text]) => [file, createHash("sha256").update(text).digest("hex")]),
   );
-  const formerDigest = digestOf(dirname(setup.harness), files, choices, hashes);
+  const formerDigest = digestOfBuildInputs(dirname(setup.harness), files, choices, hashes);
   // A patch keeps a package's version. Where a package lies depends on the installer, so that is left out.
-  const contents = installed.map((file) => digestOf(packageOf(file)!, [file], null)).sort();
-  const bytes = contents.length > 0 && { executableDigest: digestOf("", [], contents) };
+  const contents = installed.map((file) => digestOfBuildInputs(packageOf(file)!, [file], null)).sort();
+  const bytes = contents.length > 0 && { executableDigest: digestOfBuildInputs("", [], contents) };
   return { digest, formerDigest, ...bytes, files, hasDump: harness.dump !== undefined };
 }
 
 /** The bundled harnesses import the engine by a path, which was another in 0.2.0. Their digests keep that one, so that stored files fit. */
 function withReleasedEnginePath(files: readonly string[]): Map<string, string> {
   const texts = files.flatMap((file) => {
-    const text = portableBytes(file).toString();
+    const text = readNormalizedFileBytes(file).toString();
     const released = text.replaceAll("../src/systems/nodes/nodes.", "../src/nodes/nodes.");
     return released === text ? [] : [[file, released] as const];
   });
@@ -58,22 +58,22 @@ async function writeBundle(files: Set<string>): Promise<void> {
     files,
     keepsConsole: true,
   });
-  const revealed = insertIntrospection({ code, mappings: map.mappings }, HARNESS_FILE);
-  writeAtomically(bundleOf(setup), revealed.code);
-  writeAtomically(`${bundleOf(setup)}.map`, JSON.stringify({ ...map, mappings: revealed.mappings }));
+  const revealed = insertIntrospection({ code, mappings: map.mappings }, HARNESS_BUNDLE_ID);
+  writeAtomically(harnessBundlePath(setup), revealed.code);
+  writeAtomically(`${harnessBundlePath(setup)}.map`, JSON.stringify({ ...map, mappings: revealed.mappings }));
 }
 
 const packageOf = (file: string): string | undefined =>
   /^.*node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
 
 function versionOf(folder: string): string {
-  const manifest = manifestIn(folder);
+  const manifest = readPackageManifest(folder);
   return manifest === undefined ? "" : `${manifest.name}@${manifest.version}`;
 }
 
 function explain(error: unknown): BuildOutput {
   if (error instanceof WriteError) return { unwritten: error.failure };
-  const problem = error instanceof HostError ? error.message : bundleProblem(setup.harness, error);
+  const problem = error instanceof HostError ? error.message : explainBundleError(setup.harness, error);
   if (problem === undefined) throw error;
   return { problem };
 }

@@ -4,9 +4,9 @@ import { readSync, writeSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { HostError, type Input, type Outcome } from "../host.ts";
 import { ExceptionBlamer } from "./exception-blamer.ts";
-import { Dumps } from "./graph/dumps.ts";
-import { ModuleObjects } from "./graph/module-objects.ts";
-import { ModuleState } from "./graph/module-state.ts";
+import { NodeStateDumper } from "./graph/dumps.ts";
+import { ModuleMutationDetector } from "./graph/module-objects.ts";
+import { PerNodeModuleState } from "./graph/module-state.ts";
 import { loadHarness } from "./load-harness.ts";
 import type { StartInput } from "./node-env.ts";
 import { type NodeProblem, type ProcessContext, RunningNode } from "./running-node.ts";
@@ -29,15 +29,15 @@ const places = new SourceLocator(setup);
 async function serve(): Promise<void> {
   const calls = startWatchdog();
   const { harness, modules: files } = await loadHarness(setup, refuseIo);
-  const modules = new ModuleState(["node", harness]);
+  const modules = new PerNodeModuleState(["node", harness]);
   const shared = {
     harness,
     places,
     blame: new ExceptionBlamer(setup, places, files.length > 0),
     wire: new WireCodec(harness.classes),
-    dumps: new Dumps(modules.origins),
+    dumps: new NodeStateDumper(modules.origins),
     modules,
-    moduleObjects: new ModuleObjects(["node", harness]),
+    moduleObjects: new ModuleMutationDetector(["node", harness]),
   };
   catchFailures();
   const endWatch = watchOtherIo(noteIo);

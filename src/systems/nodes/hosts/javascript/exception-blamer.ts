@@ -2,9 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import type { AnyNode } from "acorn";
-import { loadParser, parse } from "../../../../base/javascript/parse.ts";
+import { loadParser, parseJavaScript } from "../../../../base/javascript/parse.ts";
 import { childrenOf } from "../../../../base/javascript/syntax-tree.ts";
-import { bundleOf, type ProcessSetup } from "./setup.ts";
+import { harnessBundlePath, type ProcessSetup } from "./setup.ts";
 import type { SourceLocator } from "./source-locator.ts";
 
 // The process guards all I/O once the harness is loaded, so the parser has to be loaded first.
@@ -40,8 +40,8 @@ export class ExceptionBlamer {
 
   #nodesAround(line: number, column: number): AnyNode[] {
     if (this.#program === undefined) {
-      const code = readFileSync(bundleOf(this.#setup), "utf8");
-      this.#program = parse(code, { sourceType: "module" });
+      const code = readFileSync(harnessBundlePath(this.#setup), "utf8");
+      this.#program = parseJavaScript(code, { sourceType: "module" });
       this.#lines = code.split("\n");
     }
     const offset = this.#lines.slice(0, line).reduce((sum, { length }) => sum + length + 1, column);

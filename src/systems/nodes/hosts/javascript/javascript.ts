@@ -12,16 +12,16 @@ import { fileURLToPath } from "node:url";
 import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { temporaryFolder } from "../../../../base/toolchain/temporary-folder.ts";
 import { WriteError } from "../../../../base/write-error.ts";
-import { offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
+import { registerLegacyDigests } from "../../../../modelling/model/foreign-code.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError, type Input, type Outcome } from "../host.ts";
-import { type BuiltProgram, ProgramHost } from "../process/program-host.ts";
+import { type BuiltProgram, ChildProcessHost } from "../process/program-host.ts";
 import { oncePerRun, runTool } from "../process/toolchain.ts";
 import {
   type BuildOutput,
-  bundleOf,
   type DescribeRequest,
   HIDDEN_DUMP_PREFIX,
+  harnessBundlePath,
   type ProcessSetup,
 } from "./setup.ts";
 
@@ -59,7 +59,7 @@ export function javascript(file: string | URL, options: JavaScriptOptions = {}):
   if (random !== undefined && !(random >= 0 && random < 1))
     throw new RangeError(`random is ${random}, and must be at least 0 and below 1`);
   let built: BuiltHarness;
-  const host = new ProgramHost(
+  const host = new ChildProcessHost(
     () => {
       built = oncePerRun(["javascript", file, callSeconds, random], () =>
         build({ harness: harnessAt(file), folder: harnessFolder(), callSeconds, random }),
@@ -137,7 +137,7 @@ function build(setup: ProcessSetup): BuiltHarness {
   if ("problem" in building) throw new HostError(building.problem);
   if ("unwritten" in building) throw new WriteError(building.unwritten);
   const { hasDump, formerDigest, ...code } = building;
-  offerFormerDigests(code.digest, () => [formerDigest]);
+  registerLegacyDigests(code.digest, () => [formerDigest]);
   const child = fileURLToPath(new URL("./child-main.js", import.meta.url));
   return {
     command: [process.execPath, child, JSON.stringify(setup)],
@@ -154,7 +154,9 @@ function build(setup: ProcessSetup): BuiltHarness {
       assumptionText("js-runtime"),
       assumptionText("js-storage"),
       assumptionText("js-waiting"),
-      ...(LOADS_BY_CALLS.test(readFileSync(bundleOf(setup), "utf8")) ? [assumptionText("js-bundling")] : []),
+      ...(LOADS_BY_CALLS.test(readFileSync(harnessBundlePath(setup), "utf8"))
+        ? [assumptionText("js-bundling")]
+        : []),
     ],
     hasTold: new Int32Array(new SharedArrayBuffer(4)),
   };

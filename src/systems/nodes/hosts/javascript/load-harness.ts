@@ -9,13 +9,13 @@ import { HostError } from "../host.ts";
 import { drainMicrotasks, installIntrospection, loadedModules, noteExports } from "./graph/introspection.ts";
 import { trackHiddenReferences } from "./graph/notes.ts";
 import { asHarness, type Harness } from "./harness.ts";
-import { portableName, type RevealedFiles, revealFile } from "./reveal-file.ts";
-import { bundleOf, type ProcessSetup } from "./setup.ts";
+import { harnessRelativePath, type InstrumentationSetup, instrumentFile } from "./reveal-file.ts";
+import { harnessBundlePath, type ProcessSetup } from "./setup.ts";
 import { SourceLocator } from "./source-locator.ts";
-import { dropOutput, guardIo, type OnIo } from "./world/refuse-io.ts";
+import { guardIo, type IoAttemptCallback, silenceProcessOutput } from "./world/refuse-io.ts";
 import { replaceRandomness } from "./world/replace-randomness.ts";
 import { replaceTime } from "./world/replace-time.ts";
-import { current } from "./world/world.ts";
+import { currentNodeWorld } from "./world/world.ts";
 
 export interface LoadedHarness {
   readonly harness: Harness<unknown>;
@@ -27,11 +27,12 @@ export interface LoadedHarness {
  * @param onIo is absent in the process that builds the harness, which runs no node
  * @throws HostError
  */
-export async function loadHarness(setup: ProcessSetup, onIo?: OnIo): Promise<LoadedHarness> {
+export async function loadHarness(setup: ProcessSetup, onIo?: IoAttemptCallback): Promise<LoadedHarness> {
   const revealed = { harness: setup.harness, folder: setup.folder, mayWrite: onIo === undefined };
-  const urls = readFileSync(bundleOf(setup), "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
+  const urls =
+    readFileSync(harnessBundlePath(setup), "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
   const imported = urls.map((url) => fileURLToPath(url)).filter((file) => !isEngineFile(file));
-  dropOutput();
+  silenceProcessOutput();
   // The thread of the hook takes long to start.
   loadedModules.beforeImport = () => {
     delete loadedModules.beforeImport;
@@ -47,7 +48,7 @@ export async function loadHarness(setup: ProcessSetup, onIo?: OnIo): Promise<Loa
   installIntrospection();
   const endLoading = trackHiddenReferences();
   const file = basename(setup.harness);
-  const exports = await import(pathToFileURL(bundleOf(setup)).href).catch((error: unknown) => {
+  const exports = await import(pathToFileURL(harnessBundlePath(setup)).href).catch((error: unknown) => {
     const missing = /^Cannot find (?:module|package) '((?:@[^/]+\/)?\w[^/':]*)['/]/.exec(
       (error as Error)?.message,
     )?.[1];
@@ -70,7 +71,7 @@ const MAX_IMMEDIATES = 1000;
  * such as Bluebird's sets no further immediate while one is pending.
  */
 async function finishLoading(): Promise<void> {
-  const { clock } = current.world;
+  const { clock } = currentNodeWorld.world;
   await drainMicrotasks();
   for (let left = MAX_IMMEDIATES; left > 0 && clock.immediates.length > 0; left--) {
     clock.fire(clock.immediates[0]!);
@@ -79,7 +80,7 @@ async function finishLoading(): Promise<void> {
 }
 
 /** Gives CommonJS modules the code of `insert-introspection.ts`. Node 20 has no public hook for `require`.  @returns their files so far */
-function revealRequired(revealed: RevealedFiles): readonly string[] {
+function revealRequired(revealed: InstrumentationSetup): readonly string[] {
   const files: string[] = [];
   const prototype = Module.prototype as unknown as {
     readonly exports: unknown;
@@ -90,11 +91,11 @@ function revealRequired(revealed: RevealedFiles): readonly string[] {
     if (isEngineFile(file) || file.startsWith(`${packageFolder}bin${sep}`))
       return compile.call(this, code, file, ...rest);
     files.push(file);
-    const name = portableName(file, revealed);
+    const name = harnessRelativePath(file, revealed);
     let result: unknown;
     loadedModules.loading.push(this);
     try {
-      result = compile.call(this, revealFile(code, name, revealed), file, ...rest);
+      result = compile.call(this, instrumentFile(code, name, revealed), file, ...rest);
     } finally {
       loadedModules.loading.pop();
     }
@@ -105,13 +106,13 @@ function revealRequired(revealed: RevealedFiles): readonly string[] {
 }
 
 /** Otherwise the data would be named after the first file that requires it. */
-function noteRequiredData(revealed: RevealedFiles): void {
+function noteRequiredData(revealed: InstrumentationSetup): void {
   const loaders: NodeJS.RequireExtensions = Reflect.get(Module, "_extensions");
   for (const extension of [".json", ".node"]) {
     const load = loaders[extension]!;
     loaders[extension] = (module, file) => {
       load(module, file);
-      noteExports(portableName(file, revealed), module.exports);
+      noteExports(harnessRelativePath(file, revealed), module.exports);
     };
   }
 }

@@ -3,13 +3,13 @@
 import type { LoadHook } from "node:module";
 import { fileURLToPath } from "node:url";
 import { isEngineFile } from "../../../../modelling/model/stack.ts";
-import { GLOBAL_NAME } from "./graph/introspection.ts";
-import { portableName, type RevealedFiles, revealFile } from "./reveal-file.ts";
-import { bundleOf } from "./setup.ts";
+import { INTROSPECTION_GLOBAL } from "./graph/introspection.ts";
+import { harnessRelativePath, type InstrumentationSetup, instrumentFile } from "./reveal-file.ts";
+import { harnessBundlePath } from "./setup.ts";
 
-let files: RevealedFiles;
+let files: InstrumentationSetup;
 
-export function initialize(given: RevealedFiles): void {
+export function initialize(given: InstrumentationSetup): void {
   files = given;
 }
 
@@ -17,11 +17,11 @@ export const load: LoadHook = async (url, context, nextLoad) => {
   const loaded = await nextLoad(url, context);
   if (!url.startsWith("file:") || loaded.format !== "module") return loaded;
   const file = fileURLToPath(url);
-  if (isEngineFile(file) || file === bundleOf(files)) return loaded;
+  if (isEngineFile(file) || file === harnessBundlePath(files)) return loaded;
   const code = typeof loaded.source === "string" ? loaded.source : new TextDecoder().decode(loaded.source);
   // Each query loads the file anew.
-  const name = portableName(file, files) + url.replace(/^[^?#]*/, "");
+  const name = harnessRelativePath(file, files) + url.replace(/^[^?#]*/, "");
   const [quoted, self] = [name, url].map((text) => JSON.stringify(text));
-  const note = `\n;import * as ${GLOBAL_NAME}Self from ${self};${GLOBAL_NAME}.noteExports(${quoted},${GLOBAL_NAME}Self);`;
-  return { ...loaded, source: revealFile(code, name, files) + note };
+  const note = `\n;import * as ${INTROSPECTION_GLOBAL}Self from ${self};${INTROSPECTION_GLOBAL}.noteExports(${quoted},${INTROSPECTION_GLOBAL}Self);`;
+  return { ...loaded, source: instrumentFile(code, name, files) + note };
 };

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { thrownText } from "../../../../modelling/model/thrown.ts";
 import { showValue } from "../../../../modelling/schema/drafts/errors.ts";
-import { isSame } from "../../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText } from "../../../../modelling/schema/plain/same.ts";
 import type { Effect, Input, Json, Stored } from "../host.ts";
 import type { Env, Harness } from "./harness.ts";
 import { Unsendable, type WireCodec } from "./wire.ts";
@@ -39,7 +39,7 @@ const DISK = "disk";
  */
 const STARTS = "$starts";
 
-export const startCountIn = (stored: Stored): number => Number(stored[STARTS] ?? 0);
+export const nodeStartCountIn = (stored: Stored): number => Number(stored[STARTS] ?? 0);
 
 const WITH_EFFECTS = [
   "send",
@@ -75,7 +75,7 @@ export class NodeEnv {
   constructor({ node, nodes, stored, settings }: StartInput, around: NodeContext) {
     this.#around = around;
     this.#stored = Object.assign(Object.create(null), stored);
-    this.#earlierStarts = startCountIn(stored);
+    this.#earlierStarts = nodeStartCountIn(stored);
     const peers = Array.from({ length: nodes }, (_, id) => id).filter((id) => id !== node);
     this.#first = { peers, settings };
     const { wire, clock } = around;
@@ -221,7 +221,7 @@ export class NodeEnv {
   countStart(hasUsedWorld: boolean): Effect[] {
     // This store syncs. After an unsynced write, it would save that write from a crash, so it comes before the first.
     const isNeeded = hasUsedWorld || this.#calls > 0 || this.#hasWrittenUnsynced;
-    if (!isNeeded || startCountIn(this.#stored) > this.#earlierStarts) return [];
+    if (!isNeeded || nodeStartCountIn(this.#stored) > this.#earlierStarts) return [];
     const values = { [STARTS]: this.#earlierStarts + 1 };
     Object.assign(this.#stored, values);
     return [{ kind: "store", values }];
@@ -309,4 +309,4 @@ export class NodeEnv {
 
 /** The order of keys is state too. */
 const isSameInOrder = (one: unknown, other: unknown): boolean =>
-  isDeepStrictEqual(one, other) && isSame(one, other);
+  isDeepStrictEqual(one, other) && hasSameJsonText(one, other);

@@ -6,16 +6,16 @@ import { dirname, join, relative } from "node:path";
 import { insertIntrospection } from "./graph/insert-introspection.ts";
 import type { ProcessSetup } from "./setup.ts";
 
-export interface RevealedFiles extends Pick<ProcessSetup, "harness" | "folder"> {
+export interface InstrumentationSetup extends Pick<ProcessSetup, "harness" | "folder"> {
   /** Only the process that builds the harness has the folder to itself. */
   readonly mayWrite: boolean;
 }
 
 /** Dumps must not depend on the folder of the project. */
-export const portableName = (file: string, { harness }: RevealedFiles): string =>
+export const harnessRelativePath = (file: string, { harness }: InstrumentationSetup): string =>
   relative(dirname(harness), file);
 
-export function revealFile(code: string, name: string, files: RevealedFiles): string {
+export function instrumentFile(code: string, name: string, files: InstrumentationSetup): string {
   const id = idOf(code, name, files);
   const kept = join(files.folder, id);
   if (existsSync(kept)) return readFileSync(kept, "utf8");
@@ -25,7 +25,7 @@ export function revealFile(code: string, name: string, files: RevealedFiles): st
 }
 
 /** Files with equal code have variables of their own. Checkpoints know a file by its code, if the harness loads no other with it. */
-function idOf(code: string, name: string, { folder, mayWrite }: RevealedFiles): string {
+function idOf(code: string, name: string, { folder, mayWrite }: InstrumentationSetup): string {
   const id = hashOf(code);
   const line = `${name}\n`;
   const names = join(folder, `${id}.names`);

@@ -4,16 +4,16 @@ import { didYouMean } from "../../../../base/suggestion.ts";
 import { FailPoints } from "../fail-points.ts";
 import type { Effect, Input, Outcome } from "../host.ts";
 import type { ExceptionBlamer } from "./exception-blamer.ts";
-import type { Dumps } from "./graph/dumps.ts";
-import { drainMicrotasks, withoutInsertions } from "./graph/introspection.ts";
-import type { ModuleObjects } from "./graph/module-objects.ts";
-import type { ModuleState } from "./graph/module-state.ts";
+import type { NodeStateDumper } from "./graph/dumps.ts";
+import { drainMicrotasks, stripIntrospectionCode } from "./graph/introspection.ts";
+import type { ModuleMutationDetector } from "./graph/module-objects.ts";
+import type { PerNodeModuleState } from "./graph/module-state.ts";
 import type { Harness } from "./harness.ts";
-import { NodeEnv, type StartInput, startCountIn } from "./node-env.ts";
+import { NodeEnv, nodeStartCountIn, type StartInput } from "./node-env.ts";
 import { type DescribeRequest, HIDDEN_DUMP_PREFIX } from "./setup.ts";
 import type { SourceLocator } from "./source-locator.ts";
 import { Unsendable, type WireCodec } from "./wire.ts";
-import { current, NodeWorld } from "./world/world.ts";
+import { currentNodeWorld, NodeWorld } from "./world/world.ts";
 
 /** What the nodes of a process share. */
 export interface ProcessContext {
@@ -21,9 +21,9 @@ export interface ProcessContext {
   readonly wire: WireCodec;
   readonly places: SourceLocator;
   readonly blame: ExceptionBlamer;
-  readonly dumps: Dumps;
-  readonly modules: ModuleState;
-  readonly moduleObjects: ModuleObjects;
+  readonly dumps: NodeStateDumper;
+  readonly modules: PerNodeModuleState;
+  readonly moduleObjects: ModuleMutationDetector;
 }
 
 /** A failure of the node, or a mistake of the harness. */
@@ -52,7 +52,7 @@ export class RunningNode {
   constructor(start: StartInput, shared: ProcessContext) {
     this.#shared = shared;
     shared.modules.restore();
-    this.#world = current.world = new NodeWorld(start.node, startCountIn(start.stored));
+    this.#world = currentNodeWorld.world = new NodeWorld(start.node, nodeStartCountIn(start.stored));
     const emit = (effect: Effect): void => {
       if (RunningNode.latest === this) this.#effects.push(effect);
       else
@@ -147,7 +147,7 @@ export class RunningNode {
   /** Notes an exception or a rejection that nobody has handled. */
   fail(thrown: unknown): void {
     const { places, blame } = this.#shared;
-    const what = withoutInsertions(places.describe(thrown));
+    const what = stripIntrospectionCode(places.describe(thrown));
     this.trouble ??= blame.isOfHarness(thrown)
       ? {
           error: `the harness's own code throws ${what}. To claim something about the node there, use node:assert`,

@@ -14,10 +14,11 @@ export interface ProcessSetup {
 }
 
 /** Its source map is beside it. */
-export const bundleOf = ({ folder }: Pick<ProcessSetup, "folder">): string => join(folder, "harness.mjs");
+export const harnessBundlePath = ({ folder }: Pick<ProcessSetup, "folder">): string =>
+  join(folder, "harness.mjs");
 
 /** The id of the bundle among the files that `insert-introspection.ts` rewrites. */
-export const HARNESS_FILE = "harness";
+export const HARNESS_BUNDLE_ID = "harness";
 
 /** What the process that builds a harness prints. */
 export type BuildOutput =

@@ -6,7 +6,7 @@ import { ENGINE_NAMESPACE } from "../../../../modelling/model/bundling/engine-mo
 import { isEngineFile } from "../../../../modelling/model/stack.ts";
 import { thrownText } from "../../../../modelling/model/thrown.ts";
 import { MappedScript } from "../../../../search/explore/calls/source-position.ts";
-import { bundleOf, type ProcessSetup } from "./setup.ts";
+import { harnessBundlePath, type ProcessSetup } from "./setup.ts";
 
 /** Lines and columns count from 0. */
 export interface ScriptPosition {
@@ -27,7 +27,7 @@ export class SourceLocator {
     // The map names the sources as if the bundle stood beside the harness.
     this.#bundle = new MappedScript(
       pathToFileURL(setup.harness),
-      pathToFileURL(`${bundleOf(setup)}.map`).href,
+      pathToFileURL(`${harnessBundlePath(setup)}.map`).href,
     );
   }
 
@@ -68,7 +68,7 @@ export class SourceLocator {
   of({ url, line, column }: ScriptPosition): string | undefined {
     const file = url.startsWith("file:") ? fileURLToPath(url) : url;
     if (!isAbsolute(file) || isEngineFile(file)) return undefined;
-    if (file !== bundleOf(this.#setup)) return this.#short(file, line);
+    if (file !== harnessBundlePath(this.#setup)) return this.#short(file, line);
     const found = this.#bundle.sourceOf(line, column);
     return found && this.#short(found.file, found.line);
   }

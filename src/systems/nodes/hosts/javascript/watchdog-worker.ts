@@ -3,7 +3,7 @@
 import { type Debugger, Session } from "node:inspector";
 import { setTimeout as wait } from "node:timers/promises";
 import { workerData } from "node:worker_threads";
-import { type Inspector, postSafely } from "../../../../search/explore/calls/follow-call.ts";
+import { postPausingRequest, type ThreadInspector } from "../../../../search/explore/calls/follow-call.ts";
 import type { ScriptPosition } from "./source-locator.ts";
 
 export interface WatchdogState {
@@ -37,7 +37,7 @@ async function untilEndless(): Promise<void> {
 }
 
 /** Steps out of functions until one does not return. It leaves the main thread paused. */
-async function findEndless(session: Session, post: Inspector["post"]): Promise<ScriptPosition[]> {
+async function findEndless(session: Session, post: ThreadInspector["post"]): Promise<ScriptPosition[]> {
   const urls = new Map<string, string>();
   session.on("Debugger.scriptParsed", ({ params }) => urls.set(params.scriptId, params.url));
   const nextPause = (): Promise<ScriptPosition[]> =>
@@ -50,7 +50,7 @@ async function findEndless(session: Session, post: Inspector["post"]): Promise<S
   };
   await post("Debugger.enable");
   let paused = nextPause();
-  await postSafely({ post }, "Debugger.pause");
+  await postPausingRequest({ post }, "Debugger.pause");
   const outermost: ScriptPosition[] = [];
   for (let steps = 0; steps < MAX_STEPS; steps++) {
     const stack = await paused;
@@ -58,7 +58,7 @@ async function findEndless(session: Session, post: Inspector["post"]): Promise<S
     paused = nextPause();
     await post("Debugger.stepOut");
     if ((await Promise.race([paused, wait(RETURN_MILLISECONDS)])) !== undefined) continue;
-    await postSafely({ post }, "Debugger.pause");
+    await postPausingRequest({ post }, "Debugger.pause");
     await paused;
     return stack;
   }
@@ -73,7 +73,7 @@ async function watch(): Promise<void> {
   session.connectToMainThread();
   // A thread ends when it has only the inspector to wait for.
   setInterval(() => {}, POLL_MILLISECONDS);
-  const post: Inspector["post"] = (method, params) =>
+  const post: ThreadInspector["post"] = (method, params) =>
     new Promise((resolve) => session.post(method, params, (_, result) => resolve(result)));
   const positions = await findEndless(session, post);
   await post("Runtime.evaluate", {

@@ -5,9 +5,9 @@ import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { OBSERVATION_FIELDS } from "../../../../specifications/refine/observation.ts";
 import type { Json } from "../host.ts";
 import { functionSourceOf } from "./graph/constant-names.ts";
-import { stampsOn } from "./graph/introspection.ts";
-import { holdersOf } from "./graph/notes.ts";
-import { hidesPrivates } from "./graph/object-kinds.ts";
+import { privateFieldBrandsOf } from "./graph/introspection.ts";
+import { weakCollectionsWithKey } from "./graph/notes.ts";
+import { hasUnreadablePrivateFields } from "./graph/object-kinds.ts";
 
 type Class = { readonly name: string; readonly prototype: object };
 
@@ -226,11 +226,12 @@ function lostFields(value: object, isForDisplay: boolean): string[] {
   if (value instanceof Promise) return [];
   const keys = Reflect.ownKeys(value);
   if (isPlainData(value, keys)) return [];
-  const privates = stampsOn(value).flatMap((stamp) =>
+  const privates = privateFieldBrandsOf(value).flatMap((stamp) =>
     stamp(value).map((read) => /#[^#]*$/.exec(String(read))![0]),
   );
   // Compilers keep private fields in weak maps for older targets.
-  const isInWeakMap = ownClassOf(value) !== undefined && [...holdersOf(value)].some(types.isWeakMap);
+  const isInWeakMap =
+    ownClassOf(value) !== undefined && [...weakCollectionsWithKey(value)].some(types.isWeakMap);
   return [
     ...lostProperties(value, keys, isForDisplay),
     ...privates,
@@ -248,7 +249,7 @@ function hasUnseenPrivates(prototype: object | null): boolean {
   return getOrCreate(unseenPrivates, prototype, () => {
     const owner: unknown = Object.getOwnPropertyDescriptor(prototype, "constructor")?.value;
     return (
-      (typeof owner === "function" && hidesPrivates(functionSourceOf(owner))) ||
+      (typeof owner === "function" && hasUnreadablePrivateFields(functionSourceOf(owner))) ||
       hasUnseenPrivates(Object.getPrototypeOf(prototype))
     );
   });
@@ -283,7 +284,7 @@ function lostProperties(value: object, keys: readonly PropertyKey[], isForDispla
 
 /** Most objects are, and this is quick to tell. */
 function isPlainData(value: object, keys: readonly PropertyKey[]): boolean {
-  if (stampsOn(value).length > 0) return false;
+  if (privateFieldBrandsOf(value).length > 0) return false;
   const prototype = Object.getPrototypeOf(value);
   if (prototype === Array.prototype && Array.isArray(value))
     return keys.length === value.length + 1 && keys.at(-1) === "length" && !value.includes(undefined);

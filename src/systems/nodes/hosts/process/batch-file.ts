@@ -31,7 +31,7 @@ const THIS_MACHINE: CommandPlatform = {
  * no `%name%` within the value of a variable. `/v:off` does the same for `!name!`, and quotes protect all other signs.
  * @throws HostError for an argument with a line break, which `cmd.exe` cannot pass on
  */
-export function throughShellIfBatch(call: CommandCall, machine = THIS_MACHINE): CommandCall {
+export function wrapBatchFileInShell(call: CommandCall, machine = THIS_MACHINE): CommandCall {
   const [program, ...words] = call.command;
   const batchFile = machine.platform === "win32" ? batchFileOf(program!, call.folder, machine) : undefined;
   if (batchFile === undefined) return call;

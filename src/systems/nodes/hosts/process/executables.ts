@@ -28,15 +28,15 @@ export const cachedExecutablePath = (digest: string): string => join(cachedBuild
 const LIBRARY_FILES = ["lib*.a", "lib*.so", "lib*.dylib", "*.lib"];
 
 /** The files that a linker can take for `-l` with these names and `-L` with these folders. */
-export function librariesIn(folders: readonly string[], names: readonly string[]): string[] {
+export function findLinkerLibraries(folders: readonly string[], names: readonly string[]): string[] {
   const files = names.flatMap((name) => [name, ...LIBRARY_FILES.map((file) => file.replace("*", name))]);
   const paths = folders.flatMap((folder) => files.map((file) => join(folder, file)));
   return paths.filter((path) => isLibrary(path) && existsSync(path));
 }
 
-export function allLibrariesIn(folder: string): string[] {
+export function allLinkerLibrariesIn(folder: string): string[] {
   const names = statSync(folder, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(folder) : [];
-  return librariesIn([folder], names.filter(isLibrary));
+  return findLinkerLibraries([folder], names.filter(isLibrary));
 }
 
 export const isLibrary = (path: string): boolean => /\.(a|o|obj|so|dylib|lib)$/.test(path);

@@ -15,7 +15,7 @@ export function stderrTail(stderr: string): string {
 }
 
 /** The likely cause and its place, as in ": KeyError: 'x' at node.py:12", without folders and addresses; or nothing. */
-export function causeIn(stderr: string): string {
+export function failureCauseInStderr(stderr: string): string {
   const all = linesOf(stderr);
   // Python prints the innermost call last, and the error below it. Others begin with the error.
   const isPython = all.some((line) => line.startsWith("Traceback (most recent call last)"));

@@ -6,14 +6,14 @@
  */
 
 import { getOrCreate } from "../../../../base/get-or-create.ts";
-import { brokerAddress } from "../../../../base/toolchain/processes/broker.ts";
+import { processBrokerAddress } from "../../../../base/toolchain/processes/broker.ts";
 import type { LaunchRequest, ProcessExit } from "../../../../base/toolchain/processes/broker-process.ts";
 import { RunningProgram } from "../../../../base/toolchain/processes/running-program.ts";
-import { foreignExecutables } from "../../../../modelling/model/foreign-code.ts";
-import { lostInParsing, parseExactly, printExactly } from "../exact-json.ts";
+import { executableDigestsByCode } from "../../../../modelling/model/foreign-code.ts";
+import { jsonParsingLosses, parseJsonExactly, printJsonExactly } from "../exact-json.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { linesOfDump } from "./dump-lines.ts";
-import { causeIn, stderrTail } from "./last-words.ts";
+import { failureCauseInStderr, stderrTail } from "./last-words.ts";
 
 /** A program that is ready to run. */
 export interface BuiltProgram extends Prepared, Pick<LaunchRequest, "needsSocket"> {
@@ -38,7 +38,7 @@ const SHOWN_CHARACTERS = 200;
 const SET_UP_ONCE =
   "All nodes share a process, so register names and make the first use of shared objects as the harness loads";
 
-export class ProgramHost implements Host {
+export class ChildProcessHost implements Host {
   omissions: readonly string[] = [];
   readonly #build: () => BuiltProgram;
   readonly #callSeconds: number;
@@ -54,7 +54,7 @@ export class ProgramHost implements Host {
   #wasSilent = false;
 
   /**
-   * The program finds `callSeconds` in its environment as `MUCHADO_CALL_SECONDS`, for a watchdog of its own.
+   * The program finds `modelCallTimeoutSeconds` in its environment as `MUCHADO_CALL_SECONDS`, for a watchdog of its own.
    * @param build is called once in each thread that uses the host, and should start no process if its work has been done
    */
   constructor(build: () => BuiltProgram, callSeconds = CALL_SECONDS) {
@@ -64,10 +64,10 @@ export class ProgramHost implements Host {
   }
 
   prepare(): Prepared {
-    brokerAddress();
+    processBrokerAddress();
     this.#built ??= this.#build();
     const { digest, executableDigest, files, assumptions } = this.#built;
-    if (executableDigest !== undefined) foreignExecutables.set(digest, executableDigest);
+    if (executableDigest !== undefined) executableDigestsByCode.set(digest, executableDigest);
     return { digest, files, assumptions };
   }
 
@@ -91,7 +91,7 @@ export class ProgramHost implements Host {
     const outcome = this.run(inputs);
     if ("failure" in outcome || outcome.dump === undefined) return undefined;
     if (!this.#describes) return linesOfDump(outcome.dump);
-    const heard = this.#ask(printExactly({ describe: part, inputs }), this.#callSeconds);
+    const heard = this.#ask(printJsonExactly({ describe: part, inputs }), this.#callSeconds);
     const { description } = (typeof heard === "string" && objectIn(heard)) || {};
     if (typeof description === "string") return description;
     // A description only adds to a message, so a program that gives none is no error.
@@ -130,7 +130,8 @@ export class ProgramHost implements Host {
     }
     if (heard === undefined)
       return { failure: `the call did not return within ${this.#callSeconds} s`, exits: true };
-    if (isNew) return { failure: `the program ${heard.how}${causeIn(heard.stderr)}`, exits: true };
+    if (isNew)
+      return { failure: `the program ${heard.how}${failureCauseInStderr(heard.stderr)}`, exits: true };
     // Something else may have killed it, and its stderr tells of earlier calls too. A new process has neither doubt.
     this.endProcess();
     if (this.#answered !== undefined) this.#requireSurvival(this.#answered, inputs[0]!);
@@ -144,7 +145,7 @@ export class ProgramHost implements Host {
     const next = isRepeated ? this.#ask(warmUpOf(start), this.#callSeconds) : undefined;
     if (typeof next === "object")
       this.#refuse(
-        `${next.how} after its reply${causeIn(next.stderr)}. It must finish a call first, and report that as a failure:\n  ${shortenLine(line)}`,
+        `${next.how} after its reply${failureCauseInStderr(next.stderr)}. It must finish a call first, and report that as a failure:\n  ${shortenLine(line)}`,
       );
     this.endProcess();
   }
@@ -219,7 +220,7 @@ export class ProgramHost implements Host {
       this.#refuseLine(line, 'has neither "effects" and "observed", nor a text as "failure" or "error"');
     if (typeof (dump ?? "") !== "string") this.#refuse('gave a "dump" that is not a text');
     const unread = Object.keys(others).map((key) => `the unknown key ${JSON.stringify(key)} of a reply`);
-    const allLost = [...(Array.isArray(lost) ? lost : []), ...lostInParsing(line), ...unread];
+    const allLost = [...(Array.isArray(lost) ? lost : []), ...jsonParsingLosses(line), ...unread];
     return {
       effects: effects ?? [],
       observed,
@@ -245,16 +246,16 @@ const texts = new WeakMap<Input, string>();
 
 /** Each input comes again in all later calls of its node, so its text is kept. */
 const lineOf = (inputs: readonly Input[]): string =>
-  `{"inputs":[${inputs.map((input) => getOrCreate(texts, input, () => printExactly(input))).join()}]}`;
+  `{"inputs":[${inputs.map((input) => getOrCreate(texts, input, () => printJsonExactly(input))).join()}]}`;
 
-const warmUpOf = (start: Input): string => printExactly({ inputs: [{ ...start, stored: {} }] });
+const warmUpOf = (start: Input): string => printJsonExactly({ inputs: [{ ...start, stored: {} }] });
 
 const shortenLine = (line: string): string =>
   line.length > SHOWN_CHARACTERS ? `${line.slice(0, SHOWN_CHARACTERS)}…` : line;
 
 function objectIn(line: string): { readonly [name: string]: unknown } | undefined {
   try {
-    return Object(parseExactly(line));
+    return Object(parseJsonExactly(line));
   } catch {
     return undefined;
   }

@@ -3,13 +3,19 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, isAbsolute, resolve, sep } from "node:path";
 import { assumptionText } from "../../../../base/explanations/assumptions.ts";
-import { isStrayFile, portableDigest } from "../../../../base/toolchain/source-digest.ts";
+import { isEditorOrOsJunkFile, portableFilesDigest } from "../../../../base/toolchain/source-digest.ts";
 import { builtPathOf, sourcePathOf } from "../../../../base/toolchain/sources.ts";
-import { offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
+import { registerLegacyDigests } from "../../../../modelling/model/foreign-code.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError } from "../host.ts";
-import { type BuiltProgram, ProgramHost } from "./program-host.ts";
-import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./toolchain.ts";
+import { type BuiltProgram, ChildProcessHost } from "./program-host.ts";
+import {
+  digestOfBuildInputs,
+  oncePerRun,
+  requireFolderPath,
+  runTool,
+  sourceFilesBelow,
+} from "./toolchain.ts";
 
 /** The options of `program`. */
 export interface ProgramOptions {
@@ -33,7 +39,7 @@ export function program(options: ProgramOptions): Host {
   requireCommand(options.command, "command");
   if (options.build !== undefined) requireCommand(options.build, "build");
   const build = (): BuiltProgram => ({ ...buildProgram(options), needsSocket: true });
-  return new ProgramHost(() => oncePerRun(["program", options], build), options.callSeconds);
+  return new ChildProcessHost(() => oncePerRun(["program", options], build), options.callSeconds);
 }
 
 /** @throws TypeError unless the option lists a program and its arguments */
@@ -46,29 +52,33 @@ export function requireCommand(given: unknown, option: string): void {
 function buildProgram({ command, build, assumptions = [], ...options }: ProgramOptions): BuiltProgram {
   const words = [...command, ...(build ?? [])];
   const locate = runsJavaScript(command) ? builtPathOf : sourcePathOf;
-  const folder = folderAt(options.folder ?? ".", locate);
+  const folder = requireFolderPath(options.folder ?? ".", locate);
   const listed = options.files ?? [];
   const changedAt = (file: string): number => statSync(file).mtimeMs;
   const before = new Map(namedFiles(words, folder).map((file) => [file, changedAt(file)]));
   if (build !== undefined) runTool({ command: build, folder });
   const outputs = namedFiles(words, folder).filter((file) => before.get(file) !== changedAt(file));
   const named = namedFiles(words, folder);
-  const others = listedFiles(listed, folder, locate).filter((file) => !isStrayFile(file));
+  const others = listedFiles(listed, folder, locate).filter((file) => !isEditorOrOsJunkFile(file));
   const sources = [...new Set([...named, ...others])];
   const shortWords = words.map((word) => (isAbsolute(word) ? basename(word) : word));
   // Each machine builds another executable, so the sources that the user has listed stand for it.
   const executable = resolve(folder, command[0]);
   const isRebuilt =
     build !== undefined && listed.length > 0 && named.includes(executable) && isNative(executable);
-  const digest = portableDigest(
+  const digest = portableFilesDigest(
     folder,
     sources.filter((file) => !isRebuilt || file !== executable),
     shortWords.map((word) => (sep === "/" ? word : word.replaceAll(sep, "/").replace(/\.exe$/, ""))),
   );
-  offerFormerDigests(digest, () => [
-    digestOf(folder, [...new Set([...named, ...listedFiles(listed, folder, builtPathOf)])], shortWords),
+  registerLegacyDigests(digest, () => [
+    digestOfBuildInputs(
+      folder,
+      [...new Set([...named, ...listedFiles(listed, folder, builtPathOf)])],
+      shortWords,
+    ),
   ]);
-  const executableDigest = digestOf(folder, sources, shortWords);
+  const executableDigest = digestOfBuildInputs(folder, sources, shortWords);
   // Watching what the build writes would start it again and again.
   const files = sources.filter((file) => !outputs.includes(file));
   const assumed = [
@@ -110,6 +120,6 @@ function listedFiles(
   return files.flatMap((file) => {
     const path = String(file).startsWith("file:") ? locate(file) : resolve(folder, String(file));
     if (!existsSync(path)) throw new HostError(`${path} is among the harness's files, and does not exist`);
-    return filesAt(path);
+    return sourceFilesBelow(path);
   });
 }

@@ -13,16 +13,19 @@ import {
 } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { isLeadingThread } from "../../../../base/leading-thread.ts";
-import { cachedFolder, protectFiles } from "../../../../base/toolchain/cache.ts";
-import { NOT_FOUND, runToEnd } from "../../../../base/toolchain/processes/run-to-end.ts";
-import { type Replacement, replaceIn, sourcePathOf } from "../../../../base/toolchain/sources.ts";
+import { isMainOrCommandThread } from "../../../../base/leading-thread.ts";
+import { removeGroupAndOtherWrite, trustedCacheSubfolder } from "../../../../base/toolchain/cache.ts";
+import {
+  PROGRAM_NOT_FOUND_MESSAGE,
+  runToolToCompletion,
+} from "../../../../base/toolchain/processes/run-to-end.ts";
+import { type Replacement, replaceExactlyOnce, sourcePathOf } from "../../../../base/toolchain/sources.ts";
 import { HostError } from "../host.ts";
-import { type CommandCall, throughShellIfBatch } from "./batch-file.ts";
+import { type CommandCall, wrapBatchFileInShell } from "./batch-file.ts";
 import { stderrTail } from "./last-words.ts";
 
 /** The path of a folder that a user has named. @throws HostError if there is none */
-export function folderAt(given: string | URL, locate = sourcePathOf): string {
+export function requireFolderPath(given: string | URL, locate = sourcePathOf): string {
   const folder = locate(given);
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     throw new HostError(`the folder of the harness, ${folder}, does not exist`);
@@ -32,7 +35,7 @@ export function folderAt(given: string | URL, locate = sourcePathOf): string {
 const NO_SOURCES = /^(\..*|node_modules|target|__pycache__)$/;
 
 /** A file, or the files below a folder, sorted. Hidden files and the usual folders of packages and builds are left out. */
-export const filesAt = (path: string): string[] => filesWithin(path, []);
+export const sourceFilesBelow = (path: string): string[] => filesWithin(path, []);
 
 /** @param above the real paths of the folders on the way, to which a link may lead back */
 function filesWithin(path: string, above: readonly string[]): string[] {
@@ -45,10 +48,10 @@ function filesWithin(path: string, above: readonly string[]): string[] {
 
 /**
  * SHA-256, in hexadecimal, of files with their paths from `folder`, and of any JSON that also decides what is built. Each
- * byte and the order of the files count, as a key of the cache needs. Certificates need a `portableDigest`.
+ * byte and the order of the files count, as a key of the cache needs. Certificates need a `portableFilesDigest`.
  * @param fixed the hashes that stand for some files, whatever they contain
  */
-export function digestOf(
+export function digestOfBuildInputs(
   folder: string,
   files: readonly string[],
   more: unknown,
@@ -70,7 +73,7 @@ export function textsAfterReplacements(
   const before = new Map(files.map((file) => [file, readFileSync(file, "utf8")]));
   const after = new Map(before);
   try {
-    for (const one of replace) replaceIn(after, one);
+    for (const one of replace) replaceExactlyOnce(after, one);
   } catch (error) {
     throw new HostError((error as Error).message);
   }
@@ -87,7 +90,7 @@ export function buildOnce(digest: string, build: (folder: string) => void): stri
   const own = mkdtempSync(`${kept}.`);
   try {
     build(own);
-    protectFiles(own);
+    removeGroupAndOtherWrite(own);
     renameSync(own, kept);
   } catch (error) {
     if (!existsSync(kept)) throw error;
@@ -99,12 +102,12 @@ export function buildOnce(digest: string, build: (folder: string) => void): stri
 
 /** The folder that `buildOnce` fills for a digest. */
 export const cachedBuildFolder = (digest: string): string =>
-  cachedFolder(`${digest}-${process.platform}-${process.arch}`);
+  trustedCacheSubfolder(`${digest}-${process.platform}-${process.arch}`);
 
 /** Calls `make` on the leading thread. Worker threads that begin later get a copy of the result for the same `key`, which is JSON. */
 export function oncePerRun<Result extends object>(key: unknown, make: () => Result): Result {
   const name = `muchado:${JSON.stringify(key)}`;
-  if (isLeadingThread || getEnvironmentData(name) === undefined) setEnvironmentData(name, make());
+  if (isMainOrCommandThread || getEnvironmentData(name) === undefined) setEnvironmentData(name, make());
   return getEnvironmentData(name) as Result;
 }
 
@@ -116,13 +119,13 @@ export interface ToolCall extends CommandCall {
 /** Runs a tool to its end, and returns its stdout. @throws HostError if it is missing or fails */
 export function runTool({ advice = "install it, or add it to PATH", ...call }: ToolCall): string {
   const { command, folder } = call;
-  const started = throughShellIfBatch(call);
-  const { how, isSuccess, stdout, stderr } = runToEnd({
+  const started = wrapBatchFileInShell(call);
+  const { how, isSuccess, stdout, stderr } = runToolToCompletion({
     ...started,
     env: { ...process.env, ...started.env },
   });
   if (isSuccess) return stdout;
-  if (how === NOT_FOUND)
+  if (how === PROGRAM_NOT_FOUND_MESSAGE)
     throw new HostError(`the harness is built with \`${command[0]}\`, which was not found: ${advice}`);
   const why = stderrTail(`${stdout}\n${stderr}`) || ` \`${command[0]}\` ${how}`;
   throw new HostError(`the harness in ${folder} could not be built:${why}`);

@@ -10,12 +10,12 @@ import { join } from "node:path";
 import { writeAtomically } from "../../../../base/atomic-write.ts";
 import { cacheFolder, readCached, writeCached } from "../../../../base/toolchain/cache.ts";
 import { HostError } from "../host.ts";
-import { buildOnce, cachedBuildFolder, digestOf } from "../process/toolchain.ts";
-import type { Interpreter } from "./interpreter.ts";
-import { originsIn } from "./origins.ts";
-import { type Requirements, readRequirements } from "./requirements.ts";
+import { buildOnce, cachedBuildFolder, digestOfBuildInputs } from "../process/toolchain.ts";
+import type { PythonInterpreter } from "./interpreter.ts";
+import { packageOriginsIn } from "./origins.ts";
+import { type PipRequirements, readRequirements } from "./requirements.ts";
 
-export interface Installation {
+export interface PipInstallation {
   /** The folder with the packages. No later installation changes it. */
   readonly packages: string;
   /** The files of requirements. */
@@ -25,10 +25,10 @@ export interface Installation {
 const PACKAGES = "site-packages";
 
 /** @throws HostError if pip fails */
-export function installRequirements(interpreter: Interpreter, file: string): Installation {
+export function installRequirements(interpreter: PythonInterpreter, file: string): PipInstallation {
   const requirements = readRequirements(file, interpreter.folder);
   const { files, lines, archives, isOpen } = requirements;
-  const name = `pip-${digestOf("", [], [lines, archives, interpreter.version])}.txt`;
+  const name = `pip-${digestOfBuildInputs("", [], [lines, archives, interpreter.version])}.txt`;
   const known = isOpen ? undefined : readCached(name)?.toString();
   const kept = known && join(cachedBuildFolder(known), PACKAGES);
   if (kept && existsSync(kept)) return { packages: kept, files };
@@ -37,7 +37,7 @@ export function installRequirements(interpreter: Interpreter, file: string): Ins
   try {
     const made = runPip(interpreter, file, scratch);
     const isReusable = isPinned(made, requirements);
-    const digest = digestOf(made, filesWithoutBytecode(made), interpreter.version);
+    const digest = digestOfBuildInputs(made, filesWithoutBytecode(made), interpreter.version);
     const folder = buildOnce(digest, (out) => renameSync(made, join(out, PACKAGES)));
     if (isReusable) writeCached(name, digest);
     return { packages: join(folder, PACKAGES), files };
@@ -47,7 +47,7 @@ export function installRequirements(interpreter: Interpreter, file: string): Ins
 }
 
 /** Returns the folder with the packages. */
-function runPip(interpreter: Interpreter, file: string, scratch: string): string {
+function runPip(interpreter: PythonInterpreter, file: string, scratch: string): string {
   const target = join(scratch, PACKAGES);
   mkdirSync(target);
   // Otherwise setuptools keeps its copy of a file in the project's folder `build`, unless the file is newer.
@@ -68,10 +68,10 @@ function runPip(interpreter: Interpreter, file: string, scratch: string): string
 }
 
 /** Whether each package is from an index, or the requirements name its commit or its hash. */
-function isPinned(packages: string, { lines, isOpen }: Requirements): boolean {
+function isPinned(packages: string, { lines, isOpen }: PipRequirements): boolean {
   // Where an older pip runs `setup.py install`, it does not record the origin.
   if (isOpen || readdirSync(packages).some((name) => /\.egg-(info|link)$/.test(name))) return false;
-  return originsIn(packages).every(({ vcs_info, archive_info }) => {
+  return packageOriginsIn(packages).every(({ vcs_info, archive_info }) => {
     const pin = vcs_info?.commit_id ?? archive_info?.hash?.split("=")[1];
     return pin !== undefined && lines.some((line) => line.includes(pin));
   });

@@ -7,7 +7,7 @@ import { HostError } from "../host.ts";
 import { runTool } from "../process/toolchain.ts";
 
 /** Texts hash alike in every process, assertions are on, and the time zone and the encoding are the same on every machine. */
-export const ENVIRONMENT = {
+export const DETERMINISTIC_PYTHON_ENV = {
   PYTHONHASHSEED: "0",
   PYTHONOPTIMIZE: "",
   PYTHONSAFEPATH: "",
@@ -19,7 +19,7 @@ const IS_WINDOWS = process.platform === "win32";
 const ADVICE = "install Python 3.9 or later from https://www.python.org, or give the option interpreter";
 const ASK = "import json, sys; print(json.dumps([sys.executable, sys.version]))";
 
-export class Interpreter {
+export class PythonInterpreter {
   /** Its release and its build. */
   readonly version: string;
   /** Where it runs. */
@@ -46,7 +46,7 @@ export class Interpreter {
     return runTool({
       command: this.commandFor(...words),
       folder: this.folder,
-      env: { ...ENVIRONMENT, ...env },
+      env: { ...DETERMINISTIC_PYTHON_ENV, ...env },
     });
   }
 }

@@ -18,7 +18,7 @@ export interface PackageOrigin {
 }
 
 /** @param packages a folder such as `site-packages` */
-export function originsIn(packages: string): PackageOrigin[] {
+export function packageOriginsIn(packages: string): PackageOrigin[] {
   return readdirSync(packages).flatMap((name) => {
     const metadata = join(packages, name);
     const file = join(metadata, "direct_url.json");
@@ -33,7 +33,7 @@ export interface InstalledCopy {
 }
 
 /** @param installed each with its path within its package, as in `raft/log.py` */
-export function copiesAmong(
+export function findInstalledFileCopies(
   installed: readonly { readonly name: string; readonly path: string }[],
 ): InstalledCopy[] {
   const projects = new Map<string, Map<string, string>>();
@@ -57,7 +57,7 @@ export function refuseStaleCopy({ path, original }: InstalledCopy): void {
 
 /** For each file that pip has copied from a folder of this machine, that folder. */
 function projectsByFile(packages: string): Map<string, string> {
-  const local = existsSync(packages) ? originsIn(packages).filter(({ dir_info }) => dir_info) : [];
+  const local = existsSync(packages) ? packageOriginsIn(packages).filter(({ dir_info }) => dir_info) : [];
   return new Map(
     local.flatMap(({ metadata, url }) => {
       const record = join(metadata, "RECORD");

@@ -3,30 +3,30 @@
  *
  * `interpreter.ts` finds Python, and `install.ts` installs requirements. The kit then loads the harness once and lists the files of its
  * code, of which this file makes the digest. The cache keeps the texts of the user's files, so a process that starts late in a search
- * runs the same code as the first. A `ProgramHost` runs the interpreter.
+ * runs the same code as the first. A `ChildProcessHost` runs the interpreter.
  */
 
 import { readFileSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { writeAtomically } from "../../../../base/atomic-write.ts";
 import { assumptionText } from "../../../../base/explanations/assumptions.ts";
-import { portableBytes, portableDigest } from "../../../../base/toolchain/source-digest.ts";
+import { portableFilesDigest, readNormalizedFileBytes } from "../../../../base/toolchain/source-digest.ts";
 import { type Replacement, sourcePathOf } from "../../../../base/toolchain/sources.ts";
 import { packageFolder } from "../../../../modelling/model/stack.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError } from "../host.ts";
-import { type BuiltProgram, ProgramHost } from "../process/program-host.ts";
+import { type BuiltProgram, ChildProcessHost } from "../process/program-host.ts";
 import {
   buildOnce,
-  digestOf,
-  filesAt,
-  folderAt,
+  digestOfBuildInputs,
   oncePerRun,
+  requireFolderPath,
+  sourceFilesBelow,
   textsAfterReplacements,
 } from "../process/toolchain.ts";
 import { installRequirements } from "./install.ts";
-import { ENVIRONMENT, Interpreter } from "./interpreter.ts";
-import { copiesAmong, refuseStaleCopy } from "./origins.ts";
+import { DETERMINISTIC_PYTHON_ENV, PythonInterpreter } from "./interpreter.ts";
+import { findInstalledFileCopies, refuseStaleCopy } from "./origins.ts";
 
 /** The options of `python`. Paths are relative to `folder`. */
 export interface PythonOptions {
@@ -63,7 +63,7 @@ export function python(options: PythonOptions): Host {
   if (options.folder === undefined) throw new TypeError("folder must name the folder of the harness");
   if (!Array.isArray(options.sources ?? []))
     throw new TypeError('sources must list folders, such as ["../src"]');
-  return new ProgramHost(
+  return new ChildProcessHost(
     () => oncePerRun(["python", options], () => prepareHarness(options)),
     options.callSeconds,
   );
@@ -101,27 +101,31 @@ interface HarnessLoadPlan {
 
 function prepareHarness(options: PythonOptions): BuiltProgram {
   const { sources = [], requirements, replace = [], assumptions = [] } = options;
-  const folder = folderAt(options.folder);
+  const folder = requireFolderPath(options.folder);
   const main = realpathSync(existing("file", options.main ?? "main.py", folder));
-  const interpreter = new Interpreter(folder, options.interpreter);
+  const interpreter = new PythonInterpreter(folder, options.interpreter);
   const required = requirements === undefined ? [] : [existing("file", requirements, folder)];
   const path = [dirname(main), ...sources.map((source) => existing("folder", source, folder))];
   const installations = required.map((file) => installRequirements(interpreter, file));
   const plan = { main, path, installed: installations.map(({ packages }) => packages) };
 
   const code = listCode(interpreter, plan);
-  const copies = copiesAmong(code.filter((file) => isPython(file) && file.isInstalled));
+  const copies = findInstalledFileCopies(code.filter((file) => isPython(file) && file.isInstalled));
   for (const copy of copies)
     if (!plan.installed.some((packages) => copy.path.startsWith(packages))) refuseStaleCopy(copy);
   const digest = digestOfCode(code.filter(isPython), [basename(main), replace]);
-  const extensions = digestOf(folder, pathsOf(code.filter((file) => !isPython(file))), []);
+  const extensions = digestOfBuildInputs(folder, pathsOf(code.filter((file) => !isPython(file))), []);
   return {
     command: interpreter.commandFor(LAUNCH, "serve", keepPlan(plan, code, replace)),
-    env: ENVIRONMENT,
+    env: DETERMINISTIC_PYTHON_ENV,
     name: basename(main),
     folder,
     digest,
-    executableDigest: digestOf(folder, [], [digest, interpreter.version, kitDigest(), extensions]),
+    executableDigest: digestOfBuildInputs(
+      folder,
+      [],
+      [digest, interpreter.version, pythonKitDigest(), extensions],
+    ),
     files: [
       ...pathsOf(code.filter(isOwn)),
       ...copies.map(({ original }) => original),
@@ -138,8 +142,8 @@ const KIT_DIGESTS = {
 };
 
 /** What ties a checkpoint to the kit. */
-export function kitDigest(): string {
-  const digest = digestOf(KIT, filesAt(KIT), []);
+export function pythonKitDigest(): string {
+  const digest = digestOfBuildInputs(KIT, sourceFilesBelow(KIT), []);
   return digest === KIT_DIGESTS.current ? KIT_DIGESTS.released : digest;
 }
 
@@ -147,7 +151,7 @@ const isPython = ({ name }: CodeFile): boolean => name.endsWith(".py");
 const isOwn = (file: CodeFile): boolean => isPython(file) && !file.isInstalled;
 const pathsOf = (files: readonly CodeFile[]): string[] => files.map(({ path }) => path);
 
-function listCode(interpreter: Interpreter, plan: HarnessLoadPlan): CodeFile[] {
+function listCode(interpreter: PythonInterpreter, plan: HarnessLoadPlan): CodeFile[] {
   const listed = interpreter.run([LAUNCH, "list", JSON.stringify(plan)]);
   if (listed === "") throw new HostError(`the harness ${plan.main} exits while it loads`);
   return (JSON.parse(listed) as CodeFile[]).sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -161,14 +165,16 @@ function keepPlan(plan: HarnessLoadPlan, code: readonly CodeFile[], replace: rea
     Buffer.from(replaced.get(file) ?? readFileSync(file)).toString("base64"),
   ]);
   const whole = JSON.stringify({ ...plan, files: pathsOf(code), texts: Object.fromEntries(texts) });
-  const kept = buildOnce(digestOf(".", [], whole), (out) => writeAtomically(join(out, "plan.json"), whole));
+  const kept = buildOnce(digestOfBuildInputs(".", [], whole), (out) =>
+    writeAtomically(join(out, "plan.json"), whole),
+  );
   return join(kept, "plan.json");
 }
 
 /** It is the same wherever the packages lie, and whether or not they are installed. */
 function digestOfCode(files: readonly CodeFile[], more: unknown): string {
-  const named = files.map(({ name, path }) => [name, portableBytes(path).toString("latin1")]);
-  return portableDigest(".", [], [named, more]);
+  const named = files.map(({ name, path }) => [name, readNormalizedFileBytes(path).toString("latin1")]);
+  return portableFilesDigest(".", [], [named, more]);
 }
 
 function existing(kind: "file" | "folder", given: string | URL, folder: string): string {

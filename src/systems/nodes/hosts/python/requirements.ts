@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 
-export interface Requirements {
+export interface PipRequirements {
   /** The file itself, and those that `-r` and `-c` lead to. */
   readonly files: readonly string[];
   /** Their lines as pip reads them, and the variables of the environment that act like such lines. */
@@ -27,7 +27,7 @@ const OPTION_VARIABLES = {
 };
 
 /** @param folder where pip runs */
-export function readRequirements(file: string, folder: string): Requirements {
+export function readRequirements(file: string, folder: string): PipRequirements {
   const files = new Set([file]);
   const lines: string[] = [];
   const archives: string[] = [];

@@ -3,13 +3,13 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { toolCache } from "../../../../base/toolchain/cache.ts";
+import { toolchainCacheFolder } from "../../../../base/toolchain/cache.ts";
 import { HostError } from "../host.ts";
-import { allLibrariesIn, librariesIn } from "../process/executables.ts";
-import { digestOf, isDeniedAccess, runTool } from "../process/toolchain.ts";
+import { allLinkerLibrariesIn, findLinkerLibraries } from "../process/executables.ts";
+import { digestOfBuildInputs, isDeniedAccess, runTool } from "../process/toolchain.ts";
 
 /** What Cargo reports of a crate that it has built. */
-export interface Artifact {
+export interface CargoArtifact {
   readonly reason: "compiler-artifact";
   readonly package_id: string;
   readonly manifest_path: string;
@@ -27,7 +27,7 @@ export interface Artifact {
 /** As `cargo metadata` prints it, whatever the platform. */
 export interface CargoPackage {
   readonly manifest_path: string;
-  readonly targets: readonly Artifact["target"][];
+  readonly targets: readonly CargoArtifact["target"][];
   readonly dependencies: readonly {
     readonly name: string;
     readonly kind: string | null;
@@ -52,7 +52,7 @@ interface Links {
 }
 
 export interface CargoBuild {
-  readonly artifacts: readonly Artifact[];
+  readonly artifacts: readonly CargoArtifact[];
   /** The libraries of C that build scripts name. */
   readonly libraries: readonly string[];
   /** All libraries in the folders outside the build that they name. A `#[link]` in the source may take any. */
@@ -95,7 +95,9 @@ export class Cargo {
     this.#folder = folder;
     // In a shared target directory, Cargo can take the build of another folder for that of this one, and other features
     // overwrite the executable.
-    this.target = toolCache(`cargo-${digestOf(folder, [], [folder, ...variant].join()).slice(0, 16)}`);
+    this.target = toolchainCacheFolder(
+      `cargo-${digestOfBuildInputs(folder, [], [folder, ...variant].join()).slice(0, 16)}`,
+    );
     const flags = Object.entries(process.env).filter(([name]) => name.endsWith("RUSTFLAGS"));
     const checking = flags.map(([name, text]) => [name, text!.replaceAll(TURNS_OFF, "$1=on")]);
     this.#env = {
@@ -142,7 +144,7 @@ export class Cargo {
       return this.run(...words);
     } catch (error) {
       if (!isDeniedAccess(error) || "CARGO_HOME" in this.#env) throw error;
-      this.#env.CARGO_HOME = toolCache("cargo-home");
+      this.#env.CARGO_HOME = toolchainCacheFolder("cargo-home");
       return this.run(...words);
     }
   }
@@ -181,7 +183,7 @@ export class Cargo {
     build("short");
     // Procedural macros can print lines of their own.
     const lines = build("json").split("\n");
-    const reports = lines.flatMap((line): Artifact | Links | [] =>
+    const reports = lines.flatMap((line): CargoArtifact | Links | [] =>
       line.startsWith('{"reason":') ? JSON.parse(line) : [],
     );
     const links = reports.filter((one) => one.reason === "build-script-executed");
@@ -192,10 +194,10 @@ export class Cargo {
     const isOutside = (path: string): boolean => !path.includes(this.target);
     return {
       linking: links.filter((one) => one.linked_paths.some(isOutside)).map((one) => one.package_id),
-      linkable: folders.filter(isOutside).flatMap(allLibrariesIn),
+      linkable: folders.filter(isOutside).flatMap(allLinkerLibrariesIn),
       scripted: links.map((one) => one.package_id),
       artifacts: reports.filter((one) => one.reason === "compiler-artifact"),
-      libraries: librariesIn(
+      libraries: findLinkerLibraries(
         folders,
         links.flatMap((one) => one.linked_libs.map(withoutKind)),
       ),

@@ -8,17 +8,17 @@ import { dirname, join } from "node:path";
 import { didYouMean } from "../../../../base/suggestion.ts";
 import { showValue } from "../../../../modelling/schema/drafts/errors.ts";
 import { HostError } from "../host.ts";
-import { buildOnce, digestOf, filesAt } from "../process/toolchain.ts";
+import { buildOnce, digestOfBuildInputs, sourceFilesBelow } from "../process/toolchain.ts";
 import type { Cargo, ResolvedPackage } from "./cargo.ts";
 
 /** By the name of a crate, the names of its structs and enums that shall derive `Debug`. */
-export type DerivedDebug = { readonly [crate: string]: readonly string[] };
+export type DeriveDebugTypesByCrate = { readonly [crate: string]: readonly string[] };
 
 /** A line that declares a struct or an enum: its indentation, the declaration, and the name. */
 const DECLARATION = /^([ \t]*)((?:pub(?:\([^)]*\))?\s+)?(?:struct|enum)\s+(\w+))/gm;
 
 /** @throws TypeError unless the option has a list of names for each crate */
-export function requireDerivedDebug(given: unknown): void {
+export function requireDeriveDebugOption(given: unknown): void {
   const isNames = (names: unknown): boolean =>
     Array.isArray(names) && names.every((name) => typeof name === "string");
   if (Object(given) !== given || Array.isArray(given) || !Object.values(given as object).every(isNames))
@@ -32,7 +32,11 @@ export function requireDerivedDebug(given: unknown): void {
  * @param words the options that decide which dependencies a build has
  * @throws HostError if a crate or one of its types is not found
  */
-export function copiesWithDebug(cargo: Cargo, derived: DerivedDebug, words: readonly string[]): string[] {
+export function copyCratesDerivingDebug(
+  cargo: Cargo,
+  derived: DeriveDebugTypesByCrate,
+  words: readonly string[],
+): string[] {
   const crates = Object.entries(derived);
   const packages = crates.length === 0 ? [] : cargo.dependencies(words);
   return crates.map(([name, types]) => copyWithDebug(onlyPackage(packages, name), types));
@@ -60,19 +64,23 @@ function copyWithDebug({ name, version, manifest_path }: ResolvedPackage, types:
   const original = dirname(manifest_path);
   // The place of a panic begins at this folder.
   const inner = `${name}-${version}`;
-  const kept = buildOnce(digestOf(original, filesAt(original), ["derive Debug", types]), (folder) => {
-    const copy = join(folder, inner);
-    cpSync(original, copy, { recursive: true });
-    const declared = rustFilesIn(copy).flatMap((file) => deriveIn(file, types));
-    const missing = types.find((type) => !declared.includes(type));
-    if (missing === undefined) return;
-    const advice = didYouMean(missing, declared) ?? "one that a macro declares cannot get `Debug`";
-    throw new HostError(`deriveDebug names ${missing}, which is no struct or enum of ${inner}: ${advice}`);
-  });
+  const kept = buildOnce(
+    digestOfBuildInputs(original, sourceFilesBelow(original), ["derive Debug", types]),
+    (folder) => {
+      const copy = join(folder, inner);
+      cpSync(original, copy, { recursive: true });
+      const declared = rustFilesIn(copy).flatMap((file) => deriveIn(file, types));
+      const missing = types.find((type) => !declared.includes(type));
+      if (missing === undefined) return;
+      const advice = didYouMean(missing, declared) ?? "one that a macro declares cannot get `Debug`";
+      throw new HostError(`deriveDebug names ${missing}, which is no struct or enum of ${inner}: ${advice}`);
+    },
+  );
   return join(kept, inner);
 }
 
-const rustFilesIn = (crate: string): string[] => filesAt(crate).filter((file) => file.endsWith(".rs"));
+const rustFilesIn = (crate: string): string[] =>
+  sourceFilesBelow(crate).filter((file) => file.endsWith(".rs"));
 
 /** Edits a file, and returns the names of all its structs and enums. */
 function deriveIn(file: string, types: readonly string[]): string[] {

@@ -4,10 +4,10 @@
  */
 
 import { dirname, join, sep } from "node:path";
-import { isStrayFile, portableDigest } from "../../../../base/toolchain/source-digest.ts";
-import { offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
-import { digestOf, filesAt } from "../process/toolchain.ts";
-import type { Artifact, Cargo, CargoPackage } from "./cargo.ts";
+import { isEditorOrOsJunkFile, portableFilesDigest } from "../../../../base/toolchain/source-digest.ts";
+import { registerLegacyDigests } from "../../../../modelling/model/foreign-code.ts";
+import { digestOfBuildInputs, sourceFilesBelow } from "../process/toolchain.ts";
+import type { Cargo, CargoArtifact, CargoPackage } from "./cargo.ts";
 
 /** What Cargo has built on this platform. */
 export interface BuiltCrate {
@@ -15,7 +15,7 @@ export interface BuiltCrate {
   /** The local files that it has read. */
   readonly files: readonly string[];
   /** The crates that come from folders. */
-  readonly locals: readonly Pick<Artifact, "manifest_path" | "target" | "executable">[];
+  readonly locals: readonly Pick<CargoArtifact, "manifest_path" | "target" | "executable">[];
   /** The options that tell Cargo what to build. */
   readonly choice: readonly string[];
 }
@@ -42,9 +42,9 @@ export function digestOfCrate(cargo: Pick<Cargo, "packagesAt">, built: BuiltCrat
     ...scripts,
     ...roots.flatMap(modulesBeside),
   ];
-  const sources = all.filter((file) => !isOfKit(file) && !isStrayFile(file));
-  const digest = portableDigest(folder, sources, choice);
-  offerFormerDigests(digest, () => formerDigests(built, kitFolder));
+  const sources = all.filter((file) => !isOfKit(file) && !isEditorOrOsJunkFile(file));
+  const digest = portableFilesDigest(folder, sources, choice);
+  registerLegacyDigests(digest, () => formerDigests(built, kitFolder));
   return digest;
 }
 
@@ -66,14 +66,14 @@ function packagesFrom(cargo: Pick<Cargo, "packagesAt">, crates: BuiltCrate["loca
   return found;
 }
 
-const isLibrary = ({ kind }: Artifact["target"]): boolean =>
+const isLibrary = ({ kind }: CargoArtifact["target"]): boolean =>
   kind.some((one) => /lib$|^proc-macro$/.test(one));
-const isScript = ({ kind }: Artifact["target"]): boolean => kind.includes("custom-build");
+const isScript = ({ kind }: CargoArtifact["target"]): boolean => kind.includes("custom-build");
 
 /** The files that may be modules of the crate with this root. Those in `bin` are other programs. */
 function modulesBeside(root: string): string[] {
   const programs = join(dirname(root), "bin") + sep;
-  return filesAt(dirname(root)).filter((file) => file.endsWith(".rs") && !file.startsWith(programs));
+  return sourceFilesBelow(dirname(root)).filter((file) => file.endsWith(".rs") && !file.startsWith(programs));
 }
 
 /** The hashes that the releases had for the files of Muchado's own crate. */
@@ -91,12 +91,12 @@ const RELEASED_HASHES = {
 
 /** Where a harness reached the crate through a link, the releases hashed its files as they were. */
 function formerDigests({ folder, files, choice }: BuiltCrate, kitFolder: string | undefined): string[] {
-  const plain = digestOf(folder, files, choice);
+  const plain = digestOfBuildInputs(folder, files, choice);
   if (kitFolder === undefined) return [plain];
   const hashes = new Map(
     Object.entries(RELEASED_HASHES).map(([name, hash]) => [join(kitFolder, name), hash]),
   );
   // The crate has gained files since.
   const released = files.filter((file) => !file.startsWith(kitFolder + sep) || hashes.has(file));
-  return [digestOf(folder, released, choice, hashes), plain];
+  return [digestOfBuildInputs(folder, released, choice, hashes), plain];
 }

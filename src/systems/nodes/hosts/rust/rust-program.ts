@@ -2,7 +2,7 @@
  * Runs nodes in a Rust program that is written with the crate in `harness/rust`.
  *
  * `cargo.ts` builds the program with overflow checks and debug assertions, and `rust-digest.ts` computes the digest for certificates.
- * `derive-debug.ts` opens published crates to dumps. A `ProgramHost` runs the executable.
+ * `derive-debug.ts` opens published crates to dumps. A `ChildProcessHost` runs the executable.
  */
 
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
@@ -12,10 +12,19 @@ import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError } from "../host.ts";
 import { cacheExecutable, isLibrary } from "../process/executables.ts";
-import { type BuiltProgram, ProgramHost } from "../process/program-host.ts";
-import { digestOf, filesAt, folderAt, oncePerRun } from "../process/toolchain.ts";
-import { type Artifact, Cargo } from "./cargo.ts";
-import { copiesWithDebug, type DerivedDebug, requireDerivedDebug } from "./derive-debug.ts";
+import { type BuiltProgram, ChildProcessHost } from "../process/program-host.ts";
+import {
+  digestOfBuildInputs,
+  oncePerRun,
+  requireFolderPath,
+  sourceFilesBelow,
+} from "../process/toolchain.ts";
+import { Cargo, type CargoArtifact } from "./cargo.ts";
+import {
+  copyCratesDerivingDebug,
+  type DeriveDebugTypesByCrate,
+  requireDeriveDebugOption,
+} from "./derive-debug.ts";
 import { digestOfCrate } from "./rust-digest.ts";
 
 /** The options of `rustProgram`. */
@@ -27,7 +36,7 @@ export interface RustProgramOptions {
   /** The package's features to turn on. */
   readonly features?: readonly string[];
   /** Structs of published crates that get `#[derive(Debug)]`, so that a dump can show them: `{ paxos: ["Replica"] }`. */
-  readonly deriveDebug?: DerivedDebug;
+  readonly deriveDebug?: DeriveDebugTypesByCrate;
   /** How long a call may take before it counts as endless; 5 unless given. */
   readonly callSeconds?: number;
   /** What "holds" rests on besides the dump, each as a clause. */
@@ -44,8 +53,8 @@ export function rustProgram(options: RustProgramOptions): Host {
     "callSeconds",
     "assumptions",
   ]);
-  requireDerivedDebug(options.deriveDebug ?? {});
-  return new ProgramHost(() => oncePerRun(["rust", options], () => build(options)), options.callSeconds);
+  requireDeriveDebugOption(options.deriveDebug ?? {});
+  return new ChildProcessHost(() => oncePerRun(["rust", options], () => build(options)), options.callSeconds);
 }
 
 function build({
@@ -55,7 +64,7 @@ function build({
   assumptions = [],
   ...options
 }: RustProgramOptions): BuiltProgram {
-  const folder = folderAt(options.folder);
+  const folder = requireFolderPath(options.folder);
   if (!existsSync(join(folder, "Cargo.toml"))) throw new HostError(`${folder} has no Cargo.toml`);
   const derived = Object.entries(deriveDebug).map((one) => JSON.stringify(one));
   const cargo = new Cargo(folder, [...features, ...derived]);
@@ -65,7 +74,7 @@ function build({
   const choice = [...(bin === undefined ? [] : [`--bin=${bin}`]), ...featureWords];
   const stamp = join(cargo.target, `muchado-stamp${bin === undefined ? "" : `-${bin}`}.json`);
   const locked = existsSync(lock) ? ["--locked"] : [];
-  const copies = copiesWithDebug(cargo, deriveDebug, [...featureWords, ...locked]);
+  const copies = copyCratesDerivingDebug(cargo, deriveDebug, [...featureWords, ...locked]);
   const overrides = copies.length === 0 ? [] : [`--config=paths=${JSON.stringify(copies)}`];
   const words = [...choice, ...locked, ...overrides];
   // The lock file stands for the copies, as it does for their originals.
@@ -162,10 +171,10 @@ const MAX_READ_BYTES = 2 ** 26;
 /** That of a folder covers the names of its files. */
 function digestOfFile(file: string): string {
   const status = statSync(file);
-  if (status.isDirectory()) return digestOf(file, [], filesAt(file));
+  if (status.isDirectory()) return digestOfBuildInputs(file, [], sourceFilesBelow(file));
   return status.size > MAX_READ_BYTES || isLibrary(file)
     ? `${status.size} ${status.ctimeMs}`
-    : digestOf(dirname(file), [file], null);
+    : digestOfBuildInputs(dirname(file), [file], null);
 }
 
 const stampFiles = (files: readonly string[]): Stamped[] => files.map((file) => [file, digestOfFile(file)]);
@@ -209,18 +218,18 @@ function missedByCargo(path: string): readonly string[] {
 }
 
 /** A package's folder and its files. */
-const filesOf = ({ manifest_path: manifest }: Artifact): string[] => [
+const filesOf = ({ manifest_path: manifest }: CargoArtifact): string[] => [
   dirname(manifest),
-  ...filesAt(dirname(manifest)),
+  ...sourceFilesBelow(dirname(manifest)),
 ];
 
-const isVendored = (artifact: Artifact): boolean =>
+const isVendored = (artifact: CargoArtifact): boolean =>
   existsSync(join(dirname(artifact.manifest_path), ".cargo-checksum.json"));
 
 /** Whether a crate comes from a folder. The lock file stands for the others. */
-const isLocal = (artifact: Artifact): boolean => artifact.package_id.includes("path+file:");
+const isLocal = (artifact: CargoArtifact): boolean => artifact.package_id.includes("path+file:");
 
-function onlyExecutable(artifacts: readonly Artifact[], folder: string): string {
+function onlyExecutable(artifacts: readonly CargoArtifact[], folder: string): string {
   const [first, second] = artifacts.flatMap(({ executable }) => executable ?? []);
   if (first === undefined) throw new HostError(`the package in ${folder} has no binary: add src/main.rs`);
   if (second !== undefined)
@@ -232,5 +241,5 @@ function onlyExecutable(artifacts: readonly Artifact[], folder: string): string 
 function sourcesOf(executable: string, folder: string): string[] {
   const rule = readFileSync(executable.replace(/(\.exe)?$/, ".d"), "utf8");
   const [, ...paths] = rule.trim().split(/(?<!\\) /);
-  return paths.flatMap((path) => filesAt(resolve(folder, path.replaceAll("\\ ", " "))));
+  return paths.flatMap((path) => sourceFilesBelow(resolve(folder, path.replaceAll("\\ ", " "))));
 }

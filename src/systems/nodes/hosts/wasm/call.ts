@@ -6,7 +6,7 @@ import type { Effect, Input, Json } from "../host.ts";
 import { ValueHandles } from "./value-handles.ts";
 
 /** The part of a node's state that is outside its memory. */
-export interface ExternalState {
+export interface WasmHostSideState {
   readonly node: number;
   /** How far the harness has advanced the clock. */
   readonly elapsedMilliseconds: number;
@@ -35,7 +35,7 @@ export class WasmCall {
   readonly lost: Set<string>;
   readonly #memory: () => ArrayBuffer;
 
-  constructor({ memory, lost }: Shared, { node, elapsedMilliseconds }: ExternalState, input?: Input) {
+  constructor({ memory, lost }: Shared, { node, elapsedMilliseconds }: WasmHostSideState, input?: Input) {
     this.values = new ValueHandles({ isObserving: input === undefined });
     this.#memory = memory;
     this.lost = lost;
@@ -54,4 +54,6 @@ export class WasmCall {
 }
 
 /** Functions that a module can import, by name. */
-export type Imports = { readonly [name: string]: (call: WasmCall, ...values: number[]) => number | void };
+export type WasmImportTable = {
+  readonly [name: string]: (call: WasmCall, ...values: number[]) => number | void;
+};

@@ -1,18 +1,18 @@
 /** The functions that a harness imports from the module `muchado`. The headers in `harness/c` describe them. */
 
-import { nearestTo } from "../../../../base/suggestion.ts";
+import { closestSpelling } from "../../../../base/suggestion.ts";
 import { Halt } from "../../../compiled/trap.ts";
-import { lostInParsing, parseExactly } from "../exact-json.ts";
+import { jsonParsingLosses, parseJsonExactly } from "../exact-json.ts";
 import { type Effect, HostError, type Input, type Json, type Stored } from "../host.ts";
-import type { Imports, WasmCall } from "./call.ts";
-import { bytesValue, hasBytes, textValue } from "./value-handles.ts";
+import type { WasmCall, WasmImportTable } from "./call.ts";
+import { bytesToJson, containsEncodedBytes, decodeTextLosslessly } from "./value-handles.ts";
 
 /** C converts an integer of 64 bits to a double without a word. */
 const ROUNDED = "the last digits of numbers beyond 2^53 (muchado_json would keep them)";
 
-const VALUES: Imports = {
-  bytes: (call, address, size) => call.values.add(bytesValue(call.bytesAt(address, size))),
-  text: (call, address, size) => call.values.add(textValue(call.bytesAt(address, size))),
+const VALUES: WasmImportTable = {
+  bytes: (call, address, size) => call.values.add(bytesToJson(call.bytesAt(address, size))),
+  text: (call, address, size) => call.values.add(decodeTextLosslessly(call.bytesAt(address, size))),
   number({ values, lost }, number) {
     if (!Number.isFinite(number))
       throw new HostError(`the harness makes the number ${number}, which JSON lacks`);
@@ -37,14 +37,14 @@ const VALUES: Imports = {
   },
 };
 
-const EFFECTS: Imports = {
+const EFFECTS: WasmImportTable = {
   send: (call, to, message, text) => cause(call, sendEffect(call, to, message, text)),
   try_send: (call, to, message, text) =>
     cause(call, { ...sendEffect(call, to, message, text), canFail: true }),
   later(call, queue, handle, text) {
     const { values } = call;
     const job = values.get(handle);
-    if (text === 0 && hasBytes(job))
+    if (text === 0 && containsEncodedBytes(job))
       throw new HostError(
         "the harness gives bytes as a job without a text: give one that says what the job is",
       );
@@ -62,7 +62,7 @@ const EFFECTS: Imports = {
     cause(call, { kind: "answer", id, result: call.values.readable(result, "an answer") }),
 };
 
-const OBSERVATIONS: Imports = {
+const OBSERVATIONS: WasmImportTable = {
   field(call, key, value) {
     const name = call.values.text(key);
     requireObserving(call, name);
@@ -74,7 +74,7 @@ const OBSERVATIONS: Imports = {
   },
 };
 
-export const HARNESS_IMPORTS: Imports = {
+export const HARNESS_IMPORTS: WasmImportTable = {
   ...VALUES,
   ...EFFECTS,
   ...OBSERVATIONS,
@@ -83,7 +83,7 @@ export const HARNESS_IMPORTS: Imports = {
   setting(call, name) {
     const { settings } = startOf(call, "reads a setting");
     const key = call.values.text(name);
-    const meant = Object.hasOwn(settings, key) ? undefined : nearestTo(key, Object.keys(settings));
+    const meant = Object.hasOwn(settings, key) ? undefined : closestSpelling(key, Object.keys(settings));
     if (meant !== undefined)
       call.lost.add(`the setting ${key}, which the harness asks for while the model gives ${meant}`);
     return lookUp(call, settings, name);
@@ -105,7 +105,7 @@ function sendEffect(
   text: number,
 ): Effect & { kind: "send" } {
   const message = values.get(handle);
-  if (text === 0 && hasBytes(message))
+  if (text === 0 && containsEncodedBytes(message))
     throw new HostError("the harness sends bytes without a text: give one that says what the message means");
   return { kind: "send", to, message, ...(text !== 0 && { text: values.text(text) }) };
 }
@@ -148,8 +148,8 @@ function lookUp({ values }: WasmCall, table: { readonly [key: string]: Json }, h
 
 function parse(text: string, lost: Set<string>): Json {
   try {
-    for (const name of lostInParsing(text)) lost.add(name);
-    return parseExactly(text);
+    for (const name of jsonParsingLosses(text)) lost.add(name);
+    return parseJsonExactly(text);
   } catch {
     throw new HostError(`the harness gives ${text} as JSON, which it is not`);
   }

@@ -4,18 +4,18 @@ import type { Input } from "../host.ts";
 import type { WasmState } from "./wasm-node.ts";
 
 /** A state, or the place before the input `start`. */
-export interface KnownState {
+export interface CachedWasmState {
   readonly state: WasmState | undefined;
   /** By the input in JSON. */
-  readonly next: Map<string, KnownState>;
+  readonly next: Map<string, CachedWasmState>;
 }
 
 /** What an entry of a map is taken to cost besides its contents. */
 const ENTRY_BYTES = 200;
 
-export class KnownStates {
-  #root: KnownState = { state: undefined, next: new Map() };
-  readonly #byDigest = new Map<string, KnownState>();
+export class WasmStateCache {
+  #root: CachedWasmState = { state: undefined, next: new Map() };
+  readonly #byDigest = new Map<string, CachedWasmState>();
   readonly #keys = new WeakMap<Input, string>();
   readonly #maxBytes: number;
   #bytes = 0;
@@ -25,7 +25,7 @@ export class KnownStates {
   }
 
   /** Where every history begins. If the limit has been passed, all states are forgotten first. */
-  begin(): KnownState {
+  begin(): CachedWasmState {
     if (this.#bytes > this.#maxBytes) {
       this.#root = { state: undefined, next: new Map() };
       this.#byDigest.clear();
@@ -34,12 +34,12 @@ export class KnownStates {
     return this.#root;
   }
 
-  after(place: KnownState, input: Input): KnownState | undefined {
+  after(place: CachedWasmState, input: Input): CachedWasmState | undefined {
     return place.next.get(this.#keyOf(input));
   }
 
   /** Notes that `input` leads from `place` to `state`, and returns the place of that. */
-  add(place: KnownState, input: Input, state: WasmState): KnownState {
+  add(place: CachedWasmState, input: Input, state: WasmState): CachedWasmState {
     let reached = this.#byDigest.get(state.digest);
     if (reached === undefined) {
       reached = { state, next: new Map() };

@@ -3,11 +3,11 @@
 import { readFileSync } from "node:fs";
 import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { CompileError, sourcePathOf } from "../../../../base/toolchain/sources.ts";
-import { foreignExecutables, formerDigestsOf } from "../../../../modelling/model/foreign-code.ts";
+import { executableDigestsByCode, legacyDigestsOf } from "../../../../modelling/model/foreign-code.ts";
 import {
   codeDigest,
-  compileModule,
-  type Runtime,
+  compileWithRuntime,
+  type RuntimeSupportSources,
   type Sources,
   sourceFiles,
 } from "../../../compiled/compile.ts";
@@ -16,7 +16,7 @@ import { HostError } from "../host.ts";
 /** C or C++ sources, or a `.wasm` file as its bytes, URL or path. */
 export type WasmSource = Sources | Uint8Array | URL | string;
 
-export interface LoadedCode {
+export interface LoadedWasmCode {
   readonly module: Uint8Array;
   readonly digest: string;
   readonly files: readonly string[];
@@ -29,7 +29,7 @@ const lacksAssertions = ({ defines = {}, options = [] }: Sources, texts: readonl
   texts.some((text) => /^[\ufeff \t]*#[ \t]*define[ \t]+NDEBUG\b/m.test(text));
 
 /** @throws HostError if the file cannot be read, the sources do not compile, or there is no compiler */
-export function loadCode(code: WasmSource): LoadedCode {
+export function loadWasmCode(code: WasmSource): LoadedWasmCode {
   if (code instanceof Uint8Array)
     return {
       module: code,
@@ -45,10 +45,10 @@ export function loadCode(code: WasmSource): LoadedCode {
       ...(code.replace ?? []).map(({ by }) => by),
     ];
     const runtime = runtimeFor(code, texts);
-    const module = compileModule(code, runtime);
+    const module = compileWithRuntime(code, runtime);
     const digest = codeDigest(code, runtime);
     // A checkpoint depends on the texts of the runtime too, which the former digest covers.
-    foreignExecutables.set(digest, formerDigestsOf(digest).join());
+    executableDigestsByCode.set(digest, legacyDigestsOf(digest).join());
     return {
       module,
       digest,
@@ -63,9 +63,9 @@ export function loadCode(code: WasmSource): LoadedCode {
   }
 }
 
-function readModule(path: string): LoadedCode {
+function readModule(path: string): LoadedWasmCode {
   try {
-    return { ...loadCode(readFileSync(path)), files: [path] };
+    return { ...loadWasmCode(readFileSync(path)), files: [path] };
   } catch {
     throw new HostError(`${path} cannot be read: build the module first`);
   }
@@ -83,10 +83,10 @@ const OPTIONS = [
 ];
 
 /** @param file without its folder */
-export const isRuntimeFile = (file: string): boolean => UNITS.includes(file.replace(/\.c(pp)?$/, ""));
+export const isCRuntimeFile = (file: string): boolean => UNITS.includes(file.replace(/\.c(pp)?$/, ""));
 
 /** @param texts of the sources, their headers and their replacements */
-function runtimeFor({ files }: Sources, texts: readonly string[]): Runtime {
+function runtimeFor({ files }: Sources, texts: readonly string[]): RuntimeSupportSources {
   const isCpp = (file: string | URL): boolean => /\.(cc|cpp|cxx)$/.test(String(file));
   // One command compiles all files, and an option such as -std=c++20 is an error for a C file.
   const ending = files.every(isCpp) ? "cpp" : "c";

@@ -1,10 +1,10 @@
 /** The fields, structs and static variables that a harness leaves out of a node's state, by their names in the source. */
 
-import { type CType, layoutOf } from "../../../compiled/debug/c-type.ts";
+import { type CType, typeLayoutKey } from "../../../compiled/debug/c-type.ts";
 import type { DebugInfo } from "../../../compiled/debug/debug-info.ts";
 import { HostError } from "../host.ts";
 
-export class Omissions {
+export class OmittedStateParts {
   /** `server`, `server.ticks`, `struct server.ticks`, with the tags of structs in place of their typedefs. */
   readonly #names = new Set<string>();
   readonly #arrays = new Set<string>();
@@ -89,7 +89,7 @@ export function structDefinition(debug: DebugInfo, type: CType): CType {
   if (type.kind !== "other" || type.declared === undefined) return type;
   if (!definitions.has(type)) {
     const structs = (debug.structs.get(type.declared) ?? []).map(({ struct }) => struct);
-    definitions.set(type, new Set(structs.map(layoutOf)).size === 1 ? structs[0]! : type);
+    definitions.set(type, new Set(structs.map(typeLayoutKey)).size === 1 ? structs[0]! : type);
   }
   return definitions.get(type)!;
 }

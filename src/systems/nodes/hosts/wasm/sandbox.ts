@@ -1,28 +1,32 @@
 /** Runs the functions of a module from any snapshot of its memory. */
 
 import { UnsupportedDwarf } from "../../../compiled/debug/debug-entries.ts";
-import { codeStart, type DebugInfo, debugInfoOf } from "../../../compiled/debug/debug-info.ts";
-import { PAGE } from "../../../compiled/memory/heap.ts";
+import { codeSectionOffset, type DebugInfo, debugInfoOf } from "../../../compiled/debug/debug-info.ts";
+import { WASM_PAGE_BYTES } from "../../../compiled/memory/heap.ts";
 import {
-  makesFrames,
-  NO_STACK,
-  namesStackPointer,
-  refuseNull,
+  EMPTY_STACK_RANGE,
+  haltOnNullAccess,
+  hasNamedStackPointer,
+  hasStackFramePrologue,
   type StackRange,
-  stackOf,
+  stackRangeOf,
 } from "../../../compiled/memory/stack.ts";
-import { TRACED_FRAMES, trapOf, withLinesOfChecks } from "../../../compiled/trap.ts";
 import {
-  ADDED_EXPORTS,
-  HOOK_EVENT,
+  addSanitizerCheckLines,
+  convertErrorToTrap,
+  TRAP_STACK_TRACE_LIMIT,
+} from "../../../compiled/trap.ts";
+import {
+  INSTRUMENTATION_EVENT,
+  INSTRUMENTATION_EXPORTS,
   type InstrumentedCode,
-  installHook,
+  installInstrumentationHook,
   instrumentWasm,
 } from "../../../compiled/wasm/instrument.ts";
-import { type ModuleOutline, outlineOf } from "../../../compiled/wasm/outline.ts";
-import { isRuntimeFile } from "./load-code.ts";
+import { readWasmModuleOutline, type WasmModuleOutline } from "../../../compiled/wasm/outline.ts";
+import { isCRuntimeFile } from "./load-code.ts";
 import { MemoryImage } from "./memory-image.ts";
-import { pointerWatchRoles } from "./stale-pointers.ts";
+import { allocatorRolesForWatching } from "./stale-pointers.ts";
 
 /** The state of a module between two calls. */
 export interface SandboxSnapshot {
@@ -34,7 +38,7 @@ export interface SandboxSnapshot {
 export type WasmFunction = (...values: number[]) => number | void;
 
 /** Finds the function that a module imports. */
-export type Linker = (module: string, name: string) => WasmFunction;
+export type WasmImportResolver = (module: string, name: string) => WasmFunction;
 
 /** Learns what the code is about to do. That makes each store a call of the host. */
 export interface HeapWatcher {
@@ -53,13 +57,13 @@ interface Instance {
 const MAX_PAGES = 4096;
 const MAX_INSTANCES = 8;
 
-export class Sandbox {
+export class WasmSandbox {
   /** The module before any of its code has run. */
   readonly first: SandboxSnapshot;
   /** What snapshots leave out. */
-  readonly stack: StackRange = NO_STACK;
+  readonly stack: StackRange = EMPTY_STACK_RANGE;
   readonly #original: Uint8Array;
-  readonly #outline: ModuleOutline;
+  readonly #outline: WasmModuleOutline;
   readonly #instrumented: InstrumentedCode;
   readonly #module: WebAssembly.Module;
   readonly #imports: { [module: string]: { [name: string]: WasmFunction } } = {};
@@ -71,11 +75,11 @@ export class Sandbox {
   #debug: { readonly info: DebugInfo | undefined } | undefined;
 
   /** @throws TypeError or WebAssembly.CompileError if the module cannot be run */
-  constructor(module: Uint8Array, link: Linker, watcher?: HeapWatcher) {
+  constructor(module: Uint8Array, link: WasmImportResolver, watcher?: HeapWatcher) {
     this.#original = module;
-    this.#outline = outlineOf(module);
+    this.#outline = readWasmModuleOutline(module);
     this.#watcher = watcher;
-    const allocator = watcher ? pointerWatchRoles(this.#outline.functionNames) : new Map();
+    const allocator = watcher ? allocatorRolesForWatching(this.#outline.functionNames) : new Map();
     this.#instrumented = instrumentWasm(module, this.#outline, allocator);
     this.#module = new WebAssembly.Module(this.#instrumented.module);
     for (const { module: from, name } of WebAssembly.Module.imports(this.#module))
@@ -90,18 +94,20 @@ export class Sandbox {
   #certainStack(): StackRange {
     const { exports } = this.#current;
     const outline = this.#outline;
-    if (!this.#namesStack && !makesFrames(this.#original, outline)) return NO_STACK;
+    if (!this.#namesStack && !hasStackFramePrologue(this.#original, outline)) return EMPTY_STACK_RANGE;
     // Asyncify suspends functions between inputs, and their frames stay on the stack.
-    if ("asyncify_start_unwind" in exports) return NO_STACK;
+    if ("asyncify_start_unwind" in exports) return EMPTY_STACK_RANGE;
     if ("__data_end" in exports) {
-      const stack = stackOf({ exports, outline, debug: undefined });
+      const stack = stackRangeOf({ exports, outline, debug: undefined });
       // The export can be that of another module, which was merged with this one. And a stack can be empty.
-      return outline.dataEnds.some((end) => end > stack.bottom && end <= stack.top) ? NO_STACK : stack;
+      return outline.dataEnds.some((end) => end > stack.bottom && end <= stack.top)
+        ? EMPTY_STACK_RANGE
+        : stack;
     }
-    const stack = stackOf({ exports, outline, debug: this.debugInfo() });
+    const stack = stackRangeOf({ exports, outline, debug: this.debugInfo() });
     // A module that was initialised in advance has data on both sides.
     const isFirst = outline.dataEnds.length > 0 && outline.dataEnds.every((end) => end > stack.top);
-    return isFirst ? stack : NO_STACK;
+    return isFirst ? stack : EMPTY_STACK_RANGE;
   }
 
   /** Whether it has a stack, which is known only by how its code uses the first global. */
@@ -110,7 +116,7 @@ export class Sandbox {
   }
 
   get #namesStack(): boolean {
-    return namesStackPointer({ exports: this.#current.exports, outline: this.#outline });
+    return hasNamedStackPointer({ exports: this.#current.exports, outline: this.#outline });
   }
 
   /** It is detached when the memory grows. */
@@ -134,7 +140,7 @@ export class Sandbox {
 
   snapshot(): SandboxSnapshot {
     return {
-      pages: this.memory.byteLength / PAGE,
+      pages: this.memory.byteLength / WASM_PAGE_BYTES,
       globals: this.#current.globals.map(({ value }) => value as number | bigint),
       changes: this.#image.changesIn(this.memory),
     };
@@ -142,9 +148,11 @@ export class Sandbox {
 
   /** @param rounds how often all loops together may go round from now on */
   restore({ pages, globals, changes }: SandboxSnapshot, rounds: number): void {
-    const fitting = this.#instances.find(({ memory }) => memory.buffer.byteLength === pages * PAGE);
+    const fitting = this.#instances.find(
+      ({ memory }) => memory.buffer.byteLength === pages * WASM_PAGE_BYTES,
+    );
     this.#current = fitting ?? this.#instantiate();
-    if (!fitting) this.#current.memory.grow(pages - this.memory.byteLength / PAGE);
+    if (!fitting) this.#current.memory.grow(pages - this.memory.byteLength / WASM_PAGE_BYTES);
     this.#image.restore(this.memory, changes);
     for (const [i, global] of this.#current.globals.entries()) global.value = globals[i];
     this.#current.rounds.value = rounds;
@@ -157,12 +165,12 @@ export class Sandbox {
   call(name: string, ...values: number[]): number | void {
     const { exports, rounds } = this.#current;
     const { stackTraceLimit } = Error;
-    Error.stackTraceLimit = TRACED_FRAMES;
+    Error.stackTraceLimit = TRAP_STACK_TRACE_LIMIT;
     try {
       return (exports[name] as WasmFunction | undefined)?.(...values);
     } catch (error) {
       const placeOf = (place: number): number => this.#blamedPlace(place);
-      throw trapOf(error, { debug: this.debugInfo(), placeOf, rounds: rounds.value as number });
+      throw convertErrorToTrap(error, { debug: this.debugInfo(), placeOf, rounds: rounds.value as number });
     } finally {
       Error.stackTraceLimit = stackTraceLimit;
     }
@@ -170,9 +178,9 @@ export class Sandbox {
 
   /** The place in the original code section; -1 within Muchado's runtime, so that its caller gets the blame. */
   #blamedPlace(place: number): number {
-    const original = this.#instrumented.originalPlace(place) - codeStart(this.#original);
+    const original = this.#instrumented.originalPlace(place) - codeSectionOffset(this.#original);
     const line = this.debugInfo()?.lines.findLast(({ address }) => address <= original);
-    return line && isRuntimeFile(line.file) ? -1 : original;
+    return line && isCRuntimeFile(line.file) ? -1 : original;
   }
 
   debugInfo(): DebugInfo | undefined {
@@ -185,17 +193,20 @@ export class Sandbox {
     const { memory } = exports;
     if (!(memory instanceof WebAssembly.Memory))
       throw new TypeError("the module does not export its memory: export it under the name `memory`");
-    installHook(exports, (first, offset, event) => {
-      if (event === HOOK_EVENT.size) return memory.buffer.byteLength / PAGE;
-      if (event === HOOK_EVENT.grow) return tryToGrow(memory, first >>> 0);
-      if (event === HOOK_EVENT.freeing) this.#watcher!.freeing(first);
-      else if (event > HOOK_EVENT.storing) this.#watcher!.storing(first + offset, event - HOOK_EVENT.storing);
-      else refuseNull(this.stack);
+    installInstrumentationHook(exports, (first, offset, event) => {
+      if (event === INSTRUMENTATION_EVENT.size) return memory.buffer.byteLength / WASM_PAGE_BYTES;
+      if (event === INSTRUMENTATION_EVENT.grow) return tryToGrow(memory, first >>> 0);
+      if (event === INSTRUMENTATION_EVENT.freeing) this.#watcher!.freeing(first);
+      else if (event > INSTRUMENTATION_EVENT.storing)
+        this.#watcher!.storing(first + offset, event - INSTRUMENTATION_EVENT.storing);
+      else haltOnNullAccess(this.stack);
       return first;
     });
     const global = (name: string) => exports[name] as WebAssembly.Global;
-    const globals = this.#outline.mutableGlobals.map(({ index }) => global(ADDED_EXPORTS.global(index)));
-    const instance = { exports, memory, globals, rounds: global(ADDED_EXPORTS.rounds) };
+    const globals = this.#outline.mutableGlobals.map(({ index }) =>
+      global(INSTRUMENTATION_EXPORTS.global(index)),
+    );
+    const instance = { exports, memory, globals, rounds: global(INSTRUMENTATION_EXPORTS.rounds) };
     this.#instances = [instance, ...this.#instances].slice(0, MAX_INSTANCES);
     return instance;
   }
@@ -204,7 +215,7 @@ export class Sandbox {
 /** Does what the instruction `memory.grow` does: returns the pages before, or -1. */
 function tryToGrow(memory: WebAssembly.Memory, more: number): number {
   try {
-    return memory.buffer.byteLength / PAGE + more > MAX_PAGES ? -1 : memory.grow(more);
+    return memory.buffer.byteLength / WASM_PAGE_BYTES + more > MAX_PAGES ? -1 : memory.grow(more);
   } catch {
     return -1;
   }
@@ -214,7 +225,7 @@ function tryToGrow(memory: WebAssembly.Memory, more: number): number {
 function readableDebugInfo(module: Uint8Array): DebugInfo | undefined {
   try {
     const info = debugInfoOf(module);
-    return info && withLinesOfChecks(info);
+    return info && addSanitizerCheckLines(info);
   } catch (error) {
     if (error instanceof UnsupportedDwarf) return undefined;
     throw error;

@@ -6,7 +6,7 @@ import type { AllocatorRole } from "../../../compiled/wasm/instrument.ts";
 const FREES = /^(?:free|__libc_free|realloc)$/;
 
 /** With these roles, a module reports each `free` and each store of an integer. */
-export const pointerWatchRoles = (names: ReadonlyMap<number, string>): Map<number, AllocatorRole> =>
+export const allocatorRolesForWatching = (names: ReadonlyMap<number, string>): Map<number, AllocatorRole> =>
   new Map([...names].map(([index, name]) => [index, FREES.test(name) ? "frees" : "helps"]));
 
 export class StalePointers {

@@ -1,8 +1,8 @@
 /** The part of WASI preview 1 that a node may use. Output goes nowhere, and no result depends on the machine. */
 
 import { Halt } from "../../../compiled/trap.ts";
-import { EPOCH } from "../epoch.ts";
-import type { Imports, WasmCall } from "./call.ts";
+import { CLOCK_START_MILLISECONDS } from "../epoch.ts";
+import type { WasmCall, WasmImportTable } from "./call.ts";
 
 const SUCCESS = 0;
 const BAD_FILE = 8;
@@ -13,7 +13,7 @@ function noStrings(call: WasmCall, count: number, size: number): number {
   return SUCCESS;
 }
 
-const SYSTEM: Imports = {
+const SYSTEM: WasmImportTable = {
   fd_write(call, file, parts, count, written) {
     if (file < 0 || file > STDERR) return BAD_FILE;
     let size = 0;
@@ -22,7 +22,8 @@ const SYSTEM: Imports = {
     return SUCCESS;
   },
   clock_time_get(call, _clock, _precision, time) {
-    const nanoseconds = BigInt(EPOCH) * 1_000_000n + BigInt(Math.round(call.elapsedMilliseconds * 1e6));
+    const nanoseconds =
+      BigInt(CLOCK_START_MILLISECONDS) * 1_000_000n + BigInt(Math.round(call.elapsedMilliseconds * 1e6));
     call.bytesAt(time, 8).writeBigUInt64LE(BigInt.asUintN(64, nanoseconds));
     return SUCCESS;
   },
@@ -46,7 +47,7 @@ const SYSTEM: Imports = {
 };
 
 /** `undefined` for a function that the host does not provide. No file is open. */
-export const systemImport = (name: string): Imports[string] | undefined =>
+export const wasiImportNamed = (name: string): WasmImportTable[string] | undefined =>
   SYSTEM[name] ?? (name.startsWith("fd_") ? () => BAD_FILE : undefined);
 
 /** Each request draws its own bytes, and all other calls of a node draw the same. So no generator is part of its state. */

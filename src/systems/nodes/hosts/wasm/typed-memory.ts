@@ -2,9 +2,9 @@
 
 import { createHash } from "node:crypto";
 import { getOrCreate } from "../../../../base/get-or-create.ts";
-import { type CType, isCNumber } from "../../../compiled/debug/c-type.ts";
+import { type CType, isCIntegerOrEnum } from "../../../compiled/debug/c-type.ts";
 import type { DebugInfo, DebugVariable } from "../../../compiled/debug/debug-info.ts";
-import { Omissions, structDefinition } from "./omissions.ts";
+import { OmittedStateParts, structDefinition } from "./omissions.ts";
 
 interface Part {
   readonly path: string;
@@ -19,7 +19,7 @@ const MAX_SHOWN_BYTES = 256;
 
 export class TypedMemory {
   readonly #debug: DebugInfo | undefined;
-  readonly #omissions: Omissions;
+  readonly #omissions: OmittedStateParts;
   readonly #roots: readonly Part[];
   /** The allocator's variable that leads to the first block. */
   readonly #heap: DebugVariable | undefined;
@@ -27,7 +27,7 @@ export class TypedMemory {
   /** @throws HostError if an omission matches nothing */
   constructor(debug: DebugInfo | undefined, omit: readonly string[]) {
     this.#debug = debug;
-    this.#omissions = new Omissions(debug, omit);
+    this.#omissions = new OmittedStateParts(debug, omit);
     const variables = (debug?.variables ?? []).filter(({ name }) => name !== "");
     // The linker gives a removed variable an address of 2^31 or more.
     this.#heap = variables.find((one) => isHeadOfHeap(one) && one.address < 2 ** 31);
@@ -95,7 +95,7 @@ export class TypedMemory {
 
   /** The fields or items; `undefined` for a leaf, which an array of numbers is, and an enum of Rust: a struct with no fields. */
   #partsOf({ path, address, type, isOmitted }: Part, variable?: string): Part[] | undefined {
-    if (type.kind === "array" && !isCNumber(type.item))
+    if (type.kind === "array" && !isCIntegerOrEnum(type.item))
       return Array.from({ length: type.length }, (_, i) => ({
         path: `${path}[${i}]`,
         address: address + i * type.item.size,
@@ -188,14 +188,14 @@ function isHeadOfHeap({ name, type }: DebugVariable): boolean {
 }
 
 function textOf(bytes: Buffer, type: CType): string {
-  if (!isPointer(type) && !isCNumber(type)) {
+  if (!isPointer(type) && !isCIntegerOrEnum(type)) {
     const hex = bytes.toString("hex").replace(/(00)+$/, "") || "00";
     return hex.length > 2 * MAX_SHOWN_BYTES
       ? createHash("sha256").update(bytes).digest("base64")
       : `0x${hex}`;
   }
   const all = bytes.reduceRight((sum, byte) => (sum << 8n) | BigInt(byte), 0n);
-  if (!isCNumber(type)) return all === 0n ? "NULL" : `0x${all.toString(16)}`;
+  if (!isCIntegerOrEnum(type)) return all === 0n ? "NULL" : `0x${all.toString(16)}`;
   const { shift, width } = type.bits ?? { shift: 0, width: 8 * type.size };
   const value = (type.isSigned ? BigInt.asIntN : BigInt.asUintN)(width, all >> BigInt(shift));
   const named = type.kind === "enum" ? type.names.find((one) => BigInt(one.value) === value) : undefined;

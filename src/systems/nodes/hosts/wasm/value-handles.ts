@@ -2,7 +2,7 @@
 
 import { isUtf8 } from "node:buffer";
 import { Halt } from "../../../compiled/trap.ts";
-import { printExactly } from "../exact-json.ts";
+import { printJsonExactly } from "../exact-json.ts";
 import { HostError, type Json } from "../host.ts";
 
 /** Characters and copied list items in one call. An endless loop would fill the host's memory before it ran out of rounds. */
@@ -86,7 +86,7 @@ export class ValueHandles {
   bytes(handle: number): Buffer {
     const value = this.get(handle) ?? "";
     if (isBytes(value)) return Buffer.from(value.$bytes, "hex");
-    if (typeof value !== "string") return Buffer.from(printExactly(value));
+    if (typeof value !== "string") return Buffer.from(printJsonExactly(value));
     // Latin-1 writes the low byte of each character.
     return Buffer.from(value, ESCAPED_BYTE.test(value) ? "latin1" : "utf8");
   }
@@ -94,7 +94,8 @@ export class ValueHandles {
   /** A value that traces will show as `what`. */
   readable(handle: number, what: string): Json {
     const value = this.get(handle);
-    if (hasBytes(value)) throw new HostError(`the harness gives bytes as ${what}: give a text or a number`);
+    if (containsEncodedBytes(value))
+      throw new HostError(`the harness gives bytes as ${what}: give a text or a number`);
     this.#placed.add(handle);
     return value;
   }
@@ -108,16 +109,16 @@ export class ValueHandles {
 const ESCAPED_BYTE = /[\udc80-\udcff]/u;
 
 /** If the bytes are no UTF-8, those beyond ASCII become lone surrogates, so that different bytes stay different. */
-export function textValue(bytes: Buffer): string {
+export function decodeTextLosslessly(bytes: Buffer): string {
   if (isUtf8(bytes)) return bytes.toString();
   return Array.from(bytes, (byte) => String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte)).join("");
 }
 
 /** How bytes travel as JSON. */
-export const bytesValue = (bytes: Buffer): Json => ({ $bytes: bytes.toString("hex") });
+export const bytesToJson = (bytes: Buffer): Json => ({ $bytes: bytes.toString("hex") });
 
-export const hasBytes = (value: Json): boolean =>
-  isBytes(value) || (Array.isArray(value) && value.some(hasBytes));
+export const containsEncodedBytes = (value: Json): boolean =>
+  isBytes(value) || (Array.isArray(value) && value.some(containsEncodedBytes));
 
 const isBytes = (value: Json): value is { readonly $bytes: string } =>
   typeof (value as { $bytes?: unknown } | null)?.$bytes === "string";

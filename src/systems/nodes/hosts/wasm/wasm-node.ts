@@ -1,21 +1,21 @@
 /** A module as a node: a function from a state and an input to the next state and the effects. */
 
 import { createHash } from "node:crypto";
-import { assumptionsAbout, assumptionText } from "../../../../base/explanations/assumptions.ts";
+import { assumptionText, assumptionTextsAbout } from "../../../../base/explanations/assumptions.ts";
 import type { Observation } from "../../../../specifications/refine/observation.ts";
 import { Halt } from "../../../compiled/trap.ts";
-import { ADDED_EXPORTS } from "../../../compiled/wasm/instrument.ts";
+import { INSTRUMENTATION_EXPORTS } from "../../../compiled/wasm/instrument.ts";
 import { HostError, type Input } from "../host.ts";
 import { linesOfDump } from "../process/dump-lines.ts";
-import { type ExternalState, type Imports, WasmCall } from "./call.ts";
+import { WasmCall, type WasmHostSideState, type WasmImportTable } from "./call.ts";
 import { HARNESS_IMPORTS } from "./harness-imports.ts";
-import { type HeapWatcher, Sandbox, type SandboxSnapshot, type WasmFunction } from "./sandbox.ts";
+import { type HeapWatcher, type SandboxSnapshot, type WasmFunction, WasmSandbox } from "./sandbox.ts";
 import { StalePointers } from "./stale-pointers.ts";
-import { systemImport } from "./system-imports.ts";
+import { wasiImportNamed } from "./system-imports.ts";
 import { TypedMemory } from "./typed-memory.ts";
 import type { ValueHandles } from "./value-handles.ts";
 
-export interface WasmState extends ExternalState {
+export interface WasmState extends WasmHostSideState {
   readonly snapshot: SandboxSnapshot;
   /** The addresses of words that still point to where a block was freed. They are sought only if something is omitted. */
   readonly stale: readonly number[];
@@ -31,7 +31,7 @@ const HANDLERS: { readonly [kind: string]: string } = { job: "work", sendFailed:
 const ROUNDS_PER_HOST_CALL = 100;
 
 /** What a module may import besides WASI. */
-const OTHER_IMPORTS = new Map<string, Imports[string]>([
+const OTHER_IMPORTS = new Map<string, WasmImportTable[string]>([
   ...Object.entries(HARNESS_IMPORTS).map(([name, code]) => [`muchado.${name}`, code] as const),
   // The one thread never ends, so the destructor of a `thread_local` never runs.
   ["env.__cxa_thread_atexit", () => 0],
@@ -46,7 +46,7 @@ function abort(): never {
 export class WasmNode {
   /** What the values of its calls have lost so far. */
   readonly lost = new Set<string>();
-  readonly #sandbox: Sandbox;
+  readonly #sandbox: WasmSandbox;
   readonly #rounds: number;
   readonly #omit: readonly string[];
   readonly #stale = new StalePointers();
@@ -62,7 +62,7 @@ export class WasmNode {
     this.#rounds = rounds;
     this.#omit = omit;
     try {
-      this.#sandbox = new Sandbox(module, (from, name) => this.#link(from, name), this.#watcher());
+      this.#sandbox = new WasmSandbox(module, (from, name) => this.#link(from, name), this.#watcher());
     } catch (error) {
       throw new HostError((error as Error).message);
     }
@@ -88,7 +88,7 @@ export class WasmNode {
       sandbox.exports(FINGERPRINT) &&
         sandbox.imports("advance_clock") &&
         assumptionText("wasm-fingerprint-clock"),
-      ...assumptionsAbout("wasm-omitted", this.#omit),
+      ...assumptionTextsAbout("wasm-omitted", this.#omit),
       this.#omit.length > 0 && assumptionText("wasm-omitted-names"),
       this.#omit.length > 0 && assumptionText("wasm-omitted-pointers"),
       this.#omit.some((name) => name.includes("[]")) && assumptionText("wasm-omitted-arrays"),
@@ -163,7 +163,7 @@ export class WasmNode {
 
   /** `_initialize` runs the constructors. Without it, a module that exports them leaves that to its host. */
   #initialize(): void {
-    this.#sandbox.call(ADDED_EXPORTS.start);
+    this.#sandbox.call(INSTRUMENTATION_EXPORTS.start);
     this.#sandbox.call(this.#sandbox.exports("_initialize") ? "_initialize" : CONSTRUCTORS);
   }
 
@@ -206,7 +206,7 @@ export class WasmNode {
   /** A missing function is an error only when it is called: libraries have code for sockets and files that a harness avoids. */
   #link(from: string, name: string): WasmFunction {
     const isSystem = from === "wasi_snapshot_preview1";
-    const provided = isSystem ? systemImport(name) : OTHER_IMPORTS.get(`${from}.${name}`);
+    const provided = isSystem ? wasiImportNamed(name) : OTHER_IMPORTS.get(`${from}.${name}`);
     const advice = isSystem
       ? "a node has no files or sockets, and cannot sleep"
       : "add the file that defines it, or define it in the harness";

@@ -10,8 +10,8 @@ import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { assumptionsOfRust } from "../../../compiled/assumptions.ts";
 import { Trap } from "../../../compiled/trap.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
-import { type KnownState, KnownStates } from "./known-states.ts";
-import { loadCode, type WasmSource } from "./load-code.ts";
+import { type CachedWasmState, WasmStateCache } from "./known-states.ts";
+import { loadWasmCode, type WasmSource } from "./load-code.ts";
 import { WasmNode } from "./wasm-node.ts";
 
 /** The options of `webassembly`. */
@@ -38,7 +38,7 @@ const CACHE_BYTES = 64 * 2 ** 20;
 
 /**
  * The host for a harness that is compiled to WebAssembly.
- * @throws HostError if `callSeconds` is not positive
+ * @throws HostError if `modelCallTimeoutSeconds` is not positive
  */
 export function webassembly(options: WebAssemblyOptions): Host {
   const {
@@ -49,11 +49,11 @@ export function webassembly(options: WebAssemblyOptions): Host {
   if (!Array.isArray(omit) || omit.some((one) => typeof one !== "string"))
     throw new HostError('omit must be a list of names, such as ["server.ticks"]');
   if (!(callSeconds > 0)) throw new HostError(`callSeconds is ${callSeconds}, and must be a positive number`);
-  const known = new KnownStates(CACHE_BYTES);
+  const known = new WasmStateCache(CACHE_BYTES);
   let loaded: { readonly node: WasmNode; readonly prepared: Prepared } | undefined;
   const load = () => {
     if (loaded !== undefined) return loaded;
-    const { module, digest, files, assumptions: ofCode = [] } = loadCode(code);
+    const { module, digest, files, assumptions: ofCode = [] } = loadWasmCode(code);
     const node = new WasmNode(module, Math.min(MAX_ROUNDS, Math.ceil(callSeconds * ROUNDS_PER_SECOND)), omit);
     const assumptions = [
       ...node.assumptions,
@@ -90,14 +90,14 @@ export function webassembly(options: WebAssemblyOptions): Host {
   };
 }
 
-function placeAfter(node: WasmNode, known: KnownStates, inputs: readonly Input[]): KnownState {
+function placeAfter(node: WasmNode, known: WasmStateCache, inputs: readonly Input[]): CachedWasmState {
   let place = known.begin();
   for (const input of inputs)
     place = known.after(place, input) ?? known.add(place, input, node.step(place.state, input).after);
   return place;
 }
 
-function outcomeOf(node: WasmNode, known: KnownStates, inputs: readonly Input[]): Outcome {
+function outcomeOf(node: WasmNode, known: WasmStateCache, inputs: readonly Input[]): Outcome {
   const place = placeAfter(node, known, inputs.slice(0, -1));
   const last = inputs.at(-1)!;
   const { after, effects, points } = node.step(place.state, last);

@@ -1,7 +1,7 @@
 import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { insertIntrospection } from "../../hosts/javascript/graph/insert-introspection.ts";
-import { withoutInsertions } from "../../hosts/javascript/graph/introspection.ts";
+import { stripIntrospectionCode } from "../../hosts/javascript/graph/introspection.ts";
 
 test.for([
   "(a => b => ({ a, b }))(1)(2)",
@@ -20,5 +20,5 @@ test.for([
 
 test("removing the instrumentation from code restores the original text", () => {
   const code = "(function (a, b) { return function () { return a + b++; }; })";
-  expect(withoutInsertions(insertIntrospection({ code, mappings: "" }, "file").code)).toBe(code);
+  expect(stripIntrospectionCode(insertIntrospection({ code, mappings: "" }, "file").code)).toBe(code);
 });

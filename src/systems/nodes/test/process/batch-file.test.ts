@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type CommandPlatform, throughShellIfBatch } from "../../hosts/process/batch-file.ts";
+import { type CommandPlatform, wrapBatchFileInShell } from "../../hosts/process/batch-file.ts";
 
 const FILES = [
   "C:\\my app\\gradlew",
@@ -17,11 +17,11 @@ const windows: CommandPlatform = {
 const folder = "C:\\my app\\check";
 
 const lineOf = (...command: string[]) =>
-  throughShellIfBatch({ command, folder }, windows).env?.MUCHADO_COMMAND;
+  wrapBatchFileInShell({ command, folder }, windows).env?.MUCHADO_COMMAND;
 
 describe("on Windows", () => {
   test("a shell runs a batch file, and expands its command line only once", () => {
-    expect(throughShellIfBatch({ command: ["mvn", "compile"], folder, env: { A: "1" } }, windows)).toEqual({
+    expect(wrapBatchFileInShell({ command: ["mvn", "compile"], folder, env: { A: "1" } }, windows)).toEqual({
       command: ["C:\\Windows\\cmd.exe", "/d", "/v:off", "/c", "%MUCHADO_COMMAND%"],
       folder,
       env: { A: "1", MUCHADO_COMMAND: "C:\\maven\\mvn.cmd compile" },
@@ -50,11 +50,11 @@ describe("on Windows", () => {
 
   test.for(["make", "missing", "missing.bat"])("%s is run without a shell", (program) => {
     const call = { command: [program, "a\nb"], folder };
-    expect(throughShellIfBatch(call, windows)).toBe(call);
+    expect(wrapBatchFileInShell(call, windows)).toBe(call);
   });
 });
 
 test("systems other than Windows do not treat batch files specially", () => {
   const call = { command: ["mvn"], folder };
-  expect(throughShellIfBatch(call, { ...windows, platform: "linux" })).toBe(call);
+  expect(wrapBatchFileInShell(call, { ...windows, platform: "linux" })).toBe(call);
 });

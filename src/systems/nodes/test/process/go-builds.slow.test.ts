@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { muchado } from "../../../../app/cli/test/fixtures/command.ts";
 import { templateFiles } from "../../../../app/runner/init.ts";
-import { foreignExecutables } from "../../../../modelling/model/foreign-code.ts";
+import { executableDigestsByCode } from "../../../../modelling/model/foreign-code.ts";
 import { packageFolder } from "../../../../modelling/model/stack.ts";
 import { isLong } from "../../../../test/fixtures/tiers.ts";
 import { lacks } from "../../../../test/fixtures/tools.ts";
@@ -90,7 +90,7 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
     const built = [1, 2, 2].map((term) => {
       writeFiles(root, { "inc/term.h": `#define TERM ${term}\n` });
       const host = hostIn(root);
-      return [foreignExecutables.get(host.prepare!().digest), Object(host.run([START])).observed.term];
+      return [executableDigestsByCode.get(host.prepare!().digest), Object(host.run([START])).observed.term];
     });
     expect(built).toEqual([[expect.any(String), 1], [expect.any(String), 2], built[1]]);
   });
@@ -185,7 +185,7 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
       return {
         term: Object(host.run([START])).observed.term,
         digest,
-        bytes: foreignExecutables.get(digest),
+        bytes: executableDigestsByCode.get(digest),
       };
     };
     const first = built(1);

@@ -5,12 +5,12 @@ import { check } from "../../../../app/embed/check.ts";
 import { explore, instantiate } from "../../../../index.ts";
 import { type GoProgramOptions, goProgram } from "../../hosts/go/go-program.ts";
 import type { Effect, Host, Input, Json } from "../../hosts/host.ts";
-import { folderAt } from "../../hosts/process/toolchain.ts";
+import { requireFolderPath } from "../../hosts/process/toolchain.ts";
 import { nodeModel } from "../../node-model.ts";
 import { lacksGo } from "./fixtures/go.ts";
 import { START } from "./fixtures/inputs.ts";
 
-const folder = folderAt(new URL("fixtures/go-goroutines", import.meta.url));
+const folder = requireFolderPath(new URL("fixtures/go-goroutines", import.meta.url));
 const hostWith = (options: Partial<GoProgramOptions> = {}): Host =>
   goProgram({ folder, goroutines: true, callSeconds: 3, ...options });
 const host = hostWith();

@@ -2,12 +2,12 @@ import { describe, expect, test } from "vitest";
 import { check } from "../../../../app/embed/check.ts";
 import { type GoProgramOptions, goProgram } from "../../hosts/go/go-program.ts";
 import type { Input } from "../../hosts/host.ts";
-import { folderAt } from "../../hosts/process/toolchain.ts";
+import { requireFolderPath } from "../../hosts/process/toolchain.ts";
 import { nodeModel } from "../../node-model.ts";
 import { lacksGo } from "./fixtures/go.ts";
 import { START } from "./fixtures/inputs.ts";
 
-const folder = folderAt(new URL("fixtures/go-goroutines", import.meta.url));
+const folder = requireFolderPath(new URL("fixtures/go-goroutines", import.meta.url));
 const hostWith = (replace: GoProgramOptions["replace"] = []) =>
   goProgram({ folder, goroutines: true, replace });
 

@@ -6,11 +6,11 @@ import { explore } from "../../../../search/explore/explore.ts";
 import { isLong } from "../../../../test/fixtures/tiers.ts";
 import { judge } from "../../../../verdicts/judge/judge.ts";
 import { goProgram } from "../../hosts/go/go-program.ts";
-import { folderAt } from "../../hosts/process/toolchain.ts";
+import { requireFolderPath } from "../../hosts/process/toolchain.ts";
 import { nodeModel } from "../../node-model.ts";
 import { lacksGo } from "./fixtures/go.ts";
 
-const folder = folderAt(new URL("fixtures/go-places", import.meta.url));
+const folder = requireFolderPath(new URL("fixtures/go-places", import.meta.url));
 const [seen, unseen] = readFileSync(join(folder, "places.go"), "utf8")
   .split("// No dump sees these.")
   .map((text) => Array.from(text.matchAll(/^\t"([\w-]+)":/gm), ([, name]) => name!)) as [string[], string[]];

@@ -4,13 +4,13 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test, vi } from "vitest";
 import { goProgram } from "../../hosts/go/go-program.ts";
 import type { Input } from "../../hosts/host.ts";
-import type { ProgramHost } from "../../hosts/process/program-host.ts";
-import { folderAt, runTool } from "../../hosts/process/toolchain.ts";
+import type { ChildProcessHost } from "../../hosts/process/program-host.ts";
+import { requireFolderPath, runTool } from "../../hosts/process/toolchain.ts";
 import { testHost, testWrites } from "../fixtures/host-suite.ts";
 import { lacksGo } from "./fixtures/go.ts";
 import { firing, START } from "./fixtures/inputs.ts";
 
-const folder = folderAt(new URL("fixtures/go-sum", import.meta.url));
+const folder = requireFolderPath(new URL("fixtures/go-sum", import.meta.url));
 const add = (amount: number): Input => ({ kind: "message", from: 2, message: amount });
 const replacing = (text: string, by: string) => goProgram({ folder, replace: [{ text, by }] });
 
@@ -71,11 +71,11 @@ describe.skipIf(lacksGo)("with Go", () => {
   });
 
   test("a node is described by its fields, and goes on afterwards", () => {
-    expect((host as ProgramHost).describe([START, add(2)])).toMatch(/^host.Nodes = 3\nsum = 2$/m);
-    expect((host as ProgramHost).describe([START])).not.toContain("logger");
-    expect((host as ProgramHost).describe([START], "node")).toMatch(/^logger.flag.v = \d+$/m);
+    expect((host as ChildProcessHost).describe([START, add(2)])).toMatch(/^host.Nodes = 3\nsum = 2$/m);
+    expect((host as ChildProcessHost).describe([START])).not.toContain("logger");
+    expect((host as ChildProcessHost).describe([START], "node")).toMatch(/^logger.flag.v = \d+$/m);
     expect(host.run([START, add(2), add(3)])).toMatchObject({ observed: { term: 5 } });
-    expect((host as ProgramHost).describe(firing("fail"))).toBeUndefined();
+    expect((host as ChildProcessHost).describe(firing("fail"))).toBeUndefined();
   });
 
   test("a nil log is an empty one", () => {

@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
 import { describe, expect, test, vi } from "vitest";
 import { check } from "../../../../app/embed/check.ts";
-import { foreignExecutables, formerDigestsOf } from "../../../../modelling/model/foreign-code.ts";
+import { executableDigestsByCode, legacyDigestsOf } from "../../../../modelling/model/foreign-code.ts";
 import { TimedOut, withinTime } from "../../../../search/explore/steps/within-time.ts";
 import { type Host, HostError } from "../../hosts/host.ts";
 import { program } from "../../hosts/process/program.ts";
@@ -178,7 +178,7 @@ describe("the build of a node's program", () => {
       const folder = projectOf({ ...files, compiled: `\x7fELF${machine}`, "make.sh": "cp compiled made" });
       const { digest } = program({ folder, build: ["sh", "make.sh"], command: ["./made"], files: ["src"] })
         .prepare!();
-      return { digest, bytes: foreignExecutables.get(digest), former: formerDigestsOf(digest) };
+      return { digest, bytes: executableDigestsByCode.get(digest), former: legacyDigestsOf(digest) };
     };
     const here = digestsOf({ "src/a.c": "int a;\n" }, "amd64");
     const there = digestsOf({ "src/a.c": "int a;\r\n", "src/a.c~": "", "src/Thumbs.db": "" }, "arm64");

@@ -1,10 +1,10 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { assumptionText } from "../../../../base/explanations/assumptions.ts";
-import { checkedRun } from "../../calls/checked-run.ts";
+import { runHostAndValidate } from "../../calls/checked-run.ts";
 import { HostError } from "../../hosts/host.ts";
 import { linesOfDump } from "../../hosts/process/dump-lines.ts";
-import { causeIn } from "../../hosts/process/last-words.ts";
+import { failureCauseInStderr } from "../../hosts/process/last-words.ts";
 import { program } from "../../hosts/process/program.ts";
 import { testHost } from "../fixtures/host-suite.ts";
 import { firing } from "./fixtures/inputs.ts";
@@ -24,7 +24,7 @@ describe("a node's program", () => {
   });
 
   test("has unknown keys in its replies reported as lost", () => {
-    expect(checkedRun(host, firing("odd-keys"), 3)).toMatchObject({
+    expect(runHostAndValidate(host, firing("odd-keys"), 3)).toMatchObject({
       lost: [
         'the unknown key "sent" of a reply',
         'the unknown key "payload" of an effect',
@@ -89,7 +89,7 @@ test.for([
   ["starting\ngiving up\n", ": giving up"],
   ["", ""],
 ])("a dying program's output %j gives a cause without folders and addresses", ([stderr, cause]) => {
-  expect(causeIn(stderr!)).toBe(cause);
+  expect(failureCauseInStderr(stderr!)).toBe(cause);
 });
 
 test.for([

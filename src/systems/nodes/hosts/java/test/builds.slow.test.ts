@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { formerDigestsOf } from "../../../../../modelling/model/foreign-code.ts";
+import { legacyDigestsOf } from "../../../../../modelling/model/foreign-code.ts";
 import { isLong } from "../../../../../test/fixtures/tiers.ts";
 import { START } from "../../../test/process/fixtures/inputs.ts";
 import { projectOf, writeFiles } from "../../../test/process/fixtures/project.ts";
@@ -49,7 +49,7 @@ describe.skipIf(lacksJava)("a Java library", () => {
     expect(watched).toEqual(Object.keys(files).map((file) => join(root, file)));
     const strays = { "check/._Main.java": "\0", "src/.DS_Store": "" };
     expect(hostIn(projectOf({ ...files, ...strays }), options).prepare!().digest).toBe(digest);
-    expect(formerDigestsOf(digest)).toEqual([RELEASED_DIGEST]);
+    expect(legacyDigestsOf(digest)).toEqual([RELEASED_DIGEST]);
     expect(termIn(root, { ...options, replace: [{ text: "return 1", by: "return 3" }] })).toBe(3);
     backdate(root, "src/target/Library.java", library(2));
     expect(termIn(root, options)).toBe(2);

@@ -4,11 +4,11 @@ import { describe, expect, test, vi } from "vitest";
 import { testHost, testWrites } from "../../../test/fixtures/host-suite.ts";
 import { firing, START } from "../../../test/process/fixtures/inputs.ts";
 import type { Input } from "../../host.ts";
-import { folderAt } from "../../process/toolchain.ts";
+import { requireFolderPath } from "../../process/toolchain.ts";
 import { javaProgram } from "../java-program.ts";
 import { lacksJava } from "./fixtures/java.ts";
 
-const folder = folderAt(new URL("fixtures/sum", import.meta.url));
+const folder = requireFolderPath(new URL("fixtures/sum", import.meta.url));
 const sum = { folder, main: "Sum" };
 
 /** The place of the line that ends with this comment. */

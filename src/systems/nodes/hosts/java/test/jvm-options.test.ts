@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { environmentForJvm, optionsAfterKit } from "../jvm-options.ts";
+import { environmentForJvm, jvmOptionsWithGcOverride } from "../jvm-options.ts";
 
 test.for(["JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS"])(
   "the variable %s loses its collector and the sizes that contradict a small heap",
@@ -12,6 +12,6 @@ test.for(["JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS"])(
 );
 
 test("a garbage collector in a harness's JVM options replaces the default SerialGC", () => {
-  expect(optionsAfterKit(["-XX:+UseG1GC"])).toEqual(["-XX:-UseSerialGC", "-XX:+UseG1GC"]);
-  expect(optionsAfterKit(["-Xmx2g"])).toEqual(["-Xmx2g"]);
+  expect(jvmOptionsWithGcOverride(["-XX:+UseG1GC"])).toEqual(["-XX:-UseSerialGC", "-XX:+UseG1GC"]);
+  expect(jvmOptionsWithGcOverride(["-Xmx2g"])).toEqual(["-Xmx2g"]);
 });

@@ -5,9 +5,9 @@ import Module from "node:module";
 import { types } from "node:util";
 import { getOrCreate } from "../../../../../base/get-or-create.ts";
 import { Timer, VirtualClock } from "../world/clock.ts";
-import { allFunctions } from "./inspect.ts";
-import { siteIn } from "./introspection.ts";
-import { numberOfWeak, partsOfBound } from "./notes.ts";
+import { allHeapFunctions } from "./inspect.ts";
+import { closureSiteIn } from "./introspection.ts";
+import { boundFunctionPartsOf, weakCollectionIdOf } from "./notes.ts";
 
 /** Tells apart the objects and symbols of modules, which code can compare even if their contents are equal. */
 export type ModuleObjectIds = ReadonlyMap<unknown, number | string>;
@@ -16,7 +16,7 @@ const { toString: functionText } = Function.prototype;
 
 export const functionSourceOf = (code: object): string => functionText.call(code);
 
-export const isNative = (source: string): boolean => source.endsWith("{ [native code] }");
+export const hasNativeCodeBody = (source: string): boolean => source.endsWith("{ [native code] }");
 
 /** The name of a function. No getter runs. */
 export const functionNameOf = (code: object): string =>
@@ -32,21 +32,21 @@ const FIXED_NAMES = new Map<object, string>([
 ]);
 
 /** Tells apart functions without inserted code. */
-export const textName = (code: object): string =>
+export const functionFingerprint = (code: object): string =>
   FIXED_NAMES.get(code) ??
   `${functionNameOf(code)} ${createHash("sha1").update(functionSourceOf(code)).digest("base64")}`;
 
 /** The names are the same in every process that loads the same modules. */
-export class ConstantNames {
+export class PreexistingObjectNames {
   /** A function that is named only when it is asked for has `undefined`. */
   readonly #names = new Map<object, string | undefined>();
 
   /** Call it once the modules have loaded. */
   constructor(ofModules: ModuleObjectIds) {
     const bySite = new Map<string, object[]>();
-    for (const code of allFunctions()) {
-      if (typeof code !== "function" || partsOfBound(code) !== undefined) continue;
-      const site = siteIn(functionSourceOf(code));
+    for (const code of allHeapFunctions()) {
+      if (typeof code !== "function" || boundFunctionPartsOf(code) !== undefined) continue;
+      const site = closureSiteIn(functionSourceOf(code));
       if (site === undefined) this.#names.set(code, undefined);
       else getOrCreate(bySite, site.id, () => []).push(code);
     }
@@ -75,10 +75,10 @@ export class ConstantNames {
   }
 
   nameOf(value: object): string | undefined {
-    if (this.#names.has(value)) return getOrCreate(this.#names, value, () => textName(value));
+    if (this.#names.has(value)) return getOrCreate(this.#names, value, () => functionFingerprint(value));
     if (types.isProxy(value)) return undefined;
     if (value instanceof Module) return "module";
-    const number = numberOfWeak(value);
+    const number = weakCollectionIdOf(value);
     return number === undefined ? undefined : `weak ${number}`;
   }
 }

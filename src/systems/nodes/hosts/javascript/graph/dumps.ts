@@ -6,24 +6,24 @@
  */
 
 import { hash } from "node:crypto";
-import { ConstantNames, type ModuleObjectIds } from "./constant-names.ts";
+import { type ModuleObjectIds, PreexistingObjectNames } from "./constant-names.ts";
 import { GraphWalk, type GraphWalkContext, HiddenStateError } from "./graph-walk.ts";
-import { noteLastingKeys } from "./notes.ts";
-import { ObjectKinds } from "./object-kinds.ts";
+import { setLongLivedKeyPredicate } from "./notes.ts";
+import { ObjectKindClassifier } from "./object-kinds.ts";
 
 /** The maker of dumps for one process. Construct it after the modules have loaded, and before any node exists. */
-export class Dumps {
+export class NodeStateDumper {
   /** Whether the last dump has left a handler on a pending promise, whose rejection would then count as handled. */
   hasLeftHandler = false;
-  readonly #constants: ConstantNames;
-  readonly #kinds: ObjectKinds;
+  readonly #constants: PreexistingObjectNames;
+  readonly #kinds: ObjectKindClassifier;
   readonly #ofModules: ModuleObjectIds;
 
   constructor(ofModules: ModuleObjectIds) {
-    this.#constants = new ConstantNames(ofModules);
-    this.#kinds = new ObjectKinds(this.#constants);
+    this.#constants = new PreexistingObjectNames(ofModules);
+    this.#kinds = new ObjectKindClassifier(this.#constants);
     this.#ofModules = ofModules;
-    noteLastingKeys(
+    setLongLivedKeyPredicate(
       (key) => typeof key === "symbol" || ofModules.has(key) || this.#constants.nameOf(key) !== undefined,
     );
   }

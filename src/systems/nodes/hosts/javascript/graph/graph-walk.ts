@@ -4,32 +4,37 @@ import { Writable } from "node:stream";
 import { types } from "node:util";
 import { isContext } from "node:vm";
 import {
-  type ConstantNames,
   functionNameOf,
   functionSourceOf,
-  isNative,
+  hasNativeCodeBody,
   type ModuleObjectIds,
+  type PreexistingObjectNames,
 } from "./constant-names.ts";
-import { innerValues } from "./inspect.ts";
+import { inspectInternalSlots } from "./inspect.ts";
 import {
-  type Accessor,
-  capturedBy,
-  isInserted,
-  privateFields,
-  readSafely,
-  siteIn,
-  stampsOn,
-  UNREADABLE,
+  type CapturedVariableAccessor,
+  capturedVariableAccessors,
+  closureSiteIn,
+  isIntrospectionKey,
+  privateFieldBrandsOf,
+  privateFieldReaders,
+  readOrUninitialized,
+  UNINITIALIZED_VALUE,
 } from "./introspection.ts";
-import { holdersOf, isRenamed, lastingKeysOf, partsOfBound } from "./notes.ts";
-import type { ObjectKinds } from "./object-kinds.ts";
+import {
+  boundFunctionPartsOf,
+  isFunctionRenamed,
+  longLivedWeakKeysOf,
+  weakCollectionsWithKey,
+} from "./notes.ts";
+import type { ObjectKindClassifier } from "./object-kinds.ts";
 
 /** Something in the graph whose state cannot be read. The message says what and where. */
 export class HiddenStateError extends Error {}
 
 export interface GraphWalkContext {
-  readonly constants: ConstantNames;
-  readonly kinds: ObjectKinds;
+  readonly constants: PreexistingObjectNames;
+  readonly kinds: ObjectKindClassifier;
   readonly ofModules: ModuleObjectIds;
   /** Objects of the host that have no state of their own, with their names. */
   readonly given: ReadonlyMap<unknown, string>;
@@ -123,8 +128,8 @@ export class GraphWalk {
 
   #object(object: object): void {
     if (types.isProxy(object)) {
-      this.#list("proxy", innerValues(object));
-      this.#attached(object, stampsOn(object).length);
+      this.#list("proxy", inspectInternalSlots(object));
+      this.#attached(object, privateFieldBrandsOf(object).length);
       return;
     }
     const prototype = Object.getPrototypeOf(object);
@@ -135,21 +140,22 @@ export class GraphWalk {
     if (typeof object === "function") this.#function(object);
     else if (!Array.isArray(object)) this.#builtIn(object);
     this.#properties(object);
-    const fields = classes.map((owner) => privateFields(owner, object));
+    const fields = classes.map((owner) => privateFieldReaders(owner, object));
     for (const readers of fields) this.#fields(readers);
-    if (needsInspector) this.#list("#", innerValues(object));
+    if (needsInspector) this.#list("#", inspectInternalSlots(object));
     this.#attached(object, fields.filter(({ length }) => length > 0).length);
   }
 
   /** What others keep about an object.  @param stamps how many classes' private fields have been written */
   #attached(object: object, stamps: number): void {
-    if (stampsOn(object).length > stamps) for (const stamp of stampsOn(object)) this.#fields(stamp(object));
-    for (const weak of holdersOf(object))
+    if (privateFieldBrandsOf(object).length > stamps)
+      for (const stamp of privateFieldBrandsOf(object)) this.#fields(stamp(object));
+    for (const weak of weakCollectionsWithKey(object))
       if (weak.has(object)) this.#list("weak", [weak, "get" in weak && weak.get(object)]);
   }
 
   #fields(readers: readonly (() => unknown)[]): void {
-    this.#list("#", readers.map(readSafely), readers);
+    this.#list("#", readers.map(readOrUninitialized), readers);
   }
 
   #properties(object: object): void {
@@ -192,7 +198,7 @@ export class GraphWalk {
 
   /** The other entries are written with their keys. */
   #lastingEntries(weak: WeakMap<object, unknown> | WeakSet<object>): void {
-    for (const key of lastingKeysOf(weak))
+    for (const key of longLivedWeakKeysOf(weak))
       if (weak.has(key)) this.#list("entry", [key, "get" in weak && weak.get(key)]);
   }
 
@@ -200,16 +206,16 @@ export class GraphWalk {
     const source = functionSourceOf(code);
     // Node binds some functions in a way that leaves no note.
     const bound =
-      partsOfBound(code) ??
-      (isNative(source) && functionNameOf(code).startsWith("bound ") && innerValues(code));
+      boundFunctionPartsOf(code) ??
+      (hasNativeCodeBody(source) && functionNameOf(code).startsWith("bound ") && inspectInternalSlots(code));
     if (bound) {
       this.#list("bound", bound);
       return;
     }
-    const site = siteIn(source);
-    const captured = site?.hasCaptures ? capturedBy(code) : [];
+    const site = closureSiteIn(source);
+    const captured = site?.hasCaptures ? capturedVariableAccessors(code) : [];
     if (site === undefined || captured === undefined) {
-      const isResolver = isNative(source) && functionNameOf(code) === "";
+      const isResolver = hasNativeCodeBody(source) && functionNameOf(code) === "";
       this.#hide(isResolver ? "a function that settles a promise" : "a closure that cannot be read");
     }
     this.#list(
@@ -217,16 +223,20 @@ export class GraphWalk {
       captured.map((accessor) => this.#variable(accessor)),
       captured.map(([read]) => read),
     );
-    this.#fields(privateFields(code, code));
+    this.#fields(privateFieldReaders(code, code));
   }
 
-  #variable([read, write]: Accessor): unknown {
-    const value = readSafely(read);
-    if (write === undefined || value === UNREADABLE || (!types.isProxy(value) && value instanceof Cell))
+  #variable([read, write]: CapturedVariableAccessor): unknown {
+    const value = readOrUninitialized(read);
+    if (
+      write === undefined ||
+      value === UNINITIALIZED_VALUE ||
+      (!types.isProxy(value) && value instanceof Cell)
+    )
       return value;
     const cell = new Cell(value);
     // A constant cannot be written, even if some code tries to.
-    if (readSafely(() => write(cell)) === UNREADABLE) return value;
+    if (readOrUninitialized(() => write(cell)) === UNINITIALIZED_VALUE) return value;
     this.#restores.push(() => write(value));
     return cell;
   }
@@ -278,9 +288,9 @@ function isNoState(object: object, key: PropertyKey): boolean {
   if (typeof object === "function")
     return (
       (IMPLIED_OF_FUNCTION.has(key) &&
-        !isRenamed(object) &&
+        !isFunctionRenamed(object) &&
         !Reflect.getOwnPropertyDescriptor(object, key)!.writable) ||
-      isInserted(key) ||
+      isIntrospectionKey(key) ||
       (key === "prototype" &&
         types.isGeneratorFunction(object) &&
         Reflect.ownKeys(Object(object.prototype)).length === 0)

@@ -8,15 +8,15 @@
  */
 
 import type { AnyNode, Class, Function as FunctionNode, Program } from "acorn";
-import { loadParser, parse } from "../../../../../base/javascript/parse.ts";
+import { loadParser, parseJavaScript } from "../../../../../base/javascript/parse.ts";
 import { childrenOf, isClass, isFunction } from "../../../../../base/javascript/syntax-tree.ts";
 import {
-  type Insertion,
-  insert,
+  applyTextInsertions,
   type MappedCode,
+  type TextInsertion,
 } from "../../../../../modelling/model/bundling/insertions.ts";
 import { type CapturedVariable, type Captures, capturesIn } from "./captures.ts";
-import { GLOBAL_NAME, siteComment } from "./introspection.ts";
+import { closureSiteComment, INTROSPECTION_GLOBAL } from "./introspection.ts";
 
 // The hook of `require` calls `reveal` for each file, so it must not see the parser load.
 loadParser();
@@ -32,8 +32,9 @@ export function insertIntrospection(file: MappedCode, id: string): MappedCode {
   const plan = new InsertionPlan(byClosure, id);
   plan.visit(program);
   const kept = [...topLevel].map(accessorOf);
-  if (kept.length > 0) plan.insertions.push([file.code.length, `\n;${GLOBAL_NAME}.keep("${id}",${kept});`]);
-  return insert(
+  if (kept.length > 0)
+    plan.insertions.push([file.code.length, `\n;${INTROSPECTION_GLOBAL}.keep("${id}",${kept});`]);
+  return applyTextInsertions(
     file,
     plan.insertions.sort(([a], [b]) => a - b),
   );
@@ -42,7 +43,7 @@ export function insertIntrospection(file: MappedCode, id: string): MappedCode {
 function parseEither(code: string): Program | undefined {
   for (const sourceType of ["module", "commonjs"] as const) {
     try {
-      return parse(code, { sourceType, preserveParens: true });
+      return parseJavaScript(code, { sourceType, preserveParens: true });
     } catch {
       // The other kind of file may fit.
     }
@@ -52,7 +53,7 @@ function parseEither(code: string): Program | undefined {
 
 class InsertionPlan {
   /** In the order in which they nest. */
-  readonly insertions: Insertion[] = [];
+  readonly insertions: TextInsertion[] = [];
   readonly #captures: Captures["byClosure"];
   readonly #file: string;
   #sites = 0;
@@ -67,13 +68,15 @@ class InsertionPlan {
     const before = this.#evaluations;
     if (node.type === "WithStatement" || isEval(node)) this.#evaluations++;
     if (isFunction(node)) this.#openFunction(node);
-    if (node.type === "ImportExpression") this.#add(node.start, ` ${GLOBAL_NAME}.beginImport()(`);
+    if (node.type === "ImportExpression") this.#add(node.start, ` ${INTROSPECTION_GLOBAL}.beginImport()(`);
     for (const child of childrenOf(node)) this.visit(child);
     if (node.type === "ImportExpression") this.#add(node.end, ")");
     if (!isClass(node) && !isFunction(node)) return;
     // With `eval` or `with`, a function can capture anything. It gets no site, and so counts as hiding state.
     const isPlain = this.#evaluations === before;
-    const site = isPlain ? siteComment(`${this.#file}:${this.#sites++}`, this.#captures.has(node)) : "";
+    const site = isPlain
+      ? closureSiteComment(`${this.#file}:${this.#sites++}`, this.#captures.has(node))
+      : "";
     if (isClass(node)) this.#add(node.end - 1, this.#classMembers(node) + site);
     else if (node.expression) this.#add(node.end, `;${site}}`);
     else this.#add(node.end - 1, site);
@@ -82,7 +85,7 @@ class InsertionPlan {
   #openFunction(node: AnyNode & FunctionNode): void {
     const { body } = node;
     const answer = this.#captures.has(node)
-      ? `;if(${GLOBAL_NAME}.isAsking)return ${GLOBAL_NAME}.tell(${this.#accessors(node)});`
+      ? `;if(${INTROSPECTION_GLOBAL}.isAsking)return ${INTROSPECTION_GLOBAL}.tell(${this.#accessors(node)});`
       : "";
     if (body.type !== "BlockStatement") this.#add(body.start, `{${answer}return `);
     else this.#add(body.body.findLast((first) => "directive" in first)?.end ?? body.start + 1, answer);
@@ -103,9 +106,10 @@ class InsertionPlan {
       ["staticFields", fields(true).join()],
     ];
     const own = fields(false).join();
-    const stamp = own === "" ? "" : `;#${GLOBAL_NAME}=${GLOBAL_NAME}.stamp(this,($object)=>[${own}])`;
+    const stamp =
+      own === "" ? "" : `;#${INTROSPECTION_GLOBAL}=${INTROSPECTION_GLOBAL}.stamp(this,($object)=>[${own}])`;
     const methods = members.map(([key, list]) =>
-      list === "" ? "" : `;static[${GLOBAL_NAME}.${key}]($object){return[${list}]}`,
+      list === "" ? "" : `;static[${INTROSPECTION_GLOBAL}.${key}]($object){return[${list}]}`,
     );
     return stamp + methods.join("");
   }

@@ -2,32 +2,32 @@
 
 import type { Runtime } from "node:inspector";
 import {
-  objectGroup,
+  inspectorObjectGroup,
   postToInspector,
-  remoteValuesOf,
+  resolveRemoteObjects,
   withRemoteObject,
 } from "../../../../../search/explore/calls/own-inspector.ts";
 
 /** All functions that exist. It collects garbage first. */
-export function allFunctions(): readonly object[] {
+export function allHeapFunctions(): readonly object[] {
   return withRemoteObject(Function.prototype, (prototypeObjectId) => {
     const found = postToInspector<Runtime.QueryObjectsReturnType>("Runtime.queryObjects", {
       prototypeObjectId,
-      objectGroup,
+      objectGroup: inspectorObjectGroup,
     });
-    return remoteValuesOf([found.objects])[0] as object[];
+    return resolveRemoteObjects([found.objects])[0] as object[];
   });
 }
 
 /** The private fields of an object of Node's own classes, or the parts of a proxy, a bound function, a weak reference or a promise. */
-export function innerValues(object: object): unknown[] {
+export function inspectInternalSlots(object: object): unknown[] {
   type Found = {
     readonly [kind in "privateProperties" | "internalProperties"]?: Runtime.InternalPropertyDescriptor[];
   };
   return withRemoteObject(object, (objectId) => {
     const found = postToInspector<Found>("Runtime.getProperties", { objectId, ownProperties: true });
     const parts = found.internalProperties?.filter(({ name }) => /Target|Handler|Bound|Result/.test(name));
-    return remoteValuesOf(
+    return resolveRemoteObjects(
       [...(found.privateProperties ?? []), ...(parts ?? [])].flatMap(({ value }) => value ?? []),
     );
   });

@@ -4,19 +4,19 @@ import { getOrCreate } from "../../../../../base/get-or-create.ts";
 import { untrackedWeakMap } from "./notes.ts";
 
 /** The global variable that the inserted code uses. */
-export const GLOBAL_NAME = "$muchado";
+export const INTROSPECTION_GLOBAL = "$muchado";
 
 /** Reads a captured variable, and writes it if the code ever does. Reading throws before its declaration has run. */
-export type Accessor = readonly [read: () => unknown, write?: (value: unknown) => void];
+export type CapturedVariableAccessor = readonly [read: () => unknown, write?: (value: unknown) => void];
 
 /** The value of a variable or field that has not been initialized. */
-export const UNREADABLE = Symbol("unreadable");
+export const UNINITIALIZED_VALUE = Symbol("unreadable");
 
-export function readSafely(read: () => unknown): unknown {
+export function readOrUninitialized(read: () => unknown): unknown {
   try {
     return read();
   } catch {
-    return UNREADABLE;
+    return UNINITIALIZED_VALUE;
   }
 }
 
@@ -27,26 +27,26 @@ export interface ClosureSite {
 }
 
 /** The comment that marks a site. It ends the source of a function, so `toString` reveals it. */
-export const siteComment = (id: string, hasCaptures: boolean): string =>
+export const closureSiteComment = (id: string, hasCaptures: boolean): string =>
   `/*$${id}${hasCaptures ? "+" : ""}*/`;
 
 const SITE = /\/\*\$(\w+:\d+)(\+?)\*\/\}$/;
 const LONGEST_SITE = 40;
 
 /** The site that the source of a function names; `undefined` for a function without inserted code. */
-export function siteIn(source: string): ClosureSite | undefined {
+export function closureSiteIn(source: string): ClosureSite | undefined {
   const [, id, plus] = SITE.exec(source.slice(-LONGEST_SITE)) ?? [];
   return id === undefined ? undefined : { id, hasCaptures: plus === "+" };
 }
 
 /** Whether a source has inserted code. Its site alone does not tell, since a class that uses `eval` has none. */
-export const hasInsertions = (source: string): boolean =>
-  siteIn(source) !== undefined || source.includes(GLOBAL_NAME);
+export const hasIntrospectionCode = (source: string): boolean =>
+  closureSiteIn(source) !== undefined || source.includes(INTROSPECTION_GLOBAL);
 
 const INSERTED = /;if\(\$muchado\.isAsking\)return \$muchado\.tell\([^;]*;|\/\*\$\w+:\d+\+?\*\//g;
 
 /** A message without the inserted code, which gets there because a bare `assert(…)` quotes the code that has run. */
-export const withoutInsertions = (message: string): string => message.replaceAll(INSERTED, "");
+export const stripIntrospectionCode = (message: string): string => message.replaceAll(INSERTED, "");
 
 /** The calls of `import()` that have not settled. */
 export const pendingImports = new Set<Promise<unknown>>();
@@ -70,7 +70,7 @@ function trackImport(module: Promise<unknown>): Promise<unknown> {
 }
 
 /** The id of a file, and the variables of its top level that its functions use. */
-type TopLevel = readonly [file: string, variables: readonly Accessor[]];
+type TopLevel = readonly [file: string, variables: readonly CapturedVariableAccessor[]];
 
 /** A file that is not in the bundle, and its exports. Its variables need not lead to these. */
 type Exported = readonly [file: string, exports: unknown];
@@ -91,7 +91,7 @@ export function noteExports(...exported: Exported): void {
   loadedModules.onExport?.(exported);
 }
 
-let told: readonly Accessor[] | undefined;
+let told: readonly CapturedVariableAccessor[] | undefined;
 
 /** Gives readers of the private fields that one class declares. */
 type Stamp = (object: object) => readonly (() => unknown)[];
@@ -99,17 +99,17 @@ type Stamp = (object: object) => readonly (() => unknown)[];
 const stamps = untrackedWeakMap<Stamp[]>();
 
 /** The stamps of an object, one for each class that gave it private fields. Such a class need not be among its prototypes. */
-export const stampsOn = (object: object): readonly Stamp[] => stamps.get(object) ?? [];
+export const privateFieldBrandsOf = (object: object): readonly Stamp[] => stamps.get(object) ?? [];
 
 const introspection = {
   stamp(object: object, stamp: Stamp): void {
     getOrCreate(stamps, object, () => []).push(stamp);
   },
   isAsking: false,
-  tell(...accessors: Accessor[]): void {
+  tell(...accessors: CapturedVariableAccessor[]): void {
     told = accessors;
   },
-  keep(file: string, ...variables: Accessor[]): void {
+  keep(file: string, ...variables: CapturedVariableAccessor[]): void {
     loadedModules.loaded.push([file, variables]);
     loadedModules.onLoad?.(file, variables);
   },
@@ -125,11 +125,11 @@ const introspection = {
 };
 
 export function installIntrospection(): void {
-  Object.defineProperty(globalThis, GLOBAL_NAME, { value: introspection });
+  Object.defineProperty(globalThis, INTROSPECTION_GLOBAL, { value: introspection });
 }
 
 /** Whether a key is that of an inserted method. */
-export const isInserted = (key: PropertyKey): boolean =>
+export const isIntrospectionKey = (key: PropertyKey): boolean =>
   key === introspection.captured || key === introspection.fields || key === introspection.staticFields;
 
 /** An argument that fits every pattern of parameters, so that no default value is computed. */
@@ -140,7 +140,7 @@ const anything: object = new Proxy(
 const ARGUMENTS = Array.from({ length: 16 }, () => anything);
 
 /** The variables of a function or class whose site has captures. No code of its body runs. */
-export function capturedBy(closure: object): readonly Accessor[] | undefined {
+export function capturedVariableAccessors(closure: object): readonly CapturedVariableAccessor[] | undefined {
   if (Object.hasOwn(closure, introspection.captured)) return Reflect.get(closure, introspection.captured)();
   told = undefined;
   introspection.isAsking = true;
@@ -156,7 +156,7 @@ export function capturedBy(closure: object): readonly Accessor[] | undefined {
 }
 
 /** Reads the private fields that `owner`, a class, declares for an instance or for itself. */
-export function privateFields(owner: object, object: object): readonly (() => unknown)[] {
+export function privateFieldReaders(owner: object, object: object): readonly (() => unknown)[] {
   const key = owner === object ? introspection.staticFields : introspection.fields;
   return Object.hasOwn(owner, key) ? Reflect.get(owner, key)(object) : [];
 }

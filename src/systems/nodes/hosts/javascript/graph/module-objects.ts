@@ -1,14 +1,20 @@
 /** Notices when a node changes a module-level object, which all nodes of the process share. */
 
-import { HARNESS_FILE } from "../setup.ts";
+import { HARNESS_BUNDLE_ID } from "../setup.ts";
 import { loadedModules } from "./introspection.ts";
-import { COMPUTED, contentsOf, ModuleWalk, type NamedValue, readNamedValue } from "./module-walk.ts";
+import {
+  GETTER_PLACEHOLDER,
+  ModuleWalk,
+  type NamedValue,
+  objectContentsOf,
+  readNamedValue,
+} from "./module-walk.ts";
 
 /** So many values are compared per call, on average. */
 const VALUES_PER_CALL = 500;
 
 /** Make it once the modules have loaded. It leaves out packages, whose caches a user could not remove. */
-export class ModuleObjects {
+export class ModuleMutationDetector {
   readonly #objects: readonly { readonly held: NamedValue<object>; readonly first: readonly unknown[] }[];
   /** After how many calls the objects are compared again. */
   readonly #period: number;
@@ -16,10 +22,10 @@ export class ModuleObjects {
 
   constructor(harness: NamedValue) {
     const roots = loadedModules.loaded.flatMap(([file, all]) =>
-      file === HARNESS_FILE ? all.map(readNamedValue) : [],
+      file === HARNESS_BUNDLE_ID ? all.map(readNamedValue) : [],
     );
-    const { entered } = new ModuleWalk([...roots, harness], { file: HARNESS_FILE });
-    this.#objects = entered.map((held) => ({ held, first: contentsOf(held[1]) }));
+    const { entered } = new ModuleWalk([...roots, harness], { file: HARNESS_BUNDLE_ID });
+    this.#objects = entered.map((held) => ({ held, first: objectContentsOf(held[1]) }));
     const values = this.#objects.reduce((sum, { first }) => sum + first.length, 0);
     this.#period = Math.ceil(values / VALUES_PER_CALL);
   }
@@ -27,10 +33,11 @@ export class ModuleObjects {
   /** The name of a variable that leads to a changed object. Ask after each call. */
   changed(): string | undefined {
     if (this.#calls++ % this.#period !== 0) return undefined;
-    return this.#objects.find(({ held, first }) => !isUnchanged(first, contentsOf(held[1])))?.held[0];
+    return this.#objects.find(({ held, first }) => !isUnchanged(first, objectContentsOf(held[1])))?.held[0];
   }
 }
 
 /** A getter may put its result in its own place, as in Node's modules. */
 const isUnchanged = (first: readonly unknown[], now: readonly unknown[]): boolean =>
-  first.length === now.length && first.every((value, i) => value === COMPUTED || Object.is(value, now[i]));
+  first.length === now.length &&
+  first.every((value, i) => value === GETTER_PLACEHOLDER || Object.is(value, now[i]));

@@ -2,10 +2,10 @@
 
 import { types } from "node:util";
 import type { ModuleObjectIds } from "./constant-names.ts";
-import { type Accessor, loadedModules, readSafely } from "./introspection.ts";
+import { type CapturedVariableAccessor, loadedModules, readOrUninitialized } from "./introspection.ts";
 import { ModuleWalk, type NamedValue, partsOfOpaqueObject, readNamedValue } from "./module-walk.ts";
-import { NodeObjects } from "./node-objects.ts";
-import { holdersOf } from "./notes.ts";
+import { NodeJsBuiltInObjects } from "./node-objects.ts";
+import { weakCollectionsWithKey } from "./notes.ts";
 
 interface Variable {
   /** The same in every process. */
@@ -19,12 +19,12 @@ interface Variable {
  * Make it once the modules have loaded. Variables that their closures have captured count too. So a bundler's wrapper forgets
  * that it has loaded a file for an earlier node, and loads it again. The objects that variables hold are not restored.
  */
-export class ModuleState {
+export class PerNodeModuleState {
   readonly #origins: Map<unknown, number | string>;
   readonly #variables: Variable[] = [];
   /** Those of the files that the current `require` has loaded. The files that require them may still set them up. */
   readonly #unsettled: Variable[] = [];
-  readonly #ofNode = new NodeObjects();
+  readonly #ofNode = new NodeJsBuiltInObjects();
   /** Whether the harness has loaded. Later files come in any order, so they must not name what Node shares among them. */
   readonly #isLate: boolean = false;
 
@@ -44,14 +44,14 @@ export class ModuleState {
     this.#isLate = true;
     loadedModules.onExport = (exported) => {
       if (loadedModules.loading.length === 0)
-        for (const one of this.#unsettled.splice(0)) one.first = readSafely(one.read);
+        for (const one of this.#unsettled.splice(0)) one.first = readOrUninitialized(one.read);
       this.#ofNode.update();
       this.#reach(exported, exported[1]);
     };
     loadedModules.onLoad = (file, accessors) => {
       this.#ofNode.update();
       this.#add(file, accessors);
-      for (const [i, [read]] of accessors.entries()) this.#reach([`${file}:${i}`, readSafely(read)]);
+      for (const [i, [read]] of accessors.entries()) this.#reach([`${file}:${i}`, readOrUninitialized(read)]);
     };
   }
 
@@ -92,19 +92,19 @@ export class ModuleState {
       if (!this.#ofNode.has(object))
         this.#reach([`in ${this.#origins.get(object)}`, partsOfOpaqueObject(object)]);
     for (const key of paths.keys() as Iterable<object>) {
-      const values = [...holdersOf(key)].map((weak) => "get" in weak && weak.get(key));
+      const values = [...weakCollectionsWithKey(key)].map((weak) => "get" in weak && weak.get(key));
       if (values.length > 0) this.#reach([`for ${this.#origins.get(key)}`, values]);
     }
   }
 
   #changed(): Variable[] {
-    return this.#variables.filter(({ read, first }) => !Object.is(readSafely(read), first));
+    return this.#variables.filter(({ read, first }) => !Object.is(readOrUninitialized(read), first));
   }
 
-  #add(file: string, accessors: readonly Accessor[]): void {
+  #add(file: string, accessors: readonly CapturedVariableAccessor[]): void {
     for (const [i, [read, write]] of accessors.entries()) {
       if (write === undefined) continue;
-      const variable = { id: `${file}:${i}`, read, write, first: readSafely(read) };
+      const variable = { id: `${file}:${i}`, read, write, first: readOrUninitialized(read) };
       this.#variables.push(variable);
       if (loadedModules.loading.length > 0) this.#unsettled.push(variable);
     }

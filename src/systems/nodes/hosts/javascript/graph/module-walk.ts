@@ -1,12 +1,18 @@
 /** Finds the objects and the captured variables that module-level variables lead to. */
 
 import { types } from "node:util";
-import { functionFactsOf } from "../../../../../search/explore/calls/own-inspector.ts";
+import { inspectV8Function } from "../../../../../search/explore/calls/own-inspector.ts";
 import { Timer } from "../world/clock.ts";
 import { functionSourceOf } from "./constant-names.ts";
-import { innerValues } from "./inspect.ts";
-import { type Accessor, capturedBy, privateFields, readSafely, siteIn } from "./introspection.ts";
-import { partsOfBound } from "./notes.ts";
+import { inspectInternalSlots } from "./inspect.ts";
+import {
+  type CapturedVariableAccessor,
+  capturedVariableAccessors,
+  closureSiteIn,
+  privateFieldReaders,
+  readOrUninitialized,
+} from "./introspection.ts";
+import { boundFunctionPartsOf } from "./notes.ts";
 import { PRIVATE_FIELD } from "./object-kinds.ts";
 
 /** A value, and the last variable on the way to it. */
@@ -31,7 +37,7 @@ export class ModuleWalk {
   /** The others: proxies, and the functions and instances of code without insertions. See {@link partsOfOpaqueObject}. */
   readonly closed: object[] = [];
   /** The variables that closures have captured, such as those of a CommonJS file in a bundle. */
-  readonly captured: Accessor[] = [];
+  readonly captured: CapturedVariableAccessor[] = [];
   readonly #file: string;
 
   /**
@@ -72,8 +78,8 @@ export class ModuleWalk {
     if (types.isProxy(object)) return false;
     if (types.isModuleNamespaceObject(object)) return this.#file === "";
     const isOurs = (code: object): boolean =>
-      siteIn(functionSourceOf(code))?.id.startsWith(this.#file) ?? false;
-    if (typeof object === "function") return partsOfBound(object) !== undefined || isOurs(object);
+      closureSiteIn(functionSourceOf(code))?.id.startsWith(this.#file) ?? false;
+    if (typeof object === "function") return boundFunctionPartsOf(object) !== undefined || isOurs(object);
     const prototype = Object.getPrototypeOf(object);
     // Node puts a proxy there while the exports of a file in a cycle are unfinished.
     return CONTAINERS.has(prototype) || types.isProxy(prototype) || classesOf(object).some(isOurs);
@@ -81,33 +87,33 @@ export class ModuleWalk {
 }
 
 /** The name of the variable is in the source of its accessor. */
-export const readNamedValue = ([read]: Accessor): NamedValue => [
+export const readNamedValue = ([read]: CapturedVariableAccessor): NamedValue => [
   functionSourceOf(read).replace("()=>", ""),
-  readSafely(read),
+  readOrUninitialized(read),
 ];
 
 /** Stands for the value of a property that has a getter. */
-export const COMPUTED = Symbol("computed");
+export const GETTER_PLACEHOLDER = Symbol("computed");
 
 /** The keys and values of an object's properties, its entries, and its private fields. */
-export function contentsOf(object: object): unknown[] {
+export function objectContentsOf(object: object): unknown[] {
   const contents: unknown[] = [];
   const propertyAt = propertiesOf(object);
   for (const key of Reflect.ownKeys(object)) {
     const property = propertyAt(key);
-    contents.push(key, "value" in property ? property.value : COMPUTED);
+    contents.push(key, "value" in property ? property.value : GETTER_PLACEHOLDER);
   }
   if (types.isMap(object)) Map.prototype.forEach.call(object, (value, key) => contents.push(key, value));
   if (types.isSet(object)) Set.prototype.forEach.call(object, (value) => contents.push(value));
   for (const owner of typeof object === "function" ? [object] : classesOf(object))
-    contents.push(...privateFields(owner, object).map(readSafely));
+    contents.push(...privateFieldReaders(owner, object).map(readOrUninitialized));
   return contents;
 }
 
 /** In a cycle, a module can export what has not been initialized. */
 function propertiesOf(object: object): (key: PropertyKey) => PropertyDescriptor {
   return types.isModuleNamespaceObject(object)
-    ? (key) => ({ value: readSafely(() => Reflect.get(object, key)) })
+    ? (key) => ({ value: readOrUninitialized(() => Reflect.get(object, key)) })
     : (key) => Reflect.getOwnPropertyDescriptor(object, key)!;
 }
 
@@ -118,40 +124,40 @@ function partsOf(object: object): unknown[] {
     return [get, set];
   });
   return [
-    ...contentsOf(object),
+    ...objectContentsOf(object),
     ...accessors,
-    ...(partsOfBound(object) ?? []),
+    ...(boundFunctionPartsOf(object) ?? []),
     Object.getPrototypeOf(object),
   ];
 }
 
 /** The instances of Node's classes share symbols as keys, which nothing exports. */
 function partsWithoutNodeKeys(object: object): unknown[] {
-  const isOurs = classesOf(object).every((owner) => siteIn(functionSourceOf(owner)) !== undefined);
+  const isOurs = classesOf(object).every((owner) => closureSiteIn(functionSourceOf(owner)) !== undefined);
   const keys = isOurs ? 0 : Reflect.ownKeys(object).length;
   return partsOf(object).filter((_, i) => i % 2 === 1 || i >= 2 * keys);
 }
 
 /** What an object holds that a walk has not looked into. A timer would lead to a node. */
 export function partsOfOpaqueObject(object: object): unknown[] {
-  if (types.isProxy(object)) return innerValues(object);
+  if (types.isProxy(object)) return inspectInternalSlots(object);
   if (ArrayBuffer.isView(object) || Object.getPrototypeOf(object) === Timer.prototype) return [];
   const hasSlots = types.isPromise(object) || Object.getPrototypeOf(object) === WeakRef.prototype;
   const needsInspector =
     hasSlots || classesOf(object).some((owner) => PRIVATE_FIELD.test(functionSourceOf(owner)));
   // The last scope is that of a whole file.
-  const scopes = typeof object === "function" ? functionFactsOf(object).scopes.slice(0, -1) : [];
+  const scopes = typeof object === "function" ? inspectV8Function(object).scopes.slice(0, -1) : [];
   return [
-    ...(needsInspector ? innerValues(object) : []),
+    ...(needsInspector ? inspectInternalSlots(object) : []),
     ...scopes.flatMap(Object.values),
     // These come last: promises have more properties while Node tracks asynchronous work.
     ...partsWithoutNodeKeys(object),
   ];
 }
 
-function variablesOf(object: object): readonly Accessor[] {
-  const hasCaptures = typeof object === "function" && siteIn(functionSourceOf(object))?.hasCaptures;
-  return (hasCaptures && capturedBy(object)) || [];
+function variablesOf(object: object): readonly CapturedVariableAccessor[] {
+  const hasCaptures = typeof object === "function" && closureSiteIn(functionSourceOf(object))?.hasCaptures;
+  return (hasCaptures && capturedVariableAccessors(object)) || [];
 }
 
 /** The constructors in its chain of prototypes, which begins with itself if it is a prototype. */

@@ -2,11 +2,11 @@
 
 import Module, { builtinModules, createRequire } from "node:module";
 import { types } from "node:util";
-import { readSafely } from "./introspection.ts";
+import { readOrUninitialized } from "./introspection.ts";
 
 const load = createRequire(import.meta.url);
 
-export class NodeObjects {
+export class NodeJsBuiltInObjects {
   /** The global object also leads to those of modules, so only its standard properties are followed. */
   readonly #known = new Set<unknown>([globalThis]);
   readonly #unloaded = new Set(builtinModules);
@@ -34,7 +34,7 @@ export class NodeObjects {
   /** Some exports have getters, such as `fs.promises`. */
   #addModule(exports: object): void {
     this.#add(exports);
-    for (const key of Object.keys(exports)) this.#add(readSafely(() => Reflect.get(exports, key)));
+    for (const key of Object.keys(exports)) this.#add(readOrUninitialized(() => Reflect.get(exports, key)));
   }
 
   #add(root: unknown): void {

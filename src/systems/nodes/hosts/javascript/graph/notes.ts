@@ -1,7 +1,7 @@
 /** Keeps notes of what built-in objects hide: the parts of bound functions, the entries of weak maps and sets, and new names of functions. */
 
 import { getOrCreate } from "../../../../../base/get-or-create.ts";
-import { replaceClass } from "../world/world.ts";
+import { proxyBuiltInClass } from "../world/world.ts";
 import { bindOnceListeners } from "./once-listeners.ts";
 
 type Weak = WeakMap<object, unknown> | WeakSet<object>;
@@ -18,23 +18,23 @@ const renamed = untrackedWeakMap<true>();
 let isLasting = (_key: object): boolean => false;
 
 /** The target, `this` and the arguments of a bound function. */
-export const partsOfBound = (bound: object): readonly unknown[] | undefined => boundParts.get(bound);
+export const boundFunctionPartsOf = (bound: object): readonly unknown[] | undefined => boundParts.get(bound);
 
 /** The weak maps and sets that have had an object as a key. Compilers keep private fields there for older targets. */
-export const holdersOf = (key: object): Iterable<Weak> => weakHolders.get(key) ?? [];
+export const weakCollectionsWithKey = (key: object): Iterable<Weak> => weakHolders.get(key) ?? [];
 
 /** The keys of a weak map or set that code can reach without the node's graph, such as classes. */
-export const lastingKeysOf = (weak: object): Iterable<object> => lastingKeys.get(weak) ?? [];
+export const longLivedWeakKeysOf = (weak: object): Iterable<object> => lastingKeys.get(weak) ?? [];
 
-export function noteLastingKeys(test: typeof isLasting): void {
+export function setLongLivedKeyPredicate(test: typeof isLasting): void {
   isLasting = test;
 }
 
 /** Whether a node has defined the `name` or `length` of a function anew. */
-export const isRenamed = (code: object): boolean => renamed.has(code);
+export const isFunctionRenamed = (code: object): boolean => renamed.has(code);
 
 /** Numbers the weak maps and sets that modules have made while they loaded, in that order. */
-export const numberOfWeak = (weak: object): number | undefined => weakNumbers.get(weak);
+export const weakCollectionIdOf = (weak: object): number | undefined => weakNumbers.get(weak);
 
 /** @returns what to call once the modules have loaded */
 export function trackHiddenReferences(): () => void {
@@ -50,7 +50,7 @@ export function trackHiddenReferences(): () => void {
   let count = 0;
   let isLoading = true;
   for (const original of [WeakMap, WeakSet]) {
-    replaceClass(original, {
+    proxyBuiltInClass(original, {
       construct(target, given, newTarget) {
         const weak = Reflect.construct(target, given, newTarget);
         if (isLoading) weakNumbers.set(weak, count++);

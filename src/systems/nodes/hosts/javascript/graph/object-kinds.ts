@@ -2,16 +2,16 @@
 
 import { isAbsolute } from "node:path";
 import { getOrCreate } from "../../../../../base/get-or-create.ts";
-import { functionFactsOf, scriptAt } from "../../../../../search/explore/calls/own-inspector.ts";
-import { originalOf } from "../world/world.ts";
+import { inspectV8Function, scriptAt } from "../../../../../search/explore/calls/own-inspector.ts";
+import { unproxiedClassOf } from "../world/world.ts";
 import {
-  type ConstantNames,
+  functionFingerprint,
   functionNameOf,
   functionSourceOf,
-  isNative,
-  textName,
+  hasNativeCodeBody,
+  type PreexistingObjectNames,
 } from "./constant-names.ts";
-import { hasInsertions } from "./introspection.ts";
+import { hasIntrospectionCode } from "./introspection.ts";
 
 export interface ObjectKind {
   /** The name of the prototype, if that is the same object for all nodes. */
@@ -33,16 +33,16 @@ const OF_NODE = /^Safe(WeakRef|FinalizationRegistry)$/;
 export const PRIVATE_FIELD = /\.#[\w$]/;
 
 /** Whether the source of a class has private fields, and no inserted code that reads them. */
-export const hidesPrivates = (source: string): boolean =>
-  PRIVATE_FIELD.test(source) && !hasInsertions(source);
+export const hasUnreadablePrivateFields = (source: string): boolean =>
+  PRIVATE_FIELD.test(source) && !hasIntrospectionCode(source);
 
-export class ObjectKinds {
-  readonly #constants: ConstantNames;
+export class ObjectKindClassifier {
+  readonly #constants: PreexistingObjectNames;
   readonly #known = new Map<object, ObjectKind>();
   /** By the source of a class. */
   readonly #isInFile = new Map<string, boolean>();
 
-  constructor(constants: ConstantNames) {
+  constructor(constants: PreexistingObjectNames) {
     this.#constants = constants;
   }
 
@@ -56,21 +56,21 @@ export class ObjectKinds {
   #examine(prototype: object): ObjectKind {
     const inherited = this.of(Object.getPrototypeOf(prototype));
     const own = (key: PropertyKey): unknown => Object.getOwnPropertyDescriptor(prototype, key)?.value;
-    const owner = originalOf(own("constructor"));
+    const owner = unproxiedClassOf(own("constructor"));
     if (typeof owner !== "function" || owner.prototype !== prototype) {
       // What `Iterator.from` returns has no tag.
       const next = own("next");
-      const isIterator = typeof next === "function" && isNative(functionSourceOf(next));
+      const isIterator = typeof next === "function" && hasNativeCodeBody(functionSourceOf(next));
       const tag = String(own(Symbol.toStringTag) ?? (isIterator && "Iterator"));
       const opaque = /(Iterator|Generator|Helper)$/.test(tag) ? `a native object (${tag})` : inherited.opaque;
       return { ...inherited, name: this.#constants.nameOf(prototype), opaque };
     }
     const source = functionSourceOf(owner);
     const name = this.#constants.nameOf(owner);
-    if (hasInsertions(source)) return { ...inherited, name, classes: [...inherited.classes, owner] };
+    if (hasIntrospectionCode(source)) return { ...inherited, name, classes: [...inherited.classes, owner] };
     return {
       // Generated classes can have one text, to which their names then add something.
-      name: name?.startsWith(textName(owner)) ? name : textName(owner),
+      name: name?.startsWith(functionFingerprint(owner)) ? name : functionFingerprint(owner),
       classes: inherited.classes,
       needsInspector: inherited.needsInspector || PRIVATE_FIELD.test(source),
       opaque: this.#whyOpaque(owner, source) ?? inherited.opaque,
@@ -81,13 +81,15 @@ export class ObjectKinds {
   #whyOpaque(owner: object, source: string): string | undefined {
     const name = functionNameOf(owner);
     // An event holds the real time at which it was made.
-    const isUnreadable = isNative(source) ? !READABLE.test(name) : owner === Event || OF_NODE.test(name);
+    const isUnreadable = hasNativeCodeBody(source)
+      ? !READABLE.test(name)
+      : owner === Event || OF_NODE.test(name);
     if (isUnreadable) return `a native object (${name})`;
     if (this.#constants.nameOf(owner) !== undefined) return undefined;
     // protobufjs makes one for each type of message, and all have one text.
     if (name === "") return "a generated class without a name";
     // Node loads some of its own classes late. Any other was made by a node, whose variables its methods may capture.
-    const isInFile = (): boolean => isAbsolute(scriptAt(functionFactsOf(owner).start)?.file ?? "");
+    const isInFile = (): boolean => isAbsolute(scriptAt(inspectV8Function(owner).start)?.file ?? "");
     return getOrCreate(this.#isInFile, source, isInFile)
       ? `a class that cannot be read (${name})`
       : undefined;

@@ -9,12 +9,12 @@ import { replaceProperties } from "./world.ts";
 type Members = { [name: string]: unknown };
 
 /** Is told of real I/O, with an error whose stack shows the place. */
-export type OnIo = (attempt: Error) => void;
+export type IoAttemptCallback = (attempt: Error) => void;
 
 const require = createRequire(import.meta.url);
 
 /** stdin and stdout belong to the protocol. Call it before any thread starts: Node's own streams make them non-blocking. */
-export function dropOutput(): void {
+export function silenceProcessOutput(): void {
   const sink = (): Writable => new Writable({ write: (_, __, done) => done() });
   replaceProperties(process, { stdin: Readable.from([]), stdout: sink(), stderr: sink() });
   for (const name of Object.keys(console))
@@ -36,7 +36,7 @@ const REFUSED_OF_FILES =
   /^(?!write$|\w*Sync$|[A-Z_])|^(writeFile|appendFile|mkdir|mkdtemp|rename|rm|rmdir|unlink|copyFile|cp|truncate|link|symlink)Sync$/;
 
 /** Has the functions that begin real I/O call `onIo` first, which throws if a node runs. */
-export function guardIo(onIo: OnIo): void {
+export function guardIo(onIo: IoAttemptCallback): void {
   const guard = (title: string, target: Members, names: RegExp, isIo = (..._: unknown[]) => true): void => {
     for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(target))) {
       if (typeof value !== "function" || !names.test(name)) continue;
@@ -80,7 +80,7 @@ const WITHIN_A_CALL = ["PROMISE", "TickObject", "Microtask", "Immediate", "MESSA
  * It makes promises several times slower.
  * @returns a function that ends the watch
  */
-export function watchOtherIo(onIo: OnIo): () => void {
+export function watchOtherIo(onIo: IoAttemptCallback): () => void {
   const begun = new Map<number, Error>();
   const hook = createHook({
     init(id, type, _, resource) {

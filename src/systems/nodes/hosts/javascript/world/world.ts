@@ -5,7 +5,7 @@
  * of the same inputs therefore sees the same times and the same random numbers.
  */
 
-import { EPOCH } from "../../epoch.ts";
+import { CLOCK_START_MILLISECONDS } from "../../epoch.ts";
 import { VirtualClock } from "./clock.ts";
 
 /** How much later than the last one each start of a node is: 30 days, which is more than Node allows for a timer. */
@@ -21,7 +21,7 @@ export class NodeWorld {
 
   constructor(node: number, earlierStarts: number) {
     this.seed = Math.imul(node + 1, 0x632be5ab) ^ Math.imul(earlierStarts, 0x2c1b3c6d);
-    this.origin = EPOCH + earlierStarts * RESTART_MILLISECONDS;
+    this.origin = CLOCK_START_MILLISECONDS + earlierStarts * RESTART_MILLISECONDS;
   }
 
   /** Whether the node has drawn a random number or read the clock. */
@@ -40,7 +40,7 @@ export class NodeWorld {
 }
 
 /** While modules load, they have a world of their own, in which no time passes. */
-export const current = { world: new NodeWorld(-1, 0) };
+export const currentNodeWorld = { world: new NodeWorld(-1, 0) };
 
 /** Replaces properties, also those that have only a getter. */
 export function replaceProperties(target: object, values: { readonly [name: string]: unknown }): void {
@@ -51,7 +51,7 @@ export function replaceProperties(target: object, values: { readonly [name: stri
 const originals = new Map<unknown, unknown>();
 
 /** Puts a proxy in place of a built-in class, also as the `constructor` of its instances, which libraries compare with the class. */
-export function replaceClass<Class extends { readonly name: string; readonly prototype: object }>(
+export function proxyBuiltInClass<Class extends { readonly name: string; readonly prototype: object }>(
   original: Class,
   traps: ProxyHandler<Class>,
 ): void {
@@ -62,4 +62,4 @@ export function replaceClass<Class extends { readonly name: string; readonly pro
 }
 
 /** The class for which a value stands, or else the value. */
-export const originalOf = (value: unknown): unknown => originals.get(value) ?? value;
+export const unproxiedClassOf = (value: unknown): unknown => originals.get(value) ?? value;

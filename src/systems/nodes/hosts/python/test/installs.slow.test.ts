@@ -9,7 +9,7 @@ import { START } from "../../../test/process/fixtures/inputs.ts";
 import { type Files, projectOf, writeFiles } from "../../../test/process/fixtures/project.ts";
 import type { Host } from "../../host.ts";
 import { installRequirements } from "../install.ts";
-import { Interpreter } from "../interpreter.ts";
+import { PythonInterpreter } from "../interpreter.ts";
 import { type PythonOptions, python } from "../python.ts";
 import { lacksPip } from "./fixtures/python.ts";
 
@@ -76,7 +76,7 @@ describe.skipIf(lacksPip)("the requirements of a harness in Python", () => {
     writeFiles(root, { "check/base.txt": "six==1.17.0" });
     expect(termIn(root)).toBe("1.17.0");
 
-    const interpreter = new Interpreter(root);
+    const interpreter = new PythonInterpreter(root);
     const run = vi.spyOn(interpreter, "run");
     const { files } = installRequirements(interpreter, join(root, "check/requirements.txt"));
     expect([files[1], run.mock.calls]).toEqual([join(root, "check/base.txt"), []]);
@@ -134,7 +134,7 @@ describe.skipIf(lacksPip)("the requirements of a harness in Python", () => {
   test("may be preinstalled, but an installed copy is refused once its source is edited", () => {
     const root = projectWith("", { "src/replog.py": "TERM = 1" });
     execFileSync("python3", ["-m", "venv", "--without-pip", join(root, ".venv")]);
-    const packages = new Interpreter(root).run(["-c", "import site; print(site.getsitepackages()[0])"]);
+    const packages = new PythonInterpreter(root).run(["-c", "import site; print(site.getsitepackages()[0])"]);
     writeFiles(packages.trim(), {
       "replog.py": "TERM = 1  # as a build has rewritten it",
       "replog-1.dist-info/RECORD": "replog.py,,\n",

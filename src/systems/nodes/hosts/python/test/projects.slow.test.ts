@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { firing, START } from "../../../test/process/fixtures/inputs.ts";
 import { type Files, projectOf, writeFiles } from "../../../test/process/fixtures/project.ts";
 import type { Host } from "../../host.ts";
-import { kitDigest, type PythonOptions, python } from "../python.ts";
+import { type PythonOptions, python, pythonKitDigest } from "../python.ts";
 import { lacksPython } from "./fixtures/python.ts";
 
 const harnessWith = (serve = "serve(Server)"): string => `from muchado import Node, serve
@@ -47,7 +47,7 @@ test("without Python, a harness tells where to get it", () => {
 
 test("the digest of the Python support code is unchanged, so released checkpoints can be resumed", () => {
   const advice = "if an edit of the kit keeps its dumps, put the new digest into KIT_DIGESTS";
-  expect(kitDigest(), advice).toBe("5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd");
+  expect(pythonKitDigest(), advice).toBe("5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd");
 });
 
 describe.skipIf(lacksPython)("a project in Python", () => {

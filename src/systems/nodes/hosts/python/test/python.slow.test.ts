@@ -4,11 +4,11 @@ import { describe, expect, test } from "vitest";
 import { testHost, testWrites } from "../../../test/fixtures/host-suite.ts";
 import { firing, START } from "../../../test/process/fixtures/inputs.ts";
 import type { Input, Json } from "../../host.ts";
-import { folderAt } from "../../process/toolchain.ts";
+import { requireFolderPath } from "../../process/toolchain.ts";
 import { python } from "../python.ts";
 import { lacksPython } from "./fixtures/python.ts";
 
-const folder = folderAt(new URL("fixtures/sum", import.meta.url));
+const folder = requireFolderPath(new URL("fixtures/sum", import.meta.url));
 
 /** The place of the line that ends with this comment. */
 function placeOf(comment: string): string {

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { sourcePathOf } from "../../../../../base/toolchain/sources.ts";
 import type { Host, Input } from "../../host.ts";
-import { loadCode } from "../load-code.ts";
+import { loadWasmCode } from "../load-code.ts";
 import { webassembly } from "../webassembly.ts";
 
 const files = ["harness.c", "library.c"].map((name) =>
   sourcePathOf(new URL(`fixtures/omitted/${name}`, import.meta.url)),
 );
-const { module: code } = loadCode({ files });
+const { module: code } = loadWasmCode({ files });
 
 const START: Input = { kind: "start", node: 0, nodes: 3, stored: {}, settings: {} };
 const after = (...timers: string[]): Input[] => [

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { built } from "../../../../compiled/test/fixtures/cases/cases.ts";
 import { type Host, HostError, type Input } from "../../host.ts";
-import { KnownStates } from "../known-states.ts";
+import { WasmStateCache } from "../known-states.ts";
 import { MemoryImage } from "../memory-image.ts";
 import type { WasmState } from "../wasm-node.ts";
 import { webassembly } from "../webassembly.ts";
@@ -125,14 +125,14 @@ describe("the states that the host has cached", () => {
   const state: WasmState = { node: 0, elapsedMilliseconds: 0, snapshot, stale: [], digest: "same" };
 
   test("are shared by the histories that reach them", () => {
-    const known = new KnownStates(Infinity);
+    const known = new WasmStateCache(Infinity);
     const place = known.add(known.begin(), timer("a"), state);
     known.add(known.begin(), timer("b"), { ...state });
     expect(known.after(known.begin(), timer("b"))).toBe(place);
   });
 
   test("are forgotten beyond their limit", () => {
-    const known = new KnownStates(snapshot.changes.byteLength);
+    const known = new WasmStateCache(snapshot.changes.byteLength);
     known.add(known.begin(), timer("a"), state);
     expect(known.after(known.begin(), timer("a"))).toBeUndefined();
   });
