@@ -8,8 +8,9 @@ import { asDomain } from "../../modelling/schema/received.ts";
 import type { CType } from "./debug/c-type.ts";
 import type { DebugInfo } from "./debug/debug-info.ts";
 import type { HandlerCall } from "./node-runner.ts";
-import { isEncodedAsNumber, StructMarshaller } from "./structs/marshal.ts";
+import { StructMarshaller } from "./structs/marshal.ts";
 import { functionSignaturesOf } from "./structs/struct-choice.ts";
+import { isEncodedAsNumber } from "./structs/type-matching.ts";
 
 export type ChoiceToHandlerCall = (choice: ParameterValues) => HandlerCall | undefined;
 

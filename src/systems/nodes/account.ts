@@ -14,7 +14,7 @@ import type { PointFault } from "./hosts/host.ts";
 import { misspeltFieldWarnings } from "./misspelt-fields.ts";
 import type { RecoveryPlan } from "./recovery/plan.ts";
 import type { RunningNodes } from "./running-nodes.ts";
-import type { ClusterRules } from "./steps/cluster.ts";
+import type { ClusterRules } from "./steps/cluster-rules.ts";
 import { deviationsRemark } from "./steps/deviations.ts";
 import { SCRIPT_NEVER_ENDS_MESSAGE, startupScriptRemark } from "./steps/preparation.ts";
 import { blindSpots } from "./verify/blind-spots.ts";

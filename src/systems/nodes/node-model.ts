@@ -58,7 +58,7 @@ import type { NodeOptions } from "./node-options.ts";
 import { RecoveryTest } from "./recovery/recovery-test.ts";
 import { recoveryPlanOf } from "./recovery-option.ts";
 import { RunningNodes } from "./running-nodes.ts";
-import { type ClusterRules, hasRunRestrictions } from "./steps/cluster.ts";
+import { type ClusterRules, hasRunRestrictions } from "./steps/cluster-rules.ts";
 import { refuseDeviationNameClash } from "./steps/deviations.ts";
 import { requireBoundsFitScript, type StartupScript } from "./steps/preparation.ts";
 import { areLinearizable, clientRequestsType, explainNonLinearizability } from "./steps/requests.ts";

@@ -4,7 +4,7 @@ import { assumptionText } from "../../base/explanations/assumptions.ts";
 import { ASSUMPTION_PREFIX, type CheckedSettings } from "../../modelling/model/foreign-code.ts";
 import type { ModelRunRemarks, System } from "../../modelling/model/model.ts";
 import { modelBuilderFunctions } from "../../modelling/model/vocabulary.ts";
-import type { ClusterRules } from "./steps/cluster.ts";
+import type { ClusterRules } from "./steps/cluster-rules.ts";
 import type { ClusterProperties } from "./verify/own-properties.ts";
 
 export const assumptionsOfRun = (rules: ClusterRules, { properties, budgets }: CheckedSettings): string[] => [

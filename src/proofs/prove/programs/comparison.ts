@@ -1,10 +1,12 @@
 /** Checks the translation of a program: its formulas must say of each sampled step what the interpreter has done. */
+
+import type { ConcreteStep } from "../../../systems/language/abstraction/allowed-steps.ts";
 import {
   ConjunctEvaluationContext,
   representativeScalars,
 } from "../../../systems/language/abstraction/conjuncts.ts";
 import { abstractStateLines, abstractStepText } from "../../../systems/language/abstraction/describe.ts";
-import type { ConcreteStep, ConcreteStepOutcome } from "../../../systems/language/abstraction/machine.ts";
+import type { ConcreteStepOutcome } from "../../../systems/language/abstraction/machine.ts";
 import type { AbstractState } from "../../../systems/language/abstraction/state.ts";
 import { stepKeyOf } from "../../../systems/language/abstraction/steps.ts";
 import * as tables from "../../../systems/language/abstraction/tables.ts";

@@ -1,11 +1,8 @@
 /** Shortens a random run that has gone wrong, and words it. */
 import { getOrCreate } from "../../../base/get-or-create.ts";
+import type { ConcreteStep } from "../../../systems/language/abstraction/allowed-steps.ts";
 import { abstractStateLines, concreteStepText } from "../../../systems/language/abstraction/describe.ts";
-import {
-  applyConcreteStep,
-  type ConcreteStep,
-  type ConcreteTransition,
-} from "../../../systems/language/abstraction/machine.ts";
+import { applyConcreteStep, type ConcreteTransition } from "../../../systems/language/abstraction/machine.ts";
 import {
   type ProgramViolation,
   violationInState,

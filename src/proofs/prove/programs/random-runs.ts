@@ -5,12 +5,8 @@ import type {
   AbstractProgram,
   CallableProcedure,
 } from "../../../systems/language/abstraction/abstract-program.ts";
-import {
-  applyConcreteStep,
-  type ConcreteStep,
-  type ConcreteTransition,
-  candidateStepsIn,
-} from "../../../systems/language/abstraction/machine.ts";
+import { type ConcreteStep, candidateStepsIn } from "../../../systems/language/abstraction/allowed-steps.ts";
+import { applyConcreteStep, type ConcreteTransition } from "../../../systems/language/abstraction/machine.ts";
 import { AbstractState } from "../../../systems/language/abstraction/state.ts";
 import { type AbstractStep, abstractStepsOf } from "../../../systems/language/abstraction/steps.ts";
 import { termAndSubterms, termsOfInstruction } from "../../../systems/language/compile/control-flow-graph.ts";

@@ -42,9 +42,9 @@ import {
   nullScalarType,
   recordScalarType,
   type SymbolicScalarType,
-  sequenceScalarType,
   unionScalarType,
 } from "./scalars.ts";
+import { sequenceScalarType } from "./sequence-scalar.ts";
 import { subsetScalarType } from "./subsets.ts";
 import {
   type IndexRange,

@@ -1,10 +1,9 @@
 /** The immutable types of a model, with sizes that may be symbolic. Each says which tuples of terms are its values. */
 
 import { listIncludes } from "../code/lists.ts";
-import { evaluationOnlyProduct, evaluationOnlyTerm } from "../logic/computed.ts";
-import { type ConcreteDatum, ConcreteSequence, defaultDatumOfSort } from "../logic/data.ts";
-import { and, atMost, equals, implies, ite, not, or, tuplesEqual } from "../logic/formulas.ts";
-import { forall } from "../logic/quantifiers.ts";
+import { evaluationOnlyProduct } from "../logic/computed.ts";
+import { type ConcreteDatum, defaultDatumOfSort } from "../logic/data.ts";
+import { and, atMost, equals, ite, not, or, tuplesEqual } from "../logic/formulas.ts";
 import { type IntegerSpan, isInSpan, spanLength } from "../logic/sizes.ts";
 import { integerLiteralsBetween, plus } from "../logic/sums.ts";
 import {
@@ -14,7 +13,7 @@ import {
   freshVariable,
   literal,
   ONE,
-  Term,
+  type Term,
   TRUE,
   ZERO,
 } from "../logic/term.ts";
@@ -37,8 +36,6 @@ import {
   defaultTermOfSort,
   RecordShape,
   SameKindShape,
-  SequenceShape,
-  ShortArrayShape,
   SingleTermShape,
   splitTermsByShapes,
   type TermTupleShape,
@@ -155,11 +152,14 @@ function rankAmong(names: readonly Term[], name: Term): Term {
 }
 
 /** The columns of a part that a value may lack. */
-const optional = ({ shape, columns }: SymbolicScalarType): ScalarTermDomain[] =>
+export const optionalColumnsOf = ({ shape, columns }: SymbolicScalarType): ScalarTermDomain[] =>
   columns.map(({ values }, i) => ({ values: values && [...values, defaultTermOfSort(shape.sorts[i]!)] }));
 
-const allowsOrLacks = (part: SymbolicScalarType, { when, terms }: { when: Term; terms: TermTuple }): Term =>
-  ite(when, part.allows(terms), tuplesEqual(terms, part.shape.sorts.map(defaultTermOfSort)));
+/** Whether the terms of a part are a value of its type if the part is there, and the defaults if it is not. */
+export const allowsOrLacks = (
+  part: SymbolicScalarType,
+  { when, terms }: { when: Term; terms: TermTuple },
+): Term => ite(when, part.allows(terms), tuplesEqual(terms, part.shape.sorts.map(defaultTermOfSort)));
 
 /** A value of any one of some types. */
 export function unionScalarType(options: readonly SymbolicScalarType[]): SymbolicScalarType {
@@ -171,7 +171,10 @@ export function unionScalarType(options: readonly SymbolicScalarType[]): Symboli
   return {
     shape,
     count: () => plus(...options.map((one) => one.count())),
-    columns: [...options.slice(1).flatMap(() => booleanScalarType.columns), ...options.flatMap(optional)],
+    columns: [
+      ...options.slice(1).flatMap(() => booleanScalarType.columns),
+      ...options.flatMap(optionalColumnsOf),
+    ],
     initial: () => chosen(0, options[0]!.initial()),
     allows: (terms) =>
       and(
@@ -256,78 +259,6 @@ export function recordScalarType(
       return [...fields].flatMap(([name, field]) => field.encode(record[name])!);
     },
     isVolatile: tag === undefined && (isVolatile || all.some((field) => field.isVolatile)),
-  };
-}
-
-/** At a small size, no sequence is longer than this. */
-const MAX_ITEMS = 8;
-
-export function sequenceScalarType(item: SymbolicScalarType, most: Value): SymbolicScalarType {
-  const room = most instanceof Term ? (most.literal as number | undefined) : undefined;
-  const common = {
-    few: undefined,
-    count: () => evaluationOnlyTerm([item.count()], ([count]) => (count! + 1) ** (room ?? Infinity)),
-    isUnlimited: room === undefined || item.isUnlimited,
-    isVolatile: item.isVolatile === true,
-    encode: (value: unknown) => [new ConcreteSequence((value as unknown[]).map((one) => item.encode(one)!))],
-  };
-  if (symbolicExecution.isFinite) {
-    const length = Math.min(room ?? Infinity, MAX_ITEMS);
-    const shape = new ShortArrayShape(item.shape, length);
-    return {
-      ...common,
-      shape,
-      columns: [
-        { values: integerLiteralsBetween(0, length) },
-        ...Array.from({ length }, () => optional(item)).flat(),
-      ],
-      initial: () => shape.sorts.map(defaultTermOfSort),
-      allows: (terms) =>
-        and(
-          isInSpan(terms[0]!, { low: ZERO, high: literal(length + 1) }),
-          ...shape.parts(terms).map((part) => allowsOrLacks(item, part)),
-        ),
-      isFull: (terms) =>
-        or(
-          not(atMost(terms[0]!, literal(length))),
-          ...shape.parts(terms).map((part) => item.isFull(part.terms)),
-        ),
-      keys: (terms) => [terms[0]!, ...shape.parts(terms).flatMap((part) => item.keys(part.terms))],
-    };
-  }
-  const shape = new SequenceShape(item.shape, { isStored: true });
-  const { theory } = shape;
-  const fits = (sequence: Term): Term =>
-    room === undefined ? TRUE : atMost(theory.length(sequence), literal(room));
-  const allItems = (sequence: Term, test: (terms: TermTuple) => Term): Term => {
-    const i = freshVariable("Int");
-    return forall(
-      [i],
-      implies(isInSpan(i, { low: ZERO, high: theory.length(sequence) }), test(theory.at(sequence, i))),
-    );
-  };
-  const parts = item.shape.sorts.map(freshVariable);
-  const itemKeys = item.keys(parts);
-  const positionOf = uninterpretedRankFunction(theory.sort, (world, sequence) => {
-    const { items } = sequence as ConcreteSequence;
-    const keysOf = (data: readonly ConcreteDatum[]) =>
-      world.with(parts, data, () => itemKeys.map((key) => world.value(key)));
-    return [items.length, ...(items.flatMap(keysOf) as number[])];
-  });
-  return {
-    ...common,
-    shape,
-    columns: [{}],
-    initial: () => [theory.empty],
-    allows: ([sequence]) => and(fits(sequence!), allItems(sequence!, item.allows)),
-    isFull: ([sequence]) =>
-      not(
-        and(
-          fits(sequence!),
-          allItems(sequence!, (terms) => not(item.isFull(terms))),
-        ),
-      ),
-    keys: ([sequence]) => [positionOf(sequence!)],
   };
 }
 

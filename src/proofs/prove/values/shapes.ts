@@ -1,6 +1,6 @@
 /** Shapes, which write a value as a tuple of terms and read it back. The state and the variables of loops are such tuples. */
 
-import { and, ite, lessThan, not, or, simplifyGiven } from "../logic/formulas.ts";
+import { and, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
 import { type SequenceTheory, sequenceTheoryFor, sequenceTheoryOfTerm } from "../logic/sequences.ts";
 import { setComprehension } from "../logic/sizes.ts";
 import { FALSE, freshVariable, literal, type Sort, Term, TRUE, ZERO } from "../logic/term.ts";
@@ -12,7 +12,6 @@ import {
   binderVariablesOf,
   existsSatisfyingValues,
   segmentOverSpan,
-  singleItemSegment,
   withFreshBinders,
 } from "./segment.ts";
 import {
@@ -267,7 +266,8 @@ export function allItemsSatisfy(list: SymbolicArray, test: (item: Value) => Term
   );
 }
 
-abstract class ArrayShape extends TermTupleShape {
+/** Arrays whose items all have one shape. */
+export abstract class ArrayShape extends TermTupleShape {
   override readonly isCanonical: boolean;
   protected readonly item: TermTupleShape;
 
@@ -340,46 +340,6 @@ export class SequenceShape extends ArrayShape {
       theory.at(sequence, binders[0]!.variable).every((term, i) => term === terms[i]) ||
       (theory.isTaken(sequence) && hasItemsOf(sequence.operands[0]!));
     return hasItemsOf(whole);
-  }
-}
-
-/** Arrays of at most `most` items, as their length and the terms of that many items. */
-export class ShortArrayShape extends ArrayShape {
-  readonly sorts: readonly Sort[];
-  readonly key: string;
-  readonly #items: readonly TermTupleShape[];
-
-  constructor(item: TermTupleShape, most: number) {
-    super(item);
-    this.#items = Array.from({ length: most }, () => item);
-    this.sorts = ["Int", ...this.#items.flatMap(({ sorts }) => sorts)];
-    this.key = `${most}[${item.key}]`;
-  }
-
-  /** For each position, whether it has an item, and the item's terms. */
-  parts([length, ...terms]: readonly Term[]): { readonly when: Term; readonly terms: Term[] }[] {
-    return splitTermsByShapes(terms, this.#items).map((terms, i) => ({
-      when: lessThan(literal(i), length!),
-      terms,
-    }));
-  }
-
-  inflate(terms: readonly Term[]): SymbolicArray {
-    return new SymbolicArray(
-      this.parts(terms).map(({ when, terms }) => singleItemSegment(this.item.inflate(terms), when)),
-      true,
-    );
-  }
-
-  protected flattenSingle(value: NonUnionValue): Term[] {
-    const list = value as SymbolicArray;
-    const { length } = list;
-    const items = this.#items.flatMap((shape, i) =>
-      shape
-        .flatten(list.at(literal(i)))
-        .map((term) => ite(lessThan(literal(i), length), term, defaultTermOfSort(term.sort))),
-    );
-    return [length, ...items];
   }
 }
 

@@ -3,11 +3,7 @@
 import { growVisitedTableShare } from "../kernel/grow-table.ts";
 import type { PartitionRouter } from "../kernel/partition-router.ts";
 import {
-  advanceVisitedTableSize,
   bytesUsed,
-  canGrowVisitedTable,
-  isAnyHashTableCrowded,
-  isTableCrowded,
   MAX_DEPTH,
   SearchControlIndex,
   type SearchMemory,
@@ -15,6 +11,12 @@ import {
   stopSearch,
 } from "../kernel/search-memory.ts";
 import { DiskSpiller } from "../kernel/spill.ts";
+import {
+  advanceVisitedTableSize,
+  canGrowVisitedTable,
+  isAnyHashTableCrowded,
+  isTableCrowded,
+} from "../kernel/table-capacity.ts";
 import { growTupleSlots, isTupleDictionaryCrowded } from "../kernel/tuple-dictionary.ts";
 import { CACHE_LINE_WORDS } from "../steps/words.ts";
 import type { WorkerActivity } from "../steps/worker-activity.ts";

@@ -1,13 +1,7 @@
 /** One worker's loop of the breadth-first search, level by level. All workers share a {@link SearchMemory}. */
 
-import { Abandoned } from "../../../modelling/model/abandoned.ts";
-import {
-  runWithPatchedBuiltIns,
-  runWithPurityGuards,
-  unguardedNowMilliseconds,
-} from "../../../modelling/model/audit/audit.ts";
+import { runWithPatchedBuiltIns, unguardedNowMilliseconds } from "../../../modelling/model/audit/audit.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { enabledSteps, initialStates } from "../../../modelling/model/plain.ts";
 import {
   type AccessPatterns,
   supportsAccessPatterns,
@@ -35,13 +29,12 @@ import { PropertyChecks } from "../properties/property-checks.ts";
 import { StubbornSteps } from "../reduce/stubborn.ts";
 import { SymmetryWatch } from "../reduce/symmetry-watch.ts";
 import { throwContractBreach } from "../steps/contract.ts";
-import { type ModelError, modelErrorOf } from "../steps/model-error.ts";
 import { WorkerActivity } from "../steps/worker-activity.ts";
 import { Barrier } from "./barrier.ts";
 import { HeapWatch } from "./heap.ts";
 import type { Limits } from "./limits.ts";
+import { ModelCodeGuard } from "./model-code-guard.ts";
 import { makeDeadlineTest, makePropertyAbortTest } from "./out-of-time.ts";
-import { stopReasonOfError } from "./reason-to-stop.ts";
 import { isKernelOutdated } from "./recompile.ts";
 import type { SearchReport } from "./report.ts";
 import { ResumePoint } from "./resume-point.ts";
@@ -78,7 +71,7 @@ export class Search implements KernelListener {
   /** The access patterns that the kernel was compiled for. */
   readonly #accessPatterns: AccessPatterns;
   readonly #slices = new TimeSlices();
-  #fault: ModelError | undefined;
+  readonly #guard: ModelCodeGuard;
   /** How many more states this worker expands twice. */
   #statesToAudit: number;
   /** The depth of the successors that are being found, which is one more than that of the states being expanded. */
@@ -136,6 +129,13 @@ export class Search implements KernelListener {
       this.#activity,
       makePropertyAbortTest(options),
     );
+    this.#guard = new ModelCodeGuard(instance, {
+      memory,
+      kernel: this.#kernel,
+      checks: this.#checks,
+      activity,
+      newDepth: () => this.#newDepth,
+    });
     this.#interned = internedTypes(instance);
     this.#heap = new HeapWatch(() => {
       this.#checks.forget();
@@ -167,32 +167,26 @@ export class Search implements KernelListener {
 
   *#run(): Interruptible<SearchReport> {
     const { control } = this.#memory;
-    const { root, address } = this.#instance;
     const begun = unguardedNowMilliseconds();
-    const onPlain = (): unknown => [...enabledSteps(this.#instance, root.load(this.#kernel.before, address))];
     this.#barrier.join();
     if (this.#worker === 0 && control[SearchControlIndex.depth]! < 0) {
       this.#activity.makeFirstStates();
-      this.#guard(
-        () => this.#kernel.start(),
-        () => initialStates(this.#instance),
-        true,
-      );
+      this.#guard.run(() => this.#kernel.start(), { isFirst: true });
     }
     do {
-      this.#guard(() => this.#beginLevel(), onPlain);
+      this.#guard.run(() => this.#beginLevel());
       while (this.#slices.isOver) {
         yield;
-        this.#guard(() => this.#continueLevel(), onPlain);
+        this.#guard.run(() => this.#continueLevel());
       }
       this.#shareStateMask();
       if (this.#proof?.isRefuted) control[SearchControlIndex.refuted] = 1;
       if (this.#barrier.wait(false)) this.#resumePoint.settle();
       if (control[SearchControlIndex.paused] === 1) {
-        this.#guard(() => this.#kernel.audit(), onPlain);
+        this.#guard.run(() => this.#kernel.audit());
         // The audit of the states so far cannot wait, since a search that resumes from the snapshot does not visit them again.
         const depth = this.#newDepth;
-        this.#guard(() => this.#audit.beforeSnapshot(), onPlain);
+        this.#guard.run(() => this.#audit.beforeSnapshot());
         this.#newDepth = depth;
         this.#onPause!(this.#report());
         this.#barrier.pause();
@@ -201,7 +195,7 @@ export class Search implements KernelListener {
     // The final audit may take long, so it must not be broken off as an endless loop.
     this.#slices.patience = Infinity;
     yield;
-    this.#guard(() => this.#kernel.audit(), onPlain);
+    this.#guard.run(() => this.#kernel.audit());
     if (
       !supportsAccessPatterns(this.#instance.accessPatterns, this.#accessPatterns) ||
       control[SearchControlIndex.refuted] === 1
@@ -211,9 +205,9 @@ export class Search implements KernelListener {
       control[SearchControlIndex.stop] !== StopReason.fault &&
       control[SearchControlIndex.stop] !== StopReason.restart
     ) {
-      this.#guard(() => this.#audit.finish(unguardedNowMilliseconds() - begun), onPlain);
+      this.#guard.run(() => this.#audit.finish(unguardedNowMilliseconds() - begun));
       // The workers have left the loop, so it is safe to overwrite the reason for which the search stopped.
-      if (this.#fault !== undefined) Atomics.store(control, SearchControlIndex.stop, StopReason.fault);
+      if (this.#guard.fault !== undefined) Atomics.store(control, SearchControlIndex.stop, StopReason.fault);
     }
     return this.#report();
   }
@@ -225,7 +219,7 @@ export class Search implements KernelListener {
       accessPatterns: { ...this.#instance.accessPatterns },
       fired: [...this.#kernel.fired],
       findings,
-      fault: this.#fault,
+      fault: this.#guard.fault,
       order,
       refutations: this.#proof?.refutations,
       settled: this.#resumePoint.report,
@@ -374,29 +368,5 @@ export class Search implements KernelListener {
 
   #stop(reason: number): void {
     stopSearch(this.#memory, reason);
-  }
-
-  /**
-   * Runs model code. An exception stops all workers and becomes the model's fault. `onPlain` repeats the work on plain data, to find the
-   * step that threw.
-   */
-  #guard(code: () => void, onPlain: () => unknown, isFirst = false): void {
-    try {
-      runWithPurityGuards(code);
-    } catch (error) {
-      if (error instanceof Abandoned) return;
-      const reason = stopReasonOfError(error, this.#instance);
-      if (reason !== undefined) {
-        this.#stop(reason);
-        return;
-      }
-      const call = this.#checks.openCall;
-      const state = this.#kernel.before;
-      const depth = Math.max(0, this.#newDepth - 1);
-      this.#fault ??= modelErrorOf(error, this.#instance, { call, state, depth, isFirst, onPlain });
-      this.#stop(StopReason.fault);
-    } finally {
-      this.#activity.idle();
-    }
   }
 }

@@ -4,7 +4,6 @@
  */
 
 import {
-  nextVisitedTableSize,
   type SearchMemory,
   type SlotLayout,
   slotCountOf,
@@ -12,6 +11,7 @@ import {
   tableSizeOf,
   wordsPerTableShare,
 } from "./search-memory.ts";
+import { nextVisitedTableSize } from "./table-capacity.ts";
 import { homeSlotSource, slotTagSource, TABLE_SIZE_SOURCE } from "./visited-table-source.ts";
 
 /** Words in the smallest page of common operating systems. */

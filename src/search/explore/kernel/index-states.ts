@@ -3,13 +3,9 @@
 import { eachWordSource } from "../steps/word-source.ts";
 import { type StoredStates, storedStates } from "./read-state.ts";
 import {
-  advanceVisitedTableSize,
   bytesUsed,
-  canReservationHoldTable,
   countStates,
   indexBitsFor,
-  isTableCrowded,
-  nextVisitedTableSize,
   SearchControlIndex,
   type SearchMemory,
   STATES_PER_BLOCK,
@@ -18,6 +14,12 @@ import {
   tableSizeOf,
   wordsPerTableShare,
 } from "./search-memory.ts";
+import {
+  advanceVisitedTableSize,
+  canReservationHoldTable,
+  isTableCrowded,
+  nextVisitedTableSize,
+} from "./table-capacity.ts";
 import {
   hashTagSource,
   homeSlotSource,

@@ -22,7 +22,7 @@ import {
   type SpillFile,
   type SpillFileOptions,
 } from "./spill-file.ts";
-import { bytesOfTuples, isTupleDictionaryCrowded, type TupleDictionary } from "./tuple-dictionary.ts";
+import { bytesOfTuples, type TupleDictionary } from "./tuple-dictionary.ts";
 
 /** States in a block, the unit in which workers take work and allocate room for new states. */
 export const STATES_PER_BLOCK = 64;
@@ -39,11 +39,7 @@ export const TABLE_OVERFLOW_SLOTS = 4096;
 const FIRST_TABLE_BITS = 16;
 const MIN_SHARE_BITS = 12;
 const MAX_TABLE_BITS = 30;
-/**
- * The load factor at which the table grows, by the words of a slot; and the slots to reserve for each state, with a
- * margin.
- */
-const LOAD_LIMITS = [0, 0.8, 0.7];
+/** The slots to reserve for each state, with a margin. */
 const SLOTS_PER_STATE = 1.5;
 /** States of up to this many words are not folded, since they are faster to look up whole. */
 const MAX_WHOLE = 8;
@@ -345,7 +341,7 @@ export function bytesUsed(memory: SearchMemory, interned: readonly InternedType<
   const { control, disk, kept } = memory;
   const held = disk ? Math.max(countStatesHeldInMemory(disk), disk.control[SpillControlIndex.peakHeld]!) : 0;
   const states = control[SearchControlIndex.blocks]! * bytesOfBlock(disk ? 0 : kept) + 4 * kept * held;
-  const table = bytesOfTable(memory);
+  const table = bytesOfVisitedTable(memory);
   const tuples = memory.tuples.reduce((sum, store) => sum + bytesOfTuples(store), 0);
   return interned.reduce((sum, { dictionary }) => sum + dictionary.bytes, states + tuples + table);
 }
@@ -357,51 +353,11 @@ export function tableSizeOf({ control }: SearchMemory): TableSize {
   return [control[SearchControlIndex.tableBits]!, control[SearchControlIndex.tableHalf]!];
 }
 
-/**
- * The size that the table grows to. With one-word slots it grows in smaller steps, since such searches are slow next to
- * growing.
- */
-export function nextVisitedTableSize(memory: SearchMemory): TableSize {
-  const [bits, half] = tableSizeOf(memory);
-  return memory.slotWords === 1 && half === 0 ? [bits, 1] : [bits + 1, 0];
-}
-
-export function advanceVisitedTableSize(memory: SearchMemory): void {
-  const [bits, half] = nextVisitedTableSize(memory);
-  memory.control[SearchControlIndex.tableBits] = bits;
-  memory.control[SearchControlIndex.tableHalf] = half;
-}
-
 export function slotCountOf([bits, half]: TableSize): number {
   return 2 ** bits * (1 + half / 2);
 }
 
-function bytesOfTable(memory: SearchMemory, size = tableSizeOf(memory)): number {
+export function bytesOfVisitedTable(memory: SearchMemory, size = tableSizeOf(memory)): number {
   const { workers, slotWords } = memory;
   return workers * slotCountOf(size) * 4 * slotWords;
-}
-
-/** Whether the table or a dictionary should grow before more states are added. */
-export function isAnyHashTableCrowded(memory: SearchMemory): boolean {
-  return isTableCrowded(memory) || memory.tuples.some(isTupleDictionaryCrowded);
-}
-
-export function isTableCrowded(
-  memory: SearchMemory,
-  states = memory.disk ? countStatesHeldInMemory(memory.disk) : countStates(memory),
-): boolean {
-  const { workers, slotWords } = memory;
-  return states > workers * slotCountOf(tableSizeOf(memory)) * LOAD_LIMITS[slotWords]!;
-}
-
-/** Whether shares of this size fit into the reserved table. */
-export function canReservationHoldTable(memory: SearchMemory, size: TableSize): boolean {
-  return (slotCountOf(size) + TABLE_OVERFLOW_SLOTS) * memory.slotWords <= wordsPerTableShare(memory);
-}
-
-/** Whether there is room for a larger table, in what is reserved and within `maxBytes`. */
-export function canGrowVisitedTable(memory: SearchMemory, maxBytes = Infinity): boolean {
-  const next = nextVisitedTableSize(memory);
-  const more = bytesOfTable(memory, next) - bytesOfTable(memory);
-  return canReservationHoldTable(memory, next) && bytesUsed(memory) + more <= maxBytes;
 }

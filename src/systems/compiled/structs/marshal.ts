@@ -4,22 +4,26 @@
  */
 
 import { OutOfRange } from "../../../modelling/schema/drafts/errors.ts";
-import { type AnySchemaType, Scalar } from "../../../modelling/schema/drafts/type.ts";
+import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
 import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
 import { RecordPlace } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType } from "../../../modelling/schema/types/record-values.ts";
 import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
-import {
-  EnumerationType,
-  FlagType,
-  RangeType,
-  SequenceType,
-} from "../../../modelling/schema/types/values.ts";
+import { EnumerationType, FlagType, SequenceType } from "../../../modelling/schema/types/values.ts";
 import { unwrapWide } from "../../../modelling/schema/types/wide.ts";
 import { type CField, type CStruct, type CType, isCIntegerOrEnum } from "../debug/c-type.ts";
 import { loadBitField, markNonPaddingBits, storeBitField } from "./bit-fields.ts";
 import { bitmaskCodecOf } from "./bit-sets.ts";
+import {
+  bitWidthOf,
+  describeCType,
+  enumerationCodesOf,
+  lengthFieldOf,
+  recordFieldsOf,
+  requireNumber,
+  requireStruct,
+} from "./type-matching.ts";
 
 /** Fills a buffer beyond its length. Correct code never reads those bytes. */
 const STALE = 0xa5;
@@ -105,7 +109,7 @@ export class StructMarshaller {
     if (field === undefined) throw new TypeError(`struct ${struct.name} has no field ${name}`);
     if (field.type.kind !== "integer" && field.type.kind !== "enum")
       throw new TypeError(
-        `struct ${struct.name}.${name} is ${nameOf(field.type)} in the code, and a number in the model`,
+        `struct ${struct.name}.${name} is ${describeCType(field.type)} in the code, and a number in the model`,
       );
     return this.#evaluate(
       `(m, p, value) => { ${store({ path: `struct ${struct.name}.${name}`, c: field.type }, `p + ${field.offset}`, "value")} }`,
@@ -119,7 +123,7 @@ export class StructMarshaller {
     omitted: OmittedFields,
     path = `struct ${struct.name}`,
   ): (Pair & { name: string })[] {
-    const fields = fieldsOf(type).map(([name, field]) => [name, unwrapWide(field)] as const);
+    const fields = recordFieldsOf(type).map(([name, field]) => [name, unwrapWide(field)] as const);
     const used = new Set(omitted === "any" ? [] : omitted);
     const pairs = fields.map(([name, field]) => {
       const found = struct.fields.find((one) => one.name === name);
@@ -165,7 +169,7 @@ export class StructMarshaller {
       return `for (let ${i} = 0; ${i} < ${size}; ${i}++) { ${this.#write(item, `${place} + ${i} * ${item.c.size}`, element)} }`;
     }
     if (type instanceof RecordPlace || type instanceof RecordValueType) {
-      const inner = this.#pairs(type, asStruct(path, c), [], path);
+      const inner = this.#pairs(type, requireStruct(path, c), [], path);
       return inner
         .map(({ name, ...pair }) => this.#write(pair, `${place} + ${pair.offset}`, `${value}.${name}`))
         .join("\n");
@@ -178,9 +182,9 @@ export class StructMarshaller {
     requireNumber(path, type, c);
     if (type instanceof FlagType) return `(${value} ? 1 : 0)`;
     if (type instanceof EnumerationType)
-      return `${this.#bind(new Map(namesOf(path, type, c)))}.get(${value})`;
+      return `${this.#bind(new Map(enumerationCodesOf(path, type, c)))}.get(${value})`;
     if (!(type instanceof SubsetType)) return value;
-    const mask = `${this.#bind(bitmaskCodecOf(path, type, widthOf(c)))}.maskOf(${value})`;
+    const mask = `${this.#bind(bitmaskCodecOf(path, type, bitWidthOf(c)))}.maskOf(${value})`;
     return c.size === 8 && !bitField(c) ? mask : `Number(${mask})`;
   }
 
@@ -192,7 +196,7 @@ export class StructMarshaller {
       return `items(m, ${place}, ${count}, ${room}, ${item.c.size}, ${one}, ${JSON.stringify(length!.name)})`;
     }
     if (type instanceof RecordPlace || type instanceof RecordValueType) {
-      const inner = this.#pairs(type, asStruct(path, c), [], path);
+      const inner = this.#pairs(type, requireStruct(path, c), [], path);
       const fields = inner.map(
         ({ name, ...pair }) => `${name}: ${this.#read(pair, `${place} + ${pair.offset}`)}`,
       );
@@ -200,11 +204,11 @@ export class StructMarshaller {
     }
     requireNumber(path, type, c);
     if (type instanceof SubsetType)
-      return `${this.#bind(bitmaskCodecOf(path, type, widthOf(c)))}.elementsOf(${loadExactly(asHeld(type, c), place)})`;
+      return `${this.#bind(bitmaskCodecOf(path, type, bitWidthOf(c)))}.elementsOf(${loadExactly(asHeld(type, c), place)})`;
     const number = load(asHeld(type, c), place);
     if (type instanceof FlagType) return `flagOf(${number})`;
     if (type instanceof EnumerationType) {
-      const all = namesOf(path, type, c);
+      const all = enumerationCodesOf(path, type, c);
       const names = new Map(all.map(([name, code]) => [code, name]));
       for (const [name, code] of all)
         if (names.get(code) !== name)
@@ -230,7 +234,7 @@ export class StructMarshaller {
       return `for (let ${i} = 0; ${i} < ${size}; ${i}++) { ${assign} }`;
     }
     if (type instanceof RecordPlace) {
-      return this.#pairs(type, asStruct(path, c), [], path)
+      return this.#pairs(type, requireStruct(path, c), [], path)
         .map(({ name, ...inner }) => this.#assign(inner, `${place} + ${inner.offset}`, `${draft}.${name}`))
         .join("\n");
     }
@@ -239,7 +243,7 @@ export class StructMarshaller {
 
   #items(path: string, type: SequenceType<unknown>, c: CType): { item: Pair; room: number } {
     if (c.kind !== "array")
-      throw new TypeError(`${path} is a sequence in the model, and ${nameOf(c)} in the code`);
+      throw new TypeError(`${path} is a sequence in the model, and ${describeCType(c)} in the code`);
     if (c.length < type.max)
       throw new TypeError(`${path} has room for ${c.length} in the code, and up to ${type.max} in the model`);
     return { item: { path: `${path}[]`, type: type.item, c: c.item, offset: 0 }, room: c.length };
@@ -252,7 +256,7 @@ export class StructMarshaller {
   ): { low: number; item: Pair; size: number } {
     const { low, size } = type.index;
     if (c.kind !== "array" || c.length !== size)
-      throw new TypeError(`${path} is an array of ${size} in the model, and ${nameOf(c)} in the code`);
+      throw new TypeError(`${path} is an array of ${size} in the model, and ${describeCType(c)} in the code`);
     const inner = unwrapWide(type instanceof ScalarArrayPlace ? type.item : (type.row as AnySchemaType));
     return { low, size, item: { path: `${path}[]`, type: inner, c: c.item, offset: 0 } };
   }
@@ -302,83 +306,11 @@ const SUPPORT = {
   flagOf: (number: number): unknown => (number === 0 ? false : number === 1 ? true : number),
 };
 
-function fieldsOf(type: AnySchemaType): readonly (readonly [string, AnySchemaType])[] {
-  if (type instanceof RecordPlace || type instanceof RecordValueType) return type.fields;
-  throw new TypeError("only a record can be a struct");
-}
-
-/** The names that the length field of the buffer `name` may have. */
-const lengthNames = (name: string): string[] => [
-  ...["length", "count", "size", "len"].map((word) => `${name}_${word}`),
-  ...["n", "num"].map((word) => `${word}_${name}`),
-];
-
-function lengthFieldOf(struct: CStruct, name: string, path: string): CField {
-  const names = lengthNames(name);
-  const found = struct.fields.find((field) => names.includes(field.name));
-  if (found === undefined)
-    throw new TypeError(
-      `${path}.${name} is a sequence in the model, and its length is not beside it: name it ${names.slice(0, 2).join(" or ")}`,
-    );
-  return found;
-}
-
-function asStruct(path: string, c: CType): CStruct {
-  if (c.kind !== "struct")
-    throw new TypeError(`${path} is a record in the model, and ${nameOf(c)} in the code`);
-  return c;
-}
-
-function nameOf(c: CType): string {
-  if (c.kind === "integer")
-    return `${c.isSigned ? "" : "un"}signed number of ${widthOf(c)} bits`.replace(
-      /^/,
-      c.isSigned ? "a " : "an ",
-    );
-  if (c.kind === "array") return `an array of ${c.length}`;
-  if (c.kind === "struct") return `a struct ${c.name}`;
-  return c.kind === "enum" ? "an enum" : c.what;
-}
-
-/** Whether a value of the type is encoded as one number. */
-export const isEncodedAsNumber = (type: AnySchemaType): boolean =>
-  [FlagType, EnumerationType, SubsetType, RangeType].some((kind) => type instanceof kind);
-
-/** @throws TypeError unless both types are numbers, and the model's range fits into the C type */
-function requireNumber(path: string, type: AnySchemaType, c: CType): void {
-  if (!isEncodedAsNumber(type) || !(type instanceof Scalar))
-    throw new TypeError(
-      `${path} has a type in the model that no field of a struct can have: use numbers, names, records, sequences and arrays`,
-    );
-  if (c.kind !== "integer" && c.kind !== "enum")
-    throw new TypeError(`${path} is ${type.domain} in the model, and ${nameOf(c)} in the code`);
-  if (!(type instanceof RangeType)) return;
-  const bits = widthOf(c) - (c.isSigned ? 1 : 0);
-  const [low, high] = [c.isSigned ? -(2 ** bits) : 0, 2 ** bits - 1];
-  if (type.low < low || type.high > high)
-    throw new TypeError(`${path} is ${type.domain} in the model, and the code has room for ${low}..${high}`);
-}
-
-/** The names of an enumeration with their numbers, one or more for each. If the C type is a plain integer, they count from 0. */
-function namesOf(path: string, { names }: EnumerationType<string>, c: CType): [string, number][] {
-  if (c.kind !== "enum") return names.map((name, i) => [name, i]);
-  const stray = [...names].find((name) => !c.names.some((one) => one.name === name));
-  const listed = c.names.filter(({ name }) => names.includes(name));
-  const unnamed = c.names.find(({ value }) => !listed.some((one) => one.value === value));
-  if (stray !== undefined || unnamed !== undefined)
-    throw new TypeError(
-      `${path} is ${names.join(" | ")} in the model, and ${c.names.map(({ name }) => name).join(" | ")} in the code`,
-    );
-  return listed.map(({ name, value }) => [name, value]);
-}
-
 /** A flag or a set is a pattern of bits, also in a signed field: `int leads : 1` reads as -1 in C. */
 const asHeld = (type: AnySchemaType, c: CType): CType =>
   isCIntegerOrEnum(c) && (type instanceof FlagType || type instanceof SubsetType)
     ? { ...c, isSigned: false }
     : c;
-
-const widthOf = (c: CType): number => (isCIntegerOrEnum(c) && c.bits ? c.bits.width : 8 * c.size);
 
 const accessor = (c: CType): string => `${isCIntegerOrEnum(c) && c.isSigned ? "Int" : "Uint"}${8 * c.size}`;
 

@@ -4,49 +4,31 @@
  * wider type or a store. The analysis ignores conditions and aliases, so it gives hints and proves nothing.
  */
 
-import { hasPlatformDependentWidth, type IntegerType, IntegerTypeResolver } from "./integer-types.ts";
+import { hasPlatformDependentWidth, IntegerTypeResolver } from "./integer-types.ts";
 import {
   applyToIntervals,
   extrapolateInterval,
-  type Interval,
   intervalSpanning,
   isDisjoint,
   isSubinterval,
 } from "./intervals.ts";
-import { type ClangNode, clangChildrenOf, expressionSpellingKey, unwrapExpression } from "./syntax-tree.ts";
-
-export interface PortabilityFinding {
-  /** The width of a type, or the sign of `char`. */
-  readonly kind: "width" | "sign";
-  readonly place: string;
-  readonly what: string;
-}
-
-/** An unsigned `long` below 0 stands for a number just below the largest one, whatever that is on the machine. */
-interface Value extends Interval {
-  /** The `sizeof` that it comes from, if that differs between the machines. */
-  readonly size?: string | undefined;
-  /** Whether it comes from a plain `char` that may have its top bit set. */
-  readonly isHighChar?: boolean | undefined;
-}
-
-interface Operand {
-  readonly syntax: ClangNode;
-  readonly type: IntegerType | undefined;
-  readonly value: Value;
-}
+import {
+  type AbstractValue,
+  ASCII_RANGE,
+  type EvaluatedOperand,
+  type PortabilityFinding,
+  PortabilityObserver,
+} from "./portability-observer.ts";
+import { type ClangNode, clangChildrenOf, unwrapExpression } from "./syntax-tree.ts";
 
 /** How far arguments and results are followed from function to function. */
 const PASSES = 4;
 /** The analysis assumes at most this many iterations of a loop, and bytes of a struct. */
 const ROUNDS = 4096;
 const ANY_SIZE = intervalSpanning(1, 4096);
-const ASCII = intervalSpanning(0, 127);
 const COPIES = /^(?:(?:__builtin_)?mem(?:cpy|move|set|cmp)|persist)$/;
-const COMPARISONS = ["<", ">", "<=", ">=", "==", "!="];
-const DIVISIONS = ["/", "%", ">>"];
 
-const join = (a: Value | undefined, b: Value): Value =>
+const join = (a: AbstractValue | undefined, b: AbstractValue): AbstractValue =>
   a
     ? {
         ...intervalSpanning(a.low, a.high, b.low, b.high),
@@ -67,17 +49,16 @@ export function findPortabilityIssues(
   const typed = files.map((declarations) => ({ declarations, types: new IntegerTypeResolver(declarations) }));
   for (let pass = 0; pass < PASSES; pass++)
     for (const { declarations, types } of typed) analysis.read(declarations, types);
-  return [...analysis.findings.values()];
+  return [...analysis.observer.findings.values()];
 }
 
 class WidthAnalysis {
-  /** At most one finding of each kind for each line. */
-  readonly findings = new Map<string, PortabilityFinding>();
+  readonly observer = new PortabilityObserver();
   readonly #largestInput: number;
   /** The arguments and results of functions, by name. */
-  readonly #passed = new Map<string, Value>();
+  readonly #passed = new Map<string, AbstractValue>();
   /** Variables and fields, by their declarations. */
-  #values = new Map<string | undefined, Value>();
+  #values = new Map<string | undefined, AbstractValue>();
   #types!: IntegerTypeResolver;
   #function = "";
 
@@ -87,7 +68,7 @@ class WidthAnalysis {
 
   read(declarations: readonly ClangNode[], types: IntegerTypeResolver): void {
     this.#types = types;
-    const globals = new Map<string | undefined, Value>();
+    const globals = new Map<string | undefined, AbstractValue>();
     for (const declaration of declarations.filter(({ place }) => place !== undefined)) {
       const isFunction = declaration.kind === "FunctionDecl";
       this.#values = isFunction ? new Map(globals) : globals;
@@ -101,15 +82,11 @@ class WidthAnalysis {
     }
   }
 
-  #note({ place }: ClangNode, what: string, kind: PortabilityFinding["kind"] = "width"): void {
-    if (place && !this.findings.has(kind + place)) this.findings.set(kind + place, { kind, place, what });
-  }
-
   /** The interval of a value from outside the code. A `long` is assumed to use its whole range. */
-  #input(syntax: ClangNode): Value {
+  #input(syntax: ClangNode): AbstractValue {
     const type = this.#types.of(syntax.type);
     if (type === undefined) return intervalSpanning(0);
-    if (type.family === "char") return ASCII;
+    if (type.family === "char") return ASCII_RANGE;
     if (type.family === "long") return type.room;
     return intervalSpanning(
       Math.max(type.room.low, -this.#largestInput),
@@ -117,11 +94,11 @@ class WidthAnalysis {
     );
   }
 
-  #operand(syntax: ClangNode): Operand {
+  #operand(syntax: ClangNode): EvaluatedOperand {
     return { syntax, type: this.#types.of(syntax.type), value: this.#evaluate(syntax) };
   }
 
-  #evaluate(syntax: ClangNode): Value {
+  #evaluate(syntax: ClangNode): AbstractValue {
     const parts = clangChildrenOf(syntax);
     switch (syntax.kind) {
       case "IntegerLiteral":
@@ -133,7 +110,7 @@ class WidthAnalysis {
         return this.#evaluate(parts[0]!);
       case "ImplicitCastExpr":
       case "CStyleCastExpr":
-        if (syntax.castKind === "PointerToIntegral") this.#note(syntax, "a pointer becomes a number");
+        if (syntax.castKind === "PointerToIntegral") this.observer.note(syntax, "a pointer becomes a number");
         return this.#convert(this.#operand(parts[0]!), syntax);
       case "UnaryExprOrTypeTraitExpr": {
         const type = syntax.argType ?? parts[0]?.type;
@@ -150,7 +127,7 @@ class WidthAnalysis {
       case "CompoundAssignOperator":
         return this.#binary(syntax, this.#operand(parts[0]!), this.#operand(parts[1]!));
       case "ConditionalOperator":
-        this.#observe(this.#operand(parts[0]!));
+        this.observer.observe(this.#operand(parts[0]!));
         return join(this.#evaluate(parts[1]!), this.#evaluate(parts[2]!));
       case "CallExpr":
         return this.#call(syntax, parts);
@@ -167,12 +144,12 @@ class WidthAnalysis {
     );
   }
 
-  #other(syntax: ClangNode, parts: readonly Operand[]): Value {
+  #other(syntax: ClangNode, parts: readonly EvaluatedOperand[]): AbstractValue {
     if (
       /int_fast(?:16|32)_t/.test(syntax.type?.qualType ?? "") &&
       /^(?:Parm)?VarDecl|FieldDecl/.test(syntax.kind!)
     )
-      this.#note(syntax, `${syntax.name ?? "a parameter"} has the type ${syntax.type!.qualType}`);
+      this.observer.note(syntax, `${syntax.name ?? "a parameter"} has the type ${syntax.type!.qualType}`);
     switch (syntax.kind) {
       case "VarDecl":
       case "EnumConstantDecl": {
@@ -182,53 +159,55 @@ class WidthAnalysis {
         break;
       }
       case "InitListExpr":
-        for (const part of parts) this.#observe(part);
-        return parts.reduce<Value>((all, { value }) => join(all, value), intervalSpanning(0));
+        for (const part of parts) this.observer.observe(part);
+        return parts.reduce<AbstractValue>((all, { value }) => join(all, value), intervalSpanning(0));
       case "ReturnStmt":
         if (parts[0]) this.#pass(this.#function, parts[0].value);
         break;
       case "IfStmt":
       case "SwitchStmt":
       case "ArraySubscriptExpr":
-        for (const part of parts) if (part.type) this.#observe(part);
+        for (const part of parts) if (part.type) this.observer.observe(part);
     }
     const known = this.#values.get(keyOf(syntax));
     return known && syntax.kind === "DeclRefExpr" ? known : join(known, this.#input(syntax));
   }
 
-  #literal(syntax: ClangNode): Value {
+  #literal(syntax: ClangNode): AbstractValue {
     const value = Number(syntax.value);
     const type = this.#types.of(syntax.type);
     if (!syntax.isFromLibrary || !hasPlatformDependentWidth(type) || value !== type.room.high)
       return intervalSpanning(value);
     // `SIZE_MAX` marks "none" on any machine.
     if (type.room.low === 0) return intervalSpanning(-1);
-    this.#note(syntax, "the code uses a limit such as LONG_MAX");
+    this.observer.note(syntax, "the code uses a limit such as LONG_MAX");
     return intervalSpanning(value);
   }
 
-  #pass(key: string, value: Value): void {
+  #pass(key: string, value: AbstractValue): void {
     this.#passed.set(key, join(this.#passed.get(key), value));
   }
 
-  #call(syntax: ClangNode, [callee, ...given]: readonly ClangNode[]): Value {
+  #call(syntax: ClangNode, [callee, ...given]: readonly ClangNode[]): AbstractValue {
     const name = unwrapExpression(callee!).referencedDecl?.name ?? "";
     const isChecked =
       /^__builtin_\w+_overflow$/.test(name) &&
       /^(?:(?:unsigned )?long|s?size_t) \*/.test(given[2]?.type?.qualType ?? "");
-    if (isChecked || /^__builtin_(?:clz|clrsb)l$/.test(name)) this.#note(syntax, `${name} works on a long`);
+    if (isChecked || /^__builtin_(?:clz|clrsb)l$/.test(name))
+      this.observer.note(syntax, `${name} works on a long`);
     for (const [i, argument] of given.map((one) => this.#operand(one)).entries()) {
       // A function gets the right `sizeof` on each machine, and no object that it copies is too large to count.
-      if (!COPIES.test(name)) this.#observe({ ...argument, value: { ...argument.value, size: undefined } });
+      if (!COPIES.test(name))
+        this.observer.observe({ ...argument, value: { ...argument.value, size: undefined } });
       this.#pass(`${name} ${i}`, argument.value);
     }
     return this.#passed.get(name) ?? this.#input(syntax);
   }
 
-  #loop(parts: readonly ClangNode[]): Value {
-    const round = (): Map<string | undefined, Value> => {
+  #loop(parts: readonly ClangNode[]): AbstractValue {
+    const round = (): Map<string | undefined, AbstractValue> => {
       for (const part of parts.map((one) => this.#operand(one)))
-        if (unwrapExpression(part.syntax).kind === "DeclRefExpr") this.#observe(part);
+        if (unwrapExpression(part.syntax).kind === "DeclRefExpr") this.observer.observe(part);
       return new Map(this.#values);
     };
     const first = round();
@@ -242,34 +221,17 @@ class WidthAnalysis {
     return intervalSpanning(0);
   }
 
-  /** Records a finding, if need be, for a use that sees all bits of a value. */
-  #observe({ syntax, type, value }: Operand): void {
-    if (value.size) this.#note(syntax, `the code depends on ${value.size}`);
-    if (
-      hasPlatformDependentWidth(type) &&
-      !isSubinterval(value, intervalSpanning(-(2 ** 31), type.room.high))
-    )
-      this.#note(syntax, `a value of type ${type.name} may need more than 32 bits`);
-  }
-
-  /** Like `#observe`, for a use that also sees the difference when a negative value wraps to 32 or to 64 bits. */
-  #observeTop(operand: Operand): void {
-    const { syntax, type, value } = operand;
-    this.#observe(operand);
-    if (hasPlatformDependentWidth(type) && value.low < type.room.low)
-      this.#note(syntax, `a value of type ${type.name} may wrap around`);
-  }
-
-  #convert(from: Operand, to: ClangNode): Value {
+  #convert(from: EvaluatedOperand, to: ClangNode): AbstractValue {
     const { value } = from;
     const type = this.#types.of(to.type);
-    if (to.castKind === "IntegralToBoolean") this.#observe(from);
+    if (to.castKind === "IntegralToBoolean") this.observer.observe(from);
     else if (to.castKind === "IntegralToFloating" || (type && type.room.high > 2 ** 32))
-      this.#observeTop(from);
+      this.observer.observeTop(from);
     if (type === undefined || hasPlatformDependentWidth(type)) return value;
     if (to.castKind === "FloatingToIntegral") return this.#input(to);
-    if (type.family === "char" && !isSubinterval(value, ASCII)) {
-      if (isDisjoint(value, ASCII)) this.#note(to, "a char gets a value outside 0..127", "sign");
+    if (type.family === "char" && !isSubinterval(value, ASCII_RANGE)) {
+      if (isDisjoint(value, ASCII_RANGE))
+        this.observer.note(to, "a char gets a value outside 0..127", "sign");
       return { ...type.room, isHighChar: true };
     }
     const isHighChar = value.isHighChar && type.room.high > 255;
@@ -279,8 +241,8 @@ class WidthAnalysis {
     return { ...(isCounter ? intervalSpanning(0, value.high) : type.room), size: value.size, isHighChar };
   }
 
-  #unary(syntax: ClangNode, operand: Operand): Value {
-    const constant = (value: number): Operand => ({ ...operand, value: intervalSpanning(value) });
+  #unary(syntax: ClangNode, operand: EvaluatedOperand): AbstractValue {
+    const constant = (value: number): EvaluatedOperand => ({ ...operand, value: intervalSpanning(value) });
     switch (syntax.opcode) {
       case "++":
       case "--":
@@ -290,7 +252,7 @@ class WidthAnalysis {
       case "~":
         return this.#compute(syntax, "-", constant(-1), operand);
       case "!":
-        this.#observe(operand);
+        this.observer.observe(operand);
         return intervalSpanning(0, 1);
       case "*":
         return join(this.#values.get(keyOf(syntax)), this.#input(syntax));
@@ -298,7 +260,7 @@ class WidthAnalysis {
     return operand.value;
   }
 
-  #binary(syntax: ClangNode, left: Operand, right: Operand): Value {
+  #binary(syntax: ClangNode, left: EvaluatedOperand, right: EvaluatedOperand): AbstractValue {
     const operator = syntax.opcode!;
     if (operator === ",") return right.value;
     if (operator === "=") return this.#assign(left, right.value);
@@ -313,81 +275,36 @@ class WidthAnalysis {
     return this.#assign(left, this.#convert({ ...left, value }, syntax));
   }
 
-  #assign(target: Operand, value: Value): Value {
+  #assign(target: EvaluatedOperand, value: AbstractValue): AbstractValue {
     if (target.type === undefined) return value;
     // The model or another call reads what is stored in a struct.
-    if (unwrapExpression(target.syntax).kind !== "DeclRefExpr") this.#observe({ ...target, value });
+    if (unwrapExpression(target.syntax).kind !== "DeclRefExpr") this.observer.observe({ ...target, value });
     const key = keyOf(target.syntax);
     if (key) this.#values.set(key, join(this.#values.get(key), value));
     return value;
   }
 
-  #compute(syntax: ClangNode, operator: string, left: Operand, right: Operand): Value {
+  #compute(
+    syntax: ClangNode,
+    operator: string,
+    left: EvaluatedOperand,
+    right: EvaluatedOperand,
+  ): AbstractValue {
     const type = this.#types.of(syntax.type);
     // The distance of two pointers is no larger than an object.
     if (left.type === undefined || right.type === undefined) return type ? ANY_SIZE : intervalSpanning(0);
     // `sizeof array / sizeof *array` is the same everywhere.
     if (operator === "/" && left.value.size && right.value.size) return ANY_SIZE;
-    this.#inspect(syntax, operator, left, right);
+    this.observer.inspect(syntax, operator, left, right, this.#types);
     const interval = applyToIntervals(operator, left.value, right.value);
     if (hasPlatformDependentWidth(type) && type.room.low < 0 && !isSubinterval(interval, type.room))
-      this.#note(syntax, `a value of type ${type.name} may need more than 32 bits`);
+      this.observer.note(syntax, `a value of type ${type.name} may need more than 32 bits`);
     const value = {
       ...interval,
       size: left.value.size ?? right.value.size,
       isHighChar: interval.low < 0 && (left.value.isHighChar || right.value.isHighChar),
     };
     return this.#convert({ syntax, type, value }, syntax);
-  }
-
-  /** Notes an operation whose result depends on more than the low bits of its operands. */
-  #inspect(syntax: ClangNode, operator: string, left: Operand, right: Operand): void {
-    const isComparison = COMPARISONS.includes(operator);
-    if (isComparison) {
-      this.#compare(left, right, operator === "<" || operator === ">=");
-      this.#compare(right, left, operator === ">" || operator === "<=");
-    }
-    const keepsLowBits =
-      operator === "%" &&
-      right.value.low === right.value.high &&
-      Number.isInteger(Math.log2(right.value.low));
-    const isDivision = DIVISIONS.includes(operator) && !keepsLowBits;
-    if (isDivision || operator === "&&" || operator === "||")
-      for (const one of [left, right]) this.#observe(one);
-    // `(i + n - 1) % n` adds the divisor so that it does not wrap.
-    if (
-      isDivision &&
-      !(operator === "%" && expressionSpellingKey(left.syntax).includes(expressionSpellingKey(right.syntax)))
-    )
-      this.#observeTop(left);
-    if (
-      (operator === "<<" || operator === ">>") &&
-      hasPlatformDependentWidth(left.type) &&
-      right.value.high >= 32
-    )
-      this.#note(syntax, `a value of type ${left.type.name} may be shifted by 32 bits or more`);
-    if (
-      (isDivision || (isComparison && /[<>]/.test(operator))) &&
-      (left.value.isHighChar || right.value.isHighChar)
-    )
-      this.#note(syntax, "a char may be outside 0..127", "sign");
-  }
-
-  /** @param asksIfLess whether the comparison is `one < other` or its negation */
-  #compare(one: Operand, other: Operand, asksIfLess: boolean): void {
-    const [written, otherWritten] = [one, other].map(({ syntax }) =>
-      this.#types.of(unwrapExpression(syntax).type),
-    );
-    // A 64-bit `long` holds every `unsigned`, so that comparison is signed there and unsigned here.
-    const isMixed =
-      hasPlatformDependentWidth(written) && written.room.low < 0 && otherWritten?.family === "fixed";
-    if (other.value.low >= 2 ** 31 || isMixed) this.#observeTop(one);
-    else this.#observe(one);
-    if (
-      written?.family === "char" &&
-      (isDisjoint(other.value, ASCII) || (asksIfLess && other.value.high === 0))
-    )
-      this.#note(one.syntax, "a comparison depends on the sign of a char", "sign");
   }
 }
 

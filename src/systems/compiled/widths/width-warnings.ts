@@ -1,8 +1,9 @@
 /** Warns where the checked code, which runs as 32-bit WebAssembly, may differ from the same code on a server. */
 
 import { type CStruct, leafFieldsOf } from "../debug/c-type.ts";
+import type { PortabilityFinding } from "./portability-observer.ts";
 import { parseClangDeclarations } from "./syntax-tree.ts";
-import { findPortabilityIssues, type PortabilityFinding } from "./width-analysis.ts";
+import { findPortabilityIssues } from "./width-analysis.ts";
 
 /** Most models pass only numbers up to this to their code, and then fewer expressions can overflow. */
 const SMALL_INPUT = 2 ** 16 - 1;

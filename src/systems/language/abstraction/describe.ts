@@ -13,7 +13,8 @@ import {
 import { callResultText } from "../steps/call-observer.ts";
 import { callText } from "../steps/client.ts";
 import type { AbstractProgram, WaitPoint } from "./abstract-program.ts";
-import type { ConcreteStep, ConcreteStepOutcome } from "./machine.ts";
+import type { ConcreteStep } from "./allowed-steps.ts";
+import type { ConcreteStepOutcome } from "./machine.ts";
 import type { AbstractState } from "./state.ts";
 import { type AbstractStep, leavesLateRequestCopies } from "./steps.ts";
 import * as tables from "./tables.ts";

@@ -17,23 +17,16 @@ import {
   isAborted,
   isFail,
   isValueOfKind,
-  lookUpMapEntry,
   mapValueWithEntry,
   sameValue,
   unsetValue,
 } from "../compile/values.ts";
 import type { CallableProcedure } from "./abstract-program.ts";
+import { type ConcreteStep, isStepAllowed, pushableInvocationsOf } from "./allowed-steps.ts";
 import { type AbstractState, type WaitingCall, waitingCallRequest } from "./state.ts";
-import {
-  type AbstractStep,
-  leavesLateRequestCopies,
-  type StepWithChoices,
-  waitPointsAfterPull,
-} from "./steps.ts";
+import { type AbstractStep, leavesLateRequestCopies, waitPointsAfterPull } from "./steps.ts";
 import * as tables from "./tables.ts";
 import { instrumentToDetectWrites } from "./write-probe.ts";
-
-export type ConcreteStep = StepWithChoices<number, Value>;
 
 export interface ConcreteStepOutcome {
   readonly state: AbstractState;
@@ -55,7 +48,7 @@ export interface ConcreteTransition {
 
 /** The outcome of a move; `undefined` if the state does not allow it. */
 export function applyConcreteStep(state: AbstractState, move: ConcreteStep): ConcreteStepOutcome | undefined {
-  if (!isAllowed(state, move)) return undefined;
+  if (!isStepAllowed(state, move)) return undefined;
   const stepping = new Stepping(state.copy());
   try {
     stepping.take(move);
@@ -64,36 +57,6 @@ export function applyConcreteStep(state: AbstractState, move: ConcreteStep): Con
     if (error instanceof Faulty) return { state, fault: error.fault };
     throw error;
   }
-}
-
-function isAllowed(state: AbstractState, { step, me, invocation, arguments: given }: ConcreteStep): boolean {
-  const isAlive = state.get(tables.CLIENT_CRASHED_TABLE, me) === false;
-  if (step.kind === "crash") return isAlive;
-  if (step.kind === "begin") {
-    const fresh = given.filter((_, i) => step.procedure.parameters[i]!.isFresh);
-    const isUsed = (value: Value, i: number): boolean =>
-      lookUpMapEntry(state.get(tables.FRESH_ARGUMENTS_TABLE, 0) as MapValue, value) !== undefined ||
-      fresh.slice(0, i).some((other) => sameValue(other, value));
-    return isAlive && state.waiting("client", me) === undefined && !fresh.some(isUsed);
-  }
-  if ("sent" in step && state.waiting("sent", invocation)?.place !== step.sent) return false;
-  if (step.kind === "commit") return true;
-  const call = state.waiting("client", me);
-  if (call?.place !== step.place) return false;
-  if (step.kind === "push") return isAlive && pushableBy(state, call).includes(invocation);
-  if (step.kind !== "fail" && state.get(tables.lostAnswerTableName(step.place), me) === true) return false;
-  return isAlive || step.kind === "unheard" || step.kind === "retry";
-}
-
-/** The pending invocations that a client has made on the object of its operation since it pulled that. */
-function pushableBy(state: AbstractState, call: WaitingCall<number, Value>): number[] {
-  const { object } = waitingCallRequest(call) as OperationRequest;
-  return state.pending.filter(
-    (one) =>
-      state.get(tables.INVOCATION_PUSHABLE_TABLE, one) === true &&
-      state.get(tables.INVOCATION_SENDER_TABLE, one) === call.me &&
-      state.requestOf(one).object === object,
-  );
 }
 
 class Faulty extends Error {
@@ -178,7 +141,8 @@ class Stepping {
         if (place.operation.kind === "invoke")
           this.#send(call, step.kind === "abandon" ? failValue : tables.TENTATIVE_ANSWER);
         else {
-          for (const one of pushableBy(state, call)) state.set(tables.INVOCATION_PUSHABLE_TABLE, one, false);
+          for (const one of pushableInvocationsOf(state, call))
+            state.set(tables.INVOCATION_PUSHABLE_TABLE, one, false);
           this.#goOn(call, tables.TENTATIVE_ANSWER);
         }
     }
@@ -381,26 +345,4 @@ const frameOf = (rest: Exclude<InterpreterStopPoint, RuntimeError>): readonly Va
 function isExplained(value: Value, answer: Value, method: ControlFlowGraph): boolean {
   if (isAborted(value)) return isValueOfKind(answer, "unset") || !writesFields(method);
   return isFail(value) || sameValue(value, answer);
-}
-
-/** The moves that a state may allow; {@link applyConcreteStep} decides.  @param argumentsFor lists the arguments with which a client may call */
-export function candidateStepsIn(
-  state: AbstractState,
-  steps: readonly AbstractStep[],
-  argumentsFor: (procedure: CallableProcedure, me: number) => readonly (readonly Value[])[],
-): ConcreteStep[] {
-  const places = new Map(state.clients.map((me) => [me, state.waiting("client", me)?.place]));
-  const sent = new Map(state.pending.map((one) => [one, state.waiting("sent", one)!.place]));
-  const at = (where: typeof places, place: unknown): number[] =>
-    [...where.keys()].filter((index) => where.get(index) === place);
-  return steps.flatMap((step) => {
-    const waiting = "place" in step ? at(places, step.place) : at(places, undefined);
-    const clients = step.kind === "commit" ? [0] : step.kind === "crash" ? state.clients : waiting;
-    const invocations = "sent" in step ? at(sent, step.sent) : [0];
-    return clients.flatMap((me) =>
-      (step.kind === "begin" ? argumentsFor(step.procedure, me) : [[]]).flatMap((given) =>
-        invocations.map((invocation) => ({ step, me, invocation, arguments: given })),
-      ),
-    );
-  });
 }

@@ -13,23 +13,17 @@ import {
 } from "../../../modelling/model/model.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { node, recordKeyedByNode, recordKeyedBySharedObject } from "../../../modelling/schema/schema.ts";
-import { type EmbeddedNodeIds, InternedType } from "../../../modelling/schema/types/interned.ts";
-import type { NodeType } from "../../../modelling/schema/types/values.ts";
 import type { Method } from "../../../specifications/ado/ado-r.ts";
-import { clientSymmetryHash, unorderedHash } from "../../../specifications/ado/client-signs.ts";
 import {
   type CondensedAdo,
   initialCondensedAdo,
   UNLIMITED_PULL_TIMES,
 } from "../../../specifications/ado/condensed.ts";
-import type { ClientPermutation, InternedAdoOperations } from "../../../specifications/ado/shared-objects.ts";
-import type { RenameClients } from "../compile/client-names.ts";
 import {
   type CompiledTheorem,
   restoreOmittedSteps,
   withoutSkippedTimes,
 } from "../compile/compile-theorem.ts";
-import type { CompiledAdo } from "../compile/flow.ts";
 import { toleratesLateAnswers } from "../compile/late-answers.ts";
 import { printAdoState } from "../compile/print-state.ts";
 import type { Value } from "../compile/values.ts";
@@ -58,9 +52,7 @@ import { defaultTimesBound, timesBoundTooLowWarnings } from "./enough-times.ts";
 import { protocolBounds, theoremOverProtocolSystem } from "./network-model.ts";
 import { attachGeneratedProgramParts } from "./program-parts.ts";
 import { compiledInBounds, type TheoremSettings, theoremSettingsOf, timesBound } from "./settings.ts";
-
-/** The most distinct values that one part of the state (an object, a client or the observer) can take in a search. */
-const MAX_VALUES = 2 ** 20;
+import { clientRenaming, objectPartType, StatePartType } from "./state-part-types.ts";
 
 const NOTHING_IS_LATE =
   "no request can be late: only calls with `?`, `+` or `!!` send one, and the clients make none";
@@ -192,12 +184,12 @@ function theoremSystem(
   const objectTypes = new Map(
     application.objects.map(({ name, type }, i) => {
       const restate = restatesOf?.(name);
-      return [type, objectType(type, firstObjects[0]![i]!, moves.objects, ids, restate)];
+      return [type, objectPartType(type, firstObjects[0]![i]!, moves.objects, ids, restate)];
     }),
   );
   const clientNames = clients.map(({ me }) => `c${me}`);
   const clientType = (client: TheoremClient) =>
-    new Part(client.first, { print: (state) => client.print(state) });
+    new StatePartType(client.first, { print: (state) => client.print(state) });
   // Clients that are interchangeable print alike.
   const shared = ids && clientType(clients[0]!);
   const clientTypes = clients.map((client) => shared ?? clientType(client));
@@ -211,7 +203,7 @@ function theoremSystem(
       ids,
     ),
     ...(observer !== undefined && {
-      seen: new Part(observer.first, {
+      seen: new StatePartType(observer.first, {
         print: (seen) => observer.print(seen),
         ...(ids && {
           ids: {
@@ -348,55 +340,4 @@ function theoremSystem(
       : (instance) => new PackedStepGenerator(instance, moves, objectNames, kindsOf),
   });
   return made;
-}
-
-/** An interned part of the state. Its values come from this module and are plain and never changed, so they are not checked or frozen. */
-class Part<V> extends InternedType<V> {
-  constructor(first: V, { print, ids }: { print: (value: V) => string; ids?: EmbeddedNodeIds<V> }) {
-    super(first, MAX_VALUES, print, ids);
-  }
-
-  protected override plain(value: V): V {
-    return value;
-  }
-}
-
-/**
- * The type of the state's field for an object. Objects of one ADO share it, and so share their interned values. If the clients
- * `ids` are interchangeable, `restate` renames them in the object's states.
- */
-function objectType(
-  { fields }: CompiledAdo,
-  first: CondensedAdo,
-  objects: InternedAdoOperations,
-  ids: NodeType | undefined,
-  restate: RenameClients | undefined,
-) {
-  const renamings = new Map<string, ClientPermutation>();
-  const renamingOf = (image: readonly number[]): ClientPermutation => {
-    const nameOf = clientRenaming(image);
-    return { nameOf, restate: (state) => restate!(state as readonly Value[], nameOf) as Method };
-  };
-  const rename = (object: CondensedAdo, image: readonly number[]): CondensedAdo =>
-    objects.renamed(
-      object,
-      getOrCreate(renamings, image.join(), () => renamingOf(image)),
-    );
-  const signs = Array.from({ length: ids?.size ?? 0 }, (_, id) => {
-    const nameOf = clientRenaming(Array.from({ length: ids!.size }, (_, other) => (other === id ? 0 : 1)));
-    const known = new Map<Method, number>();
-    return (state: Method): number =>
-      getOrCreate(known, state, () => unorderedHash(restate!(state as readonly Value[], nameOf)));
-  });
-  return new Part(first, {
-    print: (object) => printAdoState(fields, object),
-    ...(ids && {
-      ids: { of: ids, rename, signOf: (object, id) => clientSymmetryHash(object, id + 1, signs[id]!) },
-    }),
-  });
-}
-
-/** Maps each client to its number after a renaming of ids. Ids count from 0, but client 0 is nobody. */
-function clientRenaming(image: readonly number[]): (client: number) => number {
-  return (client) => (client > 0 ? image[client - 1]! + 1 : client);
 }

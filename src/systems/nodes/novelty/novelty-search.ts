@@ -8,7 +8,8 @@
 
 import type { NovelStep } from "../../../modelling/model/black-box.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { actionInputKinds, type Cluster, NETWORK_FAULTS } from "../steps/cluster.ts";
+import { type Cluster, NETWORK_FAULTS } from "../steps/cluster.ts";
+import { actionInputKinds } from "../steps/cluster-rules.ts";
 import { PackedCluster } from "../steps/packed-cluster.ts";
 import { PHASE_AFTER_SCRIPT } from "../steps/preparation.ts";
 import { enabledStepsAtNode, nodeFaultsOf } from "../steps/site-steps.ts";

@@ -5,7 +5,8 @@
 
 import type { Random } from "../../../base/random.ts";
 import { majorityOf } from "../../../specifications/refine/members.ts";
-import { type Cluster, RESTART } from "../steps/cluster.ts";
+import type { Cluster } from "../steps/cluster.ts";
+import { RESTART } from "../steps/cluster-rules.ts";
 import {
   type LeaderTermPlan,
   REACHABLE_GROUP_KINDS,

@@ -12,8 +12,9 @@ import type { StepLabel } from "../../../modelling/model/plain.ts";
 import { committedCount } from "../../../specifications/refine/observation.ts";
 import type { RememberedCall } from "../calls/node-calls.ts";
 import { POINT_FAULTS, type PointFault, RESUME_QUEUE } from "../hosts/host.ts";
-import { actionInputKinds, type Cluster, type NetworkFault, RECEIVE, RESTART } from "../steps/cluster.ts";
+import type { Cluster, NetworkFault } from "../steps/cluster.ts";
 import { crashPointBetween, crashPointWithinCall, stepChoiceForInput } from "../steps/cluster-actions.ts";
+import { actionInputKinds, RECEIVE, RESTART } from "../steps/cluster-rules.ts";
 import type { NodeMove } from "../steps/node-moves.ts";
 import {
   type AvailableInput,

@@ -9,16 +9,8 @@ import { showOwner } from "../../../specifications/ado/ado-r.ts";
 import { printJson } from "../calls/print-json.ts";
 import { type AddressedInput, printAddressedInput } from "../calls/values.ts";
 import { type Json, POINT_FAULTS, type PointFault } from "../hosts/host.ts";
-import {
-  actionInputKinds,
-  type Cluster,
-  type ClusterRules,
-  type ConsumedInput,
-  LOCALS,
-  NETWORK_FAULTS,
-  RECEIVE,
-  RESTART,
-} from "./cluster.ts";
+import { type Cluster, type ConsumedInput, LOCALS, NETWORK_FAULTS } from "./cluster.ts";
+import { actionInputKinds, type ClusterRules, RECEIVE, RESTART } from "./cluster-rules.ts";
 import { DeviationBoundedScheduler } from "./deviations.ts";
 import type { NodeMove, PossibleNodeMoves } from "./node-moves.ts";
 import { clusterParameterDomain } from "./offered.ts";

@@ -2,7 +2,8 @@
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
-import { actionInputKinds, type Cluster, type ConsumedInput, NETWORK_FAULTS, RESTART } from "./cluster.ts";
+import { type Cluster, type ConsumedInput, NETWORK_FAULTS } from "./cluster.ts";
+import { actionInputKinds, RESTART } from "./cluster-rules.ts";
 import type { DeviationBoundedScheduler } from "./deviations.ts";
 import { PackedCluster } from "./packed-cluster.ts";
 import { movesWithMidCallFault, type NodeFault, nodeFaultsOf } from "./site-steps.ts";

@@ -10,15 +10,8 @@ import { BoundsError } from "../../../modelling/model/model.ts";
 import { internValue } from "../calls/node-calls.ts";
 import type { PendingInput } from "../calls/open-inputs.ts";
 import { RESUME_QUEUE } from "../hosts/host.ts";
-import {
-  actionInputKinds,
-  type Cluster,
-  type ClusterRules,
-  type ConsumedInput,
-  type NetworkFault,
-  RECEIVE,
-  RESTART,
-} from "./cluster.ts";
+import type { Cluster, ConsumedInput, NetworkFault } from "./cluster.ts";
+import { actionInputKinds, type ClusterRules, RECEIVE, RESTART } from "./cluster-rules.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { NodeMove } from "./node-moves.ts";
 import { PHASE_AFTER_SCRIPT } from "./preparation.ts";

@@ -5,7 +5,8 @@
 
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
-import { ADO, actionInputKinds, type Cluster, NETWORK_FAULTS, RESTART } from "./cluster.ts";
+import { ADO, type Cluster, NETWORK_FAULTS } from "./cluster.ts";
+import { actionInputKinds, RESTART } from "./cluster-rules.ts";
 import { type BitLocation, fieldBitLocation, slotLocationsOf } from "./fields.ts";
 import { EMPTY_ANSWER_LIST_ID } from "./node-moves.ts";
 import { EMPTY_OBSERVATION_ID } from "./observer-table.ts";

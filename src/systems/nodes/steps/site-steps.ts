@@ -5,14 +5,8 @@
 
 import { growWords } from "../../../search/explore/steps/words.ts";
 import type { PointFault } from "../hosts/host.ts";
-import {
-  actionInputKinds,
-  type Cluster,
-  type ClusterRules,
-  type ConsumedInput,
-  LOCALS,
-  RESTART,
-} from "./cluster.ts";
+import { type Cluster, type ConsumedInput, LOCALS } from "./cluster.ts";
+import { actionInputKinds, type ClusterRules, RESTART } from "./cluster-rules.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { NodeMove } from "./node-moves.ts";
 

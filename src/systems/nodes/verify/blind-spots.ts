@@ -8,7 +8,7 @@ import { NO_OP } from "../../../specifications/refine/observed.ts";
 import { isDiskEffect } from "../calls/disk.ts";
 import type { NodeCallCache, RememberedCall } from "../calls/node-calls.ts";
 import type { LocalState } from "../calls/values.ts";
-import type { ClusterRules } from "../steps/cluster.ts";
+import type { ClusterRules } from "../steps/cluster-rules.ts";
 import { unansweredMethods } from "./unanswered-methods.ts";
 
 /** What looks at the values of a search, besides the observer. */

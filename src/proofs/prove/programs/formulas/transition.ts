@@ -9,24 +9,24 @@ import {
   waitPointsAfterPull,
 } from "../../../../systems/language/abstraction/steps.ts";
 import * as tables from "../../../../systems/language/abstraction/tables.ts";
-import { instrumentToDetectWrites } from "../../../../systems/language/abstraction/write-probe.ts";
 import { writesFields } from "../../../../systems/language/compile/specification.ts";
 import { failValue, unsetValue } from "../../../../systems/language/compile/values.ts";
-import { and, atMost, equals, ite, not, or } from "../../logic/formulas.ts";
+import { and, atMost, equals, ite, not } from "../../logic/formulas.ts";
 import { plusConstant } from "../../logic/sums.ts";
 import { FALSE, literal, type Term, TRUE, ZERO } from "../../logic/term.ts";
 import { pushEnablingCondition, stepEnablingCondition, symbolicArgumentsOf } from "./enabling.ts";
 import { noHazardHappens, type ProgramHazard } from "./expression.ts";
 import {
-  executeUntilWaitOrReturn,
-  initialCallFrame,
-  type SymbolicCodePath,
-  type WaitAndReturnPaths,
-} from "./run-code.ts";
+  allCodePathsOf,
+  commitMethod,
+  isExplainedBySpecification,
+  takeEffectIfDue,
+  wouldMethodWrite,
+} from "./method-effects.ts";
+import { executeUntilWaitOrReturn, initialCallFrame, type WaitAndReturnPaths } from "./run-code.ts";
 import {
   hasVariant,
   ifThenElse,
-  isTrue,
   NO_VALUE,
   numberTermOf,
   type SymbolicValue,
@@ -35,8 +35,6 @@ import {
   simplifyAssuming,
   symbolicConstant,
   symbolicMapOf,
-  tupleValue,
-  valuesEqual,
   withMapEntry,
 } from "./symbolic.ts";
 import type { SymbolicCall, SymbolicRequest, SymbolicState } from "./symbolic-state.ts";
@@ -85,11 +83,6 @@ const [YES, NO, FAIL] = [true, false, failValue].map(symbolicConstant) as [
 
 const counted = (count: SymbolicValue, change: number): SymbolicValue =>
   scalarValue(plusConstant(numberTermOf(count), change));
-
-const pathsOf = ({ waiting, returned }: WaitAndReturnPaths): SymbolicCodePath[] => [
-  ...waiting.values(),
-  ...(returned ? [returned] : []),
-];
 
 class Stepping {
   readonly after: SymbolicState;
@@ -274,26 +267,8 @@ class Stepping {
     this.after.setWhere(tables.INVOCATION_PENDING_TABLE, isDropped, NO);
   }
 
-  #commit(
-    { place: { ado, operation }, me }: SymbolicCall,
-    { object, given, request }: SymbolicRequest,
-  ): SymbolicValue {
-    const { after, hazards } = this;
-    const { setting } = after;
-    const answers = setting.groupsOf(ado, object).map(({ group, when, index }) => {
-      const code = group.type.methods.get((operation as { method: string }).method)!;
-      const fields = tables.objectFieldTableNames(group);
-      const frame = initialCallFrame(code, after.getAll(fields, index), given);
-      const { returned } = executeUntilWaitOrReturn(
-        code,
-        0,
-        { when, frame },
-        { setting, me, request, hazards },
-      );
-      if (returned) after.setAll(fields, index, returned.frame, when);
-      return [when, returned?.value ?? NO_VALUE] as const;
-    });
-    this.answer = selectByFirstCondition(answers);
+  #commit(call: SymbolicCall, request: SymbolicRequest): SymbolicValue {
+    this.answer = commitMethod(this, call, request);
     return this.answer;
   }
 
@@ -305,38 +280,13 @@ class Stepping {
     const hazards: ProgramHazard[] = [];
     const stops = this.#resume(call, answer, hazards);
     this.hazards.push(...hazards.filter(({ remedy }) => remedy !== undefined));
-    return this.#takeEffectIfDue(
+    return takeEffectIfDue(
+      this,
       procedure,
       call,
       stops,
-      and(this.#wouldWrite(call, request), noHazardHappens(hazards)),
+      and(wouldMethodWrite(this.#before, call, request), noHazardHappens(hazards)),
     );
-  }
-
-  /** It is about the state before the step. The method itself has each hazard that its probe has. */
-  #wouldWrite(
-    { place: { ado, operation }, me }: SymbolicCall,
-    { object, given, request }: SymbolicRequest,
-  ): Term {
-    const { setting } = this.#before;
-    const writes = setting.groupsOf(ado, object).map(({ group, when, index }) => {
-      const probe = instrumentToDetectWrites(
-        group.type.methods.get((operation as { method: string }).method)!,
-      );
-      const frame = initialCallFrame(
-        probe,
-        this.#before.getAll(tables.objectFieldTableNames(group), index),
-        given,
-      );
-      const { returned } = executeUntilWaitOrReturn(
-        probe,
-        0,
-        { when, frame },
-        { setting, me, request, hazards: [] },
-      );
-      return and(when, isTrue(returned?.value ?? NO));
-    });
-    return or(...writes);
   }
 
   #goOn(call: SymbolicCall, answer: SymbolicValue): void {
@@ -364,7 +314,7 @@ class Stepping {
     const { after } = this;
     const { program } = after.setting;
     const { me, calls } = call;
-    const answer = this.#takeEffectIfDue(procedure, call, stops, TRUE);
+    const answer = takeEffectIfDue(this, procedure, call, stops, TRUE);
     const places = [...stops.waiting].map(([at, { when, frame }]) => {
       const place = program.places.find((one) => one.procedure === procedure && one.at === at)!;
       const { owned } = procedure.code;
@@ -379,7 +329,7 @@ class Stepping {
     const variables = program.application.variables.map((_, slot) =>
       slot === program.effectSlot
         ? NO
-        : selectByFirstCondition(pathsOf(stops).map(({ when, frame }) => [when, frame[slot]!])),
+        : selectByFirstCondition(allCodePathsOf(stops).map(({ when, frame }) => [when, frame[slot]!])),
     );
     const { when = FALSE, value = NO_VALUE } = stops.returned ?? {};
     after.setAll(tables.clientVariableTableNames(program), me, variables);
@@ -391,53 +341,8 @@ class Stepping {
     after.setAll([tables.callCountTableName("client")], me, [counted(calls, 1)], when);
     if (when === FALSE) return;
     const isWrong = procedure.method
-      ? and(when, not(isExplained(value, answer, writesFields(procedure.method))))
+      ? and(when, not(isExplainedBySpecification(value, answer, writesFields(procedure.method))))
       : FALSE;
     this.ending = { when, value, specified: answer, isWrong };
   }
-
-  #takeEffectIfDue(
-    { code, method }: CallableProcedure,
-    call: Omit<SymbolicCall, "place">,
-    stops: WaitAndReturnPaths,
-    mayBe: Term,
-  ): SymbolicValue {
-    if (method === undefined) return call.answer;
-    const { after, hazards } = this;
-    const { setting } = after;
-    const { returned } = stops;
-    const marks = pathsOf(stops).map(({ when, frame }) =>
-      and(when, isTrue(frame[setting.program.effectSlot] ?? NO)),
-    );
-    const succeeds = returned
-      ? and(returned.when, not(hasVariant(returned.value, "FAIL", "aborted")))
-      : FALSE;
-    const isDueAgain = writesFields(method) ? FALSE : or(...marks);
-    const when = and(mayBe, ite(hasVariant(call.answer, "unset"), or(...marks, succeeds), isDueAgain));
-    const fields = tables.specificationTableNames(setting.program);
-    const frame = initialCallFrame(
-      method,
-      after.getAll(fields, ZERO),
-      call.frame.slice(code.owned, code.owned + code.parameters),
-    );
-    const request = tupleValue([scalarValue(call.me), call.calls]);
-    const done = executeUntilWaitOrReturn(
-      method,
-      0,
-      { when, frame },
-      { setting, me: call.me, request, hazards },
-    ).returned;
-    if (done === undefined) return call.answer;
-    after.setAll(fields, ZERO, done.frame, when);
-    return ifThenElse(when, done.value, call.answer);
-  }
-}
-
-function isExplained(value: SymbolicValue, answer: SymbolicValue, changesState: boolean): Term {
-  const hasLeftNoTrace = changesState ? hasVariant(answer, "unset") : TRUE;
-  return ite(
-    hasVariant(value, "aborted"),
-    hasLeftNoTrace,
-    or(hasVariant(value, "FAIL"), valuesEqual(value, answer)),
-  );
 }

@@ -3,7 +3,7 @@
  * number or string in it. Their arguments say whose value it is, and under which keys it lies in maps.
  */
 import { getOrCreate } from "../../../../base/get-or-create.ts";
-import type { ConcreteStep } from "../../../../systems/language/abstraction/machine.ts";
+import type { ConcreteStep } from "../../../../systems/language/abstraction/allowed-steps.ts";
 import type { AbstractState } from "../../../../systems/language/abstraction/state.ts";
 import { hashOf, isValueOfKind, type Value } from "../../../../systems/language/compile/values.ts";
 import type { Literal } from "../../logic/data.ts";

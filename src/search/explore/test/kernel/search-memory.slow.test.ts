@@ -3,18 +3,20 @@ import { describe, expect, test } from "vitest";
 import { growVisitedTableShare } from "../../kernel/grow-table.ts";
 import { rebuildVisitedTable } from "../../kernel/index-states.ts";
 import {
-  advanceVisitedTableSize,
   attachMemory,
   buffersOf,
   bytesUsed,
-  canGrowVisitedTable,
-  isAnyHashTableCrowded,
   reserveMemory,
   SearchControlIndex,
   type SearchMemory,
   STATES_PER_BLOCK,
   wordsPerTableShare,
 } from "../../kernel/search-memory.ts";
+import {
+  advanceVisitedTableSize,
+  canGrowVisitedTable,
+  isAnyHashTableCrowded,
+} from "../../kernel/table-capacity.ts";
 import { homeSlotSource, slotTagSource, TABLE_SIZE_SOURCE } from "../../kernel/visited-table-source.ts";
 
 const MEBIBYTE = 2 ** 20;

@@ -5,7 +5,7 @@ import { model } from "../../../../modelling/model/model.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
 import { array, range } from "../../../../modelling/schema/schema.ts";
 import { compileAndAnalyzeSources } from "../../compile.ts";
-import type { PortabilityFinding } from "../../widths/width-analysis.ts";
+import type { PortabilityFinding } from "../../widths/portability-observer.ts";
 import { sourcePortabilityWarnings } from "../../widths/width-warnings.ts";
 import { built, calls, counter, long, sources } from "../fixtures/cases/cases.ts";
 
