@@ -56,8 +56,8 @@ module.exports = async function start(entry, script) {
   const folder = isJoined ? "lib" : "dist";
   const words = process.argv.slice(2);
   if (isMainThread && mayRunUserCode(words)) {
-    const { canInspect, supervise } = await load(`${folder}/src/app/runner/process/supervisor.js`);
-    if (canInspect) return supervise(script);
+    const { canInspect, runScriptSupervised } = await load(`${folder}/src/app/runner/process/supervisor.js`);
+    if (canInspect) return runScriptSupervised(script);
   }
   setFlags();
   const { main } = isJoined ? require("./load-engine.js")[entry]() : await load(`dist/src/${entry}`);

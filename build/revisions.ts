@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { loadCatalog } from "../models/all.ts";
 import type { CatalogEntry } from "../src/modelling/model/catalog.ts";
+import { isCompanionProperty } from "../src/modelling/model/companions.ts";
 import { type Instance, instantiate } from "../src/modelling/model/instance.ts";
 import { enabledSteps, initialStates } from "../src/modelling/model/plain.ts";
 import { makeFixedSeedRandom } from "../src/search/explore/steps/sample.ts";
@@ -59,9 +60,8 @@ const WALK_STEPS = 25;
 /** A digest of the layout of states, the names of properties, and all steps that are enabled along a few fixed random walks. */
 function sampleOf(instance: Instance): string {
   const hash = createHash("sha256");
-  hash.update(
-    JSON.stringify([instance.address, instance.properties.map(([name, { kind }]) => [name, kind])]),
-  );
+  const declared = instance.properties.filter(([, property]) => !isCompanionProperty(property));
+  hash.update(JSON.stringify([instance.address, declared.map(([name, { kind }]) => [name, kind])]));
   const random = makeFixedSeedRandom();
   const first = initialStates(instance);
   for (let walk = 0; walk < WALKS; walk++) {

@@ -25,9 +25,34 @@ export interface SchemaRules {
 
 /** A definition is named after its type. Users may refer to one, so it keeps its name when the type gets another. */
 const RELEASED_NAMES: { readonly [type: string]: string } = {
+  AdoCacheDrawing: "drawnCache",
+  AdoCacheTree: "cacheTree",
+  AdoObjectDrawing: "drawnObject",
   BlameSubject: "subject",
+  ComposedTheorem: "composed",
+  FailedLinearization: "attempt",
+  FailureBlame: "blame",
   GrowingField: "growing",
+  KnownViolationsSummary: "knownSummary",
+  LassoLoop: "loop",
+  MeasuredRun: "measured",
+  MutantKillingCheck: "catch",
+  PassedSweepPoint: "heldChoice",
+  PatchedTraceDocument: "longTrace",
+  ProgramProofCounterexample: "failedSteps",
+  QualityGate: "gate",
+  RaisedBound: "raised",
   RunAssumption: "assumed",
+  StateMismatchRefusal: "otherState",
+  StateShape: "shape",
+  StateSpaceCounts: "counts",
+  SweepRange: "range",
+  SweepRanges: "ranges",
+  SweepSummary: "sweep",
+  ToolOrModelFailure: "failure",
+  UndecidedMutantSearch: "cutOffSearch",
+  UnmutatedCode: "unchangedCode",
+  ViolationSignature: "signature",
 };
 
 /** The keywords that the doc comment of a field can add, as in `@minimum 1`. `@optional` marks a field that earlier versions left out. */

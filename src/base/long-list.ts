@@ -27,7 +27,7 @@ export class ChunkedList<V> {
     return this.pieces[number]?.[i - this.#starts[number]!];
   }
 
-  /** The number of leading elements that satisfy `isAdoPositionBefore`, found by binary search. */
+  /** The number of leading elements that satisfy `isBefore`, found by binary search. */
   count(isBefore: (value: V) => boolean): number {
     const number = Math.max(0, partitionPoint(this.pieces.length, (i) => isBefore(this.pieces[i]![0]!)) - 1);
     const piece = this.pieces[number]!;

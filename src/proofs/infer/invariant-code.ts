@@ -36,7 +36,7 @@ export const referenceWithConjuncts = (
   addition: AddedConjuncts,
 ): ModelReference => ({
   module: import.meta.url,
-  export: "loadModelWith",
+  export: "loadModelWithConjuncts",
   argument: [reference, addition],
 });
 

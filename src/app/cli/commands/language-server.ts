@@ -9,7 +9,7 @@ import type { Program } from "../../../systems/language/syntax/ast.ts";
 import { formatProgram } from "../../../systems/language/syntax/format.ts";
 import { allowAnyExit } from "../../runner/process/exit.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { EditorProgramAnalyzer } from "../servers/open-programs.ts";
+import { EditorProgramAnalyzer } from "../../runner/targets/open-programs.ts";
 
 /** The parts of the two packages that are used here: they are optional, and the project compiles without them. */
 interface Packages {

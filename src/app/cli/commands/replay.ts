@@ -21,12 +21,7 @@ import { buildTargetInstance } from "../../runner/plan/plan.ts";
 import { reportNoAnswer } from "../../runner/process/notices.ts";
 import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import {
-  attachInductiveInvariant,
-  type CheckTarget,
-  findTargets,
-  modelFileOf,
-} from "../../runner/targets/targets.ts";
+import { type CheckTarget, findTargets, modelFileOf, withInvariant } from "../../runner/targets/targets.ts";
 import type { RawArguments } from "../options/command-line.ts";
 import { readTraceArgument } from "../options/trace-file.ts";
 import { print, shouldPrintColor, terminalWidth } from "../output/streams.ts";
@@ -75,7 +70,7 @@ async function open(name: string, document: TraceDocument, loadCatalog: LoadCata
   // An invariant adds conjuncts, and may add fields that the trace of a check lacks.
   const plain = target!.proof && !document.trace.first.isAssumed ? instanceFor(target!, document) : undefined;
   if (plain !== undefined && fits(plain, document)) return plain;
-  const instance = instanceFor(await attachInductiveInvariant(target!), document);
+  const instance = instanceFor(await withInvariant(target!), document);
   if (propertyNamed(instance, property.name) === undefined) {
     const known = instance.properties.map(([known]) => known).join(", ") || "none";
     throw new UsageError(

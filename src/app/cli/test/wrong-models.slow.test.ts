@@ -29,12 +29,12 @@ async function inHand(target: string): Promise<Model> {
 /** What `check(model)` says of each target in another process, where stacks have the lines of the source. */
 function tellInHand(targets: readonly string[]): ReadonlyMap<string, string> {
   const built = (module: string): string => JSON.stringify(new URL(module, import.meta.url).href);
-  const script = `const { openExports } = await import(${built("../../runner/targets/model-file.js")});
+  const script = `const { loadModuleExports } = await import(${built("../../runner/targets/model-file.js")});
     const { check } = await import(${built("../../embed/check.js")});
     const told = [];
     for (const target of ${JSON.stringify(targets)}) {
       const [file, name = "default"] = target.split(":");
-      const model = new Map((await openExports(file)).exports).get(name);
+      const model = new Map((await loadModuleExports(file)).exports).get(name);
       told.push([target, await check(model).then(({ failure }) => failure?.message, ({ stack }) => stack)]);
     }
     console.log(JSON.stringify(told));`;

@@ -17,11 +17,11 @@ import { deliverSignals, suspendSignalHandlers } from "../process/interrupts.ts"
 import { printRemark } from "../process/notices.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import {
-  attachInductiveInvariant,
   type CheckTarget,
   findTargets,
   loadPinnedTargets,
   loadProvableTargets,
+  withInvariant,
 } from "../targets/targets.ts";
 import { knownFileCliArguments, planKnownViolations } from "./known-plan.ts";
 import type { ModelPlanningOptions, RunPlan, TimeoutGuard } from "./plan-model.ts";
@@ -77,9 +77,7 @@ export async function planRuns(
     const plans: PlannedRun[] = [];
     const refusals: ReductionRefused[] = [];
     const unprovable: CheckTarget[] = [];
-    for (const target of proving && !proving.infer
-      ? await Promise.all(found.map(attachInductiveInvariant))
-      : found) {
+    for (const target of proving && !proving.infer ? await Promise.all(found.map(withInvariant)) : found) {
       await deliverSignals();
       const pinned = targets.length === 0 && command === "check" ? target.pinned?.reduce : undefined;
       const own = pinned === undefined ? reductions : [pinned];

@@ -23,12 +23,12 @@ import { chosenMutants, type PlannedMutant, planMutantRuns } from "../plan/plann
 import { parseReductions } from "../plan/reductions.ts";
 import { UsageError } from "../process/usage-error.ts";
 import {
-  attachInductiveInvariant,
   type CheckTarget,
   catalogEntryToTarget,
   findTargets,
   loadPinnedTargets,
   modelFileOf,
+  withInvariant,
 } from "../targets/targets.ts";
 import { memoryBudgetBytes } from "./budget.ts";
 import type { ConfigFile } from "./config-file.ts";
@@ -164,9 +164,7 @@ async function planProof(
   loadCatalog: LoadCatalog,
 ): Promise<SuiteRun[]> {
   const { target: name, expected, absent, assumeInRange } = configured;
-  const targets = await Promise.all(
-    (await findTargets(name, loadCatalog, { folder })).map(attachInductiveInvariant),
-  );
+  const targets = await Promise.all((await findTargets(name, loadCatalog, { folder })).map(withInvariant));
   const seconds = configured.budget?.seconds ?? config.runBudget?.seconds;
   const budget: Budget = seconds === undefined ? {} : { seconds };
   return targets.map((target) => {

@@ -78,7 +78,7 @@ export function catalogEntryToTarget({ model, reference, proof }: CatalogEntry):
 }
 
 /** The target with its invariant. A model file has its own. */
-export async function attachInductiveInvariant(target: CheckTarget): Promise<CheckTarget> {
+export async function withInvariant(target: CheckTarget): Promise<CheckTarget> {
   const { proof } = target;
   return proof === undefined
     ? target

@@ -1,10 +1,7 @@
 /** Sets of bits of a packed state. */
 
-import type { PackedAddress } from "./layout.ts";
+import type { PackedAddress, WordMasks } from "./layout.ts";
 import type { AnySchemaType } from "./type.ts";
-
-/** Some bits of a state, word by word. */
-export type WordMasks = readonly { readonly word: number; readonly mask: number }[];
 
 export const sparseWordMasks = (masks: Int32Array): WordMasks =>
   Array.from(masks, (mask, word) => ({ word, mask })).filter(({ mask }) => mask !== 0);

@@ -67,7 +67,7 @@ export function noSuchFieldError(
   return new StateMisuse(`${where}${name} is not a field of ${what}; it has ${names.join(", ") || "none"}`);
 }
 
-/** Whether `forEachInArray` or `map` made these arguments: an element, its index, and the collection. */
+/** Whether `forEach` or `map` made these arguments: an element, its index, and the collection. */
 export const areArrayCallbackArguments = (given: ArrayLike<unknown>): boolean =>
   given.length === 3 && typeof given[2] === "object" && given[2] !== null && given[2] !== given[0]
     ? Symbol.iterator in given[2] && (typeof given[1] === "number" || given[1] === given[0])

@@ -1,5 +1,8 @@
 /** Assigns the parts of a state to bit positions in its words. */
 
+/** Some bits of a state, word by word. */
+export type WordMasks = readonly { readonly word: number; readonly mask: number }[];
+
 /** Where a run of bits begins: an index into the state's words, and a bit of that word. */
 export interface BitPosition {
   readonly word: number;

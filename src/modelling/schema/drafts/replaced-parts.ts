@@ -1,6 +1,6 @@
 /** Lets bodies replace whole parts of a packed state, as in `s.leader = { … }`. */
 
-import type { WordMasks } from "./bits.ts";
+import type { WordMasks } from "./layout.ts";
 
 /** Ways in which bodies use the state. Support for each costs time, so only models that need it get it. */
 export interface AccessPatterns {

@@ -5,9 +5,9 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { sparseWordMasks, statePartBitMask, type WordMasks } from "./bits.ts";
+import { sparseWordMasks, statePartBitMask } from "./bits.ts";
 import type { CodeUnit } from "./code-unit.ts";
-import type { PackedAddress } from "./layout.ts";
+import type { PackedAddress, WordMasks } from "./layout.ts";
 import { ReplacedPartSnapshot, RetiredDraftPool } from "./replaced-parts.ts";
 import type { AnySchemaType, MutablePartType, ValueCopierCode } from "./type.ts";
 

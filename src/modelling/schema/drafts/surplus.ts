@@ -22,7 +22,7 @@ const METHODS = {
 
 type Method = keyof typeof METHODS;
 
-/** Two further arguments are enough to tell a mistake from a call by `map` or `forEachInArray`. */
+/** Two further arguments are enough to tell a mistake from a call by `map` or `forEach`. */
 const FURTHER = ["further", "last"];
 
 /**

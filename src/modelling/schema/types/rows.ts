@@ -131,7 +131,7 @@ export class NestedArrayPlace<V, D> extends MutablePartType<readonly V[], Nested
     );
   }
 
-  /** The statements of a `ArrayElementReplacer`. The array's `path`, `address` and `spares` are in scope. */
+  /** The statements of an `ArrayElementReplacer`. The array's `path`, `address` and `spares` are in scope. */
   #replaceRowSource(unit: CodeUnit): string {
     const replace = replacePartSource(unit, this.row, {
       draft: "guarded.parts[at]",

@@ -92,7 +92,7 @@ const hasPatterns = (collection: CollectionTerm): boolean =>
   !collection.isFar &&
   (collection.form.kind === "list" || collection.form.isBag || elementFields(collection).length > 1);
 
-/** Each field is free or equal to a term, and one may be above or below a term if `areParentRoundsEarlier` says so. */
+/** Each field is free or equal to a term, and one may be above or below a term if `isOrdered` says so. */
 function patternsIn(
   collection: CollectionTerm,
   terms: readonly ScalarTerm[],

@@ -41,7 +41,7 @@ export class ProgramSampler {
     this.comparison = new InterpreterComparison(translation);
   }
 
-  /** @returns a run that goes wrong, if it meets one and `mayEvaluateToFail`.  @throws Misreading */
+  /** @returns a run that goes wrong, if it meets one and `mayFail`.  @throws Misreading */
   async run(pace: InterruptibleRunner, mayFail: boolean): Promise<FailingRun | undefined> {
     for (let i = 0; i < RUNS; i++) {
       const failing = await pace.run(() => this.#runOnce(i));

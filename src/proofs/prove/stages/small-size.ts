@@ -52,7 +52,7 @@ export interface BranchCoverageWitness {
   readonly keys: readonly string[];
 }
 
-/** Branches to take: those with these keys, and without an error unless the code `mayEvaluateToFail`. */
+/** Branches to take: those with these keys, and without an error unless the code `mayFail`. */
 interface Sought {
   readonly keys: readonly string[];
   readonly mayFail: boolean;

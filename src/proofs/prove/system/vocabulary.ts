@@ -136,7 +136,7 @@ const EXPORTS = builtInFunctions("muchado", {
     (part, ...more) => {
       const [index, items] = more;
       const isIndex = index === part || (index instanceof Term && index.sort === "Int");
-      // `forEachInArray` passes three arguments.
+      // `forEach` passes three arguments.
       if (more.length > 0 && !(isIndex && isIterableObject(items)))
         refuseToProve("forget takes one record: call it once for each");
       const drafts = narrowToExpectedCases(

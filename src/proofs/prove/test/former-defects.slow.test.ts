@@ -13,17 +13,17 @@ type Defect = readonly [file: string, right: string, wrong: string];
 const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[] = [
   [
     "an array that is assigned under two conditions",
-    ["values/journal.js", "along(since.path,", "along(execution.path,"],
+    ["values/journal.js", "runWithPathCondition(since.path,", "runWithPathCondition(execution.path,"],
     /after the step, log is \[\], and in the formulas/,
   ],
   [
     "the same after 50,000 steps",
-    ["values/journal.js", "along(since.path,", "along(execution.path,"],
+    ["values/journal.js", "runWithPathCondition(since.path,", "runWithPathCondition(execution.path,"],
     /after the step, hasVote is false, and in the formulas true/,
   ],
   [
     "sets of two ranges",
-    ["logic/sizes.js", "and(isIn(element, span), test);", "test;"],
+    ["logic/sizes.js", "and(isInSpan(element, span), test);", "test;"],
     /a fact about the symbol "set" is false/,
   ],
   ["two loops that break a tie differently", ["logic/loop.js", ", ...family.order]", "]"], /same fails/],
@@ -49,7 +49,7 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
   ],
   [
     "a subset with a negative least size, where one bound limits another",
-    ["state/subsets.js", "greatest(least, ZERO)", "least"],
+    ["state/subsets.js", "maxTerm(least, ZERO)", "least"],
     /after the step, some is/,
   ],
   [
@@ -61,14 +61,14 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
     "a property that only large sizes have",
     [
       "system/symbolic-system.js",
-      'for (const name of [...PARTS, "init"])',
+      'for (const name of [...SYSTEM_SECTIONS, "init"])',
       'parts.write(literal("properties"), undefined); for (const name of [])',
     ],
     /its properties are near, and in the formulas none/,
   ],
   [
     "an array that is an item of another, which the same loop fills",
-    ["values/list.js", "this.segments.map(renamed).map((segment)", "this.segments.map((segment)"],
+    ["values/list.js", "this.segments.map(withFreshBinders).map((segment)", "this.segments.map((segment)"],
     /at nodes=2: this uses \[\[\d\]\], and in the formulas/,
   ],
   [
@@ -88,10 +88,14 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
   ],
   [
     "an array that a loop fills, and pushes to another in only one of two branches",
-    ["values/changing-items.js", "condition.mentions(variablesOf(segment))", "false"],
+    ["values/changing-items.js", "condition.mentions(binderVariablesOf(segment))", "false"],
     /this uses \d+, and the formulas leave that out/,
   ],
-  ["a test of where that keeps a running total", ["system/domains.js", "seal();", ""], /this uses/],
+  [
+    "a test of where that keeps a running total",
+    ["system/domains.js", "freezeEarlierAllocations();", ""],
+    /this uses/,
+  ],
   [
     "a conjunct whose loop moves away from its limit, after a step that stores a constant",
     ["system/disguise.js", "!isOfValues", "false"],

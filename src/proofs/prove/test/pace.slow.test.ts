@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 
 test("a stopped proof waits for its signal, even if nothing else keeps the thread alive", () => {
   const script = `
-    import { tick } from "${new URL("../logic/work.js", import.meta.url)}";
-    import { Pace } from "${new URL("../stages/pace.js", import.meta.url)}";
+    import { spendOneWorkStep as tick } from "${new URL("../logic/work.js", import.meta.url)}";
+    import { InterruptibleRunner as Pace } from "${new URL("../stages/pace.js", import.meta.url)}";
     const ending = new AbortController();
     const work = () => {
       setTimeout(() => ending.abort("interrupted"), 50).unref();

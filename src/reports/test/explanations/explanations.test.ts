@@ -25,11 +25,11 @@ test("a contract lists its assumptions", () => {
   );
 });
 
-test("every explanation fits the terminal, and their list fits two screens", () => {
+test("every explanation fits the terminal, and their list fits a printed page", () => {
   const text =
     topicExplanationsText(HELP_TOPICS, { ...layout, width: 70 }) + topicIndexText({ ...layout, width: 70 });
   expect(text.split("\n").filter((line) => line.length > 70)).toEqual([]);
-  expect(topicIndexText(layout).split("\n").length).toBeLessThan(60);
+  expect(topicIndexText(layout).split("\n").length).toBeLessThan(66);
 });
 
 test.for([

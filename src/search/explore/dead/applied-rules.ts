@@ -3,7 +3,7 @@
  * could count as live in the representative of its state.
  */
 
-import type { WordMasks } from "../../../modelling/schema/drafts/bits.ts";
+import type { WordMasks } from "../../../modelling/schema/drafts/layout.ts";
 import {
   type IdPermutationEffect,
   type Permutation,

@@ -9,8 +9,8 @@ import {
   bitsIntersect,
   differInBits,
   sparseWordMasks,
-  type WordMasks,
 } from "../../../modelling/schema/drafts/bits.ts";
+import type { WordMasks } from "../../../modelling/schema/drafts/layout.ts";
 import type { Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { tabulateCodeMap } from "../../../modelling/schema/exchange.ts";
 import { leafValueType } from "../../../modelling/schema/leaves.ts";

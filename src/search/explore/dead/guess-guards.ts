@@ -9,8 +9,8 @@ import {
   areBitsWithin,
   differInBits,
   sparseWordMasks,
-  type WordMasks,
 } from "../../../modelling/schema/drafts/bits.ts";
+import type { WordMasks } from "../../../modelling/schema/drafts/layout.ts";
 import {
   countValuations,
   decodeGuardValuation,

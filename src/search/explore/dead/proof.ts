@@ -20,8 +20,8 @@ import {
   bitsIntersect,
   differInBits,
   sparseWordMasks,
-  type WordMasks,
 } from "../../../modelling/schema/drafts/bits.ts";
+import type { WordMasks } from "../../../modelling/schema/drafts/layout.ts";
 import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import { RefutedDeclaration } from "../steps/model-error.ts";

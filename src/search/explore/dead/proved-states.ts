@@ -1,6 +1,7 @@
 /** The states in which something is proved, by the bits that have ever mattered for that. */
 
-import { sparseWordMasks, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
+import { sparseWordMasks } from "../../../modelling/schema/drafts/bits.ts";
+import type { WordMasks } from "../../../modelling/schema/drafts/layout.ts";
 import { Interner } from "../steps/interner.ts";
 
 const MAX_BYTES = 2 ** 24;

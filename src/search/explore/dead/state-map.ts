@@ -2,8 +2,8 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { FAULT_COUNTS_FIELD, type Instance } from "../../../modelling/model/instance.ts";
-import { sparseWordMasks, statePartBitMask, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
-import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
+import { sparseWordMasks, statePartBitMask } from "../../../modelling/schema/drafts/bits.ts";
+import type { BitPosition, WordMasks } from "../../../modelling/schema/drafts/layout.ts";
 import { Scalar } from "../../../modelling/schema/drafts/type.ts";
 import type { SchemaLeaf } from "../../../modelling/schema/leaves.ts";
 import { internedTypesIn, typesIn } from "../../../modelling/schema/parts.ts";

@@ -86,7 +86,7 @@ export interface Kernel {
   /** Looks up this worker's waiting states, posts those of other workers, and looks up what they have sent. */
   clear(): void;
   /**
-   * Closes the current blocks, so that new states go to fresh ones. If the level `hasPlatformDependentWidth`, the states that each worker
+   * Closes the current blocks, so that new states go to fresh ones. If the level `isWide`, the states that each worker
    * discovers get blocks of their own, since that then wastes little room.
    */
   endLevel(isWide: boolean): void;

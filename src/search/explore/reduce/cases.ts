@@ -8,7 +8,8 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { bitsIntersect, sparseWordMasks, type WordMasks } from "../../../modelling/schema/drafts/bits.ts";
+import { bitsIntersect, sparseWordMasks } from "../../../modelling/schema/drafts/bits.ts";
+import type { WordMasks } from "../../../modelling/schema/drafts/layout.ts";
 import { mixHash, type PermutedStates } from "./permuted-states.ts";
 import { instanceStateLeaves } from "./symmetry.ts";
 

@@ -8,13 +8,13 @@ const url = (path: string): string => JSON.stringify(new URL(path, import.meta.u
 async function watch(label: string, watches: number): Promise<string> {
   const program = `
     import { Worker } from "node:worker_threads";
-    import { watchThreads } from ${url("../calls/watch-threads.js")};
+    import { findEndlessCallInThreads } from ${url("../calls/watch-threads.js")};
 
     const ended = new AbortController();
     const { signal } = ended;
     const worker = new Worker(new URL(${url(`./fixtures/${label}-thread.js`)}), { execArgv: [] });
     worker.on("exit", (code) => ended.abort(code));
-    await Promise.all(Array.from({ length: ${watches} }, () => watchThreads("${label}", { seconds: () => 0.4, signal })));
+    await Promise.all(Array.from({ length: ${watches} }, () => findEndlessCallInThreads("${label}", { seconds: () => 0.4, signal })));
     console.log("ended with", signal.reason);
   `;
   const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "-e", program], {

@@ -99,7 +99,7 @@ function readObject(cursor: TextCursor): Value {
   return fields;
 }
 
-/** Goes through an object; `readPackedField` is called where the value of a field begins, and reads it. */
+/** Goes through an object; `readField` is called where the value of a field begins, and reads it. */
 function readFields(cursor: TextCursor, readField: (name: string, nameAt: number) => void): void {
   readItems(cursor, "}", () => {
     const nameAt = cursor.at;

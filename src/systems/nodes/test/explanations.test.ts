@@ -49,6 +49,7 @@ test("a `refines-ado` violation by a leader that lacks a committed entry is expl
   expect(properties.find(({ name }) => name === "refines-ado")!.explanation).toEqual([
     expect.stringMatching(/^n\d (leads term|commits) .*\. Entries read term:value\.$/),
     expect.stringMatching(/\((PullPre|PushPre)\)\.$/),
+    expect.stringMatching(/^An entry is lost: /),
   ]);
 });
 

@@ -114,8 +114,8 @@ test("threads that accept violations at once, each by its own path, lose no entr
   const path = fileWith("");
   symlinkSync(path, `${path}.link`);
   const source = `const { module, path, entries } = require("node:worker_threads").workerData;
-    import(module).then(async ({ KnownFile }) => {
-      const file = await KnownFile.open({ path, accepts: true });
+    import(module).then(async ({ KnownViolationsFile }) => {
+      const file = await KnownViolationsFile.open({ path, accepts: true });
       for (const entry of entries) file.update([entry], []);
     });`;
   const module = new URL("../../files/known-file.js", import.meta.url).href;

@@ -7,7 +7,7 @@ test.skipIf(process.platform === "win32")(
   async () => {
     const module = new URL("../../../../modelling/model/bundling/bundler.js", import.meta.url).href;
     const script = `
-    const { transform } = await import(${JSON.stringify(module)});
+    const { transformWithEsbuild: transform } = await import(${JSON.stringify(module)});
     process.on("SIGINT", () => {});
     await transform("1", {});
     process.kill(-process.pid, "SIGINT");

@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 test("an interrupt that comes while the thread is busy preparing is not lost", () => {
   const module = new URL("../../process/interrupts.js", import.meta.url).href;
   const busy = `
-    const { runPreparation } = await import(${JSON.stringify(module)});
-    await runPreparation(async () => {
+    const { runExitingOnInterrupt } = await import(${JSON.stringify(module)});
+    await runExitingOnInterrupt(async () => {
       process.kill(process.pid, "SIGINT");
       for (const end = performance.now() + 50; performance.now() < end; );
     });

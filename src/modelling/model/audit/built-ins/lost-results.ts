@@ -1,5 +1,5 @@
 /**
- * Detects results that JavaScript drops silently. `forEachInArray` ignores what its callback returns, so a guard in there always
+ * Detects results that JavaScript drops silently. `forEach` ignores what its callback returns, so a guard in there always
  * passes. `flat` and `flatMap` open only arrays, and keep a whole list or set as one element.
  */
 

@@ -54,7 +54,7 @@ export class ChildProcessHost implements Host {
   #wasSilent = false;
 
   /**
-   * The program finds `modelCallTimeoutSeconds` in its environment as `MUCHADO_CALL_SECONDS`, for a watchdog of its own.
+   * The program finds `callSeconds` in its environment as `MUCHADO_CALL_SECONDS`, for a watchdog of its own.
    * @param build is called once in each thread that uses the host, and should start no process if its work has been done
    */
   constructor(build: () => BuiltProgram, callSeconds = CALL_SECONDS) {

@@ -38,7 +38,7 @@ const CACHE_BYTES = 64 * 2 ** 20;
 
 /**
  * The host for a harness that is compiled to WebAssembly.
- * @throws HostError if `modelCallTimeoutSeconds` is not positive
+ * @throws HostError if `callSeconds` is not positive
  */
 export function webassembly(options: WebAssemblyOptions): Host {
   const {

@@ -9,7 +9,7 @@ import type { ImportDeclaration, Program, Span } from "../../../systems/language
 import { fileContainingSpan, type LanguageError } from "../../../systems/language/syntax/errors.ts";
 import { typeCheckProgram } from "../../../systems/language/types/check.ts";
 import type { TypedProgram } from "../../../systems/language/types/typed.ts";
-import { readText } from "../../runner/files/text-file.ts";
+import { readText } from "../files/text-file.ts";
 
 /** A text that is open in an editor. */
 export interface EditorDocument {

@@ -1,7 +1,7 @@
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { EditorProgramAnalyzer } from "../../servers/open-programs.ts";
-import { folder, muchado } from "../fixtures/command.ts";
+import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
+import { EditorProgramAnalyzer } from "../../targets/open-programs.ts";
 
 const source = `enum bool { NO, YES }
 ADO Counter { shared count : int := 0; method add() { this.count := this.count + 1; } }
