@@ -1,7 +1,7 @@
 /**
  * The atomic distributed object (ADO) specifies consensus without messages: a client *pulls* to become the owner of a time,
  * *invokes* methods, and *pushes* to commit them. This file is ADO-R, the ADO by rounds, against which protocols are checked step by
- * step. A round has one owner, adopts a position as its parent, appends methods and commits a prefix of them. `eventsBetween`
+ * step. A round has one owner, adopts a position as its parent, appends methods and commits a prefix of them. `adoEventsBetween`
  * derives the events of a step, `refusal` holds the guards, and `apply` takes an event. The guards keep the invariant that no round
  * adopts a position below a commit of an earlier round, so the committed log only grows. They do not depend on the order in which
  * rounds are created, so ADO-R also allows late elections and late commits. With one method a round, the guards are those of LiDO
@@ -99,6 +99,19 @@ export function branchPositions(rounds: AdoR, position: Position): Position[] {
   return path.reverse();
 }
 
+/** Why the parents do not lead from a position of the tree back to the root; `undefined` if they do. */
+export function whyAdoBranchIsBroken(rounds: AdoR, position: Position): string | undefined {
+  let own = roundAt(rounds, position.round);
+  for (let left = rounds.length; own !== undefined; left--) {
+    const { round, parent } = own;
+    if (left === 0) return `round ${round} is its own ancestor`;
+    if (!positionExists(rounds, parent))
+      return `the parent ${showPosition(parent)} of round ${round} is not in the tree`;
+    own = roundAt(rounds, parent.round);
+  }
+  return undefined;
+}
+
 /** The methods from the root to `position`, in order. */
 export function branch(rounds: AdoR, position: Position): Method[] {
   return branchPositions(rounds, position).map(
@@ -169,28 +182,31 @@ export function apply(rounds: AdoR, event: AdoEvent): AdoR {
   });
 }
 
-/** The events that lead from `before` to `after`, ordered as pulls, invocations, pushes; or the reason why none do. */
-export function eventsBetween(before: AdoR, after: AdoR): readonly AdoEvent[] | string {
-  const pulls: AdoEvent[] = [];
-  const invokes: AdoEvent[] = [];
+/**
+ * The events that lead from `before` to `after`, or the reason why none do. Round by round, they are its pull and its invocations;
+ * the pushes come last. If the ADO allows the events in any order, it allows this one: a pull needs only methods of earlier rounds,
+ * and a pull and a push that exclude each other do so in either order.
+ */
+export function adoEventsBetween(before: AdoR, after: AdoR): readonly AdoEvent[] | string {
+  const events: AdoEvent[] = [];
   const pushes: AdoEvent[] = [];
   for (const was of before) {
     if (!roundAt(after, was.round)) return `round ${was.round} vanished`;
   }
   for (const { round, owner, parent, methods, committed } of after) {
     const was = roundAt(before, round);
-    if (was === undefined) pulls.push({ kind: "pull", round, owner, parent });
+    if (was === undefined) events.push({ kind: "pull", round, owner, parent });
     else if (was.owner !== owner) return `the owner of round ${round} changed`;
     else if (comparePositions(was.parent, parent) !== 0) return `the parent of round ${round} changed`;
     const known = was?.methods ?? [];
     if (!isSameData(methods.slice(0, known.length), known)) {
       return `a method of round ${round} was replaced or removed`;
     }
-    for (const method of methods.slice(known.length)) invokes.push({ kind: "invoke", round, method });
+    for (const method of methods.slice(known.length)) events.push({ kind: "invoke", round, method });
     if (committed < (was?.committed ?? -1)) return `a commit of round ${round} was undone`;
     if (committed > (was?.committed ?? -1)) pushes.push({ kind: "push", round, index: committed });
   }
-  return [...pulls, ...invokes, ...pushes];
+  return [...events, ...pushes];
 }
 
 /** `round 2 of n1 after (1,1): set x, set y | committed 1` */
@@ -201,7 +217,7 @@ export function showRound({ round, owner, parent, methods, committed }: Round): 
 }
 
 /** The committed methods as text, or an error message if a committed position is not in the tree. */
-export function showLog(rounds: AdoR): string[] {
+export function showCommittedMethods(rounds: AdoR): string[] {
   try {
     return persist(rounds).map(showMethod);
   } catch (error) {

@@ -14,18 +14,21 @@ import {
   showMethod,
   showOwner,
 } from "../ado/ado-r.ts";
+import { replaceNodeNamePrefix } from "./node-names.ts";
 
 /** The rounds on both sides of the refused step. */
-export interface RoundsAround {
+export interface RoundsBeforeAndAfter {
   readonly before: AdoR;
   readonly after: AdoR;
+  /** What the model's names for the owners begin with, if not `n`. */
+  readonly prefix?: string;
 }
 
 interface Rule {
   /** Matches the reasons that the search gives when this rule is broken. */
   readonly reason: RegExp;
   /** A sentence on what happened, and perhaps hints. `numbers` and `texts` are the groups that `reason` has captured. */
-  happened(rounds: RoundsAround, numbers: Numbers, texts: readonly string[]): readonly string[];
+  happened(rounds: RoundsBeforeAndAfter, numbers: Numbers, texts: readonly string[]): readonly string[];
   readonly demand: string;
 }
 
@@ -47,7 +50,7 @@ const RULES: readonly Rule[] = [
   {
     reason: /^PullPre: parent \((\d+),(\d+)\) is not in the tree$/,
     happened: ({ before, after }, [round, index]) => [
-      `Round ${newRoundAt({ before, after }, { round, index })} starts from ${missingPositionText(before, { round, index })}.`,
+      `Round ${newRoundAt({ before, after }, { round, index })} starts from ${missingPositionText(after, { round, index })}.`,
     ],
     demand: "A new leader must start from a log that an earlier leader had (PullPre).",
   },
@@ -111,7 +114,9 @@ const RULES: readonly Rule[] = [
     reason: /^the owner of round (\d+) changed$/,
     happened(rounds, [round]) {
       const [was, is] = roundBeforeAndAfter(rounds, round).map(({ owner }) => showOwner(owner));
-      return [`${is} leads round ${round}, which ${was} has won before.`];
+      return [
+        replaceNodeNamePrefix(`${is} leads round ${round}, which ${was} has won before.`, rounds.prefix),
+      ];
     },
     demand: "A round has only one leader (refines-ado).",
   },
@@ -189,11 +194,40 @@ const RULES: readonly Rule[] = [
     demand: "Every leader must have kept the entries that earlier rounds commit (PullPre, PushPre).",
   },
   {
+    reason: /^(the view's .*)$/s,
+    happened: (_, __, [text]) => [`T${text!.slice(1)}.`],
+    demand: "A view must have the shape of an AdoView (refines-ado).",
+  },
+  {
+    reason: /^round (\d+) is its own ancestor$/,
+    happened: (_, [round]) => [`The parents of round ${round} lead back to that round.`],
+    demand: "A new leader must start from the log of an earlier round (PullPre).",
+  },
+  {
+    reason: /^the parent \((\d+),(-?\d+)\) of round (\d+) is not in the tree$/,
+    happened: ({ after }, [round, index, heir]) => [
+      `Round ${heir} starts from ${missingPositionText(after, { round, index })}.`,
+    ],
+    demand: "A new leader must start from a log that an earlier leader had (PullPre).",
+  },
+  {
+    reason: /^(.+) holds position \((\d+),-(\d+)\), which is not in the tree$/s,
+    happened: ({ after }, [, round, lacking], [holder]) => [
+      `${holder} holds less than round ${round} inherited: it is ${entryCountText(lacking)} short of ${logText(logAt(after, { round, index: 0 }))}.`,
+    ],
+    demand: "A log that counts as one of a round must have all that the round started from (log-match).",
+  },
+  {
     reason: /^(.+) holds position \((\d+),(\d+)\), which is not in the tree$/s,
     happened: ({ after }, [, round, index], [holder]) => [
       `The log of ${holder} ends at ${missingPositionText(after, { round, index })}.`,
     ],
     demand: "Every log must be one that some leader has built (log-match).",
+  },
+  {
+    reason: /^a commit is lost: (.*)$/s,
+    happened: (_, __, [text]) => [`An entry is lost: ${text}.`],
+    demand: "The latest leader must hold every committed entry (keeps-commits).",
   },
   {
     reason: /^(.+?) holds (.*) at \((\d+),(\d+)\), where the branch says (.*)$/s,
@@ -205,7 +239,7 @@ const RULES: readonly Rule[] = [
 ];
 
 /** What happened, what the rule demands, and perhaps a hint; `undefined` if no rule of the ADO gives this reason. */
-export function explainRefinement(why: string, rounds: RoundsAround): string[] | undefined {
+export function explainRefinementFailure(why: string, rounds: RoundsBeforeAndAfter): string[] | undefined {
   const rule = RULES.find(({ reason }) => reason.test(why));
   if (rule === undefined) return undefined;
   const texts = rule.reason.exec(why)!.slice(1);
@@ -214,7 +248,7 @@ export function explainRefinement(why: string, rounds: RoundsAround): string[] |
 }
 
 /** What the rule demands that gives this reason; `undefined` if there is none. */
-export const demandFor = (why: string): string | undefined =>
+export const ruleRequirementFor = (why: string): string | undefined =>
   RULES.find(({ reason }) => reason.test(why))?.demand;
 
 /**
@@ -229,13 +263,13 @@ function hintForZeroCommit(rounds: AdoR, index: number): string[] {
 }
 
 /** The first round after `least` that the step has pulled with this parent. */
-function newRoundAt({ before, after }: RoundsAround, parent: Position, least = 0): number {
+function newRoundAt({ before, after }: RoundsBeforeAndAfter, parent: Position, least = 0): number {
   return after.find(
     (one) => one.round > least && !roundAt(before, one.round) && isSameData(one.parent, parent),
   )!.round;
 }
 
-const roundBeforeAndAfter = ({ before, after }: RoundsAround, round: number) =>
+const roundBeforeAndAfter = ({ before, after }: RoundsBeforeAndAfter, round: number) =>
   [roundAt(before, round)!, roundAt(after, round)!] as const;
 
 const entryCountText = (count: number): string => ["no entry", "one entry"][count] ?? `${count} entries`;
@@ -269,7 +303,7 @@ function logAt(rounds: AdoR, position: Position): Method[] | undefined {
 /** How many of the last entries of a log are shown. */
 const SHOWN_ENTRIES = 6;
 
-function logText(log: readonly Method[] | undefined): string {
+export function logText(log: readonly Method[] | undefined): string {
   if (log === undefined) return "a log that does not exist";
   if (log.length === 0) return "the empty log";
   const earlier = log.length > SHOWN_ENTRIES ? [`… ${log.length - SHOWN_ENTRIES} more`] : [];

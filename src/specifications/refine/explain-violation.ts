@@ -1,14 +1,21 @@
 /** Puts the violation of a built-in rule into sentences, for the terminal and the page alike. */
 
+import { companionPropertyName, isCompanionProperty } from "../../modelling/model/companions.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { plainDraftOf } from "../../modelling/model/plain.ts";
-import { type Property, viewIn } from "../../modelling/model/property.ts";
-import type { SelfExplaining, StepsToViolation, ViewOf } from "../../modelling/model/violation.ts";
-import type { AdoR } from "../ado/ado-r.ts";
-import type { AdoView } from "./ado-view.ts";
-import { explainObjection } from "./explain-objection.ts";
-import { explainRefinement } from "./explain-refinement.ts";
-import { type HasObserver, hasObserver } from "./observer-parts.ts";
+import { abstractViewAsJson, type Property } from "../../modelling/model/property.ts";
+import type {
+  AbstractViewProvider,
+  SelfExplainingProperty,
+  StepsToViolation,
+} from "../../modelling/model/violation.ts";
+import { type AdoView, isAdoView } from "./ado-view.ts";
+import { diagnoseObserverViolation, diagnoseRefusedStep, faultyViewAdvice } from "./diagnosis.ts";
+import { explainObserverViolation } from "./explain-objection.ts";
+import { explainRefinementFailure } from "./explain-refinement.ts";
+import { inferOwnerNamePrefix, replaceNodeNamePrefix } from "./node-names.ts";
+import { hasObserver, observedNodeTypeOf, type StateWithObserver } from "./observer-parts.ts";
+import { isAdoSpecification } from "./refines-ado.ts";
 
 /**
  * Explains the violation of `property` at the end of `approach`, whose short reason is `why`. The result is meant to be spread
@@ -17,10 +24,11 @@ import { type HasObserver, hasObserver } from "./observer-parts.ts";
  */
 export function explainViolation(
   instance: Instance,
-  property: Property<unknown> & SelfExplaining,
+  property: Property<unknown> & SelfExplainingProperty,
   why: string,
   approach: StepsToViolation,
-  viewOf: ViewOf = (_, refinement, state) => viewIn(refinement, plainDraftOf(instance, { state })),
+  viewOf: AbstractViewProvider = (_, refinement, state) =>
+    abstractViewAsJson(refinement, plainDraftOf(instance, { state })),
 ): { readonly explanation?: readonly string[] } {
   try {
     const explanation =
@@ -37,24 +45,37 @@ function explainByReason(
   instance: Instance,
   property: Property<unknown>,
   why: string,
-  { first, steps }: StepsToViolation,
-  viewOf: ViewOf,
+  approach: StepsToViolation,
+  viewOf: AbstractViewProvider,
 ): readonly string[] | undefined {
+  const { first, steps, isAssumed } = approach;
   const after = steps.at(-1)?.after ?? first;
-  if (hasObserver(instance) && Object.values((after as HasObserver).ado.wrong).includes(why))
-    return explainObjection(why);
-  const before = steps.at(-2)?.after ?? first;
+  if (hasObserver(instance) && Object.values((after as StateWithObserver).ado.wrong).includes(why)) {
+    const hasAgreement = instance.properties.some(([name]) => name === "agreement");
+    const isDiagnosed = property.kind === "refines" && !isAssumed;
+    return explainObserverViolation(why)
+      ?.map((sentence) => replaceNodeNamePrefix(sentence, observedNodeTypeOf(instance)?.prefix))
+      .concat(
+        isDiagnosed ? diagnoseObserverViolation(why, (after as StateWithObserver).ado, hasAgreement) : [],
+      );
+  }
   // A property that compares logs with the tree has no view, so it borrows that of the model's refinement.
-  for (const one of [property, ...instance.properties.map(([, other]) => other)]) {
+  const candidates = property.kind === "refines" ? [property] : instance.properties.map(([, other]) => other);
+  for (const one of candidates) {
     if (one.kind !== "refines") continue;
-    const [was, is] = [before, after].map((state) => roundsIn(viewOf(instance, one, state)));
-    if (was && is) return explainRefinement(why, { before: was, after: is });
-    if (one === property) return undefined;
+    const viewAt = (state: object): unknown => viewOf(instance, one, state);
+    const views = [viewAt(steps.at(-2)?.after ?? first), viewAt(after)] as [AdoView, AdoView];
+    const isOfAdo = isAdoSpecification(one.specification);
+    if (!isOfAdo && !isCompanionProperty(one) && !views.every(isAdoView)) continue;
+    const [was, is] = views.map((view) => (isAdoView(view) ? view.rounds : []));
+    const prefix = inferOwnerNamePrefix(instance, approach, viewAt);
+    const explanation = explainRefinementFailure(why, { before: was!, after: is!, prefix });
+    if (explanation === undefined || isAssumed) return explanation;
+    const diagnosis =
+      one === property && !isCompanionProperty(one)
+        ? diagnoseRefusedStep(why, views, companionPropertyName(instance.properties, one))
+        : faultyViewAdvice(why);
+    return [...explanation, ...diagnosis];
   }
   return undefined;
-}
-
-function roundsIn(view: unknown): AdoR | undefined {
-  const { rounds, answers } = Object(view) as Partial<AdoView>;
-  return Array.isArray(rounds) && Array.isArray(answers) ? rounds : undefined;
 }

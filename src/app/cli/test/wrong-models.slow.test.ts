@@ -11,7 +11,7 @@ import { flag } from "../../../modelling/schema/schema.ts";
 import { exploreBriefly } from "../../../search/explore/explore-briefly.ts";
 import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
 import { check } from "../../embed/check.ts";
-import { openExports } from "../../runner/targets/model-file.ts";
+import { loadModuleExports } from "../../runner/targets/model-file.ts";
 import { counting, folder, muchado, project } from "./fixtures/command.ts";
 import { WRONG_MODELS } from "./fixtures/wrong-models.ts";
 
@@ -23,18 +23,18 @@ const cwd = project(WRONG_MODELS, ["muchado", "lodash"]);
 /** The model as a test has it: loaded without probes. */
 async function inHand(target: string): Promise<Model> {
   const [file, name = "default"] = target.split(":");
-  return new Map((await openExports(join(cwd, file!))).exports).get(name) as Model;
+  return new Map((await loadModuleExports(join(cwd, file!))).exports).get(name) as Model;
 }
 
 /** What `check(model)` says of each target in another process, where stacks have the lines of the source. */
 function tellInHand(targets: readonly string[]): ReadonlyMap<string, string> {
   const built = (module: string): string => JSON.stringify(new URL(module, import.meta.url).href);
-  const script = `const { openExports } = await import(${built("../../runner/targets/model-file.js")});
+  const script = `const { loadModuleExports } = await import(${built("../../runner/targets/model-file.js")});
     const { check } = await import(${built("../../embed/check.js")});
     const told = [];
     for (const target of ${JSON.stringify(targets)}) {
       const [file, name = "default"] = target.split(":");
-      const model = new Map((await openExports(file)).exports).get(name);
+      const model = new Map((await loadModuleExports(file)).exports).get(name);
       told.push([target, await check(model).then(({ failure }) => failure?.message, ({ stack }) => stack)]);
     }
     console.log(JSON.stringify(told));`;

@@ -1,5 +1,8 @@
 /** Assigns the parts of a state to bit positions in its words. */
 
+/** Some bits of a state, word by word. */
+export type WordMasks = readonly { readonly word: number; readonly mask: number }[];
+
 /** Where a run of bits begins: an index into the state's words, and a bit of that word. */
 export interface BitPosition {
   readonly word: number;
@@ -7,10 +10,13 @@ export interface BitPosition {
 }
 
 /** Positions of a type's parts, shaped like the type. */
-export type Address = BitPosition | readonly Address[] | { readonly [part: string]: Address };
+export type PackedAddress =
+  | BitPosition
+  | readonly PackedAddress[]
+  | { readonly [part: string]: PackedAddress };
 
 /** Allocates bit positions in order. A run of bits crosses a word boundary only if it starts at one. */
-export class Allocator {
+export class BitAllocator {
   /** Whether some run was too long for one word. */
   wide = false;
   readonly #wordBits: number;

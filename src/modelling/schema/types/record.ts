@@ -1,19 +1,30 @@
 /** Records: named fields, as a place (`s.leader.ballot = 2`) or, where another type holds them, as a value. */
 
-import { getOrCreate } from "../../../base/get-or-create.ts";
-import { noteError } from "../drafts/alarm.ts";
-import { bitsOf, maskOf, type WordMasks } from "../drafts/bits.ts";
+import { recordPendingError } from "../drafts/alarm.ts";
 import type { CodeUnit } from "../drafts/code-unit.ts";
-import { hide } from "../drafts/collection.ts";
-import { join, noSuchFieldError, requireAtMost, showValue, strayField } from "../drafts/errors.ts";
-import type { Address, Allocator } from "../drafts/layout.ts";
-import { PlainPart } from "../drafts/plain-part.ts";
-import { SpareDrafts } from "../drafts/replaced-parts.ts";
-import { type AnyType, Place, Scalar, type Slot, targetSource, valueFrom } from "../drafts/type.ts";
-import { type ConstantFields, recordPrototype, withConstants } from "../drafts/unknown-names.ts";
+import { defineHiddenProperty } from "../drafts/collection.ts";
+import {
+  findUnknownField,
+  joinFieldPath,
+  noSuchFieldError,
+  requireAtMostArguments,
+  showValue,
+} from "../drafts/errors.ts";
+import type { BitAllocator, PackedAddress } from "../drafts/layout.ts";
+import { ReplaceablePlainPart } from "../drafts/plain-part.ts";
+import {
+  type AnySchemaType,
+  assignedPlainValue,
+  MutablePartType,
+  Scalar,
+  type ValueCopierCode,
+  type ValueSlot,
+} from "../drafts/type.ts";
+import { type ConstantFields, defineConstantFields } from "../drafts/unknown-names.ts";
+import { recordCopier, recordDraftSource, retargetRecordSource } from "./record-draft.ts";
 import { RecordValueType } from "./record-values.ts";
 import { asScalar, type NodeType, Volatile } from "./values.ts";
-import { storedType, WideType } from "./wide.ts";
+import { InternedWideType, internTypeIfWide } from "./wide.ts";
 
 interface RecordOptions {
   readonly isByNode?: boolean;
@@ -25,10 +36,10 @@ interface RecordOptions {
 }
 
 /** The name of the field of the state that counts faults. */
-export const SPENT = "spent";
+export const FAULT_COUNTS_FIELD = "spent";
 
-export class RecordPlace<V extends object, D> extends Place<V, D> {
-  readonly fields: readonly (readonly [string, AnyType])[];
+export class RecordPlace<V extends object, D> extends MutablePartType<V, D> {
+  readonly fields: readonly (readonly [string, AnySchemaType])[];
   /** Their names. */
   readonly names: readonly string[];
   /** The names that a draft lists as its keys. */
@@ -44,7 +55,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   #value: RecordValueType<V> | undefined;
 
   constructor(
-    fields: { readonly [name: string]: AnyType | Volatile<AnyType> },
+    fields: { readonly [name: string]: AnySchemaType | Volatile<AnySchemaType> },
     { isByNode = false, areObjects = false, nodes, unlisted = [], constants = {} }: RecordOptions = {},
   ) {
     super();
@@ -61,10 +72,13 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     }
     this.fields = entries.map(([name, field]) => [name, field instanceof Volatile ? field.type : field]);
     for (const [name, type] of this.fields) {
-      if (!(type instanceof Scalar || type instanceof Place))
+      if (!(type instanceof Scalar || type instanceof MutablePartType))
         throw new TypeError(`field ${name} has no type: write range(0, 9), flag(), set(…)`);
     }
-    this.fields = this.fields.map(([name, type]) => [name, type instanceof Scalar ? storedType(type) : type]);
+    this.fields = this.fields.map(([name, type]) => [
+      name,
+      type instanceof Scalar ? internTypeIfWide(type) : type,
+    ]);
     this.names = entries.map(([name]) => name);
     this.keys = this.names.filter((name) => !unlisted.includes(name));
     this.#volatile = new Set(entries.filter(([, field]) => field instanceof Volatile).map(([name]) => name));
@@ -80,14 +94,14 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     return this.#volatile.has(name);
   }
 
-  /** A record with more fields after these. If {@link SPENT} is one of them, it is no key of a draft: no model has declared it. */
-  with(fields: { readonly [name: string]: AnyType }, constants?: ConstantFields): RecordPlace<V, D> {
-    return this.withUnlisted(fields, [SPENT], constants);
+  /** A record with more fields after these. If {@link FAULT_COUNTS_FIELD} is one of them, it is no key of a draft: no model has declared it. */
+  with(fields: { readonly [name: string]: AnySchemaType }, constants?: ConstantFields): RecordPlace<V, D> {
+    return this.withUnlisted(fields, [FAULT_COUNTS_FIELD], constants);
   }
 
   /** A record with more fields after these, of which those in `names` are no keys of a draft. */
   withUnlisted(
-    fields: { readonly [name: string]: AnyType | Volatile<AnyType> },
+    fields: { readonly [name: string]: AnySchemaType | Volatile<AnySchemaType> },
     names = Object.keys(fields),
     constants = this.#constants,
   ): RecordPlace<V, D> {
@@ -104,7 +118,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
 
   asScalar(): Scalar<V> {
     this.#value ??= new RecordValueType<V>(
-      this.fields.map(([name, type]) => [name, asScalar(type instanceof WideType ? type.of : type)]),
+      this.fields.map(([name, type]) => [name, asScalar(type instanceof InternedWideType ? type.of : type)]),
       undefined,
       this.#volatile,
     );
@@ -120,23 +134,23 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     return Object.fromEntries(this.fields.map(([name, type]) => [name, type.initial])) as V;
   }
 
-  allocate(space: Allocator): Address {
+  allocate(space: BitAllocator): PackedAddress {
     return Object.fromEntries(this.fields.map(([name, type]) => [name, type.allocate(space)]));
   }
 
-  load(words: Int32Array, address: Address): V {
+  load(words: Int32Array, address: PackedAddress): V {
     return Object.fromEntries(
       this.fields.map(([name, type]) => [name, type.load(words, fieldAddress(address, name))]),
     ) as V;
   }
 
-  store(words: Int32Array, address: Address, value: V, path: string): void {
+  store(words: Int32Array, address: PackedAddress, value: V, path: string): void {
     for (const [name, type] of this.fields) {
-      type.store(words, fieldAddress(address, name), value[name as keyof V], join(path, name));
+      type.store(words, fieldAddress(address, name), value[name as keyof V], joinFieldPath(path, name));
     }
   }
 
-  mark(mask: Int32Array, address: Address): void {
+  mark(mask: Int32Array, address: PackedAddress): void {
     for (const [name, type] of this.fields) type.mark(mask, fieldAddress(address, name));
   }
 
@@ -145,49 +159,28 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   }
 
   accessor(unit: CodeUnit): string {
-    return unit.define(this, "record", (name) => {
-      const hidden = this.fields.flatMap(([field, type]) => hiddenSource(unit, field, type));
-      const unlisted = this.names.filter((field) => !this.keys.includes(field));
-      return `
-      const ${name}$own = Object.getOwnPropertyDescriptors({
-        ${this.fields.map(([field, type]) => accessorSource(unit, field, type)).join(",\n")}
-      });
-      const ${name}$hidden = Object.getOwnPropertyDescriptors({
-        ${this.isVolatile ? forgetSource(unit, this) : ""}
-      });
-      for (const name in ${name}$own) ${name}$own[name].configurable = false;
-      ${unlisted.map((field) => `${name}$own.${field}.enumerable = false;`).join(" ")}
-      for (const name in ${name}$hidden) ${name}$hidden[name].enumerable = false;
-      function ${name}$Record(path, address) {
-        hide(this, "$path", path);
-        ${hidden.map(([part, value]) => `hide(this, "${part}", ${value});`).join("\n")}
-        ${this.isVolatile ? `hide(this, "$eraser", new ${unit.bind(Eraser, "Eraser")}(w, ${unit.bind(this, "type")}, address)); hide(this, "own$eraser", this.$eraser);` : ""}
-        Object.defineProperties(this, ${name}$hidden);
-        Object.defineProperties(this, ${name}$own);
-        Object.preventExtensions(${unit.bind(withConstants, "withConstants")}(this, ${unit.bind(this.#constants, "constants")}));
-      }
-      ${name}$Record.prototype = ${unit.bind(recordPrototype, "recordPrototype")};
-      function ${name}(path, address) { return new ${name}$Record(path, address); }`;
-    });
+    return recordDraftSource(unit, this, this.#constants);
   }
 
   retargetSource(unit: CodeUnit, draft: string, address?: string): string {
-    const fields = this.fields.map(([name, type]) =>
-      type instanceof Scalar
-        ? `${draft}.o$${name} = ${targetSource(address, `${name}.word`)};`
-        : `${draft}.a$${name} = ${targetSource(address, name)}; ${type.retargetSource(unit, `${draft}.d$${name}`, address && `${address}.${name}`)}`,
-    );
-    if (this.isVolatile) fields.push(`${draft}.$eraser = ${address ? `${draft}.own$eraser` : "gone"};`);
-    return fields.join(" ");
+    return retargetRecordSource(unit, this, draft, address);
   }
 
-  plain(slot: Slot<V>, path: string): D {
+  override holdsOpenArrays(unit: CodeUnit): boolean {
+    return this.fields.some(([, type]) => type instanceof MutablePartType && type.holdsOpenArrays(unit));
+  }
+
+  override copier(unit: CodeUnit): ValueCopierCode {
+    return recordCopier(unit, this);
+  }
+
+  plain(slot: ValueSlot<V>, path: string): D {
     const draft = {};
     for (const [name, type] of this.fields) {
       const key = name as keyof V;
-      const where = join(path, name);
+      const where = joinFieldPath(path, name);
       const enumerable = this.keys.includes(name);
-      const field: Slot<unknown> = {
+      const field: ValueSlot<unknown> = {
         get: () => slot.get()[key],
         set: (value) => slot.set({ ...slot.get(), [key]: value }),
       };
@@ -195,21 +188,21 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
         const set = (value: unknown): void => field.set(type.taken(value, where));
         Object.defineProperty(draft, name, { get: field.get, set, enumerable });
       } else {
-        const part = new PlainPart(type, field, where);
+        const part = new ReplaceablePlainPart(type, field, where);
         const set = (value: unknown): void => part.replace(value);
         Object.defineProperty(draft, name, { get: () => part.draft, set, enumerable });
       }
     }
-    hide(draft, "$path", path);
-    if (this.isVolatile) hide(draft, "$forget", () => slot.set(this.forgotten(slot.get())));
-    return Object.preventExtensions(withConstants(draft, this.#constants)) as D;
+    defineHiddenProperty(draft, "$path", path);
+    if (this.isVolatile) defineHiddenProperty(draft, "$forget", () => slot.set(this.forgotten(slot.get())));
+    return Object.preventExtensions(defineConstantFields(draft, this.#constants)) as D;
   }
 
   from(given: unknown, path: string): V {
     this.checkNames(given, path);
     const values = this.fields.map(([name, type]) => [
       name,
-      valueFrom(type, given[name as never], join(path, name)),
+      assignedPlainValue(type, given[name as never], joinFieldPath(path, name)),
     ]);
     return Object.fromEntries(values) as V;
   }
@@ -217,10 +210,10 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   /** @throws TypeError if `value` is not an object, or has a field that the record lacks */
   checkNames(value: unknown, path: string): asserts value is object {
     if (typeof value !== "object" || value === null)
-      throw noteError(
+      throw recordPendingError(
         new TypeError(`${path}: ${showValue(value)} is not a record with ${this.names.join(", ")}`),
       );
-    const stray = strayField(value, this.names);
+    const stray = findUnknownField(value, this.names);
     if (stray !== undefined) throw noSuchFieldError(path, stray, "the record", this.names);
   }
 
@@ -228,12 +221,12 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     const kept = this.fields.map(([name, type]) => {
       const field = value[name as keyof V];
       if (this.#volatile.has(name)) return [name, type.initial];
-      return [name, type.isVolatile ? valueFrom(type, type.forgotten(field), name) : field];
+      return [name, type.isVolatile ? assignedPlainValue(type, type.forgotten(field), name) : field];
     });
     return Object.fromEntries(kept) as V;
   }
 
-  override markVolatile(mask: Int32Array, address: Address): boolean {
+  override markVolatile(mask: Int32Array, address: PackedAddress): boolean {
     return this.fields.every(([name, type]) => {
       if (!this.#volatile.has(name))
         return type instanceof Scalar
@@ -249,150 +242,12 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
 export function forget(record: object): void;
 export function forget(...given: [object]): void {
   const [record] = given;
-  requireAtMost(1, given, "forget", "call it once for each record");
+  requireAtMostArguments(1, given, "forget", "call it once for each record");
   if (!("$forget" in Object(record)))
-    throw noteError(new TypeError("forget() takes a record of the state with volatile fields"));
+    throw recordPendingError(new TypeError("forget() takes a record of the state with volatile fields"));
   (record as { $forget(): void }).$forget();
 }
 
-/** Writes the initial values of a record's volatile fields. */
-class Eraser {
-  /** For each word to write: the mask of the bits to keep, and the bits to set. */
-  readonly writes: readonly { word: number; keep: number; bits: number }[];
-  /** The words that must be read first, because volatile fields are nested in their values. */
-  readonly reads: readonly number[];
-  readonly #words: Int32Array;
-  readonly #type: RecordPlace<object, unknown>;
-  readonly #address: Address;
-
-  constructor(words: Int32Array, type: RecordPlace<object, unknown>, address: Address) {
-    const mask = new Int32Array(words.length);
-    const initial = new Int32Array(words.length);
-    const isFixed = type.markVolatile(mask, address);
-    if (!isFixed) type.mark(mask, address);
-    type.store(initial, address, type.initial, "");
-    this.#words = words;
-    this.#type = type;
-    this.#address = address;
-    this.writes = Array.from(mask, (bits, word) => ({
-      word,
-      keep: ~bits,
-      bits: initial[word]! & bits,
-    })).filter(({ keep }) => keep !== -1);
-    this.reads = isFixed ? [] : this.writes.map(({ word }) => word);
-  }
-
-  erase(): void {
-    const [words, type, address] = [this.#words, this.#type, this.#address];
-    if (this.reads.length > 0) type.store(words, address, type.forgotten(type.load(words, address)), "");
-    else for (const { word, keep, bits } of this.writes) words[word] = (words[word]! & keep) | bits;
-  }
-}
-
-/** Source of the method `$forget` of a record's draft. */
-function forgetSource(unit: CodeUnit, type: AnyType): string {
-  // A watcher learns which elements of a set are read only from the set's draft.
-  const reads = unit.watcher
-    ? `if (this.$eraser.reads.length > 0) ${unit.bind(type, "type")}.from(this, this.$path);`
-    : `for (const word of this.$eraser.reads) { ${unit.touch("word", "-1")} }`;
-  const writes = unit.writes({
-    note: (note) => `for (const { word, keep } of this.$eraser.writes) { ${note("word", "~keep")} }`,
-    write: unit.beside("this.$eraser.erase();"),
-  });
-  return `$forget() { ${reads} ${writes} },`;
-}
-
-/** The hidden properties that a draft needs for a field, with the sources of their values. */
-function hiddenSource(unit: CodeUnit, field: string, type: AnyType): [name: string, value: string][] {
-  if (type instanceof Scalar)
-    return [
-      [`o$${field}`, `address.${field}.word`],
-      [`b$${field}`, `address.${field}.shift`],
-    ];
-  return [
-    [`d$${field}`, `${type.accessor(unit)}(join(path, "${field}"), address.${field})`],
-    [`a$${field}`, `address.${field}`],
-    [`s$${field}`, "undefined"],
-  ];
-}
-
-/** Source that gives a body the open array `array`. */
-const giveSource = (array: string): string => `if (!${array}.isGiven) opened.give(${array});`;
-
-/** Sources that copy `value` to a field of the draft `owner`. All reads come first, since `value` may hold parts of that field. */
-function copySource(
-  unit: CodeUnit,
-  owner: string,
-  [field, type]: readonly [string, AnyType],
-  value: string,
-): { readonly read: string; readonly write: string } {
-  const [given, draft, address] = [unit.fresh("given"), `${owner}.d$${field}`, `${owner}.a$${field}`];
-  if (type instanceof Scalar)
-    return { read: `const ${given} = ${value};`, write: `${owner}.${field} = ${given};` };
-  const place = unit.bind(type, "type");
-  if (type instanceof RecordPlace) {
-    const copies = type.fields.map((inner) => copySource(unit, draft, inner, `${value}.${inner[0]}`));
-    return {
-      read: `if (checks.names) ${place}.checkNames(${value}, ${draft}.$path); ${copies.map(({ read }) => read).join(" ")}`,
-      write: copies.map(({ write }) => write).join(" "),
-    };
-  }
-  const write = type.opensIn(unit)
-    ? `${giveSource(draft)} ${draft}.assign(${given});`
-    : unit.beside(`${place}.store(w, ${address}, ${given}, "");`);
-  return {
-    read: `const ${given} = ${place}.from(${value}, join(${owner}.$path, "${field}"));`,
-    write: unit.writes({
-      note: (note) =>
-        `for (const { word, mask } of ${unit.bind(bitsAt, "bitsAt")}(${place}, ${address}, w.length)) { ${note("word", "mask")} }`,
-      write,
-    }),
-  };
-}
-
-const knownBits = new WeakMap<object, WordMasks>();
-
-/** The bits that a place occupies, word by word. */
-function bitsAt(type: AnyType, address: Address, words: number): WordMasks {
-  return getOrCreate(knownBits, address, () => bitsOf(maskOf({ type, address }, words)));
-}
-
-/** Source that replaces a part by `value`, and retires its draft; see `replaced-parts.ts`. */
-function replaceSource(unit: CodeUnit, field: string, type: Place<unknown, unknown>): string {
-  if (unit.onlyLooks) return "readonly();";
-  const { read, write } = copySource(unit, "this", [field, type], "value");
-  const spares = `new ${unit.bind(SpareDrafts, "SpareDrafts")}(replaced, ${type.accessor(unit)}, join(this.$path, "${field}"), address)`;
-  return `${read}
-    const { gone } = replaced, old = this.d$${field}, address = this.a$${field};
-    if (address === gone) replaced.interrupt("keepsReplaced");
-    const next = this.d$${field} = (this.s$${field} ??= ${spares}).exchange(old);
-    ${type.retargetSource(unit, "old")} ${type.retargetSource(unit, "next", "address")}
-    ${write}`;
-}
-
-function accessorSource(unit: CodeUnit, field: string, type: AnyType): string {
-  if (!(type instanceof Scalar)) {
-    const get = type.opensIn(unit)
-      ? `const array = this.d$${field}; ${giveSource("array")} return array.cells;`
-      : `return this.d$${field};`;
-    return `get ${field}() { ${get} }, set ${field}(value) { ${replaceSource(unit, field, type)} }`;
-  }
-  const mask = 2 ** type.bits - 1;
-  const [word, shift] = [`this.o$${field}`, `this.b$${field}`];
-  return `
-    get ${field}() {
-      ${unit.touch(word, `${mask} << ${shift}`)}
-      return ${type.decoderSource(unit, `((w[${word}] >>> ${shift}) & ${mask})`)};
-    },
-    set ${field}(value) {
-      ${unit.writes({
-        prepare: unit.encode(type, "code", "value", `join(this.$path, "${field}")`),
-        note: (note) => note(word, `${mask} << ${shift}`),
-        write: `w[${word}] = (w[${word}] & ~(${mask} << ${shift})) | (code << ${shift});`,
-      })}
-    }`;
-}
-
-export function fieldAddress(address: Address, name: string): Address {
-  return (address as { readonly [part: string]: Address })[name]!;
+export function fieldAddress(address: PackedAddress, name: string): PackedAddress {
+  return (address as { readonly [part: string]: PackedAddress })[name]!;
 }

@@ -2,32 +2,37 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hasField } from "../../../modelling/schema/types/record-values.ts";
-import type { FieldValues, ResetPart } from "./rules.ts";
-import type { StateMap } from "./state-map.ts";
+import type { FieldValues, ResettableStatePart } from "./rules.ts";
+import type { StateBitLayout } from "./state-map.ts";
 
 /** The evidence that a part is live. */
-export interface Need {
-  readonly part: ResetPart;
+export interface ReadDependency {
+  readonly part: ResettableStatePart;
   /** The numbers of the states in which a step depends on it. */
   readonly states: number[];
+  /** For messages, those of the states in which a step asks for them in particular, and not for all of their set. */
+  readonly narrowStates: number[];
   /** How often those steps have read each cell, early reads counting more. Its guards are among them. */
   readonly beside: Map<number, number>;
 }
 
-export class NeedLog {
+export class ReadDependencyLog {
   /** The number of the state whose steps are taken. */
   state = 0;
   /** While the state is made up, nothing is recorded, and this receives the needed parts. */
-  unrecorded: ResetPart[] | undefined;
+  unrecorded: ResettableStatePart[] | undefined;
   /** For each leaf, the need for its value, and for which value it holds if it is an option. */
-  readonly ofLeaves: readonly { readonly value: Need; readonly content: Need | undefined }[];
-  readonly #map: StateMap;
-  readonly #needs = new Map<string, Need>();
+  readonly ofLeaves: readonly {
+    readonly value: ReadDependency;
+    readonly content: ReadDependency | undefined;
+  }[];
+  readonly #map: StateBitLayout;
+  readonly #needs = new Map<string, ReadDependency>();
   readonly #keys = new Map<number, readonly string[]>();
   /** The needs of the current call. */
-  #asked: Need[] = [];
+  #asked: ReadDependency[] = [];
 
-  constructor(map: StateMap) {
+  constructor(map: StateBitLayout) {
     this.#map = map;
     this.ofLeaves = map.leaves.map((_, leaf) => ({
       value: this.#needOf(`${leaf}`, () => ({ kind: "value", leaf })),
@@ -35,15 +40,20 @@ export class NeedLog {
     }));
   }
 
-  get needs(): Need[] {
+  get needs(): ReadDependency[] {
     return [...this.#needs.values()];
   }
 
-  #needOf(key: string, part: () => ResetPart): Need {
-    return getOrCreate(this.#needs, key, () => ({ part: part(), states: [], beside: new Map() }));
+  #needOf(key: string, part: () => ResettableStatePart): ReadDependency {
+    return getOrCreate(this.#needs, key, () => ({
+      part: part(),
+      states: [],
+      narrowStates: [],
+      beside: new Map(),
+    }));
   }
 
-  ask(need: Need): void {
+  ask(need: ReadDependency): void {
     this.#asked.push(need);
   }
 
@@ -53,22 +63,23 @@ export class NeedLog {
     this.#asked.push(value, content ?? value);
   }
 
-  /** Notes a need for the messages of a set that have the `given` fields. */
-  askForMessages(leaf: number, given: FieldValues): void {
+  /** Notes a need for the messages of a set that have the `given` fields.  @param isNarrow unless the step reads the whole set */
+  askForMessages(leaf: number, given: FieldValues, isNarrow = true): void {
     const keys = getOrCreate(this.#keys, leaf, () => this.#map.keysOf(leaf));
     const fields = (): FieldValues =>
       Object.fromEntries(keys.flatMap((name) => (hasField(given, name) ? [[name, given[name]]] : [])));
-    this.ask(
-      this.#needOf(`${leaf} ${keys.map((name) => String(given[name]))}`, () => ({
-        kind: "messages",
-        leaf,
-        fields: fields(),
-      })),
-    );
+    const need = this.#needOf(`${leaf} ${keys.map((name) => String(given[name]))}`, () => ({
+      kind: "messages",
+      leaf,
+      fields: fields(),
+    }));
+    this.ask(need);
+    if (isNarrow && !this.unrecorded && need.narrowStates.at(-1) !== this.state)
+      need.narrowStates.push(this.state);
   }
 
   /** Whether no step of the current state has shown this need yet. */
-  isOpen(need: Need): boolean {
+  isOpen(need: ReadDependency): boolean {
     return need.states.at(-1) !== this.state && !this.#asked.includes(need);
   }
 

@@ -1,28 +1,33 @@
 /** Takes the steps of real states, and records which parts they need: the evidence from which rules are guessed. */
 
-import type { AccessWatcher, SetWatcher } from "../../../modelling/schema/drafts/access-watcher.ts";
-import { rethrowSwallowed, runMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import {
+  type AccessWatcher,
+  MATCH_ALL_PATTERN,
+  type SetWatcher,
+} from "../../../modelling/schema/drafts/access-watcher.ts";
+import { runRethrowingSwallowed, runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
 import { addBits, bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
 import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { bitCount } from "../../../modelling/schema/drafts/layout.ts";
 import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { leafValueType } from "../../../modelling/schema/leaves.ts";
-import { PlainReruns } from "../steps/body-call.ts";
+import { PlainDataFallback } from "../steps/body-call.ts";
 import { choiceLoopsSource } from "../steps/choice-loops.ts";
-import { draftSource } from "../steps/word-source.ts";
-import { offHeap } from "../steps/words.ts";
-import { type CodeField, codeIn, setCode } from "./cells.ts";
-import { NeedLog } from "./need-log.ts";
-import type { FieldValues, ResetPart } from "./rules.ts";
-import type { StateMap } from "./state-map.ts";
+import { stateDraftSource } from "../steps/word-source.ts";
+import { allocateOffHeapWords } from "../steps/words.ts";
+import { type PackedBitField, readPackedBitField, writePackedBitField } from "./cells.ts";
+import { ReadDependencyLog } from "./need-log.ts";
+import type { FieldValues, ResettableStatePart } from "./rules.ts";
+import type { StateBitLayout } from "./state-map.ts";
 import {
+  type ActionCallWatcher,
   type BodyCall,
-  type CallWatcher,
   isSideEffectFree,
   MAX_BODY_READS,
   MAX_ENUMERATED_MESSAGES,
   watchedCallSource,
 } from "./watched-call.ts";
+import { type WholeSetReadCause, WholeSetReadLog } from "./whole-reads.ts";
 
 /** A step that changes a state. */
 export interface ObservedStep {
@@ -36,7 +41,7 @@ const FILTER_CELLS = 4;
 /** A query of a set that reads more bits is no guard. */
 const MAX_GUARD_BITS = 3;
 
-export class StepAccessObserver implements AccessWatcher, CallWatcher {
+export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
   readonly reads: Int32Array;
   readonly writes: Int32Array;
   readonly isAlert = true;
@@ -44,14 +49,15 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
   readonly hasFired: boolean[] = [];
   /** How many reads there were: a measure of work that does not depend on the machine. */
   looks = 0;
-  readonly log: NeedLog;
-  readonly #map: StateMap;
+  readonly log: ReadDependencyLog;
+  readonly wholeReads = new WholeSetReadLog();
+  readonly #map: StateBitLayout;
   readonly #before: Int32Array;
   readonly #after: Int32Array;
   readonly #overwritten: Int32Array;
   readonly #result: Int32Array;
   readonly #expand: () => void;
-  readonly #codes: readonly (CodeField | undefined)[];
+  readonly #codes: readonly (PackedBitField | undefined)[];
   /** While a made-up state is asked about one leaf: that leaf, and the count of reads at which its steps are stopped. */
   #trial: { readonly leaf: number; readonly lastLook: number } | undefined;
   #steps: ObservedStep[] = [];
@@ -59,23 +65,25 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
   #leaves: number[] = [];
   #cells: number[] = [];
   #filterCells: number[] = [];
+  /** The action of the current call. */
+  #action: number | undefined;
   /** The message that the current call receives. */
   #received: unknown;
   /** While a body runs on other values, the count of reads at which it is stopped. */
   #lastLook = Infinity;
 
   /** @param triesValues whether a body may run on values that its state does not have */
-  constructor(map: StateMap, triesValues: boolean) {
+  constructor(map: StateBitLayout, triesValues: boolean) {
     const { instance } = map;
-    const masks = (): Int32Array => offHeap(instance.words);
+    const masks = (): Int32Array => allocateOffHeapWords(instance.words);
     [this.reads, this.writes] = [masks().fill(-1), masks().fill(-1)];
     [this.#before, this.#after, this.#overwritten, this.#result] = [masks(), masks(), masks(), masks()];
     this.#map = map;
-    this.log = new NeedLog(map);
+    this.log = new ReadDependencyLog(map);
     this.#codes = map.leaves.map((_, leaf) => (triesValues ? map.fewCodesOf(leaf) : undefined));
     const unit = new CodeUnit(this.#after, this, instance.accessPatterns);
-    const draft = draftSource(unit, instance);
-    const runs = new PlainReruns(unit, instance);
+    const draft = stateDraftSource(unit, instance);
+    const runs = new PlainDataFallback(unit, instance);
     const before = unit.bind(this.#before, "before");
     const loops = instance.transitions.map((transition, action) =>
       choiceLoopsSource(
@@ -104,7 +112,7 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     this.#steps = [];
     this.#filterCells = [];
     try {
-      runMuted(() => rethrowSwallowed(this.#expand));
+      runWithSignalsMuted(() => runRethrowingSwallowed(this.#expand));
     } catch (error) {
       if (error instanceof Unforeseen) throw error;
     }
@@ -114,8 +122,8 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
   }
 
   /** The parts of a leaf that the steps of a state need. The state may be unreachable, so nothing is recorded. */
-  neededIn(state: Int32Array, leaf: number): ResetPart[] {
-    const parts: ResetPart[] = [];
+  neededIn(state: Int32Array, leaf: number): ResettableStatePart[] {
+    const parts: ResettableStatePart[] = [];
     this.#trial = { leaf, lastLook: this.looks + MAX_BODY_READS };
     this.log.unrecorded = parts;
     this.stepsOf(state, -1);
@@ -143,6 +151,13 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     }
   }
 
+  lookAtOld(word: number, mask: number): void {
+    const overwritten = this.#overwritten[word]!;
+    this.#overwritten[word] = 0;
+    this.look(word, mask);
+    this.#overwritten[word] = overwritten;
+  }
+
   overwrite(word: number, mask: number): void {
     if (!this.#isRepeating) this.#overwritten[word]! |= mask;
   }
@@ -151,6 +166,7 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
 
   lookAtAll(): void {
     if (this.#isRepeating) throw new RangeError("a body has read anything");
+    if (!this.#trial && this.#action !== undefined) this.wholeReads.rerunActions.add(this.#action);
     for (const leaf of this.#map.leaves.keys()) {
       if (this.#map.recordsIn(leaf)) this.log.askForMessages(leaf, {});
       else this.log.askForAll(leaf);
@@ -159,33 +175,46 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
 
   setAt(path: string): SetWatcher {
     const leaf = this.#map.leaves.findIndex((one) => one.path === path);
-    const match = (fields: object): void => {
-      if (!this.#isRepeating) this.log.askForMessages(leaf, Object(fields));
+    const { log, wholeReads } = this;
+    const ask = (fields: object, isNarrow = true): void => {
+      if (!this.#isRepeating) log.askForMessages(leaf, Object(fields), isNarrow);
+    };
+    const askForAll = (cause: WholeSetReadCause): void => {
+      if (!this.#isRepeating && !this.#trial) wholeReads.noteQuery(leaf, log.state, cause);
+      ask({}, false);
     };
     return {
-      match,
+      match: (fields) => (fields === MATCH_ALL_PATTERN ? askForAll("noTest") : ask(fields)),
       has: (code) => {
         const element = leafValueType(this.#map.leaves[leaf]!).decode(code) as FieldValues;
-        if (element !== this.#received) match(element);
+        // A loop over a set asks whether each element is still there.
+        if (element !== this.#received) ask(element, !wholeReads.isReadIn(leaf, log.state));
         return false;
       },
       test: (test, sought) => {
-        if (!this.#isRepeating) for (const fields of this.#passing(leaf, test, sought)) match(fields);
+        const passing = this.#isRepeating ? [] : this.#passing(leaf, test, sought);
+        if (typeof passing === "string") askForAll(passing);
+        else for (const fields of passing) ask(fields);
       },
     };
   }
 
-  /** The messages for which a test has the result `sought`. If that cannot be told, no fields, which all messages have. */
-  #passing(leaf: number, test: (element: never) => unknown, sought: boolean): readonly FieldValues[] {
+  /** The messages for which a test has the result `sought`. If that cannot be told, the reason. */
+  #passing(
+    leaf: number,
+    test: (element: never) => unknown,
+    sought: boolean,
+  ): readonly FieldValues[] | WholeSetReadCause {
     const type = this.#map.messagesOf(leaf, MAX_ENUMERATED_MESSAGES);
-    if (type === undefined || !isSideEffectFree(test)) return [{}];
+    if (type === undefined) return "largeType";
+    if (!isSideEffectFree(test)) return "impureTest";
     this.looks += type.size;
     try {
-      return runMuted(() =>
-        rethrowSwallowed(() => type.values().filter((one) => Boolean(test(one as never)) === sought)),
+      return runWithSignalsMuted(() =>
+        runRethrowingSwallowed(() => type.values().filter((one) => Boolean(test(one as never)) === sought)),
       );
     } catch {
-      return [{}];
+      return "throwingTest";
     }
   }
 
@@ -194,6 +223,7 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     if (this.#cells.length > 0) this.#filterCells = this.#cells.slice(-FILTER_CELLS);
     for (const leaf of this.#leaves) this.log.askForAll(leaf);
     this.#endCall();
+    this.#action = call?.action;
     const draw = this.#map.draws.find(({ action }) => action === call?.action);
     this.#received = draw && call!.choice[draw.parameter];
   }
@@ -234,7 +264,7 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     if (codes === undefined || (answer !== false && (this.#overwritten[codes.word]! & codes.mask) === 0))
       log.ask(value);
     if (codes === undefined) return;
-    const stored = codeIn(this.#before, codes);
+    const stored = readPackedBitField(this.#before, codes);
     const triesContent = stored > 0 && content?.states.length === 0;
     for (let code = 0; code < codes.size && (triesContent || log.isOpen(value)); code++) {
       if (code === stored || (code === 0 && !log.isOpen(value))) continue;
@@ -244,20 +274,26 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
     }
   }
 
-  #doesTheSame(codes: CodeField, code: number, call: BodyCall, answer: unknown, draft: unknown): boolean {
+  #doesTheSame(
+    codes: PackedBitField,
+    code: number,
+    call: BodyCall,
+    answer: unknown,
+    draft: unknown,
+  ): boolean {
     const before = this.#before;
     const after = this.#after;
     const result = this.#result;
-    const stored = codeIn(before, codes);
-    setCode(before, codes, code);
+    const stored = readPackedBitField(before, codes);
+    writePackedBitField(before, codes, code);
     after.set(before);
     this.#lastLook = this.looks + MAX_BODY_READS;
     try {
-      const other = runMuted(() => call.again(draft));
+      const other = runWithSignalsMuted(() => call.again(draft));
       if (other === false || answer === false) return other === answer;
-      if (codeIn(after, codes) === code && codeIn(result, codes) === stored) {
+      if (readPackedBitField(after, codes) === code && readPackedBitField(result, codes) === stored) {
         // The value stays, even if the body has written it back.
-        setCode(after, codes, stored);
+        writePackedBitField(after, codes, stored);
         this.#overwritten[codes.word]! &= ~codes.mask;
       }
       return after.every((word, i) => word === result[i]);
@@ -265,7 +301,7 @@ export class StepAccessObserver implements AccessWatcher, CallWatcher {
       if (error instanceof Unforeseen) throw error;
       return false;
     } finally {
-      setCode(before, codes, stored);
+      writePackedBitField(before, codes, stored);
       this.#lastLook = Infinity;
     }
   }

@@ -7,20 +7,20 @@ import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { hasBlockBody } from "../../../../base/javascript/function-source.ts";
 import { flatteningError } from "../../../schema/drafts/collection.ts";
 import { StateMisuse } from "../../../schema/drafts/errors.ts";
-import { type AnyFunction, guardSwitch, type Patch } from "./patch.ts";
+import { type AnyFunction, builtInGuardSwitch, type FunctionPatch } from "./patch.ts";
 
 const FOR_EACH =
   "forEach does nothing with what its function returns: write every(…) or some(…), or a loop, for (const … of …)";
 
-export const lostResultPatches = (): Patch[] => [
-  ...[Array, Set, Map].map(({ prototype }): Patch => [prototype, "forEach", heedingAnswers]),
+export const discardedResultCheckPatches = (): FunctionPatch[] => [
+  ...[Array, Set, Map].map(({ prototype }): FunctionPatch => [prototype, "forEach", heedingAnswers]),
   [Array.prototype, "flat", refusingCollections],
   [Array.prototype, "flatMap", refusingMappedCollections],
 ];
 
 function heedingAnswers(forEach: AnyFunction): AnyFunction {
   return function (call: AnyFunction, self: unknown) {
-    if (!guardSwitch.isOn || typeof call !== "function") return forEach.call(this, call, self);
+    if (!builtInGuardSwitch.isOn || typeof call !== "function") return forEach.call(this, call, self);
     return forEach.call(this, (value: unknown, key: unknown, all: unknown) => {
       const answer: unknown = call.call(self, value, key, all);
       if ((typeof answer === "boolean" || typeof answer === "string") && hasStatements(call))
@@ -39,20 +39,38 @@ function hasStatements(call: AnyFunction): boolean {
 
 function refusingCollections(flat: AnyFunction): AnyFunction {
   return function (depth = 1) {
-    if (guardSwitch.isOn) requireOpens(this, depth + 1);
+    if (builtInGuardSwitch.isOn) requireOpens(this, depth + 1);
     return flat.call(this, depth);
   };
 }
 
 function refusingMappedCollections(flatMap: AnyFunction): AnyFunction {
   return function (map: AnyFunction, self: unknown) {
-    if (!guardSwitch.isOn || typeof map !== "function") return flatMap.call(this, map, self);
-    return flatMap.call(this, (value: unknown, index: number, all: unknown) => {
+    if (!builtInGuardSwitch.isOn || typeof map !== "function") return flatMap.call(this, map, self);
+    const checked = (value: unknown, index: number, all: unknown): unknown => {
       const mapped: unknown = map.call(self, value, index, all);
       requireOpens(mapped, 1);
       return mapped;
-    });
+    };
+    const isOrdinary = Array.isArray(this) && this.constructor === Array;
+    return isOrdinary ? flatMapInLoops(this, checked) : flatMap.call(this, checked);
   };
+}
+
+/** The built-in `flatMap` takes ten times as long as these loops, and models use it to collect the messages of a quorum. */
+function flatMapInLoops(
+  all: unknown[],
+  map: (value: unknown, index: number, all: unknown[]) => unknown,
+): unknown[] {
+  const flat: unknown[] = [];
+  for (let i = 0, { length } = all; i < length; i++) {
+    const value = all[i];
+    if (value === undefined && !(i in all)) continue;
+    const mapped = map(value, i, all);
+    if (!Array.isArray(mapped)) flat.push(mapped);
+    else for (let j = 0; j < mapped.length; j++) if (j in mapped) flat.push(mapped[j]);
+  }
+  return flat;
 }
 
 function requireOpens(value: unknown, depth: number): void {

@@ -2,22 +2,22 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { parse } from "acorn";
 import { expect, test } from "vitest";
-import { alarm } from "../../../schema/drafts/alarm.ts";
-import { instrument } from "../../audit/instrument.ts";
-import { probesOfFile, resetSensors, sourceOf } from "../../audit/sensors.ts";
+import { modelCodeSignals } from "../../../schema/drafts/alarm.ts";
+import { instrumentModule } from "../../audit/instrument.ts";
+import { createFileSensors, originalFunctionText, resetSensors } from "../../audit/sensors.ts";
 
 /** The value of an expression with sensors. */
 function probed<T>(expression: string): T {
-  const { code } = instrument({ code: `const value = ${expression};`, mappings: "" });
+  const { code } = instrumentModule({ code: `const value = ${expression};`, mappings: "" });
   const body = code.replace(/import .*? from ".*?";/, "");
-  return new Function("$probesOfFile", `${body} return value;`)(probesOfFile);
+  return new Function("$probesOfFile", `${body} return value;`)(createFileSensors);
 }
 
 /** Whether a call asks for an audit. */
 function asks(call: () => unknown): boolean {
-  alarm.wantsAudit = false;
+  modelCodeSignals.wantsAudit = false;
   call();
-  return alarm.wantsAudit;
+  return modelCodeSignals.wantsAudit;
 }
 
 test.each([
@@ -43,7 +43,7 @@ test.each([
   ]);
   resetSensors();
   expect(asks(() => code(2))).toBe(true);
-  expect(sourceOf(code)).toBe(source);
+  expect(originalFunctionText(code)).toBe(source);
 });
 
 test("Instrumented code keeps the meaning of optional chains, `this` and directives", () => {
@@ -51,11 +51,38 @@ test("Instrumented code keeps the meaning of optional chains, `this` and directi
   expect(probed<(a?: object) => unknown>(source)()).toEqual([undefined, undefined, true, true, true]);
 });
 
+test.each([
+  ["(a) => a.values().filter((x) => x > 1)", true],
+  ["(a) => [...a].every(({ length }) => length)", true],
+  ["(a) => [...a.values().filter((x) => x > 1)].find((x) => x > 2)", true],
+  ["(a) => a.values().filter((x, i) => i > 0)", false],
+  ["(a) => a.values().some((x, i = 0) => i > 0)", false],
+  ["(a) => a.values().some((...given) => given[1])", false],
+  ["(a) => a.values().some(function (x) { return arguments[1]; })", false],
+  ["(a) => [0, ...a].find((x) => x < 2)", false],
+  ["(a) => a.none?.values().filter((x) => x > 1)", false],
+])(
+  "A query of an array gets sensors only if its test sees one element, and keeps its result: %s",
+  (source, has) => {
+    const code = probed<(a: object) => unknown>(source);
+    const elements = Object.assign(new Set([1, 2, 3]), { values: () => [1, 2, 3] });
+    expect(String(code).includes("$probeQuery")).toBe(has);
+    expect(code(elements)).toEqual(new Function(`return ${source}`)()(elements));
+    expect(originalFunctionText(code)).toBe(source);
+  },
+);
+
+test("The error for spreading what is not iterable names no sensor", () => {
+  expect(() => probed<(a: unknown) => unknown>("(a) => [...a].some((x) => x)")(3)).toThrow(
+    "3 is not iterable",
+  );
+});
+
 test("A large library still works when it is instrumented", () => {
   const library = readFileSync(createRequire(import.meta.url).resolve("lodash"), "utf8");
   const source = `(module) => { const exports = module.exports; ${library} }`;
   expect(() =>
-    parse(instrument({ code: `${source};`, mappings: "" }).code, {
+    parse(instrumentModule({ code: `${source};`, mappings: "" }).code, {
       ecmaVersion: "latest",
       sourceType: "module",
     }),

@@ -2,7 +2,11 @@
 
 import { describe, expect, test } from "vitest";
 import { checkOnThisThread } from "../../../../app/runner/check-on-this-thread.ts";
-import { type Instance, instantiate, instantiateInHand } from "../../../../modelling/model/instance.ts";
+import {
+  type Instance,
+  instantiate,
+  instantiateUninstrumented,
+} from "../../../../modelling/model/instance.ts";
 import { model, type State } from "../../../../modelling/model/model.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
 import { array, list, option, range, record, set } from "../../../../modelling/schema/schema.ts";
@@ -110,6 +114,24 @@ const bodies: { readonly [what: string]: Body } = {
   "changes an element that it assigned": (s) => {
     s.a.rows[1] = { x: 2 };
     s.a.rows[1].x--;
+  },
+  "spreads a row into its own place, and reads the old one": (s) => {
+    const old = s.b.rows[0]!;
+    s.b.rows[0] = { ...old, x: 0 };
+    s.out = old.x;
+  },
+  "swaps rows": (s) => {
+    [s.a.rows[0], s.a.rows[1]] = [s.a.rows[1]!, s.a.rows[0]!];
+  },
+  "maps rows, and keeps one": (s) => {
+    s.a.rows = s.a.rows.map((row, at) => (at === 1 ? { ...row, x: 3 } : row));
+  },
+  "reverses rows": (s) => {
+    s.a.rows = s.a.rows.toReversed();
+  },
+  "moves a row to another array, and changes it there": (s) => {
+    s.a.rows[1] = s.b.rows[0]!;
+    s.a.rows[1].x++;
   },
   "changes a chosen record, and swaps others": (s, row) => {
     row.x = 3;
@@ -259,7 +281,9 @@ test("a write to a row does not change the constant that was assigned to it", ()
         }),
       },
     }));
-  const instance = instantiateInHand(model({ name: "reset", about: "two rows", bounds: {}, system: build }));
+  const instance = instantiateUninstrumented(
+    model({ name: "reset", about: "two rows", bounds: {}, system: build }),
+  );
   expect([explore(instance, { maxBytes }).ending, fresh]).toEqual(["complete", { x: 1 }]);
 });
 

@@ -1,7 +1,7 @@
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { OpenPrograms } from "../../servers/open-programs.ts";
-import { folder, muchado } from "../fixtures/command.ts";
+import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
+import { EditorProgramAnalyzer } from "../../targets/open-programs.ts";
 
 const source = `enum bool { NO, YES }
 ADO Counter { shared count : int := 0; method add() { this.count := this.count + 1; } }
@@ -11,7 +11,7 @@ const cwd = folder({ "counter.ado": source });
 
 function diagnosticsOf(text: string): object[] {
   const open = { uri: pathToFileURL(`${cwd}/new.ado`).href, getText: () => text };
-  return new OpenPrograms({ all: () => [open] }).diagnosticsOf(open);
+  return new EditorProgramAnalyzer({ all: () => [open] }).diagnosticsOf(open);
 }
 
 test("an editor shows a warning at its place, or at the import of its file", () => {
