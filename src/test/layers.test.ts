@@ -34,7 +34,7 @@ const ORDERS: { readonly [folder: string]: readonly (string | readonly string[])
     "monitors",
     "linearizability",
   ],
-  "src/systems": ["compiled", ["language", "nodes"]],
+  "src/systems": ["compiled", ["language", "nodes"], "clients"],
   "src/systems/language": [
     "syntax",
     "parser",
