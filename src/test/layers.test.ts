@@ -46,6 +46,7 @@ const ORDERS: { readonly [folder: string]: readonly (string | readonly string[])
     "editor",
   ],
   "src/systems/nodes": ["hosts", "calls", "steps", "novelty", "random", "verify", "recovery"],
+  "src/systems/clients": ["services", "hosts", "steps"],
   "src/verdicts": [["estimate", "sweep", "mutate"], ["trace", "triage"], "judge", "validate", "gate"],
   "src/proofs": ["prove", "infer"],
   "src/proofs/prove": [

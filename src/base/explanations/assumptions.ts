@@ -1,5 +1,6 @@
 /** Words assumptions from the catalog, and finds them in it again. */
 
+import { CLIENT_ASSUMPTIONS } from "./assumptions/clients.ts";
 import { COMPILED_CODE_ASSUMPTIONS } from "./assumptions/compiled.ts";
 import { GO_ASSUMPTIONS } from "./assumptions/go.ts";
 import { JAVA_ASSUMPTIONS } from "./assumptions/java.ts";
@@ -27,6 +28,7 @@ const BY_ID = {
   ...WEBASSEMBLY_ASSUMPTIONS,
   ...COMPILED_CODE_ASSUMPTIONS,
   ...NODE_ASSUMPTIONS,
+  ...CLIENT_ASSUMPTIONS,
   ...USER_PROPERTY_ASSUMPTIONS,
   ...OBSERVATION_ASSUMPTIONS,
   ...REDUCTION_ASSUMPTIONS,

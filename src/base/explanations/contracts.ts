@@ -13,6 +13,7 @@ export const ASSUMPTION_CONTRACTS = {
   program: "nodes of `program` share a process, and show their state in a dump",
   webassembly: "nodes of `webassembly` behave like your native build",
   nodes: "how the network, storage, clients and options of `nodeModel` behave",
+  clients: "how the services, the clock and the code of `clientModel` behave",
   compiled: "code that is compiled to WebAssembly behaves like your native build",
   observer: "`withObserver` sees every leader, commit and change of members",
 };

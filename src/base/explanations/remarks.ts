@@ -45,6 +45,24 @@ export const SEARCH_RESTRICTION_REMARKS = {
       "Only request 3 is a read, and `requests(2)` is empty. Requests are made in the order of their ids, so no read is ever checked.",
     remedy: "Have `requests` return at least one request for each id.",
   },
+  "cut-calls": {
+    summary: "a call that goes on for too long is cut off",
+    sentence: "only runs in which no call has more than {most} requests and timers; cut off: {names}",
+    brief:
+      "at most {most} requests in a call; cut off: {names}. Raise --bound requests, or try muchado simulate",
+    example:
+      "A client polls a lock every second, and takes it over after 30. The search follows only its first 20 requests and timers.",
+    remedy:
+      "Raise `--bound requests`, shorten the lease, or use `muchado simulate`. A loop is searched to its end if its turns leave the client as it was: if it does not count, read the clock or draw random numbers.",
+  },
+  "some-failures": {
+    summary: "requests fail only in the ways that the model lists",
+    sentence: "only runs in which requests fail by {names}",
+    brief: "failures by {names}",
+    example:
+      'The client retries after a timeout, but not after a cut connection. With `failures: ["cut"]`, no retry is searched.',
+    remedy: "Leave out the option `failures`.",
+  },
 } satisfies { readonly [id: string]: Restriction };
 
 interface Remark {
@@ -63,6 +81,11 @@ const OTHERS = {
     sentence: "no client calls {names}",
     note: "not called: {names}",
     brief: "not called: {names}",
+  },
+  "never-succeeds": {
+    sentence: "no call of {name} succeeds{why}",
+    note: "no call of {name} succeeds{why}",
+    brief: "{name} never succeeds",
   },
   "never-overlap": { sentence: "calls that never overlap: {pairs}" },
   "late-over-protocol": {

@@ -16,6 +16,8 @@ export interface GeneratedSystemHooks {
   readonly packedSteps?: PackedStepsFactory | undefined;
   readonly summarize?: StepSummarizer;
   readonly blackBox?: BlackBoxNodes;
+  /** Whether its steps run the code of clients, for which each thread must start a process. */
+  readonly runsClients?: boolean;
 }
 
 /** The parts are right only for the system's own actions. The field is therefore not enumerable, and `{ ...system, actions }` lacks it. */
@@ -32,6 +34,10 @@ export const packedStepsFactoryOf = (instance: Instance): PackedStepsFactory | u
 
 export const blackBoxOf = (instance: Instance): BlackBoxNodes | undefined =>
   generatedSystemHooksOf(instance).blackBox;
+
+/** Whether an instance is a system of `muchado/clients`. */
+export const runsClientCode = (instance: Instance): boolean =>
+  generatedSystemHooksOf(instance).runsClients === true;
 
 /** The faults that a run could name and does not. They have no budget, not even 0. */
 export const unrequestedFaultNames = (instance: Instance): string[] =>

@@ -86,7 +86,9 @@ function rowsOf(trace: Trace, { from = 0, to = Infinity, wrongAt }: TraceExcerpt
     to: Math.min(to, steps.length),
     endsRow: (number) => remarksOn(number).length > 0,
   });
-  const isOneFile = new Set(steps.flatMap(({ source }) => source?.file ?? [])).size === 1;
+  // The report names the file of a program, but not that of a client's code.
+  const files = new Set(steps.flatMap(({ source }) => source?.file ?? []));
+  const isOneFile = files.size === 1 && !/\.([cm]?[jt]sx?|py)$/.test([...files][0]!);
   const rows = calls.map(
     ({ first, last, actor = "", source, cause, effects }): Row => ({
       number: first === last ? `${first}` : `${first}–${last}`,

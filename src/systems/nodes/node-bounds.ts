@@ -88,7 +88,10 @@ export function checkNodeOptions(options: NodeOptions): void {
 }
 
 /** The object that the nodes implement, if any.  @throws TypeError if it is neither an object nor the name of one */
-export function sequentialObjectOf({ name, object }: NodeOptions): SequentialObject<unknown> | undefined {
+export function sequentialObjectOf({
+  name,
+  object,
+}: Pick<NodeOptions, "name" | "object">): SequentialObject<unknown> | undefined {
   if (!object) return undefined;
   if (typeof object === "object" && typeof object.apply === "function") return object;
   const named = builtInSpecifications.find((one) => one.name === object);

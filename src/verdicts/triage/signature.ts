@@ -101,7 +101,7 @@ const NUMBER = /(?<![\w.])-?(?:0x[\da-f]+|[a-z]?\d+(?:\.\d+)*)(?!\w|\.[a-z])/gi;
 
 /** The failure of a node without the node, the values and the line, and apart from that its lines. */
 export function normalizeExceptionText(why: string): { readonly exception: string; readonly lines: string } {
-  const text = firstLine(why).replace(/^n\d+ failed: /, "");
+  const text = firstLine(why).replace(/^[nc]\d+ failed: /, "");
   const exception = withoutAll(text.replaceAll(PLACE, "$1"), LISTS)
     .replaceAll(NUMBER, "#")
     .replaceAll(/\s+/g, " ")

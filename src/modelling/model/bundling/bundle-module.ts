@@ -23,7 +23,7 @@ export interface BundleOptions {
   /** By default, `console.log` and its like become `console.error`, since stdout belongs to the results. */
   readonly keepsConsole?: boolean;
   /** By the absolute path of a file, the text to bundle in place of its own. */
-  readonly replaced?: ReadonlyMap<string, string>;
+  readonly replaced?: ReadonlyMap<string, string> | undefined;
 }
 
 const CHATTER = ["log", "info", "debug", "dir", "table"];
@@ -50,17 +50,21 @@ export async function bundleModule(
       ? {}
       : Object.fromEntries(CHATTER.map((method) => [`console.${method}`, "console.error"])),
     banner: { js: requireBeside(resolve(path)) },
-    plugins: [
-      engine,
-      installedPackages,
-      fileCollectorPlugin(files),
-      ownPlaces(replacementPlugin(replaced)),
-      replacementPlugin(replaced),
-    ],
+    plugins: [engine, installedPackages, ...sourceReadingPlugins({ files, replaced })],
   });
   const textOf = (ending: string): string => outputFiles.find(({ path }) => path.endsWith(ending))!.text;
   return { code: textOf(".mjs"), map: JSON.parse(textOf(".mjs.map")) };
 }
+
+/** The plugins that read the files of a bundle: they list them, replace their texts, and keep `import.meta.url` and `__dirname` right. */
+export const sourceReadingPlugins = ({
+  files,
+  replaced,
+}: Pick<BundleOptions, "files" | "replaced">): Plugin[] => [
+  fileCollectorPlugin(files),
+  ownPlaces(replacementPlugin(replaced)),
+  replacementPlugin(replaced),
+];
 
 /** Why the module at `path` could not be bundled, with file, line and column; `undefined` for any other error. */
 export function explainBundleError(path: string, error: unknown): string | undefined {

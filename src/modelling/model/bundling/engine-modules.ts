@@ -9,6 +9,7 @@ const modules: ReadonlyMap<string, string> = new Map([
   ["muchado/language", "systems/language/load.js"],
   ["muchado/compiled", "systems/compiled/compiled-system.js"],
   ["muchado/nodes", "systems/nodes/nodes.js"],
+  ["muchado/clients", "systems/clients/clients.js"],
 ]);
 
 /** The URLs of those modules. */

@@ -41,12 +41,18 @@ export type MethodReply = { readonly value: Json } | { readonly error: string; r
 
 export type ServiceReply = HttpReply | MethodReply;
 
+/** How a client learns that a request has failed: by a cut connection, an error status or a timeout. SDKs treat these differently. */
+export const FAILURE_KINDS = ["cut", "error", "timeout"] as const;
+export type FailureKind = (typeof FAILURE_KINDS)[number];
+
 /**
  * A service. Its state is JSON. States are compared by their JSON text, so it should keep its keys sorted and hold nothing that no
  * request can see. Every function is pure, apart from the changes that `serve` and `passTime` make to their copy of the state.
  */
 export interface Service<State = unknown, View = unknown, Request = ServiceRequest, Reply = ServiceReply> {
   readonly initial: State;
+  /** The files that define it, apart from modules that the model imports. They are part of the model's digest. */
+  readonly files?: readonly string[];
   /** Whether a request is for this service, which the model calls `name`. */
   accepts(request: ServiceRequest, name: string): boolean;
   /**
@@ -59,6 +65,10 @@ export interface Service<State = unknown, View = unknown, Request = ServiceReque
   errorReply(request: Request): Reply;
   /** A reply by which the real service may refuse this request without any effect, such as a conflict with a concurrent one. */
   conflictReply?(request: Request): Reply | undefined;
+  /** The kinds of failure that its clients can tell apart; by default all. */
+  readonly failures?: readonly FailureKind[];
+  /** Whether the request changes nothing in any state. Only a saving: `false` is always right. */
+  isReadOnly?(request: Request): boolean;
   /** Whether the request is a read that may be answered from an earlier state. */
   mayBeStale?(request: Request): boolean;
   /** The milliseconds until the state changes by itself, as when a lease expires; `undefined` if it never does. */

@@ -35,7 +35,7 @@ export type AddressedInput = Input & { readonly to?: number; readonly text?: str
 
 export class LocalStateType extends InternedType<LocalState> {
   /** The journal of calls is no part of any state. It is kept here because threads share a type's values, and checkpoints save them. */
-  readonly journal = new Journal();
+  readonly journal = new SharedJournal();
 
   constructor() {
     super({ _host: { node: 0, stored: {} } }, MAX_INTERNED_VALUES, printLocalState);
@@ -47,7 +47,7 @@ export class LocalStateType extends InternedType<LocalState> {
 }
 
 /** An append-only list of texts that all threads share. Equal texts count once. */
-class Journal extends InternedType<null> {
+export class SharedJournal extends InternedType<null> {
   /** How often a checkpoint has replaced its contents, and with them the numbers of all values. */
   generation = 0;
 

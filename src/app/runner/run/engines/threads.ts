@@ -1,7 +1,7 @@
 /** Searches on the worker threads of this machine, with checkpoints and a file for the states if the run has them. */
 
 import { setTimeout as wait } from "node:timers/promises";
-import { blackBoxOf, isAdoProgram } from "../../../../modelling/model/generated-parts.ts";
+import { blackBoxOf, isAdoProgram, runsClientCode } from "../../../../modelling/model/generated-parts.ts";
 import { exploreParallel } from "../../../../search/explore/explore.ts";
 import type { SearchEngine } from "./engine.ts";
 
@@ -10,7 +10,7 @@ import type { SearchEngine } from "./engine.ts";
  * work of a short search, so more workers would not shorten that.
  */
 const PROGRAM_ALONE_MILLISECONDS = 1000;
-/** How long the first worker searches a library alone, since each further worker must start a harness of its own. */
+/** How long the first worker searches a library or clients alone, since each further worker must start a harness of its own. */
 const LIBRARY_ALONE_MILLISECONDS = 2000;
 
 export const searchOnThreads: SearchEngine = async (context, options) => {
@@ -19,7 +19,7 @@ export const searchOnThreads: SearchEngine = async (context, options) => {
   const { workers, stepSeconds, canBeBrief = true, checkpoints } = context.settings;
   const { others, spare, isHeld } = context.resources;
   const { snapshots, resume } = checkpoints?.options ?? {};
-  const isLibrary = blackBoxOf(instance) !== undefined;
+  const isLibrary = blackBoxOf(instance) !== undefined || runsClientCode(instance);
   const beginsAlone = canBeBrief && (isAdoProgram(instance) || isLibrary);
   const alone = isLibrary ? LIBRARY_ALONE_MILLISECONDS : PROGRAM_ALONE_MILLISECONDS;
   const aloneFor = Math.max(0, alone - 1000 * context.seconds);

@@ -19,10 +19,10 @@ export interface ScriptPosition {
 const FRAME = /^\s+at (?:.*? \(|async )?(.+):(\d+):(\d+)\)?$/gm;
 
 export class SourceLocator {
-  readonly #setup: ProcessSetup;
+  readonly #setup: Pick<ProcessSetup, "harness" | "folder">;
   readonly #bundle: MappedScript;
 
-  constructor(setup: ProcessSetup) {
+  constructor(setup: Pick<ProcessSetup, "harness" | "folder">) {
     this.#setup = setup;
     // The map names the sources as if the bundle stood beside the harness.
     this.#bundle = new MappedScript(

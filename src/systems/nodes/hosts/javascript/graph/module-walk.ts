@@ -63,10 +63,10 @@ export class ModuleWalk {
         continue;
       }
       this.entered.push([variable, value as object]);
-      const parts = (skips ? partsWithoutNodeKeys : partsOf)(value as object).map(
+      const parts = (skips ? partsWithoutNodeKeys : visiblePartsOf)(value as object).map(
         (part): NamedValue => [variable, part],
       );
-      for (const accessor of variablesOf(value as object)) {
+      for (const accessor of capturedVariablesOf(value as object)) {
         this.captured.push(accessor);
         parts.push(readNamedValue(accessor));
       }
@@ -117,7 +117,8 @@ function propertiesOf(object: object): (key: PropertyKey) => PropertyDescriptor 
     : (key) => Reflect.getOwnPropertyDescriptor(object, key)!;
 }
 
-function partsOf(object: object): unknown[] {
+/** Its contents, accessors and prototype, and the parts of a bound function. */
+export function visiblePartsOf(object: object): unknown[] {
   const propertyAt = propertiesOf(object);
   const accessors = Reflect.ownKeys(object).flatMap((key) => {
     const { get, set } = propertyAt(key);
@@ -135,7 +136,7 @@ function partsOf(object: object): unknown[] {
 function partsWithoutNodeKeys(object: object): unknown[] {
   const isOurs = classesOf(object).every((owner) => closureSiteIn(functionSourceOf(owner)) !== undefined);
   const keys = isOurs ? 0 : Reflect.ownKeys(object).length;
-  return partsOf(object).filter((_, i) => i % 2 === 1 || i >= 2 * keys);
+  return visiblePartsOf(object).filter((_, i) => i % 2 === 1 || i >= 2 * keys);
 }
 
 /** What an object holds that a walk has not looked into. A timer would lead to a node. */
@@ -155,7 +156,7 @@ export function partsOfOpaqueObject(object: object): unknown[] {
   ];
 }
 
-function variablesOf(object: object): readonly CapturedVariableAccessor[] {
+export function capturedVariablesOf(object: object): readonly CapturedVariableAccessor[] {
   const hasCaptures = typeof object === "function" && closureSiteIn(functionSourceOf(object))?.hasCaptures;
   return (hasCaptures && capturedVariableAccessors(object)) || [];
 }

@@ -36,14 +36,18 @@ export const isFunctionRenamed = (code: object): boolean => renamed.has(code);
 /** Numbers the weak maps and sets that modules have made while they loaded, in that order. */
 export const weakCollectionIdOf = (weak: object): number | undefined => weakNumbers.get(weak);
 
-/** @returns what to call once the modules have loaded */
-export function trackHiddenReferences(): () => void {
+export function trackBoundFunctions(): void {
   const { bind } = Function.prototype;
   Function.prototype.bind = function (...parts: [unknown, ...unknown[]]) {
     const bound = Reflect.apply(bind, this, parts);
     boundParts.set(bound, [this, ...parts]);
     return bound;
   };
+}
+
+/** @returns what to call once the modules have loaded */
+export function trackHiddenReferences(): () => void {
+  trackBoundFunctions();
   bindOnceListeners();
   noteKeys(WeakMap.prototype, "set");
   noteKeys(WeakSet.prototype, "add");

@@ -78,14 +78,15 @@ const WITHIN_A_CALL = ["PROMISE", "TickObject", "Microtask", "Immediate", "MESSA
 /**
  * Watches for any other work that ends outside of JavaScript, such as that of a native addon or of `zlib`.
  * It makes promises several times slower.
+ * @param allowed further types of asynchronous resources that end within a call
  * @returns a function that ends the watch
  */
-export function watchOtherIo(onIo: IoAttemptCallback): () => void {
+export function watchOtherIo(onIo: IoAttemptCallback, allowed: readonly string[] = []): () => void {
+  const harmless = [...WITHIN_A_CALL, ...allowed];
   const begun = new Map<number, Error>();
   const hook = createHook({
     init(id, type, _, resource) {
-      if (WITHIN_A_CALL.includes(type) || resource instanceof AsyncResource || pendingImports.size > 0)
-        return;
+      if (harmless.includes(type) || resource instanceof AsyncResource || pendingImports.size > 0) return;
       begun.set(id, new Error(`asynchronous native code (${type})`));
     },
     before(id) {

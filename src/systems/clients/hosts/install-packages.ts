@@ -2,7 +2,7 @@
 
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { buildOnce, digestOfBuildInputs, runTool } from "../nodes/hosts/process/toolchain.ts";
+import { buildOnce, digestOfBuildInputs, runTool } from "../../nodes/hosts/process/toolchain.ts";
 
 interface LockFile {
   readonly packages: { readonly "": object };

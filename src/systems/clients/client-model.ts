@@ -1,0 +1,240 @@
+/** Builds a model of clients and services. `clientModel` checks the options once, and `clientSystem` joins the parts at given bounds. */
+
+import { dirname } from "node:path";
+import { assumptionText } from "../../base/explanations/assumptions.ts";
+import { getOrCreate } from "../../base/get-or-create.ts";
+import { portableFilesDigest } from "../../base/toolchain/source-digest.ts";
+import {
+  attachForeignCodeDigest,
+  foreignCodeFiles,
+  noteForeignAssumptions,
+} from "../../modelling/model/foreign-code.ts";
+import { setGeneratedSystemHooks } from "../../modelling/model/generated-parts.ts";
+import type { Model, System, Vocabulary } from "../../modelling/model/model.ts";
+import { system } from "../../modelling/model/vocabulary.ts";
+import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
+import { HostError } from "../nodes/hosts/host.ts";
+import { sequentialObjectOf } from "../nodes/node-bounds.ts";
+import { ClientAccount } from "./account.ts";
+import type { ClientHost } from "./hosts/client-host.ts";
+import { javascriptClientHost } from "./hosts/javascript/javascript-host.ts";
+import {
+  type ClientOptions,
+  checkClientOptions,
+  codeOptionsOf,
+  requireCalls,
+  type Services,
+} from "./options.ts";
+import { clientProperties } from "./properties.ts";
+import { FAILURE_KINDS, type Service } from "./services/service.ts";
+import { type ClientsDraft, clientStateFields } from "./state-fields.ts";
+import { ClientCallObserver } from "./steps/call-observer.ts";
+import { ClientReactions } from "./steps/client-reactions.ts";
+import {
+  CLIENT_ACTIONS,
+  CLIENT_FAULTS,
+  type ClientStep,
+  ClientStepGenerator,
+  type ClientStepKind,
+  type ClientStepRules,
+} from "./steps/client-steps.ts";
+import { ClientHistories } from "./steps/histories.ts";
+import { CallProgressSearch } from "./steps/progress.ts";
+import { LoneCallRunner, type SurroundingState } from "./steps/run-alone.ts";
+import { type NamedService, ServiceEffects } from "./steps/service-effects.ts";
+import { type ClientSystemState, newClientState, ValueNumbers } from "./steps/state.ts";
+import { ClientStepWriter, callText } from "./steps/step-text.ts";
+
+type ClientBounds = { readonly [name in "clients" | "calls" | "requests"]: number };
+type Budgets = { readonly [fault: string]: number };
+
+const DEFAULT_BUDGETS = { fails: 0, lost: 1, late: 1, crash: 0, outage: 0, slow: 0, stale: 1 };
+
+/**
+ * A model of clients that run your code, unchanged, against services whose requests can fail, lose their replies, or arrive late.
+ * @throws TypeError for an option that is unknown or of the wrong kind
+ */
+export function clientModel<const S extends Services>(given: ClientOptions<S>): Model {
+  const options = given as unknown as ClientOptions;
+  checkClientOptions(options);
+  const {
+    name,
+    about = "clients of services with partial failures",
+    expected,
+    clients = 2,
+    calls = 1,
+    requests = 20,
+  } = options;
+  let host: ClientHost | undefined;
+  const preparedHost = (): ClientHost => {
+    host ??= javascriptClientHost(codeOptionsOf(options));
+    host.prepare();
+    return host;
+  };
+  return {
+    name,
+    about,
+    ...(expected && { expected }),
+    asymmetry: "each client has its own ids and random numbers",
+    bounds: {
+      clients: { default: clients, min: 1, max: 16, about: "clients, each in a process of its own" },
+      calls: { default: calls, min: 1, max: 64, about: "calls of each client" },
+      requests: {
+        default: requests,
+        simulated: Math.max(requests, 200),
+        min: 1,
+        max: 10_000,
+        about: "requests and timers of a call, after which it is cut off",
+      },
+    },
+    prepare: () => void preparedHost(),
+    system: (bounds, budgets) =>
+      clientSystem(options, preparedHost(), bounds as ClientBounds, {
+        ...DEFAULT_BUDGETS,
+        ...options.faults,
+        ...budgets,
+      }),
+  };
+}
+
+function clientSystem(
+  options: ClientOptions,
+  host: ClientHost,
+  bounds: ClientBounds,
+  budgets: Budgets,
+): System<unknown> {
+  const { failures = FAILURE_KINDS, slowSeconds = 600, invariants = {}, sometimes = {} } = options;
+  const services = Object.entries(options.services).map(([name, service]) => ({
+    name,
+    service: service as Service,
+  }));
+  const numbers = new ValueNumbers();
+  const histories = new ClientHistories(host);
+  const rules = {
+    histories,
+    numbers,
+    services: new ServiceEffects(services, numbers),
+    maxInputs: bounds.requests,
+  };
+  const object = sequentialObjectOf(options);
+  const observer = object && new ClientCallObserver(object, numbers);
+  const workload = workloadOf(options, bounds);
+  const steps = new ClientStepGenerator({
+    services: rules.services,
+    reactions: new ClientReactions(rules),
+    observer,
+    callsOf: ({ id, calls }) => workload[id - 1]![calls.length] ?? [],
+    failures,
+    slowMilliseconds: Math.ceil(1000 * slowSeconds),
+    seesEnds: Object.keys({ ...invariants, ...sometimes }).length > 0 || budgets.crash! > 0,
+  });
+  const alone = new LoneCallRunner(rules);
+  const clients = Array.from({ length: bounds.clients }, (_, i) => newClientState(i + 1));
+  const first: ClientSystemState = {
+    clients,
+    ...runSetup(options, services, alone),
+    late: [],
+    seen: observer?.first ?? [],
+  };
+  // Taking the first steps here reports a missing operation or service as the user's mistake. In the search, a step would get the blame.
+  for (const { after } of steps.of("call", first)) steps.of("serve", after);
+
+  const writer = new ClientStepWriter(services, histories);
+  const account = new ClientAccount(histories, writer);
+  const { fields, read, write } = clientStateFields(first, { services, histories, writer });
+  const canBeStale = services.some(({ service }) => service.mayBeStale !== undefined);
+  const staleReadsLeft = (s: ClientsDraft): number =>
+    canBeStale && budgets.stale! > 0 ? budgets.stale! - s.spent!.stale! : 0;
+  const operations = [...new Set(workload.flat(2).map(({ operation }) => operation))];
+
+  const made = system(fields, (given) => {
+    const words = given as unknown as Vocabulary<ClientsDraft>;
+    const transition = (kind: ClientStepKind) => {
+      const choose = (s: ClientsDraft) =>
+        steps.of(kind, read(s), staleReadsLeft(s) > Number(kind === "stale"));
+      return {
+        ...words.action({ move: words.chosen(choose, (move) => writer.label(move)) }, (s, { move }) =>
+          write(s, move.after),
+        ),
+        tells: ({ move }: { readonly move: ClientStep }) => account.notesOn(move),
+        mayBeAbsent: !["call", "serve"].includes(kind),
+      };
+    };
+    const faults = CLIENT_FAULTS.filter((kind) => kind !== "stale" || canBeStale);
+    const progress = new CallProgressSearch(steps, numbers);
+    return {
+      actions: Object.fromEntries(CLIENT_ACTIONS.map((kind) => [kind, transition(kind)])),
+      faults: Object.fromEntries(
+        faults.map((kind) => [kind, { ...transition(kind), budget: budgets[kind]! }]),
+      ),
+      properties: clientProperties(options, { words, read, services, steps, alone, progress }),
+      // The steps are pure if the clients are deterministic, which each replay tests.
+      isPure: true,
+      account: (told: Budgets) => account.remarks(told, { operations, failures, requests: bounds.requests }),
+      // Prefer traces with few faults. One that wastes them would suggest that the violation depends on it.
+      cost: (state: object) =>
+        Object.values((state as ClientsDraft).spent ?? {}).reduce((sum, count) => sum + count, 0),
+    } as never;
+  }) as System<unknown>;
+  noteForeignCode(fields.now, host, services);
+  setGeneratedSystemHooks(made, {
+    runsClients: true,
+    summarize: (before, { label }) =>
+      writer.summarize(read(before as ClientsDraft), label.choice.move as ClientStep),
+  });
+  return made;
+}
+
+/** By client and by the number of its call, both from 0, the calls among which it chooses. */
+function workloadOf(
+  { name, workload }: ClientOptions,
+  { clients, calls }: ClientBounds,
+): ReturnType<ClientStepRules["callsOf"]>[][] {
+  const known = new Map<string, ReturnType<ClientStepRules["callsOf"]>>();
+  const choicesOf = (client: number, call: number) => {
+    const listed =
+      typeof workload === "function"
+        ? requireCalls(`${name}: the result of workload`, workload({ client, call }))
+        : workload;
+    return getOrCreate(known, JSON.stringify(listed), () =>
+      listed.map(([operation, ...args]) => ({ kind: "call", operation, args }) as const),
+    );
+  };
+  return Array.from({ length: clients }, (_, i) =>
+    Array.from({ length: calls }, (_, k) => choicesOf(i + 1, k + 1)),
+  );
+}
+
+/** The services and the clock after the calls of the set-up.  @throws HostError if one of them throws */
+function runSetup(
+  { setup = [] }: ClientOptions,
+  services: readonly NamedService[],
+  alone: LoneCallRunner,
+): SurroundingState {
+  let state: SurroundingState = {
+    services: services.map(({ service }) => ({ current: service.initial, earlier: [] })),
+    now: null,
+  };
+  for (const [i, [operation, ...args]] of setup.entries()) {
+    const { result, ...after } = alone.run(state, -i, [operation, ...args]);
+    if ("error" in result)
+      throw new HostError(`the set-up's ${callText({ operation, args })} fails: ${result.error}`);
+    state = after;
+  }
+  return state;
+}
+
+/** Tells certificates, `--watch` and the verdict about the code that the model runs from outside its module. */
+function noteForeignCode(part: AnySchemaType, host: ClientHost, services: readonly NamedService[]): void {
+  const { digest, files, assumptions } = host.prepare();
+  const ofServices = services.flatMap(({ service }) => service.files ?? []);
+  for (const file of [...files, ...ofServices]) foreignCodeFiles.add(file);
+  attachForeignCodeDigest(
+    part,
+    ofServices.length === 0 ? digest : portableFilesDigest(dirname(ofServices[0]!), ofServices, digest),
+  );
+  const general = (["client-services", "client-time", "client-chance"] as const).map((id) =>
+    assumptionText(id),
+  );
+  noteForeignAssumptions(part, () => [...general, ...assumptions]);
+}
