@@ -20,7 +20,7 @@ import {
   tableNamed,
   tableNameIn,
 } from "./table.ts";
-import { applyUpdate, parseUpdate } from "./update.ts";
+import { applyUpdate, parseUpdate, type UpdateAction } from "./update.ts";
 
 const WRITE_KINDS = ["Put", "Update", "Delete", "ConditionCheck"] as const;
 type WriteKind = (typeof WRITE_KINDS)[number];
@@ -175,12 +175,25 @@ function readWrite(table: Table, kind: WriteKind, parameters: RequestParameters)
   const key = requireKey(table, parameters.item("Key") ?? parameters.missing("Key"));
   switch (kind) {
     case "Update":
-      return { ...shared, key, replace: (old) => requireStorable(table, applyUpdate(old ?? key, actions)) };
+      return { ...shared, key, replace: (old) => updatedItem(table, key, old, actions) };
     case "Delete":
       return { ...shared, key, replace: () => undefined };
     case "ConditionCheck":
       return { ...shared, key, replace: (old) => old };
   }
+}
+
+/** An update creates an absent item, unless all that it does is to take something away. */
+function updatedItem(
+  table: Table,
+  key: Item,
+  old: Item | undefined,
+  actions: readonly UpdateAction[],
+): Item | undefined {
+  const item = requireStorable(table, applyUpdate(old ?? key, actions));
+  const onlyRemoves =
+    actions.length > 0 && actions.every(({ kind }) => kind === "REMOVE" || kind === "DELETE");
+  return old === undefined && onlyRemoves ? undefined : item;
 }
 
 /** The item that a write would leave.  @throws Refusal if its condition fails, or its update does not fit */
