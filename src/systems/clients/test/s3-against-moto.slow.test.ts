@@ -35,14 +35,14 @@ const MOTO_DEVIATIONS: { readonly [what: string]: (sent: SdkCommand, view: S3Vie
 };
 
 /** The fields of results that differ between any two servers. */
-const SERVERS_OWN_FIELDS = ["$metadata", "Owner", "BucketRegion", "NextContinuationToken"];
+const SERVERS_OWN_FIELDS = ["$metadata", "Message", "Owner", "BucketRegion", "NextContinuationToken"];
 
-/** The fields of results that moto leaves out, or sends where AWS documents none. */
+/** The fields of results that moto leaves out, does not encode, or sends where AWS documents none. */
 const MOTO_DEVIANT_FIELDS: { readonly [command: string]: readonly string[] } = {
   PutObject: ["ChecksumType"],
   GetObject: ["ChecksumType"],
   ListObjects: ["Marker", "NextMarker", "ChecksumAlgorithm"],
-  ListObjectsV2: ["ContinuationToken"],
+  ListObjectsV2: ["ContinuationToken", "StartAfter"],
 };
 
 /** Kinds of request that must each both succeed and fail: a command, or a command with a field of its input. */
@@ -61,7 +61,7 @@ const KINDS = [
 const SILENT = { logger: { debug() {}, info() {}, warn() {}, error() {} } };
 
 /** The fields that hold names, which `EncodingType` encodes. */
-const NAME_FIELDS = ["Key", "Prefix", "Delimiter", "StartAfter"];
+const NAME_FIELDS = ["Key", "Prefix", "Delimiter"];
 
 interface Outcome {
   readonly status: number;

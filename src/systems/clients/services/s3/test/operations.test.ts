@@ -95,8 +95,10 @@ describe("the bodies that S3 receives", () => {
     expect(server.send("GET /box/a", { "x-amz-checksum-mode": "ENABLED" }).headers).toMatchObject(checksum);
   });
 
-  test("a body with a wrong Content-MD5 is refused", () => {
-    expect(new TestServer().ask("PUT /box/a", { "content-md5": "AAAA" }, "two")).toBe("400 BadDigest");
+  test("a body is stored only if it has its Content-MD5", () => {
+    const headers = { "content-md5": Buffer.from(ETAG_OF_ONE.slice(1, -1), "hex").toString("base64") };
+    expect(new TestServer().ask("PUT /box/b", headers, "two")).toBe("400 BadDigest");
+    expect(new TestServer().ask("PUT /box/b", headers, "one")).toBe("ok");
   });
 
   test("chunks are joined, their trailer is verified, and the other encodings stay", () => {
